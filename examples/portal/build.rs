@@ -11,7 +11,8 @@ fn main() {
 }
 
 pub(crate) fn builds(contracts: &Path) -> [Build; 3] {
-    let build = |file: &str, sides| Build::new(contracts.join(file)).interface(Interface::V3).sides(sides);
+    let build =
+        |file: &str, sides| Build::new(contracts.join(file)).interface(Interface::V3).sides(sides);
     // Gitea also sends `Link`, but with its public URL, which a backend often does not use.
     let pages = PageRule::page_number("page");
     [

@@ -1,4 +1,5 @@
-//! Runs the frozen build scripts, which generate the code for the frozen programs with the present generator.
+//! Runs the frozen build scripts, which generate the code for the frozen programs with the present
+//! generator.
 
 use std::path::{Path, PathBuf};
 use std::{fs, io};
@@ -27,10 +28,14 @@ fn main() -> Result<(), Box<dyn std::error::Error>> {
     assert!(!product.has_errors(), "{:?}", product.diagnostics);
     write::write(&out.join("legacy/grpc"), &product.files)?;
 
-    // gRPC is generated as a crate. `include!` rejects the inner attributes of its root, but `#[path]` accepts them.
+    // gRPC is generated as a crate. `include!` rejects the inner attributes of its root, but
+    // `#[path]` accepts them.
     for folder in ["grpc", "legacy/grpc"] {
         let root = out.join(folder).join("src/lib.rs");
-        fs::write(out.join(folder).with_extension("rs"), format!("#[path = {root:?}]\npub mod grpc;\n"))?;
+        fs::write(
+            out.join(folder).with_extension("rs"),
+            format!("#[path = {root:?}]\npub mod grpc;\n"),
+        )?;
     }
     crates_as_modules("50d1d47", &out)?;
     Ok(())

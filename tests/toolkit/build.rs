@@ -6,23 +6,39 @@ fn main() {
     Build::new("constructs/calls.yaml").sides(Sides::Client).idempotent("*_search").compile();
     Build::new("constructs/plain.yaml").name("plain").interface(Interface::V3).compile();
     shared_types();
-    let gateway = |name, interface| Build::new("constructs/gateway.yaml").name(name).interface(interface);
+    let gateway =
+        |name, interface| Build::new("constructs/gateway.yaml").name(name).interface(interface);
     gateway("gateway", Interface::V2).compile();
     // With a single tag, the code has another layout too.
     gateway("v1", Interface::V1).tag("files").compile();
     gateway("legacy", Interface::Legacy).tag("files").compile();
     Build::new("constructs/oauth.yaml").name("invoices").interface(Interface::V2).compile();
     paging("paging", Interface::V1).compile();
-    paging("paging-v3", Interface::V3).tolerant().format_type("decimal", "rust_decimal::Decimal").compile();
+    paging("paging-v3", Interface::V3)
+        .tolerant()
+        .format_type("decimal", "rust_decimal::Decimal")
+        .compile();
     Build::new("constructs/coverage.yaml").name("market").interface(Interface::V2).compile();
     Build::new("constructs/cursors.yaml").name("numbers").interface(Interface::V2).compile();
     Build::new("constructs/requests.yaml").name("requests").interface(Interface::V2).compile();
-    Build::new("constructs/forms.yaml").name("forms").interface(Interface::V2).sides(Sides::Server).compile();
-    Build::new("constructs/swagger.yaml").name("swagger").interface(Interface::V2).sides(Sides::Client).compile();
+    Build::new("constructs/forms.yaml")
+        .name("forms")
+        .interface(Interface::V2)
+        .sides(Sides::Server)
+        .compile();
+    Build::new("constructs/swagger.yaml")
+        .name("swagger")
+        .interface(Interface::V2)
+        .sides(Sides::Client)
+        .compile();
     let studio = |name| Build::new("constructs/studio.yaml").name(name).interface(Interface::V3);
     studio("studio").compile();
     studio("listener").sides(Sides::Client).tolerant().compile();
-    Build::new("constructs/foundry.yaml").name("foundry").interface(Interface::V3).tolerant().compile();
+    Build::new("constructs/foundry.yaml")
+        .name("foundry")
+        .interface(Interface::V3)
+        .tolerant()
+        .compile();
 }
 
 /// A server and a client with different interfaces use one module of types.
@@ -30,7 +46,8 @@ fn shared_types() {
     let common = "constructs/shared/common.yaml";
     Build::new(common).name("shared-common").interface(Interface::V2).only_types().compile();
     let contract = |name: &str| {
-        let build = Build::new(format!("constructs/shared/{name}.yaml")).name(format!("shared-{name}"));
+        let build =
+            Build::new(format!("constructs/shared/{name}.yaml")).name(format!("shared-{name}"));
         build.extern_schemas(common, "crate::shared_types::common")
     };
     contract("orders").interface(Interface::V2).sides(Sides::Server).compile();
@@ -48,6 +65,7 @@ fn paging(name: &str, interface: Interface) -> Build {
         PageRule::link(),
         PageRule::next_url("/nextLink"),
     ];
-    let build = Build::new("constructs/paging.yaml").name(name).interface(interface).sides(Sides::Client);
+    let build =
+        Build::new("constructs/paging.yaml").name(name).interface(interface).sides(Sides::Client);
     rules.into_iter().fold(build, Build::pages)
 }

@@ -49,15 +49,22 @@ pub(crate) const ALL: &[Component] = &[
         name: "interoperability programs of grpc-go",
         variable: "COUNTERPART_GRPC_GO",
         program: None,
-        needs: "a folder with `client` and `server`, from `go install google.golang.org/grpc/interop/{client,server}@v1.86.0`",
+        needs: "a folder with `client` and `server`, from `go install \
+                google.golang.org/grpc/interop/{client,server}@v1.86.0`",
     },
     Component {
         name: "grpc-gateway",
         variable: "COUNTERPART_GRPC_GATEWAY",
         program: None,
-        needs: "the program that `tests/toolkit/grpc/rest/gateway/build.sh` builds with Go and protoc",
+        needs: "the program that `tests/toolkit/grpc/rest/gateway/build.sh` builds with Go and \
+                protoc",
     },
-    Component { name: "helm", variable: "COUNTERPART_HELM", program: Some("helm"), needs: "Helm 3 or later" },
+    Component {
+        name: "helm",
+        variable: "COUNTERPART_HELM",
+        program: Some("helm"),
+        needs: "Helm 3 or later",
+    },
     Component {
         name: "Cosign 3",
         variable: "COUNTERPART_COSIGN",
@@ -110,7 +117,8 @@ pub(crate) const ALL: &[Component] = &[
         name: "documents of RealWorld",
         variable: "COUNTERPART_REALWORLD",
         program: None,
-        needs: "the folder `api` of github.com/gothinkster/realworld, with `openapi.yml` and the Postman collection",
+        needs: "the folder `api` of github.com/gothinkster/realworld, with `openapi.yml` and the \
+                Postman collection",
     },
     Component {
         name: "Newman",
@@ -130,14 +138,24 @@ pub(crate) const ALL: &[Component] = &[
         program: Some("redocly"),
         needs: "`npm install @redocly/cli`",
     },
-    Component { name: "Go", variable: "COUNTERPART_GO", program: Some("go"), needs: "Go 1.26 or newer" },
+    Component {
+        name: "Go",
+        variable: "COUNTERPART_GO",
+        program: Some("go"),
+        needs: "Go 1.26 or newer",
+    },
     Component {
         name: "Python",
         variable: "COUNTERPART_PYTHON",
         program: Some("python3"),
         needs: "Python 3.9 or newer",
     },
-    Component { name: "curl", variable: "COUNTERPART_CURL", program: Some("curl"), needs: "Debian's package `curl`" },
+    Component {
+        name: "curl",
+        variable: "COUNTERPART_CURL",
+        program: Some("curl"),
+        needs: "Debian's package `curl`",
+    },
     Component {
         name: "grpcurl",
         variable: "COUNTERPART_GRPCURL",
@@ -148,7 +166,8 @@ pub(crate) const ALL: &[Component] = &[
         name: "FastAPI",
         variable: "COUNTERPART_FASTAPI",
         program: None,
-        needs: "a Python interpreter with `pip install fastapi==0.168.4 uvicorn==0.58.0 python-multipart==0.0.32`",
+        needs: "a Python interpreter with `pip install fastapi==0.168.4 uvicorn==0.58.0 \
+                python-multipart==0.0.32`",
     },
     Component {
         name: "SpiceDB",
@@ -160,14 +179,16 @@ pub(crate) const ALL: &[Component] = &[
         name: "PostgreSQL",
         variable: "COUNTERPART_POSTGRES",
         program: None,
-        needs: "the folder with `initdb` and `postgres`, such as `/usr/lib/postgresql/15/bin` from Debian's package `postgresql`",
+        needs: "the folder with `initdb` and `postgres`, such as `/usr/lib/postgresql/15/bin` \
+                from Debian's package `postgresql`",
     },
     Component {
         name: "OpenTofu",
         variable: "COUNTERPART_TOFU",
         // One in `PATH` would lack the providers.
         program: None,
-        needs: "`bin/tofu` of an environment with conda-forge's `opentofu=1.11.5`, `terraform-provider-local` and `terraform-provider-postgresql`",
+        needs: "`bin/tofu` of an environment with conda-forge's `opentofu=1.11.5`, \
+                `terraform-provider-local` and `terraform-provider-postgresql`",
     },
     Component {
         name: "Schemathesis",
@@ -179,19 +200,22 @@ pub(crate) const ALL: &[Component] = &[
         name: "documents of TypeSpec Spector",
         variable: "COUNTERPART_SPECTOR",
         program: None,
-        needs: "a folder of Spector's specs as OpenAPI: `<name>/3.0.0/openapi*.json`, `<name>/3.1.0/openapi*.json`",
+        needs: "a folder of Spector's specs as OpenAPI: `<name>/3.0.0/openapi*.json`, \
+                `<name>/3.1.0/openapi*.json`",
     },
     Component {
         name: "TypeSpec Spector",
         variable: "COUNTERPART_SPECTOR_TOOLS",
         program: None,
-        needs: "a git repository with a commit, with `npm install @typespec/http-specs @typespec/spector @typespec/spec-api node@22`",
+        needs: "a git repository with a commit, with `npm install @typespec/http-specs \
+                @typespec/spector @typespec/spec-api node@22`",
     },
     Component {
         name: "Stripe's mock server",
         variable: "COUNTERPART_STRIPE_MOCK",
         program: None,
-        needs: "a folder with `stripe-mock` and its document `spec3.json`, from `go install github.com/stripe/stripe-mock@v0.203.0`",
+        needs: "a folder with `stripe-mock` and its document `spec3.json`, from `go install \
+                github.com/stripe/stripe-mock@v0.203.0`",
     },
     Component {
         name: "Stripe's Python package",
@@ -231,7 +255,8 @@ pub(crate) const ALL: &[Component] = &[
     },
 ];
 
-/// Tools that only `cargo xtask soak` and `cargo xtask bench` use, so CI needs none. Most are compared with our commands.
+/// Tools that only `cargo xtask soak` and `cargo xtask bench` use, so CI needs none. Most are
+/// compared with our commands.
 pub(crate) const PEERS: &[Component] = &[
     Component {
         name: "oasdiff",
@@ -267,17 +292,25 @@ pub(crate) const PEERS: &[Component] = &[
         name: "Rust for browsers",
         variable: "COUNTERPART_WASM_RUST",
         program: None,
-        needs: "the folder of a toolchain with `bin/cargo` and the target `wasm32-unknown-unknown`, such as conda-forge's packages `rust` and `rust-std-wasm32-unknown-unknown`",
+        needs: "the folder of a toolchain with `bin/cargo` and the target \
+                `wasm32-unknown-unknown`, such as conda-forge's packages `rust` and \
+                `rust-std-wasm32-unknown-unknown`",
     },
 ];
 
-/// The variable that names a kcp program. It is no component: without it, the hub runs on the embedded control plane.
+/// The variable that names a kcp program. It is no component: without it, the hub runs on the
+/// embedded control plane.
 pub(crate) const KCP: &str = "KCP_BIN";
 
-/// The program in [`KCP`], for a command that runs in another folder. A name without a folder is left to `PATH`.
+/// The program in [`KCP`], for a command that runs in another folder. A name without a folder is
+/// left to `PATH`.
 pub(crate) fn kcp() -> Option<PathBuf> {
     let program = PathBuf::from(std::env::var_os(KCP).filter(|value| !value.is_empty())?);
-    Some(if program.components().count() == 1 { program } else { std::path::absolute(&program).unwrap_or(program) })
+    Some(if program.components().count() == 1 {
+        program
+    } else {
+        std::path::absolute(&program).unwrap_or(program)
+    })
 }
 
 impl Component {
@@ -295,7 +328,10 @@ impl Component {
 /// The path of the component with this variable, or a sentence on how to install it.
 pub(crate) fn require(variable: &str) -> Result<PathBuf, String> {
     let mut listed = ALL.iter().chain(PEERS);
-    let component = listed.find(|component| component.variable == variable).expect("the component is listed");
+    let component =
+        listed.find(|component| component.variable == variable).expect("the component is listed");
     let Component { name, needs, .. } = component;
-    component.find().ok_or_else(|| format!("{name} was not found; it needs {needs}, and {variable} can name its path"))
+    component.find().ok_or_else(|| {
+        format!("{name} was not found; it needs {needs}, and {variable} can name its path")
+    })
 }

@@ -1,4 +1,5 @@
-//! `cargo xtask demo`: takes `examples/guestbook` from its contract to a call, then to a change that does not compile.
+//! `cargo xtask demo`: takes `examples/guestbook` from its contract to a call, then to a change
+//! that does not compile.
 
 use std::path::PathBuf;
 use std::process::Command;
@@ -33,13 +34,19 @@ pub(crate) fn run() -> Outcome {
         println!("guestbook/{}", file.path);
     }
 
-    println!("\n2. Compile examples/guestbook/main.rs, which implements the server, serves it and calls it.\n");
+    println!(
+        "\n2. Compile examples/guestbook/main.rs, which implements the server, serves it and calls it.\n"
+    );
     workspace::run(&mut project.cargo("run"))?;
 
     println!("\n3. Add an error to the contract, generate again, and compile the same program.\n");
     println!("- {ONE_ERROR}\n+ {TWO_ERRORS}\n");
     project.generate(&DOCUMENT.replace(ONE_ERROR, TWO_ERRORS))?;
-    let output = project.cargo("build").arg("--quiet").output().map_err(|error| format!("cargo: {error}"))?;
+    let output = project
+        .cargo("build")
+        .arg("--quiet")
+        .output()
+        .map_err(|error| format!("cargo: {error}"))?;
     let errors = String::from_utf8_lossy(&output.stderr);
     println!("{errors}");
     if !errors.contains("ClosedToday(_)` not covered") {
@@ -57,8 +64,8 @@ struct Project {
 impl Project {
     fn create() -> Outcome<Self> {
         let project = Self { folder: target().join("demo") };
-        let lock =
-            std::fs::read_to_string(root().join("Cargo.lock")).map_err(|error| format!("Cargo.lock: {error}"))?;
+        let lock = std::fs::read_to_string(root().join("Cargo.lock"))
+            .map_err(|error| format!("Cargo.lock: {error}"))?;
         project.write("Cargo.lock", &lock)?;
         project.write("Cargo.toml", MANIFEST)?;
         project.write("src/main.rs", PROGRAM)?;
@@ -69,13 +76,15 @@ impl Project {
         self.write("openapi.yaml", document)?;
         let name = "guestbook".to_owned();
         let runtime = Runtime::Path(root().join("codegen/runtime").display().to_string());
-        let layout = Layout::Crate(Package { name: name.clone(), runtime, membership: Membership::Plain });
+        let layout =
+            Layout::Crate(Package { name: name.clone(), runtime, membership: Membership::Plain });
         let build = Build::new(self.folder.join("openapi.yaml")).name(name).layout(layout);
         let product = build.generate(&mut |_| ())?.into_product();
         if product.has_errors() {
             return Err("the contract has errors; `counterpart check` lists them".to_owned());
         }
-        write::write(&self.folder.join("guestbook"), &product.files).map_err(|error| error.to_string())?;
+        write::write(&self.folder.join("guestbook"), &product.files)
+            .map_err(|error| error.to_string())?;
         Ok(product.files)
     }
 
@@ -88,6 +97,8 @@ impl Project {
     fn write(&self, file: &str, text: &str) -> Outcome {
         let path = self.folder.join(file);
         let folder = path.parent().map_or(Ok(()), std::fs::create_dir_all);
-        folder.and_then(|()| std::fs::write(&path, text)).map_err(|error| format!("{}: {error}", path.display()))
+        folder
+            .and_then(|()| std::fs::write(&path, text))
+            .map_err(|error| format!("{}: {error}", path.display()))
     }
 }

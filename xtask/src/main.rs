@@ -29,7 +29,8 @@ struct Arguments {
 
 #[derive(Debug, Subcommand)]
 enum Command {
-    /// Generate a server and a client, run them, and show a change of the contract that does not compile.
+    /// Generate a server and a client, run them, and show a change of the contract that does not
+    /// compile.
     Demo,
     /// Run the tests of the toolkit and of all systems.
     Test(test::Arguments),
@@ -45,11 +46,14 @@ enum Command {
     Bench(bench::Arguments),
     /// Generate and compile all documents of a folder, and print a table.
     Corpus(corpus::Arguments),
-    /// Run in full what `test` only samples, and repeat the tests that stop or overload a running service.
+    /// Run in full what `test` only samples, and repeat the tests that stop or overload a running
+    /// service.
     Soak(soak::Arguments),
-    /// Check the version number, advisories, the public API, the features of each package, and installations from packaged crates and from git.
+    /// Check the version number, advisories, the public API, the features of each package, and
+    /// installations from packaged crates and from git.
     ReleaseCheck(release::Arguments),
-    /// Build the optimised command, the plugin host or a provider, and pack it into an archive with a checksum.
+    /// Build the optimised command, the plugin host or a provider, and pack it into an archive with
+    /// a checksum.
     Dist(release::dist::Arguments),
     /// Build the manual as a book with search, and check its links.
     Book(book::Arguments),

@@ -1,10 +1,13 @@
-//! `cargo xtask regenerate`: generates the crates and pages of this repository's contracts, and the crates of its examples.
+//! `cargo xtask regenerate`: generates the crates and pages of this repository's contracts, and the
+//! crates of its examples.
 
 use std::path::Path;
 
 use counterpart_build::diagnostic::render::{self, Style};
 use counterpart_build::write::{self, File};
-use counterpart_build::{Build, Interface, Language, Layout, Package, Product, Project, Publication, Severity};
+use counterpart_build::{
+    Build, Interface, Language, Layout, Package, Product, Project, Publication, Severity,
+};
 
 use crate::workspace::{Outcome, root};
 
@@ -20,8 +23,8 @@ pub(crate) struct Arguments {
     publish: Option<String>,
 }
 
-/// Generates `generated/<name>` and `docs/contracts/<name>.md` for each folder of `contracts/`, and the crate of each
-/// `counterpart.toml`.
+/// Generates `generated/<name>` and `docs/contracts/<name>.md` for each folder of `contracts/`, and
+/// the crate of each `counterpart.toml`.
 pub(crate) fn run(arguments: &Arguments) -> Outcome {
     if let Some(name) = &arguments.publish {
         publish(name)?;
@@ -32,9 +35,19 @@ pub(crate) fn run(arguments: &Arguments) -> Outcome {
     for project in &projects {
         let (files, page) = product(project)?;
         pages.push(File { path: format!("{}.md", project.name), text: page });
-        update(&root().join("generated").join(&project.name), &files, arguments.check, &mut differences)?;
+        update(
+            &root().join("generated").join(&project.name),
+            &files,
+            arguments.check,
+            &mut differences,
+        )?;
         if let Some((name, files)) = objects(project)? {
-            update(&root().join("generated").join(name), &files, arguments.check, &mut differences)?;
+            update(
+                &root().join("generated").join(name),
+                &files,
+                arguments.check,
+                &mut differences,
+            )?;
         }
     }
     update(&root().join("docs/contracts"), &pages, arguments.check, &mut differences)?;
@@ -49,10 +62,11 @@ pub(crate) fn run(arguments: &Arguments) -> Outcome {
     Err(format!("{}\nrun `{COMMAND}`, and remove unexpected files", differences.join("\n")))
 }
 
-/// Generates the crates that have a `counterpart.toml`, as the `xtask` of a user does. The workspace's manifest excludes
-/// the frozen ones in `tests/`.
+/// Generates the crates that have a `counterpart.toml`, as the `xtask` of a user does. The
+/// workspace's manifest excludes the frozen ones in `tests/`.
 fn update_examples(check: bool, differences: &mut Vec<String>) -> Outcome {
-    let workspace = counterpart_build::generate_workspace(root()).map_err(|error| error.to_string())?;
+    let workspace =
+        counterpart_build::generate_workspace(root()).map_err(|error| error.to_string())?;
     eprint!("{}", workspace.diagnostics());
     if check {
         differences.extend(workspace.check().err().map(|error| error.to_string()));
@@ -66,7 +80,8 @@ fn update_examples(check: bool, differences: &mut Vec<String>) -> Outcome {
     Ok(())
 }
 
-/// The name and the files of the crate for the CustomResourceDefinitions in the folder `crds` of a contract.
+/// The name and the files of the crate for the CustomResourceDefinitions in the folder `crds` of a
+/// contract.
 fn objects(project: &Project) -> Outcome<Option<(String, Vec<File>)>> {
     let folder = project.folder.join("crds");
     if !folder.is_dir() {
@@ -75,7 +90,8 @@ fn objects(project: &Project) -> Outcome<Option<(String, Vec<File>)>> {
     let name = format!("{}-crds", project.name);
     let package = project.generated_package();
     let layout = Layout::Crate(Package { name: format!("{}-crds", package.name), ..package });
-    let build = Build::new(&folder).name(&name).layout(layout).shown(shown(&folder)).command(COMMAND);
+    let build =
+        Build::new(&folder).name(&name).layout(layout).shown(shown(&folder)).command(COMMAND);
     let files = complete(&build, &name)?.files;
     Ok(Some((name, files)))
 }
@@ -85,13 +101,15 @@ pub(crate) fn check() -> Outcome {
     run(&Arguments { check: true, publish: None })
 }
 
-/// Writes a folder, or with `check` only compares it. Files that need attention are added to `differences`.
+/// Writes a folder, or with `check` only compares it. Files that need attention are added to
+/// `differences`.
 fn update(folder: &Path, files: &[File], check: bool, differences: &mut Vec<String>) -> Outcome {
     let fault = |error: std::io::Error| format!("{}: {error}", folder.display());
     if check {
         let mut difference = write::compare(folder, files).map_err(fault)?;
         difference.foreign.retain(|path| !is_kept(path));
-        differences.extend(difference.lines().map(|(kind, path)| format!("{kind} {}", shown(path))));
+        differences
+            .extend(difference.lines().map(|(kind, path)| format!("{kind} {}", shown(path))));
         return Ok(());
     }
     let done = write::write(folder, files).map_err(fault)?;
@@ -106,7 +124,8 @@ fn shown(path: &Path) -> String {
     path.strip_prefix(root()).unwrap_or(path).display().to_string()
 }
 
-/// Files that belong into a generated crate although they are not generated. Published crates link to the licences.
+/// Files that belong into a generated crate although they are not generated. Published crates link
+/// to the licences.
 fn is_kept(path: &Path) -> bool {
     ["LICENSE-APACHE", "LICENSE-MIT"].iter().any(|name| path.ends_with(name))
 }
@@ -135,7 +154,8 @@ fn build(project: &Project) -> Outcome<Build> {
         // Protos are many files, so headers name their folder.
         return Ok(build.shown(shown(&project.folder)));
     }
-    // A published crate keeps the interface with which it was released. Others have the one that new users get.
+    // A published crate keeps the interface with which it was released. Others have the one that
+    // new users get.
     let build = if project.package.is_some() { build } else { build.interface(Interface::V2) };
     let document = build.inputs().remove(0);
     Ok(build.shown(shown(&document)))

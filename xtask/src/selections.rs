@@ -1,7 +1,7 @@
 //! Checks packages with only the features that they select themselves.
 //!
-//! Cargo unites the features of all packages of a command. So the whole workspace can compile while one of its packages
-//! lacks a feature, and fails for the user who builds only that one.
+//! Cargo unites the features of all packages of a command. So the whole workspace can compile while
+//! one of its packages lacks a feature, and fails for the user who builds only that one.
 
 use serde_json::Value;
 
@@ -14,13 +14,15 @@ const INSTALLED_COMMAND: &[&str] = &["--package", "counterpart-cli"];
 /// Saves compiling macros and C libraries for each selection; see its documentation.
 const SHARED_MACROS: [&str; 2] = ["--package", "xtask-macro-features"];
 
-/// `cargo xtask check-readme`. The other commands of the README, `demo` and `test`, run as they are.
+/// `cargo xtask check-readme`. The other commands of the README, `demo` and `test`, run as they
+/// are.
 pub(crate) fn check_readme() -> Outcome {
     let selections = up::SELECTIONS.into_iter().chain([INSTALLED_COMMAND]);
     check_all(selections.map(|selection| selection.iter().copied().map(str::to_owned).collect()))
 }
 
-/// Checks each package alone: with its default features, without them, and with each single feature.
+/// Checks each package alone: with its default features, without them, and with each single
+/// feature.
 pub(crate) fn check_each_package() -> Outcome {
     check_all(workspace::packages()?.iter().flat_map(selections_of))
 }
@@ -47,7 +49,10 @@ fn check_all(selections: impl Iterator<Item = Vec<String>>) -> Outcome {
     for selection in selections {
         println!("cargo check {}", selection.join(" "));
         failures.extend(
-            workspace::run(cargo().args(["check", "--locked", "--quiet"]).args(selection).args(SHARED_MACROS)).err(),
+            workspace::run(
+                cargo().args(["check", "--locked", "--quiet"]).args(selection).args(SHARED_MACROS),
+            )
+            .err(),
         );
     }
     if failures.is_empty() { Ok(()) } else { Err(failures.join("\n")) }
@@ -62,9 +67,13 @@ mod tests {
     #[test]
     fn a_package_is_selected_with_default_features_with_none_and_with_each() {
         let package = json!({ "name": "a", "features": { "default": ["tls"], "tls": [] } });
-        let lines: Vec<String> = selections_of(&package).iter().map(|words| words.join(" ")).collect();
-        let expected =
-            ["--package a", "--package a --no-default-features", "--package a --no-default-features --features tls"];
+        let lines: Vec<String> =
+            selections_of(&package).iter().map(|words| words.join(" ")).collect();
+        let expected = [
+            "--package a",
+            "--package a --no-default-features",
+            "--package a --no-default-features --features tls",
+        ];
         assert_eq!(lines, expected);
     }
 
@@ -72,7 +81,8 @@ mod tests {
     fn each_command_of_the_readme_is_checked() {
         let readme = std::fs::read_to_string(workspace::root().join("README.md")).unwrap();
         assert_eq!(readme.matches("`cargo xtask up ").count(), up::SELECTIONS.len());
-        let mut installations = readme.lines().filter(|line| line.starts_with("cargo install ")).peekable();
+        let mut installations =
+            readme.lines().filter(|line| line.starts_with("cargo install ")).peekable();
         assert!(installations.peek().is_some());
         assert!(installations.all(|line| line.ends_with(INSTALLED_COMMAND[1])));
     }

@@ -1,4 +1,5 @@
-//! `cargo xtask soak`: runs in full what other runs only sample, then repeats the tests that stop or overload a service.
+//! `cargo xtask soak`: runs in full what other runs only sample, then repeats the tests that stop
+//! or overload a service.
 
 use std::time::{Duration, Instant};
 
@@ -39,7 +40,12 @@ impl Campaign {
 /// `cargo xtask soak`
 pub(crate) fn run(arguments: &Arguments) -> Outcome {
     let variables = [("COUNTERPART_SOAK", "1".into())].into();
-    test::run(&test::Arguments { all: true, part: arguments.part, variables, ..test::Arguments::default() })?;
+    test::run(&test::Arguments {
+        all: true,
+        part: arguments.part,
+        variables,
+        ..test::Arguments::default()
+    })?;
 
     let parts = arguments.part.as_ref().map_or(Part::value_variants(), std::slice::from_ref);
     parts.iter().try_for_each(|part| repeat(*part, Duration::from_mins(arguments.minutes)))
@@ -55,7 +61,8 @@ fn repeat(part: Part, least_time: Duration) -> Outcome {
         tests.variables.insert("COUNTERPART_SEED", rounds.to_string().into());
         for filter in filters {
             tests.filter = Some((*filter).to_owned());
-            test::run(&tests).map_err(|error| format!("{error}\nwith COUNTERPART_SEED={rounds}"))?;
+            test::run(&tests)
+                .map_err(|error| format!("{error}\nwith COUNTERPART_SEED={rounds}"))?;
         }
         rounds += 1;
         println!("{rounds} rounds passed in {} minutes", begun.elapsed().as_secs() / 60);

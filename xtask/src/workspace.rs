@@ -11,47 +11,60 @@ pub(crate) type Outcome<T = ()> = Result<T, String>;
 /// The variable with the folder of programs that `cargo xtask test` has built.
 pub(crate) const PROGRAMS: &str = "COUNTERPART_PROGRAMS";
 
-/// The root of the repository. Tests that change a contract work on a copy, which `COUNTERPART_ROOT` names.
+/// The root of the repository. Tests that change a contract work on a copy, which
+/// `COUNTERPART_ROOT` names.
 pub(crate) fn root() -> PathBuf {
     if let Some(root) = std::env::var_os("COUNTERPART_ROOT") {
         return root.into();
     }
-    Path::new(env!("CARGO_MANIFEST_DIR")).parent().expect("xtask is a folder of the repository").to_owned()
+    Path::new(env!("CARGO_MANIFEST_DIR"))
+        .parent()
+        .expect("xtask is a folder of the repository")
+        .to_owned()
 }
 
 /// Runs a command in the root of the repository.
 pub(crate) fn run(command: &mut Command) -> Outcome {
     let shown = shown(command);
-    let status =
-        command.current_dir(root()).status().map_err(|error| format!("`{shown}` cannot be started: {error}"))?;
+    let status = command
+        .current_dir(root())
+        .status()
+        .map_err(|error| format!("`{shown}` cannot be started: {error}"))?;
     if status.success() { Ok(()) } else { Err(format!("`{shown}` failed")) }
 }
 
 /// Runs a command in the root of the repository and returns its standard output.
 pub(crate) fn output(command: &mut Command) -> Outcome<String> {
     let shown = shown(command);
-    let output =
-        command.current_dir(root()).output().map_err(|error| format!("`{shown}` cannot be started: {error}"))?;
+    let output = command
+        .current_dir(root())
+        .output()
+        .map_err(|error| format!("`{shown}` cannot be started: {error}"))?;
     if !output.status.success() {
         return Err(format!("`{shown}` failed:\n{}", String::from_utf8_lossy(&output.stderr)));
     }
-    String::from_utf8(output.stdout).map_err(|_| format!("`{shown}` printed something that is not UTF-8"))
+    String::from_utf8(output.stdout)
+        .map_err(|_| format!("`{shown}` printed something that is not UTF-8"))
 }
 
 /// The cargo that runs this program.
 pub(crate) fn cargo() -> Command {
     let mut command = Command::new(std::env::var_os("CARGO").unwrap_or_else(|| "cargo".into()));
-    // These variables describe this package. The build script of `ring` watches them, so alternating between `cargo` and
-    // `cargo xtask` would compile it and all of its dependents again.
+    // These variables describe this package. The build script of `ring` watches them, so
+    // alternating between `cargo` and `cargo xtask` would compile it and all of its dependents
+    // again.
     for (name, _) in std::env::vars_os() {
-        if name.to_str().is_some_and(|name| name.starts_with("CARGO_PKG_") || name.starts_with("CARGO_MANIFEST_")) {
+        if name.to_str().is_some_and(|name| {
+            name.starts_with("CARGO_PKG_") || name.starts_with("CARGO_MANIFEST_")
+        }) {
             command.env_remove(name);
         }
     }
     command
 }
 
-/// Cargo for generated crates outside the workspace, with the target folder and the profile that the tests use for them.
+/// Cargo for generated crates outside the workspace, with the target folder and the profile that
+/// the tests use for them.
 pub(crate) fn nested_cargo() -> Command {
     let mut command = cargo();
     command.env("CARGO_TARGET_DIR", target().join("generated-crates"));
@@ -74,15 +87,20 @@ pub(crate) fn packages() -> Outcome<Vec<Value>> {
 
 pub(crate) fn packages_in(workspace: &Path) -> Outcome<Vec<Value>> {
     let manifest = workspace.join("Cargo.toml");
-    let text =
-        output(cargo().args(["metadata", "--no-deps", "--format-version", "1", "--manifest-path"]).arg(manifest))?;
-    let metadata: Value = serde_json::from_str(&text).map_err(|error| format!("`cargo metadata`: {error}"))?;
+    let text = output(
+        cargo()
+            .args(["metadata", "--no-deps", "--format-version", "1", "--manifest-path"])
+            .arg(manifest),
+    )?;
+    let metadata: Value =
+        serde_json::from_str(&text).map_err(|error| format!("`cargo metadata`: {error}"))?;
     Ok(metadata["packages"].as_array().cloned().unwrap_or_default())
 }
 
 /// The target directory.
 pub(crate) fn target() -> PathBuf {
-    std::env::var_os("CARGO_TARGET_DIR").map_or_else(|| root().join("target"), |path| root().join(path))
+    std::env::var_os("CARGO_TARGET_DIR")
+        .map_or_else(|| root().join("target"), |path| root().join(path))
 }
 
 fn shown(command: &Command) -> String {
@@ -98,7 +116,10 @@ pub(crate) fn files(folder: &Path, extension: &str) -> Vec<PathBuf> {
         for entry in std::fs::read_dir(&folder).into_iter().flatten().flatten() {
             let path = entry.path();
             if entry.file_type().is_ok_and(|kind| kind.is_dir()) {
-                if !matches!(path.file_name().and_then(|name| name.to_str()), Some("target" | ".git")) {
+                if !matches!(
+                    path.file_name().and_then(|name| name.to_str()),
+                    Some("target" | ".git")
+                ) {
                     open.push(path);
                 }
             } else if path.extension().is_some_and(|found| found == extension) {

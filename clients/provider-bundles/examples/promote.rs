@@ -1,6 +1,7 @@
 //! Creates a bundle with three Clouds, publishes a second version, and moves all Clouds to it.
 //!
-//! Start a server with `cargo xtask up provider-bundles`, and run this with the token that it prints for `ada`:
+//! Start a server with `cargo xtask up provider-bundles`, and run this with the token that it
+//! prints for `ada`:
 //!
 //! ```sh
 //! TOKEN=… cargo run -p portal --example promote
@@ -11,8 +12,9 @@ use indicatif::{ProgressBar, ProgressStyle};
 use portal::{Portal, TargetVersion};
 use provider_bundles::operations::PatchProviderBundleRequest;
 use provider_bundles::types::{
-    CloudCreateRequest, CloudProvider, CloudProviderPackage, DisplayName, PackageSource, PackageVersion,
-    ProviderBundleCreateRequest, ProviderBundlePatchRequest, ProviderConfigApiVersion, ProviderPackages, Slug,
+    CloudCreateRequest, CloudProvider, CloudProviderPackage, DisplayName, PackageSource,
+    PackageVersion, ProviderBundleCreateRequest, ProviderBundlePatchRequest,
+    ProviderConfigApiVersion, ProviderPackages, Slug,
 };
 use std::error::Error;
 use std::time::{SystemTime, UNIX_EPOCH};
@@ -20,8 +22,9 @@ use std::time::{SystemTime, UNIX_EPOCH};
 #[tokio::main]
 async fn main() -> Result<(), Box<dyn Error>> {
     let address = std::env::var("ADDRESS").unwrap_or_else(|_| "http://127.0.0.1:8080".to_owned());
-    let token = std::env::var("TOKEN")
-        .map_err(|_| "TOKEN has to hold a token, such as `cargo xtask up provider-bundles` prints")?;
+    let token = std::env::var("TOKEN").map_err(
+        |_| "TOKEN has to hold a token, such as `cargo xtask up provider-bundles` prints",
+    )?;
     let portal = Portal::connect(ReqwestTransport::new(address), token);
 
     // A bundle defines which packages are installed. `create_bundle` waits until it can be read.
@@ -50,7 +53,11 @@ async fn main() -> Result<(), Box<dyn Error>> {
                 provider_config_api_version: None,
             })
             .await?;
-        println!("Cloud {} pins version {:?}", cloud.slug.as_str(), cloud.provider_bundle_version.map(|v| *v.get()));
+        println!(
+            "Cloud {} pins version {:?}",
+            cloud.slug.as_str(),
+            cloud.provider_bundle_version.map(|v| *v.get())
+        );
     }
 
     // Publishing a new version does not affect existing Clouds.
@@ -59,10 +66,14 @@ async fn main() -> Result<(), Box<dyn Error>> {
         provider_packages: Some(packages("v1.21.0")?),
         provider_config_api_version: None,
     };
-    portal.client().patch_provider_bundle(&PatchProviderBundleRequest { id: bundle.id, body: body.into() }).await?;
+    portal
+        .client()
+        .patch_provider_bundle(&PatchProviderBundleRequest { id: bundle.id, body: body.into() })
+        .await?;
 
     // Promotion moves the Clouds to the new version, and reports the result for each.
-    let bar = ProgressBar::new(0).with_style(ProgressStyle::with_template("promoting {bar:30} {pos}/{len}")?);
+    let bar = ProgressBar::new(0)
+        .with_style(ProgressStyle::with_template("promoting {bar:30} {pos}/{len}")?);
     let report = portal
         .promote_all(bundle.id, TargetVersion::Latest, |progress| {
             bar.set_length(progress.all as u64);

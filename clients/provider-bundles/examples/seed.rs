@@ -1,15 +1,15 @@
 //! Fills an empty service with sample data: three bundles with several versions, and four Clouds.
 //!
-//! `cargo xtask up provider-bundles` runs this on a new database. It prints the relationships that give `linus` access to some of the
-//! data, in the format of the relationships file.
+//! `cargo xtask up provider-bundles` runs this on a new database. It prints the relationships that
+//! give `linus` access to some of the data, in the format of the relationships file.
 
 use counterpart::client::ReqwestTransport;
 use portal::Portal;
 use provider_bundles::operations::{PatchProviderBundleRequest, PatchProviderBundleResponse};
 use provider_bundles::types::{
-    CloudCreateRequest, CloudProvider, CloudProviderPackage, CloudResponse, DisplayName, PackageSource, PackageVersion,
-    ProviderBundleCreateRequest, ProviderBundlePatchRequest, ProviderBundleResponse, ProviderConfigApiVersion,
-    ProviderPackages, Slug, VersionNumber,
+    CloudCreateRequest, CloudProvider, CloudProviderPackage, CloudResponse, DisplayName,
+    PackageSource, PackageVersion, ProviderBundleCreateRequest, ProviderBundlePatchRequest,
+    ProviderBundleResponse, ProviderConfigApiVersion, ProviderPackages, Slug, VersionNumber,
 };
 use std::error::Error;
 
@@ -18,13 +18,29 @@ type Outcome<T> = Result<T, Box<dyn Error>>;
 #[tokio::main]
 async fn main() -> Outcome<()> {
     let address = std::env::var("ADDRESS").unwrap_or_else(|_| "http://127.0.0.1:8080".to_owned());
-    let token = std::env::var("TOKEN").map_err(|_| "TOKEN has to hold a token of a platform administrator")?;
+    let token = std::env::var("TOKEN")
+        .map_err(|_| "TOKEN has to hold a token of a platform administrator")?;
     let portal = Portal::connect(ReqwestTransport::new(address), token);
 
-    let aws = bundle(&portal, "aws-eu", "AWS, European regions", CloudProvider::Aws, "aws.upbound.io/v1beta1").await?;
+    let aws = bundle(
+        &portal,
+        "aws-eu",
+        "AWS, European regions",
+        CloudProvider::Aws,
+        "aws.upbound.io/v1beta1",
+    )
+    .await?;
     publish(&portal, &aws, &["provider-aws-ec2", "provider-aws-s3"], "v1.21.0").await?;
-    publish(&portal, &aws, &["provider-aws-ec2", "provider-aws-rds", "provider-aws-s3"], "v1.21.1").await?;
-    let gcp = bundle(&portal, "gcp-core", "Google Cloud, core", CloudProvider::Gcp, "gcp.upbound.io/v1beta1").await?;
+    publish(&portal, &aws, &["provider-aws-ec2", "provider-aws-rds", "provider-aws-s3"], "v1.21.1")
+        .await?;
+    let gcp = bundle(
+        &portal,
+        "gcp-core",
+        "Google Cloud, core",
+        CloudProvider::Gcp,
+        "gcp.upbound.io/v1beta1",
+    )
+    .await?;
     publish(&portal, &gcp, &["provider-gcp-compute", "provider-gcp-storage"], "v1.12.0").await?;
     bundle(
         &portal,
@@ -74,7 +90,8 @@ async fn publish(
         provider_config_api_version: None,
     };
     let request = PatchProviderBundleRequest { id: bundle.id, body: body.into() };
-    let PatchProviderBundleResponse::Ok(bundle) = portal.client().patch_provider_bundle(&request).await?;
+    let PatchProviderBundleResponse::Ok(bundle) =
+        portal.client().patch_provider_bundle(&request).await?;
     Ok(bundle)
 }
 
@@ -107,7 +124,9 @@ async fn cloud_without_bundle(portal: &Portal, slug: &str, name: &str) -> Outcom
         provider_bundle_id: None,
         provider_bundle_version: None,
         provider_packages: Some(packages(&["provider-openstack"], "v0.6.1")?),
-        provider_config_api_version: Some(ProviderConfigApiVersion::new("openstack.crossplane.io/v1alpha1")?),
+        provider_config_api_version: Some(ProviderConfigApiVersion::new(
+            "openstack.crossplane.io/v1alpha1",
+        )?),
     };
     Ok(portal.create_cloud(body).await?)
 }

@@ -3,11 +3,13 @@
 use crate::Portal;
 use counterpart::client::CallError;
 use provider_bundles::operations::{
-    CreateCloudError, CreateCloudRequest, CreateCloudResponse, CreateProviderBundleError, CreateProviderBundleRequest,
-    CreateProviderBundleResponse, GetCloudError, GetCloudRequest, GetCloudResponse, GetProviderBundleError,
-    GetProviderBundleRequest, GetProviderBundleResponse,
+    CreateCloudError, CreateCloudRequest, CreateCloudResponse, CreateProviderBundleError,
+    CreateProviderBundleRequest, CreateProviderBundleResponse, GetCloudError, GetCloudRequest,
+    GetCloudResponse, GetProviderBundleError, GetProviderBundleRequest, GetProviderBundleResponse,
 };
-use provider_bundles::types::{CloudCreateRequest, CloudResponse, ProviderBundleCreateRequest, ProviderBundleResponse};
+use provider_bundles::types::{
+    CloudCreateRequest, CloudResponse, ProviderBundleCreateRequest, ProviderBundleResponse,
+};
 use std::fmt;
 
 /// Why a new bundle or Cloud cannot be used yet.
@@ -26,7 +28,9 @@ impl<T, C: fmt::Display, G: fmt::Display> fmt::Display for CreateError<T, C, G> 
         match self {
             Self::Create(error) => write!(f, "creation failed: {error}"),
             Self::Read { error, .. } => write!(f, "created, but cannot be read: {error}"),
-            Self::NotReadable(_) => f.write_str("created, but the caller did not get access in time"),
+            Self::NotReadable(_) => {
+                f.write_str("created, but the caller did not get access in time")
+            }
         }
     }
 }
@@ -51,9 +55,14 @@ impl Portal {
             .map_err(CreateError::Create)?;
         let mut wait = self.retry.begin();
         loop {
-            match self.client.get_provider_bundle(&GetProviderBundleRequest { id: created.id }).await {
+            match self
+                .client
+                .get_provider_bundle(&GetProviderBundleRequest { id: created.id })
+                .await
+            {
                 Ok(GetProviderBundleResponse::Ok(bundle)) => return Ok(bundle),
-                Err(CallError::Problem(GetProviderBundleError::PermissionDenied(_))) if wait.pause().await => {}
+                Err(CallError::Problem(GetProviderBundleError::PermissionDenied(_)))
+                    if wait.pause().await => {}
                 Err(CallError::Problem(GetProviderBundleError::PermissionDenied(_))) => {
                     return Err(CreateError::NotReadable(Box::new(created)));
                 }
@@ -67,13 +76,17 @@ impl Portal {
         &self,
         body: CloudCreateRequest,
     ) -> Result<CloudResponse, CreateError<CloudResponse, CreateCloudError, GetCloudError>> {
-        let CreateCloudResponse::Created { location: _, body: created } =
-            self.client.create_cloud(&CreateCloudRequest { body }).await.map_err(CreateError::Create)?;
+        let CreateCloudResponse::Created { location: _, body: created } = self
+            .client
+            .create_cloud(&CreateCloudRequest { body })
+            .await
+            .map_err(CreateError::Create)?;
         let mut wait = self.retry.begin();
         loop {
             match self.client.get_cloud(&GetCloudRequest { id: created.id }).await {
                 Ok(GetCloudResponse::Ok(cloud)) => return Ok(cloud),
-                Err(CallError::Problem(GetCloudError::PermissionDenied(_))) if wait.pause().await => {}
+                Err(CallError::Problem(GetCloudError::PermissionDenied(_)))
+                    if wait.pause().await => {}
                 Err(CallError::Problem(GetCloudError::PermissionDenied(_))) => {
                     return Err(CreateError::NotReadable(Box::new(created)));
                 }

@@ -30,11 +30,17 @@ impl fmt::Display for PortalError {
             Self::GetCloud(error) => write!(f, "cannot read the Cloud: {error}"),
             Self::ListBundles(error) => write!(f, "cannot list the bundles: {error}"),
             Self::ListClouds(error) => write!(f, "cannot list the Clouds: {error}"),
-            Self::ListBundleClouds(error) => write!(f, "cannot list the Clouds of the bundle: {error}"),
-            Self::ListBundleVersions(error) => write!(f, "cannot list the versions of the bundle: {error}"),
+            Self::ListBundleClouds(error) => {
+                write!(f, "cannot list the Clouds of the bundle: {error}")
+            }
+            Self::ListBundleVersions(error) => {
+                write!(f, "cannot list the versions of the bundle: {error}")
+            }
             Self::PatchCloud(error) => write!(f, "cannot change the Cloud: {error}"),
             Self::BundleChanged => f.write_str("the Cloud no longer uses the bundle"),
-            Self::Panicked => f.write_str("promoting the Cloud panicked; whether it was changed is unknown"),
+            Self::Panicked => {
+                f.write_str("promoting the Cloud panicked; whether it was changed is unknown")
+            }
         }
     }
 }

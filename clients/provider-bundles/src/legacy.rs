@@ -52,7 +52,10 @@ impl Portal {
 
     #[doc(hidden)]
     #[deprecated = "use `bundle_clouds`"]
-    pub async fn roster(&self, bundle: ProviderBundleId) -> Result<Vec<ProviderBundleCloudRef>, PortalError> {
+    pub async fn roster(
+        &self,
+        bundle: ProviderBundleId,
+    ) -> Result<Vec<ProviderBundleCloudRef>, PortalError> {
         self.bundle_clouds(bundle).await
     }
 }

@@ -2,9 +2,11 @@
 //!
 //! The generated [`Client`] has one method per operation. A [`Portal`] combines them:
 //!
-//! - [`Portal::create_bundle`] waits until the new bundle can be read, since access is granted a moment after its creation.
+//! - [`Portal::create_bundle`] waits until the new bundle can be read, since access is granted a
+//!   moment after its creation.
 //! - [`Portal::bundles`] and the other lists return all pages.
-//! - [`Portal::promote_all`] moves all Clouds of a bundle to another version, and reports the result for each.
+//! - [`Portal::promote_all`] moves all Clouds of a bundle to another version, and reports the
+//!   result for each.
 //!
 //! ```no_run
 //! # async fn example(transport: impl counterpart::client::Transport + 'static) -> Result<(), Box<dyn std::error::Error>> {
@@ -56,7 +58,8 @@ impl Portal {
     pub fn with_client(client: Client) -> Self {
         Self { client, retry: RetryPolicy::default(), concurrency: 4 }
     }
-    /// Sets how long the portal waits for access to new records, and how often it repeats lost races.
+    /// Sets how long the portal waits for access to new records, and how often it repeats lost
+    /// races.
     #[must_use]
     pub fn with_retry(self, retry: RetryPolicy) -> Self {
         Self { retry, ..self }

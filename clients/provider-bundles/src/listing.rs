@@ -2,16 +2,19 @@
 
 use crate::{Portal, PortalError};
 use provider_bundles::operations::{
-    ListCloudsRequest, ListProviderBundleCloudsRequest, ListProviderBundleVersionsRequest, ListProviderBundlesRequest,
+    ListCloudsRequest, ListProviderBundleCloudsRequest, ListProviderBundleVersionsRequest,
+    ListProviderBundlesRequest,
 };
 use provider_bundles::types::{
-    CloudResponse, ProviderBundleCloudRef, ProviderBundleId, ProviderBundleResponse, ProviderBundleVersion,
+    CloudResponse, ProviderBundleCloudRef, ProviderBundleId, ProviderBundleResponse,
+    ProviderBundleVersion,
 };
 
 /// The maximum page size of the contract.
 const PAGE: u32 = 200;
 
-/// Collects all pages. If one fails, the result is an error, since an incomplete list looks like a complete one.
+/// Collects all pages. If one fails, the result is an error, since an incomplete list looks like a
+/// complete one.
 macro_rules! gather {
     ($pages:expr) => {{
         let mut pages = $pages;
@@ -35,12 +38,18 @@ impl Portal {
         gather!(self.client.list_clouds_pages(request))
     }
     /// All versions of a bundle, newest first.
-    pub async fn versions(&self, id: ProviderBundleId) -> Result<Vec<ProviderBundleVersion>, PortalError> {
+    pub async fn versions(
+        &self,
+        id: ProviderBundleId,
+    ) -> Result<Vec<ProviderBundleVersion>, PortalError> {
         let request = ListProviderBundleVersionsRequest { id, limit: Some(PAGE), cursor: None };
         gather!(self.client.list_provider_bundle_versions_pages(request))
     }
     /// All Clouds that use a bundle, by id.
-    pub async fn bundle_clouds(&self, id: ProviderBundleId) -> Result<Vec<ProviderBundleCloudRef>, PortalError> {
+    pub async fn bundle_clouds(
+        &self,
+        id: ProviderBundleId,
+    ) -> Result<Vec<ProviderBundleCloudRef>, PortalError> {
         let request = ListProviderBundleCloudsRequest { id, limit: Some(PAGE), cursor: None };
         gather!(self.client.list_provider_bundle_clouds_pages(request))
     }

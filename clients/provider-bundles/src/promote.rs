@@ -4,11 +4,12 @@ use crate::report::{CloudResult, Progress, Promotion, Report};
 use crate::{Portal, PortalError};
 use counterpart::client::CallError;
 use provider_bundles::operations::{
-    GetCloudRequest, GetCloudResponse, GetProviderBundleRequest, GetProviderBundleResponse, PatchCloudError,
-    PatchCloudRequest, PatchCloudResponse,
+    GetCloudRequest, GetCloudResponse, GetProviderBundleRequest, GetProviderBundleResponse,
+    PatchCloudError, PatchCloudRequest, PatchCloudResponse,
 };
 use provider_bundles::types::{
-    CloudId, CloudPatchRequest, CloudResponse, ProviderBundleCloudRef, ProviderBundleId, VersionNumber,
+    CloudId, CloudPatchRequest, CloudResponse, ProviderBundleCloudRef, ProviderBundleId,
+    VersionNumber,
 };
 use std::collections::HashMap;
 use tokio::task::JoinSet;
@@ -32,15 +33,22 @@ impl Portal {
     /// Moves a Cloud to another version of its bundle. A Cloud that already uses it is not changed.
     ///
     /// If another change of the Cloud is faster, the call is repeated with its current state.
-    pub async fn promote(&self, cloud: CloudId, to: TargetVersion) -> Result<Promotion, PortalError> {
-        let Some(pinned) = self.pinned_version(cloud).await? else { return Err(PortalError::BundleChanged) };
+    pub async fn promote(
+        &self,
+        cloud: CloudId,
+        to: TargetVersion,
+    ) -> Result<Promotion, PortalError> {
+        let Some(pinned) = self.pinned_version(cloud).await? else {
+            return Err(PortalError::BundleChanged);
+        };
         let version = self.resolve(pinned.bundle, to).await?;
         self.move_pin(pinned, version).await
     }
 
     /// Moves all Clouds of a bundle to another version, and reports the result for each.
     ///
-    /// A failure does not stop the others. `progress` is called once at the start, and after each Cloud.
+    /// A failure does not stop the others. `progress` is called once at the start, and after each
+    /// Cloud.
     pub async fn promote_all(
         &self,
         bundle: ProviderBundleId,
@@ -57,14 +65,23 @@ impl Portal {
                 && let Some(row) = clouds.next()
             {
                 let names = (row.cloud_id, row.slug.clone());
-                under_way.insert(tasks.spawn(self.clone().promote_row(bundle, row, version)).id(), names);
+                under_way.insert(
+                    tasks.spawn(self.clone().promote_row(bundle, row, version)).id(),
+                    names,
+                );
             }
-            let Some(joined) = tasks.join_next_with_id().await else { return Ok(Report { bundle, version, results }) };
+            let Some(joined) = tasks.join_next_with_id().await else {
+                return Ok(Report { bundle, version, results });
+            };
             let (id, outcome) = match joined {
                 Ok((id, outcome)) => (id, outcome),
                 Err(panicked) => (panicked.id(), Err(PortalError::Panicked)),
             };
-            results.extend(under_way.remove(&id).map(|(cloud, slug)| CloudResult { cloud, slug, outcome }));
+            results.extend(under_way.remove(&id).map(|(cloud, slug)| CloudResult {
+                cloud,
+                slug,
+                outcome,
+            }));
             progress(Progress { done: results.len(), all });
         }
     }
@@ -75,12 +92,20 @@ impl Portal {
         row: ProviderBundleCloudRef,
         to: VersionNumber,
     ) -> Result<Promotion, PortalError> {
-        let ProviderBundleCloudRef { cloud_id: cloud, slug: _, display_name: _, provider_bundle_version: version } =
-            row;
+        let ProviderBundleCloudRef {
+            cloud_id: cloud,
+            slug: _,
+            display_name: _,
+            provider_bundle_version: version,
+        } = row;
         self.move_pin(PinnedVersion { cloud, bundle, version }, to).await
     }
 
-    async fn move_pin(&self, mut pinned: PinnedVersion, to: VersionNumber) -> Result<Promotion, PortalError> {
+    async fn move_pin(
+        &self,
+        mut pinned: PinnedVersion,
+        to: VersionNumber,
+    ) -> Result<Promotion, PortalError> {
         let mut wait = self.retry.begin();
         loop {
             let from = pinned.version;
@@ -110,18 +135,28 @@ impl Portal {
 
     /// The current version of a Cloud, or `None` if it has its own declaration.
     async fn pinned_version(&self, cloud: CloudId) -> Result<Option<PinnedVersion>, PortalError> {
-        let GetCloudResponse::Ok(CloudResponse { id, provider_bundle_id, provider_bundle_version, .. }) =
-            self.client.get_cloud(&GetCloudRequest { id: cloud }).await?;
+        let GetCloudResponse::Ok(CloudResponse {
+            id,
+            provider_bundle_id,
+            provider_bundle_version,
+            ..
+        }) = self.client.get_cloud(&GetCloudRequest { id: cloud }).await?;
         let pin = provider_bundle_id.zip(provider_bundle_version);
         Ok(pin.map(|(bundle, version)| PinnedVersion { cloud: id, bundle, version }))
     }
 
-    async fn resolve(&self, bundle: ProviderBundleId, to: TargetVersion) -> Result<VersionNumber, PortalError> {
+    async fn resolve(
+        &self,
+        bundle: ProviderBundleId,
+        to: TargetVersion,
+    ) -> Result<VersionNumber, PortalError> {
         match to {
             TargetVersion::Version(version) => Ok(version),
             TargetVersion::Latest => {
-                let GetProviderBundleResponse::Ok(bundle) =
-                    self.client.get_provider_bundle(&GetProviderBundleRequest { id: bundle }).await?;
+                let GetProviderBundleResponse::Ok(bundle) = self
+                    .client
+                    .get_provider_bundle(&GetProviderBundleRequest { id: bundle })
+                    .await?;
                 Ok(bundle.latest_version)
             }
         }

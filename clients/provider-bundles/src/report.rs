@@ -43,11 +43,17 @@ pub struct Report {
 impl Report {
     /// Number of Clouds that were moved.
     pub fn moved(&self) -> usize {
-        self.results.iter().filter(|result| matches!(result.outcome, Ok(Promotion::Moved { .. }))).count()
+        self.results
+            .iter()
+            .filter(|result| matches!(result.outcome, Ok(Promotion::Moved { .. })))
+            .count()
     }
     /// Number of Clouds that already used the version.
     pub fn unchanged(&self) -> usize {
-        self.results.iter().filter(|result| matches!(result.outcome, Ok(Promotion::Unchanged(_)))).count()
+        self.results
+            .iter()
+            .filter(|result| matches!(result.outcome, Ok(Promotion::Unchanged(_))))
+            .count()
     }
     pub fn failed(&self) -> impl Iterator<Item = (&CloudResult, &PortalError)> {
         self.results.iter().filter_map(|result| Some((result, result.outcome.as_ref().err()?)))
@@ -58,11 +64,18 @@ impl fmt::Display for Report {
     fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
         let failed = self.failed().count();
         let version = self.version.get();
-        write!(f, "version {version}: {} moved, {} unchanged, {failed} failed", self.moved(), self.unchanged())?;
+        write!(
+            f,
+            "version {version}: {} moved, {} unchanged, {failed} failed",
+            self.moved(),
+            self.unchanged()
+        )?;
         for result in &self.results {
             let slug = result.slug.as_str();
             match &result.outcome {
-                Ok(Promotion::Moved { from, to }) => write!(f, "\n  {slug}: {} -> {}", from.get(), to.get())?,
+                Ok(Promotion::Moved { from, to }) => {
+                    write!(f, "\n  {slug}: {} -> {}", from.get(), to.get())?
+                }
                 Ok(Promotion::Unchanged(_)) => write!(f, "\n  {slug}: unchanged")?,
                 Err(error) => write!(f, "\n  {slug}: {error}")?,
             }

@@ -5,7 +5,8 @@ use tokio::time::{Instant, sleep};
 
 /// When a call is repeated.
 ///
-/// Access to a new bundle is granted by a background task of the service, so the first reads may be denied.
+/// Access to a new bundle is granted by a background task of the service, so the first reads may be
+/// denied.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
 pub struct RetryPolicy {
     /// The pause before the first repetition. It doubles each time.

@@ -7,7 +7,8 @@ use counterpart_provider_bundles_tests::service::{Fault, World, attached, bundle
 use portal::{CreateError, Portal, PortalError, Promotion, RetryPolicy, TargetVersion};
 use provider_bundles::types::{
     CloudId, CloudProvider, CloudProviderPackage, DisplayName, PackageSource, PackageVersion,
-    ProviderBundleCreateRequest, ProviderBundleId, ProviderConfigApiVersion, ProviderPackages, Slug, VersionNumber,
+    ProviderBundleCreateRequest, ProviderBundleId, ProviderConfigApiVersion, ProviderPackages,
+    Slug, VersionNumber,
 };
 use serde_json::json;
 use std::sync::Arc;
@@ -23,7 +24,11 @@ fn impatient(world: &World, who: &str) -> Portal {
 }
 
 fn with_timeout(world: &World, who: &str, timeout: Duration) -> Portal {
-    let retry = RetryPolicy { first_pause: Duration::from_millis(5), max_pause: Duration::from_millis(20), timeout };
+    let retry = RetryPolicy {
+        first_pause: Duration::from_millis(5),
+        max_pause: Duration::from_millis(20),
+        timeout,
+    };
     Portal::connect(world.service.clone(), world.people.token(who)).with_retry(retry)
 }
 
@@ -56,8 +61,14 @@ async fn with_clouds(world: &World, clouds: &[&str]) -> (ProviderBundleId, Vec<C
     }
     world.drain().await;
     let target = format!("/v1/provider-bundles/{id}");
-    let patched =
-        world.ask("ada", "PATCH", &target, json!({ "provider_config_api_version": "aws.example.com/v2" })).await;
+    let patched = world
+        .ask(
+            "ada",
+            "PATCH",
+            &target,
+            json!({ "provider_config_api_version": "aws.example.com/v2" }),
+        )
+        .await;
     assert_eq!(patched.status(), 200);
     (ProviderBundleId::new(uuid(&id)).unwrap(), ids)
 }
@@ -88,11 +99,14 @@ async fn create_waits_until_the_bundle_can_be_read() {
 #[tokio::test]
 async fn create_returns_the_bundle_even_if_access_is_never_granted() {
     let world = World::new().await;
-    let Err(CreateError::NotReadable(created)) = impatient(&world, "ada").create_bundle(request("first")).await else {
+    let Err(CreateError::NotReadable(created)) =
+        impatient(&world, "ada").create_bundle(request("first")).await
+    else {
         panic!("no access was granted in this test")
     };
     assert_eq!(created.slug.as_str(), "first");
-    let Err(CreateError::Create(_)) = portal(&world, "eve").create_bundle(request("second")).await else {
+    let Err(CreateError::Create(_)) = portal(&world, "eve").create_bundle(request("second")).await
+    else {
         panic!("eve may not create anything")
     };
 }
@@ -106,11 +120,19 @@ async fn lists_contain_all_pages() {
     world.drain().await;
     let (id, clouds) = with_clouds(&world, &["one", "two"]).await;
     let portal = portal(&world, "ada");
-    let slugs: Vec<_> = portal.bundles().await.unwrap().into_iter().map(|bundle| bundle.slug.into_inner()).collect();
+    let slugs: Vec<_> = portal
+        .bundles()
+        .await
+        .unwrap()
+        .into_iter()
+        .map(|bundle| bundle.slug.into_inner())
+        .collect();
     assert_eq!(slugs, ["a", "b", "c", "shared"]);
-    let versions: Vec<_> = portal.versions(id).await.unwrap().iter().map(|version| *version.version.get()).collect();
+    let versions: Vec<_> =
+        portal.versions(id).await.unwrap().iter().map(|version| *version.version.get()).collect();
     assert_eq!(versions, [2, 1]);
-    let listed: Vec<_> = portal.bundle_clouds(id).await.unwrap().iter().map(|row| row.cloud_id).collect();
+    let listed: Vec<_> =
+        portal.bundle_clouds(id).await.unwrap().iter().map(|row| row.cloud_id).collect();
     assert_eq!(listed, clouds);
     assert_eq!(portal.clouds().await.unwrap().len(), 2);
     world.store.set(Some(Fault::Read));
@@ -126,12 +148,21 @@ async fn a_promotion_is_repeated_after_a_concurrent_change() {
         let world = world.clone();
         async move {
             let target = format!("/v1/clouds/{}", cloud.get());
-            assert_eq!(world.ask("ada", "PATCH", &target, json!({ "display_name": "Else" })).await.status(), 200);
+            assert_eq!(
+                world
+                    .ask("ada", "PATCH", &target, json!({ "display_name": "Else" }))
+                    .await
+                    .status(),
+                200
+            );
         }
     });
     let moved = portal.promote(cloud, TargetVersion::Latest).await.unwrap();
     assert_eq!(moved, Promotion::Moved { from: version(1), to: version(2) });
-    assert_eq!(portal.promote(cloud, TargetVersion::Latest).await.unwrap(), Promotion::Unchanged(version(2)));
+    assert_eq!(
+        portal.promote(cloud, TargetVersion::Latest).await.unwrap(),
+        Promotion::Unchanged(version(2))
+    );
     let back = portal.promote(cloud, TargetVersion::Version(version(1))).await.unwrap();
     assert_eq!(back, Promotion::Moved { from: version(2), to: version(1) });
     world.store.set(Some(Fault::Stale));
@@ -144,7 +175,9 @@ async fn clouds_without_a_bundle_cannot_be_promoted() {
     let world = World::new().await;
     let cloud = world.cloud(own("alone")).await;
     world.drain().await;
-    let promoted = portal(&world, "ada").promote(CloudId::new(uuid(&cloud)).unwrap(), TargetVersion::Latest).await;
+    let promoted = portal(&world, "ada")
+        .promote(CloudId::new(uuid(&cloud)).unwrap(), TargetVersion::Latest)
+        .await;
     assert!(matches!(promoted, Err(PortalError::BundleChanged)));
 }
 
@@ -158,10 +191,13 @@ async fn the_report_has_a_result_for_each_cloud() {
         world.grant(&format!("cloud:{}#cloud_admin@user:mia", cloud.get())).await;
     }
     let mut told = Vec::new();
-    let report =
-        portal(&world, "mia").promote_all(id, TargetVersion::Latest, |progress| told.push(progress)).await.unwrap();
+    let report = portal(&world, "mia")
+        .promote_all(id, TargetVersion::Latest, |progress| told.push(progress))
+        .await
+        .unwrap();
     assert_eq!((report.moved(), report.unchanged()), (1, 1));
-    let failed: Vec<_> = report.failed().map(|(result, error)| (result.cloud, error.to_string())).collect();
+    let failed: Vec<_> =
+        report.failed().map(|(result, error)| (result.cloud, error.to_string())).collect();
     assert!(matches!(&*failed, [(cloud, _)] if *cloud == clouds[2]), "{failed:?}");
     assert_eq!(told.iter().map(|progress| progress.done).collect::<Vec<_>>(), [0, 1, 2, 3]);
     let text = report.to_string();

@@ -27,7 +27,8 @@ use crate::state::{Amendment, Event, Progress, Record, State};
 #[serde(rename_all = "lowercase", tag = "outcome", content = "reason")]
 pub enum ChangeOutcome {
     Succeeded,
-    /// The settings turned out to be the same when their references were known, so nothing was sent.
+    /// The settings turned out to be the same when their references were known, so nothing was
+    /// sent.
     Unchanged,
     Failed(String),
     /// The change was not sent, because one that has to succeed first has not.
@@ -52,7 +53,8 @@ struct Batch {
 }
 
 impl ControlPlane {
-    /// Completes what a process that was killed has left. Operations continue; the outcome of other requests is unknown.
+    /// Completes what a process that was killed has left. Operations continue; the outcome of other
+    /// requests is unknown.
     pub async fn resume(&self) -> Result<BTreeMap<ResourceKey, ChangeOutcome>, JournalError> {
         let records = self.records().await?;
         let mut groups: BTreeMap<(Pair, Option<OperationId>), Vec<Record>> = BTreeMap::new();
@@ -73,16 +75,21 @@ impl ControlPlane {
         }
         let mut outcomes = BTreeMap::new();
         while let Some(finished) = next(&mut calls).await {
-            outcomes.extend(finished?.into_iter().map(|(record, result)| (record.key, result.into())));
+            outcomes
+                .extend(finished?.into_iter().map(|(record, result)| (record.key, result.into())));
         }
         Ok(outcomes)
     }
 
     /// Records the moves and protections of a proposal, and [applies](Self::apply) its changes.
     ///
-    /// The caller has held the [lock](Self::lock) since before the proposal, and has the operator's agreement to its
-    /// [`renames`](Proposal::renames), [`take_overs`](Proposal::take_overs) and [`questions`](Proposal::questions).
-    pub async fn execute(&self, proposal: &Proposal) -> Result<BTreeMap<ResourceKey, ChangeOutcome>, JournalError> {
+    /// The caller has held the [lock](Self::lock) since before the proposal, and has the operator's
+    /// agreement to its [`renames`](Proposal::renames), [`take_overs`](Proposal::take_overs) and
+    /// [`questions`](Proposal::questions).
+    pub async fn execute(
+        &self,
+        proposal: &Proposal,
+    ) -> Result<BTreeMap<ResourceKey, ChangeOutcome>, JournalError> {
         if !proposal.amendment.is_empty() || !proposal.plan.changes.is_empty() {
             self.keep_version("apply").await?;
         }
@@ -94,11 +101,13 @@ impl ControlPlane {
 
     /// Applies changes of a plan.
     ///
-    /// Removals delete data, so they come last, and only if the plan has no error and all other changes have succeeded.
+    /// Removals delete data, so they come last, and only if the plan has no error and all other
+    /// changes have succeeded.
     ///
     /// # Errors
     ///
-    /// If the state cannot be written. Everything that was sent until then is continued by [`resume`](Self::resume).
+    /// If the state cannot be written. Everything that was sent until then is continued by
+    /// [`resume`](Self::resume).
     pub async fn apply(
         &self,
         changes: Vec<PlannedChange>,
@@ -166,25 +175,47 @@ struct Run<'c> {
 }
 
 impl<'c> Run<'c> {
-    fn new(control: &'c ControlPlane, changes: Vec<PlannedChange>, records: BTreeMap<ResourceKey, Record>) -> Self {
+    fn new(
+        control: &'c ControlPlane,
+        changes: Vec<PlannedChange>,
+        records: BTreeMap<ResourceKey, Record>,
+    ) -> Self {
         let unsent = changes.iter().map(|change| (change.key.clone(), change.action)).collect();
-        let first = changes.iter().filter(|change| change.action != Action::Removed || change.objection.is_some());
+        let first = changes
+            .iter()
+            .filter(|change| change.action != Action::Removed || change.objection.is_some());
         let before_removals = first.map(|change| change.key.clone()).collect();
         let (mut open, mut outcomes) = (BTreeMap::new(), BTreeMap::new());
-        let owners: BTreeMap<_, _> = records.values().map(|record| (&record.known_as, &record.key)).collect();
+        let owners: BTreeMap<_, _> =
+            records.values().map(|record| (&record.known_as, &record.key)).collect();
         for change in changes {
             if let Some(objection) = change.objection {
                 outcomes.insert(change.key, ChangeOutcome::Failed(objection));
             } else if let Some(hindrance) = change.hindrance {
                 outcomes.insert(change.key, ChangeOutcome::Blocked(hindrance));
-            } else if let Some(owner) = owners.get(&change.known_as).filter(|owner| ***owner != change.key) {
-                // With two records for the same data, the removal of one would delete that of the other.
-                outcomes.insert(change.key, ChangeOutcome::Failed(format!("the state still calls it `{owner}`")));
+            } else if let Some(owner) =
+                owners.get(&change.known_as).filter(|owner| ***owner != change.key)
+            {
+                // With two records for the same data, the removal of one would delete that of the
+                // other.
+                outcomes.insert(
+                    change.key,
+                    ChangeOutcome::Failed(format!("the state still calls it `{owner}`")),
+                );
             } else {
                 open.insert(change.key.clone(), change);
             }
         }
-        Self { control, open, records, outcomes, unsent, before_removals, busy: BTreeSet::new(), calls: JoinSet::new() }
+        Self {
+            control,
+            open,
+            records,
+            outcomes,
+            unsent,
+            before_removals,
+            busy: BTreeSet::new(),
+            calls: JoinSet::new(),
+        }
     }
 
     fn unsent_changes(&self) -> Vec<Event> {
@@ -194,19 +225,27 @@ impl<'c> Run<'c> {
                 ChangeOutcome::Blocked(reason) => ("blocked", reason),
                 ChangeOutcome::Succeeded | ChangeOutcome::Unchanged => return None,
             };
-            Some(Event { key: key.clone(), action: action.as_str(), outcome, detail: reason.clone() })
+            Some(Event {
+                key: key.clone(),
+                action: action.as_str(),
+                outcome,
+                detail: reason.clone(),
+            })
         });
         changes.collect()
     }
 
-    /// Sends all changes that can be made now. Some are decided without a request, which may permit or block others.
+    /// Sends all changes that can be made now. Some are decided without a request, which may permit
+    /// or block others.
     fn start(&mut self) {
         loop {
             let decided = self.outcomes.len();
             self.block();
             for (pair, keys) in self.ready() {
-                let changes: Vec<PlannedChange> = keys.iter().filter_map(|key| self.open.remove(key)).collect();
-                let changes = changes.into_iter().filter_map(|change| self.prepare(change)).collect();
+                let changes: Vec<PlannedChange> =
+                    keys.iter().filter_map(|key| self.open.remove(key)).collect();
+                let changes =
+                    changes.into_iter().filter_map(|change| self.prepare(change)).collect();
                 self.send(&pair, changes);
             }
             if self.outcomes.len() == decided {
@@ -217,7 +256,9 @@ impl<'c> Run<'c> {
 
     /// Gives up changes that depend on a failed one.
     fn block(&mut self) {
-        let is_failed = |key: &&ResourceKey| self.outcomes.get(*key).is_some_and(|outcome| !outcome.is_success());
+        let is_failed = |key: &&ResourceKey| {
+            self.outcomes.get(*key).is_some_and(|outcome| !outcome.is_success())
+        };
         let obstacle = self.before_removals.iter().find(is_failed);
         let blocked = self.open.iter().filter_map(|(key, change)| {
             let reason = match obstacle {
@@ -235,11 +276,14 @@ impl<'c> Run<'c> {
 
     /// The next batch of each pair without a running call.
     fn ready(&self) -> BTreeMap<Pair, Vec<ResourceKey>> {
-        let has_succeeded = |key: &ResourceKey| self.outcomes.get(key).is_some_and(ChangeOutcome::is_success);
+        let has_succeeded =
+            |key: &ResourceKey| self.outcomes.get(key).is_some_and(ChangeOutcome::is_success);
         let may_remove = self.before_removals.iter().all(has_succeeded);
         let mut ready: BTreeMap<&Pair, Vec<&PlannedChange>> = BTreeMap::new();
         for (key, change) in self.open.iter().filter(|(key, _)| !self.busy.contains(&key.pair)) {
-            if (may_remove || change.action != Action::Removed) && change.after.iter().all(has_succeeded) {
+            if (may_remove || change.action != Action::Removed)
+                && change.after.iter().all(has_succeeded)
+            {
                 ready.entry(&key.pair).or_default().push(change);
             }
         }
@@ -265,16 +309,19 @@ impl<'c> Run<'c> {
         if change.action == Action::Removed {
             return Ok(());
         }
-        let value =
-            |reference: Reference<'_>| output(&change.uses, &self.records, reference).map(|(_, value)| value.clone());
+        let value = |reference: Reference<'_>| {
+            output(&change.uses, &self.records, reference).map(|(_, value)| value.clone())
+        };
         let settings = resolve(&Value::Object(change.settings.clone()), &value);
         match settings.map_err(|missing| format!("there is no output `{missing}`"))? {
             Value::Object(settings) => change.resolved = settings,
             _ => return Err("its settings are not an object".to_owned()),
         }
-        // The provisioner has planned with placeholders, and may only see now that it has to replace the resource.
-        change.needs_second_plan =
-            !change.unresolved.is_empty() && change.presence.may_have_data() && change.effect != Effect::MayDeleteData;
+        // The provisioner has planned with placeholders, and may only see now that it has to
+        // replace the resource.
+        change.needs_second_plan = !change.unresolved.is_empty()
+            && change.presence.may_have_data()
+            && change.effect != Effect::MayDeleteData;
         change.unresolved.clear();
         self.control.provisioner(&change.key.pair)?.known.check_settings(&change.resolved)
     }
@@ -296,12 +343,19 @@ impl<'c> Run<'c> {
                 for change in &changes {
                     self.unsent.remove(&change.key);
                 }
-                let changes = changes.into_iter().map(|change| (self.record(&change), change)).collect();
-                self.calls.spawn(apply_batch(provisioner.clone(), self.control.state.clone(), changes));
+                let changes =
+                    changes.into_iter().map(|change| (self.record(&change), change)).collect();
+                self.calls.spawn(apply_batch(
+                    provisioner.clone(),
+                    self.control.state.clone(),
+                    changes,
+                ));
                 self.busy.insert(pair.clone());
             }
             Err(reason) => {
-                let failed = changes.into_iter().map(|change| (change.key, ChangeOutcome::Failed(reason.clone())));
+                let failed = changes
+                    .into_iter()
+                    .map(|change| (change.key, ChangeOutcome::Failed(reason.clone())));
                 self.outcomes.extend(failed);
             }
         }
@@ -317,7 +371,9 @@ impl<'c> Run<'c> {
             sent: self.control.seal(&change.key, &change.resolved),
             earlier: last.and_then(Record::applied),
             operation: None,
-            ..last.cloned().unwrap_or_else(|| self.control.new_record(&change.key, &change.known_as))
+            ..last
+                .cloned()
+                .unwrap_or_else(|| self.control.new_record(&change.key, &change.known_as))
         }
     }
 
@@ -341,7 +397,8 @@ async fn apply_batch(
     mut changes: Vec<(Record, PlannedChange)>,
 ) -> Result<Batch, JournalError> {
     let doubtful = changes.iter().filter(|(_, change)| change.needs_second_plan);
-    let refused = plan_again(&provisioner, doubtful.map(|(_, change)| change.clone()).collect()).await;
+    let refused =
+        plan_again(&provisioner, doubtful.map(|(_, change)| change.clone()).collect()).await;
     changes.retain(|(_, change)| !refused.iter().any(|(other, _)| other.key == change.key));
     let mut batch = Batch { pair: provisioner.pair.clone(), finished: Vec::new(), refused };
     let (mut records, changes): (Vec<Record>, Vec<PlannedChange>) = changes.into_iter().unzip();
@@ -368,16 +425,22 @@ async fn apply_batch(
 }
 
 /// The changes that must not be sent now that their settings are complete, with the reasons.
-async fn plan_again(provisioner: &Provisioner, mut changes: Vec<PlannedChange>) -> Vec<(PlannedChange, String)> {
+async fn plan_again(
+    provisioner: &Provisioner,
+    mut changes: Vec<PlannedChange>,
+) -> Vec<(PlannedChange, String)> {
     let accepted = changes.clone();
     provisioner.plan(&mut changes).await;
     let refusal = |(change, accepted): (PlannedChange, PlannedChange)| {
         let reason = if let Some(objection) = &change.objection {
             objection.clone()
         } else if change.effect > accepted.effect {
-            "with the values of its references, the change may delete data; the next plan shows it".to_owned()
+            "with the values of its references, the change may delete data; the next plan shows it"
+                .to_owned()
         } else if change.creates_missing && !accepted.creates_missing {
-            "parts of it are gone, and would be created again without their data; the next plan shows it".to_owned()
+            "parts of it are gone, and would be created again without their data; the next plan \
+             shows it"
+                .to_owned()
         } else {
             return None;
         };

@@ -2,7 +2,8 @@
 
 use crate::resource::Settings;
 
-/// The most changes in a request. The contract allows 1000; with fewer, less work is repeated after a crash.
+/// The most changes in a request. The contract allows 1000; with fewer, less work is repeated after
+/// a crash.
 pub(crate) const MOST_CHANGES: usize = 100;
 
 /// The settings of one resource as JSON. The contract limits a request to 16 MiB.

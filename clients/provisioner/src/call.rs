@@ -1,8 +1,8 @@
 //! Calls of one provisioner, and what their responses mean.
 //!
-//! The generated client checks responses against the contract. Where the contract leaves the judgement to the control plane,
-//! a response that the client rejects is corrected and decoded again: texts for people may be too long, and an operation in
-//! progress has no results.
+//! The generated client checks responses against the contract. Where the contract leaves the
+//! judgement to the control plane, a response that the client rejects is corrected and decoded
+//! again: texts for people may be too long, and an operation in progress has no results.
 
 use std::fmt::Display;
 use std::time::Duration;
@@ -12,10 +12,12 @@ use counterpart::client::CallError;
 use counterpart_clients::console::printable;
 use provisioner::client::Client;
 use provisioner::operations::{
-    ApplyError, ApplyRequest, ApplyResponse, GetOperationError, GetOperationRequest, GetOperationResponse, PlanError,
-    PlanRequest, PlanResponse,
+    ApplyError, ApplyRequest, ApplyResponse, GetOperationError, GetOperationRequest,
+    GetOperationResponse, PlanError, PlanRequest, PlanResponse,
 };
-use provisioner::types::{ChangeSet, OperationId, OperationOutcome, OperationState, ResultSchema, WorkOutcome};
+use provisioner::types::{
+    ChangeSet, OperationId, OperationOutcome, OperationState, ResultSchema, WorkOutcome,
+};
 use serde_json::Value;
 use tokio::time::{Instant, sleep};
 
@@ -44,7 +46,11 @@ pub enum OnFailure {
 
 impl Default for Polling {
     fn default() -> Self {
-        Self { interval: Duration::from_secs(10), limit: Duration::from_mins(30), on_failure: OnFailure::Fail }
+        Self {
+            interval: Duration::from_secs(10),
+            limit: Duration::from_mins(30),
+            on_failure: OnFailure::Fail,
+        }
     }
 }
 
@@ -68,7 +74,12 @@ pub(crate) struct Outcome {
 
 /// Sends a change set to `plan`.
 pub(crate) async fn plan(client: &Client, body: ChangeSet) -> Result<Response, String> {
-    match client.plan(&PlanRequest { body }).with_header("prefer", EFFECT).with_timeout(RESPONSE_TIMEOUT).await {
+    match client
+        .plan(&PlanRequest { body })
+        .with_header("prefer", EFFECT)
+        .with_timeout(RESPONSE_TIMEOUT)
+        .await
+    {
         Ok(PlanResponse::Accepted(accepted)) => Ok(Response::Accepted(accepted.operation_id)),
         Ok(PlanResponse::Ok(outcome)) => Ok(Response::Finished(outcome.into())),
         Err(CallError::Problem(PlanError::BadRequest(problem))) => Err(refused(&problem.detail)),
@@ -94,7 +105,9 @@ fn refused(detail: &str) -> String {
 fn corrected<E: Display>(error: &CallError<E>) -> Result<Response, String> {
     match correct(error)? {
         Progress::Finished(outcome) => Ok(Response::Finished(outcome)),
-        Progress::Running(_) => Err("the provisioner reported progress instead of an outcome".to_owned()),
+        Progress::Running(_) => {
+            Err("the provisioner reported progress instead of an outcome".to_owned())
+        }
     }
 }
 
@@ -115,7 +128,9 @@ pub(crate) async fn wait(
         let progress = match client.get_operation(&GetOperationRequest { operation_id }).await {
             Ok(GetOperationResponse::Ok(outcome)) => Ok(outcome.into()),
             Err(CallError::Problem(GetOperationError::NotFound)) => {
-                return Err("the provisioner does not know the operation that it has accepted".to_owned());
+                return Err(
+                    "the provisioner does not know the operation that it has accepted".to_owned()
+                );
             }
             Err(error) => correct(&error),
         };
@@ -143,8 +158,9 @@ fn correct<E: Display>(error: &CallError<E>) -> Result<Progress, String> {
         return Err(explain(error));
     }
     // Only `Json` rejects duplicate properties.
-    let body =
-        counterpart::decode::<Json>(&failure.body).ok().and_then(|json| serde_json::from_str(json.as_raw()).ok());
+    let body = counterpart::decode::<Json>(&failure.body)
+        .ok()
+        .and_then(|json| serde_json::from_str(json.as_raw()).ok());
     let Some(mut body): Option<Value> = body else { return Err(explain(error)) };
     shorten_description(&mut body);
     let is_running = body["outcome"] == OperationState::InProgress.as_str();
@@ -155,7 +171,9 @@ fn correct<E: Display>(error: &CallError<E>) -> Result<Progress, String> {
         }
     }
     match counterpart::decode::<OperationOutcome>(body.to_string().as_bytes()).map(Progress::from) {
-        Ok(Progress::Running(text)) => Ok(Progress::Running(format!("{text} (early results are ignored)"))),
+        Ok(Progress::Running(text)) => {
+            Ok(Progress::Running(format!("{text} (early results are ignored)")))
+        }
         Ok(finished) => Ok(finished),
         Err(_) => Err(explain(error)),
     }
@@ -172,9 +190,12 @@ fn shorten_description(object: &mut Value) {
 /// A sentence about a failed call with its cause.
 pub(crate) fn explain<E: Display>(error: &CallError<E>) -> String {
     let cause = match error {
-        CallError::Transport(error) => std::error::Error::source(error).map(|cause| format!(": {cause}")),
+        CallError::Transport(error) => {
+            std::error::Error::source(error).map(|cause| format!(": {cause}"))
+        }
         CallError::Undocumented(response) if response.status == http::StatusCode::UNAUTHORIZED => {
-            return "the provisioner needs a valid token (401); check the `token` of its type in the catalogue"
+            return "the provisioner needs a valid token (401); check the `token` of its type in \
+                    the catalogue"
                 .to_owned();
         }
         _ => None,
@@ -185,7 +206,11 @@ pub(crate) fn explain<E: Display>(error: &CallError<E>) -> String {
 impl From<provisioner::types::Outcome> for Outcome {
     fn from(outcome: provisioner::types::Outcome) -> Self {
         let provisioner::types::Outcome { outcome, description, results } = outcome;
-        Self { overall: outcome, description: description.as_str().to_owned(), results: results.into_inner() }
+        Self {
+            overall: outcome,
+            description: description.as_str().to_owned(),
+            results: results.into_inner(),
+        }
     }
 }
 

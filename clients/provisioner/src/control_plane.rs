@@ -7,7 +7,9 @@ use std::sync::Arc;
 
 use counterpart::client::ReqwestTransport;
 use counterpart_clients::console::Progress;
-use counterpart_clients::journal::{Author, Entry, EntryId, JournalError, Location, LockWait, SubjectLock};
+use counterpart_clients::journal::{
+    Author, Entry, EntryId, JournalError, Location, LockWait, SubjectLock,
+};
 use provisioner::client::Client;
 use provisioner::types::{Action, ApplicationId};
 use provisioner::version::V0_2_0;
@@ -52,7 +54,11 @@ pub struct Options {
 impl Default for Options {
     fn default() -> Self {
         let connect = |address: &str| Client::new(ReqwestTransport::new(address), V0_2_0);
-        Self { polling: Polling::default(), progress: Progress::silent(), connect: Box::new(connect) }
+        Self {
+            polling: Polling::default(),
+            progress: Progress::silent(),
+            connect: Box::new(connect),
+        }
     }
 }
 
@@ -65,7 +71,8 @@ impl fmt::Debug for Options {
 /// The changes that need a provisioner.
 #[derive(Debug, Default, Serialize)]
 pub struct Plan {
-    /// In the order in which they are applied, except that independent changes are made at the same time.
+    /// In the order in which they are applied, except that independent changes are made at the same
+    /// time.
     pub changes: Vec<PlannedChange>,
     /// Reasons why the present state of resources is unknown. They are planned from the record.
     pub notes: Vec<String>,
@@ -84,22 +91,35 @@ pub struct Inspected {
     #[serde(flatten)]
     pub record: Record,
     pub inspection: Inspection,
-    /// The settings whose present values differ from those that were applied, with the present values, and any
-    /// [`DAMAGE`](crate::DAMAGE).
+    /// The settings whose present values differ from those that were applied, with the present
+    /// values, and any [`DAMAGE`](crate::DAMAGE).
     pub drift: BTreeMap<String, Value>,
 }
 
 impl Inspected {
     /// Whether others have changed or removed the resource.
     pub fn has_drifted(&self) -> bool {
-        !self.drift.is_empty() || self.inspection == Inspection::Absent && self.record.should_exist()
+        !self.drift.is_empty()
+            || self.inspection == Inspection::Absent && self.record.should_exist()
     }
 }
 
 impl ControlPlane {
-    /// Connects to the state. If there is none, it is created by [`lock`](Self::lock) or the first change.
-    pub async fn new(files: Files, state: &Location, options: Options) -> Result<Self, JournalError> {
-        let Files { application: Application { id, resources }, catalogue, lifecycle, digest, folder, .. } = files;
+    /// Connects to the state. If there is none, it is created by [`lock`](Self::lock) or the first
+    /// change.
+    pub async fn new(
+        files: Files,
+        state: &Location,
+        options: Options,
+    ) -> Result<Self, JournalError> {
+        let Files {
+            application: Application { id, resources },
+            catalogue,
+            lifecycle,
+            digest,
+            folder,
+            ..
+        } = files;
         let state_name = state_name(state, &folder);
         let secrets = Arc::new(Secrets::new(id.get().to_string()));
         let provisioner = |entry: (Pair, ResourceType)| {
@@ -107,16 +127,32 @@ impl ControlPlane {
         };
         let provisioners = catalogue.types.into_iter().map(provisioner).collect();
         let state = Arc::new(Mutex::new(State::find(state, id).await?));
-        let control =
-            Self { application: id, resources, lifecycle, files_digest: digest, state_name, provisioners, state };
+        let control = Self {
+            application: id,
+            resources,
+            lifecycle,
+            files_digest: digest,
+            state_name,
+            provisioners,
+            state,
+        };
         // Sealing a value makes it known for inspections and for redaction.
-        control.resources.iter().for_each(|resource| drop(control.seal(&resource.key, &resource.settings)));
+        control
+            .resources
+            .iter()
+            .for_each(|resource| drop(control.seal(&resource.key, &resource.settings)));
         Ok(control)
     }
 
     /// Opens the state. The file is created if it is missing.
-    pub async fn open(files: (Application, Catalogue), state: &Path, options: Options) -> Result<Self, JournalError> {
-        let control = Self::new(Files::from_parts(files.0, files.1), &Location::File(state.into()), options).await?;
+    pub async fn open(
+        files: (Application, Catalogue),
+        state: &Path,
+        options: Options,
+    ) -> Result<Self, JournalError> {
+        let control =
+            Self::new(Files::from_parts(files.0, files.1), &Location::File(state.into()), options)
+                .await?;
         control.state.lock().await.create().await?;
         Ok(control)
     }
@@ -142,7 +178,8 @@ impl ControlPlane {
         self.state.lock().await.history(limit).await
     }
 
-    /// Who has made the changes of the [`history`](Self::history). Earlier releases have not recorded that.
+    /// Who has made the changes of the [`history`](Self::history). Earlier releases have not
+    /// recorded that.
     pub async fn authors(&self) -> Result<BTreeMap<EntryId, Author>, JournalError> {
         self.state.lock().await.authors().await
     }
@@ -152,7 +189,8 @@ impl ControlPlane {
         self.state.lock().await.location().clone()
     }
 
-    /// Checks that the state knows the application, so that a wrong state or ID does not look like an empty application.
+    /// Checks that the state knows the application, so that a wrong state or ID does not look like
+    /// an empty application.
     pub async fn require_state(&self) -> Result<(), ControlError> {
         let mut state = self.state.lock().await;
         if !state.history(1).await?.is_empty() || !state.records().await?.is_empty() {
@@ -161,22 +199,32 @@ impl ControlPlane {
         let (location, id) = (state.location().to_string(), self.application.get());
         let others: Vec<String> = state.neighbours().await?.into_keys().collect();
         Err(ControlError::Refused(if !state.exists() {
-            format!("there is no state at `{location}`; check `--state` and the current folder, or run `apply` first")
+            format!(
+                "there is no state at `{location}`; check `--state` and the current folder, or \
+                 run `apply` first"
+            )
         } else if others.is_empty() {
             format!(
-                "the state at `{location}` does not know the application `{id}`; check `--state`, or run `apply` first"
+                "the state at `{location}` does not know the application `{id}`; check `--state`, \
+                 or run `apply` first"
             )
         } else {
-            format!("the state at `{location}` does not know the application `{id}`, only `{}`", others.join("`, `"))
+            format!(
+                "the state at `{location}` does not know the application `{id}`, only `{}`",
+                others.join("`, `")
+            )
         }))
     }
 
-    /// Checks that the variables and files are available that [`resume`](Self::resume) and a proposal need.
+    /// Checks that the variables and files are available that [`resume`](Self::resume) and a
+    /// proposal need.
     pub async fn require_secrets(&self, scope: &Scope) -> Result<(), ControlError> {
         let records = self.records().await?;
         let includes = self.selection(scope, &records)?;
-        let declared: Vec<&ResourceKey> = self.resources.iter().map(|it| &it.key).filter(|key| includes(key)).collect();
-        let recorded = records.values().filter(|record| includes(&record.key) || record.operation.is_some());
+        let declared: Vec<&ResourceKey> =
+            self.resources.iter().map(|it| &it.key).filter(|key| includes(key)).collect();
+        let recorded =
+            records.values().filter(|record| includes(&record.key) || record.operation.is_some());
         self.require_secrets_of(&declared, &recorded.map(|record| &record.key).collect::<Vec<_>>())
     }
 
@@ -186,9 +234,12 @@ impl ControlPlane {
         declared: &[&ResourceKey],
         recorded: &[&ResourceKey],
     ) -> Result<(), ControlError> {
-        let settings = declared.iter().filter_map(|key| self.lifecycle.unavailable.get(*key)).flatten();
-        let provisioners = declared.iter().chain(recorded).filter_map(|key| self.provisioners.get(&key.pair));
-        let tokens = provisioners.filter_map(|provisioner| provisioner.known.token.as_ref()?.as_ref().err());
+        let settings =
+            declared.iter().filter_map(|key| self.lifecycle.unavailable.get(*key)).flatten();
+        let provisioners =
+            declared.iter().chain(recorded).filter_map(|key| self.provisioners.get(&key.pair));
+        let tokens =
+            provisioners.filter_map(|provisioner| provisioner.known.token.as_ref()?.as_ref().err());
         let errors: BTreeSet<&str> = settings.chain(tokens).map(String::as_str).collect();
         if errors.is_empty() {
             return Ok(());
@@ -204,7 +255,8 @@ impl ControlPlane {
         Ok(records.into_values().filter(|record| includes(&record.key)).collect())
     }
 
-    /// Asks the provisioners for the present state of all recorded resources. Tools cannot be inspected.
+    /// Asks the provisioners for the present state of all recorded resources. Tools cannot be
+    /// inspected.
     pub async fn inspect(&self) -> Result<Vec<Inspected>, JournalError> {
         Ok(self.inspect_records(self.records().await?.into_values().collect()).await)
     }
@@ -213,22 +265,29 @@ impl ControlPlane {
     ///
     /// # Errors
     ///
-    /// If the file declares resources in the scope and the state has none, since nothing could be compared.
+    /// If the file declares resources in the scope and the state has none, since nothing could be
+    /// compared.
     pub async fn inspect_in(&self, scope: &Scope) -> Result<Vec<Inspected>, ControlError> {
         let records = self.records().await?;
         let includes = self.selection(scope, &records)?;
-        let records: Vec<Record> = records.into_values().filter(|record| includes(&record.key)).collect();
+        let records: Vec<Record> =
+            records.into_values().filter(|record| includes(&record.key)).collect();
         if records.is_empty() && self.resources.iter().any(|resource| includes(&resource.key)) {
             let location = self.location().await;
             return Err(ControlError::Refused(format!(
-                "the state at `{location}` has none of the declared resources; check `--state`, or run `apply` first"
+                "the state at `{location}` has none of the declared resources; check `--state`, \
+                 or run `apply` first"
             )));
         }
-        self.require_secrets_of(&[], &records.iter().map(|record| &record.key).collect::<Vec<_>>())?;
+        self.require_secrets_of(
+            &[],
+            &records.iter().map(|record| &record.key).collect::<Vec<_>>(),
+        )?;
         Ok(self.inspect_records(records).await)
     }
 
-    /// The [`plan`](crate::Proposal::plan) of a [proposal](Self::propose) for the whole application.
+    /// The [`plan`](crate::Proposal::plan) of a [proposal](Self::propose) for the whole
+    /// application.
     pub async fn plan(&self) -> Result<Plan, JournalError> {
         match self.propose(&Scope::default()).await {
             Ok(proposal) => Ok(proposal.plan),
@@ -243,7 +302,8 @@ impl ControlPlane {
 
     /// Replaces the sensitive settings of a resource by their digests.
     pub(crate) fn seal(&self, key: &ResourceKey, settings: &Settings) -> Settings {
-        self.provisioner(&key.pair).map_or_else(|_| settings.clone(), |provisioner| provisioner.seal(key, settings))
+        self.provisioner(&key.pair)
+            .map_or_else(|_| settings.clone(), |provisioner| provisioner.seal(key, settings))
     }
 
     pub(crate) fn sealed(&self, mut records: Records) -> Records {
@@ -275,7 +335,10 @@ impl ControlPlane {
     }
 
     /// Tools are omitted from the result.
-    pub(crate) async fn inspect_subjects(&self, subjects: Vec<Subject>) -> BTreeMap<ResourceKey, Inspection> {
+    pub(crate) async fn inspect_subjects(
+        &self,
+        subjects: Vec<Subject>,
+    ) -> BTreeMap<ResourceKey, Inspection> {
         let mut groups: BTreeMap<(Pair, String), Vec<Subject>> = BTreeMap::new();
         for subject in subjects {
             if let Some(environment) = subject.known_as.environment.clone() {
@@ -286,7 +349,8 @@ impl ControlPlane {
         for ((pair, environment), subjects) in groups {
             let provisioner = self.provisioner(&pair).cloned();
             calls.spawn(async move {
-                let keys: Vec<ResourceKey> = subjects.iter().map(|subject| subject.key.clone()).collect();
+                let keys: Vec<ResourceKey> =
+                    subjects.iter().map(|subject| subject.key.clone()).collect();
                 let inspections = match provisioner {
                     Ok(provisioner) => provisioner.inspect(&environment, subjects).await,
                     Err(reason) => vec![Inspection::Unknown(reason); keys.len()],
@@ -302,7 +366,8 @@ impl ControlPlane {
     }
 
     async fn inspect_records(&self, records: Vec<Record>) -> Vec<Inspected> {
-        let mut inspections = self.inspect_subjects(records.iter().map(Subject::from).collect()).await;
+        let mut inspections =
+            self.inspect_subjects(records.iter().map(Subject::from).collect()).await;
         let inspected = records.into_iter().filter_map(|record| {
             let inspection = inspections.remove(&record.key)?;
             Some(Inspected { drift: drift(&record, &inspection), record, inspection })

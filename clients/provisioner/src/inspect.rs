@@ -7,7 +7,9 @@ use counterpart::{Json, JsonObject};
 use counterpart_clients::console::printable;
 use http::StatusCode;
 use provisioner::operations::{InspectRequest, InspectResponse};
-use provisioner::types::{self, ApplicationId, InspectResource, InspectResult, Name, ResourceState};
+use provisioner::types::{
+    self, ApplicationId, InspectResource, InspectResult, Name, ResourceState,
+};
 use serde::Serialize;
 use serde_json::Value;
 
@@ -19,7 +21,8 @@ use crate::remote::Provisioner;
 use crate::resource::{ResourceKey, Settings};
 use crate::secrets::is_sealed;
 
-/// A property with which a provisioner reports a defect that no setting describes, and that an update repairs.
+/// A property with which a provisioner reports a defect that no setting describes, and that an
+/// update repairs.
 pub const DAMAGE: &str = "x-damage";
 
 const NOT_IMPLEMENTED: &str = "the provisioner does not implement inspection";
@@ -59,32 +62,50 @@ pub(crate) struct Subject {
 
 impl Provisioner {
     /// Inspects resources that it knows in one environment. The result has the same order.
-    pub(crate) async fn inspect(&self, environment: &str, mut subjects: Vec<Subject>) -> Vec<Inspection> {
+    pub(crate) async fn inspect(
+        &self,
+        environment: &str,
+        mut subjects: Vec<Subject>,
+    ) -> Vec<Inspection> {
         let mut sealed_names: Vec<BTreeSet<String>> = Vec::new();
         for subject in &mut subjects {
             let sealed = subject.settings.iter().filter(|(_, value)| is_sealed(value));
             sealed_names.push(sealed.map(|(name, _)| name.clone()).collect());
             // The value behind a reference may be a secret, and may have changed.
             let known = subject.settings.iter().filter(|(_, value)| !has_reference(value));
-            let known = known.filter_map(|(name, value)| Some((name.clone(), self.secrets.reveal(value)?)));
+            let known =
+                known.filter_map(|(name, value)| Some((name.clone(), self.secrets.reveal(value)?)));
             subject.settings = known.collect();
         }
         let mut inspections = Vec::new();
-        for subjects in batches(&subjects, MOST_RESOURCES, |subject| json_bytes(&subject.settings)) {
+        for subjects in batches(&subjects, MOST_RESOURCES, |subject| json_bytes(&subject.settings))
+        {
             match request(self.application, environment, subjects) {
                 Ok(body) => match self.client.inspect(&InspectRequest { body }).await {
-                    Ok(InspectResponse::Ok(outcome)) => inspections.extend(assign(subjects, &outcome.results)),
+                    Ok(InspectResponse::Ok(outcome)) => {
+                        inspections.extend(assign(subjects, &outcome.results))
+                    }
                     Err(error) => inspections.extend(judge_error(subjects, &error)),
                 },
-                Err(reason) => inspections.extend(subjects.iter().map(|_| Inspection::Unknown(reason.clone()))),
+                Err(reason) => {
+                    inspections.extend(subjects.iter().map(|_| Inspection::Unknown(reason.clone())))
+                }
             }
         }
         let results = subjects.iter().zip(&sealed_names).zip(inspections);
-        results.map(|((subject, sealed), inspection)| self.hide_secrets(subject, sealed, inspection)).collect()
+        results
+            .map(|((subject, sealed), inspection)| self.hide_secrets(subject, sealed, inspection))
+            .collect()
     }
 
-    /// The settings that are `sealed` in the record stay secret, even if the files do not have them any more.
-    fn hide_secrets(&self, subject: &Subject, sealed: &BTreeSet<String>, inspection: Inspection) -> Inspection {
+    /// The settings that are `sealed` in the record stay secret, even if the files do not have them
+    /// any more.
+    fn hide_secrets(
+        &self,
+        subject: &Subject,
+        sealed: &BTreeSet<String>,
+        inspection: Inspection,
+    ) -> Inspection {
         match inspection {
             Inspection::Present(mut actual) => {
                 let damage = actual.remove(DAMAGE);
@@ -96,7 +117,10 @@ impl Provisioner {
                     }
                 }
                 if let Some(Value::String(damage)) = damage {
-                    actual.insert(DAMAGE.to_owned(), printable(&self.secrets.redact(&damage), 1000).into());
+                    actual.insert(
+                        DAMAGE.to_owned(),
+                        printable(&self.secrets.redact(&damage), 1000).into(),
+                    );
                 }
                 Inspection::Present(actual)
             }
@@ -138,8 +162,12 @@ fn assign(subjects: &[Subject], results: &[InspectResult]) -> Vec<Inspection> {
         let mut own = results.iter().filter(|result| result.id.as_str() == subject.known_as.id);
         match (own.next(), own.next()) {
             (Some(result), None) => judge_result(result),
-            (None, _) => Inspection::Unknown("the provisioner returned no valid result for it".to_owned()),
-            (Some(_), Some(_)) => Inspection::Unknown("the provisioner returned several results for it".to_owned()),
+            (None, _) => {
+                Inspection::Unknown("the provisioner returned no valid result for it".to_owned())
+            }
+            (Some(_), Some(_)) => {
+                Inspection::Unknown("the provisioner returned several results for it".to_owned())
+            }
         }
     };
     subjects.iter().map(judge).collect()
@@ -148,32 +176,45 @@ fn assign(subjects: &[Subject], results: &[InspectResult]) -> Vec<Inspection> {
 fn judge_result(result: &InspectResult) -> Inspection {
     match (result.state, &result.spec) {
         (ResourceState::Present, Some(spec)) => serde_json::from_str(spec.as_json().as_raw())
-            .map_or_else(|_| Inspection::Unknown("its settings cannot be read".to_owned()), Inspection::Present),
+            .map_or_else(
+                |_| Inspection::Unknown("its settings cannot be read".to_owned()),
+                Inspection::Present,
+            ),
         (ResourceState::Absent, _) => Inspection::Absent,
         _ => Inspection::Unknown(printable(result.reason.as_deref().unwrap_or_default(), 512)),
     }
 }
 
-fn judge_error<E: std::fmt::Display>(subjects: &[Subject], error: &CallError<E>) -> Vec<Inspection> {
+fn judge_error<E: std::fmt::Display>(
+    subjects: &[Subject],
+    error: &CallError<E>,
+) -> Vec<Inspection> {
     let reason = match error {
-        CallError::Decode(failure) if failure.status == StatusCode::OK => match valid_results(&failure.body) {
-            Some(results) => return assign(subjects, &results),
-            None => explain(error),
-        },
-        CallError::Undocumented(response) if is_not_implemented(response.status) => NOT_IMPLEMENTED.to_owned(),
+        CallError::Decode(failure) if failure.status == StatusCode::OK => {
+            match valid_results(&failure.body) {
+                Some(results) => return assign(subjects, &results),
+                None => explain(error),
+            }
+        }
+        CallError::Undocumented(response) if is_not_implemented(response.status) => {
+            NOT_IMPLEMENTED.to_owned()
+        }
         error => explain(error),
     };
     vec![Inspection::Unknown(reason); subjects.len()]
 }
 
 fn is_not_implemented(status: StatusCode) -> bool {
-    [StatusCode::NOT_FOUND, StatusCode::METHOD_NOT_ALLOWED, StatusCode::NOT_IMPLEMENTED].contains(&status)
+    [StatusCode::NOT_FOUND, StatusCode::METHOD_NOT_ALLOWED, StatusCode::NOT_IMPLEMENTED]
+        .contains(&status)
 }
 
-/// The valid results of a response with invalid ones. `None` if it has no list of results, or anything else.
+/// The valid results of a response with invalid ones. `None` if it has no list of results, or
+/// anything else.
 fn valid_results(body: &[u8]) -> Option<Vec<InspectResult>> {
     let members = counterpart::decode::<JsonObject>(body).ok()?.members();
     let [(name, results)] = members.as_slice() else { return None };
     let results = if name == "results" { results.items() } else { return None };
-    (results.len() <= MOST_RESOURCES).then(|| results.iter().filter_map(|result| Json::read(result).ok()).collect())
+    (results.len() <= MOST_RESOURCES)
+        .then(|| results.iter().filter_map(|result| Json::read(result).ok()).collect())
 }

@@ -18,11 +18,14 @@ pub(crate) struct Judgement {
     pub(crate) notes: Vec<String>,
 }
 
-/// Judges the response to changes of these resources. A call without a valid outcome fails all of them.
+/// Judges the response to changes of these resources. A call without a valid outcome fails all of
+/// them.
 pub(crate) fn judge(outcome: Result<Outcome, String>, keys: &[&ResourceKey]) -> Judgement {
     let outcome = match outcome {
         Ok(outcome) => outcome,
-        Err(reason) => return Judgement { results: vec![Err(reason); keys.len()], notes: Vec::new() },
+        Err(reason) => {
+            return Judgement { results: vec![Err(reason); keys.len()], notes: Vec::new() };
+        }
     };
     let mut found: HashMap<(&str, Option<&str>), Vec<&ResultSchema>> = HashMap::new();
     for result in &outcome.results {
@@ -35,7 +38,10 @@ pub(crate) fn judge(outcome: Result<Outcome, String>, keys: &[&ResourceKey]) -> 
     }
     let strays = found.keys().map(|(id, environment)| {
         let place = environment.map(|environment| format!("{environment}/")).unwrap_or_default();
-        format!("ignored a result for `{}`, which was not sent", printable(&format!("{place}{id}"), 255))
+        format!(
+            "ignored a result for `{}`, which was not sent",
+            printable(&format!("{place}{id}"), 255)
+        )
     });
     let mut notes: Vec<String> = strays.collect();
     notes.sort();
@@ -51,7 +57,8 @@ fn judge_change(outcome: &Outcome, results: &[&ResultSchema]) -> Result<Settings
             let reason = printable(result.description.as_str(), 500);
             Err([reason, overall].into_iter().find(|text| !text.is_empty()).unwrap_or_default())
         }
-        // A failure of other changes does not concern this one, but a failure without a culprit concerns all.
+        // A failure of other changes does not concern this one, but a failure without a culprit
+        // concerns all.
         [_] if outcome.overall == WorkOutcome::Failed
             && outcome.results.iter().all(|result| result.outcome == WorkOutcome::Succeeded) =>
         {
@@ -60,7 +67,8 @@ fn judge_change(outcome: &Outcome, results: &[&ResultSchema]) -> Result<Settings
         [result] => result.outputs.as_ref().map_or_else(
             || Ok(Settings::new()),
             |outputs| {
-                serde_json::from_str(outputs.as_json().as_raw()).map_err(|_| "its outputs cannot be read".to_owned())
+                serde_json::from_str(outputs.as_json().as_raw())
+                    .map_err(|_| "its outputs cannot be read".to_owned())
             },
         ),
         _ => Err("the provisioner returned several results for it".to_owned()),

@@ -1,15 +1,17 @@
 //! A control plane for [provisioners](provisioner).
 //!
-//! An application file declares resources, and a catalogue names the provisioner of each type. [`ControlPlane::propose`] asks
-//! the provisioners for the present state and computes the changes, and [`ControlPlane::execute`] makes them. The program
-//! `counterpart-control` does this on the command line:
+//! An application file declares resources, and a catalogue names the provisioner of each type.
+//! [`ControlPlane::propose`] asks the provisioners for the present state and computes the changes,
+//! and [`ControlPlane::execute`] makes them. The program `counterpart-control` does this on the
+//! command line:
 //!
 //! ```text
 //! files ──▶ move ──▶ inspect ──▶ compare ──▶ plan ──▶ confirm ──▶ apply ──▶ poll ──▶ judge ──▶ state
 //! ```
 //!
-//! Every change is recorded before it is sent. If the process is killed, [`ControlPlane::resume`] continues with the
-//! operations that provisioners have accepted, and changes without a known outcome are applied again.
+//! Every change is recorded before it is sent. If the process is killed, [`ControlPlane::resume`]
+//! continues with the operations that provisioners have accepted, and changes without a known
+//! outcome are applied again.
 
 mod adoption;
 mod apply;

@@ -1,7 +1,8 @@
 //! What a change does to the data of a resource.
 //!
-//! The contract has no field for that. The catalogue can state it for a type, and a provisioner for a change, in the output
-//! [`EFFECT`] of its plan. Without a statement the effect is unknown, and the words of the plan can only make that worse.
+//! The contract has no field for that. The catalogue can state it for a type, and a provisioner for
+//! a change, in the output [`EFFECT`] of its plan. Without a statement the effect is unknown, and
+//! the words of the plan can only make that worse.
 
 use counterpart_clients::console::Risk;
 use serde::{Deserialize, Serialize};
@@ -10,13 +11,16 @@ use serde_json::Value;
 use crate::plan::{PlannedChange, Presence};
 use crate::secrets::replace_quotations;
 
-/// The output of a plan that states its effect, and the preference with which a request asks for it.
+/// The output of a plan that states its effect, and the preference with which a request asks for
+/// it.
 pub(crate) const EFFECT: &str = "x-effect";
 
-/// The value of [`EFFECT`] for a change that creates vanished parts of a resource again, and keeps the data of the others.
+/// The value of [`EFFECT`] for a change that creates vanished parts of a resource again, and keeps
+/// the data of the others.
 const CREATES_MISSING: &str = "creates-missing";
 
-/// The beginnings of words that announce a loss. A false alarm only costs a question, so "is not deleted" counts too.
+/// The beginnings of words that announce a loss. A false alarm only costs a question, so "is not
+/// deleted" counts too.
 const STEMS: &[&str] = &[
     "delet",
     "destr",
@@ -42,9 +46,19 @@ const STEMS: &[&str] = &[
     "wiping",
 ];
 
-/// With one more word, these are whole clauses that announce no loss, as in "1 to change, 0 to destroy".
-const DENIALS: &[&str] =
-    &["0", "0 to", "no", "no data", "no data is", "no data will be", "nothing is", "nothing to", "nothing will be"];
+/// With one more word, these are whole clauses that announce no loss, as in "1 to change, 0 to
+/// destroy".
+const DENIALS: &[&str] = &[
+    "0",
+    "0 to",
+    "no",
+    "no data",
+    "no data is",
+    "no data will be",
+    "nothing is",
+    "nothing to",
+    "nothing will be",
+];
 
 /// What a change does to the data that a resource has. The worst value is the greatest.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, PartialOrd, Ord, Serialize)]
@@ -85,18 +99,28 @@ pub(crate) enum Updates {
 impl Updates {
     /// The statement in the outputs of a plan. A value that this version does not know is none.
     pub(crate) fn stated_in(outputs: &Value) -> Self {
-        if creates_missing(outputs) { Self::KeepData } else { Self::deserialize(&outputs[EFFECT]).unwrap_or_default() }
+        if creates_missing(outputs) {
+            Self::KeepData
+        } else {
+            Self::deserialize(&outputs[EFFECT]).unwrap_or_default()
+        }
     }
 
     /// The effect of a change of this type. `stated` and `texts` are from the provisioner's plan.
     pub(crate) fn effect(self, change: &PlannedChange, stated: Self, texts: [&str; 2]) -> Effect {
-        let settings = change.settings.keys().chain(change.differences.iter().map(|difference| &difference.setting));
-        let names: Vec<&String> = settings.chain([&change.known_as.id]).chain(&change.known_as.environment).collect();
+        let settings = change
+            .settings
+            .keys()
+            .chain(change.differences.iter().map(|difference| &difference.setting));
+        let names: Vec<&String> =
+            settings.chain([&change.known_as.id]).chain(&change.known_as.environment).collect();
         match (self, stated) {
             _ if !change.presence.may_have_data() => Effect::KeepData,
             (_, Self::MayDeleteData) => Effect::MayDeleteData,
             // Without a record or an inspection, the change may well be a creation.
-            (Self::MayDeleteData, _) if change.presence != Presence::Unconfirmed => Effect::MayDeleteData,
+            (Self::MayDeleteData, _) if change.presence != Presence::Unconfirmed => {
+                Effect::MayDeleteData
+            }
             (Self::KeepData, _) | (_, Self::KeepData) => Effect::KeepData,
             _ if texts.iter().any(|text| announces_loss(text, &names)) => Effect::SuspectedLoss,
             _ => Effect::Unknown,
@@ -104,7 +128,8 @@ impl Updates {
     }
 }
 
-/// Returns whether the plan's outputs report missing parts of the resource. The catalogue cannot override this.
+/// Returns whether the plan's outputs report missing parts of the resource. The catalogue cannot
+/// override this.
 pub(crate) fn creates_missing(outputs: &Value) -> bool {
     outputs[EFFECT] == CREATES_MISSING
 }
@@ -112,7 +137,8 @@ pub(crate) fn creates_missing(outputs: &Value) -> bool {
 /// Quoted values and the `names` are the user's words, not the provisioner's.
 fn announces_loss(text: &str, names: &[&String]) -> bool {
     // With an odd number of quotes, it is unclear which part is quoted.
-    let is_paired = text.replace("\\\\", "").replace("\\\"", "").matches('"').count().is_multiple_of(2);
+    let is_paired =
+        text.replace("\\\\", "").replace("\\\"", "").matches('"').count().is_multiple_of(2);
     let text = if is_paired { replace_quotations(text, " ") } else { text.to_owned() };
     let text = text.replace(". ", "\n").replace(": ", "\n");
     let clauses = text.split([',', ';', '(', ')', '\n']).filter(|clause| !is_denial(clause));
@@ -120,15 +146,17 @@ fn announces_loss(text: &str, names: &[&String]) -> bool {
     let tokens = tokens.map(|token| token.trim_matches(|c: char| !c.is_alphanumeric()));
     let tokens = tokens.filter(|token| !names.iter().any(|name| name == token));
     tokens.map(|token| token.to_lowercase().replace("re-", "re")).any(|token| {
-        token.split(|c: char| !c.is_alphabetic()).any(|word| STEMS.iter().any(|stem| word.starts_with(stem)))
+        token
+            .split(|c: char| !c.is_alphabetic())
+            .any(|word| STEMS.iter().any(|stem| word.starts_with(stem)))
     })
 }
 
 fn is_denial(clause: &str) -> bool {
     let clause = clause.trim().trim_end_matches('.').to_lowercase();
-    clause
-        .rsplit_once(' ')
-        .is_some_and(|(start, word)| DENIALS.contains(&start) && word.chars().all(char::is_alphabetic))
+    clause.rsplit_once(' ').is_some_and(|(start, word)| {
+        DENIALS.contains(&start) && word.chars().all(char::is_alphabetic)
+    })
 }
 
 #[cfg(test)]

@@ -1,8 +1,9 @@
-//! Renames of resources and environments. They only change the state: provisioners keep the name that they know.
+//! Renames of resources and environments. They only change the state: provisioners keep the name
+//! that they know.
 //!
-//! A resource follows the entries of `moved` from top to bottom, so `a → b`, `b → c` is a chain, and `a → t`, `b → a`,
-//! `t → b` is a swap. Its record lists the entries that it has passed. They can therefore stay in the file, even if a new
-//! resource has the old ID.
+//! A resource follows the entries of `moved` from top to bottom, so `a → b`, `b → c` is a chain,
+//! and `a → t`, `b → a`, `t → b` is a swap. Its record lists the entries that it has passed. They
+//! can therefore stay in the file, even if a new resource has the old ID.
 
 use std::collections::{BTreeMap, BTreeSet};
 
@@ -19,7 +20,8 @@ pub struct Move {
     pub to: ResourceKey,
 }
 
-/// An entry of `moved`. Without IDs it concerns all resources, and without environments all environments.
+/// An entry of `moved`. Without IDs it concerns all resources, and without environments all
+/// environments.
 #[derive(Debug, Clone, PartialEq, Eq, Deserialize)]
 #[serde(rename_all = "kebab-case")]
 pub(crate) struct MoveEntry {
@@ -36,12 +38,20 @@ impl MoveEntry {
         if !matches {
             return key;
         }
-        key.renamed(self.to_environment.as_deref().or(key.environment.as_deref()), self.to.as_ref().unwrap_or(&key.id))
+        key.renamed(
+            self.to_environment.as_deref().or(key.environment.as_deref()),
+            self.to.as_ref().unwrap_or(&key.id),
+        )
     }
 
     fn reversed(&self) -> Self {
         let Self { from, to, from_environment, to_environment } = self.clone();
-        Self { from: to, to: from, from_environment: to_environment, to_environment: from_environment }
+        Self {
+            from: to,
+            to: from,
+            from_environment: to_environment,
+            to_environment: from_environment,
+        }
     }
 }
 
@@ -79,7 +89,9 @@ impl Moves {
         for entry in self.0.iter().rev().map(|(_, entry)| entry.reversed()) {
             names.extend(names.clone().into_iter().map(|name| entry.follow(name)));
         }
-        names.retain(|name| name != key && self.0.iter().fold(name.clone(), |name, (_, it)| it.follow(name)) == *key);
+        names.retain(|name| {
+            name != key && self.0.iter().fold(name.clone(), |name, (_, it)| it.follow(name)) == *key
+        });
         names
     }
 
@@ -88,8 +100,13 @@ impl Moves {
     /// # Errors
     ///
     /// If a resource would replace another one, or change its type.
-    pub(crate) fn resolve(&self, records: &Records, resources: &[Resource]) -> Result<Vec<Move>, String> {
-        let declared: BTreeSet<&ResourceKey> = resources.iter().map(|resource| &resource.key).collect();
+    pub(crate) fn resolve(
+        &self,
+        records: &Records,
+        resources: &[Resource],
+    ) -> Result<Vec<Move>, String> {
+        let declared: BTreeSet<&ResourceKey> =
+            resources.iter().map(|resource| &resource.key).collect();
         let mut sources: BTreeMap<ResourceKey, &ResourceKey> = BTreeMap::new();
         for record in records.values() {
             let mut to = self.destination(record);
@@ -102,15 +119,19 @@ impl Moves {
                     ));
                 }
                 // The resource that reuses the ID would get the data.
-                if declared.contains(&record.key) && declared.iter().all(|other| other.id != to.id) {
-                    return Err(format!("`moved` leads from `{}` to `{to}`, which is not declared", record.key));
+                if declared.contains(&record.key) && declared.iter().all(|other| other.id != to.id)
+                {
+                    return Err(format!(
+                        "`moved` leads from `{}` to `{to}`, which is not declared",
+                        record.key
+                    ));
                 }
                 to = record.key.clone();
             }
             if let Some(other) = sources.insert(to.clone(), &record.key) {
                 return Err(format!(
-                    "`moved` gives both `{other}` and `{}` the name `{to}`; move, remove or `forget` one of them first, or swap \
-                     them through a third ID",
+                    "`moved` gives both `{other}` and `{}` the name `{to}`; move, remove or \
+                     `forget` one of them first, or swap them through a third ID",
                     record.key
                 ));
             }
@@ -121,7 +142,8 @@ impl Moves {
 
     /// The records after moves, which all happen at once.
     pub(crate) fn perform(&self, records: &Records, moves: &[Move]) -> Records {
-        let destinations: BTreeMap<&ResourceKey, &ResourceKey> = moves.iter().map(|it| (&it.from, &it.to)).collect();
+        let destinations: BTreeMap<&ResourceKey, &ResourceKey> =
+            moves.iter().map(|it| (&it.from, &it.to)).collect();
         let perform = |mut record: Record| {
             if let Some(&to) = destinations.get(&record.key) {
                 record.key = to.clone();
@@ -138,8 +160,11 @@ impl Moves {
 pub(crate) fn select(mut moves: Vec<Move>, includes: impl Fn(&ResourceKey) -> bool) -> Vec<Move> {
     let mut selected: Vec<Move> = Vec::new();
     loop {
-        let is_needed =
-            |it: &mut Move| includes(&it.from) || includes(&it.to) || selected.iter().any(|other| other.to == it.from);
+        let is_needed = |it: &mut Move| {
+            includes(&it.from)
+                || includes(&it.to)
+                || selected.iter().any(|other| other.to == it.from)
+        };
         let needed: Vec<Move> = moves.extract_if(.., is_needed).collect();
         if needed.is_empty() {
             return selected;
@@ -148,12 +173,17 @@ pub(crate) fn select(mut moves: Vec<Move>, includes: impl Fn(&ResourceKey) -> bo
     }
 }
 
-/// The names by which provisioners will know new resources: their own, unless a moved resource still has it.
-pub(crate) fn name_new(new: &[&ResourceKey], records: &Records) -> BTreeMap<ResourceKey, ResourceKey> {
+/// The names by which provisioners will know new resources: their own, unless a moved resource
+/// still has it.
+pub(crate) fn name_new(
+    new: &[&ResourceKey],
+    records: &Records,
+) -> BTreeMap<ResourceKey, ResourceKey> {
     /// Leaves room for a number within the contract's 255 characters.
     const STEM: usize = 240;
     let used: BTreeSet<&ResourceKey> = records.values().map(|record| &record.known_as).collect();
-    let mut taken: BTreeSet<ResourceKey> = used.iter().chain(new).map(|key| (*key).clone()).collect();
+    let mut taken: BTreeSet<ResourceKey> =
+        used.iter().chain(new).map(|key| (*key).clone()).collect();
     let name = |&key: &&ResourceKey| {
         let (mut name, mut number) = (key.clone(), 1);
         while used.contains(key) && !taken.insert(name.clone()) {

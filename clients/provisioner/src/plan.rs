@@ -36,9 +36,11 @@ pub struct PlannedChange {
     /// The provisioner's text about all changes of the request, unless it is the same.
     pub summary: String,
     pub effect: Effect,
-    /// Whether a loss is stated or suspected. It is false for [`Effect::Unknown`], which may delete data too.
+    /// Whether a loss is stated or suspected. It is false for [`Effect::Unknown`], which may delete
+    /// data too.
     pub deletes_data: bool,
-    /// True if the provisioner reports that it will recreate missing parts of the resource, without their data.
+    /// True if the provisioner reports that it will recreate missing parts of the resource, without
+    /// their data.
     #[serde(skip_serializing_if = "std::ops::Not::not")]
     pub creates_missing: bool,
     /// What the effect needs from the operator, or the absence of a resource that has vanished.
@@ -159,7 +161,8 @@ pub(crate) fn compare(resources: &[&Resource], knowledge: &Knowledge<'_>) -> Vec
             (!changes.contains_key(output.0)).then(|| output.1.clone())
         });
         if complete(&mut change, knowledge) {
-            change.after = resource.uses.iter().filter(|key| changes.contains_key(key)).cloned().collect();
+            change.after =
+                resource.uses.iter().filter(|key| changes.contains_key(key)).cloned().collect();
             order.push(resource.key.clone());
             changes.insert(resource.key.clone(), change);
         }
@@ -215,7 +218,11 @@ impl PlannedChange {
             damage: None,
             description: String::new(),
             summary: String::new(),
-            effect: if action == Action::Removed { Effect::MayDeleteData } else { Effect::KeepData },
+            effect: if action == Action::Removed {
+                Effect::MayDeleteData
+            } else {
+                Effect::KeepData
+            },
             deletes_data: action == Action::Removed,
             creates_missing: false,
             agreement: Agreement::Needless,
@@ -233,7 +240,8 @@ impl PlannedChange {
 
     /// Returns whether the change recreates a missing resource, or missing parts of one.
     pub(crate) fn replaces_vanished(&self) -> bool {
-        self.action != Action::Removed && (self.presence == Presence::Vanished || self.creates_missing)
+        self.action != Action::Removed
+            && (self.presence == Presence::Vanished || self.creates_missing)
     }
 
     /// Makes the effect at least this bad.
@@ -242,15 +250,21 @@ impl PlannedChange {
         self.deletes_data = self.effect >= Effect::SuspectedLoss;
     }
 
-    /// An update with the settings of a declared resource, to find out whether its provisioner responds.
+    /// An update with the settings of a declared resource, to find out whether its provisioner
+    /// responds.
     pub(crate) fn probe(resource: &Resource, record: &Record) -> Self {
-        Self { action: Action::Updated, known_as: record.known_as.clone(), ..begin(resource, &|_| None) }
+        Self {
+            action: Action::Updated,
+            known_as: record.known_as.clone(),
+            ..begin(resource, &|_| None)
+        }
     }
 }
 
 /// Takes into account what is known about a resource. Returns `false` if it is as it should be.
 fn complete(change: &mut PlannedChange, knowledge: &Knowledge<'_>) -> bool {
-    let (record, inspection) = (knowledge.records.get(&change.key), knowledge.inspections.get(&change.key));
+    let (record, inspection) =
+        (knowledge.records.get(&change.key), knowledge.inspections.get(&change.key));
     let wanted = (knowledge.seal)(&change.key, &change.resolved);
     change.presence = Presence::new(record, inspection);
     change.differences = differences(&Settings::new(), &BTreeMap::new(), &wanted);
@@ -270,13 +284,18 @@ fn complete(change: &mut PlannedChange, knowledge: &Knowledge<'_>) -> bool {
         let mut drift = inspection.map(|inspection| drift(record, inspection)).unwrap_or_default();
         change.action = Action::Updated;
         change.damage = drift.remove(DAMAGE).and_then(|damage| damage.as_str().map(str::to_owned));
-        change.differences = differences(&record.applied().unwrap_or_default().sent, &drift, &wanted);
+        change.differences =
+            differences(&record.applied().unwrap_or_default().sent, &drift, &wanted);
         change.is_forced = knowledge.is_refresh || record.imported || change.damage.is_some();
     }
     change.reason != Reason::Different || change.is_forced || !change.differences.is_empty()
 }
 
-fn differences(applied: &Settings, drift: &BTreeMap<String, Value>, wanted: &Settings) -> Vec<Difference> {
+fn differences(
+    applied: &Settings,
+    drift: &BTreeMap<String, Value>,
+    wanted: &Settings,
+) -> Vec<Difference> {
     let names: BTreeSet<&String> = wanted.keys().chain(applied.keys()).collect();
     let compare = |name: &String| {
         let (sent, actual, to) = (applied.get(name), drift.get(name), wanted.get(name));
@@ -290,32 +309,38 @@ fn differences(applied: &Settings, drift: &BTreeMap<String, Value>, wanted: &Set
     names.into_iter().filter_map(compare).collect()
 }
 
-/// The settings whose present values differ from those that were applied, with the present values, and any [`DAMAGE`].
+/// The settings whose present values differ from those that were applied, with the present values,
+/// and any [`DAMAGE`].
 pub(crate) fn drift(record: &Record, inspection: &Inspection) -> BTreeMap<String, Value> {
     let Inspection::Present(actual) = inspection else { return BTreeMap::new() };
     // A setting that was left out could not be read, and one with a reference was not asked for.
-    let known = record.applied_settings().into_iter().flatten().filter(|(_, value)| !has_reference(value));
+    let known =
+        record.applied_settings().into_iter().flatten().filter(|(_, value)| !has_reference(value));
     let differing = known.filter_map(|(name, applied)| {
         let actual = actual.get(name)?;
         // A change that failed may have been made in part.
-        let is_ours = is_same(applied, actual) || record.sent.get(name).is_some_and(|sent| is_same(sent, actual));
+        let is_ours = is_same(applied, actual)
+            || record.sent.get(name).is_some_and(|sent| is_same(sent, actual));
         (!is_ours).then(|| (name.clone(), actual.clone()))
     });
     let damage = actual.get(DAMAGE).filter(|damage| damage.is_string());
     differing.chain(damage.map(|damage| (DAMAGE.to_owned(), damage.clone()))).collect()
 }
 
-/// Whether a present value agrees with the one that was sent: `20.0` with `20`, and objects in the members that were sent
-/// and could be read.
+/// Whether a present value agrees with the one that was sent: `20.0` with `20`, and objects in the
+/// members that were sent and could be read.
 pub(crate) fn is_same(sent: &Value, actual: &Value) -> bool {
     match (sent, actual) {
-        (Value::Number(sent), Value::Number(actual)) => sent == actual || sent.as_f64() == actual.as_f64(),
+        (Value::Number(sent), Value::Number(actual)) => {
+            sent == actual || sent.as_f64() == actual.as_f64()
+        }
         (Value::Array(sent), Value::Array(actual)) => {
-            sent.len() == actual.len() && sent.iter().zip(actual).all(|(sent, actual)| is_same(sent, actual))
+            sent.len() == actual.len()
+                && sent.iter().zip(actual).all(|(sent, actual)| is_same(sent, actual))
         }
-        (Value::Object(sent), Value::Object(actual)) => {
-            sent.iter().all(|(name, sent)| actual.get(name).is_none_or(|actual| is_same(sent, actual)))
-        }
+        (Value::Object(sent), Value::Object(actual)) => sent
+            .iter()
+            .all(|(name, sent)| actual.get(name).is_none_or(|actual| is_same(sent, actual))),
         _ => sent == actual,
     }
 }
@@ -335,22 +360,29 @@ fn remove_after_dependents(
     changes: &mut BTreeMap<ResourceKey, PlannedChange>,
     records: &BTreeMap<ResourceKey, Record>,
 ) {
-    let removed: Vec<ResourceKey> =
-        changes.values().filter(|change| change.action == Action::Removed).map(|change| change.key.clone()).collect();
+    let removed: Vec<ResourceKey> = changes
+        .values()
+        .filter(|change| change.action == Action::Removed)
+        .map(|change| change.key.clone())
+        .collect();
     let mut users: BTreeMap<&str, Vec<&ResourceKey>> = BTreeMap::new();
     for record in records.values().filter(|record| changes.contains_key(&record.key)) {
         let mut visit = |_: &str, text: &str| {
             for reference in references(text).unwrap_or_default() {
                 let target = removed.iter().find(|key| key.id == reference.id);
-                target.into_iter().for_each(|key| users.entry(key.id.as_str()).or_default().push(&record.key));
+                target
+                    .into_iter()
+                    .for_each(|key| users.entry(key.id.as_str()).or_default().push(&record.key));
             }
         };
         record.settings.values().for_each(|value| visit_texts(value, "", &mut visit));
     }
     for key in &removed {
         let users = users.get(key.id.as_str()).into_iter().flatten();
-        let users = users.filter(|user| key.environment.is_none() || key.environment == user.environment);
-        let users: BTreeSet<ResourceKey> = users.filter(|user| **user != key).map(|user| (*user).clone()).collect();
+        let users =
+            users.filter(|user| key.environment.is_none() || key.environment == user.environment);
+        let users: BTreeSet<ResourceKey> =
+            users.filter(|user| **user != key).map(|user| (*user).clone()).collect();
         if let Some(change) = changes.get_mut(key) {
             change.after = users;
         }

@@ -60,7 +60,8 @@ pub struct Proposal {
     /// Resources that cannot be inspected: tools, and those of provisioners without `inspect`.
     #[serde(skip_serializing_if = "Vec::is_empty")]
     pub unchecked: Vec<ResourceKey>,
-    /// If the state has no resource of this application: its other applications with some of the declared resources.
+    /// If the state has no resource of this application: its other applications with some of the
+    /// declared resources.
     #[serde(skip_serializing_if = "Vec::is_empty")]
     pub similar_applications: Vec<String>,
     #[serde(skip)]
@@ -88,7 +89,8 @@ pub struct Rename {
 }
 
 impl Proposal {
-    /// Whether a change is not possible, or the state of a resource is unknown. Such a proposal holds back its losses.
+    /// Whether a change is not possible, or the state of a resource is unknown. Such a proposal
+    /// holds back its losses.
     pub fn has_errors(&self) -> bool {
         self.plan.has_errors() || !self.unknown.is_empty()
     }
@@ -100,29 +102,43 @@ impl Proposal {
         };
         let questions = [
             list(&self.similar_applications).map(|others| {
-                format!("The state has the same resources for the application {others}. Is this a new application, with new and empty resources?")
+                format!(
+                    "The state has the same resources for the application {others}. Is this a new \
+                     application, with new and empty resources?"
+                )
             }),
             self.take_overs().map(|names| {
-                format!("Resources exist that this state does not know, so another state may manage them. Take over {names}?")
+                format!(
+                    "Resources exist that this state does not know, so another state may manage \
+                     them. Take over {names}?"
+                )
             }),
             names(&is_created_again).map(|names| {
-                format!("Resources are gone, or their provisioner uses another server now. Create {names} again, without any data?")
+                format!(
+                    "Resources are gone, or their provisioner uses another server now. Create \
+                     {names} again, without any data?"
+                )
             }),
             names(&|change| change.creates_missing).map(|names| {
-                format!("Parts of resources are gone, or out of reach. Create those of {names} again, without any data?")
+                format!(
+                    "Parts of resources are gone, or out of reach. Create those of {names} again, \
+                     without any data?"
+                )
             }),
-            names(&|change| change.effect == Effect::Unknown)
-                .map(|names| format!("A change whose effect is unknown may delete data. Change {names}?")),
-            names(&|change| change.deletes_data && change.action != Action::Removed)
-                .map(|names| format!("An update may delete the data of a resource. Update {names}?")),
+            names(&|change| change.effect == Effect::Unknown).map(|names| {
+                format!("A change whose effect is unknown may delete data. Change {names}?")
+            }),
+            names(&|change| change.deletes_data && change.action != Action::Removed).map(|names| {
+                format!("An update may delete the data of a resource. Update {names}?")
+            }),
             names(&|change| change.action == Action::Removed)
                 .map(|names| format!("A removal deletes all data of a resource. Remove {names}?")),
         ];
         questions.into_iter().flatten().collect()
     }
 
-    /// Lists the resources that exist without a record. A general agreement does not cover them, since their protection
-    /// may be in another state.
+    /// Lists the resources that exist without a record. A general agreement does not cover them,
+    /// since their protection may be in another state.
     pub fn take_overs(&self) -> Option<String> {
         self.names(|change| change.presence == Presence::Unrecorded)
     }
@@ -133,13 +149,21 @@ impl Proposal {
             self.names(|change| change.agreement != Agreement::Required && is_meant(change))
         };
         let warnings = [
-            names(&|change| change.presence == Presence::Unconfirmed)
-                .map(|names| format!("{names} cannot be inspected, and would be taken over if another state has created it")),
-            names(&is_created_again).map(|names| format!("{names} will be created again, without any data")),
+            names(&|change| change.presence == Presence::Unconfirmed).map(|names| {
+                format!(
+                    "{names} cannot be inspected, and would be taken over if another state has \
+                     created it"
+                )
+            }),
+            names(&is_created_again)
+                .map(|names| format!("{names} will be created again, without any data")),
             names(&|change| change.creates_missing)
                 .map(|names| format!("parts of {names} will be created again, without any data")),
             names(&|change| change.effect == Effect::Unknown).map(|names| {
-                format!("the change of {names} may delete data: its effect is unknown; if the updates of a type never do, set `updates: keep-data` in the catalogue")
+                format!(
+                    "the change of {names} may delete data: its effect is unknown; if the updates \
+                     of a type never do, set `updates: keep-data` in the catalogue"
+                )
             }),
         ];
         warnings.into_iter().flatten().collect()
@@ -147,8 +171,17 @@ impl Proposal {
 
     /// Lists some of the changes that will be sent.
     fn names(&self, is_meant: impl Fn(&PlannedChange) -> bool) -> Option<String> {
-        let sent = self.plan.changes.iter().filter(|change| change.objection.is_none() && change.hindrance.is_none());
-        list(&sent.filter(|change| is_meant(change)).map(|change| change.key.to_string()).collect::<Vec<_>>())
+        let sent = self
+            .plan
+            .changes
+            .iter()
+            .filter(|change| change.objection.is_none() && change.hindrance.is_none());
+        list(
+            &sent
+                .filter(|change| is_meant(change))
+                .map(|change| change.key.to_string())
+                .collect::<Vec<_>>(),
+        )
     }
 }
 

@@ -1,4 +1,5 @@
-//! Computes a proposal: moves records, inspects, compares, consults the provisioners, and applies the safeguards.
+//! Computes a proposal: moves records, inspects, compares, consults the provisioners, and applies
+//! the safeguards.
 
 use std::collections::{BTreeMap, BTreeSet};
 
@@ -21,27 +22,36 @@ use crate::state::{Amendment, Event, Records};
 type Inspections = BTreeMap<ResourceKey, Inspection>;
 
 impl ControlPlane {
-    /// Inspects the resources, finds the changes that are necessary, and asks the provisioners whether they can make them.
-    /// Nothing is changed.
+    /// Inspects the resources, finds the changes that are necessary, and asks the provisioners
+    /// whether they can make them. Nothing is changed.
     ///
     /// # Errors
     ///
-    /// [`ControlError::Refused`] if the scope is unknown, a secret is not available, or `moved` does not fit the state.
+    /// [`ControlError::Refused`] if the scope is unknown, a secret is not available, or `moved`
+    /// does not fit the state.
     pub async fn propose(&self, scope: &Scope) -> Result<Proposal, ControlError> {
         self.require_secrets(scope).await?;
         let stored = self.state.lock().await.records().await?;
         let sealed = self.sealed(stored.clone());
         let includes = self.selection(scope, &sealed)?;
-        let all_moves = self.lifecycle.moves.resolve(&sealed, &self.resources).map_err(ControlError::Refused)?;
+        let all_moves = self
+            .lifecycle
+            .moves
+            .resolve(&sealed, &self.resources)
+            .map_err(ControlError::Refused)?;
         let all_records = self.lifecycle.moves.perform(&sealed, &all_moves);
         let moves = moves::select(all_moves, &includes);
         let mut next_records = self.lifecycle.moves.perform(&sealed, &moves);
-        let records: Records = next_records.clone().into_iter().filter(|(key, _)| includes(key)).collect();
-        let resources: Vec<&Resource> = self.resources.iter().filter(|resource| includes(&resource.key)).collect();
+        let records: Records =
+            next_records.clone().into_iter().filter(|(key, _)| includes(key)).collect();
+        let resources: Vec<&Resource> =
+            self.resources.iter().filter(|resource| includes(&resource.key)).collect();
 
         let mut new_names = moves::name_new(&self.unrecorded(&all_records), &all_records);
-        let mut inspections = self.inspect_subjects(subjects(&resources, &records, &new_names)).await;
-        self.find_under_former_names(&resources, &all_records, &mut new_names, &mut inspections).await;
+        let mut inspections =
+            self.inspect_subjects(subjects(&resources, &records, &new_names)).await;
+        self.find_under_former_names(&resources, &all_records, &mut new_names, &mut inspections)
+            .await;
         self.confirm_missing_inspection(&resources, &records, &mut inspections).await;
         let seal = |key: &ResourceKey, settings: &_| self.seal(key, settings);
         let knowledge = Knowledge {
@@ -59,7 +69,10 @@ impl ControlPlane {
         let mut proposal = Proposal {
             renames: self.renames(&changes, &all_records),
             plan: Plan { changes, notes },
-            amendment: Amendment { events: events(&moves, &protections), ..Amendment::between(&stored, &next_records) },
+            amendment: Amendment {
+                events: events(&moves, &protections),
+                ..Amendment::between(&stored, &next_records)
+            },
             moves,
             protections,
             unknown,
@@ -85,24 +98,34 @@ impl ControlPlane {
             && !self.lifecycle.environments.contains(name)
             && !keys.any(|key| key.environment == environment)
         {
-            return Err(ControlError::Refused(format!("the application has no environment `{name}`")));
+            return Err(ControlError::Refused(format!(
+                "the application has no environment `{name}`"
+            )));
         }
         // Each resource comes after those that it uses.
         let mut used = BTreeSet::new();
         for resource in self.resources.iter().rev() {
-            if environment.is_some() && resource.key.environment == environment || used.contains(&resource.key) {
+            if environment.is_some() && resource.key.environment == environment
+                || used.contains(&resource.key)
+            {
                 used.extend(resource.uses.iter().cloned());
             }
         }
-        Ok(move |key: &ResourceKey| environment.is_none() || key.environment == environment || used.contains(key))
+        Ok(move |key: &ResourceKey| {
+            environment.is_none() || key.environment == environment || used.contains(key)
+        })
     }
 
     fn unrecorded(&self, records: &Records) -> Vec<&ResourceKey> {
-        self.resources.iter().map(|resource| &resource.key).filter(|key| !records.contains_key(key)).collect()
+        self.resources
+            .iter()
+            .map(|resource| &resource.key)
+            .filter(|key| !records.contains_key(key))
+            .collect()
     }
 
-    /// A state that is lost or wrong does not know the name under which a provisioner keeps a moved resource. Unless it is
-    /// found there, an empty one would take its place without a question.
+    /// A state that is lost or wrong does not know the name under which a provisioner keeps a moved
+    /// resource. Unless it is found there, an empty one would take its place without a question.
     async fn find_under_former_names(
         &self,
         resources: &[&Resource],
@@ -110,12 +133,23 @@ impl ControlPlane {
         new_names: &mut BTreeMap<ResourceKey, ResourceKey>,
         found: &mut Inspections,
     ) {
-        let used: BTreeSet<&ResourceKey> = records.values().map(|it| &it.known_as).chain(new_names.values()).collect();
+        let used: BTreeSet<&ResourceKey> =
+            records.values().map(|it| &it.known_as).chain(new_names.values()).collect();
         let (mut subjects, mut successors) = (Vec::new(), BTreeMap::new());
         for Resource { key, settings, .. } in resources {
             if new_names.contains_key(key) && found.get(key) == Some(&Inspection::Absent) {
-                for name in self.lifecycle.moves.former_names(key).into_iter().filter(|name| !used.contains(name)) {
-                    subjects.push(Subject { key: name.clone(), known_as: name.clone(), settings: settings.clone() });
+                for name in self
+                    .lifecycle
+                    .moves
+                    .former_names(key)
+                    .into_iter()
+                    .filter(|name| !used.contains(name))
+                {
+                    subjects.push(Subject {
+                        key: name.clone(),
+                        known_as: name.clone(),
+                        settings: settings.clone(),
+                    });
                     successors.insert(name, key);
                 }
             }
@@ -131,12 +165,19 @@ impl ControlPlane {
         }
     }
 
-    /// A wrong address responds with 404 as a provisioner without `inspect` does, but it does so for `plan` too.
-    async fn confirm_missing_inspection(&self, resources: &[&Resource], records: &Records, found: &mut Inspections) {
+    /// A wrong address responds with 404 as a provisioner without `inspect` does, but it does so
+    /// for `plan` too.
+    async fn confirm_missing_inspection(
+        &self,
+        resources: &[&Resource],
+        records: &Records,
+        found: &mut Inspections,
+    ) {
         let mut probed = BTreeSet::new();
         for resource in resources {
             let pair = &resource.key.pair;
-            if let (Some(record), Ok(provisioner)) = (records.get(&resource.key), self.provisioner(pair))
+            if let (Some(record), Ok(provisioner)) =
+                (records.get(&resource.key), self.provisioner(pair))
                 && found.get(&resource.key).is_some_and(Inspection::is_not_implemented)
                 && probed.insert(pair)
                 && let Err(reason) = provisioner.probe(PlannedChange::probe(resource, record)).await
@@ -150,7 +191,8 @@ impl ControlPlane {
     /// Has the provisioners check and describe the changes.
     async fn consult(&self, changes: Vec<PlannedChange>) -> Vec<PlannedChange> {
         let order: Vec<ResourceKey> = changes.iter().map(|change| change.key.clone()).collect();
-        // Removals get their own requests, so that a text about their losses does not seem to concern the updates.
+        // Removals get their own requests, so that a text about their losses does not seem to
+        // concern the updates.
         let mut groups: BTreeMap<Pair, [Vec<PlannedChange>; 2]> = BTreeMap::new();
         for change in changes {
             let [others, removals] = groups.entry(change.key.pair.clone()).or_default();
@@ -163,7 +205,9 @@ impl ControlPlane {
                 for changes in &mut parts {
                     match &provisioner {
                         Ok(provisioner) => provisioner.plan(changes).await,
-                        Err(reason) => changes.iter_mut().for_each(|change| change.objection = Some(reason.clone())),
+                        Err(reason) => changes
+                            .iter_mut()
+                            .for_each(|change| change.objection = Some(reason.clone())),
                     }
                 }
                 parts
@@ -171,12 +215,14 @@ impl ControlPlane {
         }
         let mut consulted = BTreeMap::new();
         while let Some(parts) = next(&mut calls).await {
-            consulted.extend(parts.into_iter().flatten().map(|change| (change.key.clone(), change)));
+            consulted
+                .extend(parts.into_iter().flatten().map(|change| (change.key.clone(), change)));
         }
         order.iter().filter_map(|key| consulted.remove(key)).collect()
     }
 
-    /// Updates the parts of records that no provisioner sees: the protection, and the spelling of references.
+    /// Updates the parts of records that no provisioner sees: the protection, and the spelling of
+    /// references.
     fn follow_file(
         &self,
         resources: &[&Resource],
@@ -205,14 +251,18 @@ impl ControlPlane {
 
     /// Pairs each removal with a creation of its type. `records` are those of all environments.
     ///
-    /// This includes plans with errors and the halves of a renamed environment: once the successor exists, the next plan
-    /// would contain an ordinary removal.
+    /// This includes plans with errors and the halves of a renamed environment: once the successor
+    /// exists, the next plan would contain an ordinary removal.
     fn renames(&self, changes: &[PlannedChange], records: &Records) -> Vec<Rename> {
-        let planned: BTreeMap<&ResourceKey, &PlannedChange> = changes.iter().map(|it| (&it.key, it)).collect();
-        let declared: BTreeSet<&ResourceKey> = self.resources.iter().map(|resource| &resource.key).collect();
+        let planned: BTreeMap<&ResourceKey, &PlannedChange> =
+            changes.iter().map(|it| (&it.key, it)).collect();
+        let declared: BTreeSet<&ResourceKey> =
+            self.resources.iter().map(|resource| &resource.key).collect();
         let is_created = |key: &&ResourceKey| match planned.get(key) {
             Some(change) => {
-                change.action == Action::Created && change.objection.is_none() && change.presence != Presence::Vanished
+                change.action == Action::Created
+                    && change.objection.is_none()
+                    && change.presence != Presence::Vanished
             }
             None => !records.contains_key(key),
         };
@@ -227,10 +277,14 @@ impl ControlPlane {
                         _ => created.id == removed.id,
                     }
             };
-            let distance = |key: &ResourceKey| (key.id != removed.id, key.environment != removed.environment);
+            let distance =
+                |key: &ResourceKey| (key.id != removed.id, key.environment != removed.environment);
             let candidates = created.iter().enumerate().filter(|(_, key)| is_candidate(key));
             if let Some((index, _)) = candidates.min_by_key(|(_, key)| distance(key)) {
-                renames.push(Rename { removed: removed.clone(), created: created.remove(index).clone() });
+                renames.push(Rename {
+                    removed: removed.clone(),
+                    created: created.remove(index).clone(),
+                });
             }
         }
         renames
@@ -240,16 +294,28 @@ impl ControlPlane {
         if !records.is_empty() {
             return Ok(Vec::new());
         }
-        let declared: BTreeSet<&ResourceKey> = self.resources.iter().map(|resource| &resource.key).collect();
+        let declared: BTreeSet<&ResourceKey> =
+            self.resources.iter().map(|resource| &resource.key).collect();
         let neighbours = self.state.lock().await.neighbours().await?.into_iter();
-        Ok(neighbours.filter(|(_, keys)| keys.iter().any(|key| declared.contains(key))).map(|(id, _)| id).collect())
+        Ok(neighbours
+            .filter(|(_, keys)| keys.iter().any(|key| declared.contains(key)))
+            .map(|(id, _)| id)
+            .collect())
     }
 }
 
 /// The recorded resources, and the new ones, since another state may have created them.
-fn subjects(resources: &[&Resource], records: &Records, names: &BTreeMap<ResourceKey, ResourceKey>) -> Vec<Subject> {
+fn subjects(
+    resources: &[&Resource],
+    records: &Records,
+    names: &BTreeMap<ResourceKey, ResourceKey>,
+) -> Vec<Subject> {
     let new = resources.iter().filter_map(|Resource { key, settings, .. }| {
-        Some(Subject { key: key.clone(), known_as: names.get(key)?.clone(), settings: settings.clone() })
+        Some(Subject {
+            key: key.clone(),
+            known_as: names.get(key)?.clone(),
+            settings: settings.clone(),
+        })
     });
     records.values().map(Subject::from).chain(new).collect()
 }
@@ -265,28 +331,39 @@ impl Gaps {
     fn new(records: &Records, inspections: &Inspections) -> Self {
         let (mut unknown, mut unchecked) = (Vec::new(), Vec::new());
         let mut reasons: BTreeMap<(&Pair, &str), usize> = BTreeMap::new();
-        let new = inspections.iter().filter(|(key, inspection)| inspection.has_failed() && !records.contains_key(key));
+        let new = inspections
+            .iter()
+            .filter(|(key, inspection)| inspection.has_failed() && !records.contains_key(key));
         for key in records.keys().chain(new.map(|(key, _)| key)) {
             match inspections.get(key) {
                 Some(inspection @ Inspection::Unknown(reason)) => {
                     *reasons.entry((&key.pair, reason)).or_default() += 1;
-                    if inspection.is_not_implemented() { &mut unchecked } else { &mut unknown }.push(key.clone());
+                    if inspection.is_not_implemented() { &mut unchecked } else { &mut unknown }
+                        .push(key.clone());
                 }
                 Some(_) => {}
                 None => unchecked.push(key.clone()),
             }
         }
         let note = |((pair, reason), count): ((&Pair, &str), usize)| {
-            format!("{pair}: the state of {count} resources is unknown, so the plan relies on the record: {reason}")
+            format!(
+                "{pair}: the state of {count} resources is unknown, so the plan relies on the \
+                 record: {reason}"
+            )
         };
         Self { notes: reasons.into_iter().map(note).collect(), unknown, unchecked }
     }
 }
 
 fn events(moves: &[Move], protections: &[ProtectionChange]) -> Vec<Event> {
-    let renamed = moves.iter().map(|Move { from, to }| Event::succeeded(to, "moved", format!("from {from}")));
+    let renamed =
+        moves.iter().map(|Move { from, to }| Event::succeeded(to, "moved", format!("from {from}")));
     let protected = protections.iter().map(|ProtectionChange { resource, protected }| {
-        Event::succeeded(resource, if *protected { "protected" } else { "unprotected" }, String::new())
+        Event::succeeded(
+            resource,
+            if *protected { "protected" } else { "unprotected" },
+            String::new(),
+        )
     });
     renamed.chain(protected).collect()
 }

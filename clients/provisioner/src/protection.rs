@@ -33,8 +33,8 @@ impl Protections {
         self.declared.get(key).copied().unwrap_or_default()
     }
 
-    /// Whether the file protects a resource that it does not declare, because an entry has lost an environment or changed
-    /// its type.
+    /// Whether the file protects a resource that it does not declare, because an entry has lost an
+    /// environment or changed its type.
     pub(crate) fn covers(&self, key: &ResourceKey, recorded: Protection) -> bool {
         let has_same_name = |(other, protection): (&ResourceKey, &Protection)| {
             *protection == Protection::Protected && other.has_name_of(key)

@@ -18,9 +18,15 @@ fn parts(text: &str) -> Result<Vec<Part<'_>>, String> {
     let (mut parts, mut rest) = (Vec::new(), text);
     while let Some((before, after)) = rest.split_once("${{") {
         let (inside, after) = after.split_once("}}").ok_or("`${{` has no matching `}}`")?;
-        let named = inside.trim().rsplit_once('.').filter(|(id, output)| !id.is_empty() && !output.is_empty());
+        let named = inside
+            .trim()
+            .rsplit_once('.')
+            .filter(|(id, output)| !id.is_empty() && !output.is_empty());
         let (id, output) = named.ok_or_else(|| {
-            format!("`${{{{{inside}}}}}` must name a resource and an output, as in `${{{{ shop-db.password }}}}`")
+            format!(
+                "`${{{{{inside}}}}}` must name a resource and an output, as in `${{{{ \
+                 shop-db.password }}}}`"
+            )
         })?;
         parts.extend([Part::Text(before), Part::Reference(Reference { id, output })]);
         rest = after;
@@ -51,14 +57,23 @@ pub(crate) fn has_reference(value: &Value) -> bool {
 }
 
 /// Calls `visit` with all texts in a value and their JSON pointers.
-pub(crate) fn visit_texts<'v>(value: &'v Value, pointer: &str, visit: &mut dyn FnMut(&str, &'v str)) {
+pub(crate) fn visit_texts<'v>(
+    value: &'v Value,
+    pointer: &str,
+    visit: &mut dyn FnMut(&str, &'v str),
+) {
     match value {
         Value::String(text) => visit(pointer, text),
         Value::Array(items) => {
-            items.iter().enumerate().for_each(|(index, item)| visit_texts(item, &format!("{pointer}/{index}"), visit));
+            items
+                .iter()
+                .enumerate()
+                .for_each(|(index, item)| visit_texts(item, &format!("{pointer}/{index}"), visit));
         }
         Value::Object(members) => {
-            members.iter().for_each(|(name, member)| visit_texts(member, &join(pointer, name), visit));
+            members
+                .iter()
+                .for_each(|(name, member)| visit_texts(member, &join(pointer, name), visit));
         }
         _ => {}
     }
@@ -74,9 +89,13 @@ pub(crate) fn join(pointer: &str, name: &str) -> String {
 /// # Errors
 ///
 /// The first reference without a value, as `shop-db.password`.
-pub(crate) fn resolve(value: &Value, output: &dyn Fn(Reference<'_>) -> Option<Value>) -> Result<Value, String> {
-    let lookup =
-        |reference: Reference<'_>| output(reference).ok_or_else(|| format!("{}.{}", reference.id, reference.output));
+pub(crate) fn resolve(
+    value: &Value,
+    output: &dyn Fn(Reference<'_>) -> Option<Value>,
+) -> Result<Value, String> {
+    let lookup = |reference: Reference<'_>| {
+        output(reference).ok_or_else(|| format!("{}.{}", reference.id, reference.output))
+    };
     match value {
         // Files are checked before, so an invalid reference can only be text.
         Value::String(text) => match parts(text).unwrap_or_default().as_slice() {
@@ -94,9 +113,10 @@ pub(crate) fn resolve(value: &Value, output: &dyn Fn(Reference<'_>) -> Option<Va
             _ => Ok(value.clone()),
         },
         Value::Array(items) => items.iter().map(|item| resolve(item, output)).collect(),
-        Value::Object(members) => {
-            members.iter().map(|(name, member)| Ok((name.clone(), resolve(member, output)?))).collect()
-        }
+        Value::Object(members) => members
+            .iter()
+            .map(|(name, member)| Ok((name.clone(), resolve(member, output)?)))
+            .collect(),
         _ => Ok(value.clone()),
     }
 }
@@ -115,7 +135,10 @@ mod tests {
         };
         for (value, expected) in [
             (json!("${{ db.port }}"), Ok(json!(5432))),
-            (json!({"url": ["pg://${{a.b.host}}:${{ db.port }}/"]}), Ok(json!({"url": ["pg://db.internal:5432/"]}))),
+            (
+                json!({"url": ["pg://${{a.b.host}}:${{ db.port }}/"]}),
+                Ok(json!({"url": ["pg://db.internal:5432/"]})),
+            ),
             (json!(["plain", 7, null]), Ok(json!(["plain", 7, null]))),
             (json!("x-${{ db.user }}"), Err("db.user".to_owned())),
         ] {

@@ -6,7 +6,9 @@ use counterpart::client::ClientOptions;
 use counterpart_clients::console::{Line, Progress, printable};
 use http::header::AUTHORIZATION;
 use provisioner::client::Client;
-use provisioner::types::{Action, ApplicationId, Change, ChangeSet, Description, Name, OperationId};
+use provisioner::types::{
+    Action, ApplicationId, Change, ChangeSet, Description, Name, OperationId,
+};
 use serde_json::Value;
 
 use crate::batch::{MOST_CHANGES, batches};
@@ -43,7 +45,8 @@ impl Provisioner {
         let (mut client, polling, progress) =
             ((options.connect)(&known.provisioner), options.polling, options.progress.clone());
         if let Some(Ok(token)) = &known.token {
-            // The client follows no redirects, so no other server gets the token. This one could repeat it in a text.
+            // The client follows no redirects, so no other server gets the token. This one could
+            // repeat it in a text.
             secrets.seal_value(&token.reveal().into());
             let mut settings = ClientOptions::default();
             settings.headers.extend(token.header().map(|value| (AUTHORIZATION, value)));
@@ -66,8 +69,10 @@ impl Provisioner {
 
     /// Adds the provisioner's texts and objections to changes.
     pub(crate) async fn plan(&self, changes: &mut [PlannedChange]) {
-        let lengths: Vec<usize> =
-            batches(changes, MOST_CHANGES, |change| change.bytes).iter().map(|batch| batch.len()).collect();
+        let lengths: Vec<usize> = batches(changes, MOST_CHANGES, |change| change.bytes)
+            .iter()
+            .map(|batch| batch.len())
+            .collect();
         let mut rest = changes;
         for length in lengths {
             let (batch, after) = rest.split_at_mut(length);
@@ -116,7 +121,11 @@ impl Provisioner {
                 environment: change.known_as.environment.clone(),
                 action: change.action,
                 description: Description::new(description).map_err(invalid)?,
-                spec: if change.action == Action::Removed { None } else { Some(object(&change.resolved)?) },
+                spec: if change.action == Action::Removed {
+                    None
+                } else {
+                    Some(object(&change.resolved)?)
+                },
                 unresolved_fields: change.unresolved.clone(),
             })
         };
@@ -140,13 +149,18 @@ impl Provisioner {
 
     fn describe(&self, change: &mut PlannedChange, outcome: &Outcome) {
         let ResourceKey { environment, id, .. } = &change.known_as;
-        let own = outcome.results.iter().find(|result| result.id.as_str() == id && result.environment == *environment);
+        let own = outcome
+            .results
+            .iter()
+            .find(|result| result.id.as_str() == id && result.environment == *environment);
         let description = own.map_or("", |result| result.description.as_str());
-        let is_repeated = outcome.results.iter().any(|result| result.description.as_str() == outcome.description);
+        let is_repeated =
+            outcome.results.iter().any(|result| result.description.as_str() == outcome.description);
         let summary = if is_repeated { "" } else { &outcome.description };
         let outputs = own.and_then(|result| result.outputs.as_ref());
-        let outputs: Value =
-            outputs.and_then(|outputs| serde_json::from_str(outputs.as_json().as_raw()).ok()).unwrap_or_default();
+        let outputs: Value = outputs
+            .and_then(|outputs| serde_json::from_str(outputs.as_json().as_raw()).ok())
+            .unwrap_or_default();
         self.hide_sensitive(change, &outputs);
         change.creates_missing = creates_missing(&outputs);
         let stated = Updates::stated_in(&outputs);
@@ -155,7 +169,8 @@ impl Provisioner {
         change.summary = self.printable(summary);
     }
 
-    /// The output `x-sensitive` of a plan lists settings that are secrets, whatever the catalogue specifies.
+    /// The output `x-sensitive` of a plan lists settings that are secrets, whatever the catalogue
+    /// specifies.
     fn hide_sensitive(&self, change: &mut PlannedChange, outputs: &Value) {
         let Some(names) = outputs["x-sensitive"].as_array() else { return };
         for Difference { setting, from, to, drifted_from } in &mut change.differences {

@@ -42,7 +42,11 @@ pub struct Resource {
 impl ResourceKey {
     /// The key of a resource of the same type.
     pub(crate) fn renamed(&self, environment: Option<&str>, id: &str) -> Self {
-        Self { environment: environment.map(str::to_owned), id: id.to_owned(), pair: self.pair.clone() }
+        Self {
+            environment: environment.map(str::to_owned),
+            id: id.to_owned(),
+            pair: self.pair.clone(),
+        }
     }
 
     /// Whether both have the same environment and ID. Their types may differ.

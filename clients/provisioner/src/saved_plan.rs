@@ -1,7 +1,8 @@
 //! A plan in a file, for review.
 //!
-//! The file has no settings that could be sent. `apply` plans again, and goes on only if the files, the state, the
-//! resources and the resulting changes are all the same. So the file needs no secrets, and an edited one has no effect.
+//! The file has no settings that could be sent. `apply` plans again, and goes on only if the files,
+//! the state, the resources and the resulting changes are all the same. So the file needs no
+//! secrets, and an edited one has no effect.
 
 use std::fs;
 use std::io::{self, Write};
@@ -38,7 +39,8 @@ pub(crate) struct Basis {
     files: String,
     state: String,
     resources: String,
-    /// The [name of the state](state_name). Plans of earlier releases have neither this nor `settings`.
+    /// The [name of the state](state_name). Plans of earlier releases have neither this nor
+    /// `settings`.
     location: Option<String>,
     /// Includes the values of `!env` and `!file`, unlike `files`.
     settings: Option<String>,
@@ -46,12 +48,20 @@ pub(crate) struct Basis {
 
 impl Basis {
     /// The latest entry tells a state from an earlier one with the same records.
-    pub(crate) fn new(files: &str, records: &Records, latest: &[Entry], knowledge: &Knowledge<'_>) -> Self {
-        let record = |record: &Record| json!([record, record.sent, record.earlier, record.past_moves]);
+    pub(crate) fn new(
+        files: &str,
+        records: &Records,
+        latest: &[Entry],
+        knowledge: &Knowledge<'_>,
+    ) -> Self {
+        let record =
+            |record: &Record| json!([record, record.sent, record.earlier, record.past_moves]);
         let latest = latest.first().map(|entry| json!([entry.id.0, entry.action, entry.detail]));
         // Provisioners may report more than the settings, such as the present size.
         let inspections = knowledge.inspections.iter().map(|(key, inspection)| match inspection {
-            Inspection::Present(_) => json!([key, knowledge.records.get(key).map(|it| drift(it, inspection))]),
+            Inspection::Present(_) => {
+                json!([key, knowledge.records.get(key).map(|it| drift(it, inspection))])
+            }
             Inspection::Absent => json!([key, "absent"]),
             Inspection::Unknown(_) => json!([key, "unknown"]),
         });
@@ -66,7 +76,11 @@ impl Basis {
 
     pub(crate) fn bound_to(self, state_name: &str, resources: &[&Resource]) -> Self {
         let settings = resources.iter().map(|resource| json!(resource.settings));
-        Self { location: Some(state_name.to_owned()), settings: Some(digest(&settings.collect())), ..self }
+        Self {
+            location: Some(state_name.to_owned()),
+            settings: Some(digest(&settings.collect())),
+            ..self
+        }
     }
 }
 
@@ -74,14 +88,25 @@ impl SavedPlan {
     pub fn new(proposal: &Proposal) -> Self {
         let mut plan = json!(proposal);
         mask_secrets(&mut plan);
-        Self { format: FORMAT.to_owned(), scope: proposal.scope.clone(), basis: proposal.basis.clone(), plan }
+        Self {
+            format: FORMAT.to_owned(),
+            scope: proposal.scope.clone(),
+            basis: proposal.basis.clone(),
+            plan,
+        }
     }
 
     pub fn read(path: &Path) -> Result<Self, ControlError> {
-        let refusal = |reason: &str| ControlError::Refused(format!("`{}` {reason}", path.display()));
+        let refusal =
+            |reason: &str| ControlError::Refused(format!("`{}` {reason}", path.display()));
         let bytes = fs::read(path).map_err(|error| refusal(&format!("cannot be read: {error}")))?;
-        let saved = serde_json::from_slice::<Self>(bytes.strip_prefix("\u{feff}".as_bytes()).unwrap_or(&bytes));
-        saved.ok().filter(|saved| saved.format == FORMAT).ok_or_else(|| refusal("is not a file of `plan --out`"))
+        let saved = serde_json::from_slice::<Self>(
+            bytes.strip_prefix("\u{feff}".as_bytes()).unwrap_or(&bytes),
+        );
+        saved
+            .ok()
+            .filter(|saved| saved.format == FORMAT)
+            .ok_or_else(|| refusal("is not a file of `plan --out`"))
     }
 
     /// Writes a file that only its owner can read. It replaces an earlier plan, but nothing else.
@@ -93,7 +118,9 @@ impl SavedPlan {
             let mut file = private_file().write(true).create(true).truncate(true).open(path)?;
             file.write_all((serde_json::to_string_pretty(self)? + "\n").as_bytes())
         };
-        write().map_err(|error| ControlError::Refused(format!("`{}` cannot be written: {error}", path.display())))
+        write().map_err(|error| {
+            ControlError::Refused(format!("`{}` cannot be written: {error}", path.display()))
+        })
     }
 
     /// The scope for which to propose again.
@@ -109,37 +136,54 @@ impl SavedPlan {
         {
             let saved = printable(saved, 500);
             return Err(ControlError::Refused(format!(
-                "the plan was saved for the state `{saved}`, not for `{location}`; check `--state`, or plan again"
+                "the plan was saved for the state `{saved}`, not for `{location}`; check \
+                 `--state`, or plan again"
             )));
         }
         // Both plans pass through text, since not every number survives that exactly.
         let plan: Value = serde_json::from_str(&present.plan.to_string()).unwrap_or_default();
-        // Provisioners can word the same plan differently each time. Words that suggest a loss still change the effect.
+        // Provisioners can word the same plan differently each time. Words that suggest a loss
+        // still change the effect.
         let mut ignored = vec!["description", "summary"];
         // Plans of earlier releases have no `effect`. The safeguards do not depend on the file.
         ignored.extend(self.plan["changes"][0].get("effect").is_none().then_some("effect"));
         let causes = [
-            (self.basis.files != present.basis.files, "the application file or the catalogue has changed"),
+            (
+                self.basis.files != present.basis.files,
+                "the application file or the catalogue has changed",
+            ),
             (
                 self.basis.settings.is_some() && self.basis.settings != present.basis.settings,
                 "a value of `!env` or `!file` has changed",
             ),
             (self.basis.state != present.basis.state, "the state has changed"),
-            (self.basis.resources != present.basis.resources, "resources have changed, or cannot be inspected"),
+            (
+                self.basis.resources != present.basis.resources,
+                "resources have changed, or cannot be inspected",
+            ),
         ];
         let stale = |cause: &str| format!("the saved plan is stale: {cause}; plan again");
         let is_same = substance(self.plan.clone(), &ignored) == substance(plan, &ignored);
-        let refused = proposal.plan.changes.iter().find_map(|change| Some((&change.key, change.objection.as_ref()?)));
+        let refused = proposal
+            .plan
+            .changes
+            .iter()
+            .find_map(|change| Some((&change.key, change.objection.as_ref()?)));
         Err(ControlError::Refused(match (causes.iter().find(|(differs, _)| *differs), refused) {
             (Some((_, cause)), _) => stale(cause),
-            (None, Some((key, objection))) => format!("the saved change of `{key}` is not possible: {objection}"),
-            (None, None) if !is_same => stale("the provisioners plan something else now, or the file was edited"),
+            (None, Some((key, objection))) => {
+                format!("the saved change of `{key}` is not possible: {objection}")
+            }
+            (None, None) if !is_same => {
+                stale("the provisioners plan something else now, or the file was edited")
+            }
             (None, None) => return Ok(()),
         }))
     }
 }
 
-/// A name that is the same for all logins to a server, and for a checkout that has moved with its state file.
+/// A name that is the same for all logins to a server, and for a checkout that has moved with its
+/// state file.
 pub(crate) fn state_name(location: &Location, application_folder: &Path) -> String {
     let Location::File(path) = location else {
         let address = location.to_string();
@@ -152,7 +196,9 @@ pub(crate) fn state_name(location: &Location, application_folder: &Path) -> Stri
 /// Resolves the part of a path that exists, since the first plan precedes its state.
 fn real_path(path: &Path) -> PathBuf {
     let path = Path::new(".").join(path);
-    let real = path.ancestors().find_map(|known| Some(known.canonicalize().ok()?.join(path.strip_prefix(known).ok()?)));
+    let real = path
+        .ancestors()
+        .find_map(|known| Some(known.canonicalize().ok()?.join(path.strip_prefix(known).ok()?)));
     real.as_ref().unwrap_or(&path).components().collect()
 }
 

@@ -1,7 +1,7 @@
 //! Settings with `x-sensitive`, `!env` or `!file`. Only requests contain their values.
 //!
-//! Plans and records contain a *sealed* value instead: a digest, which tells whether the value has changed. The references
-//! in the value follow the digest, since they decide the order of changes.
+//! Plans and records contain a *sealed* value instead: a digest, which tells whether the value has
+//! changed. The references in the value follow the digest, since they decide the order of changes.
 
 use std::collections::BTreeMap;
 use std::sync::{Mutex, MutexGuard, PoisonError};
@@ -19,7 +19,8 @@ const SEAL: &str = "sensitive:sha256:";
 /// Shown instead of a secret.
 const MASK: &str = "(sensitive)";
 
-/// Shorter secrets are only hidden where they are whole words. Within words they would match everywhere.
+/// Shorter secrets are only hidden where they are whole words. Within words they would match
+/// everywhere.
 const SHORTEST_PART: usize = 4;
 
 /// The sensitive values that this process has met.
@@ -40,11 +41,20 @@ impl Secrets {
         Self { salt, known: Mutex::default() }
     }
 
-    pub(crate) fn seal(&self, sensitive: &SensitiveSettings, key: &ResourceKey, settings: &Settings) -> Settings {
+    pub(crate) fn seal(
+        &self,
+        sensitive: &SensitiveSettings,
+        key: &ResourceKey,
+        settings: &Settings,
+    ) -> Settings {
         let seal = |(name, value): (&String, &Value)| {
             (
                 name.clone(),
-                if sensitive.contains(key, name) || is_sealed(value) { self.seal_value(value) } else { value.clone() },
+                if sensitive.contains(key, name) || is_sealed(value) {
+                    self.seal_value(value)
+                } else {
+                    value.clone()
+                },
             )
         };
         settings.iter().map(seal).collect()
@@ -52,7 +62,10 @@ impl Secrets {
 
     /// Seals what was stored before the catalogue called it sensitive.
     pub(crate) fn seal_record(&self, sensitive: &SensitiveSettings, record: &mut Record) {
-        let earlier = record.earlier.iter_mut().flat_map(|earlier| [&mut earlier.settings, &mut earlier.sent]);
+        let earlier = record
+            .earlier
+            .iter_mut()
+            .flat_map(|earlier| [&mut earlier.settings, &mut earlier.sent]);
         for settings in earlier.chain([&mut record.settings, &mut record.sent]) {
             *settings = self.seal(sensitive, &record.key, settings);
         }
@@ -60,7 +73,10 @@ impl Secrets {
 
     /// The value itself if it is not sealed, and nothing if the files do not have it any more.
     pub(crate) fn reveal(&self, value: &Value) -> Option<Value> {
-        sealed(value).map_or_else(|| Some(value.clone()), |sealed| self.known().get(sealed).cloned().flatten())
+        sealed(value).map_or_else(
+            || Some(value.clone()),
+            |sealed| self.known().get(sealed).cloned().flatten(),
+        )
     }
 
     /// Hides the secrets that a provisioner repeats in a text.
@@ -80,13 +96,16 @@ impl Secrets {
         parts.sort_by_key(|part| std::cmp::Reverse(part.len()));
         let mut text = parts.iter().fold(text.to_owned(), |text, part| text.replace(part, MASK));
         if known.values().any(Option::is_none) {
-            // Only the digest of a replaced secret is left, and the provisioner may quote its value.
+            // Only the digest of a replaced secret is left, and the provisioner may quote its
+            // value.
             text = replace_quotations(&text, MASK);
         }
         let hide = |word: &str| {
             let bare = word.trim().trim_matches(['"', '\'', '`', '(', ')', ',', '.', ':', ';']);
-            let values = [Some(word.trim().into()), Some(bare.into()), bare.parse().ok().map(Value::Number)];
-            let is_secret = values.iter().flatten().any(|value| known.contains_key(&self.sealed_form(value)));
+            let values =
+                [Some(word.trim().into()), Some(bare.into()), bare.parse().ok().map(Value::Number)];
+            let is_secret =
+                values.iter().flatten().any(|value| known.contains_key(&self.sealed_form(value)));
             if is_secret && !bare.is_empty() { word.replace(bare, MASK) } else { word.to_owned() }
         };
         text.split_inclusive(char::is_whitespace).map(hide).collect()
@@ -118,7 +137,8 @@ impl Secrets {
     }
 }
 
-/// Replaces the digests of sensitive settings by `(sensitive)`, since a weak secret can be guessed from its digest.
+/// Replaces the digests of sensitive settings by `(sensitive)`, since a weak secret can be guessed
+/// from its digest.
 pub fn mask_secrets(value: &mut Value) {
     match value {
         Value::String(text) if text.starts_with(SEAL) => MASK.clone_into(text),

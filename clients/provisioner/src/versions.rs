@@ -34,40 +34,53 @@ impl ControlPlane {
         self.state.lock().await.versions().await
     }
 
-    /// Compares the state with one of its [`versions`](Self::versions). The caller holds the [lock](Self::lock).
+    /// Compares the state with one of its [`versions`](Self::versions). The caller holds the
+    /// [lock](Self::lock).
     ///
     /// # Errors
     ///
-    /// [`ControlError::Refused`] if there is no such version, or if a protection or a running operation would be forgotten.
+    /// [`ControlError::Refused`] if there is no such version, or if a protection or a running
+    /// operation would be forgotten.
     pub async fn prepare_rollback(&self, number: i64) -> Result<Rollback, ControlError> {
-        let refused = |reason: String| ControlError::Refused(format!("cannot return to version {number}: {reason}"));
+        let refused = |reason: String| {
+            ControlError::Refused(format!("cannot return to version {number}: {reason}"))
+        };
         let earlier = self.state.lock().await.records_of_version(number).await?;
-        let earlier = earlier.ok_or_else(|| refused("it is not among those that `state versions` lists".to_owned()))?;
+        let earlier = earlier.ok_or_else(|| {
+            refused("it is not among those that `state versions` lists".to_owned())
+        })?;
         let (present, mut wanted) = (self.records().await?, self.sealed(earlier));
         let mut forgotten = Vec::new();
         for (key, record) in &present {
             if record.operation.is_some() {
-                return Err(refused(format!("the provisioner still works on `{key}`; run `apply` first")));
+                return Err(refused(format!(
+                    "the provisioner still works on `{key}`; run `apply` first"
+                )));
             }
             let is_protected = record.protection == Protection::Protected;
             match wanted.values_mut().find(|earlier| earlier.known_as == record.known_as) {
                 Some(earlier) if is_protected => earlier.protection = Protection::Protected,
                 Some(_) => {}
                 None if is_protected => {
-                    return Err(refused(format!("it does not know `{key}`, which is protected; first `forget` that")));
+                    return Err(refused(format!(
+                        "it does not know `{key}`, which is protected; first `forget` that"
+                    )));
                 }
                 None => forgotten.push(key.clone()),
             }
         }
         let mut amendment = Amendment::between(&present, &wanted);
-        let changed = amendment.deleted.iter().chain(amendment.written.iter().map(|record| &record.key));
-        amendment.events =
-            changed.map(|key| Event::succeeded(key, "rolled back", format!("to version {number}"))).collect();
+        let changed =
+            amendment.deleted.iter().chain(amendment.written.iter().map(|record| &record.key));
+        amendment.events = changed
+            .map(|key| Event::succeeded(key, "rolled back", format!("to version {number}")))
+            .collect();
         let setback = self.state.lock().await.setback_of_rollback(number).await?;
         Ok(Rollback { amendment, forgotten, setback })
     }
 
-    /// Returns to an earlier state, and keeps the present one as a version. The resources stay as they are.
+    /// Returns to an earlier state, and keeps the present one as a version. The resources stay as
+    /// they are.
     pub async fn roll_back(&self, rollback: &Rollback) -> Result<(), JournalError> {
         self.keep_version("state rollback").await?;
         let mut state = self.state.lock().await;
@@ -84,7 +97,8 @@ impl ControlPlane {
         state.keep_version(action).await
     }
 
-    /// Replaces the values that were stored before the catalogue called them sensitive. Earlier states have these values too.
+    /// Replaces the values that were stored before the catalogue called them sensitive. Earlier
+    /// states have these values too.
     pub(crate) async fn sealing(&self) -> Result<Amendment, JournalError> {
         let stored = self.state.lock().await.records().await?;
         let amendment = Amendment::between(&stored, &self.sealed(stored.clone()));

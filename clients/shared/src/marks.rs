@@ -1,7 +1,7 @@
 //! Finds the parts of a JSON schema that mark a value as secret.
 //!
-//! The search follows references as a validator does, but does not ask which variant of a `oneOf` matches: a value can be
-//! invalid, and then a message is most likely to repeat it.
+//! The search follows references as a validator does, but does not ask which variant of a `oneOf`
+//! matches: a value can be invalid, and then a message is most likely to repeat it.
 
 use std::collections::HashSet;
 use std::ptr;
@@ -30,7 +30,8 @@ pub struct Part<'s> {
 }
 
 impl<'s> Search<'s> {
-    /// Returns nothing if the references of the schema are broken. Its marks are unknown then, so any value could be a secret.
+    /// Returns nothing if the references of the schema are broken. Its marks are unknown then, so
+    /// any value could be a secret.
     pub fn new(schema: &'s Value, is_mark: fn(&Value) -> bool) -> Option<Self> {
         let draft = Draft::default().detect(schema);
         let registry = Registry::new().draft(draft).add(BASE, schema).ok()?.prepare().ok()?;
@@ -47,17 +48,25 @@ impl<'s> Search<'s> {
     }
 
     /// The parts for schemas that are written inside `parent`.
-    pub fn children<'p>(&self, parent: &Part<'_>, schemas: impl IntoIterator<Item = &'p Value>) -> Vec<Part<'p>> {
+    pub fn children<'p>(
+        &self,
+        parent: &Part<'_>,
+        schemas: impl IntoIterator<Item = &'p Value>,
+    ) -> Vec<Part<'p>> {
         schemas.into_iter().map(|schema| self.child(&parent.base, schema)).collect()
     }
 
     /// The parts that `part` is composed of or refers to. They apply to the same value.
     pub fn neighbours<'p>(&'p self, part: &Part<'p>) -> Vec<Part<'p>> {
         // The name of `dependentSchemas` before the draft 2019-09.
-        let dependencies = part.schema["dependencies"].as_object().into_iter().flat_map(serde_json::Map::values);
+        let dependencies =
+            part.schema["dependencies"].as_object().into_iter().flat_map(serde_json::Map::values);
         let mut parts = self.children(part, composed_schemas(part.schema).chain(dependencies));
-        let references = ["$ref", "$dynamicRef", "$recursiveRef"].map(|keyword| part.schema[keyword].as_str());
-        parts.extend(references.into_iter().flatten().filter_map(|reference| self.lookup(part, reference)));
+        let references =
+            ["$ref", "$dynamicRef", "$recursiveRef"].map(|keyword| part.schema[keyword].as_str());
+        parts.extend(
+            references.into_iter().flatten().filter_map(|reference| self.lookup(part, reference)),
+        );
         parts
     }
 
@@ -68,13 +77,23 @@ impl<'s> Search<'s> {
 
     /// An `$id` changes the address.
     fn child<'p>(&self, base: &Uri<String>, schema: &'p Value) -> Part<'p> {
-        let resolver = self.registry.resolver(base.clone()).in_subresource(self.draft.create_resource_ref(schema));
-        Part { schema, base: resolver.map_or_else(|_| base.clone(), |resolver| Uri::clone(&resolver.base_uri())) }
+        let resolver = self
+            .registry
+            .resolver(base.clone())
+            .in_subresource(self.draft.create_resource_ref(schema));
+        Part {
+            schema,
+            base: resolver
+                .map_or_else(|_| base.clone(), |resolver| Uri::clone(&resolver.base_uri())),
+        }
     }
 }
 
 /// These parts, and all that `next` leads to. Each is visited once, which ends cycles.
-pub fn expand<'p>(mut open: Vec<Part<'p>>, next: impl Fn(&Part<'p>) -> Vec<Part<'p>>) -> Vec<Part<'p>> {
+pub fn expand<'p>(
+    mut open: Vec<Part<'p>>,
+    next: impl Fn(&Part<'p>) -> Vec<Part<'p>>,
+) -> Vec<Part<'p>> {
     let (mut parts, mut visited) = (Vec::new(), HashSet::new());
     while let Some(part) = open.pop() {
         if visited.insert(ptr::from_ref(part.schema)) {
@@ -87,8 +106,10 @@ pub fn expand<'p>(mut open: Vec<Part<'p>>, next: impl Fn(&Part<'p>) -> Vec<Part<
 
 /// The schemas inside this one that describe the same value.
 pub fn composed_schemas(schema: &Value) -> impl Iterator<Item = &Value> {
-    let lists = ["allOf", "anyOf", "oneOf"].into_iter().filter_map(|keyword| schema[keyword].as_array());
-    let dependent = schema["dependentSchemas"].as_object().into_iter().flat_map(serde_json::Map::values);
+    let lists =
+        ["allOf", "anyOf", "oneOf"].into_iter().filter_map(|keyword| schema[keyword].as_array());
+    let dependent =
+        schema["dependentSchemas"].as_object().into_iter().flat_map(serde_json::Map::values);
     let single = ["if", "then", "else"].into_iter().filter_map(|keyword| schema.get(keyword));
     lists.flatten().chain(dependent).chain(single)
 }

@@ -14,8 +14,8 @@ use crate::project::Project;
 use crate::prost::Prost;
 use crate::usage::{self, UsageError};
 
-/// Generates code from a contract in any [`Language`]. Build scripts end with [`compile`](Self::compile), and tools with
-/// [`generate`](Self::generate).
+/// Generates code from a contract in any [`Language`]. Build scripts end with
+/// [`compile`](Self::compile), and tools with [`generate`](Self::generate).
 ///
 /// ```no_run
 /// use counterpart_build::{Build, Interface, Sides};
@@ -79,8 +79,8 @@ pub(crate) enum Client {
 impl Build {
     /// Generates modules with a client and a server, which are named after the input.
     ///
-    /// The input is an OpenAPI document; a `.proto` file, a folder of them or a descriptor set; or a file or folder with
-    /// CustomResourceDefinitions.
+    /// The input is an OpenAPI document; a `.proto` file, a folder of them or a descriptor set; or
+    /// a file or folder with CustomResourceDefinitions.
     pub fn new(document: impl AsRef<Path>) -> Self {
         Self {
             inputs: vec![document.as_ref().to_owned()],
@@ -123,34 +123,37 @@ impl Build {
         self
     }
 
-    /// Adds a folder in which the imports of protos are looked up, like `-I` of `protoc`. A proto that is in no such
-    /// folder also finds its imports in its own folder and in those above it. With `PREFIX=FOLDER`, the files of the
-    /// folder are imported as `PREFIX/…`.
+    /// Adds a folder in which the imports of protos are looked up, like `-I` of `protoc`. A proto
+    /// that is in no such folder also finds its imports in its own folder and in those above it.
+    /// With `PREFIX=FOLDER`, the files of the folder are imported as `PREFIX/…`.
     #[must_use]
     pub fn include(mut self, folder: impl AsRef<Path>) -> Self {
         self.includes.push(folder.as_ref().to_owned());
         self
     }
 
-    /// Takes the types of a package of protos, and of the packages below it, from another crate instead of generating
-    /// them: `extern_package("google.type", "::google_types::r#type")`. It also takes the full name of a single type.
+    /// Takes the types of a package of protos, and of the packages below it, from another crate
+    /// instead of generating them: `extern_package("google.type", "::google_types::r#type")`. It
+    /// also takes the full name of a single type.
     #[must_use]
     pub fn extern_package(mut self, package: impl Into<String>, module: impl Into<String>) -> Self {
         // `extern_path` of prost has a leading dot.
-        self.extern_packages.insert(package.into().trim_start_matches('.').to_owned(), module.into());
+        self.extern_packages
+            .insert(package.into().trim_start_matches('.').to_owned(), module.into());
         self
     }
 
-    /// Adds the crate of a type, a derive or an [`extern_package`](Self::extern_package) to a generated crate. `value`
-    /// is TOML, as in `Cargo.toml`: `"1.2"` with the quotes, or `{ path = "../types" }`.
+    /// Adds the crate of a type, a derive or an [`extern_package`](Self::extern_package) to a
+    /// generated crate. `value` is TOML, as in `Cargo.toml`: `"1.2"` with the quotes, or
+    /// `{ path = "../types" }`.
     #[must_use]
     pub fn dependency(mut self, name: impl Into<String>, value: impl Into<String>) -> Self {
         self.dependencies.insert(name.into(), value.into());
         self
     }
 
-    /// Selects the operations of an OpenAPI document that have this tag. If anything is selected, only that is generated,
-    /// with the types that it uses.
+    /// Selects the operations of an OpenAPI document that have this tag. If anything is selected,
+    /// only that is generated, with the types that it uses.
     #[must_use]
     pub fn tag(mut self, tag: impl Into<String>) -> Self {
         self.selection.tags.push(tag.into());
@@ -164,8 +167,8 @@ impl Build {
         self
     }
 
-    /// Applies a file in the format OpenAPI Overlay to the root document and its published versions, after those that
-    /// were added before.
+    /// Applies a file in the format OpenAPI Overlay to the root document and its published
+    /// versions, after those that were added before.
     #[must_use]
     pub fn overlay(mut self, path: impl AsRef<Path>) -> Self {
         self.overlays.push(path.as_ref().to_owned());
@@ -201,8 +204,9 @@ impl Build {
         self
     }
 
-    /// Makes the client of an OpenAPI document accept responses that break formats and constraints, as far as its types
-    /// can hold them. Enumerations become [open](Enums::Open), unless [`enums`](Self::enums) is set. Servers stay strict.
+    /// Makes the client of an OpenAPI document accept responses that break formats and constraints,
+    /// as far as its types can hold them. Enumerations become [open](Enums::Open), unless
+    /// [`enums`](Self::enums) is set. Servers stay strict.
     #[must_use]
     pub fn tolerant(mut self) -> Self {
         self.is_tolerant = true;
@@ -218,11 +222,15 @@ impl Build {
 
     /// Generates a client with progenitor's interface instead of Counterpart's own, and no server.
     ///
-    /// An OpenAPI document that progenitor accepts gives exactly the client that progenitor makes of it. Other documents,
-    /// such as those of OpenAPI 3.1, are adapted first; the diagnostics then list what the client lacks.
+    /// An OpenAPI document that progenitor accepts gives exactly the client that progenitor makes
+    /// of it. Other documents, such as those of OpenAPI 3.1, are adapted first; the diagnostics
+    /// then list what the client lacks.
     #[cfg(feature = "progenitor")]
     #[must_use]
-    #[expect(clippy::needless_pass_by_value, reason = "like the other options; progenitor's enum is not `Copy`")]
+    #[expect(
+        clippy::needless_pass_by_value,
+        reason = "like the other options; progenitor's enum is not `Copy`"
+    )]
     pub fn progenitor(mut self, style: crate::InterfaceStyle) -> Self {
         self.client = match style {
             crate::InterfaceStyle::Positional => Client::Progenitor,
@@ -245,8 +253,8 @@ impl Build {
         self
     }
 
-    /// Sets the name of the input in the headers of generated files. The default is its path, and for an
-    /// [SDK](Self::sdk) its file name.
+    /// Sets the name of the input in the headers of generated files. The default is its path, and
+    /// for an [SDK](Self::sdk) its file name.
     #[must_use]
     pub fn shown(mut self, shown: impl Into<String>) -> Self {
         self.shown = Some(shown.into());
@@ -260,19 +268,24 @@ impl Build {
         self
     }
 
-    /// Judges the changes since the last published version, for [`Generation::verdict`], and warns if the version number
-    /// does not fit them.
+    /// Judges the changes since the last published version, for [`Generation::verdict`], and warns
+    /// if the version number does not fit them.
     #[must_use]
     pub fn judged(mut self) -> Self {
         self.is_judged = true;
         self
     }
 
-    /// The files and folders of the contract. As with `protoc`, the path of a proto can be relative to an include folder.
+    /// The files and folders of the contract. As with `protoc`, the path of a proto can be relative
+    /// to an include folder.
     pub fn inputs(&self) -> Vec<PathBuf> {
         let locate = |input: &PathBuf| {
-            let included = self.includes.iter().filter_map(|include| Include::new(include).locate(input));
-            std::iter::once(input.clone()).chain(included).find(|path| path.exists()).unwrap_or_else(|| input.clone())
+            let included =
+                self.includes.iter().filter_map(|include| Include::new(include).locate(input));
+            std::iter::once(input.clone())
+                .chain(included)
+                .find(|path| path.exists())
+                .unwrap_or_else(|| input.clone())
         };
         self.inputs.iter().map(locate).collect()
     }
@@ -290,8 +303,8 @@ impl Build {
     ///
     /// # Errors
     ///
-    /// Those of [`language`](Self::language), and options that are invalid or have no effect on the language. Errors in
-    /// the contract are diagnostics of the result.
+    /// Those of [`language`](Self::language), and options that are invalid or have no effect on the
+    /// language. Errors in the contract are diagnostics of the result.
     pub fn generate(&self, progress: &mut dyn FnMut(Stage)) -> Result<Generation, UsageError> {
         let language = self.language()?;
         crate::sdk::check_options(self, language)?;
@@ -303,7 +316,8 @@ impl Build {
         crate::prost::check_options(self, language)?;
         #[cfg(feature = "progenitor")]
         crate::progenitor::check_options(self)?;
-        let mut generation = language.run(&Self { inputs: self.inputs(), ..self.clone() }, progress);
+        let mut generation =
+            language.run(&Self { inputs: self.inputs(), ..self.clone() }, progress);
         if !generation.unknown_selections.is_empty() {
             return Err(UsageError(generation.unknown_selections.join("\n")));
         }
@@ -313,7 +327,9 @@ impl Build {
         crate::pages::check_rules(&generation)?;
         usage::check_extern_packages(self, &generation)?;
         crate::prost::check_contract(&generation)?;
-        if let Some(contract) = generation.product.contract.as_ref().filter(|_| !generation.product.has_errors()) {
+        if let Some(contract) =
+            generation.product.contract.as_ref().filter(|_| !generation.product.has_errors())
+        {
             own_types::check_contract(self, contract)?;
             crate::idempotent::check_contract(self, contract)?;
         }
@@ -327,7 +343,8 @@ impl Build {
     }
 
     pub(crate) fn contract_name(&self) -> String {
-        let of_input = || self.first_input().file_stem().map_or("api".into(), |stem| stem.to_string_lossy());
+        let of_input =
+            || self.first_input().file_stem().map_or("api".into(), |stem| stem.to_string_lossy());
         self.name.clone().unwrap_or_else(|| of_input().into_owned())
     }
 

@@ -7,28 +7,38 @@ use crate::usage::UsageError;
 
 const TABLE: &str = "\n[dependencies]\n";
 
-/// Adds the user's dependencies. Fails if an extern package is in a crate that the manifest still lacks.
+/// Adds the user's dependencies. Fails if an extern package is in a crate that the manifest still
+/// lacks.
 pub(crate) fn add(build: &Build, files: &mut [File]) -> Result<(), UsageError> {
-    let Some(manifest) = files.iter_mut().find(|file| file.path == "Cargo.toml") else { return Ok(()) };
+    let Some(manifest) = files.iter_mut().find(|file| file.path == "Cargo.toml") else {
+        return Ok(());
+    };
     for (name, value) in build.dependencies.iter().rev() {
         manifest.text = manifest.text.replacen(TABLE, &format!("{TABLE}{name} = {value}\n"), 1);
         if let Err(error) = manifest.text.parse::<toml::Table>() {
-            return Err(UsageError(format!("`{name} = {value}` cannot be added to `Cargo.toml`: {}", error.message())));
+            return Err(UsageError(format!(
+                "`{name} = {value}` cannot be added to `Cargo.toml`: {}",
+                error.message()
+            )));
         }
     }
     let table: toml::Table = manifest.text.parse().unwrap_or_default();
     let present = table.get("dependencies").and_then(toml::Value::as_table);
-    // An optional dependency needs a feature that enables it, and ours has taken the place of the implicit one.
+    // An optional dependency needs a feature that enables it, and ours has taken the place of the
+    // implicit one.
     if present.and_then(|all| all.get("serde")?.get("optional")?.as_bool()) == Some(true) {
         manifest.text = manifest.text.replacen("\nserde = [", "\nserde = [\"dep:serde\", ", 1);
     }
-    let has_crate = |wanted: &str| present.is_some_and(|all| all.keys().any(|name| name.replace('-', "_") == wanted));
+    let has_crate = |wanted: &str| {
+        present.is_some_and(|all| all.keys().any(|name| name.replace('-', "_") == wanted))
+    };
     for (package, module) in build.extern_paths() {
         let name = module.split("::").nth(1).unwrap_or_default();
         if !has_crate(name) {
             return Err(UsageError(format!(
-                "`{package}` is taken from the crate `{name}`, which is no dependency of the generated crate; \
-                 add `--dependency {}=SOURCE`, with a version, a git repository or a folder",
+                "`{package}` is taken from the crate `{name}`, which is no dependency of the \
+                 generated crate; add `--dependency {}=SOURCE`, with a version, a git repository \
+                 or a folder",
                 name.replace('_', "-")
             )));
         }

@@ -47,21 +47,27 @@ impl Verdict {
 
     /// The warning about a version number that does not fit the changes since a published one.
     pub(crate) fn warning(&self, place: Span) -> Option<Diagnostic> {
-        let VersionStep { old: Some(old), new: Some(new), needed, fit, suggested } = &self.step else { return None };
+        let VersionStep { old: Some(old), new: Some(new), needed, fit, suggested } = &self.step
+        else {
+            return None;
+        };
         let warning = match fit {
             Fit::Lower => {
                 let message = format!("version {new} is lower than the published version {old}");
                 Diagnostic::warning(codes::evolution::VERSION_LOWER, message)
             }
             Fit::TooSmall => {
-                let message =
-                    format!("the changes since version {old} need a {} step, and the version is {new}", (*needed)?);
+                let message = format!(
+                    "the changes since version {old} need a {} step, and the version is {new}",
+                    (*needed)?
+                );
                 Diagnostic::warning(codes::evolution::STEP_TOO_SMALL, message)
             }
             Fit::Enough | Fit::Unknown => return None,
         };
-        let help =
-            suggested.as_ref().map_or_else(|| "raise the version".to_owned(), |next| format!("use version {next}"));
+        let help = suggested
+            .as_ref()
+            .map_or_else(|| "raise the version".to_owned(), |next| format!("use version {next}"));
         Some(warning.at(place, "the version is here").help(help))
     }
 }
@@ -74,17 +80,19 @@ pub struct Compared {
     pub version: Option<String>,
     /// Errors and broken references. Warnings and unsupported parts are not among them.
     pub faults: Diagnostics,
-    /// The model of an OpenAPI document, or the schemas of CustomResourceDefinitions in the same form.
+    /// The model of an OpenAPI document, or the schemas of CustomResourceDefinitions in the same
+    /// form.
     pub contract: Option<Contract>,
 }
 
 impl Build {
-    /// Compares the contract with an older version, and judges each change. Published versions play no part.
+    /// Compares the contract with an older version, and judges each change. Published versions play
+    /// no part.
     ///
     /// # Errors
     ///
-    /// Those of [`language`](Self::language), versions in different languages, and options that have no effect on the
-    /// language. Errors in a contract are diagnostics of the result.
+    /// Those of [`language`](Self::language), versions in different languages, and options that
+    /// have no effect on the language. Errors in a contract are diagnostics of the result.
     pub fn diff(&self, old: &Self) -> Result<Diff, UsageError> {
         let (old_language, language) = (old.language()?, self.language()?);
         if old_language != language {
@@ -92,8 +100,13 @@ impl Build {
         }
         usage::check_options(old, language)?;
         usage::check_options(self, language)?;
-        // Generated names derive from the name of the contract, which must not differ just because the files' names do.
-        let prepare = |build: &Self| Self { inputs: build.inputs(), name: Some(self.contract_name()), ..build.clone() };
+        // Generated names derive from the name of the contract, which must not differ just because
+        // the files' names do.
+        let prepare = |build: &Self| Self {
+            inputs: build.inputs(),
+            name: Some(self.contract_name()),
+            ..build.clone()
+        };
         Ok(language.diff(&prepare(old), &prepare(self)))
     }
 }
@@ -111,9 +124,11 @@ pub(crate) fn run<S: Stages>(language: Language, old: &Build, new: &Build) -> Di
     Diff { language, sources, old, new, verdict }
 }
 
-/// Lists each target that cannot be read, unless the report has it already. A change in such a target goes unnoticed.
+/// Lists each target that cannot be read, unless the report has it already. A change in such a
+/// target goes unnoticed.
 fn add_broken_references(report: &mut Report, old: &Compared, new: &Compared) {
-    let mut listed: HashSet<String> = report.not_compared.iter().map(|gap| gap.sentence.clone()).collect();
+    let mut listed: HashSet<String> =
+        report.not_compared.iter().map(|gap| gap.sentence.clone()).collect();
     for (side, version) in [(Side::Old, old), (Side::New, new)] {
         let unlisted = version.faults.iter().filter(|fault| listed.insert(fault.message.clone()));
         report.not_compared.extend(unlisted.map(|fault| NotCompared {

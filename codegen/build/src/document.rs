@@ -1,4 +1,5 @@
-//! Decides how an OpenAPI document is read: for generated code, for comparisons, and for tools that generate nothing.
+//! Decides how an OpenAPI document is read: for generated code, for comparisons, and for tools that
+//! generate nothing.
 
 use std::io;
 use std::path::{Path, PathBuf};
@@ -17,7 +18,8 @@ use crate::build::Build;
 /// The name that diagnostics give to the document of protos, which is in no file.
 const REST_DOCUMENT: &str = "openapi-of-protos.json";
 
-/// An OpenAPI document with the model that a new crate has, for tools that serve or call its operations.
+/// An OpenAPI document with the model that a new crate has, for tools that serve or call its
+/// operations.
 #[derive(Debug)]
 pub struct LoadedDocument {
     workspace: Workspace,
@@ -26,7 +28,8 @@ pub struct LoadedDocument {
     pub contract: Contract,
     /// The files to which positions and diagnostics refer.
     pub sources: Sources,
-    /// Warnings, the parts that the model lacks, and errors that would prevent the generation of code.
+    /// Warnings, the parts that the model lacks, and errors that would prevent the generation of
+    /// code.
     pub diagnostics: Diagnostics,
 }
 
@@ -42,8 +45,8 @@ impl LoadedDocument {
 
     /// Like [`read`](Self::read), with the include folders of protos.
     ///
-    /// Protos are read from the disk. Their document is that of their REST interface, with all forms of JSON that a server
-    /// accepts.
+    /// Protos are read from the disk. Their document is that of their REST interface, with all
+    /// forms of JSON that a server accepts.
     ///
     /// # Errors
     ///
@@ -54,7 +57,8 @@ impl LoadedDocument {
         overlays: &[PathBuf],
         files: &dyn Files,
     ) -> Result<Self, String> {
-        let is_proto = counterpart_proto::is_proto_file(path) || (path.is_dir() && counterpart_proto::has_protos(path));
+        let is_proto = counterpart_proto::is_proto_file(path)
+            || (path.is_dir() && counterpart_proto::has_protos(path));
         if !is_proto {
             if !includes.is_empty() {
                 return Err("`-I` has no effect on OpenAPI documents; remove it".to_owned());
@@ -62,23 +66,39 @@ impl LoadedDocument {
             return Self::read_openapi(path, overlays, files);
         }
         let mut protos = Vec::new();
-        let text =
-            includes.iter().fold(Build::new(path), Build::include).rest_document_with(Forms::Accepted, &mut protos);
+        let text = includes
+            .iter()
+            .fold(Build::new(path), Build::include)
+            .rest_document_with(Forms::Accepted, &mut protos);
         // A caller that watches the files learns of them by their being read.
         protos.iter().for_each(|proto| drop(files.read(proto, 0)));
-        Self::read_openapi(REST_DOCUMENT.as_ref(), overlays, &WithRestDocument { text: text?, others: files })
+        Self::read_openapi(
+            REST_DOCUMENT.as_ref(),
+            overlays,
+            &WithRestDocument { text: text?, others: files },
+        )
     }
 
-    /// Like [`read`](Self::read), but never takes the path for that of protos, so it reads nothing except through `files`.
+    /// Like [`read`](Self::read), but never takes the path for that of protos, so it reads nothing
+    /// except through `files`.
     ///
     /// # Errors
     ///
     /// The errors as text, if they leave no model.
-    pub fn read_openapi(path: &Path, overlays: &[PathBuf], files: &dyn Files) -> Result<Self, String> {
+    pub fn read_openapi(
+        path: &Path,
+        overlays: &[PathBuf],
+        files: &dyn Files,
+    ) -> Result<Self, String> {
         let (mut sources, mut diagnostics) = (Sources::default(), Diagnostics::default());
-        let workspace = Workspace::load_with_overlays(path, overlays, files, &mut sources, &mut diagnostics);
-        let version = workspace.as_ref().and_then(|workspace| Version::of(workspace.root(), &mut diagnostics));
-        let Some((workspace, version)) = workspace.zip(version) else { return Err(errors(&diagnostics, &sources)) };
+        let workspace =
+            Workspace::load_with_overlays(path, overlays, files, &mut sources, &mut diagnostics);
+        let version = workspace
+            .as_ref()
+            .and_then(|workspace| Version::of(workspace.root(), &mut diagnostics));
+        let Some((workspace, version)) = workspace.zip(version) else {
+            return Err(errors(&diagnostics, &sources));
+        };
         let contract = {
             let resolver = Resolver::new(&workspace, version);
             let (lowered, found) = lower_for_tools(&resolver);
@@ -93,12 +113,14 @@ impl LoadedDocument {
         self.diagnostics.has_errors().then(|| errors(&self.diagnostics, &self.sources))
     }
 
-    /// Returns true for the document of the REST interface of protos, whose errors are statuses of gRPC.
+    /// Returns true for the document of the REST interface of protos, whose errors are statuses of
+    /// gRPC.
     pub fn is_from_protos(&self) -> bool {
         self.workspace.root().get(MARKER).is_some()
     }
 
-    /// The parsed files, with the overlays applied. They have what the model lacks, such as examples.
+    /// The parsed files, with the overlays applied. They have what the model lacks, such as
+    /// examples.
     pub fn workspace(&self) -> &Workspace {
         &self.workspace
     }
@@ -108,7 +130,8 @@ impl LoadedDocument {
         Resolver::new(&self.workspace, self.version)
     }
 
-    /// The document as one JSON text, with all files that it refers to. This lowers the document again.
+    /// The document as one JSON text, with all files that it refers to. This lowers the document
+    /// again.
     pub fn expanded(&self) -> Option<String> {
         lower_for_tools(&self.resolver()).0.as_ref().map(counterpart_openapi::expand)
     }
@@ -146,12 +169,17 @@ struct WithRestDocument<'f> {
 
 impl Files for WithRestDocument<'_> {
     fn read(&self, path: &Path, limit: u64) -> io::Result<Vec<u8>> {
-        if path.ends_with(REST_DOCUMENT) { Ok(self.text.clone().into_bytes()) } else { self.others.read(path, limit) }
+        if path.ends_with(REST_DOCUMENT) {
+            Ok(self.text.clone().into_bytes())
+        } else {
+            self.others.read(path, limit)
+        }
     }
 }
 
 pub(crate) fn errors(diagnostics: &Diagnostics, sources: &Sources) -> String {
     let errors = diagnostics.iter().filter(|found| found.severity == Severity::Error);
-    let errors: Vec<String> = errors.map(|error| render::text_of(error, sources, Style::Plain)).collect();
+    let errors: Vec<String> =
+        errors.map(|error| render::text_of(error, sources, Style::Plain)).collect();
     errors.join("\n").trim_end().to_owned()
 }

@@ -8,8 +8,8 @@ use crate::language::Language;
 use crate::usage::{UsageError, without_effect};
 
 impl Build {
-    /// Decides who enables a version of k8s-openapi for a crate from CustomResourceDefinitions. The default is
-    /// [`KubernetesVersion::Latest`].
+    /// Decides who enables a version of k8s-openapi for a crate from CustomResourceDefinitions. The
+    /// default is [`KubernetesVersion::Latest`].
     #[must_use]
     pub fn kubernetes_version(mut self, version: KubernetesVersion) -> Self {
         self.kubernetes_version = Some(version);
@@ -22,8 +22,8 @@ pub(crate) fn check_options(build: &Build, language: Language) -> Result<(), Usa
     match build.kubernetes_version {
         Some(_) if language != Language::Crd => Err(without_effect(KEY, &language)),
         Some(_) if build.layout == Layout::Modules => Err(UsageError(format!(
-            "`{KEY}` has no effect on modules; to choose the version, depend on `counterpart-kube-any-version` instead \
-             of `counterpart-kube`"
+            "`{KEY}` has no effect on modules; to choose the version, depend on \
+             `counterpart-kube-any-version` instead of `counterpart-kube`"
         ))),
         _ => Ok(()),
     }

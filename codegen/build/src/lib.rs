@@ -1,9 +1,10 @@
-//! Generates Rust servers and typed clients from OpenAPI documents and protos, and types from Kubernetes
-//! CustomResourceDefinitions, in build scripts and tools.
+//! Generates Rust servers and typed clients from OpenAPI documents and protos, and types from
+//! Kubernetes CustomResourceDefinitions, in build scripts and tools.
 //!
-//! The command `counterpart` writes a crate that you commit. With this library, a build script generates the same code
-//! during the build instead. Depend on the runtime, with a feature for each side that you use, and on this crate.
-//! They are not on crates.io, so replace `REPOSITORY` with the URL of Counterpart's git repository:
+//! The command `counterpart` writes a crate that you commit. With this library, a build script
+//! generates the same code during the build instead. Depend on the runtime, with a feature for each
+//! side that you use, and on this crate. They are not on crates.io, so replace `REPOSITORY` with
+//! the URL of Counterpart's git repository:
 //!
 //! ```toml
 //! [dependencies]
@@ -29,16 +30,17 @@
 //! }
 //! ```
 //!
-//! Some documents need more features of `counterpart`: `pattern` for schemas with a `pattern`, `xml` for XML content, and
-//! `cursors` for servers with paged operations.
+//! Some documents need more features of `counterpart`: `pattern` for schemas with a `pattern`,
+//! `xml` for XML content, and `cursors` for servers with paged operations.
 //!
-//! [`Build`] has the options, such as further protos and the folders of their imports. The feature `progenitor` adds
-//! `Build::progenitor`, which `counterpart generate --client progenitor` calls, and progenitor's `GenerationSettings`.
+//! [`Build`] has the options, such as further protos and the folders of their imports. The feature
+//! `progenitor` adds `Build::progenitor`, which `counterpart generate --client progenitor` calls,
+//! and progenitor's `GenerationSettings`.
 //!
 //! # Tools
 //!
-//! [`generate_workspace`] generates every crate of a workspace that has a `counterpart.toml`, for an `xtask` or a test.
-//! [`Build::generate`] returns files and diagnostics, and writes nothing:
+//! [`generate_workspace`] generates every crate of a workspace that has a `counterpart.toml`, for
+//! an `xtask` or a test. [`Build::generate`] returns files and diagnostics, and writes nothing:
 //!
 //! ```
 //! use counterpart_build::Build;
@@ -96,8 +98,8 @@ pub use counterpart_emit::{Enums, Interface, Layout, Membership, Package, Runtim
 pub use counterpart_openapi::{PageRule, PageSuggestion};
 #[cfg(feature = "progenitor")]
 pub use counterpart_progenitor::{
-    CrateVers, GenerationSettings, HooksMode, InterfaceStyle, ProgenitorOptions, TagStyle, TypeImpl, TypePatch,
-    UnknownPolicy,
+    CrateVers, GenerationSettings, HooksMode, InterfaceStyle, ProgenitorOptions, TagStyle,
+    TypeImpl, TypePatch, UnknownPolicy,
 };
 pub use counterpart_proto::{Include, Role};
 pub use diff::{Compared, Diff, Verdict};
@@ -112,7 +114,9 @@ pub use published::published_versions;
 pub use script::compile;
 #[cfg(feature = "progenitor")]
 pub use settings::generate_progenitor_client;
-pub use settings::{Settings, generate, generate_proto, generate_proto_with_interface, generate_with_interface};
+pub use settings::{
+    Settings, generate, generate_proto, generate_proto_with_interface, generate_with_interface,
+};
 pub use usage::UsageError;
 pub use version_step::{Fit, VersionStep};
 pub use workspace::{GeneratedWorkspace, WorkspaceError, generate_workspace};

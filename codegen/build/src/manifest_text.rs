@@ -1,6 +1,7 @@
 //! Changes keys of a generated `Cargo.toml`, and keeps the order and the form of all others.
 
-/// The lines of each table. The generator writes one line for each key, and an empty line between tables.
+/// The lines of each table. The generator writes one line for each key, and an empty line between
+/// tables.
 #[derive(Debug)]
 pub(crate) struct ManifestText {
     tables: Vec<Vec<String>>,
@@ -8,7 +9,12 @@ pub(crate) struct ManifestText {
 
 impl ManifestText {
     pub(crate) fn new(text: &str) -> Self {
-        Self { tables: text.split("\n\n").map(|table| table.lines().map(str::to_owned).collect()).collect() }
+        Self {
+            tables: text
+                .split("\n\n")
+                .map(|table| table.lines().map(str::to_owned).collect())
+                .collect(),
+        }
     }
 
     /// Replaces the value of a key, or adds the key at the end of its table.
@@ -31,7 +37,8 @@ impl ManifestText {
     /// The lines of a table, which is added if it is missing.
     pub(crate) fn lines_mut(&mut self, table: &str) -> &mut Vec<String> {
         let head = format!("[{table}]");
-        let position = self.tables.iter().position(|lines| lines.contains(&head)).unwrap_or(self.tables.len());
+        let position =
+            self.tables.iter().position(|lines| lines.contains(&head)).unwrap_or(self.tables.len());
         if position == self.tables.len() {
             self.tables.push(vec![head]);
         }

@@ -9,10 +9,11 @@ use crate::build::Build;
 use crate::rust_path::{self, Kind};
 use crate::usage::UsageError;
 
-/// A Rust type for a [format](Build::format_type) or a [schema](Build::schema_type). A path converts into it.
+/// A Rust type for a [format](Build::format_type) or a [schema](Build::schema_type). A path
+/// converts into it.
 ///
-/// The type has to implement `Clone`, `Debug` and `PartialEq`. Strings and numbers are converted with `FromStr` and
-/// `Display`, and other values with serde.
+/// The type has to implement `Clone`, `Debug` and `PartialEq`. Strings and numbers are converted
+/// with `FromStr` and `Display`, and other values with serde.
 ///
 /// ```no_run
 /// use counterpart_build::{Build, Interface, RustType};
@@ -69,7 +70,8 @@ pub(crate) struct OwnTypes {
 }
 
 impl Build {
-    /// Gives strings and numbers with a `format` a Rust type of yours. Values are checked before they are converted.
+    /// Gives strings and numbers with a `format` a Rust type of yours. Values are checked before
+    /// they are converted.
     #[must_use]
     pub fn format_type(mut self, format: impl Into<String>, ty: impl Into<RustType>) -> Self {
         self.own.formats.insert(format.into(), ty.into());
@@ -83,17 +85,23 @@ impl Build {
         self
     }
 
-    /// Adds a derive, such as `schemars::JsonSchema`, to the types of all schemas that lack the trait.
+    /// Adds a derive, such as `schemars::JsonSchema`, to the types of all schemas that lack the
+    /// trait.
     #[must_use]
     pub fn derive(mut self, path: impl Into<String>) -> Self {
         self.own.derives.push(path.into().trim().to_owned());
         self
     }
 
-    /// Like [`derive`](Self::derive), for one schema. An inline schema is named by its generated type.
+    /// Like [`derive`](Self::derive), for one schema. An inline schema is named by its generated
+    /// type.
     #[must_use]
     pub fn schema_derive(mut self, schema: impl Into<String>, path: impl Into<String>) -> Self {
-        self.own.schema_derives.entry(schema.into()).or_default().push(path.into().trim().to_owned());
+        self.own
+            .schema_derives
+            .entry(schema.into())
+            .or_default()
+            .push(path.into().trim().to_owned());
         self
     }
 }
@@ -102,8 +110,11 @@ impl OwnTypes {
     /// The key of `counterpart.toml` for one of the choices, if there are any.
     pub(crate) fn first_key(&self) -> Option<&'static str> {
         let has_schemas = !self.schemas.is_empty() || !self.schema_derives.is_empty();
-        let keys =
-            [("formats", !self.formats.is_empty()), ("schemas", has_schemas), ("derive", !self.derives.is_empty())];
+        let keys = [
+            ("formats", !self.formats.is_empty()),
+            ("schemas", has_schemas),
+            ("derive", !self.derives.is_empty()),
+        ];
         keys.into_iter().find_map(|(key, is_set)| is_set.then_some(key))
     }
 
@@ -116,7 +127,8 @@ impl OwnTypes {
     }
 
     fn paths(&self) -> impl Iterator<Item = (&String, Kind)> {
-        let types = self.formats.values().chain(self.schemas.values()).map(|ty| (&ty.path, Kind::Type));
+        let types =
+            self.formats.values().chain(self.schemas.values()).map(|ty| (&ty.path, Kind::Type));
         let derives = self.derives.iter().chain(self.schema_derives.values().flatten());
         types.chain(derives.map(|path| (path, Kind::Derive)))
     }
@@ -130,12 +142,15 @@ pub(crate) fn check_paths(build: &Build) -> Result<(), UsageError> {
     };
     for (path, kind) in build.own.paths() {
         let crates = rust_path::crates_of(path, kind).map_err(UsageError)?;
-        let Some(name) = crates.into_iter().find(|name| build.layout != Layout::Modules && !is_known(name)) else {
+        let Some(name) =
+            crates.into_iter().find(|name| build.layout != Layout::Modules && !is_known(name))
+        else {
             continue;
         };
         return Err(if name == "crate" {
             UsageError(format!(
-                "`{path}` would be in the generated crate; move it to a crate of its own, or use a build script"
+                "`{path}` would be in the generated crate; move it to a crate of its own, or use \
+                 a build script"
             ))
         } else {
             missing_dependency(path, name)
@@ -146,8 +161,8 @@ pub(crate) fn check_paths(build: &Build) -> Result<(), UsageError> {
 
 pub(crate) fn missing_dependency(path: &str, name: &str) -> UsageError {
     UsageError(format!(
-        "`{path}` is in the crate `{name}`, which is no dependency of the generated crate; add it to the table \
-         `[dependencies]` of `counterpart.toml`, as in `Cargo.toml`"
+        "`{path}` is in the crate `{name}`, which is no dependency of the generated crate; add it \
+         to the table `[dependencies]` of `counterpart.toml`, as in `Cargo.toml`"
     ))
 }
 
@@ -163,8 +178,9 @@ pub(crate) fn check_contract(build: &Build, contract: &Contract) -> Result<(), U
         }
     });
     let unused = build.own.formats.keys().filter(|format| !used.contains(format));
-    let mut messages: Vec<String> =
-        unused.map(|format| format!("the generated code has no string or number with `format: {format}`")).collect();
+    let mut messages: Vec<String> = unused
+        .map(|format| format!("the generated code has no string or number with `format: {format}`"))
+        .collect();
     messages.extend(counterpart_emit::refused_choices(contract, &build.settings()));
     if messages.is_empty() { Ok(()) } else { Err(UsageError(messages.join("\n"))) }
 }

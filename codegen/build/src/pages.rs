@@ -9,8 +9,8 @@ use crate::product::Generation;
 use crate::usage::{UsageError, without_effect};
 
 impl Build {
-    /// Gives the client a method such as `list_orders_pager` for each operation that fits the rule and no earlier one. A
-    /// rule that covers no operation is an error.
+    /// Gives the client a method such as `list_orders_pager` for each operation that fits the rule
+    /// and no earlier one. A rule that covers no operation is an error.
     ///
     /// ```no_run
     /// use counterpart_build::{Build, Interface, PageRule};
@@ -34,7 +34,8 @@ impl Build {
         self
     }
 
-    /// Also applies the suggestions unread, in order to measure them on many documents. They can change with any release.
+    /// Also applies the suggestions unread, in order to measure them on many documents. They can
+    /// change with any release.
     #[doc(hidden)]
     #[must_use]
     pub fn apply_suggested_pages(mut self) -> Self {
@@ -55,7 +56,9 @@ pub(crate) fn check_options(build: &Build, language: Language) -> Result<(), Usa
     let subject = match language {
         _ if build.pages.rules.is_empty() => return Ok(()),
         Language::Proto | Language::Crd => language.to_string(),
-        Language::OpenApi if build.is_for_progenitor() => "clients with the interface of progenitor".to_owned(),
+        Language::OpenApi if build.is_for_progenitor() => {
+            "clients with the interface of progenitor".to_owned()
+        }
         Language::OpenApi if build.sides == Sides::Server => "servers".to_owned(),
         Language::OpenApi => return Ok(()),
     };
@@ -65,5 +68,9 @@ pub(crate) fn check_options(build: &Build, language: Language) -> Result<(), Usa
 /// Errors in the document come first, because they can be the reason why a rule fits nothing.
 pub(crate) fn check_rules(generation: &Generation) -> Result<(), UsageError> {
     let errors = &generation.pages.errors;
-    if errors.is_empty() || generation.product.has_errors() { Ok(()) } else { Err(UsageError(errors.join("\n"))) }
+    if errors.is_empty() || generation.product.has_errors() {
+        Ok(())
+    } else {
+        Err(UsageError(errors.join("\n")))
+    }
 }

@@ -16,8 +16,13 @@ pub(crate) trait Stages: Sized {
     /// The model, in which versions are compared.
     type Contract: Versioned;
 
-    /// Reads and lowers the present version. Records the files that it reads even if they have errors.
-    fn load(build: &Build, generation: &mut Generation, progress: &mut dyn FnMut(Stage)) -> Option<Self>;
+    /// Reads and lowers the present version. Records the files that it reads even if they have
+    /// errors.
+    fn load(
+        build: &Build,
+        generation: &mut Generation,
+        progress: &mut dyn FnMut(Stage),
+    ) -> Option<Self>;
 
     /// Like [`load`](Self::load), for a comparison, which needs no generated code.
     fn load_to_compare(build: &Build, generation: &mut Generation) -> Option<Self> {
@@ -52,7 +57,11 @@ pub(crate) trait Stages: Sized {
     fn finish(self, _generation: &mut Generation) {}
 }
 
-pub(crate) fn run<S: Stages>(build: &Build, generation: &mut Generation, progress: &mut dyn FnMut(Stage)) {
+pub(crate) fn run<S: Stages>(
+    build: &Build,
+    generation: &mut Generation,
+    progress: &mut dyn FnMut(Stage),
+) {
     progress(Stage::Load);
     let Some(mut present) = S::load(build, generation, progress) else { return };
     generation.version = Some(present.contract().version().clone());
@@ -60,7 +69,8 @@ pub(crate) fn run<S: Stages>(build: &Build, generation: &mut Generation, progres
     progress(Stage::Check);
     // Clients of progenitor name no version.
     if !build.is_for_progenitor() {
-        generation.published_versions = build.published.clone().unwrap_or_else(|| S::published_versions(build));
+        generation.published_versions =
+            build.published.clone().unwrap_or_else(|| S::published_versions(build));
     }
     let product = &mut generation.product;
     let is_judged = build.is_judged && !product.has_errors();
@@ -71,7 +81,11 @@ pub(crate) fn run<S: Stages>(build: &Build, generation: &mut Generation, progres
     compare(present.contract(), &published, generation.version_place, product);
     if let Some(last) = published.last().filter(|_| is_judged) {
         let new = generation.version_place.map(|_| present.contract().version().text.clone());
-        let verdict = Verdict::new(S::judge(last, present.contract()), Some(&last.version().text), new.as_deref());
+        let verdict = Verdict::new(
+            S::judge(last, present.contract()),
+            Some(&last.version().text),
+            new.as_deref(),
+        );
         // A version that is used again is an error already.
         if let Some(warning) = generation.version_place.and_then(|place| verdict.warning(place))
             && !product.has_errors()
@@ -101,13 +115,18 @@ pub(crate) fn load<S: Stages>(build: &Build, generation: &mut Generation) {
     }
 }
 
-/// Lowers every published version. Each keeps the names of the one before it. One with errors is itself an error, since
-/// the contract cannot be compared with it.
-fn load_published<S: Stages>(build: &Build, paths: &[PathBuf], product: &mut Product) -> Vec<S::Contract> {
+/// Lowers every published version. Each keeps the names of the one before it. One with errors is
+/// itself an error, since the contract cannot be compared with it.
+fn load_published<S: Stages>(
+    build: &Build,
+    paths: &[PathBuf],
+    product: &mut Product,
+) -> Vec<S::Contract> {
     let mut all: Vec<S::Contract> = Vec::new();
     for path in paths {
         // The warnings of a published version are of no use: it cannot change.
-        let mut apart = Product { sources: std::mem::take(&mut product.sources), ..Product::default() };
+        let mut apart =
+            Product { sources: std::mem::take(&mut product.sources), ..Product::default() };
         let loaded = S::load_published(build, path, &mut apart);
         product.sources = apart.sources;
         product.published.extend(apart.documents);
@@ -134,13 +153,15 @@ fn broken(version: &Path, found: &Diagnostics) -> Diagnostic {
     }
 }
 
-/// Reports changes under a published version's number, and lists those since the last version. `place` is where the
-/// contract declares its version, if it does.
+/// Reports changes under a published version's number, and lists those since the last version.
+/// `place` is where the contract declares its version, if it does.
 fn compare<C: Versioned>(present: &C, published: &[C], place: Option<Span>, product: &mut Product) {
     if let Some(diagnostic) = place.and_then(|place| check_version(present, published, place)) {
         product.diagnostics.push(diagnostic);
     }
-    let last = published.last().filter(|last| place.is_none() || last.version().text != present.version().text);
+    let last = published
+        .last()
+        .filter(|last| place.is_none() || last.version().text != present.version().text);
     product.changes = last.map(|last| Changes {
         since: last.version().text.clone(),
         notes: present.changes_since(last).iter().map(ToString::to_string).collect(),

@@ -1,4 +1,5 @@
-//! The results of a run: files to write, diagnostics, and what is needed to publish or to watch the contract.
+//! The results of a run: files to write, diagnostics, and what is needed to publish or to watch the
+//! contract.
 
 use std::collections::BTreeSet;
 use std::io;
@@ -90,7 +91,8 @@ impl Generation {
         self.language
     }
 
-    /// The size of the contract in the words of its language: `2 services with 14 methods`. `None` if it cannot be read.
+    /// The size of the contract in the words of its language: `2 services with 14 methods`. `None`
+    /// if it cannot be read.
     pub fn summary(&self) -> Option<&str> {
         self.summary.as_deref()
     }
@@ -105,14 +107,15 @@ impl Generation {
         &self.published_versions
     }
 
-    /// The verdict on the changes since the last published version, if there is one and the build is
-    /// [`judged`](crate::Build::judged).
+    /// The verdict on the changes since the last published version, if there is one and the build
+    /// is [`judged`](crate::Build::judged).
     pub fn verdict(&self) -> Option<&Verdict> {
         self.verdict.as_ref()
     }
 
-    /// A self-contained copy of a contract in protos or CustomResourceDefinitions. Empty for OpenAPI, where
-    /// [`with_relative_paths`](crate::write::with_relative_paths) makes one of [`Product::documents`].
+    /// A self-contained copy of a contract in protos or CustomResourceDefinitions. Empty for
+    /// OpenAPI, where [`with_relative_paths`](crate::write::with_relative_paths) makes one of
+    /// [`Product::documents`].
     pub fn contract_files(&self) -> &[ContractFile] {
         &self.copy
     }
@@ -122,8 +125,8 @@ impl Generation {
         self.grpc.as_ref()
     }
 
-    /// Publishes the present version next to the contract. Other content under a published version is rejected, with a
-    /// diagnostic in the product.
+    /// Publishes the present version next to the contract. Other content under a published version
+    /// is rejected, with a diagnostic in the product.
     ///
     /// # Errors
     ///
@@ -166,7 +169,8 @@ pub struct Product {
     pub documents: Vec<PathBuf>,
     /// Files of its published versions.
     pub published: Vec<PathBuf>,
-    /// Changes since the last published version; `None` if there is none, or the present version is published itself.
+    /// Changes since the last published version; `None` if there is none, or the present version is
+    /// published itself.
     pub changes: Option<Changes>,
     /// Number of operations in an OpenAPI document, including skipped ones.
     pub declared: usize,
@@ -187,8 +191,8 @@ impl Product {
         self.diagnostics.has_errors()
     }
 
-    /// Returns true if the document itself is wrong: it has an error, or a part was skipped because of a broken reference. Parts that
-    /// are only unsupported do not count.
+    /// Returns true if the document itself is wrong: it has an error, or a part was skipped because
+    /// of a broken reference. Parts that are only unsupported do not count.
     pub fn is_faulty(&self) -> bool {
         self.diagnostics.iter().any(is_fault)
     }
@@ -199,7 +203,8 @@ impl Product {
     }
 }
 
-/// Whether a diagnostic is an error, or reports a part that was skipped because of a broken reference.
+/// Whether a diagnostic is an error, or reports a part that was skipped because of a broken
+/// reference.
 pub(crate) fn is_fault(found: &Diagnostic) -> bool {
     let mut reading = codes::load::ALL.iter().chain(codes::resolve::ALL);
     found.severity == Severity::Error
@@ -208,7 +213,9 @@ pub(crate) fn is_fault(found: &Diagnostic) -> bool {
 
 /// Number of combinations of operation, status and problem code in a contract.
 pub fn triples(contract: &Contract) -> usize {
-    let coded = |case: &&counterpart_model::ErrorCase| matches!(case.kind, counterpart_model::ErrorKind::Coded(_));
+    let coded = |case: &&counterpart_model::ErrorCase| {
+        matches!(case.kind, counterpart_model::ErrorKind::Coded(_))
+    };
     let served = contract.operations.iter().filter(|operation| operation.is_served());
     served.map(|operation| operation.errors.iter().filter(coded).count()).sum()
 }

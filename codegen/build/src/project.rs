@@ -37,17 +37,21 @@ pub struct Project {
     pub kind: ProjectKind,
     /// Replaces the version in the document. Protocol buffers have none, and require it.
     pub version: Option<String>,
-    /// The name under which the generated crate is published to a registry. Without it, the crate stays private.
+    /// The name under which the generated crate is published to a registry. Without it, the crate
+    /// stays private.
     pub package: Option<String>,
     /// Published versions, oldest first: root documents, or folders with `.proto` files.
     pub published: Vec<PathBuf>,
 }
 
 impl Project {
-    /// A contract that is only an OpenAPI document, with the versions that are published next to it.
+    /// A contract that is only an OpenAPI document, with the versions that are published next to
+    /// it.
     pub fn of_document(document: &Path) -> Self {
         Self {
-            name: document.file_stem().map_or_else(|| "api".into(), |stem| stem.to_string_lossy().into_owned()),
+            name: document
+                .file_stem()
+                .map_or_else(|| "api".into(), |stem| stem.to_string_lossy().into_owned()),
             folder: document.parent().map_or_else(PathBuf::new, Path::to_owned),
             kind: ProjectKind::OpenApi { document: document.to_owned() },
             version: None,
@@ -69,7 +73,8 @@ impl Project {
     pub(crate) fn version_place(&self, sources: &mut Sources) -> Span {
         let path = self.folder.join(MANIFEST);
         let text = std::fs::read_to_string(&path).unwrap_or_default();
-        let starts = |line: &str| line.split_once('=').is_some_and(|(key, _)| key.trim() == "version");
+        let starts =
+            |line: &str| line.split_once('=').is_some_and(|(key, _)| key.trim() == "version");
         let mut start = 0;
         let mut found = (0, 0);
         for line in text.split_inclusive('\n') {
@@ -88,7 +93,9 @@ impl From<&Project> for Build {
     fn from(project: &Project) -> Self {
         let build = match &project.kind {
             ProjectKind::OpenApi { document } => Self::new(document),
-            ProjectKind::Proto { document } => Self::new(project.folder.join(document)).include(&project.folder),
+            ProjectKind::Proto { document } => {
+                Self::new(project.folder.join(document)).include(&project.folder)
+            }
         };
         let build = build.name(&project.name).layout(Layout::Crate(project.generated_package()));
         let build = build.published(project.published.clone());
@@ -111,16 +118,22 @@ struct Manifest {
 ///
 /// A `contract.toml` cannot be read, or has an unknown key.
 pub fn projects(folder: &Path) -> Result<Vec<Project>, String> {
-    let entries = std::fs::read_dir(folder).map_err(|error| format!("{}: {error}", folder.display()))?;
+    let entries =
+        std::fs::read_dir(folder).map_err(|error| format!("{}: {error}", folder.display()))?;
     let mut folders: Vec<PathBuf> = entries.flatten().map(|entry| entry.path()).collect();
     folders.sort();
-    folders.into_iter().filter(|folder| folder.join(MANIFEST).is_file()).map(|folder| project(&folder)).collect()
+    folders
+        .into_iter()
+        .filter(|folder| folder.join(MANIFEST).is_file())
+        .map(|folder| project(&folder))
+        .collect()
 }
 
 /// Returns true if the `contract.toml` next to a document names it.
 pub(crate) fn is_project_document(document: &Path) -> bool {
     let text = std::fs::read_to_string(document.with_file_name(MANIFEST)).unwrap_or_default();
-    toml::from_str::<Manifest>(&text).is_ok_and(|manifest| document.with_file_name(manifest.document) == document)
+    toml::from_str::<Manifest>(&text)
+        .is_ok_and(|manifest| document.with_file_name(manifest.document) == document)
 }
 
 fn project(folder: &Path) -> Result<Project, String> {

@@ -12,11 +12,12 @@ use crate::language::Language;
 use crate::product::Generation;
 use crate::usage::{UsageError, without_effect};
 
-/// Settings for the messages of protos, named like those of `prost_build::Config`. They are also the table `[prost]` of
-/// `counterpart.toml`.
+/// Settings for the messages of protos, named like those of `prost_build::Config`. They are also
+/// the table `[prost]` of `counterpart.toml`.
 ///
-/// Paths have prost's syntax. `.` matches everything, `.shop.v1` everything in that package, and a path without a leading
-/// dot, such as `Order.id`, the end of a name. A path that matches nothing is an error.
+/// Paths have prost's syntax. `.` matches everything, `.shop.v1` everything in that package, and a
+/// path without a leading dot, such as `Order.id`, the end of a name. A path that matches nothing
+/// is an error.
 ///
 /// ```no_run
 /// use counterpart_build::{Build, Prost};
@@ -56,7 +57,8 @@ impl Prost {
         Self::default()
     }
 
-    /// Gives the matching `bytes` fields the type `Bytes` instead of `Vec<u8>`. Each call adds a path.
+    /// Gives the matching `bytes` fields the type `Bytes` instead of `Vec<u8>`. Each call adds a
+    /// path.
     #[must_use]
     pub fn bytes(mut self, path: impl Into<String>) -> Self {
         self.bytes.0.push(path.into());
@@ -79,7 +81,11 @@ impl Prost {
 
     /// Adds an attribute to the matching messages.
     #[must_use]
-    pub fn message_attribute(mut self, path: impl Into<String>, attribute: impl Into<String>) -> Self {
+    pub fn message_attribute(
+        mut self,
+        path: impl Into<String>,
+        attribute: impl Into<String>,
+    ) -> Self {
         self.message_attribute.add(path.into(), attribute.into());
         self
     }
@@ -91,31 +97,40 @@ impl Prost {
         self
     }
 
-    /// Adds an attribute to the matching fields and variants. A field of a `oneof` is named `Message.oneof.field`.
+    /// Adds an attribute to the matching fields and variants. A field of a `oneof` is named
+    /// `Message.oneof.field`.
     #[must_use]
-    pub fn field_attribute(mut self, path: impl Into<String>, attribute: impl Into<String>) -> Self {
+    pub fn field_attribute(
+        mut self,
+        path: impl Into<String>,
+        attribute: impl Into<String>,
+    ) -> Self {
         self.field_attribute.add(path.into(), attribute.into());
         self
     }
 
-    /// Takes a package or a single type from another crate, like [`Build::extern_package`]. `.google.protobuf` replaces
-    /// `prost-types`, and needs no `compile_well_known_types`.
+    /// Takes a package or a single type from another crate, like [`Build::extern_package`].
+    /// `.google.protobuf` replaces `prost-types`, and needs no `compile_well_known_types`.
     #[must_use]
-    pub fn extern_path(mut self, proto_path: impl Into<String>, rust_path: impl Into<String>) -> Self {
+    pub fn extern_path(
+        mut self,
+        proto_path: impl Into<String>,
+        rust_path: impl Into<String>,
+    ) -> Self {
         self.extern_path.insert(proto_path.into(), rust_path.into());
         self
     }
 
-    /// Implements `prost::Name` for all messages, so that they can be packed into an `Any`, and `grpc::details::Detail`,
-    /// so that they can be details of errors.
+    /// Implements `prost::Name` for all messages, so that they can be packed into an `Any`, and
+    /// `grpc::details::Detail`, so that they can be details of errors.
     #[must_use]
     pub fn enable_type_names(mut self) -> Self {
         self.enable_type_names = true;
         self
     }
 
-    /// Begins the type URLs of the matching messages with a domain, such as `type.googleapis.com`. The most specific path
-    /// counts. Implies [`enable_type_names`](Self::enable_type_names).
+    /// Begins the type URLs of the matching messages with a domain, such as `type.googleapis.com`.
+    /// The most specific path counts. Implies [`enable_type_names`](Self::enable_type_names).
     #[must_use]
     pub fn type_name_domain(mut self, path: impl Into<String>, domain: impl Into<String>) -> Self {
         self.type_name_domain.insert(path.into(), domain.into());
@@ -159,12 +174,18 @@ impl Build {
 
 pub(crate) fn check_options(build: &Build, language: Language) -> Result<(), UsageError> {
     if language != Language::Proto {
-        return if is_default(&build.prost) { Ok(()) } else { Err(without_effect("[prost]", &language)) };
+        return if is_default(&build.prost) {
+            Ok(())
+        } else {
+            Err(without_effect("[prost]", &language))
+        };
     }
-    let (mut messages, mut known) = (rpc::malformed_settings(&build.prost.settings()), BTreeMap::new());
+    let (mut messages, mut known) =
+        (rpc::malformed_settings(&build.prost.settings()), BTreeMap::new());
     for (name, path) in build.extern_paths() {
         if let Some(other) = known.insert(name, path).filter(|other| *other != path) {
-            messages.push(format!("`{name}` has two extern paths, `{other}` and `{path}`; remove one"));
+            messages
+                .push(format!("`{name}` has two extern paths, `{other}` and `{path}`; remove one"));
         }
     }
     fail_with(&messages)
@@ -184,8 +205,8 @@ fn is_default<T: Default + PartialEq>(value: &T) -> bool {
     *value == T::default()
 }
 
-/// Attributes in the order of the calls, because a derive has to precede the attributes that it reads. Those of a table
-/// are sorted by path, which puts a package before its types.
+/// Attributes in the order of the calls, because a derive has to precede the attributes that it
+/// reads. Those of a table are sorted by path, which puts a package before its types.
 #[derive(Debug, Clone, Default, PartialEq, Eq, Serialize, Deserialize)]
 #[serde(from = "BTreeMap<String, Paths>", into = "BTreeMap<String, Paths>")]
 struct Attributes(Vec<PathSetting>);

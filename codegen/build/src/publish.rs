@@ -1,4 +1,5 @@
-//! Publishing: the present version of a contract is copied to `published/`, and never changes there.
+//! Publishing: the present version of a contract is copied to `published/`, and never changes
+//! there.
 
 use std::io;
 use std::path::{Path, PathBuf};
@@ -61,14 +62,17 @@ impl Publisher {
             Self::Document(document) => publish_document(&document, product),
             Self::Project(project) => publish_protos(&project, product),
             Self::Snapshot { folder, without_version } => {
-                let Some((version, place)) = generation.version.as_ref().zip(generation.version_place) else {
+                let Some((version, place)) =
+                    generation.version.as_ref().zip(generation.version_place)
+                else {
                     product.diagnostics.push(*without_version);
                     return Ok(Publication::Rejected);
                 };
                 if !check_file_name(&version.text, place, product) {
                     return Ok(Publication::Rejected);
                 }
-                let publication = Snapshot::with_manifest(&generation.copy).publish(folder.join(&version.text))?;
+                let publication = Snapshot::with_manifest(&generation.copy)
+                    .publish(folder.join(&version.text))?;
                 Ok(publication.conclude(place, product))
             }
         }
@@ -84,15 +88,24 @@ fn publish_document(document: &Path, product: &mut Product) -> io::Result<Public
     let folder = published_folder(document);
     // `api.proto` has the same folder as `api.yaml`.
     let of_protos = crate::published::snapshots(&folder);
-    let existing =
-        entries(&folder).into_iter().find(|entry| version_of(entry) == version && !of_protos.contains(entry));
+    let existing = entries(&folder)
+        .into_iter()
+        .find(|entry| version_of(entry) == version && !of_protos.contains(entry));
     let publication = match product.documents.as_slice() {
         [single] => {
-            let extension = single.extension().map_or_else(|| "yaml".into(), |extension| extension.to_string_lossy());
-            publish_file(existing, folder.join(format!("{version}.{extension}")), &std::fs::read_to_string(single)?)?
+            let extension = single
+                .extension()
+                .map_or_else(|| "yaml".into(), |extension| extension.to_string_lossy());
+            publish_file(
+                existing,
+                folder.join(format!("{version}.{extension}")),
+                &std::fs::read_to_string(single)?,
+            )?
         }
         several => {
-            let files = write::with_relative_paths(several)?.into_iter().map(|file| (file.path, file.text.into()));
+            let files = write::with_relative_paths(several)?
+                .into_iter()
+                .map(|file| (file.path, file.text.into()));
             files.collect::<Snapshot>().publish(existing.unwrap_or_else(|| folder.join(version)))?
         }
     };
@@ -105,16 +118,18 @@ fn publish_protos(project: &Project, product: &mut Product) -> io::Result<Public
     if !check_file_name(version, place, product) {
         return Ok(Publication::Rejected);
     }
-    let publication = protos(&project.folder)?.publish(project.folder.join("published").join(version))?;
+    let publication =
+        protos(&project.folder)?.publish(project.folder.join("published").join(version))?;
     Ok(publication.conclude(place, product))
 }
 
 impl Publication {
-    /// Reports a version that is published with other content, and lets build scripts notice a new one.
+    /// Reports a version that is published with other content, and lets build scripts notice a new
+    /// one.
     fn conclude(self, place: Span, product: &mut Product) -> Self {
         if let (Self::New(_), Some(document)) = (&self, product.documents.first()) {
-            // Build scripts watch the document, but cannot watch a folder that did not exist. A document that cannot be
-            // changed is published all the same.
+            // Build scripts watch the document, but cannot watch a folder that did not exist. A
+            // document that cannot be changed is published all the same.
             let file = std::fs::File::options().append(true).open(document);
             let _ = file.and_then(|file| file.set_modified(std::time::SystemTime::now()));
         }
@@ -158,7 +173,8 @@ fn check_file_name(version: &str, place: Span, product: &mut Product) -> bool {
 fn protos(folder: &Path) -> io::Result<Snapshot> {
     let is_own = |path: &PathBuf| !path.starts_with(folder.join("published"));
     let is_source = |path: &PathBuf| {
-        counterpart_proto::is_proto_file(path) || path.to_string_lossy().ends_with(".counterpart.toml")
+        counterpart_proto::is_proto_file(path)
+            || path.to_string_lossy().ends_with(".counterpart.toml")
     };
     let files = write::files_below(folder)?.into_iter().filter(is_own).filter(is_source);
     files.map(|path| Ok((write::path_below(&path, folder), std::fs::read(&path)?))).collect()

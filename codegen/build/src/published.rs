@@ -1,12 +1,13 @@
 //! Published versions of a document, and the folder that keeps them.
 //!
-//! The versions of `openapi.yaml` are files next to it: `published/1.0.0.yaml`, `published/1.1.0.yaml`. A document of
-//! any other name has a folder of its own, `published/petstore/1.0.0.yaml`, so that several documents can share a
-//! folder. A version of several files is a folder that keeps their relative paths: `published/1.0.0/openapi.yaml` and
+//! The versions of `openapi.yaml` are files next to it: `published/1.0.0.yaml`,
+//! `published/1.1.0.yaml`. A document of any other name has a folder of its own,
+//! `published/petstore/1.0.0.yaml`, so that several documents can share a folder. A version of
+//! several files is a folder that keeps their relative paths: `published/1.0.0/openapi.yaml` and
 //! `published/1.0.0/schemas/pet.yaml`.
 //!
-//! Protos and CustomResourceDefinitions follow the same rule, for a file or a folder, and each version is a
-//! [`Snapshot`](crate::snapshot::Snapshot).
+//! Protos and CustomResourceDefinitions follow the same rule, for a file or a folder, and each
+//! version is a [`Snapshot`](crate::snapshot::Snapshot).
 
 use std::path::{Component, Path, PathBuf};
 
@@ -16,38 +17,52 @@ use crate::snapshot;
 /// The published versions of a document, oldest first, each as the path of its root document.
 pub fn published_versions(document: &Path) -> Vec<PathBuf> {
     let versions = entries(&published_folder(document)).into_iter();
-    versions.filter_map(|entry| if entry.is_dir() { root_document(&entry, document) } else { Some(entry) }).collect()
+    versions
+        .filter_map(
+            |entry| if entry.is_dir() { root_document(&entry, document) } else { Some(entry) },
+        )
+        .collect()
 }
 
 /// The folder that holds the published versions of a document.
 pub(crate) fn published_folder(document: &Path) -> PathBuf {
     let folder = document.with_file_name("published");
     match document.file_stem() {
-        Some(stem) if stem != "openapi" && !has_legacy_layout(document, &folder.join(stem)) => folder.join(stem),
+        Some(stem) if stem != "openapi" && !has_legacy_layout(document, &folder.join(stem)) => {
+            folder.join(stem)
+        }
         _ => folder,
     }
 }
 
-/// The folder that holds the published versions of protos or definitions. Of several inputs, it is that of the first
-/// which has one, so that their order does not matter later.
+/// The folder that holds the published versions of protos or definitions. Of several inputs, it is
+/// that of the first which has one, so that their order does not matter later.
 pub(crate) fn snapshot_folder(inputs: &[PathBuf]) -> PathBuf {
-    let candidates: Vec<PathBuf> = inputs.iter().flat_map(|input| snapshot_folders(input)).collect();
+    let candidates: Vec<PathBuf> =
+        inputs.iter().flat_map(|input| snapshot_folders(input)).collect();
     let used = candidates.iter().find(|folder| !snapshots(folder).is_empty());
     used.or(candidates.first()).cloned().unwrap_or_default()
 }
 
 /// The possible places, the preferred one first.
 fn snapshot_folders(input: &Path) -> Vec<PathBuf> {
-    let next_to =
-        |input: &Path, name: Option<&std::ffi::OsStr>| name.map(|name| input.with_file_name("published").join(name));
+    let next_to = |input: &Path, name: Option<&std::ffi::OsStr>| {
+        name.map(|name| input.with_file_name("published").join(name))
+    };
     if !input.is_dir() {
         return next_to(input, input.file_stem()).into_iter().collect();
     }
     // `.` and `..` have no name.
-    let named = if input.file_name().is_some() { input.to_owned() } else { input.canonicalize().unwrap_or_default() };
-    // Outside is better, because buf and Helm read everything below their folders. A project's root has no outside.
+    let named = if input.file_name().is_some() {
+        input.to_owned()
+    } else {
+        input.canonicalize().unwrap_or_default()
+    };
+    // Outside is better, because buf and Helm read everything below their folders. A project's root
+    // has no outside.
     let mut folders: Vec<PathBuf> = next_to(&named, named.file_name()).into_iter().collect();
-    let is_root = [".git", "Cargo.toml", project::MANIFEST].iter().any(|name| input.join(name).exists());
+    let is_root =
+        [".git", "Cargo.toml", project::MANIFEST].iter().any(|name| input.join(name).exists());
     folders.insert(if is_root { 0 } else { folders.len() }, input.join("published"));
     folders
 }
@@ -59,8 +74,9 @@ pub(crate) fn snapshots(folder: &Path) -> Vec<PathBuf> {
     versions
 }
 
-/// The first release published the document of a `contract.toml` directly into `published/`, whatever its name was. Such a
-/// contract keeps that folder, unless it has its `own` one or the versions can be those of another document.
+/// The first release published the document of a `contract.toml` directly into `published/`,
+/// whatever its name was. Such a contract keeps that folder, unless it has its `own` one or the
+/// versions can be those of another document.
 fn has_legacy_layout(document: &Path, own: &Path) -> bool {
     let has_sibling = |name: &str| document.with_file_name(name).exists();
     !own.exists()
@@ -69,12 +85,16 @@ fn has_legacy_layout(document: &Path, own: &Path) -> bool {
         && entries(&document.with_file_name("published")).iter().any(|entry| entry.is_file())
 }
 
-/// The documents and folders that are directly in a folder of published versions, in the order of the versions.
+/// The documents and folders that are directly in a folder of published versions, in the order of
+/// the versions.
 pub(crate) fn entries(folder: &Path) -> Vec<PathBuf> {
     let found = std::fs::read_dir(folder).into_iter().flatten().flatten().map(|entry| entry.path());
-    let is_document =
-        |path: &Path| path.extension().is_some_and(|kind| ["yaml", "yml", "json"].map(AsRef::as_ref).contains(&kind));
-    let is_hidden = |path: &Path| path.file_name().unwrap_or_default().as_encoded_bytes().starts_with(b".");
+    let is_document = |path: &Path| {
+        path.extension()
+            .is_some_and(|kind| ["yaml", "yml", "json"].map(AsRef::as_ref).contains(&kind))
+    };
+    let is_hidden =
+        |path: &Path| path.file_name().unwrap_or_default().as_encoded_bytes().starts_with(b".");
     let mut found: Vec<PathBuf> =
         found.filter(|path| !is_hidden(path) && (path.is_dir() || is_document(path))).collect();
     found.sort_by_cached_key(|path| order(&version_of(path)));
@@ -87,12 +107,15 @@ pub(crate) fn version_of(entry: &Path) -> String {
     name.unwrap_or_default().to_string_lossy().into_owned()
 }
 
-/// The root document in the folder of a version. Its path there is the end of its path here; how much of the end depends
-/// on the other files: with `../common.yaml` next to it, `api/openapi.yaml` stays in its folder `api`.
+/// The root document in the folder of a version. Its path there is the end of its path here; how
+/// much of the end depends on the other files: with `../common.yaml` next to it, `api/openapi.yaml`
+/// stays in its folder `api`.
 fn root_document(version: &Path, document: &Path) -> Option<PathBuf> {
     let document = std::path::absolute(document).ok()?;
-    let names: Vec<Component<'_>> = document.components().filter(|part| matches!(part, Component::Normal(_))).collect();
-    let ends = (0..names.len()).map(|start| version.join(names[start..].iter().collect::<PathBuf>()));
+    let names: Vec<Component<'_>> =
+        document.components().filter(|part| matches!(part, Component::Normal(_))).collect();
+    let ends =
+        (0..names.len()).map(|start| version.join(names[start..].iter().collect::<PathBuf>()));
     ends.into_iter().find(|path| path.is_file())
 }
 
@@ -100,7 +123,8 @@ pub(crate) fn compare_versions(left: &str, right: &str) -> std::cmp::Ordering {
     order(left).cmp(&order(right))
 }
 
-/// One part of a version. Text is that of a pre-release, which comes before the release: `1.0.0-rc.1`, `1.0.0`.
+/// One part of a version. Text is that of a pre-release, which comes before the release:
+/// `1.0.0-rc.1`, `1.0.0`.
 #[derive(Debug, PartialEq, Eq, PartialOrd, Ord)]
 enum Part {
     Text(String),
@@ -110,10 +134,13 @@ enum Part {
 
 /// Versions compare part by part, and numbers as numbers: `1.10.0` comes after `1.9.0`.
 fn order(version: &str) -> Vec<Part> {
-    let bare = version.strip_prefix(['v', 'V']).filter(|rest| rest.starts_with(|first: char| first.is_ascii_digit()));
+    let bare = version
+        .strip_prefix(['v', 'V'])
+        .filter(|rest| rest.starts_with(|first: char| first.is_ascii_digit()));
     let version = bare.unwrap_or(version);
     let parts = version.split(|c: char| !c.is_alphanumeric()).filter(|part| !part.is_empty());
-    let parts = parts.map(|part| part.parse().map_or_else(|_| Part::Text(part.to_owned()), Part::Number));
+    let parts =
+        parts.map(|part| part.parse().map_or_else(|_| Part::Text(part.to_owned()), Part::Number));
     parts.chain([Part::End]).collect()
 }
 
@@ -123,7 +150,16 @@ mod tests {
 
     #[test]
     fn versions_are_ordered_by_their_numbers_and_pre_releases_come_first() {
-        let expected = ["1.9.0", "1.9.1", "1.10.0-beta", "1.10.0-rc.2", "1.10.0-rc.10", "1.10.0", "2.0", "2024-01-31"];
+        let expected = [
+            "1.9.0",
+            "1.9.1",
+            "1.10.0-beta",
+            "1.10.0-rc.2",
+            "1.10.0-rc.10",
+            "1.10.0",
+            "2.0",
+            "2024-01-31",
+        ];
         let mut versions = expected;
         versions.reverse();
         versions.sort_by_cached_key(|version| order(version));

@@ -10,7 +10,8 @@ use crate::product::Generation;
 use crate::{document, usage};
 
 impl Build {
-    /// Returns the OpenAPI document of the REST interface of protos, which a generated crate has as `openapi.json`.
+    /// Returns the OpenAPI document of the REST interface of protos, which a generated crate has as
+    /// `openapi.json`.
     ///
     /// # Errors
     ///
@@ -20,17 +21,25 @@ impl Build {
     }
 
     /// Adds the files that it reads to `files`, even if they have errors.
-    pub(crate) fn rest_document_with(&self, forms: Forms, files: &mut Vec<PathBuf>) -> Result<String, String> {
+    pub(crate) fn rest_document_with(
+        &self,
+        forms: Forms,
+        files: &mut Vec<PathBuf>,
+    ) -> Result<String, String> {
         let language = self.language()?;
         if language != Language::Proto {
-            return Err(format!("only protos have the document of a REST interface, not {language}"));
+            return Err(format!(
+                "only protos have the document of a REST interface, not {language}"
+            ));
         }
         usage::check_options(self, language)?;
         let mut generation = Generation::new(language);
-        let model = language::load_protos(&Self { inputs: self.inputs(), ..self.clone() }, &mut generation);
+        let model =
+            language::load_protos(&Self { inputs: self.inputs(), ..self.clone() }, &mut generation);
         let product = &mut generation.product;
         files.append(&mut product.documents);
-        let model = model.ok_or_else(|| document::errors(&product.diagnostics, &product.sources))?;
+        let model =
+            model.ok_or_else(|| document::errors(&product.diagnostics, &product.sources))?;
         openapi::document(&model, forms, &self.options(None).header())
             .ok_or_else(|| "the protos have no method that is served as REST".to_owned())
     }

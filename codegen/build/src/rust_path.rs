@@ -1,4 +1,5 @@
-//! Paths of Rust types and derive macros in options. They are copied into generated code, so nothing else may pass.
+//! Paths of Rust types and derive macros in options. They are copied into generated code, so
+//! nothing else may pass.
 
 /// What a path names.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
@@ -8,15 +9,20 @@ pub(crate) enum Kind {
 }
 
 /// Names that need no crate.
-const TYPES: &str = "bool char f32 f64 i8 i16 i32 i64 i128 isize str u8 u16 u32 u64 u128 usize Box Option String Vec";
-const DERIVES: &str = "Clone Copy Debug Default Eq Hash Ord PartialEq PartialOrd Serialize Deserialize";
+const TYPES: &str = "bool char f32 f64 i8 i16 i32 i64 i128 isize str u8 u16 u32 u64 u128 usize \
+                     Box Option String Vec";
+const DERIVES: &str =
+    "Clone Copy Debug Default Eq Hash Ord PartialEq PartialOrd Serialize Deserialize";
 
-/// Keywords that no part of a path can be without `r#`. Relative paths would differ between the generated modules.
-const KEYWORDS: &str = "_ Self abstract as async await become box break const continue do dyn else enum extern false \
-    final fn for gen if impl in let loop macro match mod move mut override priv pub ref return self static struct super \
-    trait true try type typeof unsafe unsized use virtual where while yield";
+/// Keywords that no part of a path can be without `r#`. Relative paths would differ between the
+/// generated modules.
+const KEYWORDS: &str = "_ Self abstract as async await become box break const continue do dyn \
+                        else enum extern false final fn for gen if impl in let loop macro match \
+                        mod move mut override priv pub ref return self static struct super trait \
+                        true try type typeof unsafe unsized use virtual where while yield";
 
-/// The crates that a path needs: `chrono` twice for `chrono::DateTime<chrono::Utc>`. The error is a message.
+/// The crates that a path needs: `chrono` twice for `chrono::DateTime<chrono::Utc>`. The error is a
+/// message.
 pub(crate) fn crates_of(text: &str, kind: Kind) -> Result<Vec<&str>, String> {
     let (noun, example, prelude) = match kind {
         Kind::Type => ("a Rust type", "chrono::DateTime<chrono::Utc>", TYPES),
@@ -24,7 +30,10 @@ pub(crate) fn crates_of(text: &str, kind: Kind) -> Result<Vec<&str>, String> {
     };
     let mut paths = Vec::new();
     if read_type(text, &mut paths) != Some("") || kind == Kind::Derive && text.contains('<') {
-        return Err(format!("`{}` is not the path of {noun}, such as `{example}`", text.escape_debug()));
+        return Err(format!(
+            "`{}` is not the path of {noun}, such as `{example}`",
+            text.escape_debug()
+        ));
     }
     let mut crates = Vec::new();
     for path in paths {
@@ -33,7 +42,11 @@ pub(crate) fn crates_of(text: &str, kind: Kind) -> Result<Vec<&str>, String> {
             Some(("serde", "Serialize" | "Deserialize")) if kind == Kind::Derive => {}
             Some((name, _)) => crates.push(name),
             None if is_among(path, prelude) => {}
-            None => return Err(format!("`{path}` needs the name of its crate in front, as in `{example}`")),
+            None => {
+                return Err(format!(
+                    "`{path}` needs the name of its crate in front, as in `{example}`"
+                ));
+            }
         }
     }
     Ok(crates)
@@ -48,7 +61,9 @@ fn read_type<'t>(text: &'t str, paths: &mut Vec<&'t str>) -> Option<&'t str> {
     if is_constant {
         return Some(rest);
     }
-    if paths.len() == MOST_PATHS || !path.strip_prefix("::").unwrap_or(path).split("::").all(is_name) {
+    if paths.len() == MOST_PATHS
+        || !path.strip_prefix("::").unwrap_or(path).split("::").all(is_name)
+    {
         return None;
     }
     paths.push(path);
@@ -63,7 +78,8 @@ fn read_type<'t>(text: &'t str, paths: &mut Vec<&'t str>) -> Option<&'t str> {
 }
 
 fn is_name(name: &str) -> bool {
-    crate::usage::is_identifier(name.strip_prefix("r#").unwrap_or(name)) && !is_among(name, KEYWORDS)
+    crate::usage::is_identifier(name.strip_prefix("r#").unwrap_or(name))
+        && !is_among(name, KEYWORDS)
 }
 
 fn is_among(name: &str, list: &str) -> bool {
@@ -90,11 +106,35 @@ mod tests {
     #[test]
     fn nothing_else_passes() {
         let deep = format!("{}u8{}", "Vec<".repeat(10_000), ">".repeat(10_000));
-        let texts = ["", "7", "a::", "a:b", "a-b::C", "a::B<", "a::B<>", "a::B>", "a::B, c::D", "a::B; fn c() {}"];
-        for text in texts.into_iter().chain(["a::B as c::D", "a::type::B", "super::B", "a::B\n<u8>", "&str", &deep]) {
-            assert!(crates_of(text, Kind::Type).is_err_and(|error| error.contains("is not the path")), "{text}");
+        let texts = [
+            "",
+            "7",
+            "a::",
+            "a:b",
+            "a-b::C",
+            "a::B<",
+            "a::B<>",
+            "a::B>",
+            "a::B, c::D",
+            "a::B; fn c() {}",
+        ];
+        for text in texts.into_iter().chain([
+            "a::B as c::D",
+            "a::type::B",
+            "super::B",
+            "a::B\n<u8>",
+            "&str",
+            &deep,
+        ]) {
+            assert!(
+                crates_of(text, Kind::Type).is_err_and(|error| error.contains("is not the path")),
+                "{text}"
+            );
         }
         assert!(crates_of("a::B<u8>", Kind::Derive).is_err());
-        assert!(crates_of("a::B<Utc>", Kind::Type).is_err_and(|error| error.starts_with("`Utc` needs the name")));
+        assert!(
+            crates_of("a::B<Utc>", Kind::Type)
+                .is_err_and(|error| error.starts_with("`Utc` needs the name"))
+        );
     }
 }

@@ -14,11 +14,12 @@ use crate::product::{Generation, Product};
 use crate::published::{published_folder, snapshot_folder};
 use crate::write;
 
-/// Generates modules from a contract into `OUT_DIR`, in a folder that is named after the input: those of `openapi.yaml`
-/// are in `openapi/`. Cargo runs the build script again when a file of the contract changes.
+/// Generates modules from a contract into `OUT_DIR`, in a folder that is named after the input:
+/// those of `openapi.yaml` are in `openapi/`. Cargo runs the build script again when a file of the
+/// contract changes.
 ///
-/// For OpenAPI this is the interface [`V1`](Interface::V1), which has no webhooks, and lets a caller pass whose scopes the
-/// authenticator does not report. New programs name the interface:
+/// For OpenAPI this is the interface [`V1`](Interface::V1), which has no webhooks, and lets a
+/// caller pass whose scopes the authenticator does not report. New programs name the interface:
 ///
 /// ```no_run
 /// use counterpart_build::{Build, Interface};
@@ -28,7 +29,8 @@ use crate::write;
 ///
 /// # Panics
 ///
-/// If the contract has errors, or `OUT_DIR` cannot be written to. Cargo then shows the diagnostics and fails the build.
+/// If the contract has errors, or `OUT_DIR` cannot be written to. Cargo then shows the diagnostics
+/// and fails the build.
 pub fn compile(document: impl AsRef<Path>) {
     Build::new(document).compile();
 }
@@ -38,18 +40,25 @@ impl Build {
     ///
     /// # Panics
     ///
-    /// If the contract has errors, an option has no effect on it, or `OUT_DIR` cannot be written to.
+    /// If the contract has errors, an option has no effect on it, or `OUT_DIR` cannot be written
+    /// to.
     pub fn compile(&self) {
-        let out = std::env::var_os("OUT_DIR").map(PathBuf::from).expect("cargo sets `OUT_DIR` for build scripts");
+        let out = std::env::var_os("OUT_DIR")
+            .map(PathBuf::from)
+            .expect("cargo sets `OUT_DIR` for build scripts");
         if let Err(message) = self.compile_into(&out) {
-            #[expect(clippy::panic, reason = "a build script fails by a panic; cargo shows the message")]
+            #[expect(
+                clippy::panic,
+                reason = "a build script fails by a panic; cargo shows the message"
+            )]
             {
                 panic!("{message}");
             }
         }
     }
 
-    /// Generates the modules into a folder below `folder`, and prints the files that cargo has to watch.
+    /// Generates the modules into a folder below `folder`, and prints the files that cargo has to
+    /// watch.
     ///
     /// # Errors
     ///
@@ -71,31 +80,46 @@ impl Build {
         written.map(drop).map_err(|error| format!("{}: {error}", folder.display()))
     }
 
-    /// The lines that cargo shows. The other diagnostics would be too many, and are left to `counterpart check`.
+    /// The lines that cargo shows. The other diagnostics would be too many, and are left to
+    /// `counterpart check`.
     fn warnings(&self, product: &Product) -> Vec<String> {
         let (input, mut warnings) = (self.first_input().display(), Vec::new());
         let skipped = product.count(Severity::Skipped);
         if skipped > 0 {
-            warnings.push(format!("{input}: {skipped} unsupported parts are skipped; `counterpart check` lists them"));
+            warnings.push(format!(
+                "{input}: {skipped} unsupported parts are skipped; `counterpart check` lists them"
+            ));
         }
         let untyped = product.diagnostics.losses().types;
         if untyped > 0 {
-            warnings.push(format!("{input}: {untyped} of the schemas became `Json`; `counterpart check` lists them"));
+            warnings.push(format!(
+                "{input}: {untyped} of the schemas became `Json`; `counterpart check` lists them"
+            ));
         }
         // Nothing else would tell that a file of the user has no effect, or that data is lost.
         let shown = [codes::proto::STRAY_DECLARATIONS, codes::lint::LOSSY_UNION];
-        let shown = product.diagnostics.iter().filter(|diagnostic| shown.contains(&diagnostic.code));
+        let shown =
+            product.diagnostics.iter().filter(|diagnostic| shown.contains(&diagnostic.code));
         warnings.extend(shown.map(|diagnostic| diagnostic.message.clone()));
-        let omitted =
-            product.diagnostics.iter().filter(|diagnostic| diagnostic.code == codes::proto::IMPORTED_SERVICES);
+        let omitted = product
+            .diagnostics
+            .iter()
+            .filter(|diagnostic| diagnostic.code == codes::proto::IMPORTED_SERVICES);
         for diagnostic in omitted.filter(|diagnostic| diagnostic.severity == Severity::Warning) {
             warnings.push(format!("{}; add it with `.input(…)`", diagnostic.message));
         }
 
-        // A script that names no interface gets `v1`, and its author may not know that there is another one.
+        // A script that names no interface gets `v1`, and its author may not know that there is
+        // another one.
         if self.interface < Interface::V2 && !self.is_for_progenitor() {
-            for code in [codes::lint::UNCHECKED_SCOPES, codes::operation::WEBHOOKS, codes::operation::CALLBACKS] {
-                let Some(first) = product.diagnostics.iter().find(|diagnostic| diagnostic.code == code) else {
+            for code in [
+                codes::lint::UNCHECKED_SCOPES,
+                codes::operation::WEBHOOKS,
+                codes::operation::CALLBACKS,
+            ] {
+                let Some(first) =
+                    product.diagnostics.iter().find(|diagnostic| diagnostic.code == code)
+                else {
                     continue;
                 };
                 let fix = "call `.interface(Interface::V2)` on `counterpart_build::Build`";
@@ -105,7 +129,8 @@ impl Build {
         warnings
     }
 
-    /// The files and folders on which the result depends. `output` is the folder that is written to.
+    /// The files and folders on which the result depends. `output` is the folder that is written
+    /// to.
     fn watched(&self, generation: Option<&Generation>, output: &Path) -> BTreeSet<PathBuf> {
         let inputs = self.inputs();
         let mut paths = BTreeSet::from_iter(inputs.clone());
@@ -120,7 +145,8 @@ impl Build {
             paths.extend(Some(published).filter(|folder| folder.exists()));
             paths.extend(self.published.iter().flatten().cloned());
         }
-        // Cargo watches everything below a folder, and build output and git's own files change all the time.
+        // Cargo watches everything below a folder, and build output and git's own files change all
+        // the time.
         let output = output.canonicalize().unwrap_or_else(|_| output.to_owned());
         let is_restless = |path: &PathBuf| {
             path.canonicalize().is_ok_and(|path| output.starts_with(path))
@@ -147,16 +173,23 @@ mod tests {
 
     #[test]
     fn earlier_interfaces_warn_of_scopes_and_webhooks_without_failing() {
-        let path = std::env::temp_dir().join(format!("counterpart-script-{}.yaml", std::process::id()));
+        let path =
+            std::env::temp_dir().join(format!("counterpart-script-{}.yaml", std::process::id()));
         std::fs::write(&path, DOCUMENT).unwrap();
         let warnings = |build: Build| -> Vec<String> {
             let product = build.generate(&mut |_| ()).unwrap().into_product();
             assert!(!product.has_errors() && !product.files.is_empty());
-            build.warnings(&product).iter().map(|line| line.replace(&format!("{}: ", path.display()), "")).collect()
+            build
+                .warnings(&product)
+                .iter()
+                .map(|line| line.replace(&format!("{}: ", path.display()), ""))
+                .collect()
         };
         let fix = "call `.interface(Interface::V2)` on `counterpart_build::Build`";
-        let scopes =
-            format!("`purge` requires scopes, but a caller passes if the authenticator reports none (CP2903); {fix}");
+        let scopes = format!(
+            "`purge` requires scopes, but a caller passes if the authenticator reports none \
+             (CP2903); {fix}"
+        );
         let webhooks = format!("webhook `paid` is not generated (CP1523); {fix}");
 
         let build = || Build::new(&path).name("shop");

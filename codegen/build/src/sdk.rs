@@ -9,11 +9,13 @@ use crate::manifest_text::ManifestText;
 use crate::usage::UsageError;
 
 impl Build {
-    /// Generates an SDK from an OpenAPI document: a [crate](Layout::Crate) that can be published, with a
-    /// [tolerant](Self::tolerant) client of the interface [`V3`](Interface::V3), and the transport over reqwest by default.
+    /// Generates an SDK from an OpenAPI document: a [crate](Layout::Crate) that can be published,
+    /// with a [tolerant](Self::tolerant) client of the interface [`V3`](Interface::V3), and the
+    /// transport over reqwest by default.
     ///
-    /// It has two more files, which [`write`](crate::write::write) leaves to the owner of the crate: `src/extra.rs` for
-    /// handwritten code once it exists, and `README.md` once its first line is deleted.
+    /// It has two more files, which [`write`](crate::write::write) leaves to the owner of the
+    /// crate: `src/extra.rs` for handwritten code once it exists, and `README.md` once its first
+    /// line is deleted.
     ///
     /// ```no_run
     /// use counterpart_build::{Build, Layout, Membership, Package, Runtime, write};
@@ -45,10 +47,12 @@ pub(crate) fn check_options(build: &Build, language: Language) -> Result<(), Usa
     }
     let conflict = if language != Language::OpenApi {
         format!(
-            "is only for OpenAPI documents; remove it, and set `publish = true` in `[package]` to publish {language}"
+            "is only for OpenAPI documents; remove it, and set `publish = true` in `[package]` to \
+             publish {language}"
         )
     } else if build.layout == Layout::Modules {
-        "generates a whole crate, not modules; remove it, or choose the layout of a crate".to_owned()
+        "generates a whole crate, not modules; remove it, or choose the layout of a crate"
+            .to_owned()
     } else if build.is_for_progenitor() {
         "generates Counterpart's own client, not that of progenitor; remove `--client`".to_owned()
     } else if build.sides != Sides::Client {
@@ -81,5 +85,9 @@ pub(crate) fn set_defaults(build: &Build, contract: &Contract, manifest: &mut Ma
     // The README has an example, and handwritten code can have tests.
     manifest.set("lib", "test", true);
     manifest.set("lib", "doctest", true);
-    manifest.set_toml("dev-dependencies", "tokio", r#"{ version = "1", features = ["macros", "rt-multi-thread"] }"#);
+    manifest.set_toml(
+        "dev-dependencies",
+        "tokio",
+        r#"{ version = "1", features = ["macros", "rt-multi-thread"] }"#,
+    );
 }

@@ -21,7 +21,8 @@ pub struct Settings {
     pub name: String,
     /// Replaces `info.version`.
     pub version: Option<String>,
-    /// Root documents of the published versions, oldest first: see [`published_versions`](crate::published_versions).
+    /// Root documents of the published versions, oldest first: see
+    /// [`published_versions`](crate::published_versions).
     pub published: Vec<PathBuf>,
     /// A whole crate, or only its modules.
     pub layout: Layout,
@@ -34,13 +35,15 @@ pub struct Settings {
 }
 
 impl Settings {
-    /// Settings that generate modules for both sides of a document, which are named after its file. Versions that are
-    /// published next to the document are found.
+    /// Settings that generate modules for both sides of a document, which are named after its file.
+    /// Versions that are published next to the document are found.
     pub fn new(document: impl Into<PathBuf>) -> Self {
         let document = document.into();
         Self {
             shown: document.display().to_string(),
-            name: document.file_stem().map_or_else(|| "api".into(), |stem| stem.to_string_lossy().into_owned()),
+            name: document
+                .file_stem()
+                .map_or_else(|| "api".into(), |stem| stem.to_string_lossy().into_owned()),
             version: None,
             published: published_versions(&document),
             document,
@@ -52,17 +55,23 @@ impl Settings {
     }
 }
 
-/// Generates code from an OpenAPI document, without writing it. `progress` is called at the start of each stage.
+/// Generates code from an OpenAPI document, without writing it. `progress` is called at the start
+/// of each stage.
 pub fn generate(settings: &Settings, progress: &mut dyn FnMut(Stage)) -> Product {
     generate_with_interface(settings, Interface::default(), progress)
 }
 
 /// Like [`generate`], with the shapes and names of an interface.
-pub fn generate_with_interface(settings: &Settings, interface: Interface, progress: &mut dyn FnMut(Stage)) -> Product {
+pub fn generate_with_interface(
+    settings: &Settings,
+    interface: Interface,
+    progress: &mut dyn FnMut(Stage),
+) -> Product {
     Language::OpenApi.run(&build(settings).interface(interface), progress).into_product()
 }
 
-/// Generates a client with progenitor's interface instead of Counterpart's own: see [`Build::progenitor`].
+/// Generates a client with progenitor's interface instead of Counterpart's own: see
+/// [`Build::progenitor`].
 #[cfg(feature = "progenitor")]
 pub fn generate_progenitor_client(
     settings: &Settings,
@@ -72,20 +81,25 @@ pub fn generate_progenitor_client(
     Language::OpenApi.run(&build(settings).progenitor(style), progress).into_product()
 }
 
-/// Generates a crate for gRPC from a contract in protocol buffers, without writing it. `command` is the one to run again
-/// after a change, for the headers of files.
+/// Generates a crate for gRPC from a contract in protocol buffers, without writing it. `command` is
+/// the one to run again after a change, for the headers of files.
 pub fn generate_proto(project: &Project, command: &str) -> Product {
     generate_proto_with_interface(project, command, Interface::default())
 }
 
 /// Like [`generate_proto`], with the shapes and names of an interface.
-pub fn generate_proto_with_interface(project: &Project, command: &str, interface: Interface) -> Product {
+pub fn generate_proto_with_interface(
+    project: &Project,
+    command: &str,
+    interface: Interface,
+) -> Product {
     let build = Build::from(project).shown(format!("contracts/{}", project.name)).command(command);
     Language::Proto.run(&build.interface(interface), &mut |_| ()).into_product()
 }
 
 fn build(settings: &Settings) -> Build {
-    let Settings { document, shown, name, version, published, layout, sides, enums, command } = settings.clone();
+    let Settings { document, shown, name, version, published, layout, sides, enums, command } =
+        settings.clone();
     let build = Build::new(document).shown(shown).name(name).published(published).layout(layout);
     Build { version, ..build.sides(sides).enums(enums).command(command) }
 }

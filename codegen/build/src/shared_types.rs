@@ -22,19 +22,20 @@ impl Build {
     /// Generates only the types of a file of schemas, which other contracts can take with
     /// [`extern_schemas`](Self::extern_schemas).
     ///
-    /// The file need not be an OpenAPI document. Its schemas are in `components`, `$defs` or `definitions`, or at its top,
-    /// or it is one schema.
+    /// The file need not be an OpenAPI document. Its schemas are in `components`, `$defs` or
+    /// `definitions`, or at its top, or it is one schema.
     #[must_use]
     pub fn only_types(mut self) -> Self {
         self.only_types = true;
         self
     }
 
-    /// Takes the types for the schemas of a file, and for those that they refer to, from the code that was generated from
-    /// it with [`only_types`](Self::only_types). `module` is the root of that code.
+    /// Takes the types for the schemas of a file, and for those that they refer to, from the code
+    /// that was generated from it with [`only_types`](Self::only_types). `module` is the root of
+    /// that code.
     ///
-    /// If the two builds differ in an option that changes one of these types, the code does not compile, and the error
-    /// names the type.
+    /// If the two builds differ in an option that changes one of these types, the code does not
+    /// compile, and the error names the type.
     ///
     /// ```no_run
     /// use counterpart_build::Build;
@@ -70,11 +71,14 @@ pub(crate) fn check_options(build: &Build, language: Language) -> Result<(), Usa
         return Err(without_effect(flag, &"a crate that has only types"));
     }
     if build.only_types && !(build.overlays.is_empty() && build.own.schemas.is_empty()) {
-        let message = "`--only types` allows neither an overlay nor a type in `[schemas]`, because the contracts that use \
-                       the crate would not know of them";
+        let message = "`--only types` allows neither an overlay nor a type in `[schemas]`, \
+                       because the contracts that use the crate would not know of them";
         return Err(UsageError(message.to_owned()));
     }
-    build.extern_schemas.iter().try_for_each(|(file, module)| check_entry(build, file, module).map_err(UsageError))
+    build
+        .extern_schemas
+        .iter()
+        .try_for_each(|(file, module)| check_entry(build, file, module).map_err(UsageError))
 }
 
 fn check_entry(build: &Build, file: &Path, module: &str) -> Result<(), String> {
@@ -84,7 +88,8 @@ fn check_entry(build: &Build, file: &Path, module: &str) -> Result<(), String> {
     let is_modules = build.layout == Layout::Modules;
     let is_absolute = module.starts_with("::") || is_modules && module.starts_with("crate::");
     let path = format!("{module}::types");
-    let crates = rust_path::crates_of(&path, Kind::Derive).ok().filter(|_| is_absolute).unwrap_or_default();
+    let crates =
+        rust_path::crates_of(&path, Kind::Derive).ok().filter(|_| is_absolute).unwrap_or_default();
     let Some(name) = crates.first() else {
         return Err(format!(
             "`{}` in `{KEY}` is not the absolute path of a crate, such as `::common`",
@@ -93,32 +98,44 @@ fn check_entry(build: &Build, file: &Path, module: &str) -> Result<(), String> {
     };
     if module == format!("::{name}::types") {
         return Err(format!(
-            "`{module}` in `{KEY}` names a module, but `types` is added to the path; write `::{name}`"
+            "`{module}` in `{KEY}` names a module, but `types` is added to the path; write \
+             `::{name}`"
         ));
     }
     if is_modules || build.dependencies.keys().any(|known| known.replace('-', "_") == *name) {
         return Ok(());
     }
     Err(format!(
-        "the crate `{name}` in `{KEY}` is no dependency of the generated crate; add it to the table `[dependencies]` of \
-         `counterpart.toml`, as in `Cargo.toml`"
+        "the crate `{name}` in `{KEY}` is no dependency of the generated crate; add it to the \
+         table `[dependencies]` of `counterpart.toml`, as in `Cargo.toml`"
     ))
 }
 
 /// The documents of a contract whose types come from other crates.
 pub(crate) fn schema_files(build: &Build, workspace: &Workspace) -> Vec<SourceId> {
     let sources = workspace.documents().map(|document| document.root().source());
-    // Names are compared, because a published version has a copy of the file and has to be read in the same way.
-    let is_extern = |path: &Path| build.extern_schemas.keys().any(|file| file.file_name() == path.file_name());
+    // Names are compared, because a published version has a copy of the file and has to be read in
+    // the same way.
+    let is_extern =
+        |path: &Path| build.extern_schemas.keys().any(|file| file.file_name() == path.file_name());
     sources.filter(|source| workspace.path(*source).is_some_and(is_extern)).collect()
 }
 
-/// Finds the types that a contract takes from other crates. `product` has the files of the contract.
-pub(crate) fn find(build: &Build, contract: &Contract, product: &Product, enums: Enums) -> Result<SharedTypes, String> {
+/// Finds the types that a contract takes from other crates. `product` has the files of the
+/// contract.
+pub(crate) fn find(
+    build: &Build,
+    contract: &Contract,
+    product: &Product,
+    enums: Enums,
+) -> Result<SharedTypes, String> {
     if build.extern_schemas.is_empty() {
         return Ok(SharedTypes::default());
     }
-    let files = build.extern_schemas.iter().map(|(path, module)| SchemaFile::read(build, path, module, product));
+    let files = build
+        .extern_schemas
+        .iter()
+        .map(|(path, module)| SchemaFile::read(build, path, module, product));
     let files = files.collect::<Result<Vec<_>, String>>()?;
     let places = named_schemas(contract, &product.sources);
     let mut crates = Vec::new();
@@ -127,21 +144,26 @@ pub(crate) fn find(build: &Build, contract: &Contract, product: &Product, enums:
         for (place, id) in &places {
             // A file that another one refers to can have a crate of its own.
             let owner = files.iter().find(|other| other.path == place.file);
-            let owner = owner.or_else(|| files.iter().find(|other| other.schemas.contains_key(place)));
+            let owner =
+                owner.or_else(|| files.iter().find(|other| other.schemas.contains_key(place)));
             if owner.is_some_and(|owner| std::ptr::eq(owner, file)) {
                 schemas.insert(*id, file.schema(place)?);
             }
         }
         crates.push(SchemaCrate { module: file.module, contract: &file.contract, schemas });
     }
-    counterpart_emit::shared_types(contract, &crates, &build.settings(), enums).map_err(|messages| messages.join("\n"))
+    counterpart_emit::shared_types(contract, &crates, &build.settings(), enums)
+        .map_err(|messages| messages.join("\n"))
 }
 
-/// A crate of types enables no side of the runtime, so that a client that uses it does not compile a server.
+/// A crate of types enables no side of the runtime, so that a client that uses it does not compile
+/// a server.
 pub(crate) fn remove_default_features(files: &mut [File]) {
     let Some(file) = files.iter_mut().find(|file| file.path == "Cargo.toml") else { return };
     let mut manifest = ManifestText::new(&file.text);
-    manifest.lines_mut("features").retain(|line| line.starts_with('[') || line.starts_with("serde = "));
+    manifest
+        .lines_mut("features")
+        .retain(|line| line.starts_with('[') || line.starts_with("serde = "));
     file.text = manifest.text();
 }
 
@@ -164,17 +186,27 @@ impl<'b> SchemaFile<'b> {
             let text = render::text(&diagnostics, &sources, Style::Plain);
             return Err(format!("`{}` in `{KEY}` has errors\n{}", path.display(), text.trim_end()));
         };
-        let referred: Vec<PathBuf> = user.documents.iter().map(|document| real_path(document)).collect();
+        let referred: Vec<PathBuf> =
+            user.documents.iter().map(|document| real_path(document)).collect();
         if !documents.iter().any(|document| referred.contains(&real_path(document))) {
-            return Err(format!("the contract does not refer to `{}`; remove it from `{KEY}`", path.display()));
+            return Err(format!(
+                "the contract does not refer to `{}`; remove it from `{KEY}`",
+                path.display()
+            ));
         }
-        Ok(Self { path: real_path(path), module, schemas: named_schemas(&contract, &sources), contract })
+        Ok(Self {
+            path: real_path(path),
+            module,
+            schemas: named_schemas(&contract, &sources),
+            contract,
+        })
     }
 
     fn schema(&self, place: &Place) -> Result<TypeId, String> {
         self.schemas.get(place).copied().ok_or_else(|| {
             format!(
-                "`{}` has no type for `#{}` of `{}`; move the schema next to the others of that file",
+                "`{}` has no type for `#{}` of `{}`; move the schema next to the others of that \
+                 file",
                 self.module,
                 render::escape(&place.pointer),
                 place.file.display()

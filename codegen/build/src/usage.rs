@@ -1,4 +1,5 @@
-//! Inputs and options that cannot be used together. An option without effect is refused, not ignored.
+//! Inputs and options that cannot be used together. An option without effect is refused, not
+//! ignored.
 
 use std::fmt;
 use std::path::{Path, PathBuf};
@@ -12,7 +13,8 @@ use crate::product::Generation;
 
 const WELL_KNOWN: &str = "google.protobuf";
 
-/// The inputs or options of a [`Build`] are wrong. The message names options by the flags of the command.
+/// The inputs or options of a [`Build`] are wrong. The message names options by the flags of the
+/// command.
 #[derive(Debug, Clone, PartialEq, Eq)]
 pub struct UsageError(pub(crate) String);
 
@@ -39,12 +41,14 @@ pub(crate) fn language(inputs: &[PathBuf]) -> Result<Language, UsageError> {
         let (first, other) = (first.display(), other.display());
         if found != language {
             return Err(UsageError(format!(
-                "`{first}` and `{other}` cannot be one contract; generate {language} and {found} separately"
+                "`{first}` and `{other}` cannot be one contract; generate {language} and {found} \
+                 separately"
             )));
         }
         if language == Language::OpenApi {
             return Err(UsageError(format!(
-                "`{first}` and `{other}` cannot be one contract; name only the root document, which refers to the others"
+                "`{first}` and `{other}` cannot be one contract; name only the root document, \
+                 which refers to the others"
             )));
         }
     }
@@ -55,8 +59,8 @@ pub(crate) fn check_options(build: &Build, language: Language) -> Result<(), Usa
     use Language::{Crd, OpenApi, Proto};
     if let Some(path) = build.own.derives.first().filter(|_| language == Proto) {
         return Err(UsageError(format!(
-            "`derive` has no effect on protos; write `\".\" = \"#[derive({path})]\"` in `[prost.message-attribute]`, or \
-             in `[prost.type-attribute]` to include enums"
+            "`derive` has no effect on protos; write `\".\" = \"#[derive({path})]\"` in \
+             `[prost.message-attribute]`, or in `[prost.type-attribute]` to include enums"
         )));
     }
     let options: [(&str, bool, &[Language]); 13] = [
@@ -74,15 +78,23 @@ pub(crate) fn check_options(build: &Build, language: Language) -> Result<(), Usa
         ("idempotent", !build.idempotent.is_empty(), &[OpenApi]),
         ("--interface legacy", build.interface == Interface::Legacy, &[OpenApi, Proto]),
     ];
-    if let Some((flag, ..)) = options.iter().find(|(_, is_set, fitting)| *is_set && !fitting.contains(&language)) {
+    if let Some((flag, ..)) =
+        options.iter().find(|(_, is_set, fitting)| *is_set && !fitting.contains(&language))
+    {
         return Err(without_effect(flag, &language));
     }
     if build.version.is_some() && build.project.is_none() && language != Crd {
-        let place = if language == Proto { "`version` in their declarations" } else { "`info.version`" };
-        return Err(UsageError(format!("`--version` has no effect on {language}, which have {place}; remove it")));
+        let place =
+            if language == Proto { "`version` in their declarations" } else { "`info.version`" };
+        return Err(UsageError(format!(
+            "`--version` has no effect on {language}, which have {place}; remove it"
+        )));
     }
     if build.layout == Layout::Modules && !build.dependencies.is_empty() {
-        return Err(without_effect("--dependency", &"modules, which use the dependencies of your crate"));
+        return Err(without_effect(
+            "--dependency",
+            &"modules, which use the dependencies of your crate",
+        ));
     }
     match language {
         OpenApi if build.is_for_progenitor() => check_progenitor(build),
@@ -98,8 +110,8 @@ pub(crate) fn check_options(build: &Build, language: Language) -> Result<(), Usa
 fn check_progenitor(build: &Build) -> Result<(), UsageError> {
     if let Some(key) = build.own.first_key().filter(|key| *key != "derive") {
         return Err(UsageError(format!(
-            "`{key}` has no effect on clients with the interface of progenitor; use `convert`, `replace` or `patch` in \
-             `[progenitor]`"
+            "`{key}` has no effect on clients with the interface of progenitor; use `convert`, \
+             `replace` or `patch` in `[progenitor]`"
         )));
     }
     let options = [
@@ -116,37 +128,59 @@ fn check_progenitor(build: &Build) -> Result<(), UsageError> {
 
 fn check_protos(build: &Build) -> Result<(), UsageError> {
     let is_missing = |folder: &PathBuf| folder != Path::new("") && !folder.is_dir();
-    if let Some(folder) =
-        build.includes.iter().map(|include| Include::new(include).folder().to_owned()).find(is_missing)
+    if let Some(folder) = build
+        .includes
+        .iter()
+        .map(|include| Include::new(include).folder().to_owned())
+        .find(is_missing)
     {
-        return Err(UsageError(format!("the include folder `{}` does not exist or is not a folder", folder.display())));
+        return Err(UsageError(format!(
+            "the include folder `{}` does not exist or is not a folder",
+            folder.display()
+        )));
     }
     for (package, module) in build.extern_paths() {
         if !package.split('.').all(is_identifier) {
-            return Err(UsageError(format!("`{package}` is not the name of a package or type, such as `google.type`")));
+            return Err(UsageError(format!(
+                "`{package}` is not the name of a package or type, such as `google.type`"
+            )));
         }
         // Only modules are a part of the user's crate.
         let own = module.strip_prefix("crate::").filter(|_| build.layout == Layout::Modules);
         let path = module.strip_prefix("::").or(own);
-        if !path.is_some_and(|path| path.split("::").all(|name| is_identifier(name.trim_start_matches("r#")))) {
+        if !path.is_some_and(|path| {
+            path.split("::").all(|name| is_identifier(name.trim_start_matches("r#")))
+        }) {
             return Err(UsageError(format!(
-                "`{module}` is not the absolute path of a module or type in another crate, such as `::google_types::r#type`"
+                "`{module}` is not the absolute path of a module or type in another crate, such \
+                 as `::google_types::r#type`"
             )));
         }
     }
     Ok(())
 }
 
-/// A misspelled package would be generated after all, and its types would differ from those of the other crate.
-pub(crate) fn check_extern_packages(build: &Build, generation: &Generation) -> Result<(), UsageError> {
-    let Some(contract) = generation.grpc.as_ref().filter(|_| !generation.product.has_errors()) else { return Ok(()) };
+/// A misspelled package would be generated after all, and its types would differ from those of the
+/// other crate.
+pub(crate) fn check_extern_packages(
+    build: &Build,
+    generation: &Generation,
+) -> Result<(), UsageError> {
+    let Some(contract) = generation.grpc.as_ref().filter(|_| !generation.product.has_errors())
+    else {
+        return Ok(());
+    };
     // Many projects replace the well-known types before their protos import one.
     let is_known = |outer: &str| {
         let types = contract.extern_types.iter().map(|name| &name.wire);
-        outer == WELL_KNOWN || generation.packages.iter().chain(types).any(|name| is_within(name, outer))
+        outer == WELL_KNOWN
+            || generation.packages.iter().chain(types).any(|name| is_within(name, outer))
     };
-    let Some((name, _)) = build.extern_paths().find(|(name, _)| !is_known(name)) else { return Ok(()) };
-    let option = if build.prost.has_extern_path(name) { "prost.extern-path" } else { "--extern-package" };
+    let Some((name, _)) = build.extern_paths().find(|(name, _)| !is_known(name)) else {
+        return Ok(());
+    };
+    let option =
+        if build.prost.has_extern_path(name) { "prost.extern-path" } else { "--extern-package" };
     Err(without_effect(
         &format!("{option} {name}"),
         &"protos that neither have nor import a package or type of this name",

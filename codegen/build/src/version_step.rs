@@ -1,4 +1,5 @@
-//! Checks whether the step from one version number to the next is large enough for the changes between them.
+//! Checks whether the step from one version number to the next is large enough for the changes
+//! between them.
 
 use std::cmp::Ordering;
 use std::fmt;
@@ -7,7 +8,8 @@ use counterpart_check::verdict::Step;
 
 use crate::published::compare_versions;
 
-/// The step that changes need, and the one that the version numbers take. As text, it is the last line of a report.
+/// The step that changes need, and the one that the version numbers take. As text, it is the last
+/// line of a report.
 #[derive(Debug, Clone, PartialEq, Eq)]
 #[non_exhaustive]
 pub struct VersionStep {
@@ -68,7 +70,8 @@ impl fmt::Display for VersionStep {
 fn fit(old: &str, new: &str, needed: Option<Step>) -> Fit {
     let (Some(from), Some(to)) = (Semantic::parse(old), Semantic::parse(new)) else {
         // Only versions of one form have an order, such as two dates.
-        let form = |version: &str| version.replace(|character: char| character.is_ascii_digit(), "");
+        let form =
+            |version: &str| version.replace(|character: char| character.is_ascii_digit(), "");
         return match compare_versions(old, new) {
             Ordering::Greater if form(old) == form(new) => Fit::Lower,
             _ if needed.is_none() => Fit::Enough,
@@ -76,10 +79,11 @@ fn fit(old: &str, new: &str, needed: Option<Step>) -> Fit {
             _ => Fit::Unknown,
         };
     };
-    let order = to.numbers.cmp(&from.numbers).then_with(|| match (to.pre_release, from.pre_release) {
-        (Some(to), Some(from)) => compare_versions(to, from),
-        (to, from) => from.is_some().cmp(&to.is_some()),
-    });
+    let order =
+        to.numbers.cmp(&from.numbers).then_with(|| match (to.pre_release, from.pre_release) {
+            (Some(to), Some(from)) => compare_versions(to, from),
+            (to, from) => from.is_some().cmp(&to.is_some()),
+        });
     match (order, needed) {
         (Ordering::Less, _) => Fit::Lower,
         (_, None) => Fit::Enough,
@@ -88,7 +92,8 @@ fn fit(old: &str, new: &str, needed: Option<Step>) -> Fit {
     }
 }
 
-/// A semantic version. As in many documents, it may begin with `v` and lack the patch number or both lower ones.
+/// A semantic version. As in many documents, it may begin with `v` and lack the patch number or
+/// both lower ones.
 #[derive(Debug, Clone, Copy)]
 struct Semantic<'a> {
     prefix: &'a str,
@@ -100,17 +105,20 @@ impl<'a> Semantic<'a> {
     fn parse(text: &'a str) -> Option<Self> {
         let (prefix, rest) = text.split_at(usize::from(text.starts_with(['v', 'V'])));
         let rest = rest.split('+').next()?;
-        let (core, pre_release) = rest.split_once('-').map_or((rest, None), |(core, pre)| (core, Some(pre)));
+        let (core, pre_release) =
+            rest.split_once('-').map_or((rest, None), |(core, pre)| (core, Some(pre)));
         let parts: Vec<&str> = core.split('.').collect();
         let mut numbers = [0; 3];
         for (at, part) in parts.iter().enumerate() {
-            *numbers.get_mut(at)? = part.parse().ok().filter(|number: &u64| number.to_string() == *part)?;
+            *numbers.get_mut(at)? =
+                part.parse().ok().filter(|number: &u64| number.to_string() == *part)?;
         }
         // `2024-10-31`, `2024.10.31` and `20241031` are dates.
         (numbers[0] < 1900).then_some(Self { prefix, numbers, pre_release })
     }
 
-    /// The lowest release that is enough for a step. As in Cargo, the first number that is not zero counts as major.
+    /// The lowest release that is enough for a step. As in Cargo, the first number that is not zero
+    /// counts as major.
     fn next(self, step: Step) -> Self {
         let mut numbers = self.numbers;
         // A pre-release promises no compatibility, so its own release is enough.
@@ -159,10 +167,20 @@ mod tests {
             ("v1", "v1.1", Some(Major), "major; v1 to v1.1 is too small, use v2.0.0"),
             ("1.0", "1.0.0", Some(Minor), "minor; 1.0 to 1.0.0 is too small, use 1.1.0"),
             ("1.0.0", "2.0.0-rc.1", Some(Major), "major; 1.0.0 to 2.0.0-rc.1 is enough"),
-            ("2.0.0-rc.2", "2.0.0-rc.10", Some(Major), "major; 2.0.0-rc.2 to 2.0.0-rc.10 is enough"),
+            (
+                "2.0.0-rc.2",
+                "2.0.0-rc.10",
+                Some(Major),
+                "major; 2.0.0-rc.2 to 2.0.0-rc.10 is enough",
+            ),
             ("2.0.0-rc.1", "2.0.0", Some(Major), "major; 2.0.0-rc.1 to 2.0.0 is enough"),
             ("2.0.0", "2.0.0-rc.1", None, "none; 2.0.0-rc.1 is lower than 2.0.0"),
-            ("1.0.0+b", "1.0.0+a", Some(Patch), "patch; 1.0.0+b to 1.0.0+a is too small, use 1.0.1"),
+            (
+                "1.0.0+b",
+                "1.0.0+a",
+                Some(Patch),
+                "patch; 1.0.0+b to 1.0.0+a is too small, use 1.0.1",
+            ),
             (
                 "2024-10-31",
                 "2024-11-15",
@@ -171,13 +189,21 @@ mod tests {
             ),
             ("2024-10-31", "2024-01-31", Some(Minor), "minor; 2024-01-31 is lower than 2024-10-31"),
             ("wip", "wip", Some(Minor), "minor; the version is still wip"),
-            ("wip", "1.0.0", Some(Minor), "minor; wip to 1.0.0 is not a step between semantic versions"),
+            (
+                "wip",
+                "1.0.0",
+                Some(Minor),
+                "minor; wip to 1.0.0 is not a step between semantic versions",
+            ),
             ("", "é", None, "none"),
         ];
         for (old, new, needed, expected) in cases {
             let line = VersionStep::new(Some(old), Some(new), needed).to_string();
             assert_eq!(line, format!("version step needed: {expected}"));
         }
-        assert_eq!(VersionStep::new(None, None, Some(Major)).to_string(), "version step needed: major");
+        assert_eq!(
+            VersionStep::new(None, None, Some(Major)).to_string(),
+            "version step needed: major"
+        );
     }
 }

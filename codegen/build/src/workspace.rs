@@ -10,12 +10,13 @@ use crate::config::{SavedCrate, saved_crates};
 use crate::product::Product;
 use crate::write::{self, File};
 
-/// Generates a crate for each `counterpart.toml` in the cargo workspace around `folder`, without writing it. The files are
-/// those of `counterpart generate --workspace`.
+/// Generates a crate for each `counterpart.toml` in the cargo workspace around `folder`, without
+/// writing it. The files are those of `counterpart generate --workspace`.
 ///
-/// The search skips hidden folders, build output, symbolic links, other git repositories, what git ignores, and the folders
-/// in `exclude` of `[workspace.metadata.counterpart]`. A crate whose options name no `runtime` keeps the folder or git
-/// revision in its `Cargo.toml`; a version becomes that of this library.
+/// The search skips hidden folders, build output, symbolic links, other git repositories, what git
+/// ignores, and the folders in `exclude` of `[workspace.metadata.counterpart]`. A crate whose
+/// options name no `runtime` keeps the folder or git revision in its `Cargo.toml`; a version
+/// becomes that of this library.
 ///
 /// ```no_run
 /// let workspace = counterpart_build::generate_workspace(".")?;
@@ -26,11 +27,15 @@ use crate::write::{self, File};
 ///
 /// # Errors
 ///
-/// There is no workspace, it has no `counterpart.toml`, or one of its folders cannot be read. A broken contract does not
-/// keep the others from being generated; the methods of the result report it.
+/// There is no workspace, it has no `counterpart.toml`, or one of its folders cannot be read. A
+/// broken contract does not keep the others from being generated; the methods of the result report
+/// it.
 pub fn generate_workspace(folder: impl AsRef<Path>) -> Result<GeneratedWorkspace, WorkspaceError> {
     let found = saved_crates(folder.as_ref()).map_err(WorkspaceError)?;
-    let crates = found.into_iter().map(|saved| GeneratedCrate { product: generate(&saved), saved }).collect();
+    let crates = found
+        .into_iter()
+        .map(|saved| GeneratedCrate { product: generate(&saved), saved })
+        .collect();
     Ok(GeneratedWorkspace { crates })
 }
 
@@ -48,7 +53,8 @@ struct GeneratedCrate {
 }
 
 impl GeneratedWorkspace {
-    /// Writes the files that are missing or stale, and removes those that are no longer generated. Returns the paths of both.
+    /// Writes the files that are missing or stale, and removes those that are no longer generated.
+    /// Returns the paths of both.
     ///
     /// # Errors
     ///
@@ -70,15 +76,23 @@ impl GeneratedWorkspace {
     /// The crates that have errors, and the files that are stale, missing or no longer generated.
     pub fn check(&self) -> Result<(), WorkspaceError> {
         self.for_each_crate(|saved, files| {
-            let mut difference = write::compare(&saved.folder, files).map_err(|error| error.to_string())?;
+            let mut difference =
+                write::compare(&saved.folder, files).map_err(|error| error.to_string())?;
             difference.foreign.clear();
-            let lines: Vec<String> =
-                difference.lines().map(|(kind, path)| format!("{kind} {}", path.display())).collect();
-            if lines.is_empty() { Ok(()) } else { Err(format!("the crate is outdated\n  {}", lines.join("\n  "))) }
+            let lines: Vec<String> = difference
+                .lines()
+                .map(|(kind, path)| format!("{kind} {}", path.display()))
+                .collect();
+            if lines.is_empty() {
+                Ok(())
+            } else {
+                Err(format!("the crate is outdated\n  {}", lines.join("\n  ")))
+            }
         })
     }
 
-    /// The text of each generated file, by its path below the root of the workspace: `orders/src/types.rs`.
+    /// The text of each generated file, by its path below the root of the workspace:
+    /// `orders/src/types.rs`.
     ///
     /// # Errors
     ///
@@ -86,15 +100,18 @@ impl GeneratedWorkspace {
     pub fn files(&self) -> Result<BTreeMap<String, String>, WorkspaceError> {
         let mut all = BTreeMap::new();
         self.for_each_crate(|saved, files| {
-            let folder = if saved.place.is_empty() { String::new() } else { format!("{}/", saved.place) };
-            all.extend(files.iter().map(|file| (format!("{folder}{}", file.path), file.text.clone())));
+            let folder =
+                if saved.place.is_empty() { String::new() } else { format!("{}/", saved.place) };
+            all.extend(
+                files.iter().map(|file| (format!("{folder}{}", file.path), file.text.clone())),
+            );
             Ok(())
         })?;
         Ok(all)
     }
 
-    /// The warnings and the skipped or unsupported parts of the contracts, as text. Those of a broken contract are in the
-    /// error of the other methods instead.
+    /// The warnings and the skipped or unsupported parts of the contracts, as text. Those of a
+    /// broken contract are in the error of the other methods instead.
     pub fn diagnostics(&self) -> String {
         self.products().filter(|product| !product.is_faulty()).map(diagnostics_text).collect()
     }
@@ -111,12 +128,16 @@ impl GeneratedWorkspace {
     ) -> Result<(), WorkspaceError> {
         let mut messages = Vec::new();
         for GeneratedCrate { saved, product } in &self.crates {
-            let mut report = |message: String| messages.push(format!("`{}`: {message}", saved.folder.display()));
+            let mut report =
+                |message: String| messages.push(format!("`{}`: {message}", saved.folder.display()));
             match product {
                 Err(message) => report(message.clone()),
                 Ok(product) => {
                     if product.is_faulty() {
-                        report(format!("the contract has errors\n{}", diagnostics_text(product).trim_end()));
+                        report(format!(
+                            "the contract has errors\n{}",
+                            diagnostics_text(product).trim_end()
+                        ));
                     }
                     // A broken reference only skips a part, and the command writes the rest too.
                     if !product.has_errors() {
@@ -129,8 +150,8 @@ impl GeneratedWorkspace {
     }
 }
 
-/// The problems of a workspace and its crates. `Debug` prints the same text as `Display`, so that it is readable when
-/// `main` or a test returns it.
+/// The problems of a workspace and its crates. `Debug` prints the same text as `Display`, so that
+/// it is readable when `main` or a test returns it.
 #[derive(Clone, PartialEq, Eq)]
 pub struct WorkspaceError(String);
 

@@ -1,8 +1,8 @@
 //! Compares versions of a contract, and checks contracts for mistakes that are not errors.
 //!
-//! [`evolution`] finds the changes between two versions and the implementations that they affect. [`verdict`] judges
-//! whom they break, and [`constraints`] whether a keyword became narrower. [`lint`] has the warnings about a single
-//! version.
+//! [`evolution`] finds the changes between two versions and the implementations that they affect.
+//! [`verdict`] judges whom they break, and [`constraints`] whether a keyword became narrower.
+//! [`lint`] has the warnings about a single version.
 //!
 //! ```
 //! # use counterpart_document::{load::{Version, Workspace}, resolve::Resolver};
@@ -28,8 +28,8 @@
 //! assert!(problem.is_some());
 //! ```
 //!
-//! This crate is a part of Counterpart's code generator. To generate code, use the command `counterpart` or the library
-//! `counterpart-build`.
+//! This crate is a part of Counterpart's code generator. To generate code, use the command
+//! `counterpart` or the library `counterpart-build`.
 
 pub mod constraints;
 pub mod evolution;

@@ -31,26 +31,39 @@ pub fn lossy_unions(contract: &Contract) -> Diagnostics {
         matches!(&definition.shape, Shape::Untagged(union) if contract.types.has_overlapping_variants(union))
     });
     let Some(first) = lossy.next() else { return diagnostics };
-    let message = format!("`{}` drops properties of values that satisfy several schemas of `anyOf`", first.name.rust);
+    let message = format!(
+        "`{}` drops properties of values that satisfy several schemas of `anyOf`",
+        first.name.rust
+    );
     let diagnostic = Diagnostic::warning(codes::lint::LOSSY_UNION, message)
         .at(first.origin.span, "only the properties of one schema are kept")
-        .help("select the interface `v2`, whose enum keeps all of them; or use `oneOf` if only one schema may match");
-    diagnostics.push(also(diagnostic, &lossy.map(|definition| definition.name.rust.as_str()).collect::<Vec<_>>()));
+        .help(
+            "select the interface `v2`, whose enum keeps all of them; or use `oneOf` if only one \
+             schema may match",
+        );
+    diagnostics.push(also(
+        diagnostic,
+        &lossy.map(|definition| definition.name.rust.as_str()).collect::<Vec<_>>(),
+    ));
     diagnostics
 }
 
-/// Reports required scopes, for a server that trusts callers whose scopes the authenticator does not report.
+/// Reports required scopes, for a server that trusts callers whose scopes the authenticator does
+/// not report.
 #[must_use]
 pub fn unchecked_scopes(contract: &Contract) -> Diagnostics {
     let mut diagnostics = Diagnostics::default();
     let mut scoped = contract.operations.iter().filter(|operation| operation.security.has_scopes());
     let Some(first) = scoped.next() else { return diagnostics };
-    let message =
-        format!("`{}` requires scopes, but a caller passes if the authenticator reports none", first.names.wire);
+    let message = format!(
+        "`{}` requires scopes, but a caller passes if the authenticator reports none",
+        first.names.wire
+    );
     let diagnostic = Diagnostic::warning(codes::lint::UNCHECKED_SCOPES, message)
         .at(first.origin.span, "scopes are checked only for callers with `Caller::with_scopes`")
         .help("select the interface `v2`, or call `require_scopes()` on the service");
-    diagnostics.push(also(diagnostic, &scoped.map(|other| other.names.wire.as_str()).collect::<Vec<_>>()));
+    diagnostics
+        .push(also(diagnostic, &scoped.map(|other| other.names.wire.as_str()).collect::<Vec<_>>()));
     diagnostics
 }
 
@@ -62,7 +75,11 @@ struct Check {
 }
 
 const CHECKS: &[Check] = &[
-    Check { faults: &[Fault::Unauthenticated], requests: "requests without valid credentials", status: 401 },
+    Check {
+        faults: &[Fault::Unauthenticated],
+        requests: "requests without valid credentials",
+        status: 401,
+    },
     Check {
         faults: &[Fault::Parameter, Fault::Unreadable, Fault::Shape, Fault::Constraint],
         requests: "invalid requests",
@@ -70,7 +87,8 @@ const CHECKS: &[Check] = &[
     },
 ];
 
-/// Reports responses to rejected requests with which a server would violate its contract, once for each check.
+/// Reports responses to rejected requests with which a server would violate its contract, once for
+/// each check.
 #[must_use]
 pub fn undocumented_refusals(contract: &Contract) -> Diagnostics {
     let mut diagnostics = Diagnostics::default();
@@ -78,17 +96,27 @@ pub fn undocumented_refusals(contract: &Contract) -> Diagnostics {
     let unanswered: Vec<(&Operation, Vec<Fault>)> =
         served.map(|operation| (operation, unanswered_faults(contract, operation))).collect();
     for Check { faults, requests, status } in CHECKS {
-        let silent = unanswered.iter().filter(|(_, own)| own.iter().any(|fault| faults.contains(fault)));
+        let silent =
+            unanswered.iter().filter(|(_, own)| own.iter().any(|fault| faults.contains(fault)));
         let mut silent = silent.map(|(operation, _)| *operation);
         let Some(first) = silent.next() else { continue };
-        let message = format!("`{}` documents no response that the server can send to {requests}", first.names.wire);
+        let message = format!(
+            "`{}` documents no response that the server can send to {requests}",
+            first.names.wire
+        );
         let diagnostic = Diagnostic::warning(codes::policy::FAULT_UNANSWERED, message)
-            .at(first.origin.span, format!("callers receive an undocumented response with status {status}"))
+            .at(
+                first.origin.span,
+                format!("callers receive an undocumented response with status {status}"),
+            )
             .help(format!(
-                "add a response for `{status}` or `default` whose properties the server can fill, or name one in \
-                 `x-counterpart.faults`"
+                "add a response for `{status}` or `default` whose properties the server can fill, \
+                 or name one in `x-counterpart.faults`"
             ));
-        diagnostics.push(also(diagnostic, &silent.map(|other| other.names.wire.as_str()).collect::<Vec<_>>()));
+        diagnostics.push(also(
+            diagnostic,
+            &silent.map(|other| other.names.wire.as_str()).collect::<Vec<_>>(),
+        ));
     }
     diagnostics
 }
@@ -96,7 +124,8 @@ pub fn undocumented_refusals(contract: &Contract) -> Diagnostics {
 /// Names the other operations or types with the same problem.
 fn also(diagnostic: Diagnostic, others: &[&str]) -> Diagnostic {
     const NAMED: usize = 8;
-    let named = others.iter().take(NAMED).map(|name| format!("`{name}`")).collect::<Vec<_>>().join(", ");
+    let named =
+        others.iter().take(NAMED).map(|name| format!("`{name}`")).collect::<Vec<_>>().join(", ");
     match others.len().saturating_sub(NAMED) {
         _ if others.is_empty() => diagnostic,
         0 => diagnostic.note(format!("the same applies to {named}")),
@@ -110,10 +139,15 @@ fn unanswered_faults(contract: &Contract, operation: &Operation) -> Vec<Fault> {
         answers.any(|answer| answer.parameter.is_none() || answer.parameter == raised.parameter)
     };
     let can_occur = |raised: &Raised| match &raised.parameter {
-        Some(name) => operation.parameters.iter().any(|own| own.name.wire == *name && can_be_invalid(contract, own)),
+        Some(name) => operation
+            .parameters
+            .iter()
+            .any(|own| own.name.wire == *name && can_be_invalid(contract, own)),
         None => raised.fault != Fault::Unauthenticated || needs_credentials(operation),
     };
-    let unanswered = raised(operation, &contract.types).into_iter().filter(|one| can_occur(one) && !is_answered(one));
+    let unanswered = raised(operation, &contract.types)
+        .into_iter()
+        .filter(|one| can_occur(one) && !is_answered(one));
     unanswered.map(|raised| raised.fault).collect()
 }
 
@@ -123,15 +157,17 @@ fn needs_credentials(operation: &Operation) -> bool {
 
 /// Any text is valid for a plain string, and the path always has its parameters.
 fn can_be_invalid(contract: &Contract, parameter: &Parameter) -> bool {
-    let is_plain = matches!(contract.types.behind(&parameter.ty), Type::Text(text) if text.is_plain());
+    let is_plain =
+        matches!(contract.types.behind(&parameter.ty), Type::Text(text) if text.is_plain());
     !is_plain || parameter.presence == Presence::Required && parameter.place != Place::Path
 }
 
-/// Reports error responses without codes, which callers cannot match on. Only if other errors of the same operation
-/// have codes: many documents don't use them at all.
+/// Reports error responses without codes, which callers cannot match on. Only if other errors of
+/// the same operation have codes: many documents don't use them at all.
 fn open_errors(operation: &Operation, diagnostics: &mut Diagnostics) {
     let pins = operation.errors.iter().any(|case| matches!(case.kind, ErrorKind::Coded(_)));
-    let open = operation.errors.iter().filter(|case| matches!(case.kind, ErrorKind::Codeless { .. }));
+    let open =
+        operation.errors.iter().filter(|case| matches!(case.kind, ErrorKind::Codeless { .. }));
     for case in open.filter(|_| pins) {
         let message = format!("an error response of `{}` has no codes", operation.names.wire);
         diagnostics.push(

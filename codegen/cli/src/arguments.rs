@@ -3,7 +3,9 @@
 use std::path::PathBuf;
 
 use clap::{Args, Parser, Subcommand, ValueEnum};
-use counterpart_build::config::{ClientInterface, EnumKind, Inputs, InterfaceName, RuntimeSource, Side};
+use counterpart_build::config::{
+    ClientInterface, EnumKind, Inputs, InterfaceName, RuntimeSource, Side,
+};
 
 use crate::conform::Conform;
 use crate::coverage::Coverage;
@@ -30,7 +32,8 @@ Exit codes:
   1  the contract has errors, a change breaks callers, a server differs from it, or `--check` found outdated files
   2  wrong usage, or a file that cannot be read or written";
 
-/// Generate a Rust server and a typed client from an OpenAPI document or protos, or types from Kubernetes CRDs.
+/// Generate a Rust server and a typed client from an OpenAPI document or protos, or types from
+/// Kubernetes CRDs.
 #[derive(Debug, Parser)]
 #[command(name = "counterpart", version, after_help = EXAMPLES)]
 pub(crate) struct Arguments {
@@ -89,8 +92,8 @@ The new folder is a cargo workspace:
 pub(crate) struct New {
     /// Folder of the project, which is new or has no Rust package yet. The package gets its name.
     pub(crate) folder: PathBuf,
-    /// An OpenAPI 3 or Swagger 2.0 document, or a `.proto` file, a folder of them or a descriptor set. Can be repeated
-    /// for protos [default: a small OpenAPI example]
+    /// An OpenAPI 3 or Swagger 2.0 document, or a `.proto` file, a folder of them or a descriptor
+    /// set. Can be repeated for protos [default: a small OpenAPI example]
     #[arg(long, value_name = "DOCUMENT")]
     pub(crate) from: Vec<PathBuf>,
     /// Folder in which the imports of protos are looked up. Can be repeated.
@@ -153,42 +156,51 @@ pub(crate) struct Generate {
     /// Name of the crate and the contract [default: the folder's name]
     #[arg(long)]
     pub(crate) name: Option<String>,
-    /// Generate an SDK: a tolerant client with the interface v3, a README and a module for your own code, in a crate that
-    /// can be published. Its metadata is `[package]` in `counterpart.toml`.
+    /// Generate an SDK: a tolerant client with the interface v3, a README and a module for your own
+    /// code, in a crate that can be published. Its metadata is `[package]` in `counterpart.toml`.
     #[arg(long)]
     pub(crate) sdk: bool,
-    /// Generate only the client, only the server, or only the types of a file of schemas that contracts share.
+    /// Generate only the client, only the server, or only the types of a file of schemas that
+    /// contracts share.
     #[arg(long, value_parser = flag_values::sides(), value_name = "SIDE")]
     pub(crate) only: Option<Side>,
     /// Interface of the client [default: counterpart]
     #[arg(long, value_parser = flag_values::clients(), value_name = "INTERFACE", conflicts_with = "only")]
     pub(crate) client: Option<ClientInterface>,
-    /// Values that an enumeration of the document does not list [default: closed; open with `--tolerant`]
+    /// Values that an enumeration of the document does not list [default: closed; open with
+    /// `--tolerant`]
     #[arg(long, value_parser = flag_values::enum_kinds(), value_name = "KIND")]
     pub(crate) enums: Option<EnumKind>,
-    /// Make the client accept responses that break formats and constraints of the document. The server stays strict.
+    /// Make the client accept responses that break formats and constraints of the document. The
+    /// server stays strict.
     #[arg(long)]
     pub(crate) tolerant: bool,
     /// Generate only the operations with this tag, and the types that they use. Can be repeated.
     #[arg(long)]
     pub(crate) tag: Vec<String>,
-    /// Generate only the operation with this `operationId` or method name. Can be repeated, and combined with `--tag`.
+    /// Generate only the operation with this `operationId` or method name. Can be repeated, and
+    /// combined with `--tag`.
     #[arg(long, value_name = "NAME")]
     pub(crate) operation: Vec<String>,
-    /// Take the types of a package of protos from another crate: `google.type=::google_types::r#type`. Can be repeated.
+    /// Take the types of a package of protos from another crate:
+    /// `google.type=::google_types::r#type`. Can be repeated.
     #[arg(long, value_name = "PACKAGE=PATH")]
     pub(crate) extern_package: Vec<ExternPackage>,
-    /// The crate of an extern package, a type or a derive, with a version, a git repository or a folder: `google-types=0.3`. Can be repeated.
+    /// The crate of an extern package, a type or a derive, with a version, a git repository or a
+    /// folder: `google-types=0.3`. Can be repeated.
     #[arg(long, value_name = "CRATE=SOURCE")]
     pub(crate) dependency: Vec<Dependency>,
-    /// Shapes and names of the generated code [default: v1; v2 for a new crate, except from protos; v3 with `--sdk`]
+    /// Shapes and names of the generated code [default: v1; v2 for a new crate, except from protos;
+    /// v3 with `--sdk`]
     #[arg(long, value_parser = flag_values::interfaces(), value_name = "NAME")]
     pub(crate) interface: Option<InterfaceName>,
-    /// Source of the dependency `counterpart`, and of `counterpart-grpc` and `counterpart-kube`: a version (`0.1`), a git
-    /// repository (`https://…`, or `https://…#REVISION`), or the folder of that crate [default: the source that this command was installed from]
+    /// Source of the dependency `counterpart`, and of `counterpart-grpc` and `counterpart-kube`: a
+    /// version (`0.1`), a git repository (`https://…`, or `https://…#REVISION`), or the folder of
+    /// that crate [default: the source that this command was installed from]
     #[arg(long, value_name = "SOURCE")]
     pub(crate) runtime: Option<RuntimeSource>,
-    /// Generate every crate that has a `counterpart.toml` in the cargo workspace, with the options of that file.
+    /// Generate every crate that has a `counterpart.toml` in the cargo workspace, with the options
+    /// of that file.
     #[arg(long, conflicts_with_all = FOR_ONE_CRATE)]
     pub(crate) workspace: bool,
     /// Write nothing; list outdated files, and fail if there are any.
@@ -205,15 +217,16 @@ pub(crate) struct Generate {
 /// The contract of `generate`, `check` and `publish`.
 #[derive(Debug, Default, Args)]
 pub(crate) struct Input {
-    /// An OpenAPI 3 or Swagger 2.0 document; `.proto` files, a folder of them or a descriptor set; or files or folders
-    /// with CustomResourceDefinitions [default: those in `counterpart.toml`]
+    /// An OpenAPI 3 or Swagger 2.0 document; `.proto` files, a folder of them or a descriptor set;
+    /// or files or folders with CustomResourceDefinitions [default: those in `counterpart.toml`]
     #[arg(value_name = "DOCUMENT")]
     pub(crate) documents: Vec<PathBuf>,
-    /// Folder in which the imports of protos are looked up. Can be repeated [default: the folder of the proto, and those
-    /// above it]
+    /// Folder in which the imports of protos are looked up. Can be repeated [default: the folder of
+    /// the proto, and those above it]
     #[arg(short = 'I', long, value_name = "FOLDER", aliases = ["proto_path", "proto-path"])]
     pub(crate) include: Vec<PathBuf>,
-    /// Change the OpenAPI document with a file in the format OpenAPI Overlay, without editing it. Can be repeated.
+    /// Change the OpenAPI document with a file in the format OpenAPI Overlay, without editing it.
+    /// Can be repeated.
     #[arg(long, value_name = "FILE")]
     pub(crate) overlay: Vec<PathBuf>,
 }
@@ -233,7 +246,8 @@ pub(crate) struct Check {
     pub(crate) format: Format,
 }
 
-const PUBLISH_HELP: &str = "\
+const PUBLISH_HELP: &str =
+    "\
 The document is copied to `published/VERSION.yaml` next to it, with the version from `info.version`. Commit the copy. It \
 never changes: later changes of the document need a new version. A document with another name than `openapi`, such as \
 `orders.yaml`, uses `published/orders/`; if you rename the document, move its versions too.

@@ -1,4 +1,5 @@
-//! `counterpart check`: reports problems of a contract, and changes since its last published version.
+//! `counterpart check`: reports problems of a contract, and changes since its last published
+//! version.
 
 use counterpart_build::config;
 

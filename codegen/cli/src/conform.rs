@@ -18,7 +18,8 @@ use url::Url;
 use crate::diff::accepted::Accepted;
 use crate::{ExitStatus, remote};
 
-const CONFORM_HELP: &str = "\
+const CONFORM_HELP: &str =
+    "\
 Each operation gets valid requests with values at their limits, and requests with exactly one fault
 each, such as a missing property. Ids come from earlier responses. The report lists
   - responses whose status, header fields, media type or body the document does not declare
@@ -50,9 +51,11 @@ const ORDER: &str = "the URL of the server comes first: `counterpart conform URL
 #[derive(Debug, Args)]
 #[command(after_help = CONFORM_HELP)]
 pub(crate) struct Conform {
-    /// Address of the server, to which the paths of the document are added. Without a path, that of `servers` is tried.
+    /// Address of the server, to which the paths of the document are added. Without a path, that of
+    /// `servers` is tried.
     pub(crate) url: String,
-    /// File or URL of an OpenAPI 3 or Swagger 2.0 document; or a proto or a folder of protos, for their REST interface.
+    /// File or URL of an OpenAPI 3 or Swagger 2.0 document; or a proto or a folder of protos, for
+    /// their REST interface.
     pub(crate) document: PathBuf,
     /// Folder in which the imports of protos are searched. Can be repeated.
     #[arg(short = 'I', long, value_name = "FOLDER")]
@@ -60,7 +63,8 @@ pub(crate) struct Conform {
     /// Apply a file in the format OpenAPI Overlay to the document. Can be repeated.
     #[arg(long, value_name = "FILE")]
     pub(crate) overlay: Vec<PathBuf>,
-    /// Write an overlay that adds to the document what the server does. If the file is the last `--overlay`, add to it.
+    /// Write an overlay that adds to the document what the server does. If the file is the last
+    /// `--overlay`, add to it.
     #[arg(long, value_name = "FILE")]
     pub(crate) write_overlay: Option<PathBuf>,
     /// Also call operations that may change data.
@@ -69,17 +73,20 @@ pub(crate) struct Conform {
     /// Header field for each request, such as credentials. Can be repeated.
     #[arg(short = 'H', long, value_name = "NAME: VALUE")]
     pub(crate) header: Vec<String>,
-    /// Value for parameters and properties with this name, such as the id of an existing resource. Can be repeated.
+    /// Value for parameters and properties with this name, such as the id of an existing resource.
+    /// Can be repeated.
     #[arg(long, value_name = "NAME=VALUE")]
     pub(crate) value: Vec<String>,
-    /// Let this operation change data that the run has not created: `PUT /settings`, or an `operationId`. Can be repeated.
+    /// Let this operation change data that the run has not created: `PUT /settings`, or an
+    /// `operationId`. Can be repeated.
     #[arg(long, value_name = "OPERATION", requires = "all")]
     pub(crate) overwrite: Vec<String>,
-    /// Call only these operations: an `operationId`, a tag, or a path with or without a method, such as `GET /pets/*`. Can
-    /// be repeated.
+    /// Call only these operations: an `operationId`, a tag, or a path with or without a method,
+    /// such as `GET /pets/*`. Can be repeated.
     #[arg(long, value_name = "PATTERN")]
     pub(crate) only: Vec<String>,
-    /// Never call these operations, or turn off the checks `security`, `life-cycle` or `acceptance`. Can be repeated.
+    /// Never call these operations, or turn off the checks `security`, `life-cycle` or
+    /// `acceptance`. Can be repeated.
     #[arg(long, value_name = "PATTERN")]
     pub(crate) skip: Vec<String>,
     /// Maximum number of requests to each operation.
@@ -125,8 +132,13 @@ impl From<Format> for http::Format {
     }
 }
 
-/// Splits arguments into names and values. Unlike the errors of clap, `expected` does not repeat a secret.
-fn pairs(texts: &[String], separator: char, expected: &str) -> Result<Vec<(String, String)>, String> {
+/// Splits arguments into names and values. Unlike the errors of clap, `expected` does not repeat a
+/// secret.
+fn pairs(
+    texts: &[String],
+    separator: char,
+    expected: &str,
+) -> Result<Vec<(String, String)>, String> {
     let split = |text: &String| {
         let (name, value) = text.split_once(separator).ok_or(expected)?;
         Ok((name.trim().to_owned(), value.trim().to_owned()))
@@ -138,8 +150,13 @@ fn pairs(texts: &[String], separator: char, expected: &str) -> Result<Vec<(Strin
 fn is_declared(contract: &Contract, name: &str) -> bool {
     let operations = || contract.operations.iter();
     let mut media = operations().flat_map(|operation| &operation.body).flat_map(|body| &body.media);
-    operations().flat_map(|operation| &operation.parameters).any(|parameter| parameter.name.wire == name)
-        || contract.schemes.iter().any(|scheme| matches!(&scheme.kind, SchemeKind::ApiKey(_, key) if key == name))
+    operations()
+        .flat_map(|operation| &operation.parameters)
+        .any(|parameter| parameter.name.wire == name)
+        || contract
+            .schemes
+            .iter()
+            .any(|scheme| matches!(&scheme.kind, SchemeKind::ApiKey(_, key) if key == name))
         || media.any(|media| match &media.content {
             Content::Multipart(parts) => parts.iter().any(|part| part.name.wire == name),
             _ => false,
@@ -153,24 +170,33 @@ fn is_declared(contract: &Contract, name: &str) -> bool {
 fn read(arguments: &Conform, headers: &[(String, String)]) -> Result<(Document, Hints), String> {
     let Conform { document, include: includes, overlay: overlays, .. } = arguments;
     let credentials = Some(remote::Credentials { server: &arguments.url, headers });
-    if let Some(loaded) = remote::load(&remote::Input { document, includes, overlays, credentials })? {
+    if let Some(loaded) =
+        remote::load(&remote::Input { document, includes, overlays, credentials })?
+    {
         return Ok(Document::from_loaded(loaded));
     }
     let language = Build::new(document).language()?;
     if language == Language::Crd {
-        return Err(format!("`conform` needs an OpenAPI document or protos, and does not support {language}"));
+        return Err(format!(
+            "`conform` needs an OpenAPI document or protos, and does not support {language}"
+        ));
     }
     Document::read_with_includes(document, includes, overlays)
         .map_err(|errors| format!("the document is invalid\n{errors}"))
 }
 
 pub(crate) fn run(arguments: &Conform) -> Result<ExitStatus, String> {
-    let headers = pairs(&arguments.header, ':', "`--header` needs a name, a colon and a value: `X-Api-Key: 123`")?;
+    let headers = pairs(
+        &arguments.header,
+        ':',
+        "`--header` needs a name, a colon and a value: `X-Api-Key: 123`",
+    )?;
     if Path::new(&arguments.url).is_file() && !arguments.document.exists() {
         return Err(ORDER.to_owned());
     }
-    let (document, hints) = read(arguments, &headers)
-        .map_err(|error| if has_swapped_urls(arguments) { format!("{error}\n{ORDER}") } else { error })?;
+    let (document, hints) = read(arguments, &headers).map_err(|error| {
+        if has_swapped_urls(arguments) { format!("{error}\n{ORDER}") } else { error }
+    })?;
     remote::install_tls_provider();
     let client = Client::new(&arguments.url, headers, Duration::from_secs(arguments.timeout))?;
     let contract = &document.contract;
@@ -181,11 +207,19 @@ pub(crate) fn run(arguments: &Conform) -> Result<ExitStatus, String> {
     let plan = plan(arguments, &document)?.select(selection.clone()).hints(hints);
     let plan = overlay.iter().fold(plan, Plan::record);
     let known = arguments.accept.as_deref().map(Accepted::read_ids).transpose()?;
-    let plan = known.iter().fold(plan, |plan, file| accepted::add_to_plan(plan, file, &contract.version.text));
-    anstream::eprintln!("comparing {} with {}, seed {}", client.base(), escape(&title), arguments.seed);
+    let plan = known
+        .iter()
+        .fold(plan, |plan, file| accepted::add_to_plan(plan, file, &contract.version.text));
+    anstream::eprintln!(
+        "comparing {} with {}, seed {}",
+        client.base(),
+        escape(&title),
+        arguments.seed
+    );
     let mut report = Report::new(arguments.format.into());
     plan.check_server(&client, &document, &mut report).map_err(|error| error.to_string())?;
-    let stale = known.and_then(|file| accepted::stale_entries(&report, &file, &contract.version.text));
+    let stale =
+        known.and_then(|file| accepted::stale_entries(&report, &file, &contract.version.text));
     let code = if arguments.format == Format::Accepted {
         stale.iter().for_each(|check| anstream::eprintln!("warning: {}", check.message));
         anstream::eprint!("{}", report.remarks());
@@ -197,8 +231,8 @@ pub(crate) fn run(arguments: &Conform) -> Result<ExitStatus, String> {
     };
     if let Some(name) = missing_parameter(&report, contract, &selection).map(escape) {
         anstream::eprintln!(
-            "if the base path is right, the run lacks an existing `{name}`: pass `--value {name}=VALUE`, or also select \
-             the operation that lists them"
+            "if the base path is right, the run lacks an existing `{name}`: pass `--value \
+             {name}=VALUE`, or also select the operation that lists them"
         );
     }
     if !arguments.all && report.count(Outcome::Skip) > 0 {
@@ -212,18 +246,26 @@ pub(crate) fn run(arguments: &Conform) -> Result<ExitStatus, String> {
 
 /// Returns true if both arguments are URLs, and the first looks more like that of a document.
 fn has_swapped_urls(arguments: &Conform) -> bool {
-    let (Ok(server), Ok(document)) = (Url::parse(&arguments.url), Url::parse(&arguments.document.to_string_lossy()))
+    let (Ok(server), Ok(document)) =
+        (Url::parse(&arguments.url), Url::parse(&arguments.document.to_string_lossy()))
     else {
         return false;
     };
     let names_file = |url: &Url| Path::new(url.path()).extension().is_some();
-    !names_file(&document) && (names_file(&server) || document.path() == "/" && server.path() != "/")
+    !names_file(&document)
+        && (names_file(&server) || document.path() == "/" && server.path() != "/")
 }
 
-/// A path parameter that can explain why a run has failed with 404: each selected operation needs one, so none supplies it.
-fn missing_parameter<'c>(report: &Report, contract: &'c Contract, selection: &Selection) -> Option<&'c str> {
+/// A path parameter that can explain why a run has failed with 404: each selected operation needs
+/// one, so none supplies it.
+fn missing_parameter<'c>(
+    report: &Report,
+    contract: &'c Contract,
+    selection: &Selection,
+) -> Option<&'c str> {
     let mut failures = report.checks().iter().filter(|check| check.outcome == Outcome::Fail);
-    let has_found_nothing = failures.any(|check| check.id == "run" && check.message.contains("× 404"));
+    let has_found_nothing =
+        failures.any(|check| check.id == "run" && check.message.contains("× 404"));
     let selected = contract.operations.iter().filter(|operation| selection.contains(operation));
     let names: Vec<&str> = selected.map(first_path_parameter).collect::<Option<_>>()?;
     names.first().copied().filter(|_| has_found_nothing)
@@ -240,14 +282,22 @@ fn first_path_parameter(operation: &Operation) -> Option<&str> {
 fn selection(arguments: &Conform, document: &Document, hints: &Hints) -> Result<Selection, String> {
     let (topics, patterns): (Vec<String>, Vec<String>) =
         arguments.skip.iter().cloned().partition(|name| name.parse::<Topic>().is_ok());
-    for topic in topics.iter().filter(|topic| Selection::new(document, hints, &[format!("tag:{topic}")], &[]).is_ok()) {
-        anstream::eprintln!("warning: `--skip {topic}` turns checks off; `--skip tag:{topic}` leaves out operations");
+    for topic in topics
+        .iter()
+        .filter(|topic| Selection::new(document, hints, &[format!("tag:{topic}")], &[]).is_ok())
+    {
+        anstream::eprintln!(
+            "warning: `--skip {topic}` turns checks off; `--skip tag:{topic}` leaves out operations"
+        );
     }
     for pattern in &patterns {
         if let Some(topic) = nearest_name(pattern, ["security", "life-cycle", "acceptance"])
             && Selection::new(document, hints, std::slice::from_ref(pattern), &[]).is_err()
         {
-            return Err(format!("no operation matches `{}`; did you mean the check `{topic}`?", escape(pattern)));
+            return Err(format!(
+                "no operation matches `{}`; did you mean the check `{topic}`?",
+                escape(pattern)
+            ));
         }
     }
     Selection::new(document, hints, &arguments.only, &patterns)
@@ -264,9 +314,15 @@ fn write_overlay(overlay: &Overlay, path: &Path) -> Result<(), String> {
 }
 
 fn plan(arguments: &Conform, document: &Document) -> Result<Plan, String> {
-    let values = pairs(&arguments.value, '=', "`--value` needs a name, an equals sign and a value: `petId=7`")?;
+    let values = pairs(
+        &arguments.value,
+        '=',
+        "`--value` needs a name, an equals sign and a value: `petId=7`",
+    )?;
     for (name, _) in values.iter().filter(|(name, _)| !is_declared(&document.contract, name)) {
-        anstream::eprintln!("warning: `--value` has no effect, because no parameter or property is named `{name}`");
+        anstream::eprintln!(
+            "warning: `--value` has no effect, because no parameter or property is named `{name}`"
+        );
     }
     let options = Options {
         calls: if arguments.all { Calls::All } else { Calls::Reading },
@@ -275,16 +331,25 @@ fn plan(arguments: &Conform, document: &Document) -> Result<Plan, String> {
         time: Duration::from_secs(arguments.time),
         values,
     };
-    let mut plan = arguments.skip.iter().filter_map(|name| name.parse().ok()).fold(Plan::new(options), Plan::skip);
+    let mut plan = arguments
+        .skip
+        .iter()
+        .filter_map(|name| name.parse().ok())
+        .fold(Plan::new(options), Plan::skip);
     for name in &arguments.overwrite {
         let operation = document.contract.operations.iter().find(|operation| {
             let has_route = name.split_once(' ').is_some_and(|(method, path)| {
-                method.eq_ignore_ascii_case(operation.method.as_str()) && path == operation.path.text
+                method.eq_ignore_ascii_case(operation.method.as_str())
+                    && path == operation.path.text
             });
             has_route || *name == operation.names.wire
         });
-        let unknown =
-            || format!("the document has no operation `{name}`; write an `operationId`, or a method and a path");
+        let unknown = || {
+            format!(
+                "the document has no operation `{name}`; write an `operationId`, or a method and \
+                 a path"
+            )
+        };
         plan = plan.overwrite(operation.ok_or_else(unknown)?);
     }
     Ok(plan)

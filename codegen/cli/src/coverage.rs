@@ -29,8 +29,9 @@ Exit codes:
 #[derive(Debug, Args)]
 #[command(after_help = EXAMPLES)]
 pub(crate) struct Coverage {
-    /// OpenAPI documents, protos or folders of protos, each of which is one contract. NAME is the name that a build script
-    /// gives it [default: the contracts of each `counterpart.toml` in the workspace]
+    /// OpenAPI documents, protos or folders of protos, each of which is one contract. NAME is the
+    /// name that a build script gives it [default: the contracts of each `counterpart.toml` in the
+    /// workspace]
     #[arg(value_name = "[NAME=]DOCUMENT")]
     documents: Vec<String>,
     /// Folder in which the imports of protos are looked up. Can be repeated.
@@ -39,13 +40,16 @@ pub(crate) struct Coverage {
     /// Overlay that a build script applies to the OpenAPI documents. Can be repeated.
     #[arg(long, value_name = "FILE", requires = "documents")]
     overlay: Vec<PathBuf>,
-    /// File with the errors that cannot be provoked, one on each line, such as `api Divide 500` or `api * 500`.
+    /// File with the errors that cannot be provoked, one on each line, such as `api Divide 500` or
+    /// `api * 500`.
     #[arg(long, value_name = "FILE")]
     exempt: Option<PathBuf>,
-    /// Count only the handlers in this crate, module or type. Can be repeated [default: all but test doubles]
+    /// Count only the handlers in this crate, module or type. Can be repeated [default: all but
+    /// test doubles]
     #[arg(long, value_name = "PATH")]
     handlers: Vec<String>,
-    /// Read the records of tests that have already run [default: the folder that `COUNTERPART_COVERAGE` names]
+    /// Read the records of tests that have already run [default: the folder that
+    /// `COUNTERPART_COVERAGE` names]
     #[arg(long, value_name = "FOLDER", conflicts_with = "tests")]
     records: Option<PathBuf>,
     /// Format of the report.
@@ -69,8 +73,10 @@ pub(crate) fn run(arguments: &Coverage) -> Result<ExitStatus, String> {
     let coverage = arguments.coverage()?;
     let report = match arguments.tests.split_first() {
         Some((program, words)) => {
-            let folder = temporary_folder().map_err(|error| format!("no folder for the records: {error}"))?;
-            let report = run_tests(program, words, &folder).and_then(|()| Ok(coverage.report(&folder)?));
+            let folder = temporary_folder()
+                .map_err(|error| format!("no folder for the records: {error}"))?;
+            let report =
+                run_tests(program, words, &folder).and_then(|()| Ok(coverage.report(&folder)?));
             let _ = std::fs::remove_dir_all(&folder);
             report?
         }
@@ -93,17 +99,18 @@ impl Coverage {
         } else {
             self.documents.iter().map(|document| self.build(document)).collect::<Result<_, _>>()?
         };
-        let coverage = builds.iter().try_fold(coverage::Coverage::default(), coverage::Coverage::contract)?;
+        let coverage =
+            builds.iter().try_fold(coverage::Coverage::default(), coverage::Coverage::contract)?;
         if coverage.is_empty() {
-            return Err(
-                "there is no contract with a server; run this in a workspace with a `counterpart.toml`, or name \
-                        the document: `counterpart coverage openapi.yaml -- cargo test`"
-                    .to_owned(),
-            );
+            return Err("there is no contract with a server; run this in a workspace with a \
+                        `counterpart.toml`, or name the document: `counterpart coverage \
+                        openapi.yaml -- cargo test`"
+                .to_owned());
         }
         let coverage = self.handlers.iter().fold(coverage, coverage::Coverage::handlers);
         let Some(file) = &self.exempt else { return Ok(coverage) };
-        let bytes = std::fs::read(file).map_err(|error| format!("`{}`: {error}", file.display()))?;
+        let bytes =
+            std::fs::read(file).map_err(|error| format!("`{}`: {error}", file.display()))?;
         let text = decode(&bytes).replace('\u{feff}', "");
         let patterns = text.lines().map(without_comment).filter(|line| !line.is_empty());
         Ok(patterns.fold(coverage, coverage::Coverage::exempt))
@@ -111,7 +118,10 @@ impl Coverage {
 
     fn build(&self, document: &str) -> Result<Build, String> {
         if document == "cargo" && !Path::new(document).exists() {
-            return Err("put `--` before the command of the tests: `counterpart coverage -- cargo test`".to_owned());
+            return Err(
+                "put `--` before the command of the tests: `counterpart coverage -- cargo test`"
+                    .to_owned(),
+            );
         }
         let build = match document.split_once('=') {
             Some((name, path)) if !Path::new(document).exists() => Build::new(path).name(name),
@@ -125,7 +135,8 @@ impl Coverage {
     }
 
     fn records(&self) -> Result<PathBuf, String> {
-        let of_variable = || std::env::var_os(VARIABLE).filter(|folder| !folder.is_empty()).map(PathBuf::from);
+        let of_variable =
+            || std::env::var_os(VARIABLE).filter(|folder| !folder.is_empty()).map(PathBuf::from);
         let advice = "name the command that runs the tests: `counterpart coverage -- cargo test`";
         self.records.clone().or_else(of_variable).ok_or_else(|| advice.to_owned())
     }
@@ -134,20 +145,36 @@ impl Coverage {
 /// A `#` inside a word begins no comment, because the id of an operation can be `orders#create`.
 fn without_comment(line: &str) -> &str {
     let mut texts_before = line.match_indices('#').filter_map(|(index, _)| line.get(..index));
-    texts_before.find(|text| text.is_empty() || text.ends_with(char::is_whitespace)).unwrap_or(line).trim()
+    texts_before
+        .find(|text| text.is_empty() || text.ends_with(char::is_whitespace))
+        .unwrap_or(line)
+        .trim()
 }
 
 fn workspace_builds() -> Result<Vec<Build>, String> {
-    let advice = |error| format!("{error}\nif a build script generates the server, name its document instead");
+    let advice = |error| {
+        format!("{error}\nif a build script generates the server, name its document instead")
+    };
     let crates = saved_crates(Path::new(".")).map_err(advice)?;
-    crates.iter().map(|saved| saved.build().map_err(|error| format!("`{}`: {error}", saved.folder.display()))).collect()
+    crates
+        .iter()
+        .map(|saved| {
+            saved.build().map_err(|error| format!("`{}`: {error}", saved.folder.display()))
+        })
+        .collect()
 }
 
 fn run_tests(program: &OsStr, words: &[OsString], records: &Path) -> Result<(), String> {
     // The standard output is kept for the report.
-    let status = Command::new(program).args(words).env(VARIABLE, records).stdout(std::io::stderr()).status();
-    let status = status.map_err(|error| format!("`{}` cannot be started: {error}", program.display()))?;
-    if status.success() { Ok(()) } else { Err(format!("the tests failed ({status}), so their coverage is unknown")) }
+    let status =
+        Command::new(program).args(words).env(VARIABLE, records).stdout(std::io::stderr()).status();
+    let status =
+        status.map_err(|error| format!("`{}` cannot be started: {error}", program.display()))?;
+    if status.success() {
+        Ok(())
+    } else {
+        Err(format!("the tests failed ({status}), so their coverage is unknown"))
+    }
 }
 
 fn to_json(report: &Report) -> Value {

@@ -8,8 +8,9 @@ pub(crate) fn run(code: Option<&str>) -> Result<ExitStatus, String> {
     match code {
         None => codes::all().for_each(|code| anstream::println!("{}  {}", code.id, code.title)),
         Some(id) => {
-            let code = codes::find(id)
-                .ok_or_else(|| format!("there is no diagnostic `{id}`; `counterpart explain` lists all of them"))?;
+            let code = codes::find(id).ok_or_else(|| {
+                format!("there is no diagnostic `{id}`; `counterpart explain` lists all of them")
+            })?;
             anstream::println!("{}", code.explain());
         }
     }

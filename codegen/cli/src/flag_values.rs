@@ -4,7 +4,9 @@ use std::path::Path;
 use std::str::FromStr;
 
 use clap::builder::{PossibleValue, PossibleValuesParser, TypedValueParser};
-use counterpart_build::config::{ClientInterface, EnumKind, InterfaceName, Side, git_repository, relative};
+use counterpart_build::config::{
+    ClientInterface, EnumKind, InterfaceName, Side, git_repository, relative,
+};
 use semver::VersionReq;
 
 pub(crate) fn sides() -> impl TypedValueParser<Value = Side> {
@@ -17,40 +19,72 @@ pub(crate) fn sides() -> impl TypedValueParser<Value = Side> {
 
 pub(crate) fn enum_kinds() -> impl TypedValueParser<Value = EnumKind> {
     one_of(vec![
-        (PossibleValue::new("closed").help("Clients reject responses with other values"), EnumKind::Closed),
-        (PossibleValue::new("open").help("Clients keep other values, in a variant `Unrecognized`"), EnumKind::Open),
+        (
+            PossibleValue::new("closed").help("Clients reject responses with other values"),
+            EnumKind::Closed,
+        ),
+        (
+            PossibleValue::new("open")
+                .help("Clients keep other values, in a variant `Unrecognized`"),
+            EnumKind::Open,
+        ),
     ])
 }
 
 pub(crate) fn interfaces() -> impl TypedValueParser<Value = InterfaceName> {
     one_of(vec![
-        (PossibleValue::new("legacy").help("For programs of the first release, whose handlers return their error enum without `Failure`"), InterfaceName::Legacy),
+        (
+            PossibleValue::new("legacy").help(
+                "For programs of the first release, whose handlers return their error enum \
+                 without `Failure`",
+            ),
+            InterfaceName::Legacy,
+        ),
         (PossibleValue::new("v1").help("Handlers return `Failure`"), InterfaceName::V1),
-        (PossibleValue::new("v2").help("For OpenAPI: webhooks, checked scopes, more traits and simpler types. Types of CustomResourceDefinitions lose nothing"), InterfaceName::V2),
-        (PossibleValue::new("v3").help("For clients of other people's APIs: open unions, typed events and plainer types. Only its name and `--sdk` select it"), InterfaceName::V3),
+        (
+            PossibleValue::new("v2").help(
+                "For OpenAPI: webhooks, checked scopes, more traits and simpler types. Types of \
+                 CustomResourceDefinitions lose nothing",
+            ),
+            InterfaceName::V2,
+        ),
+        (
+            PossibleValue::new("v3").help(
+                "For clients of other people's APIs: open unions, typed events and plainer types. \
+                 Only its name and `--sdk` select it",
+            ),
+            InterfaceName::V3,
+        ),
     ])
 }
 
 pub(crate) fn clients() -> impl TypedValueParser<Value = ClientInterface> {
     one_of(vec![
         (
-            PossibleValue::new("counterpart").help("Counterpart's own, which lists the errors of each operation"),
+            PossibleValue::new("counterpart")
+                .help("Counterpart's own, which lists the errors of each operation"),
             ClientInterface::Counterpart,
         ),
         (
-            PossibleValue::new("progenitor")
-                .help("The client that progenitor would generate, for existing call sites; without a server"),
+            PossibleValue::new("progenitor").help(
+                "The client that progenitor would generate, for existing call sites; without a \
+                 server",
+            ),
             ClientInterface::Progenitor,
         ),
         (
-            PossibleValue::new("progenitor-builder").help("The same with progenitor's `interface = Builder`"),
+            PossibleValue::new("progenitor-builder")
+                .help("The same with progenitor's `interface = Builder`"),
             ClientInterface::ProgenitorBuilder,
         ),
     ])
 }
 
-/// Takes the place of `ValueEnum`, which these types lack because build scripts should not compile clap.
-fn one_of<T: Copy + Send + Sync + 'static>(values: Vec<(PossibleValue, T)>) -> impl TypedValueParser<Value = T> {
+/// Takes the place of `ValueEnum`, which these types lack because build scripts should not compile
+/// clap.
+fn one_of<T: Copy + Send + Sync + 'static>(
+    values: Vec<(PossibleValue, T)>,
+) -> impl TypedValueParser<Value = T> {
     let names = PossibleValuesParser::new(values.iter().map(|(name, _)| name.clone()));
     names.map(move |chosen: String| {
         let found = values.iter().find(|(name, _)| name.get_name() == chosen);
@@ -69,7 +103,8 @@ impl FromStr for ExternPackage {
     type Err = &'static str;
 
     fn from_str(text: &str) -> Result<Self, Self::Err> {
-        let expected = "expected a package, an equals sign and a path: `google.type=::google_types::r#type`";
+        let expected =
+            "expected a package, an equals sign and a path: `google.type=::google_types::r#type`";
         let (package, module) = text.split_once('=').ok_or(expected)?;
         Ok(Self { package: package.trim().to_owned(), module: module.trim().to_owned() })
     }
@@ -86,8 +121,8 @@ impl FromStr for Dependency {
     type Err = &'static str;
 
     fn from_str(text: &str) -> Result<Self, Self::Err> {
-        let expected =
-            "expected a crate, an equals sign and a version, a git repository or a folder: `google-types=0.3`";
+        let expected = "expected a crate, an equals sign and a version, a git repository or a \
+                        folder: `google-types=0.3`";
         let (name, source) = text.split_once('=').ok_or(expected)?;
         Ok(Self { name: name.trim().to_owned(), source: source.trim().to_owned() })
     }
@@ -106,7 +141,9 @@ impl Dependency {
         } else if Path::new(source).join("Cargo.toml").is_file() {
             table.insert("path".to_owned(), relative(Path::new(source), folder)?.into());
         } else {
-            return Err(format!("`{source}` is not a version, a git repository or the folder of a crate"));
+            return Err(format!(
+                "`{source}` is not a version, a git repository or the folder of a crate"
+            ));
         }
         Ok(table.into())
     }

@@ -1,12 +1,14 @@
 //! `counterpart generate`: writes a crate for a contract.
 //!
-//! The first run writes its choices to `counterpart.toml` in the crate's folder. Later runs in that folder need no
-//! arguments; an argument wins over the file for one run.
+//! The first run writes its choices to `counterpart.toml` in the crate's folder. Later runs in that
+//! folder need no arguments; an argument wins over the file for one run.
 
 use std::ffi::OsString;
 use std::path::{Path, PathBuf};
 
-use counterpart_build::config::{self, Config, Contract, InterfaceName, Paths, RuntimeSource, for_crate, package_name};
+use counterpart_build::config::{
+    self, Config, Contract, InterfaceName, Paths, RuntimeSource, for_crate, package_name,
+};
 use counterpart_build::write::{self, File};
 use counterpart_build::{Build, Membership, Package};
 use counterpart_diagnostic::codes;
@@ -38,7 +40,11 @@ fn generate_workspace(arguments: &Generate) -> Result<ExitStatus, String> {
     for saved in &crates {
         let shown = format!("`{}`", saved.folder.display());
         anstream::eprintln!("generating {shown}");
-        let target = saved.build().map(|build| Target { folder: saved.folder.clone(), build, new_config: None });
+        let target = saved.build().map(|build| Target {
+            folder: saved.folder.clone(),
+            build,
+            new_config: None,
+        });
         match target.and_then(|target| generate_crate(&target, arguments)) {
             Ok(ExitStatus::Success) => {}
             Ok(ExitStatus::Failure) => failed.push(shown),
@@ -52,7 +58,8 @@ fn generate_workspace(arguments: &Generate) -> Result<ExitStatus, String> {
     if failed.is_empty() {
         return Ok(ExitStatus::Success);
     }
-    let summary = format!("{} of {} crates failed: {}", failed.len(), crates.len(), failed.join(", "));
+    let summary =
+        format!("{} of {} crates failed: {}", failed.len(), crates.len(), failed.join(", "));
     if has_wrong_usage {
         return Err(summary);
     }
@@ -67,7 +74,9 @@ fn generate_crate(target: &Target, arguments: &Generate) -> Result<ExitStatus, S
     let mut product = generation.into_product();
     if product.has_errors() {
         if product.diagnostics.iter().any(|found| found.code == codes::load::NO_VERSION) {
-            anstream::eprintln!("note: for a file that has only schemas, `--only types` generates a crate of types");
+            anstream::eprintln!(
+                "note: for a file that has only schemas, `--only types` generates a crate of types"
+            );
         }
         anstream::eprintln!("nothing was written");
         return Ok(ExitStatus::Failure);
@@ -75,10 +84,18 @@ fn generate_crate(target: &Target, arguments: &Generate) -> Result<ExitStatus, S
     let mut files = std::mem::take(&mut product.files);
     write::spare_inputs(&target.folder, &mut files, &product.documents);
     files.extend(
-        target.new_config.as_ref().map(|config| File { path: config::FILE.to_owned(), text: config.to_text() }),
+        target
+            .new_config
+            .as_ref()
+            .map(|config| File { path: config::FILE.to_owned(), text: config.to_text() }),
     );
-    let is_current = if arguments.check || arguments.dry_run { target.compare(&files) } else { target.write(&files) };
-    let is_current = is_current.map_err(|error| format!("`{}`: {error}", target.folder.display()))?;
+    let is_current = if arguments.check || arguments.dry_run {
+        target.compare(&files)
+    } else {
+        target.write(&files)
+    };
+    let is_current =
+        is_current.map_err(|error| format!("`{}`: {error}", target.folder.display()))?;
     notes.iter().for_each(|note| anstream::eprintln!("note: {note}"));
     report::print_losses(&product);
     let fails = product.is_faulty() || (arguments.check && !is_current);
@@ -91,8 +108,8 @@ impl Target {
         let found = Config::read(&folder)?;
         if arguments.output.is_none() && found.is_none() {
             return Err(format!(
-                "choose a folder for the crate with `--output my-api`, or run this in a folder with a `{}`; \
-                 `--workspace` generates all crates of a workspace",
+                "choose a folder for the crate with `--output my-api`, or run this in a folder \
+                 with a `{}`; `--workspace` generates all crates of a workspace",
                 config::FILE
             ));
         }
@@ -105,11 +122,13 @@ impl Target {
         let mut options = chosen_options(arguments, &saved, &folder)?;
         let name = options.name.clone().unwrap_or_else(|| package_name(&folder));
         let runtime = options.runtime.clone().map(|runtime| runtime.in_folder(&folder));
-        let runtime = arguments.runtime.clone().or(runtime).unwrap_or_else(RuntimeSource::of_this_command);
+        let runtime =
+            arguments.runtime.clone().or(runtime).unwrap_or_else(RuntimeSource::of_this_command);
         // In a workspace, cargo makes the crate a member as soon as another member depends on it.
         let runtime = runtime.dependency(&folder, language)?;
         let package = Package { name: name.clone(), runtime, membership: Membership::Plain };
-        let new_interface = if options.sdk { InterfaceName::V3 } else { InterfaceName::for_new_crate(language) };
+        let new_interface =
+            if options.sdk { InterfaceName::V3 } else { InterfaceName::for_new_crate(language) };
         options.document = Paths::relative_to(&folder, &build.inputs())?;
         options.include = Paths::includes_relative_to(&folder, &contract.includes)?;
         options.overlay = Paths::relative_to(&folder, &contract.overlays)?;
@@ -126,13 +145,18 @@ impl Target {
     fn compare(&self, files: &[File]) -> std::io::Result<bool> {
         let mut difference = write::compare(&self.folder, files)?;
         difference.foreign.clear();
-        difference.lines().for_each(|(kind, path)| anstream::eprintln!("{kind} {}", path.display()));
+        difference
+            .lines()
+            .for_each(|(kind, path)| anstream::eprintln!("{kind} {}", path.display()));
         if difference.is_empty() {
             anstream::eprintln!("`{}` is up to date", self.folder.display());
         } else if let Err(refusal) = write::check_replaceable(&self.folder, files) {
             anstream::eprintln!("{refusal}");
         } else {
-            anstream::eprintln!("run `{}` to update it", writing_command(std::env::args_os().skip(1)));
+            anstream::eprintln!(
+                "run `{}` to update it",
+                writing_command(std::env::args_os().skip(1))
+            );
         }
         Ok(difference.is_empty())
     }
@@ -142,10 +166,17 @@ impl Target {
         let done = write::write(&self.folder, files)?;
         let folder = self.folder.display();
         let noun = if done.written.len() == 1 { "file" } else { "files" };
-        anstream::eprintln!("`{folder}`: {} {noun} written, {} unchanged", done.written.len(), done.unchanged);
+        anstream::eprintln!(
+            "`{folder}`: {} {noun} written, {} unchanged",
+            done.written.len(),
+            done.unchanged
+        );
         done.removed.iter().for_each(|path| anstream::eprintln!("removed {}", path.display()));
         if self.new_config.is_some() {
-            anstream::eprintln!("use it in your crate with `cargo add --path {}`", shell::quoted(&folder.to_string()));
+            anstream::eprintln!(
+                "use it in your crate with `cargo add --path {}`",
+                shell::quoted(&folder.to_string())
+            );
         }
         Ok(true)
     }
@@ -154,7 +185,9 @@ impl Target {
 /// The command line of this run without the flags that keep it from writing, quoted for a shell.
 fn writing_command(arguments: impl Iterator<Item = OsString>) -> String {
     let kept = arguments.filter(|argument| argument != "--check" && argument != "--dry-run");
-    kept.fold("counterpart".to_owned(), |command, argument| command + " " + &shell::quoted(&argument.to_string_lossy()))
+    kept.fold("counterpart".to_owned(), |command, argument| {
+        command + " " + &shell::quoted(&argument.to_string_lossy())
+    })
 }
 
 /// The options of this run, except the contract: the arguments, and else the saved ones.
@@ -169,7 +202,8 @@ fn chosen_options(arguments: &Generate, saved: &Config, folder: &Path) -> Result
     options.interface = arguments.interface.or(options.interface);
     // Both flags make one selection.
     if !arguments.tag.is_empty() || !arguments.operation.is_empty() {
-        (options.tag, options.operation) = (Paths(arguments.tag.clone()), Paths(arguments.operation.clone()));
+        (options.tag, options.operation) =
+            (Paths(arguments.tag.clone()), Paths(arguments.operation.clone()));
     }
     if let Some(runtime) = &arguments.runtime {
         options.runtime = Some(runtime.clone().relative_to(folder)?);
@@ -192,15 +226,30 @@ fn note_unsaved_options(arguments: &Generate, chosen: &Config, saved: &Config) {
         ("enums", "enums", chosen.enums != saved.enums),
         ("tolerant", "tolerant", chosen.tolerant != saved.tolerant),
         ("interface", "interface", chosen.interface != saved.interface),
-        ("include", "include", !arguments.input.include.is_empty() && chosen.include != saved.include),
-        ("overlay", "overlay", !arguments.input.overlay.is_empty() && chosen.overlay != saved.overlay),
+        (
+            "include",
+            "include",
+            !arguments.input.include.is_empty() && chosen.include != saved.include,
+        ),
+        (
+            "overlay",
+            "overlay",
+            !arguments.input.overlay.is_empty() && chosen.overlay != saved.overlay,
+        ),
         ("tag", "tag", !arguments.tag.is_empty() && chosen.tag != saved.tag),
-        ("operation", "operation", !arguments.operation.is_empty() && chosen.operation != saved.operation),
+        (
+            "operation",
+            "operation",
+            !arguments.operation.is_empty() && chosen.operation != saved.operation,
+        ),
         ("extern-package", "extern-package", chosen.extern_package != saved.extern_package),
         ("dependency", "dependencies", chosen.dependencies != saved.dependencies),
     ];
     for (flag, key, _) in differences.iter().filter(|(.., differs)| *differs) {
-        anstream::eprintln!("note: `--{flag}` applies to this run only; to keep it, set `{key}` in `{}`", config::FILE);
+        anstream::eprintln!(
+            "note: `--{flag}` applies to this run only; to keep it, set `{key}` in `{}`",
+            config::FILE
+        );
     }
     if !arguments.input.documents.is_empty() && chosen.document != saved.document {
         anstream::eprintln!(

@@ -7,31 +7,42 @@ use semver::VersionReq;
 
 /// The methods of [`RuntimeSource`] that only the command needs.
 pub(crate) trait Installation {
-    /// The source that this command was installed from, so that a generated crate and the command fit.
+    /// The source that this command was installed from, so that a generated crate and the command
+    /// fit.
     fn of_this_command() -> Self;
 
     /// The shell command that installs `counterpart` from the same source, for a file in `folder`.
     fn installation(&self, folder: &Path) -> Result<String, String>;
 
-    /// Replaces each `folder = "codegen/cli"` in the manifest of a crate in `folder` with the source of that crate of this
-    /// repository: `path = "…"`, `version = "…"` or `git = "…"`.
+    /// Replaces each `folder = "codegen/cli"` in the manifest of a crate in `folder` with the
+    /// source of that crate of this repository: `path = "…"`, `version = "…"` or `git = "…"`.
     fn fill_in(&self, manifest: &str, folder: &Path) -> Result<String, String>;
 }
 
 impl Installation for RuntimeSource {
     fn of_this_command() -> Self {
         let program = std::env::current_exe().unwrap_or_default();
-        of_archive().or_else(|| of_checkout(&program)).or_else(|| of_installation(&program)).unwrap_or_else(|| {
-            Self::Version(VersionReq::parse(env!("CARGO_PKG_VERSION")).expect("cargo checks the version of a package"))
-        })
+        of_archive()
+            .or_else(|| of_checkout(&program))
+            .or_else(|| of_installation(&program))
+            .unwrap_or_else(|| {
+                Self::Version(
+                    VersionReq::parse(env!("CARGO_PKG_VERSION"))
+                        .expect("cargo checks the version of a package"),
+                )
+            })
     }
 
     fn installation(&self, folder: &Path) -> Result<String, String> {
         let source = match self {
             Self::Version(requirement) => format!("counterpart-cli --version '{requirement}'"),
             Self::Git { url, revision: None } => format!("counterpart-cli --git {url}"),
-            Self::Git { url, revision: Some(revision) } => format!("counterpart-cli --git {url} --rev {revision}"),
-            Self::Folder(path) => format!("--path {}", relative(&path.with_file_name("cli"), folder)?),
+            Self::Git { url, revision: Some(revision) } => {
+                format!("counterpart-cli --git {url} --rev {revision}")
+            }
+            Self::Folder(path) => {
+                format!("--path {}", relative(&path.with_file_name("cli"), folder)?)
+            }
         };
         Ok(format!("cargo install --locked {source}"))
     }
@@ -46,8 +57,12 @@ impl Installation for RuntimeSource {
                     format!("version = \"{}\"", requirement.to_string().trim_start_matches('^'))
                 }
                 Self::Git { url, revision: None } => format!("git = \"{url}\""),
-                Self::Git { url, revision: Some(revision) } => format!("git = \"{url}\", rev = \"{revision}\""),
-                Self::Folder(runtime) => format!("path = \"{}\"", relative(&runtime.join("../..").join(path), folder)?),
+                Self::Git { url, revision: Some(revision) } => {
+                    format!("git = \"{url}\", rev = \"{revision}\"")
+                }
+                Self::Folder(runtime) => {
+                    format!("path = \"{}\"", relative(&runtime.join("../..").join(path), folder)?)
+                }
             };
             filled = filled + &source + rest;
         }
@@ -55,7 +70,8 @@ impl Installation for RuntimeSource {
     }
 }
 
-/// For a program that `cargo xtask dist` built. Users copy it anywhere, so the source is a part of it.
+/// For a program that `cargo xtask dist` built. Users copy it anywhere, so the source is a part of
+/// it.
 fn of_archive() -> Option<RuntimeSource> {
     option_env!("COUNTERPART_DEFAULT_RUNTIME")?.parse().ok()
 }
@@ -69,18 +85,20 @@ fn of_checkout(program: &Path) -> Option<RuntimeSource> {
         .map(RuntimeSource::Folder)
 }
 
-/// For a program that `cargo install` put into a `bin` folder. Cargo records the source of each one next to it.
+/// For a program that `cargo install` put into a `bin` folder. Cargo records the source of each one
+/// next to it.
 fn of_installation(program: &Path) -> Option<RuntimeSource> {
     let records = std::fs::read_to_string(program.parent()?.parent()?.join(".crates.toml")).ok()?;
     of_records(&records)
 }
 
-/// Finds `"counterpart-cli 0.1.0 (path+file:///home/me/counterpart/codegen/cli)" = ["counterpart"]`. A version from a
-/// registry is `None`.
+/// Finds `"counterpart-cli 0.1.0 (path+file:///home/me/counterpart/codegen/cli)" =
+/// ["counterpart"]`. A version from a registry is `None`.
 fn of_records(records: &str) -> Option<RuntimeSource> {
     let records: toml::Table = records.parse().ok()?;
     let package = format!("{} {} (", env!("CARGO_PKG_NAME"), env!("CARGO_PKG_VERSION"));
-    let mut sources = records.get("v1")?.as_table()?.keys().filter_map(|key| key.strip_prefix(&package));
+    let mut sources =
+        records.get("v1")?.as_table()?.keys().filter_map(|key| key.strip_prefix(&package));
     let (kind, location) = sources.next()?.trim_end_matches(')').split_once('+')?;
     match kind {
         "path" => {
@@ -104,9 +122,15 @@ mod tests {
     fn the_command_is_installed_from_the_same_source() {
         let check = |source: &str, command: &str| {
             let source: RuntimeSource = source.parse().unwrap();
-            assert_eq!(source.installation(Path::new("service")).unwrap(), format!("cargo install --locked {command}"));
+            assert_eq!(
+                source.installation(Path::new("service")).unwrap(),
+                format!("cargo install --locked {command}")
+            );
         };
-        check(env!("CARGO_PKG_VERSION"), concat!("counterpart-cli --version '^", env!("CARGO_PKG_VERSION"), "'"));
+        check(
+            env!("CARGO_PKG_VERSION"),
+            concat!("counterpart-cli --version '^", env!("CARGO_PKG_VERSION"), "'"),
+        );
         let git = "https://git.example/counterpart";
         check(git, &format!("counterpart-cli --git {git}"));
         check(&format!("{git}#3f2a"), &format!("counterpart-cli --git {git} --rev 3f2a"));
@@ -117,8 +141,10 @@ mod tests {
     fn crates_of_a_manifest_have_the_same_source() {
         let check = |source: &str, expected: &str| {
             let source: RuntimeSource = source.parse().unwrap();
-            let manifest = "[dependencies]\na = { folder = \"server/a\", optional = true }\nb = \"1\"\n";
-            let expected = format!("[dependencies]\na = {{ {expected}, optional = true }}\nb = \"1\"\n");
+            let manifest =
+                "[dependencies]\na = { folder = \"server/a\", optional = true }\nb = \"1\"\n";
+            let expected =
+                format!("[dependencies]\na = {{ {expected}, optional = true }}\nb = \"1\"\n");
             assert_eq!(source.fill_in(manifest, Path::new("project")), Ok(expected));
         };
         let version = env!("CARGO_PKG_VERSION");

@@ -1,18 +1,20 @@
-//! The command `counterpart` generates a Rust server and a typed client from an OpenAPI document or protos, and
-//! types from Kubernetes CustomResourceDefinitions.
+//! The command `counterpart` generates a Rust server and a typed client from an OpenAPI document or
+//! protos, and types from Kubernetes CustomResourceDefinitions.
 //!
 //! ```console
 //! $ counterpart generate openapi.yaml --output my-api
 //! ```
 //!
-//! The crate in `my-api` has a trait to implement for the server, a client with a method for each operation, and an error
-//! enum for each operation with exactly the errors that the document describes. Run the command again after a change of
-//! the document; code that no longer fits does not compile.
+//! The crate in `my-api` has a trait to implement for the server, a client with a method for each
+//! operation, and an error enum for each operation with exactly the errors that the document
+//! describes. Run the command again after a change of the document; code that no longer fits does
+//! not compile.
 //!
-//! `counterpart new` creates a whole service. `counterpart help` lists the other commands: `check` reports problems of a
-//! document, `diff` reports whom the changes between two versions break, `publish` freezes a version, `mock` serves a
-//! document without any code, `conform` compares a running server with it, `coverage` lists the errors that no test
-//! provokes, and `explain` describes a diagnostic.
+//! `counterpart new` creates a whole service. `counterpart help` lists the other commands: `check`
+//! reports problems of a document, `diff` reports whom the changes between two versions break,
+//! `publish` freezes a version, `mock` serves a document without any code, `conform` compares a
+//! running server with it, `coverage` lists the errors that no test provokes, and `explain`
+//! describes a diagnostic.
 //! Build scripts use the crate `counterpart-build` instead.
 
 mod arguments;
@@ -47,7 +49,8 @@ static ALLOCATOR: mimalloc::MiMalloc = mimalloc::MiMalloc;
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
 enum ExitStatus {
     Success,
-    /// The document has errors, a change breaks callers, a server differs from it, or generated files are outdated.
+    /// The document has errors, a change breaks callers, a server differs from it, or generated
+    /// files are outdated.
     Failure,
 }
 
@@ -68,7 +71,12 @@ fn main() -> ExitCode {
         Command::Coverage(coverage) => coverage::run(coverage),
         Command::Explain { code } => explain::run(code.as_deref()),
         Command::Completions { shell } => {
-            clap_complete::generate(*shell, &mut Arguments::command(), "counterpart", &mut std::io::stdout());
+            clap_complete::generate(
+                *shell,
+                &mut Arguments::command(),
+                "counterpart",
+                &mut std::io::stdout(),
+            );
             Ok(ExitStatus::Success)
         }
     };

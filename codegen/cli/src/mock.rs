@@ -39,7 +39,8 @@ Exit codes:
 #[derive(Debug, Args)]
 #[command(after_help = MOCK_HELP)]
 pub(crate) struct Mock {
-    /// File or URL of an OpenAPI 3 or Swagger 2.0 document; or a proto or a folder of protos, for their REST interface.
+    /// File or URL of an OpenAPI 3 or Swagger 2.0 document; or a proto or a folder of protos, for
+    /// their REST interface.
     document: PathBuf,
     /// Folder in which the imports of protos are searched. Can be repeated.
     #[arg(short = 'I', long, value_name = "FOLDER")]
@@ -51,7 +52,8 @@ pub(crate) struct Mock {
     // The aliases are Prism's flags.
     #[arg(long, alias = "port", short_alias = 'p', value_name = "ADDRESS", default_value = "127.0.0.1:4010", value_parser = address)]
     listen: SocketAddr,
-    /// Origin whose pages may call the mock, in addition to those on this machine; `*` for all. Can be repeated.
+    /// Origin whose pages may call the mock, in addition to those on this machine; `*` for all. Can
+    /// be repeated.
     #[arg(long, value_name = "ORIGIN")]
     allow_origin: Vec<AllowedOrigin>,
     /// Time for which each response is held back.
@@ -73,27 +75,35 @@ pub(crate) fn run(arguments: &Mock) -> Result<ExitStatus, String> {
     let mock = if arguments.no_checks { mock.without_checks() } else { mock };
     let listener = TcpListener::bind(arguments.listen).map_err(|error| match error.kind() {
         ErrorKind::AddrInUse => {
-            format!("{} is already in use; choose another port with `--listen`, or 0 for any", arguments.listen)
+            format!(
+                "{} is already in use; choose another port with `--listen`, or 0 for any",
+                arguments.listen
+            )
         }
         _ => format!("cannot listen on {}: {error}", arguments.listen),
     })?;
     let address = listener.local_addr().map_err(|error| error.to_string())?;
     // Browsers refuse 0.0.0.0.
-    let host =
-        if address.ip().is_unspecified() { format!("localhost:{}", address.port()) } else { address.to_string() };
+    let host = if address.ip().is_unspecified() {
+        format!("localhost:{}", address.port())
+    } else {
+        address.to_string()
+    };
     anstream::eprintln!("{mock}\ndocumentation at http://{host}{}", mock.docs_path());
     anstream::println!("listening on http://{address}");
     let server = Server::new(mock).with_origins(arguments.allow_origin.clone());
-    server.on_event(|event| anstream::eprintln!("{event}")).run(listener).map_err(|error| error.to_string())?;
+    server
+        .on_event(|event| anstream::eprintln!("{event}"))
+        .run(listener)
+        .map_err(|error| error.to_string())?;
     Ok(ExitStatus::Success)
 }
 
 fn read(arguments: &Mock) -> Result<counterpart_mock::Mock, String> {
     let Mock { document, include: includes, overlay: overlays, .. } = arguments;
     match remote::load(&remote::Input { document, includes, overlays, credentials: None })? {
-        Some(loaded) => {
-            counterpart_mock::Mock::from_loaded(loaded).map_err(|errors| format!("the document is invalid\n{errors}"))
-        }
+        Some(loaded) => counterpart_mock::Mock::from_loaded(loaded)
+            .map_err(|errors| format!("the document is invalid\n{errors}")),
         None => counterpart_mock::Mock::read_with_includes(document, includes, overlays)
             .map_err(|errors| refusal(arguments, &errors)),
     }
@@ -103,7 +113,9 @@ fn read(arguments: &Mock) -> Result<counterpart_mock::Mock, String> {
 fn refusal(arguments: &Mock, errors: &str) -> String {
     match Build::new(&arguments.document).language() {
         Ok(Language::OpenApi | Language::Proto) => format!("the document is invalid\n{errors}"),
-        Ok(language) => format!("`mock` needs an OpenAPI document or protos, and does not support {language}"),
+        Ok(language) => {
+            format!("`mock` needs an OpenAPI document or protos, and does not support {language}")
+        }
         Err(error) => error.into(),
     }
 }

@@ -10,7 +10,10 @@ pub(crate) fn print_suggestions(suggestions: &[PageSuggestion]) {
         1 => "1 operation looks".to_owned(),
         _ => format!("{count} operations look"),
     };
-    let advice = format!("compare these rules with the API's documentation, and append them to `{}`", config::FILE);
+    let advice = format!(
+        "compare these rules with the API's documentation, and append them to `{}`",
+        config::FILE
+    );
     anstream::eprintln!("note: {subject} paged; for pagers in the client, {advice}:");
     suggestions.iter().for_each(|suggestion| anstream::eprint!("\n{}", table(suggestion)));
 }
@@ -22,7 +25,8 @@ fn table(suggestion: &PageSuggestion) -> String {
         all @ [first, ..] => format!("{} operations, such as `{first}`", all.len()),
     };
     let source = suggestion.extension.map(|name| format!("; from `{name}`")).unwrap_or_default();
-    let keys = toml::to_string(&suggestion.rule).expect("a rule is a table of strings and small numbers");
+    let keys =
+        toml::to_string(&suggestion.rule).expect("a rule is a table of strings and small numbers");
     let keys: Vec<_> = keys.lines().map(escape).collect();
     format!("# {}{source}\n[[pages]]\n{}\n", escape(&covered), keys.join("\n"))
 }

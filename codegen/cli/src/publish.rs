@@ -6,9 +6,14 @@ use crate::arguments::Publish;
 use crate::{ExitStatus, report};
 
 pub(crate) fn run(arguments: &Publish) -> Result<ExitStatus, String> {
-    let build = arguments.version.iter().fold(config::for_inspection(arguments.input.paths())?, Build::version);
+    let build = arguments
+        .version
+        .iter()
+        .fold(config::for_inspection(arguments.input.paths())?, Build::version);
     let mut generation = report::with_progress(&build.judged())?;
-    let publication = generation.publish().map_err(|error| format!("the contract cannot be published: {error}"))?;
+    let publication = generation
+        .publish()
+        .map_err(|error| format!("the contract cannot be published: {error}"))?;
     report::print(&generation, arguments.format);
     match publication {
         Publication::New(path) => {
@@ -17,7 +22,9 @@ pub(crate) fn run(arguments: &Publish) -> Result<ExitStatus, String> {
                 explain_first_version(&generation);
             }
         }
-        Publication::Unchanged(path) => anstream::eprintln!("already published as {}", path.display()),
+        Publication::Unchanged(path) => {
+            anstream::eprintln!("already published as {}", path.display())
+        }
         Publication::Rejected => {
             anstream::eprintln!("nothing was published");
             return Ok(ExitStatus::Failure);
@@ -31,7 +38,9 @@ pub(crate) fn run(arguments: &Publish) -> Result<ExitStatus, String> {
 fn asks_for_version(generation: &Generation) -> bool {
     let contract = generation.product().contract.as_ref();
     generation.language() != Language::Crd
-        && contract.is_none_or(|contract| !(contract.operations.is_empty() && contract.webhooks.operations.is_empty()))
+        && contract.is_none_or(|contract| {
+            !(contract.operations.is_empty() && contract.webhooks.operations.is_empty())
+        })
 }
 
 /// Lists the lines to add after the first version: from then on, generated code asks for a version.

@@ -1,7 +1,7 @@
 //! Documents that `mock` and `conform` load from a URL.
 //!
-//! The paths of the server take the place of the file system, so a reference such as `/etc/hosts` is a request to that
-//! server. No other origin is contacted.
+//! The paths of the server take the place of the file system, so a reference such as `/etc/hosts`
+//! is a request to that server. No other origin is contacted.
 
 use std::cell::RefCell;
 use std::io;
@@ -42,17 +42,30 @@ pub(crate) fn load(input: &Input<'_>) -> Result<Option<LoadedDocument>, String> 
     if !input.includes.is_empty() {
         return Err("`-I` has no effect on the URL of a document; remove it".to_owned());
     }
-    let is_own = |own: &&Credentials<'_>| Url::parse(own.server).is_ok_and(|server| server.origin() == url.origin());
-    let headers = input.credentials.as_ref().filter(is_own).map(|own| own.headers.to_vec()).unwrap_or_default();
+    let is_own = |own: &&Credentials<'_>| {
+        Url::parse(own.server).is_ok_and(|server| server.origin() == url.origin())
+    };
+    let headers = input
+        .credentials
+        .as_ref()
+        .filter(is_own)
+        .map(|own| own.headers.to_vec())
+        .unwrap_or_default();
     let origin = Origin::new(&url, headers)?;
-    let Download { url, body } =
-        origin.get(url.clone()).map_err(|reason| format!("`{}` cannot be loaded: {reason}", shown(&url)))?;
+    let Download { url, body } = origin
+        .get(url.clone())
+        .map_err(|reason| format!("`{}` cannot be loaded: {reason}", shown(&url)))?;
 
     // Without a last segment, references would start in the folder above.
-    let root = PathBuf::from(format!("{}{}", url.path(), if url.path().ends_with('/') { "index" } else { "" }));
-    let (document, overlays) = (RefCell::new(Some(body)), RefCell::new(input.overlays.iter().peekable()));
-    // The loader reads the document, then each overlay once, and then the targets of references. So a reference cannot
-    // reach the disk even if it has the path of an overlay.
+    let root = PathBuf::from(format!(
+        "{}{}",
+        url.path(),
+        if url.path().ends_with('/') { "index" } else { "" }
+    ));
+    let (document, overlays) =
+        (RefCell::new(Some(body)), RefCell::new(input.overlays.iter().peekable()));
+    // The loader reads the document, then each overlay once, and then the targets of references. So
+    // a reference cannot reach the disk even if it has the path of an overlay.
     let files = |path: &Path| -> io::Result<Vec<u8>> {
         if let Some(body) = document.take() {
             return Ok(body);
@@ -70,19 +83,30 @@ pub(crate) fn load(input: &Input<'_>) -> Result<Option<LoadedDocument>, String> 
 
 /// A [`Client`] can only be created after this call.
 pub(crate) fn install_tls_provider() {
-    #[expect(deprecated, reason = "ring has no post-quantum key exchange, which downloads and tests can do without")]
+    #[expect(
+        deprecated,
+        reason = "ring has no post-quantum key exchange, which downloads and tests can do without"
+    )]
     let provider = rustls::crypto::ring::default_provider();
     // Fails only if there is a provider already.
     let _ = provider.install_default();
 }
 
 fn url_of(argument: &Path) -> Result<Option<Url>, String> {
-    let is_http = |scheme: &str| ["http", "https"].iter().any(|known| scheme.eq_ignore_ascii_case(known));
-    let text = argument.to_str().filter(|text| text.split_once("://").is_some_and(|(scheme, _)| is_http(scheme)));
-    let url =
-        text.map(Url::parse).transpose().map_err(|error| format!("the URL of the document is invalid: {error}"))?;
+    let is_http =
+        |scheme: &str| ["http", "https"].iter().any(|known| scheme.eq_ignore_ascii_case(known));
+    let text = argument
+        .to_str()
+        .filter(|text| text.split_once("://").is_some_and(|(scheme, _)| is_http(scheme)));
+    let url = text
+        .map(Url::parse)
+        .transpose()
+        .map_err(|error| format!("the URL of the document is invalid: {error}"))?;
     if url.as_ref().is_some_and(|url| !url.username().is_empty() || url.password().is_some()) {
-        return Err("the URL of the document must not contain a password; download it, and name its file".to_owned());
+        return Err(
+            "the URL of the document must not contain a password; download it, and name its file"
+                .to_owned(),
+        );
     }
     Ok(url)
 }
@@ -110,20 +134,27 @@ impl Origin {
     fn get(&self, mut url: Url) -> Result<Download, String> {
         for _ in 0..=MAX_REDIRECTS {
             let response = self.send(&url)?;
-            let Some(location) = response.header("location").filter(|_| (300..400).contains(&response.status)) else {
+            let Some(location) =
+                response.header("location").filter(|_| (300..400).contains(&response.status))
+            else {
                 return body_of(response).map(|body| Download { url, body });
             };
-            let target = url.join(location).map_err(|error| format!("it redirects to an invalid URL: {error}"))?;
+            let target = url
+                .join(location)
+                .map_err(|error| format!("it redirects to an invalid URL: {error}"))?;
             if target.origin() != url.origin() {
                 let target = shown(&target);
-                return Err(format!("it redirects to another origin, `{target}`; if that is the document, name it"));
+                return Err(format!(
+                    "it redirects to another origin, `{target}`; if that is the document, name it"
+                ));
             }
             url = target;
         }
         Err(format!("it redirects more than {MAX_REDIRECTS} times"))
     }
 
-    /// The client limits the size, but its timeout starts again with each byte of a body. So it runs on another thread.
+    /// The client limits the size, but its timeout starts again with each byte of a body. So it
+    /// runs on another thread.
     fn send(&self, url: &Url) -> Result<Response, String> {
         let late = || format!("the download takes more than {} s", TIME.as_secs());
         let left = self.deadline.checked_duration_since(Instant::now()).ok_or_else(late)?;
@@ -140,13 +171,15 @@ fn body_of(response: Response) -> Result<Vec<u8>, String> {
     let text = response.body.strip_prefix("\u{feff}".as_bytes()).unwrap_or(&response.body);
     let is_markup = text.trim_ascii_start().starts_with(b"<");
     match response.status {
-        200 if is_markup => {
-            Err("it is a web page, such as a login or a viewer; name the JSON or YAML document itself".to_owned())
-        }
+        200 if is_markup => Err(
+            "it is a web page, such as a login or a viewer; name the JSON or YAML document itself"
+                .to_owned(),
+        ),
         200 => Ok(response.body),
-        status @ (401 | 403) => {
-            Err(format!("the server asks for a login (status {status}); download the document, and name its file"))
-        }
+        status @ (401 | 403) => Err(format!(
+            "the server asks for a login (status {status}); download the document, and name its \
+             file"
+        )),
         status => Err(format!("the server responds with status {status}")),
     }
 }
@@ -161,12 +194,13 @@ fn with_path(document: &Url, path: &Path) -> Url {
     url
 }
 
-/// Makes a server such as `v1` or `../api` relative to the document. `api.example/v1` only lacks its scheme.
+/// Makes a server such as `v1` or `../api` relative to the document. `api.example/v1` only lacks
+/// its scheme.
 fn resolve(server: &mut Server, document: &Url) {
     let written = server.default_url();
     let first = written.split('/').next().unwrap_or_default();
-    let is_relative =
-        matches!(first, "." | "..") || server.base_path().is_some_and(|path| path.split('/').nth(1) == Some(first));
+    let is_relative = matches!(first, "." | "..")
+        || server.base_path().is_some_and(|path| path.split('/').nth(1) == Some(first));
     if let Some(url) = document.join(&written).ok().filter(|_| is_relative) {
         url.path().clone_into(&mut server.url);
     }

@@ -22,7 +22,8 @@ pub(crate) fn print(generation: &Generation, format: Format) {
     anstream::eprintln!("{}", summary(generation));
 }
 
-/// Prints the last line of a command: how much of the contract the generated code lacks. Nothing if it lacks nothing.
+/// Prints the last line of a command: how much of the contract the generated code lacks. Nothing if
+/// it lacks nothing.
 pub(crate) fn print_losses(product: &Product) {
     let Losses { types, checks, .. } = product.diagnostics.losses();
     let counted = |count: usize, one: &str, many: &str| match count {
@@ -43,8 +44,13 @@ pub(crate) fn print_losses(product: &Product) {
 fn print_diagnostics(product: &Product, format: Format) {
     match format {
         // `anstream` removes the colours if the output is no terminal.
-        Format::Text => anstream::eprint!("{}", render::text(&product.diagnostics, &product.sources, Style::Coloured)),
-        Format::Json => anstream::print!("{}", render::json(&product.diagnostics, &product.sources)),
+        Format::Text => anstream::eprint!(
+            "{}",
+            render::text(&product.diagnostics, &product.sources, Style::Coloured)
+        ),
+        Format::Json => {
+            anstream::print!("{}", render::json(&product.diagnostics, &product.sources))
+        }
     }
 }
 
@@ -52,7 +58,10 @@ fn print_changes(found: &Changes, format: Format) {
     match format {
         Format::Text => anstream::eprint!("{}", changes(found)),
         Format::Json => found.notes.iter().for_each(|note| {
-            anstream::println!("{}", render::json_object(&[("since", &found.since), ("change", note)]));
+            anstream::println!(
+                "{}",
+                render::json_object(&[("since", &found.since), ("change", note)])
+            );
         }),
     }
 }
@@ -63,8 +72,13 @@ fn print_verdict(verdict: &Verdict, product: &Product, format: Format) {
     let since = verdict.step.old.clone().unwrap_or_default();
     match format {
         Format::Text => {
-            let note = |finding: &Finding<'_>| format!("{} [{}]", finding.with_operations(), finding.verdict());
-            anstream::eprint!("{}", changes(&Changes { since, notes: findings.changes.iter().map(note).collect() }));
+            let note = |finding: &Finding<'_>| {
+                format!("{} [{}]", finding.with_operations(), finding.verdict())
+            };
+            anstream::eprint!(
+                "{}",
+                changes(&Changes { since, notes: findings.changes.iter().map(note).collect() })
+            );
             if !findings.gaps.is_empty() {
                 anstream::eprintln!(
                     "parts that were not compared: {}; `counterpart diff` lists them",
@@ -159,7 +173,10 @@ mod tests {
         drop(line);
         let shown = String::from_utf8(shown).unwrap();
         let lines: Vec<&str> = shown.split('\r').collect();
-        assert!(lines.iter().all(|line| line.is_empty() || line.chars().count() == WIDTH), "{lines:?}");
+        assert!(
+            lines.iter().all(|line| line.is_empty() || line.chars().count() == WIDTH),
+            "{lines:?}"
+        );
         let words: Vec<&str> = lines.iter().map(|line| line.trim_end()).collect();
         assert_eq!(words, ["", "reading …", "resolving …", "comparing …", "generating …", "", ""]);
     }

@@ -1,7 +1,8 @@
-//! Checks whether a running HTTP server keeps to its OpenAPI document. The server can be written in any language.
+//! Checks whether a running HTTP server keeps to its OpenAPI document. The server can be written in
+//! any language.
 //!
-//! The command `counterpart conform URL openapi.yaml` does this for any contract. With this library you build checks for
-//! one contract, which also know the meaning of its operations:
+//! The command `counterpart conform URL openapi.yaml` does this for any contract. With this library
+//! you build checks for one contract, which also know the meaning of its operations:
 //!
 //! ```no_run
 //! use std::time::Duration;

@@ -66,7 +66,8 @@ pub(crate) struct KindVersion {
     /// The warning, if the version is deprecated.
     pub deprecation: Option<String>,
     pub subresources: Vec<String>,
-    /// Selectable fields and the paths of the subresource `scale`, in words: "selectable field `.spec.color`".
+    /// Selectable fields and the paths of the subresource `scale`, in words: "selectable field
+    /// `.spec.color`".
     pub features: Vec<String>,
     /// The position of the name.
     pub place: Span,
@@ -117,7 +118,9 @@ pub(crate) fn read(
         plural: plural?,
         scope: if scope? == "Cluster" { Scope::Cluster } else { Scope::Namespaced },
         versions: versions?,
-        release: label.and_then(|label| Some(Release { text: label.scalar_text()?.to_owned(), place: label.span() })),
+        release: label.and_then(|label| {
+            Some(Release { text: label.scalar_text()?.to_owned(), place: label.span() })
+        }),
     })
 }
 
@@ -127,10 +130,16 @@ fn extras(root: Node<'_>) -> Extras {
     let kind = text("/spec/names/kind").unwrap_or_default();
     let mut names = vec![
         format!("singular name `{}`", text("/spec/names/singular").unwrap_or(&kind.to_lowercase())),
-        format!("kind of lists `{}`", text("/spec/names/listKind").unwrap_or(&format!("{kind}List"))),
+        format!(
+            "kind of lists `{}`",
+            text("/spec/names/listKind").unwrap_or(&format!("{kind}List"))
+        ),
     ];
-    for (role, pointer) in [("short name", "/spec/names/shortNames"), ("category", "/spec/names/categories")] {
-        names.extend(items(pointer).filter_map(Node::as_str).map(|name| format!("{role} `{name}`")));
+    for (role, pointer) in
+        [("short name", "/spec/names/shortNames"), ("category", "/spec/names/categories")]
+    {
+        names
+            .extend(items(pointer).filter_map(Node::as_str).map(|name| format!("{role} `{name}`")));
     }
     let version_names = items("/spec/versions").filter_map(|version| version.get("name")?.as_str());
     Extras {
@@ -142,19 +151,27 @@ fn extras(root: Node<'_>) -> Extras {
 
 fn features(version: Node<'_>) -> Vec<String> {
     let fields = version.get("selectableFields").into_iter().flat_map(Node::items);
-    let fields = fields.filter_map(|field| Some(format!("selectable field `{}`", field.get("jsonPath")?.as_str()?)));
+    let fields = fields.filter_map(|field| {
+        Some(format!("selectable field `{}`", field.get("jsonPath")?.as_str()?))
+    });
     let paths = version.at("/subresources/scale").into_iter().flat_map(Node::members);
     fields
-        .chain(paths.filter_map(|path| Some(format!("`{}: {}` of `scale`", path.name, path.value.as_str()?))))
+        .chain(paths.filter_map(|path| {
+            Some(format!("`{}: {}` of `scale`", path.name, path.value.as_str()?))
+        }))
         .collect()
 }
 
-/// Adds the kind and API version, which items of a `CustomResourceDefinitionList` lack, and removes what a cluster has added.
+/// Adds the kind and API version, which items of a `CustomResourceDefinitionList` lack, and removes
+/// what a cluster has added.
 pub(crate) fn installable(mut item: Literal) -> Literal {
-    const OF_CLUSTER: [&str; 5] = ["creationTimestamp", "generation", "managedFields", "resourceVersion", "uid"];
+    const OF_CLUSTER: [&str; 5] =
+        ["creationTimestamp", "generation", "managedFields", "resourceVersion", "uid"];
     if let Literal::Object(properties) = &mut item {
         properties.retain(|(name, _)| name != "status");
-        if let Some((_, Literal::Object(metadata))) = properties.iter_mut().find(|(name, _)| name == "metadata") {
+        if let Some((_, Literal::Object(metadata))) =
+            properties.iter_mut().find(|(name, _)| name == "metadata")
+        {
             metadata.retain(|(name, _)| !OF_CLUSTER.contains(&name.as_str()));
         }
         for (name, value) in [("kind", KIND), ("apiVersion", API_VERSION)] {
@@ -177,16 +194,26 @@ impl Reader<'_> {
         self.diagnostics.push(error.at(place.place(), "the definition is incomplete here"));
     }
 
-    /// A name that becomes a part of paths and identifiers. Kubernetes allows no other characters either.
+    /// A name that becomes a part of paths and identifiers. Kubernetes allows no other characters
+    /// either.
     fn name(&mut self, node: Node<'_>, pointer: &str, signs: &str) -> Option<String> {
-        let Some(text) = node.at(pointer).and_then(Node::as_str).filter(|text| !text.is_empty()) else {
-            self.invalid(node.at(pointer).unwrap_or(node), format!("`{}` must be a string", dotted(pointer)));
+        let Some(text) = node.at(pointer).and_then(Node::as_str).filter(|text| !text.is_empty())
+        else {
+            self.invalid(
+                node.at(pointer).unwrap_or(node),
+                format!("`{}` must be a string", dotted(pointer)),
+            );
             return None;
         };
-        let is_allowed = |character: char| character.is_ascii_alphanumeric() || signs.contains(character);
-        if !text.starts_with(|first: char| first.is_ascii_alphanumeric()) || !text.chars().all(is_allowed) {
-            let message =
-                format!("`{}` must consist of letters and digits, with only `{signs}` between them", dotted(pointer));
+        let is_allowed =
+            |character: char| character.is_ascii_alphanumeric() || signs.contains(character);
+        if !text.starts_with(|first: char| first.is_ascii_alphanumeric())
+            || !text.chars().all(is_allowed)
+        {
+            let message = format!(
+                "`{}` must consist of letters and digits, with only `{signs}` between them",
+                dotted(pointer)
+            );
             self.invalid(node.at(pointer)?, message);
             return None;
         }
@@ -207,13 +234,19 @@ impl Reader<'_> {
         let nodes = || root.at("/spec/versions").into_iter().flat_map(Node::items);
         let stored = nodes().position(|node| flag(node, "storage") == Some(true));
         if nodes().next().is_none() {
-            self.invalid(root.get("spec").unwrap_or(root), "`spec.versions` must have an item".to_owned());
+            self.invalid(
+                root.get("spec").unwrap_or(root),
+                "`spec.versions` must have an item".to_owned(),
+            );
         }
-        // Catalogues have a file for each version, so a definition may lack both a stored and a served one.
-        let has_any_in_use = stored.is_some() || nodes().any(|node| flag(node, "served") != Some(false));
+        // Catalogues have a file for each version, so a definition may lack both a stored and a
+        // served one.
+        let has_any_in_use =
+            stored.is_some() || nodes().any(|node| flag(node, "served") != Some(false));
         let mut versions: Vec<KindVersion> = Vec::new();
         for (index, node) in nodes().enumerate() {
-            let (is_served, is_stored) = (flag(node, "served") != Some(false), stored == Some(index));
+            let (is_served, is_stored) =
+                (flag(node, "served") != Some(false), stored == Some(index));
             if has_any_in_use && !is_served && !is_stored {
                 continue;
             }
@@ -222,7 +255,10 @@ impl Reader<'_> {
                 self.invalid(node, format!("`spec.versions` has the version `{name}` twice"));
             }
             let Some(schema) = node.at(SCHEMA).filter(|schema| schema.is_object()) else {
-                self.invalid(node, format!("the version `{name}` must have `schema.openAPIV3Schema`"));
+                self.invalid(
+                    node,
+                    format!("the version `{name}` must have `schema.openAPIV3Schema`"),
+                );
                 continue;
             };
             let warning = node.get("deprecationWarning").and_then(Node::as_str).unwrap_or_default();

@@ -1,4 +1,5 @@
-//! Compares versions of a contract by what they mean for objects. Descriptions and the order of properties do not count.
+//! Compares versions of a contract by what they mean for objects. Descriptions and the order of
+//! properties do not count.
 
 use std::collections::BTreeMap;
 
@@ -31,16 +32,35 @@ pub(crate) fn differ(one: &Definition, other: &Definition) -> bool {
 
 fn groups<'d>(definitions: impl IntoIterator<Item = &'d Definition>) -> BTreeMap<&'d str, Outline> {
     let mut kinds: BTreeMap<(&str, &str), Outline> = BTreeMap::new();
-    for Definition { group, kind, plural, scope, versions, text: _, place: _, release: _, extras: _ } in definitions {
+    for Definition {
+        group,
+        kind,
+        plural,
+        scope,
+        versions,
+        text: _,
+        place: _,
+        release: _,
+        extras: _,
+    } in definitions
+    {
         let outline = kinds.entry((group, kind)).or_default();
-        outline.facts.extend([("plural", format!("`{plural}`")), ("scope", format!("`{scope:?}`"))]);
         outline
-            .parts
-            .extend(versions.iter().map(|one| (Step::Section(format!("version `{}`", one.name)), version(one))));
+            .facts
+            .extend([("plural", format!("`{plural}`")), ("scope", format!("`{scope:?}`"))]);
+        outline.parts.extend(
+            versions
+                .iter()
+                .map(|one| (Step::Section(format!("version `{}`", one.name)), version(one))),
+        );
     }
     let mut groups: BTreeMap<&str, Outline> = BTreeMap::new();
     for ((group, kind), outline) in kinds {
-        groups.entry(group).or_default().parts.push((Step::Section(format!("kind `{kind}`")), outline));
+        groups
+            .entry(group)
+            .or_default()
+            .parts
+            .push((Step::Section(format!("kind `{kind}`")), outline));
     }
     groups
 }
@@ -58,7 +78,9 @@ fn version(version: &KindVersion) -> Outline {
         features: _,
     } = version;
     let mut outline = outline(schema);
-    outline.states.extend(is_served.then_some("served").into_iter().chain(is_stored.then_some("stored")));
+    outline
+        .states
+        .extend(is_served.then_some("served").into_iter().chain(is_stored.then_some("stored")));
     outline.facts.extend(quoted("subresource", subresources));
     outline
 }
@@ -93,10 +115,15 @@ fn outline(schema: &Schema) -> Outline {
     facts.extend(quoted("pattern", pattern.iter().map(|pattern| &pattern.ecma)));
     facts.extend(quoted("property that makes items unique", keys));
     facts.extend(quoted("rule", rules));
-    facts.extend(quoted("required property", required.iter().filter(|name| schema.property(name).is_none())));
+    facts.extend(quoted(
+        "required property",
+        required.iter().filter(|name| schema.property(name).is_none()),
+    ));
     facts.extend(default.iter().map(|value| ("default", json(value))));
     for (keyword, words) in LIMITS {
-        facts.extend(limits.iter().filter(|(own, _)| *own == keyword).map(|(_, limit)| (words, json(limit))));
+        facts.extend(
+            limits.iter().filter(|(own, _)| *own == keyword).map(|(_, limit)| (words, json(limit))),
+        );
     }
     let mut parts = Vec::new();
     for (name, property) in properties {
@@ -107,8 +134,12 @@ fn outline(schema: &Schema) -> Outline {
     parts.extend(others.iter().map(|others| (Step::Others, outline(others))));
     parts.extend(items.iter().map(|items| (Step::Items, outline(items))));
     for (keyword, schemas) in conditions {
-        let alternatives = schemas.iter().map(|one| (Step::Condition(keyword), outline(one))).collect();
-        parts.push((Step::Condition(keyword), Outline { parts: alternatives, ..Outline::default() }));
+        let alternatives =
+            schemas.iter().map(|one| (Step::Condition(keyword), outline(one))).collect();
+        parts.push((
+            Step::Condition(keyword),
+            Outline { parts: alternatives, ..Outline::default() },
+        ));
     }
     let allowed = (!values.is_empty()).then(|| values.iter().map(json).collect());
     Outline { facts, states: flags.iter().copied().map(state).collect(), allowed, parts }

@@ -24,7 +24,9 @@ impl Findings {
     }
 
     pub(crate) fn unsupported(&mut self, message: impl Into<String>, place: Span) {
-        self.add(Diagnostic::unsupported(codes::crd::UNSUPPORTED, message).at(place, "not supported"));
+        self.add(
+            Diagnostic::unsupported(codes::crd::UNSUPPORTED, message).at(place, "not supported"),
+        );
     }
 
     pub(crate) fn report(self, diagnostics: &mut Diagnostics) {

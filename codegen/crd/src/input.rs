@@ -5,15 +5,18 @@ use std::ops::Range;
 use std::path::{Path, PathBuf};
 
 use counterpart_diagnostic::{Diagnostics, SourceId, Sources};
-use counterpart_document::load::{Disk, Document, Files, Format, MAX_BYTES, Node, parse_part, yaml_documents};
+use counterpart_document::load::{
+    Disk, Document, Files, Format, MAX_BYTES, Node, parse_part, yaml_documents,
+};
 
 pub(crate) const KIND: &str = "CustomResourceDefinition";
 const GROUP: &str = "apiextensions.k8s.io";
 
-/// The files with definitions: `input` itself, or those in this folder, sorted by name. Like `kubectl apply -f`, it
-/// does not enter other folders.
+/// The files with definitions: `input` itself, or those in this folder, sorted by name. Like
+/// `kubectl apply -f`, it does not enter other folders.
 pub fn definitions_at(input: &Path) -> io::Result<Vec<PathBuf>> {
-    let mut files = if input.metadata()?.is_dir() { definitions_in(input)? } else { vec![input.to_owned()] };
+    let mut files =
+        if input.metadata()?.is_dir() { definitions_in(input)? } else { vec![input.to_owned()] };
     // A file that cannot be read may have definitions, so `load` has to report it.
     files.retain(|file| !file.is_dir() && inspect(file).unwrap_or(true));
     Ok(files)
@@ -21,15 +24,19 @@ pub fn definitions_at(input: &Path) -> io::Result<Vec<PathBuf>> {
 
 /// The YAML and JSON files in a folder, sorted by name.
 pub fn definitions_in(folder: &Path) -> io::Result<Vec<PathBuf>> {
-    let mut paths = std::fs::read_dir(folder)?.map(|entry| Ok(entry?.path())).collect::<io::Result<Vec<_>>>()?;
-    let is_document =
-        |end: &std::ffi::OsStr| ["yaml", "yml", "json"].iter().any(|known| end.eq_ignore_ascii_case(known));
+    let mut paths = std::fs::read_dir(folder)?
+        .map(|entry| Ok(entry?.path()))
+        .collect::<io::Result<Vec<_>>>()?;
+    let is_document = |end: &std::ffi::OsStr| {
+        ["yaml", "yml", "json"].iter().any(|known| end.eq_ignore_ascii_case(known))
+    };
     paths.retain(|path| path.extension().is_some_and(is_document));
     paths.sort();
     Ok(paths)
 }
 
-/// Whether a file has a CustomResourceDefinition, even an invalid one. Only documents that mention them are parsed.
+/// Whether a file has a CustomResourceDefinition, even an invalid one. Only documents that mention
+/// them are parsed.
 pub fn holds_definitions(file: &Path) -> bool {
     inspect(file).unwrap_or(false)
 }
@@ -73,7 +80,9 @@ pub(crate) fn parts(id: SourceId, sources: &Sources, diagnostics: &mut Diagnosti
     let is_alone = ranges.len() == 1;
     let mut parts = Vec::new();
     for range in ranges {
-        let Some(text) = source.text().get(range.clone()).filter(|text| mentions_definitions(text.as_bytes())) else {
+        let Some(text) =
+            source.text().get(range.clone()).filter(|text| mentions_definitions(text.as_bytes()))
+        else {
             continue;
         };
         let mut found = Diagnostics::default();
@@ -91,14 +100,20 @@ pub(crate) fn parts(id: SourceId, sources: &Sources, diagnostics: &mut Diagnosti
 
 /// The root if it is meant to be a definition, or else such items of it.
 pub(crate) fn definitions(root: Node<'_>) -> Vec<Node<'_>> {
-    let text = |node: Node<'_>, name| node.get(name).and_then(Node::as_str).unwrap_or_default().to_owned();
+    let text =
+        |node: Node<'_>, name| node.get(name).and_then(Node::as_str).unwrap_or_default().to_owned();
     let is_definition = |node: &Node<'_>| {
-        text(*node, "kind") == KIND || (text(*node, "apiVersion").starts_with(GROUP) && node.get("spec").is_some())
+        text(*node, "kind") == KIND
+            || (text(*node, "apiVersion").starts_with(GROUP) && node.get("spec").is_some())
     };
     match text(root, "kind").as_str() {
         // The API server leaves out the kind of the items.
-        "CustomResourceDefinitionList" => root.get("items").into_iter().flat_map(Node::items).collect(),
-        "List" => root.get("items").into_iter().flat_map(Node::items).filter(is_definition).collect(),
+        "CustomResourceDefinitionList" => {
+            root.get("items").into_iter().flat_map(Node::items).collect()
+        }
+        "List" => {
+            root.get("items").into_iter().flat_map(Node::items).filter(is_definition).collect()
+        }
         _ => root.items().chain([root]).filter(is_definition).collect(),
     }
 }
@@ -106,10 +121,14 @@ pub(crate) fn definitions(root: Node<'_>) -> Vec<Node<'_>> {
 /// Whether a document with a syntax error was meant to be a definition, or a list of them.
 fn resembles_definition(text: &str, format: Format) -> bool {
     let states = |line: &str, name: &str, value: &str| {
-        line.strip_prefix(name).is_some_and(|rest| rest.trim_start_matches([' ', '"', '\'']).starts_with(value))
+        line.strip_prefix(name)
+            .is_some_and(|rest| rest.trim_start_matches([' ', '"', '\'']).starts_with(value))
     };
-    let is_head =
-        |line: &str| states(line, "kind:", KIND) || states(line, "kind:", "List") || states(line, "apiVersion:", GROUP);
+    let is_head = |line: &str| {
+        states(line, "kind:", KIND)
+            || states(line, "kind:", "List")
+            || states(line, "apiVersion:", GROUP)
+    };
     match format {
         Format::Yaml => text.trim_start_matches('\u{feff}').lines().any(is_head),
         Format::Json => !text.contains("\"openapi\"") && !text.contains("\"swagger\""),

@@ -11,7 +11,8 @@ pub enum KubernetesVersion {
     /// The generated crate enables the feature `latest`.
     #[default]
     Latest,
-    /// The generated crate enables no version, so the program has to, for example with the feature `v1_33`.
+    /// The generated crate enables no version, so the program has to, for example with the feature
+    /// `v1_33`.
     Program,
 }
 

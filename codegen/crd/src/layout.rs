@@ -25,12 +25,19 @@ pub(crate) struct Resource<'m> {
     pub version: &'m KindVersion,
 }
 
-/// All generated files, sorted by path. Of the options, only `layout`, `command` and `source` have an effect.
+/// All generated files, sorted by path. Of the options, only `layout`, `command` and `source` have
+/// an effect.
 ///
-/// Before [`Interface::V2`], a kind has the earlier shapes if they can express it, and `diagnostics` gets a warning for
-/// what they lose. [`Layout::Modules`] never had these shapes, so **build scripts get those of `V2` with every
-/// interface**. The crate that includes the modules has to depend on `counterpart-kube`.
-pub fn emit(model: &Model, options: &Options, interface: Interface, diagnostics: &mut Diagnostics) -> Vec<File> {
+/// Before [`Interface::V2`], a kind has the earlier shapes if they can express it, and
+/// `diagnostics` gets a warning for what they lose. [`Layout::Modules`] never had these shapes, so
+/// **build scripts get those of `V2` with every interface**. The crate that includes the modules
+/// has to depend on `counterpart-kube`.
+pub fn emit(
+    model: &Model,
+    options: &Options,
+    interface: Interface,
+    diagnostics: &mut Diagnostics,
+) -> Vec<File> {
     emit_for_version(model, options, interface, KubernetesVersion::default(), diagnostics)
 }
 
@@ -48,7 +55,9 @@ pub fn emit_for_version(
     let has_v1 = package.is_some() && matches!(interface, Interface::Legacy | Interface::V1);
     let earlier = if has_v1 { v1::kinds(&copies, diagnostics) } else { Vec::new() };
     let mut resources: Vec<Resource<'_>> = copies.iter().flat_map(resources).collect();
-    resources.retain(|resource| !earlier.iter().any(|kind| std::ptr::eq(kind.resource.version, resource.version)));
+    resources.retain(|resource| {
+        !earlier.iter().any(|kind| std::ptr::eq(kind.resource.version, resource.version))
+    });
     let taken: Vec<&str> = earlier.iter().map(|kind| kind.module.as_str()).collect();
     let tree = v2::Tree::new(&resources, &copies, &taken);
 
@@ -56,9 +65,13 @@ pub fn emit_for_version(
     files.extend(earlier.iter().flat_map(v1::Kind::files));
     let definitions = if resources.is_empty() { String::new() } else { definitions(&copies) };
     if let Some(package) = package {
-        files.push(File { path: "lib.rs".to_owned(), text: crate_root(&header, &earlier, &tree) + &definitions });
+        files.push(File {
+            path: "lib.rs".to_owned(),
+            text: crate_root(&header, &earlier, &tree) + &definitions,
+        });
         files.iter_mut().for_each(|file| file.path.insert_str(0, "src/"));
-        let needs = Needs { has_v1: !earlier.is_empty(), has_v2: !resources.is_empty(), kubernetes };
+        let needs =
+            Needs { has_v1: !earlier.is_empty(), has_v2: !resources.is_empty(), kubernetes };
         let text = manifest(model, package, &header, needs);
         files.push(File { path: "Cargo.toml".to_owned(), text });
     } else {
@@ -91,13 +104,23 @@ fn copies<'m>(model: &'m Model, options: &Options) -> Vec<Copied<'m>> {
     let mut taken = BTreeSet::new();
     let copy = |definition: &'m Definition| {
         let Definition { text, plural, group, .. } = definition;
-        let name = if text.is_whole_file { text.file.clone() } else { format!("{plural}.{group}.yaml") };
-        let mut names = std::iter::once(name.clone()).chain((2..).map(|number| format!("{number}-{name}")));
+        let name =
+            if text.is_whole_file { text.file.clone() } else { format!("{plural}.{group}.yaml") };
+        let mut names =
+            std::iter::once(name.clone()).chain((2..).map(|number| format!("{number}-{name}")));
         let name = names.find(|name| taken.insert(name.to_lowercase())).unwrap_or_default();
         let is_named = std::path::Path::new(&options.source).ends_with(&text.file);
-        let source = if is_named { options.source.clone() } else { format!("{}/{}", options.source, text.file) };
+        let source = if is_named {
+            options.source.clone()
+        } else {
+            format!("{}/{}", options.source, text.file)
+        };
         let source = source.replace(char::is_control, " ");
-        Copied { definition, path: format!("{folder}/{name}"), header: header(&options.command, &source) }
+        Copied {
+            definition,
+            path: format!("{folder}/{name}"),
+            header: header(&options.command, &source),
+        }
     };
     model.definitions.iter().map(copy).collect()
 }
@@ -118,7 +141,9 @@ fn definitions(copies: &[Copied<'_>]) -> String {
         .iter()
         .map(|copied| format!("    include_str!({:?}),\n", copied.path))
         .fold(String::new(), |all, item| all + &item);
-    format!("\n/// All CustomResourceDefinitions, as YAML.\npub const DEFINITIONS: &[&str] = &[\n{items}];\n")
+    format!(
+        "\n/// All CustomResourceDefinitions, as YAML.\npub const DEFINITIONS: &[&str] = &[\n{items}];\n"
+    )
 }
 
 /// The interfaces whose shapes the kinds of a crate have, and its version of Kubernetes.
@@ -132,14 +157,19 @@ struct Needs {
 fn manifest(model: &Model, package: &Package, header: &str, needs: Needs) -> String {
     let runtime = needs.kubernetes.package();
     let dependencies = vec![needs.kubernetes.source(&package.runtime).dependency(runtime, &[])];
-    let mut manifest = Manifest { package, header, contract: &model.name, features: Vec::new(), dependencies };
+    let mut manifest =
+        Manifest { package, header, contract: &model.name, features: Vec::new(), dependencies };
     if needs.has_v1 {
         // The feature has no effect, but manifests may name it.
         manifest.features = vec!["default = [\"serde\"]".to_owned(), "serde = []".to_owned()];
-        manifest.dependencies.insert(0, package.runtime.dependency("counterpart", &["pattern", "serde"]));
+        manifest
+            .dependencies
+            .insert(0, package.runtime.dependency("counterpart", &["pattern", "serde"]));
     }
     if needs.has_v2 {
-        manifest.features.extend(["cel", "schemars"].map(|name| format!("{name} = [\"{runtime}/{name}\"]")));
+        manifest
+            .features
+            .extend(["cel", "schemars"].map(|name| format!("{name} = [\"{runtime}/{name}\"]")));
     }
     manifest.text()
 }

@@ -1,8 +1,8 @@
 //! Generates Rust types for kube-rs from Kubernetes CustomResourceDefinitions.
 //!
-//! [`definitions_at`] finds the files, [`load`] reads them into a [`Model`], and [`emit`] returns code with a struct for
-//! each served version of each kind. The definitions are a part of the output, so that a program can install them.
-//! [`judge`] compares two versions of a model.
+//! [`definitions_at`] finds the files, [`load`] reads them into a [`Model`], and [`emit`] returns
+//! code with a struct for each served version of each kind. The definitions are a part of the
+//! output, so that a program can install them. [`judge`] compares two versions of a model.
 //!
 //! ```
 //! use counterpart_crd::{Settings, definitions_at, emit, load};
@@ -26,8 +26,8 @@
 //! # Ok::<(), std::io::Error>(())
 //! ```
 //!
-//! This crate is a part of Counterpart's code generator. To generate code, use the command `counterpart` or the library
-//! `counterpart-build`.
+//! This crate is a part of Counterpart's code generator. To generate code, use the command
+//! `counterpart` or the library `counterpart-build`.
 
 mod definition;
 mod diff;
@@ -69,7 +69,11 @@ pub struct Request {
 }
 
 /// Generates a crate with [`Interface::V1`]. Returns no files if there is an error.
-pub fn generate(request: &Request, sources: &mut Sources, diagnostics: &mut Diagnostics) -> Vec<File> {
+pub fn generate(
+    request: &Request,
+    sources: &mut Sources,
+    diagnostics: &mut Diagnostics,
+) -> Vec<File> {
     let settings = Settings { name: request.name.clone(), version: None };
     let options = Options {
         layout: Layout::Crate(request.package.clone()),

@@ -17,8 +17,8 @@ use crate::input::{self, Part};
 pub struct Settings {
     /// The name of the contract, and of the library if the package is published.
     pub name: String,
-    /// The version of the contract as a whole. Without it, the label `app.kubernetes.io/version` of the first definition
-    /// that has one counts, or else `0.0.0`.
+    /// The version of the contract as a whole. Without it, the label `app.kubernetes.io/version` of
+    /// the first definition that has one counts, or else `0.0.0`.
     pub version: Option<String>,
 }
 
@@ -44,7 +44,8 @@ impl Model {
     }
 }
 
-/// Reads the definitions in these files, and passes over other documents. Returns `None` if there is an error.
+/// Reads the definitions in these files, and passes over other documents. Returns `None` if there
+/// is an error.
 pub fn load(
     files: &[PathBuf],
     settings: &Settings,
@@ -65,15 +66,19 @@ pub fn load(
         }
     }
     if definitions.is_empty() && !found.has_errors() {
-        let error = Diagnostic::error(codes::crd::INVALID, "the input has no CustomResourceDefinition");
-        found.push(error.help("name a YAML or JSON file with definitions, or the folder that contains such files"));
+        let error =
+            Diagnostic::error(codes::crd::INVALID, "the input has no CustomResourceDefinition");
+        found.push(error.help(
+            "name a YAML or JSON file with definitions, or the folder that contains such files",
+        ));
     }
     findings.report(&mut found);
     let has_errors = found.has_errors();
     diagnostics.extend(found);
     let first = definitions.first().filter(|_| !has_errors)?;
     let label = definitions.iter().find_map(|definition| definition.release.as_ref());
-    let version = settings.version.as_deref().or(label.map(|label| label.text.as_str())).unwrap_or("0.0.0");
+    let version =
+        settings.version.as_deref().or(label.map(|label| label.text.as_str())).unwrap_or("0.0.0");
     Some(Model {
         name: settings.name.clone(),
         version: identifiers::version(version),
@@ -82,7 +87,8 @@ pub fn load(
     })
 }
 
-/// The text that a program installs: as it is written, unless the definition is an item of a list or comes from a cluster.
+/// The text that a program installs: as it is written, unless the definition is an item of a list
+/// or comes from a cluster.
 fn own_text(node: Node<'_>, part: &Part, path: &Path, sources: &Sources) -> Text {
     let file = path.file_name().unwrap_or_default().to_string_lossy().into_owned();
     let whole = sources.get(node.source()).text();
@@ -98,7 +104,8 @@ fn own_text(node: Node<'_>, part: &Part, path: &Path, sources: &Sources) -> Text
     Text { file, content, is_whole_file: part.is_alone && !is_rewritten }
 }
 
-/// Releases often have each definition twice: in a file of its own, and in a bundle. Catalogues have one for each version.
+/// Releases often have each definition twice: in a file of its own, and in a bundle. Catalogues
+/// have one for each version.
 fn add(definition: Definition, all: &mut Vec<Definition>, diagnostics: &mut Diagnostics) {
     let is_own = |name: &str| definition.versions.iter().any(|version| version.name == name);
     let overlaps = |other: &&Definition| {
@@ -107,8 +114,15 @@ fn add(definition: Definition, all: &mut Vec<Definition>, diagnostics: &mut Diag
     };
     let Some(earlier) = all.iter().find(overlaps) else { return all.push(definition) };
     if crate::evolution::differ(earlier, &definition) {
-        let message = format!("the kind `{}` of `{}` has two different definitions", definition.kind, definition.group);
+        let message = format!(
+            "the kind `{}` of `{}` has two different definitions",
+            definition.kind, definition.group
+        );
         let error = Diagnostic::error(codes::crd::INVALID, message).help("remove one of them");
-        diagnostics.push(error.at(definition.place, "defined again here").at(earlier.place, "first defined here"));
+        diagnostics.push(
+            error
+                .at(definition.place, "defined again here")
+                .at(earlier.place, "first defined here"),
+        );
     }
 }

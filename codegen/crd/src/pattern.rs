@@ -33,7 +33,18 @@ mod tests {
 
     #[test]
     fn invalid_patterns_have_a_reason() {
-        for go in ["(?!a)", "(?<=a)b", r"(a)\1", "[a", "a\\", r"\e", "[[:letter:]]", "[b-a]", "(a", r"\p{Nothing}"] {
+        for go in [
+            "(?!a)",
+            "(?<=a)b",
+            r"(a)\1",
+            "[a",
+            "a\\",
+            r"\e",
+            "[[:letter:]]",
+            "[b-a]",
+            "(a",
+            r"\p{Nothing}",
+        ] {
             assert!(translate(go).is_err_and(|reason| !reason.is_empty()), "{go}");
         }
     }

@@ -1,7 +1,7 @@
 //! Structural schemas: the part of OpenAPI 3.0 that Kubernetes allows.
 //!
-//! They have no references, and `allOf`, `anyOf`, `oneOf` and `not` only restrict values. So `type`, `properties`,
-//! `additionalProperties` and `items` alone decide the Rust type.
+//! They have no references, and `allOf`, `anyOf`, `oneOf` and `not` only restrict values. So
+//! `type`, `properties`, `additionalProperties` and `items` alone decide the Rust type.
 
 use counterpart_diagnostic::Span;
 use counterpart_document::load::{Member, Node};
@@ -33,9 +33,10 @@ const CONDITIONS: [&str; 4] = ["allOf", "anyOf", "oneOf", "not"];
 /// Keywords that restrict no value.
 const ANNOTATIONS: [&str; 3] = ["title", "example", "externalDocs"];
 
-/// Formats that the API server checks and `counterpart-kube` does not, without hyphens. The API server ignores formats
-/// that it does not know, so these need no diagnostic.
-pub(crate) const UNCHECKED_FORMATS: [&str; 5] = ["isbn", "isbn10", "isbn13", "creditcard", "rgbcolor"];
+/// Formats that the API server checks and `counterpart-kube` does not, without hyphens. The API
+/// server ignores formats that it does not know, so these need no diagnostic.
+pub(crate) const UNCHECKED_FORMATS: [&str; 5] =
+    ["isbn", "isbn10", "isbn13", "creditcard", "rgbcolor"];
 
 #[derive(Debug, Default)]
 pub(crate) struct Schema {
@@ -126,7 +127,11 @@ impl Schema {
 
     /// The schemas of properties and items.
     pub(crate) fn children(&self) -> impl Iterator<Item = &Self> {
-        self.properties.iter().map(|(_, schema)| schema).chain(self.others.as_deref()).chain(self.items.as_deref())
+        self.properties
+            .iter()
+            .map(|(_, schema)| schema)
+            .chain(self.others.as_deref())
+            .chain(self.items.as_deref())
     }
 }
 
@@ -143,21 +148,27 @@ impl Reader<'_> {
     fn schema(&mut self, node: Node<'_>) -> Schema {
         let mut schema = Schema { place: Some(node.place()), ..Schema::default() };
         if self.depth > MAX_DEPTH {
-            let message =
-                format!("values below {MAX_DEPTH} levels have no types, and are not checked by generated code");
+            let message = format!(
+                "values below {MAX_DEPTH} levels have no types, and are not checked by generated \
+                 code"
+            );
             self.findings.unsupported(message, node.place());
             schema.flags.push(Flag::Nullable);
             schema.is_cut_off = true;
             return schema;
         }
         if !node.is_object() && !node.is_null() {
-            self.findings.unsupported("a schema that is not an object allows every value", node.place());
+            self.findings
+                .unsupported("a schema that is not an object allows every value", node.place());
         }
         self.depth += 1;
         // As in Go, `null` is the same as a missing keyword.
         for member in node.members().filter(|member| !member.value.is_null()) {
             if self.keyword(member, &mut schema).is_none() {
-                let message = format!("`{}` is ignored, because Kubernetes does not allow this value", member.name);
+                let message = format!(
+                    "`{}` is ignored, because Kubernetes does not allow this value",
+                    member.name
+                );
                 self.findings.unsupported(message, member.name_span);
             }
         }
@@ -177,7 +188,10 @@ impl Reader<'_> {
             "pattern" => schema.pattern = self.pattern(value.scalar_text()?, name_span),
             "required" => schema.required = names(value)?,
             "properties" if value.is_object() => {
-                schema.properties = value.members().map(|one| (one.name.to_owned(), self.schema(one.value))).collect();
+                schema.properties = value
+                    .members()
+                    .map(|one| (one.name.to_owned(), self.schema(one.value)))
+                    .collect();
             }
             "additionalProperties" => match value.as_bool() {
                 Some(is_allowed) => schema.others = is_allowed.then(|| Box::new(anything())),
@@ -185,34 +199,49 @@ impl Reader<'_> {
             },
             "items" if value.is_object() => schema.items = Some(Box::new(self.schema(value))),
             "properties" | "items" => return None,
-            "x-kubernetes-list-type" => schema.flags.extend((value.as_str()? == "set").then_some(Flag::UniqueItems)),
+            "x-kubernetes-list-type" => {
+                schema.flags.extend((value.as_str()? == "set").then_some(Flag::UniqueItems))
+            }
             "x-kubernetes-list-map-keys" => schema.keys = names(value)?,
             "x-kubernetes-map-type" => schema.is_atomic = value.as_str() == Some("atomic"),
             "x-kubernetes-validations" => {
                 let expression = |rule: Node<'_>| rule.get("rule")?.as_str().map(str::to_owned);
-                let is_without_old =
-                    |rule: &Node<'_>| rule.get("optionalOldSelf").and_then(Node::as_bool) == Some(true);
+                let is_without_old = |rule: &Node<'_>| {
+                    rule.get("optionalOldSelf").and_then(Node::as_bool) == Some(true)
+                };
                 schema.rules = array(value)?.filter_map(expression).collect();
-                schema.rules_without_old = array(value)?.filter(is_without_old).filter_map(expression).collect();
-                self.findings
-                    .unsupported("`x-kubernetes-validations` is checked only with the feature `cel`", name_span);
+                schema.rules_without_old =
+                    array(value)?.filter(is_without_old).filter_map(expression).collect();
+                self.findings.unsupported(
+                    "`x-kubernetes-validations` is checked only with the feature `cel`",
+                    name_span,
+                );
             }
             _ => return self.listed_keyword(member, schema),
         }
         Some(())
     }
 
-    fn listed_keyword(&mut self, Member { name, value, name_span }: Member<'_>, schema: &mut Schema) -> Option<()> {
+    fn listed_keyword(
+        &mut self,
+        Member { name, value, name_span }: Member<'_>,
+        schema: &mut Schema,
+    ) -> Option<()> {
         if let Some(flag) = Flag::ALL.into_iter().find(|flag| flag.keyword() == name) {
             schema.flags.extend(value.as_bool()?.then_some(flag));
-        } else if let Some((keyword, _)) = LIMITS.into_iter().find(|(keyword, _)| *keyword == name) {
+        } else if let Some((keyword, _)) = LIMITS.into_iter().find(|(keyword, _)| *keyword == name)
+        {
             value.as_f64().filter(|limit| limit.is_finite())?;
             schema.limits.push((keyword, literal(value)));
         } else if let Some(keyword) = CONDITIONS.into_iter().find(|keyword| *keyword == name) {
-            let nodes: Vec<Node<'_>> = if keyword == "not" { vec![value] } else { array(value)?.collect() };
-            schema.conditions.push((keyword, nodes.into_iter().map(|node| self.schema(node)).collect()));
+            let nodes: Vec<Node<'_>> =
+                if keyword == "not" { vec![value] } else { array(value)?.collect() };
+            schema
+                .conditions
+                .push((keyword, nodes.into_iter().map(|node| self.schema(node)).collect()));
         } else if !ANNOTATIONS.contains(&name) {
-            self.findings.unsupported(format!("`{name}` has no effect on generated code"), name_span);
+            self.findings
+                .unsupported(format!("`{name}` has no effect on generated code"), name_span);
         }
         Some(())
     }
@@ -220,17 +249,25 @@ impl Reader<'_> {
     fn format(&mut self, node: Node<'_>) -> Option<String> {
         let format = node.as_str()?;
         if UNCHECKED_FORMATS.contains(&format.replace('-', "").as_str()) {
-            self.findings.unsupported(format!("`format: {format}` is not checked by generated code"), node.place());
+            self.findings.unsupported(
+                format!("`format: {format}` is not checked by generated code"),
+                node.place(),
+            );
         }
         Some(format.to_owned())
     }
 
     fn pattern(&mut self, written: &str, place: Span) -> Option<Pattern> {
         let report = |reason| {
-            self.findings
-                .unsupported(format!("a pattern is not checked, because it is invalid in Go: {reason}"), place);
+            self.findings.unsupported(
+                format!("a pattern is not checked, because it is invalid in Go: {reason}"),
+                place,
+            );
         };
-        Some(Pattern { ecma: written.to_owned(), rust: pattern::translate(written).map_err(report).ok()? })
+        Some(Pattern {
+            ecma: written.to_owned(),
+            rust: pattern::translate(written).map_err(report).ok()?,
+        })
     }
 }
 

@@ -7,7 +7,8 @@ pub struct Code {
     pub id: &'static str,
     /// The problem in a few words, in lower case and without a full stop.
     pub title: &'static str,
-    /// The lines of the explanation: the rule, an example that violates it, and the corrected example.
+    /// The lines of the explanation: the rule, an example that violates it, and the corrected
+    /// example.
     pub page: &'static [&'static str],
 }
 

@@ -36,8 +36,9 @@ pub struct Label {
 
 /// A message to the author of a document.
 ///
-/// The `message` names what is wrong, in lower case and without a full stop: "`maxLength` has no effect on `type: integer`".
-/// The text of the first label says what happens as a result, such as "ignored", and `help` how to fix it.
+/// The `message` names what is wrong, in lower case and without a full stop: "`maxLength` has no
+/// effect on `type: integer`". The text of the first label says what happens as a result, such as
+/// "ignored", and `help` how to fix it.
 #[derive(Debug, Clone, PartialEq, Eq)]
 pub struct Diagnostic {
     pub code: &'static Code,
@@ -73,7 +74,14 @@ impl Diagnostic {
     }
 
     fn new(severity: Severity, code: &'static Code, message: impl Into<String>) -> Self {
-        Self { code, severity, message: message.into(), labels: Vec::new(), notes: Vec::new(), help: None }
+        Self {
+            code,
+            severity,
+            message: message.into(),
+            labels: Vec::new(),
+            notes: Vec::new(),
+            help: None,
+        }
     }
 
     /// Adds a label. The first one marks the primary position.
@@ -97,7 +105,8 @@ impl Diagnostic {
         self
     }
 
-    /// If a name or a line contains a character that the author cannot see, names it as the cause and replaces the help.
+    /// If a name or a line contains a character that the author cannot see, names it as the cause
+    /// and replaces the help.
     #[must_use]
     pub fn unless_invisible(mut self, text: &str) -> Self {
         let Some(character) = crate::invisible_character(text) else { return self };
@@ -202,14 +211,18 @@ impl Diagnostics {
 
     /// Sorts by the primary position, then by code. Diagnostics without a position come first.
     ///
-    /// Of those with the same words and positions, one is kept and counted. A shared response is read for each of its
-    /// operations, and the copies of a schema for the media types of a Swagger document share their position.
+    /// Of those with the same words and positions, one is kept and counted. A shared response is
+    /// read for each of its operations, and the copies of a schema for the media types of a Swagger
+    /// document share their position.
     pub fn sort(&mut self) {
-        self.all.sort_by_key(|diagnostic| (diagnostic.labels.first().map(|label| label.span), diagnostic.code.id));
+        self.all.sort_by_key(|diagnostic| {
+            (diagnostic.labels.first().map(|label| label.span), diagnostic.code.id)
+        });
         let mut seen = HashSet::new();
         self.all.retain(|diagnostic| {
             let places: Vec<Span> = diagnostic.labels.iter().map(|label| label.span).collect();
-            let words = (diagnostic.message.clone(), diagnostic.notes.clone(), diagnostic.help.clone());
+            let words =
+                (diagnostic.message.clone(), diagnostic.notes.clone(), diagnostic.help.clone());
             let is_new = seen.insert((diagnostic.code.id, diagnostic.severity, words, places));
             if !is_new && is_dropped_check(diagnostic) {
                 self.losses.checks = self.losses.checks.saturating_sub(1);

@@ -40,7 +40,8 @@ pub struct Source {
     index: OnceLock<Index>,
 }
 
-/// Finds lines and columns quickly, even in a document with a single long line. Created at the first use.
+/// Finds lines and columns quickly, even in a document with a single long line. Created at the
+/// first use.
 #[derive(Debug)]
 struct Index {
     /// The start of each line.

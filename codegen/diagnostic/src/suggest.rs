@@ -5,7 +5,8 @@ const MOST_NAMES: usize = 2_000;
 /// Longer names are not compared; the cost grows with the square of the length.
 const LONGEST: usize = 64;
 
-/// The candidate that needs the fewest edits to become `written`, if at most a third of its characters differ.
+/// The candidate that needs the fewest edits to become `written`, if at most a third of its
+/// characters differ.
 ///
 /// Case, hyphens and underscores are ignored.
 ///
@@ -15,7 +16,10 @@ const LONGEST: usize = 64;
 /// assert_eq!(nearest_name("Petz", ["Order", "Pet"]), Some("Pet"));
 /// assert_eq!(nearest_name("Customer", ["Order", "Pet"]), None);
 /// ```
-pub fn nearest_name<'c>(written: &str, candidates: impl IntoIterator<Item = &'c str>) -> Option<&'c str> {
+pub fn nearest_name<'c>(
+    written: &str,
+    candidates: impl IntoIterator<Item = &'c str>,
+) -> Option<&'c str> {
     let wanted = fold(written)?;
     let enough = wanted.len() / 3;
     candidates
@@ -26,7 +30,8 @@ pub fn nearest_name<'c>(written: &str, candidates: impl IntoIterator<Item = &'c 
         .map(|(_, candidate)| candidate)
 }
 
-/// Names the first character of a text that looks like a space or like nothing, as they come with copied text.
+/// Names the first character of a text that looks like a space or like nothing, as they come with
+/// copied text.
 ///
 /// ```
 /// use counterpart_diagnostic::invisible_character;
@@ -40,7 +45,9 @@ pub fn invisible_character(text: &str) -> Option<String> {
             '\u{a0}' | '\u{2007}' | '\u{202f}' => "a no-break space",
             '\u{200b}' | '\u{2060}' | '\u{feff}' => "a zero-width space",
             '\u{ad}' => "a soft hyphen",
-            '\u{200c}'..='\u{200f}' | '\u{202a}'..='\u{202e}' | '\u{2066}'..='\u{2069}' => "an invisible mark",
+            '\u{200c}'..='\u{200f}' | '\u{202a}'..='\u{202e}' | '\u{2066}'..='\u{2069}' => {
+                "an invisible mark"
+            }
             space if space.is_whitespace() && !space.is_ascii() => "an unusual space",
             _ => return None,
         };
@@ -49,12 +56,16 @@ pub fn invisible_character(text: &str) -> Option<String> {
 }
 
 fn fold(name: &str) -> Option<Vec<char>> {
-    let plain = name.chars().filter(|character| !matches!(character, '-' | '_')).flat_map(char::to_lowercase);
+    let plain = name
+        .chars()
+        .filter(|character| !matches!(character, '-' | '_'))
+        .flat_map(char::to_lowercase);
     let plain: Vec<char> = plain.take(LONGEST + 1).collect();
     (1..=LONGEST).contains(&plain.len()).then_some(plain)
 }
 
-/// The Damerau-Levenshtein distance (edits are: replace, insert, delete, swap neighbours), if it is at most `most`.
+/// The Damerau-Levenshtein distance (edits are: replace, insert, delete, swap neighbours), if it is
+/// at most `most`.
 fn distance(wanted: &[char], candidate: &[char], most: usize) -> Option<usize> {
     if wanted.len().abs_diff(candidate.len()) > most {
         return None;
@@ -65,9 +76,11 @@ fn distance(wanted: &[char], candidate: &[char], most: usize) -> Option<usize> {
         let mut current = Vec::with_capacity(previous.len());
         current.push(row + 1);
         for (column, other) in candidate.iter().enumerate() {
-            let at = |line: &[usize], column: usize| line.get(column).copied().unwrap_or(usize::MAX - 1);
+            let at =
+                |line: &[usize], column: usize| line.get(column).copied().unwrap_or(usize::MAX - 1);
             let replaced = at(&previous, column) + usize::from(letter != other);
-            let changed = (at(&previous, column + 1) + 1).min(at(&current, column) + 1).min(replaced);
+            let changed =
+                (at(&previous, column + 1) + 1).min(at(&current, column) + 1).min(replaced);
             let swapped = row > 0
                 && column > 0
                 && wanted.get(row - 1) == Some(other)
@@ -85,7 +98,8 @@ mod tests {
 
     #[test]
     fn near_and_far() {
-        let known = ["body-limit", "gate", "rows", "problems", "Pet", "Pets", "Order", "ProviderBundle"];
+        let known =
+            ["body-limit", "gate", "rows", "problems", "Pet", "Pets", "Order", "ProviderBundle"];
         for (written, meant) in [
             ("body_limit", Some("body-limit")),
             ("bodyLimits", Some("body-limit")),

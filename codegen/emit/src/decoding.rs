@@ -1,6 +1,8 @@
 //! Decoding of values: which method of the runtime's `Value` decodes a type, and with which limits.
 
-use counterpart_model::{Array, Bound, Format, Integer, IntegerRepr, Map, Member, Number, Presence, Text, Type};
+use counterpart_model::{
+    Array, Bound, Format, Integer, IntegerRepr, Map, Member, Number, Presence, Text, Type,
+};
 
 use crate::own::{Form, Own};
 use crate::print::literal::{float, integer, string};
@@ -60,7 +62,8 @@ impl Decoding {
         format!("|v| v.{}", self.call())
     }
 
-    /// A closure for code outside of macros, where clippy would suggest a path that does not compile.
+    /// A closure for code outside of macros, where clippy would suggest a path that does not
+    /// compile.
     pub(crate) fn typed_closure(&self) -> String {
         format!("|v: counterpart::Value<'_>| v.{}", self.call())
     }
@@ -68,22 +71,27 @@ impl Decoding {
     /// A closure for a place in which the compiler cannot infer the type of the value.
     pub(crate) fn closure_of(&self, ty: &str) -> String {
         match self.method.as_str() {
-            "value" | "with" => format!("|v| v.{}::<{ty}>({})", self.method, self.arguments.join(", ")),
+            "value" | "with" => {
+                format!("|v| v.{}::<{ty}>({})", self.method, self.arguments.join(", "))
+            }
             _ => format!("|v| v.with::<{ty}>({})", self.closure()),
         }
     }
 
-    /// The call of `Members` that decodes a property. The suffix says whether it may be missing or null.
+    /// The call of `Members` that decodes a property. The suffix says whether it may be missing or
+    /// null.
     fn of_member(&self, suffix: &str) -> String {
         if METHODS_OF_MEMBERS.contains(&self.method.as_str()) {
-            return Self::new(format!("{}{suffix}", self.method), self.arguments.clone()).declared();
+            return Self::new(format!("{}{suffix}", self.method), self.arguments.clone())
+                .declared();
         }
         self.with(suffix)
     }
 
     /// The call of `Members` that decodes a property with a closure.
     fn with(&self, suffix: &str) -> String {
-        let function = if self.method == "with" { self.arguments.join(", ") } else { self.closure() };
+        let function =
+            if self.method == "with" { self.arguments.join(", ") } else { self.closure() };
         Self::new(format!("with{suffix}"), vec![function]).declared()
     }
 }
@@ -93,7 +101,11 @@ pub(crate) fn decode_member(member: &Member, scope: &mut Scope<'_>) -> String {
     let (inner, nullable) = nullable(&member.ty, scope);
     let decoding = decode_value(&inner, scope);
     if member.null_is_absent {
-        return if is_plain(&inner, scope) { "value_unless_null".to_owned() } else { decoding.with("_unless_null") };
+        return if is_plain(&inner, scope) {
+            "value_unless_null".to_owned()
+        } else {
+            decoding.with("_unless_null")
+        };
     }
     decoding.of_member(match (&member.presence, nullable) {
         (Presence::Required, false) => "",
@@ -139,8 +151,12 @@ pub(crate) fn decode_value(ty: &Type, scope: &mut Scope<'_>) -> Decoding {
         Type::Number(number) => decode_number(number, scope),
         Type::Array(array) => decode_array(array, scope),
         Type::Map(map) => decode_map(map, scope),
-        Type::Nullable(inner) => Decoding::new("nullable", vec![decode_value(inner, scope).closure()]),
-        Type::Cursor(cursor) => Decoding::new("cursor", vec![format!("&{}", text_literal(&cursor.text, scope))]),
+        Type::Nullable(inner) => {
+            Decoding::new("nullable", vec![decode_value(inner, scope).closure()])
+        }
+        Type::Cursor(cursor) => {
+            Decoding::new("cursor", vec![format!("&{}", text_literal(&cursor.text, scope))])
+        }
         _ => Decoding::value(),
     }
 }
@@ -159,10 +175,14 @@ fn decode_own(own: Own<'_>, scope: &mut Scope<'_>) -> Decoding {
     let mut checked = own.checked.clone();
     checked.own_mut().map(Option::take);
     let check = match &checked {
-        Type::Number(number) if !is_float => format!("|v| v.exact(&{})", number_literal(number, scope)),
+        Type::Number(number) if !is_float => {
+            format!("|v| v.exact(&{})", number_literal(number, scope))
+        }
         Type::Integer(integer) => decode_integer(integer).closure(),
         // The type of the user gets the text, and not the bytes.
-        Type::Text(text) if text.format == Some(Format::Base64) => decode_text_where(text, scope).closure(),
+        Type::Text(text) if text.format == Some(Format::Base64) => {
+            decode_text_where(text, scope).closure()
+        }
         Type::Text(text) if text.is_string() => decode_text(text, scope).closure(),
         Type::Named(id) if matches!(own.form, Form::String | Form::DateTime) => {
             format!("|v| v.value::<{}>().and_then(|_| v.string())", scope.named(*id))
@@ -175,8 +195,12 @@ fn decode_own(own: Own<'_>, scope: &mut Scope<'_>) -> Decoding {
 /// The plain number of a type that also reads numbers in strings.
 fn without_quotes(ty: &Type) -> Option<Type> {
     match ty {
-        Type::Integer(integer) if integer.quoted => Some(Type::Integer(Integer { quoted: false, ..integer.clone() })),
-        Type::Number(number) if number.quoted => Some(Type::Number(Number { quoted: false, ..number.clone() })),
+        Type::Integer(integer) if integer.quoted => {
+            Some(Type::Integer(Integer { quoted: false, ..integer.clone() }))
+        }
+        Type::Number(number) if number.quoted => {
+            Some(Type::Number(Number { quoted: false, ..number.clone() }))
+        }
         _ => None,
     }
 }
@@ -185,12 +209,16 @@ fn without_quotes(ty: &Type) -> Option<Type> {
 fn is_plain(ty: &Type, scope: &Scope<'_>) -> bool {
     match scope.resolved(ty) {
         own if Own::of(&scope.contract.types, own).is_some() => false,
-        Type::Integer(Integer { quoted: true, .. }) | Type::Number(Number { quoted: true, .. }) => false,
+        Type::Integer(Integer { quoted: true, .. }) | Type::Number(Number { quoted: true, .. }) => {
+            false
+        }
         Type::Integer(integer) => {
             let (least, greatest) = range(integer.repr);
             integer.minimum <= least && integer.maximum >= greatest && integer.multiple_of.is_none()
         }
-        Type::Number(number) => number.minimum.is_none() && number.maximum.is_none() && number.multiple_of.is_none(),
+        Type::Number(number) => {
+            number.minimum.is_none() && number.maximum.is_none() && number.multiple_of.is_none()
+        }
         Type::Text(text) => {
             // A format with a type of its own is checked by that type.
             let format = text.format.filter(|format| !counterpart_model::has_own_type(*format));
@@ -236,7 +264,8 @@ fn decode_integer(number: &Integer) -> Decoding {
     let (least, greatest) = range(number.repr);
     let minimum = number.minimum.clamp(least, greatest);
     let maximum = number.maximum.clamp(least, greatest);
-    let minimum = if minimum == least && least < 0 { format!("{name}::MIN") } else { integer(minimum) };
+    let minimum =
+        if minimum == least && least < 0 { format!("{name}::MIN") } else { integer(minimum) };
     let maximum = match number.repr {
         _ if maximum == greatest => format!("{name}::MAX"),
         // `format: int32` or `int64` with `minimum: 0`
@@ -246,19 +275,30 @@ fn decode_integer(number: &Integer) -> Decoding {
     };
     match number.multiple_of {
         None | Some(1) => Decoding::new(name, vec![minimum, maximum]),
-        Some(of) => Decoding::new(format!("{name}_multiple"), vec![minimum, maximum, integer(of.into())]),
+        Some(of) => {
+            Decoding::new(format!("{name}_multiple"), vec![minimum, maximum, integer(of.into())])
+        }
     }
 }
 
 fn decode_number(number: &Number, scope: &mut Scope<'_>) -> Decoding {
     let name = if number.single { "f32" } else { "f64" };
-    let exclusive = [&number.minimum, &number.maximum].iter().any(|end| end.as_ref().is_some_and(|end| end.exclusive));
+    let exclusive = [&number.minimum, &number.maximum]
+        .iter()
+        .any(|end| end.as_ref().is_some_and(|end| end.exclusive));
     if exclusive || number.multiple_of.is_some() {
-        return Decoding::new(format!("{name}_where"), vec![format!("&{}", number_literal(number, scope))]);
+        return Decoding::new(
+            format!("{name}_where"),
+            vec![format!("&{}", number_literal(number, scope))],
+        );
     }
-    let end =
-        |bound: &Option<Bound>, none: &str| bound.as_ref().map_or(format!("{name}::{none}"), |end| float(end.value));
-    Decoding::new(name, vec![end(&number.minimum, "NEG_INFINITY"), end(&number.maximum, "INFINITY")])
+    let end = |bound: &Option<Bound>, none: &str| {
+        bound.as_ref().map_or(format!("{name}::{none}"), |end| float(end.value))
+    };
+    Decoding::new(
+        name,
+        vec![end(&number.minimum, "NEG_INFINITY"), end(&number.maximum, "INFINITY")],
+    )
 }
 
 fn number_literal(number: &Number, scope: &mut Scope<'_>) -> String {
@@ -287,14 +327,18 @@ fn decode_text(text: &Text, scope: &mut Scope<'_>) -> Decoding {
         }
         let limits = Text { format: None, ..text.clone() };
         let checked = decode_text(&limits, scope);
-        return Decoding::new("with", vec![format!("|v| v.{}.and_then(|_| v.value())", checked.call())]);
+        return Decoding::new(
+            "with",
+            vec![format!("|v| v.{}.and_then(|_| v.value())", checked.call())],
+        );
     }
     let only_length = text.patterns.is_empty() && !text.trim && text.format.is_none();
     match (limited, only_length) {
         (false, _) => Decoding::new("string", Vec::new()),
-        (true, true) => {
-            Decoding::new("text", vec![length_limit(text.min_length, "0"), length_limit(text.max_length, "usize::MAX")])
-        }
+        (true, true) => Decoding::new(
+            "text",
+            vec![length_limit(text.min_length, "0"), length_limit(text.max_length, "usize::MAX")],
+        ),
         (true, false) => decode_text_where(text, scope),
     }
 }
@@ -321,13 +365,19 @@ pub(crate) fn text_literal(text: &Text, scope: &mut Scope<'_>) -> String {
     let name = scope.decoding_name("counterpart::Text");
     let mut fields = Vec::new();
     fields.extend(text.min_length.map(|min| format!("min: {}", length_limit(Some(min), "0"))));
-    fields.extend(text.max_length.map(|max| format!("max: {}", length_limit(Some(max), "usize::MAX"))));
-    fields.extend(text.patterns.first().map(|pattern| format!("pattern: Some(&{})", scope.pattern(pattern))));
     fields.extend(
-        text.format.map(|format| {
-            format!("format: Some({}::{})", scope.decoding_name("counterpart::Format"), format.rust_name())
-        }),
+        text.max_length.map(|max| format!("max: {}", length_limit(Some(max), "usize::MAX"))),
     );
+    fields.extend(
+        text.patterns.first().map(|pattern| format!("pattern: Some(&{})", scope.pattern(pattern))),
+    );
+    fields.extend(text.format.map(|format| {
+        format!(
+            "format: Some({}::{})",
+            scope.decoding_name("counterpart::Format"),
+            format.rust_name()
+        )
+    }));
     fields.extend(text.trim.then(|| "trim: true".to_owned()));
     if fields.is_empty() {
         return format!("{name}::ANY");
@@ -346,7 +396,9 @@ pub(crate) fn length_limit(limit: Option<u64>, none: &str) -> String {
 
 fn decode_array(array: &Array, scope: &mut Scope<'_>) -> Decoding {
     let limits = match (array.unique, array.unique_by.as_slice()) {
-        (false, []) => vec![length_limit(array.min_items, "0"), length_limit(array.max_items, "usize::MAX")],
+        (false, []) => {
+            vec![length_limit(array.min_items, "0"), length_limit(array.max_items, "usize::MAX")]
+        }
         _ => vec![items_literal(array, scope)],
     };
     let described = limits.len() == 1;
@@ -359,10 +411,13 @@ fn decode_array(array: &Array, scope: &mut Scope<'_>) -> Decoding {
 }
 
 fn items_literal(array: &Array, scope: &mut Scope<'_>) -> String {
-    let (items, unique) = (scope.decoding_name("counterpart::Items"), scope.decoding_name("counterpart::Unique"));
+    let (items, unique) =
+        (scope.decoding_name("counterpart::Items"), scope.decoding_name("counterpart::Unique"));
     let mut fields = Vec::new();
     fields.extend(array.min_items.map(|min| format!("min: {}", length_limit(Some(min), "0"))));
-    fields.extend(array.max_items.map(|max| format!("max: {}", length_limit(Some(max), "usize::MAX"))));
+    fields.extend(
+        array.max_items.map(|max| format!("max: {}", length_limit(Some(max), "usize::MAX"))),
+    );
     let by: Vec<String> = array.unique_by.iter().map(|member| string(member)).collect();
     fields.push(match by.as_slice() {
         [] => format!("unique: {unique}::Items"),
@@ -386,13 +441,19 @@ fn decode_map(map: &Map, scope: &mut Scope<'_>) -> Decoding {
     Decoding::new("map_where", vec![names_literal(map, scope), function])
 }
 
-/// The limits of a map's keys. They are a static, since they may refer to a pattern, which is one too.
+/// The limits of a map's keys. They are a static, since they may refer to a pattern, which is one
+/// too.
 fn names_literal(map: &Map, scope: &mut Scope<'_>) -> String {
     let name = scope.decoding_name("counterpart::Names");
     let mut fields = Vec::new();
     fields.extend(map.min_members.map(|min| format!("min: {}", length_limit(Some(min), "0"))));
-    fields.extend(map.max_members.map(|max| format!("max: {}", length_limit(Some(max), "usize::MAX"))));
+    fields.extend(
+        map.max_members.map(|max| format!("max: {}", length_limit(Some(max), "usize::MAX"))),
+    );
     let keys = map.keys.as_ref().filter(|keys| !keys.is_plain());
     fields.extend(keys.map(|keys| format!("text: &{}", text_literal(keys, scope))));
-    format!("{{ static NAMES: {name} = {name} {{ {}, ..{name}::ANY }}; &NAMES }}", fields.join(", "))
+    format!(
+        "{{ static NAMES: {name} = {name} {{ {}, ..{name}::ANY }}; &NAMES }}",
+        fields.join(", ")
+    )
 }

@@ -1,7 +1,8 @@
 //! `#[deprecated]`, which the interface `v3` has where the user can do without the item.
 //!
-//! A server has to serve all that is deprecated, so only the methods of clients are marked, and fields in crates without a
-//! server. Types are not marked, since the operations and fields that use them decide.
+//! A server has to serve all that is deprecated, so only the methods of clients are marked, and
+//! fields in crates without a server. Types are not marked, since the operations and fields that
+//! use them decide.
 
 use counterpart_model::{Contract, Operation, Shape};
 
@@ -10,7 +11,8 @@ use crate::print::Sheet;
 use crate::scope::Scope;
 
 /// The attribute for generated modules, whose own code uses the marked items.
-pub(crate) const ALLOWANCE: &str = "#[allow(deprecated, reason = \"generated code implements the whole contract\")]";
+pub(crate) const ALLOWANCE: &str =
+    "#[allow(deprecated, reason = \"generated code implements the whole contract\")]";
 
 /// Marks a method of the client if the operation that it calls is deprecated.
 pub(crate) fn print_for_method(operation: &Operation, scope: &Scope<'_>, sheet: &mut Sheet) {
@@ -26,10 +28,11 @@ pub(crate) fn marks_fields(scope: &Scope<'_>) -> bool {
 
 /// Returns true if generated modules need the [`ALLOWANCE`].
 pub(crate) fn needs_allowance(contract: &Contract, interface: Interface) -> bool {
-    let in_operation =
-        |operation: &Operation| operation.deprecated || operation.parameters.iter().any(|one| one.deprecated);
-    let in_shape =
-        |shape: &Shape| matches!(shape, Shape::Object(object) if object.members.iter().any(|one| one.deprecated));
+    let in_operation = |operation: &Operation| {
+        operation.deprecated || operation.parameters.iter().any(|one| one.deprecated)
+    };
+    let in_shape = |shape: &Shape| matches!(shape, Shape::Object(object) if object.members.iter().any(|one| one.deprecated));
     interface >= Interface::V3
-        && (contract.all_operations().any(in_operation) || contract.types.iter().any(|(_, one)| in_shape(&one.shape)))
+        && (contract.all_operations().any(in_operation)
+            || contract.types.iter().any(|(_, one)| in_shape(&one.shape)))
 }

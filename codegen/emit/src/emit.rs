@@ -11,7 +11,8 @@ use crate::print::{Sheet, literal};
 use crate::served::served;
 use crate::version::Versioned;
 use crate::{
-    client, deprecation, gate, manifest, operations, sdk, server, surface, taxonomy, types, version, webhooks,
+    client, deprecation, gate, manifest, operations, sdk, server, surface, taxonomy, types,
+    version, webhooks,
 };
 
 /// All generated files of a contract, sorted by path.
@@ -20,7 +21,11 @@ pub fn emit(contract: &Contract, options: &Options) -> Vec<File> {
 }
 
 /// Like [`emit`], with other settings than the default ones.
-pub fn emit_with_settings(contract: &Contract, options: &Options, settings: &Settings) -> Vec<File> {
+pub fn emit_with_settings(
+    contract: &Contract,
+    options: &Options,
+    settings: &Settings,
+) -> Vec<File> {
     let interface = settings.interface;
     let options = &options.for_interface(interface);
     let contract = &*shared::with_shared(contract, settings);
@@ -34,16 +39,28 @@ pub fn emit_with_settings(contract: &Contract, options: &Options, settings: &Set
     modules.is_tolerant = settings.is_tolerant;
     modules.idempotent = &settings.idempotent;
     let has_serde = matches!(options.layout, Layout::Crate(_));
-    let around = types::Around { header: &header, has_serde, enums: options.enums, interface, sides: options.sides };
+    let around = types::Around {
+        header: &header,
+        has_serde,
+        enums: options.enums,
+        interface,
+        sides: options.sides,
+    };
     let mut files = types::type_files(contract, around);
     files.extend(settings.is_schema_crate.then(|| shared::fingerprints_file(contract, around)));
-    files.extend(operations::problem::problem_file(contract, &layout::root_path(options, 1), around));
+    files.extend(operations::problem::problem_file(
+        contract,
+        &layout::root_path(options, 1),
+        around,
+    ));
     if !known.operations.is_empty() {
         files.extend(operation_files(served, &modules, options));
     }
     files.extend(webhooks::webhook_files(&modules, options, &files));
-    files.extend(options.evolution.as_ref().map(|evolution| versions(contract, evolution, &header)));
-    files.extend((settings.is_sdk && options.layout != Layout::Modules).then(sdk::handwritten_file));
+    files
+        .extend(options.evolution.as_ref().map(|evolution| versions(contract, evolution, &header)));
+    files
+        .extend((settings.is_sdk && options.layout != Layout::Modules).then(sdk::handwritten_file));
     files.push(root_file(contract, options, settings, &files));
     if let Layout::Crate(package) = &options.layout {
         for file in &mut files {
@@ -57,11 +74,16 @@ pub fn emit_with_settings(contract: &Contract, options: &Options, settings: &Set
     files
 }
 
-/// Only the types of a contract, with the traits of serde behind the feature `serde`: `types.rs`, and files in `types/`
-/// if there are very many. `header` is the sentence about their origin.
+/// Only the types of a contract, with the traits of serde behind the feature `serde`: `types.rs`,
+/// and files in `types/` if there are very many. `header` is the sentence about their origin.
 pub fn emit_types(contract: &Contract, header: &str) -> Vec<File> {
-    let around =
-        types::Around { header, has_serde: true, enums: Enums::Closed, interface: Interface::V1, sides: Sides::Both };
+    let around = types::Around {
+        header,
+        has_serde: true,
+        enums: Enums::Closed,
+        interface: Interface::V1,
+        sides: Sides::Both,
+    };
     types::type_files(&arrange_for(contract, Interface::V1), around)
 }
 
@@ -70,7 +92,8 @@ fn operation_files(served: &Contract, modules: &Modules<'_>, options: &Options) 
     let mut files = operations::operation_files(modules.contract, modules);
     files.push(taxonomy::taxonomy_file(modules.contract, modules.header));
     if options.sides.server() && !served.operations.is_empty() {
-        let modules = Modules::new(served, options, modules.header).with_interface(modules.interface);
+        let modules =
+            Modules::new(served, options, modules.header).with_interface(modules.interface);
         files.extend(gate::gate_file(served, &modules));
         files.extend(server::server_files(served, &modules));
         files.extend(surface::surface_files(served, &modules));
@@ -114,12 +137,17 @@ fn root_file(contract: &Contract, options: &Options, settings: &Settings, files:
     files.sort_by(|one, other| one.path.cmp(&other.path));
     let allows_deprecated = deprecation::needs_allowance(contract, settings.interface);
     for file in files.iter().copied() {
-        let Some(module) = file.path.strip_suffix(".rs").filter(|module| !module.contains('/')) else { continue };
+        let Some(module) = file.path.strip_suffix(".rs").filter(|module| !module.contains('/'))
+        else {
+            continue;
+        };
         let is_private = matches!(module, "surface" | "taxonomy");
         if let Some(condition) = condition(module, options.sides).filter(|_| is_crate) {
             sheet.line(format!("#[cfg({condition})]"));
         } else if !is_crate && !is_private {
-            sheet.line("#[allow(missing_docs, reason = \"the contract need not document everything\")]");
+            sheet.line(
+                "#[allow(missing_docs, reason = \"the contract need not document everything\")]",
+            );
         }
         if allows_deprecated && module != "extra" {
             sheet.line(deprecation::ALLOWANCE);
@@ -131,7 +159,8 @@ fn root_file(contract: &Contract, options: &Options, settings: &Settings, files:
         sheet.line("pub use self::taxonomy::TAXONOMY;");
     }
     if is_crate {
-        sheet.docs(&Paragraphs::sentence("The runtime, whose types handlers and callers need too."));
+        sheet
+            .docs(&Paragraphs::sentence("The runtime, whose types handlers and callers need too."));
         sheet.line("pub use counterpart;");
     }
     sheet.blank();
@@ -145,9 +174,14 @@ fn root_file(contract: &Contract, options: &Options, settings: &Settings, files:
 fn condition(module: &str, sides: Sides) -> Option<&'static str> {
     let (client, server) = ("feature = \"client\"", "feature = \"server\"");
     match (module, sides) {
-        ("client" | "extra", _) | ("operations" | "problem" | "webhooks", Sides::Client) => Some(client),
-        ("gate" | "server" | "surface", _) | ("operations" | "problem" | "webhooks", Sides::Server) => Some(server),
-        ("operations" | "problem" | "webhooks", Sides::Both) => Some("any(feature = \"client\", feature = \"server\")"),
+        ("client" | "extra", _) | ("operations" | "problem" | "webhooks", Sides::Client) => {
+            Some(client)
+        }
+        ("gate" | "server" | "surface", _)
+        | ("operations" | "problem" | "webhooks", Sides::Server) => Some(server),
+        ("operations" | "problem" | "webhooks", Sides::Both) => {
+            Some("any(feature = \"client\", feature = \"server\")")
+        }
         _ => None,
     }
 }

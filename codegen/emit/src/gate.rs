@@ -42,8 +42,8 @@ pub(crate) fn gate_file(contract: &Contract, modules: &Modules<'_>) -> Option<Fi
     if !checks.any() {
         return None;
     }
-    let mut scope =
-        Scope::beside_types(contract, ["Gate", "Refusal"].into_iter().collect()).with_interface(modules.interface);
+    let mut scope = Scope::beside_types(contract, ["Gate", "Refusal"].into_iter().collect())
+        .with_interface(modules.interface);
     let mut sheet = Sheet::default();
     print_permissions(contract, &mut scope, &mut sheet);
     if checks.calls {
@@ -56,7 +56,10 @@ pub(crate) fn gate_file(contract: &Contract, modules: &Modules<'_>) -> Option<Fi
         refusal.print(&mut sheet);
     }
     print_gate(checks, &mut scope, &mut sheet);
-    let lead = format!("Permissions of the contract `{}`, and the trait that checks them.", contract.name.wire);
+    let lead = format!(
+        "Permissions of the contract `{}`, and the trait that checks them.",
+        contract.name.wire
+    );
     let docs = Paragraphs::sentence(lead).and_line(modules.header);
     Some(File { path: "gate.rs".to_owned(), text: scope.file_text(&docs, sheet) })
 }
@@ -73,11 +76,15 @@ fn print_permissions(contract: &Contract, scope: &mut Scope<'_>, sheet: &mut She
         }
     }
     for (object, permissions) in objects {
-        let entry =
-            |permission: &&Name| Entry::new(Paragraphs::default(), permission.rust.clone(), string(&permission.wire));
+        let entry = |permission: &&Name| {
+            Entry::new(Paragraphs::default(), permission.rust.clone(), string(&permission.wire))
+        };
         let declaration = Declaration {
             keyword: "permissions",
-            docs: Paragraphs::sentence(format!("Permissions on objects of the type `{}`.", object.wire)),
+            docs: Paragraphs::sentence(format!(
+                "Permissions on objects of the type `{}`.",
+                object.wire
+            )),
             head: format!("pub mod {} = {}", object.rust, string(&object.wire)),
             entries: Some(permissions.iter().map(entry).collect()),
             ..Declaration::default()
@@ -93,7 +100,8 @@ fn declare_refusal(contract: &Contract) -> Declaration {
     let mut discriminator = None;
     for (fault, word) in [(Fault::Denied, "Denied"), (Fault::GateUnavailable, "Unavailable")] {
         let answers = answers(contract, fault);
-        for (answer, problem) in answers.iter().map(|answer| (answer, problem_of(contract, answer))) {
+        for (answer, problem) in answers.iter().map(|answer| (answer, problem_of(contract, answer)))
+        {
             let variant = match problem {
                 Some(problem) if answers.len() > 1 => &problem.rust,
                 _ => word,
@@ -122,8 +130,15 @@ fn declare_refusal(contract: &Contract) -> Declaration {
 /// The responses that operations with a permission give for a fault, without repetitions.
 fn answers(contract: &Contract, fault: Fault) -> Vec<&PreparedAnswer> {
     let mut ids: Vec<PreparedId> = Vec::new();
-    for operation in contract.operations.iter().filter(|operation| operation.policy.gate.is_some()) {
-        ids.extend(operation.faults.iter().filter(|answer| answer.fault == fault).map(|answer| answer.answer));
+    for operation in contract.operations.iter().filter(|operation| operation.policy.gate.is_some())
+    {
+        ids.extend(
+            operation
+                .faults
+                .iter()
+                .filter(|answer| answer.fault == fault)
+                .map(|answer| answer.answer),
+        );
     }
     let mut found: Vec<&PreparedAnswer> = Vec::new();
     for answer in ids.iter().filter_map(|id| contract.answers.get(id.0 as usize)) {
@@ -153,9 +168,13 @@ fn print_gate(checks: GateChecks, scope: &mut Scope<'_>, sheet: &mut Sheet) {
         let rows = scope.import("counterpart::server::RowCheck");
         let unavailable = scope.import("counterpart::server::Unavailable");
         sheet.blank();
-        sheet.docs(&Paragraphs::sentence("Returns for each object whether the caller has the permission."));
+        sheet.docs(&Paragraphs::sentence(
+            "Returns for each object whether the caller has the permission.",
+        ));
         let outcome = format!("impl Future<Output = Result<Vec<bool>, {unavailable}>> + Send");
-        sheet.code(format!("fn check_rows(&self, caller: &{caller}, rows: {rows}<'_>) -> {outcome};"));
+        sheet.code(format!(
+            "fn check_rows(&self, caller: &{caller}, rows: {rows}<'_>) -> {outcome};"
+        ));
     }
     sheet.close("}");
 }

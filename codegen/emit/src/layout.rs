@@ -17,7 +17,8 @@ pub(crate) struct Modules<'a> {
     pub contract: &'a Contract,
     /// The sentence about the origin of the files.
     pub header: &'a str,
-    /// Set after the first version is published. Handlers and callers then name the version that they are written for.
+    /// Set after the first version is published. Handlers and callers then name the version that
+    /// they are written for.
     pub is_published: bool,
     pub interface: Interface,
     pub sides: Sides,
@@ -38,7 +39,8 @@ pub(crate) struct Part<'p, 'a> {
     pub operations: &'p [&'a Operation],
 }
 
-/// The path of the generated modules from a module that is `depth` levels below them: `crate`, or `super::super`.
+/// The path of the generated modules from a module that is `depth` levels below them: `crate`, or
+/// `super::super`.
 pub(crate) fn root_path(options: &Options, depth: usize) -> String {
     match options.layout {
         Layout::Crate(_) => "crate".to_owned(),
@@ -67,7 +69,8 @@ impl<'a> Modules<'a> {
         Self { interface, ..self }
     }
 
-    /// The modules of a contract that has a module of its own among these. Its code names no version.
+    /// The modules of a contract that has a module of its own among these. Its code names no
+    /// version.
     pub(crate) fn nested(&self, contract: &'a Contract) -> Self {
         Self { contract, is_published: false, rooted: false, parts: parts(contract), ..*self }
     }
@@ -81,10 +84,16 @@ impl<'a> Modules<'a> {
         self.parts.len() > 1
     }
 
-    /// The files of a module: a single one, or one that lists the parts and one for each of them. `print` gets a part and the
-    /// path of the generated modules.
-    pub(crate) fn files(&self, module: &str, lead: &str, print: impl Fn(&Part<'_, 'a>, &str) -> String) -> Vec<File> {
-        let docs = Paragraphs::sentence(lead.replace("{}", &self.contract.name.wire)).and_line(self.header);
+    /// The files of a module: a single one, or one that lists the parts and one for each of them.
+    /// `print` gets a part and the path of the generated modules.
+    pub(crate) fn files(
+        &self,
+        module: &str,
+        lead: &str,
+        print: impl Fn(&Part<'_, 'a>, &str) -> String,
+    ) -> Vec<File> {
+        let docs = Paragraphs::sentence(lead.replace("{}", &self.contract.name.wire))
+            .and_line(self.header);
         if !self.is_split() {
             let operations = self.parts.first().map_or(&[][..], |(_, operations)| operations);
             let text = print(&Part { docs, operations }, &self.root(1));
@@ -148,7 +157,8 @@ impl<'a> Modules<'a> {
 fn parts(contract: &Contract) -> Vec<(String, Vec<&Operation>)> {
     let mut parts = Vec::new();
     for (index, service) in contract.services.iter().enumerate() {
-        let own = contract.operations.iter().filter(|operation| operation.service.0 as usize == index);
+        let own =
+            contract.operations.iter().filter(|operation| operation.service.0 as usize == index);
         for (number, chunk) in own.collect::<Vec<_>>().chunks(MOST_OPERATIONS).enumerate() {
             parts.push((part_name(service, number), chunk.to_vec()));
         }

@@ -1,11 +1,12 @@
 //! The differences of [`Interface::Legacy`].
 //!
-//! Its handlers return their error enum without `Failure`. For `?` to work, that enum has to convert from internal errors
-//! and from violated constraints, into the variants that the contract specifies for these faults.
+//! Its handlers return their error enum without `Failure`. For `?` to work, that enum has to
+//! convert from internal errors and from violated constraints, into the variants that the contract
+//! specifies for these faults.
 
 use counterpart_model::{
-    Contract, ErrorKind, Fault, FaultSource, Member, OneWay, Operation, PreparedAnswer, Presence, Problem, Shape,
-    Status, Type, TypeId, ViolationForm,
+    Contract, ErrorKind, Fault, FaultSource, Member, OneWay, Operation, PreparedAnswer, Presence,
+    Problem, Shape, Status, Type, TypeId, ViolationForm,
 };
 
 use crate::operations::problem::{detail_member, fields_of};
@@ -26,7 +27,9 @@ pub(crate) fn handler_error(error: &str, scope: &mut Scope<'_>) -> String {
 /// Makes the call of a handler or an authenticator a future whose error is a `Failure`.
 pub(crate) fn handler_call(call: String, scope: &mut Scope<'_>) -> String {
     match scope.interface {
-        Interface::Legacy => format!("{}({call})", scope.import("counterpart::server::with_failure")),
+        Interface::Legacy => {
+            format!("{}({call})", scope.import("counterpart::server::with_failure"))
+        }
         Interface::V1 | Interface::V2 | Interface::V3 => call,
     }
 }
@@ -53,7 +56,8 @@ pub(crate) fn errors_clause(operation: &Operation, scope: &mut Scope<'_>) -> Opt
     Some(format!("legacy {{{conversions} }}"))
 }
 
-/// Names the field for `ETag` `e_tag`, and keeps `readOnly` from splitting a type: such a field stays optional.
+/// Names the field for `ETag` `e_tag`, and keeps `readOnly` from splitting a type: such a field
+/// stays optional.
 pub(crate) fn restore_fields(contract: &mut Contract) {
     let ids: Vec<TypeId> = contract.types.iter().map(|(id, _)| id).collect();
     for id in ids {
@@ -65,12 +69,15 @@ pub(crate) fn restore_fields(contract: &mut Contract) {
     for response in contract.operations.iter_mut().flat_map(|operation| &mut operation.responses) {
         if response.headers.iter().all(|header| header.name.rust != "e_tag") {
             let names = response.headers.iter_mut().map(|header| &mut header.name);
-            names.filter(|name| name.wire == "ETag").for_each(|name| "e_tag".clone_into(&mut name.rust));
+            names
+                .filter(|name| name.wire == "ETag")
+                .for_each(|name| "e_tag".clone_into(&mut name.rust));
         }
     }
 }
 
-/// An expression for the variant that is the response to a fault; `None` if a part of it is not known in advance.
+/// An expression for the variant that is the response to a fault; `None` if a part of it is not
+/// known in advance.
 fn variant_for(fault: Fault, operation: &Operation, scope: &mut Scope<'_>) -> Option<String> {
     let contract = scope.contract;
     let id = operation.faults.iter().find(|found| found.fault == fault)?.answer;
@@ -78,7 +85,9 @@ fn variant_for(fault: Fault, operation: &Operation, scope: &mut Scope<'_>) -> Op
     let case = operation.errors.iter().find(|case| match (&case.kind, response.problem) {
         (ErrorKind::Coded(id), Some(problem)) => *id == problem,
         (ErrorKind::Bare { headers }, None) => {
-            headers.is_empty() && response.media_type.is_none() && case.status == Status::Exact(response.status)
+            headers.is_empty()
+                && response.media_type.is_none()
+                && case.status == Status::Exact(response.status)
         }
         _ => false,
     })?;
@@ -97,21 +106,27 @@ struct FaultProblem<'a> {
 impl FaultProblem<'_> {
     fn expression(&self, scope: &mut Scope<'_>) -> Option<String> {
         let path = format!("problem::{}", self.problem.rust);
-        let is_list =
-            |source: &FaultSource| matches!(source, FaultSource::Violations(form) if *form != ViolationForm::Joined);
-        if detail_member(self.problem).is_some() && !self.response.members.iter().any(|(_, source)| is_list(source)) {
+        let is_list = |source: &FaultSource| matches!(source, FaultSource::Violations(form) if *form != ViolationForm::Joined);
+        if detail_member(self.problem).is_some()
+            && !self.response.members.iter().any(|(_, source)| is_list(source))
+        {
             return Some(format!("{path}::new({})", self.detail()));
         }
         if self.problem.headers.iter().any(|header| !matches!(header.ty, Type::Literal(_))) {
             return None;
         }
-        let field = |member: &Member| Some(format!("{}: {}", member.name.rust, self.value(member, scope)?));
+        let field =
+            |member: &Member| Some(format!("{}: {}", member.name.rust, self.value(member, scope)?));
         let fields: Vec<String> = fields_of(self.problem).map(field).collect::<Option<_>>()?;
         Some(format!("{path} {{ {} }}", fields.join(", ")))
     }
 
     fn detail(&self) -> &'static str {
-        if self.fault == Fault::Constraint { "_violations.to_string()" } else { "\"the server failed\".to_owned()" }
+        if self.fault == Fault::Constraint {
+            "_violations.to_string()"
+        } else {
+            "\"the server failed\".to_owned()"
+        }
     }
 
     fn value(&self, member: &Member, scope: &mut Scope<'_>) -> Option<String> {
@@ -119,8 +134,12 @@ impl FaultProblem<'_> {
         let is_string = matches!(scope.resolved(&member.ty), Type::Text(text) if text.is_string());
         let source = self.response.members.iter().find(|(wire, _)| *wire == member.name.wire);
         let value = match source.map(|(_, source)| source) {
-            _ if is_string && self.problem.detail.as_ref() == Some(&member.name.wire) => self.detail().to_owned(),
-            Some(FaultSource::Violations(ViolationForm::Sentences)) if self.fault == Fault::Constraint => {
+            _ if is_string && self.problem.detail.as_ref() == Some(&member.name.wire) => {
+                self.detail().to_owned()
+            }
+            Some(FaultSource::Violations(ViolationForm::Sentences))
+                if self.fault == Fault::Constraint =>
+            {
                 "_violations.sentences()".to_owned()
             }
             Some(FaultSource::Literal(value)) => {

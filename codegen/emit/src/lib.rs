@@ -1,7 +1,8 @@
 //! Generates Rust from the model.
 //!
-//! [`emit`] turns a contract into the files of a crate, [`page`] into a page of documentation. Generated code declares what
-//! the contract specifies, in macros of the runtime. The runtime decodes values, routes requests and sends responses.
+//! [`emit`] turns a contract into the files of a crate, [`page`] into a page of documentation.
+//! Generated code declares what the contract specifies, in macros of the runtime. The runtime
+//! decodes values, routes requests and sends responses.
 //!
 //! ```
 //! # use counterpart_document::{load::{Version, Workspace}, resolve::Resolver};
@@ -23,8 +24,8 @@
 //! assert!(counterpart_emit::page(&contract).contains("/pets"));
 //! ```
 //!
-//! This crate is a part of Counterpart's code generator. To generate code, use the command `counterpart` or the library
-//! `counterpart-build`.
+//! This crate is a part of Counterpart's code generator. To generate code, use the command
+//! `counterpart` or the library `counterpart-build`.
 
 mod arrange;
 mod client;
@@ -63,8 +64,8 @@ pub use emit::{emit, emit_types, emit_with_settings};
 pub use example::example_request;
 pub use manifest::Manifest;
 pub use options::{
-    Acceptance, EarlierVersion, Enums, Evolution, File, Interface, Layout, Membership, Options, Package, Runtime,
-    Settings, Sides, header,
+    Acceptance, EarlierVersion, Enums, Evolution, File, Interface, Layout, Membership, Options,
+    Package, Runtime, Settings, Sides, header,
 };
 pub use own::{SchemaCrate, SharedTypes, refused_choices, shared_types};
 pub use page::page;

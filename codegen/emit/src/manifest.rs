@@ -12,7 +12,8 @@ pub(crate) struct Needs {
     features: Vec<&'static str>,
     /// Features that a server needs.
     server: Vec<&'static str>,
-    /// Webhooks exchange the sides: a server sends them like a client, and a client receives them like a server.
+    /// Webhooks exchange the sides: a server sends them like a client, and a client receives them
+    /// like a server.
     has_webhooks: bool,
 }
 
@@ -24,8 +25,7 @@ impl Needs {
             found
         };
         let is_pattern = |node: &Node<'_>| matches!(node, Node::Pattern(_));
-        let is_xml =
-            |node: &Node<'_>| matches!(node, Node::Media(media) if matches!(media.content, Content::Xml { .. }));
+        let is_xml = |node: &Node<'_>| matches!(node, Node::Media(media) if matches!(media.content, Content::Xml { .. }));
         let has_pages = contract.operations.iter().any(|operation| operation.policy.page.is_some());
         let has_webhooks = !contract.webhooks.operations.is_empty();
         let enabled = |features: &[(&'static str, bool)]| {
@@ -67,7 +67,8 @@ impl Manifest<'_> {
             format!("name = {}", toml(&self.package.name)),
             format!("description = {}", toml(&format!("Contract `{}`, generated.", self.contract))),
         ];
-        let inherited = ["version", "edition", "rust-version", "license"].map(|key| format!("{key}.workspace = true"));
+        let inherited = ["version", "edition", "rust-version", "license"]
+            .map(|key| format!("{key}.workspace = true"));
         match self.package.membership {
             Membership::Published => lines.extend(inherited),
             Membership::Inheriting => {
@@ -75,10 +76,14 @@ impl Manifest<'_> {
                 lines.push("publish.workspace = true".to_owned());
             }
             Membership::Plain | Membership::Alone => {
-                lines.extend(["version = \"0.1.0\"", "edition = \"2024\"", "publish = false"].map(str::to_owned));
+                lines.extend(
+                    ["version = \"0.1.0\"", "edition = \"2024\"", "publish = false"]
+                        .map(str::to_owned),
+                );
             }
         }
-        // Generated crates have no tests. Without these lines, `cargo test` in a workspace would compile them twice.
+        // Generated crates have no tests. Without these lines, `cargo test` in a workspace would
+        // compile them twice.
         lines.extend(["", "[lib]"].map(str::to_owned));
         if self.package.membership == Membership::Published {
             lines.push(format!("name = {}", toml(&self.contract.replace('-', "_"))));
@@ -111,11 +116,16 @@ pub(crate) fn manifest_text(contract: &Contract, package: &Package, options: &Op
 
 fn features(needs: &Needs, options: &Options) -> Vec<String> {
     let sides = [
-        ("client", options.sides.client(), if needs.has_webhooks { ["server"].as_slice() } else { &[] }),
+        (
+            "client",
+            options.sides.client(),
+            if needs.has_webhooks { ["server"].as_slice() } else { &[] },
+        ),
         ("server", options.sides.server(), needs.server.as_slice()),
     ];
     let sides: Vec<_> = sides.into_iter().filter(|(_, is_generated, _)| *is_generated).collect();
-    let mut lines = vec![format!("default = [{}]", joined(sides.iter().map(|(side, ..)| toml(side))))];
+    let mut lines =
+        vec![format!("default = [{}]", joined(sides.iter().map(|(side, ..)| toml(side))))];
     for (side, _, more) in sides {
         let features = [side].into_iter().chain(more.iter().copied());
         let features = joined(features.map(|feature| toml(&format!("counterpart/{feature}"))));
@@ -138,11 +148,14 @@ impl Runtime {
     /// The line of `[dependencies]` for a crate from this source, with only these features.
     pub fn dependency(&self, name: &str, features: &[&str]) -> String {
         let features = joined(features.iter().map(|feature| toml(feature)));
-        let features = if features.is_empty() { features } else { format!(", features = [{features}]") };
+        let features =
+            if features.is_empty() { features } else { format!(", features = [{features}]") };
         match self {
             Self::Workspace if features.is_empty() => format!("{name}.workspace = true"),
             Self::Workspace => format!("{name} = {{ workspace = true{features} }}"),
-            other => format!("{name} = {{ {}, default-features = false{features} }}", source(other)),
+            other => {
+                format!("{name} = {{ {}, default-features = false{features} }}", source(other))
+            }
         }
     }
 }
@@ -154,6 +167,8 @@ pub(crate) fn source(runtime: &Runtime) -> String {
         Runtime::Path(path) => format!("path = {}", toml(path)),
         Runtime::Version(version) => format!("version = {}", toml(version)),
         Runtime::Git { url, revision: None } => format!("git = {}", toml(url)),
-        Runtime::Git { url, revision: Some(revision) } => format!("git = {}, rev = {}", toml(url), toml(revision)),
+        Runtime::Git { url, revision: Some(revision) } => {
+            format!("git = {}, rev = {}", toml(url), toml(revision))
+        }
     }
 }

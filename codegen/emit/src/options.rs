@@ -37,12 +37,13 @@ pub struct Package {
 pub enum Membership {
     /// A workspace that defines version, edition, licence and the dependency `counterpart`.
     Inheriting,
-    /// The same, for a crate that is published to a registry. Its library has the name of the contract, while the name of
-    /// its package has to be unique in the registry.
+    /// The same, for a crate that is published to a registry. Its library has the name of the
+    /// contract, while the name of its package has to be unique in the registry.
     Published,
     /// Any workspace that lists the crate, or none.
     Plain,
-    /// The crate is a workspace of its own, because the workspace around its folder does not list it.
+    /// The crate is a workspace of its own, because the workspace around its folder does not list
+    /// it.
     Alone,
 }
 
@@ -89,38 +90,44 @@ pub enum Enums {
     Open,
 }
 
-/// The shapes and names of generated code. Programs that are written for an interface keep compiling with it.
+/// The shapes and names of generated code. Programs that are written for an interface keep
+/// compiling with it.
 ///
 /// Later interfaces compare as greater.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, PartialOrd, Ord, Default)]
 #[non_exhaustive]
 pub enum Interface {
-    /// For programs of the first release. Handlers return their error enum without `Failure`, and handlers and clients
-    /// name a version of the contract even if none is published.
+    /// For programs of the first release. Handlers return their error enum without `Failure`, and
+    /// handlers and clients name a version of the contract even if none is published.
     Legacy,
     /// Handlers return `Failure`. This stays the default when newer interfaces are added.
     #[default]
     V1,
-    /// Types from CustomResourceDefinitions read every object and keep all of it. For OpenAPI, `anyOf` keeps the properties
-    /// of all matching schemas, and optional parameters and parts have no `Option` for `null`. What FastAPI, ASP.NET and
-    /// NSwag write is read as it is meant, types have more traits, webhooks are generated, and a caller whose scopes
-    /// the authenticator does not report has none. For protos it equals `V1`.
+    /// Types from CustomResourceDefinitions read every object and keep all of it. For OpenAPI,
+    /// `anyOf` keeps the properties of all matching schemas, and optional parameters and parts have
+    /// no `Option` for `null`. What FastAPI, ASP.NET and NSwag write is read as it is meant, types
+    /// have more traits, webhooks are generated, and a caller whose scopes the authenticator does
+    /// not report has none. For protos it equals `V1`.
     V2,
-    /// For clients of other people's APIs. With open enumerations, unions keep unknown variants. Events are typed, types
-    /// are plainer, and deprecated operations have `#[deprecated]`. For protos and CustomResourceDefinitions it equals `V2`.
+    /// For clients of other people's APIs. With open enumerations, unions keep unknown variants.
+    /// Events are typed, types are plainer, and deprecated operations have `#[deprecated]`. For
+    /// protos and CustomResourceDefinitions it equals `V2`.
     V3,
 }
 
-/// Choices of [`emit_with_settings`](crate::emit_with_settings). Unlike [`Options`], this struct can gain fields.
+/// Choices of [`emit_with_settings`](crate::emit_with_settings). Unlike [`Options`], this struct
+/// can gain fields.
 #[derive(Debug, Clone, PartialEq, Eq, Default)]
 #[non_exhaustive]
 pub struct Settings {
     pub interface: Interface,
     /// A crate also gets a README, which is its documentation, and a module for handwritten code.
     pub is_sdk: bool,
-    /// New clients accept responses that depart from the contract, as far as their types can hold them.
+    /// New clients accept responses that depart from the contract, as far as their types can hold
+    /// them.
     pub is_tolerant: bool,
-    /// The operations that clients treat as idempotent, by `operationId` or method. `*` stands for any text.
+    /// The operations that clients treat as idempotent, by `operationId` or method. `*` stands for
+    /// any text.
     pub idempotent: Vec<String>,
     /// Rust types by the name of a schema.
     pub schema_types: BTreeMap<String, OwnType>,
@@ -169,7 +176,8 @@ pub fn header(command: &str, source: &str) -> String {
 /// Changes since published versions, which handlers and callers acknowledge by naming a version.
 #[derive(Debug, Clone, PartialEq, Eq, Default)]
 pub struct Evolution {
-    /// Published versions other than the present one, oldest first. Each becomes a type in the module `version`.
+    /// Published versions other than the present one, oldest first. Each becomes a type in the
+    /// module `version`.
     pub versions: Vec<EarlierVersion>,
     /// One entry per trait, in the order of the contract's services.
     pub services: Vec<Acceptance>,
@@ -177,17 +185,21 @@ pub struct Evolution {
 }
 
 impl Evolution {
-    /// Compares a contract with its published versions, the oldest first. `None` before the first one.
+    /// Compares a contract with its published versions, the oldest first. `None` before the first
+    /// one.
     pub fn new<C: Versioned>(current: &C, published: &[C]) -> Option<Self> {
         let earlier = |contract: &C| {
             let Version { text, rust } = contract.version().clone();
             EarlierVersion { text, rust }
         };
-        let mut found = Self { versions: published.iter().map(earlier).collect(), ..Self::default() };
+        let mut found =
+            Self { versions: published.iter().map(earlier).collect(), ..Self::default() };
         for one in evolution(current, published) {
             let notes = one.notes();
-            let acceptance =
-                Acceptance { accepted: one.accepted.into_iter().map(|version| version.rust).collect(), notes };
+            let acceptance = Acceptance {
+                accepted: one.accepted.into_iter().map(|version| version.rust).collect(),
+                notes,
+            };
             match one.service {
                 Some(_) => found.services.push(acceptance),
                 None => found.clients = acceptance,

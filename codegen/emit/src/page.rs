@@ -1,28 +1,41 @@
 //! A Markdown page about a contract: a table of its operations, and one of its errors.
 
 use counterpart_model::{
-    Contract, Docs, ErrorKind, Gate, GateId, Operation, OutsideAnswer, Problem, ProblemId, Served, Status,
+    Contract, Docs, ErrorKind, Gate, GateId, Operation, OutsideAnswer, Problem, ProblemId, Served,
+    Status,
 };
 
 /// Returns the page about a contract.
 pub fn page(contract: &Contract) -> String {
     let title = format!("# {}", one_line(&contract.title));
-    let version = format!("Version {} of the contract `{}`.", contract.version.text, contract.name.wire);
+    let version =
+        format!("Version {} of the contract `{}`.", contract.version.text, contract.name.wire);
     let operations: Vec<_> = contract.operations.iter().map(operation_row).collect();
-    let operations = table(&["Method", "Path", "Operation", "Permission", "Audit", "Event", "Body limit"], &operations);
+    let operations = table(
+        &["Method", "Path", "Operation", "Permission", "Audit", "Event", "Body limit"],
+        &operations,
+    );
     let errors = table(&["Code", "Status", "Operations", "Meaning"], &error_rows(contract));
-    format!("{title}\n\n{version}\n\n## Operations\n\n{operations}\n{}## Errors\n\n{errors}", webhooks(contract))
+    format!(
+        "{title}\n\n{version}\n\n## Operations\n\n{operations}\n{}## Errors\n\n{errors}",
+        webhooks(contract)
+    )
 }
 
 fn webhooks(contract: &Contract) -> String {
     let row = |webhook: &Operation| vec![webhook.method.as_str().to_owned(), name(webhook)];
     let rows: Vec<_> = contract.webhooks.operations.iter().map(row).collect();
-    if rows.is_empty() { String::new() } else { format!("## Webhooks\n\n{}\n", table(&["Method", "Webhook"], &rows)) }
+    if rows.is_empty() {
+        String::new()
+    } else {
+        format!("## Webhooks\n\n{}\n", table(&["Method", "Webhook"], &rows))
+    }
 }
 
 /// A table without the columns that are empty in every row.
 pub(crate) fn table(columns: &[&str], rows: &[Vec<String>]) -> String {
-    let is_used = |column: usize| rows.iter().any(|row| row.get(column).is_some_and(|cell| !cell.is_empty()));
+    let is_used =
+        |column: usize| rows.iter().any(|row| row.get(column).is_some_and(|cell| !cell.is_empty()));
     let used: Vec<usize> = (0..columns.len()).filter(|column| is_used(*column)).collect();
     let line = |cell: &dyn Fn(usize) -> String| {
         let cells: Vec<String> = used.iter().map(|column| cell(*column)).collect();
@@ -66,7 +79,9 @@ fn name(operation: &Operation) -> String {
     }
     match &operation.served {
         Served::Itself => own,
-        Served::By(other) => format!("{own} (only in clients; servers call the handler of {})", code(other)),
+        Served::By(other) => {
+            format!("{own} (only in clients; servers call the handler of {})", code(other))
+        }
     }
 }
 
@@ -80,11 +95,19 @@ fn permission(gate: &Gate) -> String {
 
 fn error_rows(contract: &Contract) -> Vec<Vec<String>> {
     let coded = contract.problems.iter().enumerate().map(|(index, problem)| {
-        let meaning = meaning(&problem.docs).or_else(|| problem.title.as_deref().map(one_line)).unwrap_or_default();
-        vec![code(&problem.code), problem.status.to_string(), places(contract, index, problem), meaning]
+        let meaning = meaning(&problem.docs)
+            .or_else(|| problem.title.as_deref().map(one_line))
+            .unwrap_or_default();
+        vec![
+            code(&problem.code),
+            problem.status.to_string(),
+            places(contract, index, problem),
+            meaning,
+        ]
     });
     let others = contract.all_operations().flat_map(|operation| {
-        let others = operation.errors.iter().filter(|case| !matches!(case.kind, ErrorKind::Coded(_)));
+        let others =
+            operation.errors.iter().filter(|case| !matches!(case.kind, ErrorKind::Coded(_)));
         others.map(|case| {
             let meaning = meaning(&case.docs).unwrap_or_default();
             vec![String::new(), status(case.status), code(&operation.names.wire), meaning]
@@ -111,8 +134,11 @@ fn places(contract: &Contract, index: usize, problem: &Problem) -> String {
         let is_this = |id: ProblemId| id.0 as usize == index;
         operation.errors.iter().any(|case| matches!(case.kind, ErrorKind::Coded(id) if is_this(id)))
     };
-    let names: Vec<String> =
-        contract.all_operations().filter(documents).map(|operation| code(&operation.names.wire)).collect();
+    let names: Vec<String> = contract
+        .all_operations()
+        .filter(documents)
+        .map(|operation| code(&operation.names.wire))
+        .collect();
     let mut places = if names.len() > 1 && names.len() == contract.all_operations().count() {
         vec!["all".to_owned()]
     } else {
@@ -126,5 +152,7 @@ fn places(contract: &Contract, index: usize, problem: &Problem) -> String {
 
 fn answers_with(contract: &Contract, outside: &OutsideAnswer, problem: &Problem) -> bool {
     let answer = contract.answers.get(outside.answer.0 as usize);
-    answer.is_some_and(|answer| answer.status == problem.status && answer.code.as_ref() == Some(&problem.code))
+    answer.is_some_and(|answer| {
+        answer.status == problem.status && answer.code.as_ref() == Some(&problem.code)
+    })
 }

@@ -1,8 +1,8 @@
 //! The statics that hold the patterns of a generated file.
 //!
-//! Each declaration refers to a pattern by a separate name, such as `SLUG_PATTERN`, so that it does not change when
-//! another declaration starts or stops using the same pattern. The first name is that of the static, and the others are
-//! imports of it: a pattern is compiled once.
+//! Each declaration refers to a pattern by a separate name, such as `SLUG_PATTERN`, so that it does
+//! not change when another declaration starts or stops using the same pattern. The first name is
+//! that of the static, and the others are imports of it: a pattern is compiled once.
 
 use std::collections::{BTreeMap, BTreeSet};
 
@@ -30,7 +30,8 @@ impl Patterns {
         self.of_owner.clear();
     }
 
-    /// The name of a pattern in the present declaration. `declared` are the names of the file's other items.
+    /// The name of a pattern in the present declaration. `declared` are the names of the file's
+    /// other items.
     pub(crate) fn name(&mut self, pattern: &Pattern, declared: &BTreeSet<&str>) -> String {
         if let Some(name) = self.of_owner.get(pattern) {
             return name.clone();
@@ -47,7 +48,8 @@ impl Patterns {
         self.names.is_empty()
     }
 
-    /// Prints the statics, whose type is spelled `ty`, with the same attribute in front of each item.
+    /// Prints the statics, whose type is spelled `ty`, with the same attribute in front of each
+    /// item.
     pub(crate) fn print(&self, ty: &str, attribute: Option<&str>, sheet: &mut Sheet) {
         let mut sorted: Vec<(&Pattern, &Vec<String>)> = self.names.iter().collect();
         sorted.sort_by_key(|(_, names)| names.first());

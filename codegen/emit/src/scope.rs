@@ -1,9 +1,12 @@
-//! The names of one generated file: its imports, its patterns, and how it spells the types of the model.
+//! The names of one generated file: its imports, its patterns, and how it spells the types of the
+//! model.
 
 use std::collections::BTreeSet;
 use std::rc::Rc;
 
-use counterpart_model::{Contract, Definition, Format, IntegerRepr, Map, Pattern, Shape, Text, Tuple, Type, TypeId};
+use counterpart_model::{
+    Contract, Definition, Format, IntegerRepr, Map, Pattern, Shape, Text, Tuple, Type, TypeId,
+};
 
 use crate::options::{Interface, Sides};
 use crate::own::Own;
@@ -12,7 +15,8 @@ use crate::print::Sheet;
 use crate::print::docs::Paragraphs;
 use crate::print::uses::Uses;
 
-/// Names of the prelude in generated code, and what to write instead if the contract has a type of that name.
+/// Names of the prelude in generated code, and what to write instead if the contract has a type of
+/// that name.
 const PRELUDE: &[(&str, &str)] = &[
     ("Option", "::std::option::Option"),
     ("Vec", "::std::vec::Vec"),
@@ -39,7 +43,8 @@ pub(crate) struct Scope<'a> {
 impl<'a> Scope<'a> {
     /// The scope of a file in the module `types`.
     pub(crate) fn within_types(contract: &'a Contract) -> Self {
-        let declared = contract.types.iter().map(|(_, definition)| definition.name.rust.as_str()).collect();
+        let declared =
+            contract.types.iter().map(|(_, definition)| definition.name.rust.as_str()).collect();
         Self::new(contract, "", Rc::new(declared))
     }
 
@@ -48,7 +53,8 @@ impl<'a> Scope<'a> {
         Self::new(contract, "types::", Rc::new(declared))
     }
 
-    /// The scope of another file that sees the same names. Collecting them again for each file would take quadratic time.
+    /// The scope of another file that sees the same names. Collecting them again for each file
+    /// would take quadratic time.
     pub(crate) fn for_another_file(&self) -> Self {
         let scope = Self::new(self.contract, self.prefix, Rc::clone(&self.declared));
         Self { interface: self.interface, sides: self.sides, ..scope }
@@ -71,7 +77,8 @@ impl<'a> Scope<'a> {
         Self { interface, ..self }
     }
 
-    /// Imports a name of another crate and returns it, or returns its path if the file declares that name itself.
+    /// Imports a name of another crate and returns it, or returns its path if the file declares
+    /// that name itself.
     pub(crate) fn import(&mut self, path: &str) -> String {
         match path.rsplit_once("::") {
             Some((module, name)) if !self.declared.contains(name) => {
@@ -82,15 +89,16 @@ impl<'a> Scope<'a> {
         }
     }
 
-    /// A name that only decoding needs. Outside of the module `types` it is written with its path, since an import would be
-    /// unused in a crate whose features leave out the side that decodes.
+    /// A name that only decoding needs. Outside of the module `types` it is written with its path,
+    /// since an import would be unused in a crate whose features leave out the side that decodes.
     pub(crate) fn decoding_name(&mut self, path: &str) -> String {
         if self.prefix.is_empty() { self.import(path) } else { path.to_owned() }
     }
 
     /// A name of the prelude, or its path if the contract has a type of that name.
     pub(crate) fn prelude(&self, name: &str) -> String {
-        let known = PRELUDE.iter().find(|(known, _)| *known == name && self.declared.contains(name));
+        let known =
+            PRELUDE.iter().find(|(known, _)| *known == name && self.declared.contains(name));
         known.map_or(name, |(_, path)| path).to_owned()
     }
 
@@ -122,7 +130,8 @@ impl<'a> Scope<'a> {
         self.uses.add(path, name);
     }
 
-    /// Names the patterns that follow after the type, problem or operation that is about to be declared.
+    /// Names the patterns that follow after the type, problem or operation that is about to be
+    /// declared.
     pub(crate) fn name_patterns_after(&mut self, owner: &str) {
         self.patterns.begin(owner);
     }
@@ -195,8 +204,9 @@ impl<'a> Scope<'a> {
 
     /// Returns true if a map is an object without any schema. Such an object is kept as JSON text.
     pub(crate) fn is_free_form(&self, map: &Map) -> bool {
-        let any =
-            map.min_members.is_none() && map.max_members.is_none() && map.keys.as_ref().is_none_or(Text::is_plain);
+        let any = map.min_members.is_none()
+            && map.max_members.is_none()
+            && map.keys.as_ref().is_none_or(Text::is_plain);
         any && matches!(self.resolved(&map.values), Type::Json)
     }
 
@@ -227,7 +237,8 @@ impl<'a> Scope<'a> {
         }
     }
 
-    /// Returns the text of the file: documentation, imports, items, and the patterns that the items refer to.
+    /// Returns the text of the file: documentation, imports, items, and the patterns that the items
+    /// refer to.
     pub(crate) fn file_text(mut self, docs: &Paragraphs, body: Sheet) -> String {
         let patterns = self.print_patterns();
         let mut sheet = Sheet::default();
@@ -239,7 +250,8 @@ impl<'a> Scope<'a> {
     }
 
     fn print_patterns(&mut self) -> Sheet {
-        const MAYBE_UNUSED: &str = "#[allow(unused, reason = \"only the side that decodes uses it\")]";
+        const MAYBE_UNUSED: &str =
+            "#[allow(unused, reason = \"only the side that decodes uses it\")]";
         let mut sheet = Sheet::default();
         if !self.patterns.is_empty() {
             let ty = self.decoding_name("counterpart::Pattern");

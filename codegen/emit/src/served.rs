@@ -15,7 +15,8 @@ pub(crate) fn served(contract: &Contract) -> Cow<'_, Contract> {
     let mut services: Vec<(ServiceId, Service)> = (0..).map(ServiceId).zip(seen.services).collect();
     services.retain(|(id, _)| seen.operations.iter().any(|operation| operation.service == *id));
     for operation in &mut seen.operations {
-        let place = (0..).map(ServiceId).zip(&services).find(|(_, (old, _))| *old == operation.service);
+        let place =
+            (0..).map(ServiceId).zip(&services).find(|(_, (old, _))| *old == operation.service);
         operation.service = place.map_or(operation.service, |(new, _)| new);
     }
     seen.services = services.into_iter().map(|(_, service)| service).collect();

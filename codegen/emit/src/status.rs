@@ -14,7 +14,9 @@ pub(crate) fn literal(status: Status) -> String {
 /// `201 Created`, `4XX` or `default`
 pub(crate) fn sentence(status: Status) -> String {
     match status {
-        Status::Exact(number) => phrase(number).map_or(number.to_string(), |phrase| format!("{number} {phrase}")),
+        Status::Exact(number) => {
+            phrase(number).map_or(number.to_string(), |phrase| format!("{number} {phrase}"))
+        }
         Status::Range(hundreds) => format!("{hundreds}XX"),
         Status::Default => "default".to_owned(),
     }

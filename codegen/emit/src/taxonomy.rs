@@ -15,7 +15,11 @@ pub(crate) fn taxonomy_file(contract: &Contract, header: &str) -> File {
     let all_served = contract.operations.iter().all(Operation::is_served);
     let mut sheet = Sheet::default();
     sheet.file_docs(&Paragraphs::sentence(lead).and_line(header));
-    sheet.docs(&if all_served { docs } else { docs.and("Operations that only clients have are not included.") });
+    sheet.docs(&if all_served {
+        docs
+    } else {
+        docs.and("Operations that only clients have are not included.")
+    });
     let served = contract.operations.iter().filter(|operation| operation.is_served());
     let rows: Vec<String> = served
         .flat_map(|operation| {

@@ -26,8 +26,11 @@ fn versions() {
 #[test]
 fn nothing_asks_for_a_version_before_the_first_one_is_published() {
     let files = crate::emit(&bundles(), &Options { evolution: None, ..options() });
-    let asks = |text: &str| ["version::", "type Implements", "mod version"].iter().any(|words| text.contains(words));
-    let asking: Vec<&str> = files.iter().filter(|file| asks(&file.text)).map(|file| file.path.as_str()).collect();
+    let asks = |text: &str| {
+        ["version::", "type Implements", "mod version"].iter().any(|words| text.contains(words))
+    };
+    let asking: Vec<&str> =
+        files.iter().filter(|file| asks(&file.text)).map(|file| file.path.as_str()).collect();
     assert_eq!(asking, [""; 0]);
 }
 
@@ -60,7 +63,11 @@ fn generating_twice_gives_equal_files() {
 fn operations_that_only_clients_have() {
     let shown = ["src/client/links.rs", "src/server.rs", "src/surface.rs", "src/taxonomy.rs"];
     let files = crate::emit(&alike(), &options());
-    let files: String = files.into_iter().filter(|file| shown.contains(&file.path.as_str())).map(|f| f.text).collect();
+    let files: String = files
+        .into_iter()
+        .filter(|file| shown.contains(&file.path.as_str()))
+        .map(|f| f.text)
+        .collect();
     insta::assert_snapshot!(files + &crate::page(&alike()));
 }
 
@@ -77,9 +84,12 @@ fn a_crate_without_a_client_has_no_operations_that_only_clients_have() {
 fn the_page_shows_pass_through_operations() {
     let mut contract = bundles();
     let (rest, methods) = ("path".to_owned(), counterpart_model::PassedMethods::Any);
-    contract.operations[0].policy.pass_through = Some(counterpart_model::PassThrough { rest, methods });
+    contract.operations[0].policy.pass_through =
+        Some(counterpart_model::PassThrough { rest, methods });
     let page = crate::page(&contract);
-    let rows: Vec<_> =
-        page.lines().filter(|row| row.contains("(pass-through; `path` is the rest of the path)")).collect();
+    let rows: Vec<_> = page
+        .lines()
+        .filter(|row| row.contains("(pass-through; `path` is the rest of the path)"))
+        .collect();
     assert!(matches!(*rows, [row] if row.starts_with("| any |")), "{page}");
 }

@@ -1,8 +1,10 @@
-//! Versions in generated code: the module `version`, and the check that generated code and runtime fit.
+//! Versions in generated code: the module `version`, and the check that generated code and runtime
+//! fit.
 //!
-//! A trait implementation and a caller each name the version of the contract that they were written for. The name is a
-//! type, and the module's traits are implemented for every version that still fits. When the contract changes, naming
-//! the old version is a compiler error that lists the changes.
+//! A trait implementation and a caller each name the version of the contract that they were written
+//! for. The name is a type, and the module's traits are implemented for every version that still
+//! fits. When the contract changes, naming the old version is a compiler error that lists the
+//! changes.
 
 use counterpart_model::Version;
 
@@ -34,13 +36,16 @@ pub(crate) fn print_versions(contract: &Versioned<'_>, evolution: &Evolution, sh
     sheet.line("pub trait Version {}");
     sheet.close("}");
     let current = (contract.version.text.as_str(), contract.version.rust.as_str());
-    let earlier = evolution.versions.iter().map(|version| (version.text.as_str(), version.rust.as_str()));
+    let earlier =
+        evolution.versions.iter().map(|version| (version.text.as_str(), version.rust.as_str()));
     for (text, rust) in earlier.filter(|(_, rust)| *rust != current.1).chain([current]) {
         print_version(text, rust, sheet);
     }
     let clients = Bound {
         name: "Current",
-        docs: "Versions that a client may be written for: no later change of the contract can break it.".to_owned(),
+        docs: "Versions that a client may be written for: no later change of the contract can \
+               break it."
+            .to_owned(),
         subject: "this client",
         acceptance: &evolution.clients,
     };
@@ -50,7 +55,8 @@ pub(crate) fn print_versions(contract: &Versioned<'_>, evolution: &Evolution, sh
         let bound = Bound {
             name,
             docs: format!(
-                "Versions that handlers of `{name}` may be written for: none of its operations has changed since."
+                "Versions that handlers of `{name}` may be written for: none of its operations \
+                 has changed since."
             ),
             subject: "this implementation",
             acceptance: evolution.services.get(index).unwrap_or(&unchanged),
@@ -71,11 +77,18 @@ fn print_version(text: &str, rust: &str, sheet: &mut Sheet) {
 fn print_bound(bound: &Bound<'_>, contract: &Versioned<'_>, sheet: &mut Sheet) {
     let current = &contract.version.rust;
     let (name, text) = (without_braces(contract.name), without_braces(&contract.version.text));
-    let message = format!("contract `{name}` is now {text}, but {} is written for `{{Self}}`", bound.subject);
-    let advice = if bound.acceptance.notes.is_empty() { "" } else { "review the changes below, then " };
-    let notes = bound.acceptance.notes.iter().map(|note| format!("note = {}", string(&without_braces(note))));
+    let message =
+        format!("contract `{name}` is now {text}, but {} is written for `{{Self}}`", bound.subject);
+    let advice =
+        if bound.acceptance.notes.is_empty() { "" } else { "review the changes below, then " };
+    let notes = bound
+        .acceptance
+        .notes
+        .iter()
+        .map(|note| format!("note = {}", string(&without_braces(note))));
     let label = format!("label = {}", string(&format!("{advice}write `{current}`")));
-    let lines: Vec<String> = [format!("message = {}", string(&message)), label].into_iter().chain(notes).collect();
+    let lines: Vec<String> =
+        [format!("message = {}", string(&message)), label].into_iter().chain(notes).collect();
     sheet.blank();
     sheet.docs(&Paragraphs::sentence(&bound.docs));
     sheet.open("#[diagnostic::on_unimplemented(");
@@ -97,17 +110,21 @@ fn without_braces(text: &str) -> String {
     text.replace(['{', '}'], "")
 }
 
-/// The line that fails to compile with an incompatible version of the crate `runtime`, and says how to fix it.
+/// The line that fails to compile with an incompatible version of the crate `runtime`, and says how
+/// to fix it.
 pub(crate) fn runtime_check(runtime: &str, options: &Options) -> String {
     let fix = match options.layout {
         Layout::Crate(_) => format!("run `{}` again", options.command),
-        Layout::Modules => format!("depend on the same version of `{runtime}` and `counterpart-build`"),
+        Layout::Modules => {
+            format!("depend on the same version of `{runtime}` and `counterpart-build`")
+        }
     };
     let path = runtime.replace('-', "_");
     format!("{path}::generated_for!({}, {});", string(compatible_version()), string(&fix))
 }
 
-/// The part of this crate's version that a compatible runtime shares: `0.1` of `0.1.3`, and `1` of `1.2.0`.
+/// The part of this crate's version that a compatible runtime shares: `0.1` of `0.1.3`, and `1` of
+/// `1.2.0`.
 fn compatible_version() -> &'static str {
     let version = env!("CARGO_PKG_VERSION");
     let parts = if version.starts_with("0.") { 2 } else { 1 };

@@ -1,7 +1,8 @@
 //! The module `webhooks`: a sender for the owner of the API, and a receiver for its callers.
 //!
-//! Webhooks are a contract of their own with the sides exchanged, so the emitters of operations and servers print them.
-//! They find `types` and `problem` in their parent module, which imports those of the crate.
+//! Webhooks are a contract of their own with the sides exchanged, so the emitters of operations and
+//! servers print them. They find `types` and `problem` in their parent module, which imports those
+//! of the crate.
 
 use std::collections::BTreeSet;
 
@@ -16,7 +17,8 @@ use crate::scope::Scope;
 use crate::server::{self, ServerModule};
 use crate::{operations, surface};
 
-/// `webhooks.rs` and the files below it. `api` has the modules of the contract's operations, and `siblings` its files.
+/// `webhooks.rs` and the files below it. `api` has the modules of the contract's operations, and
+/// `siblings` its files.
 pub(crate) fn webhook_files(api: &Modules<'_>, options: &Options, siblings: &[File]) -> Vec<File> {
     if api.contract.webhooks.operations.is_empty() {
         return Vec::new();
@@ -30,7 +32,9 @@ pub(crate) fn webhook_files(api: &Modules<'_>, options: &Options, siblings: &[Fi
     if options.sides.client() {
         let module = ServerModule {
             name: "receiver",
-            lead: "Receiver of webhooks and callbacks: traits to implement, and a router that calls them.".to_owned(),
+            lead: "Receiver of webhooks and callbacks: traits to implement, and a router that \
+                   calls them."
+                .to_owned(),
             next_to: options.sides.server().then_some(api),
             leniency: leniency(api, options.enums),
         };
@@ -56,13 +60,18 @@ fn leniency(api: &Modules<'_>, enums: Enums) -> &'static str {
 fn as_contract(api: &Contract) -> Contract {
     let mut contract = api.clone();
     let Webhooks { services, mut operations } = std::mem::take(&mut contract.webhooks);
-    let alternatives = operations.iter_mut().flat_map(|operation| &mut operation.security.alternatives);
+    let alternatives =
+        operations.iter_mut().flat_map(|operation| &mut operation.security.alternatives);
     let mut used: Vec<SchemeId> = Vec::new();
     for (id, _) in alternatives.flat_map(|alternative| &mut alternative.schemes) {
         if !used.contains(id) {
             used.push(*id);
         }
-        *id = (0..).map(SchemeId).zip(&used).find(|(_, old)| **old == *id).map_or(*id, |(new, _)| new);
+        *id = (0..)
+            .map(SchemeId)
+            .zip(&used)
+            .find(|(_, old)| **old == *id)
+            .map_or(*id, |(new, _)| new);
     }
     let schemes = used.iter().filter_map(|id| api.schemes.get(id.0 as usize)).cloned().collect();
     Contract { services, operations, schemes, outside: Vec::new(), ..contract }
@@ -79,7 +88,9 @@ fn root_file(api: &Modules<'_>, options: &Options, siblings: &[File]) -> File {
         ("server", options.sides.server(), "pub mod sender;"),
         ("client", options.sides.client(), "mod surface;"),
     ];
-    for (feature, _, declaration) in modules.into_iter().filter(|(_, is_generated, _)| *is_generated) {
+    for (feature, _, declaration) in
+        modules.into_iter().filter(|(_, is_generated, _)| *is_generated)
+    {
         if matches!(options.layout, Layout::Crate(_)) {
             sheet.line(format!("#[cfg(feature = \"{feature}\")]"));
         }
@@ -98,8 +109,10 @@ fn root_file(api: &Modules<'_>, options: &Options, siblings: &[File]) -> File {
 fn sender_file(modules: &Modules<'_>) -> File {
     let contract = modules.contract;
     let names = contract.operations.iter().map(|operation| &operation.names);
-    let declared = names.flat_map(|names| [&names.request, &names.response, &names.error]).map(String::as_str);
-    let mut scope = Scope::beside_types(contract, declared.collect::<BTreeSet<_>>()).with_interface(modules.interface);
+    let declared =
+        names.flat_map(|names| [&names.request, &names.response, &names.error]).map(String::as_str);
+    let mut scope = Scope::beside_types(contract, declared.collect::<BTreeSet<_>>())
+        .with_interface(modules.interface);
     scope.glob("super::operations");
     let subscriber = scope.import("counterpart::webhooks::Subscriber");
     let mut sheet = Sheet::default();
@@ -108,7 +121,9 @@ fn sender_file(modules: &Modules<'_>) -> File {
     sheet.line("pub struct Sender(counterpart::client::Client);");
     sheet.blank();
     sheet.open("impl Sender {");
-    sheet.docs(&Paragraphs::sentence("Creates a sender for the URL of `subscriber`, which also signs the requests."));
+    sheet.docs(&Paragraphs::sentence(
+        "Creates a sender for the URL of `subscriber`, which also signs the requests.",
+    ));
     sheet.open(format!("pub fn new(subscriber: {subscriber}) -> Self {{"));
     sheet.line("Self(counterpart::client::Client::new(subscriber))");
     sheet.close("}");
@@ -121,12 +136,15 @@ fn sender_file(modules: &Modules<'_>) -> File {
 
 fn print_method(webhook: &Operation, scope: &mut Scope<'_>, sheet: &mut Sheet) {
     let names = &webhook.names;
-    let (method, request, response, error) = (&names.method, &names.request, &names.response, &names.error);
+    let (method, request, response, error) =
+        (&names.method, &names.request, &names.response, &names.error);
     let future = scope.import("counterpart::client::CallFuture");
     let docs = Paragraphs::of(&webhook.docs);
     sheet.blank();
     sheet.docs(&if webhook.deprecated { docs.and("Deprecated.") } else { docs });
-    sheet.open(format!("pub fn {method}(&self, request: &{request}) -> {future}<'_, {response}, {error}> {{"));
+    sheet.open(format!(
+        "pub fn {method}(&self, request: &{request}) -> {future}<'_, {response}, {error}> {{"
+    ));
     sheet.line("self.0.call(request)");
     sheet.close("}");
 }

@@ -3,7 +3,8 @@
 /// Whether a string is base64 in its canonical form: padded, and with unused bits set to zero.
 pub fn is_base64(text: &str) -> bool {
     let digits = text.trim_end_matches('=');
-    // The last digit before padding encodes four or two bits of data; its other bits have to be zero.
+    // The last digit before padding encodes four or two bits of data; its other bits have to be
+    // zero.
     let last = match text.len() - digits.len() {
         0 => "",
         1 => "AEIMQUYcgkosw048",
@@ -21,7 +22,8 @@ mod tests {
     #[test]
     fn base64() {
         let valid = ["", "YQ==", "YWI=", "YWJj", "YW+/"];
-        let invalid = ["YQ", "YQ=", "YR==", "YWJ=", "====", "Y===", "YW-_", "YQ==YQ==", "Y Q=", "é==="];
+        let invalid =
+            ["YQ", "YQ=", "YR==", "YWJ=", "====", "Y===", "YW-_", "YQ==YQ==", "Y Q=", "é==="];
         crate::check(super::is_base64, &valid, &invalid);
     }
 }

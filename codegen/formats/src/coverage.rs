@@ -1,8 +1,8 @@
 //! The records of errors that servers write during tests, and that `counterpart coverage` reads.
 //!
 //! They are in this crate because it is the only one that both runtimes and the generator share.
-//! Each process appends to a file of its own. It writes a record before the response is sent, so a server that is killed
-//! loses none.
+//! Each process appends to a file of its own. It writes a record before the response is sent, so a
+//! server that is killed loses none.
 
 use std::collections::BTreeSet;
 use std::fs::File;
@@ -24,11 +24,13 @@ static RECORDER: LazyLock<Option<Mutex<Recorder>>> = LazyLock::new(|| {
 /// An error that a server has sent.
 #[derive(Debug, Clone, PartialEq, Eq, PartialOrd, Ord)]
 pub struct Record {
-    /// The name of an OpenAPI contract. It is empty for gRPC, where the operation includes the name of its service.
+    /// The name of an OpenAPI contract. It is empty for gRPC, where the operation includes the name
+    /// of its service.
     pub contract: String,
     /// The id of the operation, or `shop.v1.Orders/Place`.
     pub operation: String,
-    /// The status with the code, if there is one, as in `409 out_of_stock`. For gRPC, the name of the error.
+    /// The status with the code, if there is one, as in `409 out_of_stock`. For gRPC, the name of
+    /// the error.
     pub error: String,
     /// The type of the server. Its type arguments begin with the handlers of each service.
     pub server: String,
@@ -41,14 +43,15 @@ impl Record {
     pub fn parse_all(text: &str) -> impl Iterator<Item = Self> {
         text.split_inclusive('\n').filter_map(|line| {
             let fields: Vec<String> = line.strip_suffix('\n')?.split('\t').map(unescape).collect();
-            let [contract, operation, error, server, test_crate] = <[String; 5]>::try_from(fields).ok()?;
+            let [contract, operation, error, server, test_crate] =
+                <[String; 5]>::try_from(fields).ok()?;
             Some(Self { contract, operation, error, server, test_crate })
         })
     }
 }
 
-/// Returns true if this process records errors. Without debug assertions it is the constant `false`, so the compiler
-/// removes the code that it guards.
+/// Returns true if this process records errors. Without debug assertions it is the constant
+/// `false`, so the compiler removes the code that it guards.
 #[inline]
 pub fn is_recording() -> bool {
     cfg!(debug_assertions) && RECORDER.is_some()
@@ -60,7 +63,8 @@ pub fn server_type<T>(_server: &T) -> &'static str {
     if cfg!(debug_assertions) { std::any::type_name::<T>() } else { "" }
 }
 
-/// Records an error, unless this process has already done so. The arguments are the fields of [`Record`].
+/// Records an error, unless this process has already done so. The arguments are the fields of
+/// [`Record`].
 pub fn record(contract: &str, operation: &str, error: &str, server: &str) {
     let Some(recorder) = &*RECORDER else { return };
     let mut recorder = recorder.lock().unwrap_or_else(PoisonError::into_inner);
@@ -90,13 +94,19 @@ impl Recorder {
 
 fn test_crate() -> Option<String> {
     let program = std::env::current_exe().ok()?;
-    let tests = std::fs::read_dir(Path::new(&std::env::var_os("CARGO_MANIFEST_DIR")?).join("tests")).ok()?;
+    let tests =
+        std::fs::read_dir(Path::new(&std::env::var_os("CARGO_MANIFEST_DIR")?).join("tests"))
+            .ok()?;
     let package = std::env::var("CARGO_PKG_NAME").unwrap_or_default();
     find_test_crate(&program, &package, tests.flatten().map(|test| test.path()))
 }
 
 /// Cargo compiles `tests/my-calls.rs` and `tests/my-calls/main.rs` to the program `my_calls-HASH`.
-fn find_test_crate(program: &Path, package: &str, tests: impl Iterator<Item = PathBuf>) -> Option<String> {
+fn find_test_crate(
+    program: &Path,
+    package: &str,
+    tests: impl Iterator<Item = PathBuf>,
+) -> Option<String> {
     let (name, _hash) = program.file_stem()?.to_str()?.rsplit_once('-')?;
     // The types of a test with the name of its package have the same paths as the real handlers.
     if name == package.replace('-', "_") {
@@ -111,7 +121,10 @@ fn report_failure(error: &io::Error) {
 }
 
 fn line(fields: [&str; 5]) -> String {
-    fields.map(|field| field.replace('%', "%25").replace('\t', "%09").replace('\n', "%0A")).join("\t") + "\n"
+    fields
+        .map(|field| field.replace('%', "%25").replace('\t', "%09").replace('\n', "%0A"))
+        .join("\t")
+        + "\n"
 }
 
 fn unescape(field: &str) -> String {

@@ -1,6 +1,7 @@
 //! `date-time`, `date` and `time`: RFC 3339.
 //!
-//! Also the arithmetic of the proleptic Gregorian calendar, for types that convert to and from seconds since 1970.
+//! Also the arithmetic of the proleptic Gregorian calendar, for types that convert to and from
+//! seconds since 1970.
 
 /// Whether a string is a date and a time with an offset, such as `2026-02-28T12:30:00Z`.
 pub fn is_date_time(text: &str) -> bool {
@@ -33,13 +34,18 @@ pub fn parse_date(bytes: &[u8]) -> Option<(u32, u32, u32)> {
     let [tens, ones, rest @ ..] = *<&[u8; 10]>::try_from(bytes).ok()?;
     let [year_of_century, month, day] = three_numbers(rest, b'-')?;
     let year = number(tens, ones)? * 100 + year_of_century;
-    let is_valid = (1..=12).contains(&month) && day >= 1 && (day <= 28 || day <= days_in_month(year, month));
+    let is_valid =
+        (1..=12).contains(&month) && day >= 1 && (day <= 28 || day <= days_in_month(year, month));
     is_valid.then_some((year, month, day))
 }
 
 fn days_in_month(year: u32, month: u32) -> u32 {
     match month {
-        2 => 28 + u32::from(year.is_multiple_of(4) && (!year.is_multiple_of(100) || year.is_multiple_of(400))),
+        2 => {
+            28 + u32::from(
+                year.is_multiple_of(4) && (!year.is_multiple_of(100) || year.is_multiple_of(400)),
+            )
+        }
         4 | 6 | 9 | 11 => 30,
         _ => 31,
     }
@@ -89,8 +95,9 @@ fn parse_offset(bytes: &[u8]) -> Option<i64> {
 /// Parses eight bytes of the form `12:30:00`, with this separator.
 #[inline]
 fn three_numbers(bytes: [u8; 8], separator: u8) -> Option<[u32; 3]> {
-    // All bytes are checked at once. Digits become 0 to 9 and separators 0; adding the limits carries anything greater into
-    // the highest bit of its byte. This saves a quarter of the instructions for a timestamp.
+    // All bytes are checked at once. Digits become 0 to 9 and separators 0; adding the limits
+    // carries anything greater into the highest bit of its byte. This saves a quarter of the
+    // instructions for a timestamp.
     const LIMITS: u64 = u64::from_le_bytes([0x76, 0x76, 0x7F, 0x76, 0x76, 0x7F, 0x76, 0x76]);
     let zero = u64::from_le_bytes([b'0', b'0', separator, b'0', b'0', separator, b'0', b'0']);
     let digits = u64::from_le_bytes(bytes) ^ zero;
@@ -107,13 +114,17 @@ fn number(tens: u8, ones: u8) -> Option<u32> {
     Some(char::from(tens).to_digit(10)? * 10 + char::from(ones).to_digit(10)?)
 }
 
-/// Converts a date into days since 1970. Years start in March here, so that leap days are at their end.
+/// Converts a date into days since 1970. Years start in March here, so that leap days are at their
+/// end.
 #[inline]
 pub fn days_since_1970(year: u32, month: u32, day: u32) -> i64 {
-    // One cycle of 400 years is added, so that the year is never negative, and unsigned divisions suffice.
+    // One cycle of 400 years is added, so that the year is never negative, and unsigned divisions
+    // suffice.
     let year = u64::from(year) + 400 - u64::from(month <= 2);
     let day_of_year = u64::from((153 * ((month + 9) % 12) + 2) / 5 + day - 1);
-    (year * 365 + year / 4 - year / 100 + year / 400 + day_of_year).cast_signed() - 146_097 - 719_468
+    (year * 365 + year / 4 - year / 100 + year / 400 + day_of_year).cast_signed()
+        - 146_097
+        - 719_468
 }
 
 /// Converts days since 1970 into year, month and day.
@@ -158,25 +169,48 @@ mod tests {
 
     #[test]
     fn date() {
-        let invalid =
-            ["", "2026-02-29", "1900-02-29", "2026-13-01", "2026-2-8", "2026-00-01", "２026-02-28", "2026/02/28"];
+        let invalid = [
+            "",
+            "2026-02-29",
+            "1900-02-29",
+            "2026-13-01",
+            "2026-2-8",
+            "2026-00-01",
+            "２026-02-28",
+            "2026/02/28",
+        ];
         check(is_date, &["2026-02-28", "2024-02-29", "2000-02-29", "0000-01-01"], &invalid);
     }
 
     #[test]
     fn time() {
         let valid = ["12:30:00Z", "12:30:00.0z", "23:59:60Z", "00:59:60+01:00"];
-        let invalid = ["", "12:30Z", "12:30:00.", "12:00:60Z", "12:30:00+01:60", "12:30:00+0100", "12-30-00Z"];
+        let invalid = [
+            "",
+            "12:30Z",
+            "12:30:00.",
+            "12:00:60Z",
+            "12:30:00+01:60",
+            "12:30:00+0100",
+            "12-30-00Z",
+        ];
         check(is_time, &valid, &invalid);
     }
 
     #[test]
     fn only_digits_and_separators_form_three_numbers() {
-        for (position, byte) in (0..8).flat_map(|position| (0..=u8::MAX).map(move |byte| (position, byte))) {
+        for (position, byte) in
+            (0..8).flat_map(|position| (0..=u8::MAX).map(move |byte| (position, byte)))
+        {
             for mut bytes in [*b"00:00:00", *b"99:99:99", *b"12:34:56"] {
                 bytes[position] = byte;
-                let numbers =
-                    || Some([number(bytes[0], bytes[1])?, number(bytes[3], bytes[4])?, number(bytes[6], bytes[7])?]);
+                let numbers = || {
+                    Some([
+                        number(bytes[0], bytes[1])?,
+                        number(bytes[3], bytes[4])?,
+                        number(bytes[6], bytes[7])?,
+                    ])
+                };
                 let expected = numbers().filter(|_| bytes[2] == b':' && bytes[5] == b':');
                 assert_eq!(three_numbers(bytes, b':'), expected, "{bytes:?}");
             }

@@ -13,7 +13,8 @@
 use std::cmp::Ordering;
 use std::hash::{Hash, Hasher};
 
-/// A number as `±0.d₁d₂d₃... × 10^exponent`, where the first and the last digit are not 0. Zero has no digits.
+/// A number as `±0.d₁d₂d₃... × 10^exponent`, where the first and the last digit are not 0. Zero has
+/// no digits.
 #[derive(Debug, Clone, PartialEq, Eq)]
 pub struct Decimal {
     negative: bool,
@@ -22,14 +23,16 @@ pub struct Decimal {
 }
 
 impl Decimal {
-    /// Parses a valid JSON number. The result for any other text has no meaning; see [`Self::try_parse`].
+    /// Parses a valid JSON number. The result for any other text has no meaning; see
+    /// [`Self::try_parse`].
     pub fn parse(text: &str) -> Self {
         let (negative, text) = text.strip_prefix('-').map_or((false, text), |rest| (true, rest));
         let (mantissa, exponent) = text.split_once(['e', 'E']).unwrap_or((text, "0"));
         let (whole, fraction) = mantissa.split_once('.').unwrap_or((mantissa, ""));
         let all = whole.bytes().chain(fraction.bytes());
         let zeros = all.clone().take_while(|digit| *digit == b'0').count();
-        let mut digits: Vec<u8> = all.skip(zeros).map(|digit| digit.wrapping_sub(b'0').min(9)).collect();
+        let mut digits: Vec<u8> =
+            all.skip(zeros).map(|digit| digit.wrapping_sub(b'0').min(9)).collect();
         while digits.last() == Some(&0) {
             digits.pop();
         }
@@ -43,7 +46,8 @@ impl Decimal {
 
     /// Parses a text if it is a JSON number. Zeros in front are allowed.
     pub fn try_parse(text: &str) -> Option<Self> {
-        let is_digits = |part: &str| !part.is_empty() && part.bytes().all(|byte| byte.is_ascii_digit());
+        let is_digits =
+            |part: &str| !part.is_empty() && part.bytes().all(|byte| byte.is_ascii_digit());
         let unsigned = text.strip_prefix('-').unwrap_or(text);
         let (mantissa, exponent) = unsigned.split_once(['e', 'E']).unwrap_or((unsigned, "0"));
         let (whole, fraction) = mantissa.split_once('.').unwrap_or((mantissa, "0"));
@@ -51,12 +55,14 @@ impl Decimal {
         [whole, fraction, exponent].into_iter().all(is_digits).then(|| Self::parse(text))
     }
 
-    /// The shortest decimal number that is read as this `f64`, which is how JSON writes it. `None` unless it is finite.
+    /// The shortest decimal number that is read as this `f64`, which is how JSON writes it. `None`
+    /// unless it is finite.
     pub fn from_f64(number: f64) -> Option<Self> {
         number.is_finite().then(|| Self::parse(&format!("{number:e}")))
     }
 
-    /// The number without an exponent, and without zeros at the end of a fraction. The caller limits the exponent.
+    /// The number without an exponent, and without zeros at the end of a fraction. The caller
+    /// limits the exponent.
     pub fn to_plain(&self) -> String {
         let digits: String = self.digits.iter().map(|digit| char::from(b'0' + digit)).collect();
         let zeros = |count: i64| "0".repeat(usize::try_from(count).unwrap_or_default());
@@ -102,13 +108,17 @@ impl Decimal {
             return self.digits.is_empty();
         }
         // the digits never end in 0, so a number with a smaller exponent cannot be a multiple
-        let shift = self.exponent.saturating_sub(self.len()).saturating_sub(of.exponent.saturating_sub(of.len()));
+        let shift = self
+            .exponent
+            .saturating_sub(self.len())
+            .saturating_sub(of.exponent.saturating_sub(of.len()));
         let Ok(shift) = u64::try_from(shift) else { return false };
         if of.digits.len() > SHORT {
             return divides_long(&of.digits, &self.digits, shift);
         }
         let modulus = of.digits.iter().fold(0, |value, digit| value * 10 + u128::from(*digit));
-        let rest = self.digits.iter().fold(0, |rest, digit| (rest * 10 + u128::from(*digit)) % modulus);
+        let rest =
+            self.digits.iter().fold(0, |rest, digit| (rest * 10 + u128::from(*digit)) % modulus);
         (rest * power_of_ten(shift, modulus)).is_multiple_of(modulus)
     }
 }
@@ -177,7 +187,8 @@ impl Ord for Decimal {
             (false, true) => -1,
             (false, false) => 1,
         };
-        let size = || self.exponent.cmp(&other.exponent).then_with(|| self.digits.cmp(&other.digits));
+        let size =
+            || self.exponent.cmp(&other.exponent).then_with(|| self.digits.cmp(&other.digits));
         sign(self).cmp(&sign(other)).then_with(|| match sign(self) {
             0 => Ordering::Equal,
             1 => size(),
@@ -203,12 +214,18 @@ mod tests {
 
     #[test]
     fn equal_by_value() {
-        for (left, right) in [("1", "1.0"), ("100", "1e2"), ("0", "-0.0e5"), ("0.01", "1E-2"), ("-1.50", "-15e-1")] {
+        for (left, right) in
+            [("1", "1.0"), ("100", "1e2"), ("0", "-0.0e5"), ("0.01", "1E-2"), ("-1.50", "-15e-1")]
+        {
             assert_eq!(decimal(left), decimal(right), "{left} {right}");
         }
         assert_ne!(decimal("9007199254740993"), decimal("9007199254740992"));
         assert!(decimal("1e99999999999999999999") > decimal("1e400"));
-        assert!(decimal("-2") < decimal("-1") && decimal("-1") < decimal("0") && decimal("0.5") < decimal("0.51"));
+        assert!(
+            decimal("-2") < decimal("-1")
+                && decimal("-1") < decimal("0")
+                && decimal("0.5") < decimal("0.51")
+        );
     }
 
     #[test]
@@ -224,7 +241,13 @@ mod tests {
 
     #[test]
     fn plain_notation() {
-        let cases = [("-0e3", "0"), ("1.50E+3", "1500"), ("-25e-3", "-0.025"), ("125e-1", "12.5"), ("7.0", "7")];
+        let cases = [
+            ("-0e3", "0"),
+            ("1.50E+3", "1500"),
+            ("-25e-3", "-0.025"),
+            ("125e-1", "12.5"),
+            ("7.0", "7"),
+        ];
         for (text, plain) in cases {
             assert_eq!(decimal(text).to_plain(), plain);
         }
@@ -232,7 +255,13 @@ mod tests {
 
     #[test]
     fn integers() {
-        let cases = [("1.0", Some(1)), ("12e1", Some(120)), ("-3", Some(-3)), ("0.5", None), ("1e40", None)];
+        let cases = [
+            ("1.0", Some(1)),
+            ("12e1", Some(120)),
+            ("-3", Some(-3)),
+            ("0.5", None),
+            ("1e40", None),
+        ];
         for (text, integer) in cases {
             assert_eq!(decimal(text).to_integer(), integer, "{text}");
         }

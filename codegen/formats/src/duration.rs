@@ -44,20 +44,27 @@ pub fn parse(text: &str) -> Option<Duration> {
 }
 
 impl Duration {
-    /// Adds numbers with their units. The first unit is any of the given ones; each further one is the next smaller one.
+    /// Adds numbers with their units. The first unit is any of the given ones; each further one is
+    /// the next smaller one.
     fn add(&mut self, text: &str, units: &[Unit]) -> Option<()> {
         let (mut rest, mut units) = (text, units.iter());
         while !rest.is_empty() {
-            let (number, after) = rest.split_at_checked(rest.bytes().take_while(u8::is_ascii_digit).count())?;
+            let (number, after) =
+                rest.split_at_checked(rest.bytes().take_while(u8::is_ascii_digit).count())?;
             let letter = after.chars().next().filter(|_| !number.is_empty())?;
-            let unit = if rest.len() == text.len() { units.find(|unit| unit.letter == letter) } else { units.next() };
+            let unit = if rest.len() == text.len() {
+                units.find(|unit| unit.letter == letter)
+            } else {
+                units.next()
+            };
             let unit = unit.filter(|unit| unit.letter == letter)?;
             let number: Option<u64> = number.parse().ok();
             let sum = |sum: Option<u64>, factor| match factor {
                 0 => sum,
                 factor => sum?.checked_add(number?.checked_mul(factor)?),
             };
-            (self.months, self.seconds) = (sum(self.months, unit.months), sum(self.seconds, unit.seconds));
+            (self.months, self.seconds) =
+                (sum(self.months, unit.months), sum(self.seconds, unit.seconds));
             rest = after.strip_prefix(letter)?;
         }
         Some(())
@@ -85,8 +92,8 @@ mod tests {
             "PT9999999999999999999H9999999999999999999M",
         ];
         let invalid = [
-            "", "P", "PT", "P1", "P1YT", "P1Y2D", "PT1H2S", "PT1M1H", "P2D1Y", "P1D1D", "P1W1D", "P1WT1H", "P1S", "1D",
-            "P১Y", "PT0.5S", "P-1D", "pt1s", "P1é",
+            "", "P", "PT", "P1", "P1YT", "P1Y2D", "PT1H2S", "PT1M1H", "P2D1Y", "P1D1D", "P1W1D",
+            "P1WT1H", "P1S", "1D", "P১Y", "PT0.5S", "P-1D", "pt1s", "P1é",
         ];
         crate::check(is_duration, &valid, &invalid);
     }

@@ -16,13 +16,16 @@ pub fn is_idn_email(text: &str) -> bool {
     is_usual(text) || is_any_form(text)
 }
 
-/// Accepts ASCII atoms before a host name, in one pass. For `a@example.com`, this takes 160 instructions instead of 730.
+/// Accepts ASCII atoms before a host name, in one pass. For `a@example.com`, this takes 160
+/// instructions instead of 730.
 fn is_usual(text: &str) -> bool {
     let mut rest = text.as_bytes();
     loop {
         match ATOM.split(rest) {
             ([_, ..], [b'.', next @ ..]) => rest = next,
-            ([_, ..], [b'@', domain @ ..]) => return text.get(text.len() - domain.len()..).is_some_and(is_hostname),
+            ([_, ..], [b'@', domain @ ..]) => {
+                return text.get(text.len() - domain.len()..).is_some_and(is_hostname);
+            }
             _ => return false,
         }
     }
@@ -40,7 +43,8 @@ fn is_local_part(text: &str) -> bool {
     text.split('.').all(|part| !part.is_empty() && part.chars().all(is_atom))
 }
 
-/// Whether a string can be between quotes: quotes and backslashes are escaped, and there are no control characters.
+/// Whether a string can be between quotes: quotes and backslashes are escaped, and there are no
+/// control characters.
 fn is_quoted(text: &str) -> bool {
     let mut rest = text.chars();
     while let Some(c) = rest.next() {
@@ -62,7 +66,8 @@ fn is_domain(text: &str) -> bool {
 mod tests {
     use crate::check;
 
-    const VALID: &[&str] = &["a@b", "a.b@c.example", "\"a b\"@c", "\"a\\\"b\"@c", "a@[1.2.3.4]", "a@[IPv6:::1]"];
+    const VALID: &[&str] =
+        &["a@b", "a.b@c.example", "\"a b\"@c", "\"a\\\"b\"@c", "a@[1.2.3.4]", "a@[IPv6:::1]"];
     const INVALID: &[&str] = &[
         "",
         "a",
@@ -87,7 +92,11 @@ mod tests {
     #[test]
     fn the_shortcut_accepts_exactly_the_addresses_of_ascii_atoms() {
         for text in crate::texts(&["a", "+", ".", "-", "@", " ", "é"], 6) {
-            assert_eq!(super::is_usual(&text), text.is_ascii() && super::is_any_form(&text), "{text}");
+            assert_eq!(
+                super::is_usual(&text),
+                text.is_ascii() && super::is_any_form(&text),
+                "{text}"
+            );
         }
     }
 

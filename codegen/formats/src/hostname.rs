@@ -4,7 +4,8 @@ use crate::byte_set::ByteSet;
 
 static LABEL: ByteSet = ByteSet::ALPHANUMERIC.with(b"-");
 
-/// Whether a string is a host name of ASCII labels. Labels such as `xn--4ca` are accepted without decoding them.
+/// Whether a string is a host name of ASCII labels. Labels such as `xn--4ca` are accepted without
+/// decoding them.
 pub fn is_hostname(text: &str) -> bool {
     let mut rest = after_label(text.as_bytes());
     while let Some([b'.', next @ ..]) = rest {
@@ -29,11 +30,19 @@ mod tests {
     #[test]
     fn one_pass_checks_each_label() {
         let is_label = |label: &str| {
-            let has_known_characters = label.bytes().all(|byte| byte.is_ascii_alphanumeric() || byte == b'-');
-            has_known_characters && !label.starts_with('-') && !label.ends_with('-') && (1..=63).contains(&label.len())
+            let has_known_characters =
+                label.bytes().all(|byte| byte.is_ascii_alphanumeric() || byte == b'-');
+            has_known_characters
+                && !label.starts_with('-')
+                && !label.ends_with('-')
+                && (1..=63).contains(&label.len())
         };
         for text in crate::texts(&["a", &"1".repeat(62), ".", "-", "é"], 6) {
-            assert_eq!(super::is_hostname(&text), text.len() <= 253 && text.split('.').all(is_label), "{text}");
+            assert_eq!(
+                super::is_hostname(&text),
+                text.len() <= 253 && text.split('.').all(is_label),
+                "{text}"
+            );
         }
     }
 

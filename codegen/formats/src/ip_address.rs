@@ -12,7 +12,8 @@ pub fn is_ipv6(text: &str) -> bool {
     text.parse::<Ipv6Addr>().is_ok()
 }
 
-/// Whether the host of a URL is `localhost` or a loopback address. An IPv6 address may have its brackets.
+/// Whether the host of a URL is `localhost` or a loopback address. An IPv6 address may have its
+/// brackets.
 ///
 /// Names below `localhost` do not count, since a resolver may look them up on the network.
 pub fn is_loopback(host: &str) -> bool {
@@ -39,7 +40,15 @@ mod tests {
         check(
             super::is_loopback,
             &["localhost", "127.0.0.1", "127.0.0.2", "::1", "[::1]"],
-            &["", "0.0.0.0", "[::]", "[::1", "a.localhost", "localhost.example.com", "127.0.0.1.example.com"],
+            &[
+                "",
+                "0.0.0.0",
+                "[::]",
+                "[::1",
+                "a.localhost",
+                "localhost.example.com",
+                "127.0.0.1.example.com",
+            ],
         );
     }
 }

@@ -16,7 +16,8 @@ pub fn is_json_pointer(text: &str) -> bool {
     text.is_empty() || text.starts_with('/') && has_valid_escapes()
 }
 
-/// Whether a string is a relative JSON pointer: a number of levels to go up, and then a JSON pointer or `#`.
+/// Whether a string is a relative JSON pointer: a number of levels to go up, and then a JSON
+/// pointer or `#`.
 pub fn is_relative_json_pointer(text: &str) -> bool {
     let digits = text.bytes().take_while(u8::is_ascii_digit).count();
     let Some((levels, rest)) = text.split_at_checked(digits) else { return false };
@@ -42,6 +43,10 @@ mod tests {
 
     #[test]
     fn relative_json_pointer() {
-        check(super::is_relative_json_pointer, &["0", "0#", "1/a~0b", "10"], &["", "/a", "01", "1/~", "1a", "-1"]);
+        check(
+            super::is_relative_json_pointer,
+            &["0", "0#", "1/a~0b", "10"],
+            &["", "/a", "01", "1/~", "1a", "-1"],
+        );
     }
 }

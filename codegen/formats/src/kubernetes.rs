@@ -1,4 +1,5 @@
-//! String formats and `multipleOf` with the meaning that Kubernetes gives them, which often is not that of OpenAPI.
+//! String formats and `multipleOf` with the meaning that Kubernetes gives them, which often is not
+//! that of OpenAPI.
 //!
 //! ```
 //! use counterpart_formats::{Format, kubernetes};
@@ -11,18 +12,26 @@ use std::net::{IpAddr, Ipv6Addr};
 
 use crate::date_time::is_date;
 
-/// Whether the API server may accept a text. It ignores hyphens in the name of a format, and formats that it does not know.
+/// Whether the API server may accept a text. It ignores hyphens in the name of a format, and
+/// formats that it does not know.
 pub fn allows(format: &str, text: &str) -> bool {
     match format.replace('-', "").as_str() {
         "duration" => is_go_duration(text) || has_number_with_unit(text),
         "date" => is_date(text),
-        "datetime" => text.split_once(['T', 't']).is_some_and(|(date, time)| is_date(date) && is_time(time)),
+        "datetime" => {
+            text.split_once(['T', 't']).is_some_and(|(date, time)| is_date(date) && is_time(time))
+        }
         "byte" => is_base64(text),
         // The target of a request: a URL with a scheme, or an absolute path.
         "uri" => text == "*" || text.starts_with('/') || has_scheme(text),
         // It can have a name and comments around the address.
-        "email" => text.as_bytes().windows(3).any(|part| matches!(part, [a, b'@', b] if *a != b'@' && *b != b'@')),
-        "hostname" => text.len() <= 255 && text.split('.').all(is_label) && address_bits(text).is_none(),
+        "email" => text
+            .as_bytes()
+            .windows(3)
+            .any(|part| matches!(part, [a, b'@', b] if *a != b'@' && *b != b'@')),
+        "hostname" => {
+            text.len() <= 255 && text.split('.').all(is_label) && address_bits(text).is_none()
+        }
         "ipv4" => text.contains('.') && address_bits(text).is_some(),
         "ipv6" => text.parse::<Ipv6Addr>().is_ok(),
         "cidr" => is_cidr(text),
@@ -32,7 +41,9 @@ pub fn allows(format: &str, text: &str) -> bool {
         "uuid4" => fits(text, "xxxxxxxx_xxxx_4xxx_vxxx_xxxxxxxxxxxx"),
         "uuid5" => fits(text, "xxxxxxxx_xxxx_5xxx_vxxx_xxxxxxxxxxxx"),
         "bsonobjectid" => is_hex(text, 24),
-        "hexcolor" => [3, 6].into_iter().any(|length| is_hex(text.strip_prefix('#').unwrap_or(text), length)),
+        "hexcolor" => {
+            [3, 6].into_iter().any(|length| is_hex(text.strip_prefix('#').unwrap_or(text), length))
+        }
         "ssn" => fits(&text.replace(' ', "-"), "ddd_dd_dddd"),
         "k8sshortname" => text.len() <= 63 && is_name(text),
         "k8slongname" => text.len() <= 253 && text.split('.').all(is_name),
@@ -42,7 +53,8 @@ pub fn allows(format: &str, text: &str) -> bool {
 
 /// Whether the API server may accept a number, given as JSON, for `multipleOf: factor`.
 ///
-/// It divides integers exactly, and other numbers with a tolerance, since 0.3 / 0.1 is not 3 in binary.
+/// It divides integers exactly, and other numbers with a tolerance, since 0.3 / 0.1 is not 3 in
+/// binary.
 pub fn is_multiple(number: &str, factor: f64) -> bool {
     const TOLERANCE: f64 = 1e-9;
     if factor <= 0.0 {
@@ -57,7 +69,8 @@ pub fn is_multiple(number: &str, factor: f64) -> bool {
 
 /// Whether a text has the form of a template.
 ///
-/// `d` is a decimal digit, `x` a hexadecimal one, `v` the variant of a UUID, and `_` an optional hyphen.
+/// `d` is a decimal digit, `x` a hexadecimal one, `v` the variant of a UUID, and `_` an optional
+/// hyphen.
 fn fits(text: &str, template: &str) -> bool {
     let rest = template.chars().try_fold(text, |rest, expected| match expected {
         'd' => rest.strip_prefix(|c: char| c.is_ascii_digit()),
@@ -89,51 +102,76 @@ fn is_go_duration(text: &str) -> bool {
 /// Any text that contains something like `3 days` or `1w`.
 fn has_number_with_unit(text: &str) -> bool {
     let is_unit = |word: &str| {
-        ["nano", "micro", "milli", "sec", "min", "hour", "day", "week"].iter().any(|start| word.starts_with(start))
-            || ["ns", "us", "µs", "μs", "ms", "s", "m", "h", "hr", "d", "w", "wk"].iter().any(|unit| {
-                word.strip_prefix(unit).is_some_and(|rest| !rest.starts_with(|c: char| c.is_ascii_lowercase()))
-            })
+        ["nano", "micro", "milli", "sec", "min", "hour", "day", "week"]
+            .iter()
+            .any(|start| word.starts_with(start))
+            || ["ns", "us", "µs", "μs", "ms", "s", "m", "h", "hr", "d", "w", "wk"].iter().any(
+                |unit| {
+                    word.strip_prefix(unit)
+                        .is_some_and(|rest| !rest.starts_with(|c: char| c.is_ascii_lowercase()))
+                },
+            )
     };
-    text.to_lowercase().split(|c: char| c.is_ascii_digit()).skip(1).map(str::trim_start).any(is_unit)
+    text.to_lowercase()
+        .split(|c: char| c.is_ascii_digit())
+        .skip(1)
+        .map(str::trim_start)
+        .any(is_unit)
 }
 
 fn is_time(text: &str) -> bool {
     let Some((clock, rest)) = text.split_at_checked(8) else { return false };
-    let is_clock = fits(clock, "dd:dd:dd") && clock.split(':').zip(["24", "60", "60"]).all(|(part, end)| part < end);
-    let is_zone = |zone: &str| matches!(zone, "z" | "Z") || fits(zone, "+dd:dd") || fits(zone, "-dd:dd");
+    let is_clock = fits(clock, "dd:dd:dd")
+        && clock.split(':').zip(["24", "60", "60"]).all(|(part, end)| part < end);
+    let is_zone =
+        |zone: &str| matches!(zone, "z" | "Z") || fits(zone, "+dd:dd") || fits(zone, "-dd:dd");
     // Any character can separate the fraction.
-    let fraction = rest.strip_prefix(|c| c != '\n').filter(|digits| digits.starts_with(|c: char| c.is_ascii_digit()));
-    let after_fraction = fraction.map(|digits| digits.trim_start_matches(|c: char| c.is_ascii_digit()));
+    let fraction = rest
+        .strip_prefix(|c| c != '\n')
+        .filter(|digits| digits.starts_with(|c: char| c.is_ascii_digit()));
+    let after_fraction =
+        fraction.map(|digits| digits.trim_start_matches(|c: char| c.is_ascii_digit()));
     is_clock && (is_zone(rest) || after_fraction.is_some_and(is_zone))
 }
 
 fn is_base64(text: &str) -> bool {
     let digits = text.strip_suffix("==").or(text.strip_suffix('=')).unwrap_or(text);
-    text.len().is_multiple_of(4) && digits.bytes().all(|byte| byte.is_ascii_alphanumeric() || b"+/".contains(&byte))
+    text.len().is_multiple_of(4)
+        && digits.bytes().all(|byte| byte.is_ascii_alphanumeric() || b"+/".contains(&byte))
 }
 
 fn has_scheme(text: &str) -> bool {
-    let after_scheme = text.trim_start_matches(|c: char| c.is_ascii_alphanumeric() || "+.-".contains(c));
+    let after_scheme =
+        text.trim_start_matches(|c: char| c.is_ascii_alphanumeric() || "+.-".contains(c));
     text.starts_with(|c: char| c.is_ascii_alphabetic()) && after_scheme.starts_with(':')
 }
 
-/// From 6 to 20 bytes: `00:1a:2b:3c:4d:5e`, also with hyphens or without separators, or `001a.2b3c.4d5e`.
+/// From 6 to 20 bytes: `00:1a:2b:3c:4d:5e`, also with hyphens or without separators, or
+/// `001a.2b3c.4d5e`.
 fn is_mac(text: &str) -> bool {
-    let is_group = |group: &str| !group.is_empty() && group.len().is_multiple_of(2) && is_hex(group, group.len());
-    let has_groups = text.split([':', '-']).all(is_group) || text.split('.').all(|group| is_hex(group, 4));
+    let is_group = |group: &str| {
+        !group.is_empty() && group.len().is_multiple_of(2) && is_hex(group, group.len())
+    };
+    let has_groups =
+        text.split([':', '-']).all(is_group) || text.split('.').all(|group| is_hex(group, 4));
     has_groups && (12..=40).contains(&text.bytes().filter(u8::is_ascii_hexdigit).count())
 }
 
 fn is_label(label: &str) -> bool {
     let is_allowed = |character: char| {
-        !character.is_ascii() || character.is_ascii_alphanumeric() || "-$+<=>^`|~".contains(character)
+        !character.is_ascii()
+            || character.is_ascii_alphanumeric()
+            || "-$+<=>^`|~".contains(character)
     };
     (1..=63).contains(&label.len()) && !label.starts_with('-') && label.chars().all(is_allowed)
 }
 
 fn is_name(text: &str) -> bool {
     let is_allowed = |byte: u8| byte.is_ascii_lowercase() || byte.is_ascii_digit() || byte == b'-';
-    !text.is_empty() && !text.starts_with('-') && !text.ends_with('-') && text.bytes().all(is_allowed)
+    !text.is_empty()
+        && !text.starts_with('-')
+        && !text.ends_with('-')
+        && text.bytes().all(is_allowed)
 }
 
 /// The length of an IP address. Kubernetes allows zeros in front of its numbers.
@@ -147,7 +185,9 @@ fn address_bits(text: &str) -> Option<u8> {
 
 fn is_cidr(text: &str) -> bool {
     let Some((address, prefix)) = text.split_once('/') else { return false };
-    address_bits(address).zip(prefix.parse::<u8>().ok()).is_some_and(|(bits, prefix)| prefix <= bits)
+    address_bits(address)
+        .zip(prefix.parse::<u8>().ok())
+        .is_some_and(|(bits, prefix)| prefix <= bits)
 }
 
 #[cfg(test)]
@@ -157,10 +197,22 @@ mod tests {
     #[test]
     fn formats_have_the_meaning_of_kubernetes() {
         for (format, valid, invalid) in [
-            ("duration", "5m|1h30m|-1.5s|1.s|0|300ms|3 days|1w|PT1H", "|5|soon|5 parsecs|.s|1..s|1sx"),
+            (
+                "duration",
+                "5m|1h30m|-1.5s|1.s|0|300ms|3 days|1w|PT1H",
+                "|5|soon|5 parsecs|.s|1..s|1sx",
+            ),
             ("date", "2024-02-29", "2023-02-29"),
-            ("date-time", "2024-02-29T12:00:00Z|2024-02-29t12:00:00.5+01:00", "2024-02-29|2024-02-29T24:00:00Z"),
-            ("datetime", "2024-02-29T23:59:59,25-08:00", "2024-02-29T12:00:00|2024-02-29T12:00:00.Z"),
+            (
+                "date-time",
+                "2024-02-29T12:00:00Z|2024-02-29t12:00:00.5+01:00",
+                "2024-02-29|2024-02-29T24:00:00Z",
+            ),
+            (
+                "datetime",
+                "2024-02-29T23:59:59,25-08:00",
+                "2024-02-29T12:00:00|2024-02-29T12:00:00.Z",
+            ),
             ("byte", "YQ==|YWJj", "YQ|a b|Y===|===="),
             ("uri", "/healthz|https://example.com/ä|mailto:a", "example.com|"),
             ("email", "a@example.com|Ada <a@example.com>", "a|@"),
@@ -168,27 +220,53 @@ mod tests {
             ("ipv4", "10.0.0.1|010.0.0.1|::ffff:10.0.0.1", "10.0.0|256.0.0.1|::1"),
             ("ipv6", "::1", "10.0.0.1"),
             ("cidr", "10.0.0.0/8|fd00::/64", "10.0.0.0|10.0.0.0/33"),
-            ("mac", "00:1A:2b:3c:4d:5e|001a.2b3c.4d5e", "00:1a|0:01a:2b:3c:4d:5e|00:1a:2b:3c:4d:5e:"),
+            (
+                "mac",
+                "00:1A:2b:3c:4d:5e|001a.2b3c.4d5e",
+                "00:1a|0:01a:2b:3c:4d:5e|00:1a:2b:3c:4d:5e:",
+            ),
             ("uuid", "123e4567e89b12d3a456426614174000", "123e4567"),
-            ("uuid3", "123e4567-e89b-32d3-0456-426614174000", "123e4567-e89b-42d3-a456-426614174000"),
-            ("uuid4", "123e4567-e89b-42d3-a456-426614174000", "123e4567-e89b-42d3-0456-426614174000"),
-            ("uuid5", "123e4567-e89b-52d3-a456-426614174000", "123e4567-e89b-42d3-a456-426614174000"),
+            (
+                "uuid3",
+                "123e4567-e89b-32d3-0456-426614174000",
+                "123e4567-e89b-42d3-a456-426614174000",
+            ),
+            (
+                "uuid4",
+                "123e4567-e89b-42d3-a456-426614174000",
+                "123e4567-e89b-42d3-0456-426614174000",
+            ),
+            (
+                "uuid5",
+                "123e4567-e89b-52d3-a456-426614174000",
+                "123e4567-e89b-42d3-a456-426614174000",
+            ),
             ("bsonobjectid", "507f1f77bcf86cd799439011", "507f"),
             ("hexcolor", "#fff|A0B0C0", "#ffff"),
             ("ssn", "000-12-3456", "000"),
             ("k8s-short-name", "a-1", "a.b|A|-a|a-|"),
             ("k8s-long-name", "a-1.b", "a.|A"),
         ] {
-            valid.split('|').for_each(|text| assert!(allows(format, text), "{format} rejects {text:?}"));
-            invalid.split('|').for_each(|text| assert!(!allows(format, text), "{format} accepts {text:?}"));
+            valid
+                .split('|')
+                .for_each(|text| assert!(allows(format, text), "{format} rejects {text:?}"));
+            invalid
+                .split('|')
+                .for_each(|text| assert!(!allows(format, text), "{format} accepts {text:?}"));
         }
         assert!(allows("time", "noon"));
     }
 
     #[test]
     fn only_fractions_have_a_tolerance() {
-        assert!(is_multiple("0.3", 0.1) && is_multiple("1234567.89", 0.01) && is_multiple("0.0100000000001", 0.01));
+        assert!(
+            is_multiple("0.3", 0.1)
+                && is_multiple("1234567.89", 0.01)
+                && is_multiple("0.0100000000001", 0.01)
+        );
         assert!(is_multiple("3", 1.5) && is_multiple("-10", 5.0));
-        assert!(!is_multiple("0.35", 0.1) && !is_multiple("4", 1.5) && !is_multiple("10000000001", 2.0));
+        assert!(
+            !is_multiple("0.35", 0.1) && !is_multiple("4", 1.5) && !is_multiple("10000000001", 2.0)
+        );
     }
 }

@@ -1,11 +1,12 @@
-//! The rules for one string or number: formats such as `date-time`, those of [Kubernetes](kubernetes), patterns, and
-//! exact [decimal numbers](decimal).
+//! The rules for one string or number: formats such as `date-time`, those of
+//! [Kubernetes](kubernetes), patterns, and exact [decimal numbers](decimal).
 //!
-//! The generator validates defaults with the same code that generated crates use for received values, so that the two
-//! always agree.
+//! The generator validates defaults with the same code that generated crates use for received
+//! values, so that the two always agree.
 //!
-//! To add a format, write its rule and its test cases in a file of its own, and add a line to the table below. The compiler
-//! then names the places that have to decide which Rust type such strings get.
+//! To add a format, write its rule and its test cases in a file of its own, and add a line to the
+//! table below. The compiler then names the places that have to decide which Rust type such strings
+//! get.
 //!
 //! ```
 //! use counterpart_formats::Format;
@@ -37,8 +38,9 @@ pub mod uri;
 pub mod uri_template;
 pub mod uuid;
 
-/// The size in bytes to which the crate `regex` may compile a pattern of an OpenAPI document. Each repetition of a class
-/// such as `\p{L}` takes about 50 KB, so its default of 10 MiB is too small for `\p{L}{1,255}`.
+/// The size in bytes to which the crate `regex` may compile a pattern of an OpenAPI document. Each
+/// repetition of a class such as `\p{L}` takes about 50 KB, so its default of 10 MiB is too small
+/// for `\p{L}{1,255}`.
 pub const MAX_PATTERN_BYTES: usize = 64 << 20;
 
 macro_rules! formats {
@@ -144,6 +146,7 @@ fn check(is_valid: fn(&str) -> bool, valid: &[&str], invalid: &[&str]) {
 #[cfg(test)]
 fn texts(tokens: &[&str], most: usize) -> Vec<String> {
     let shorter = if most == 0 { Vec::new() } else { texts(tokens, most - 1) };
-    let longer = shorter.iter().flat_map(|text| tokens.iter().map(move |token| format!("{text}{token}")));
+    let longer =
+        shorter.iter().flat_map(|text| tokens.iter().map(move |token| format!("{text}{token}")));
     longer.chain([String::new()]).collect()
 }

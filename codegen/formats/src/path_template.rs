@@ -48,12 +48,13 @@ pub struct Variable {
 impl PathTemplate {
     /// Parses a template. The error is a sentence about "it".
     ///
-    /// Unlike the grammar in `google/api/http.proto`, it accepts segments after `**`, which Google's own APIs have, and a
-    /// slash at the end.
+    /// Unlike the grammar in `google/api/http.proto`, it accepts segments after `**`, which
+    /// Google's own APIs have, and a slash at the end.
     pub fn parse(text: &str) -> Result<Self, &'static str> {
         let (mut rest, verb) = split_verb(text.strip_prefix('/').ok_or("it must begin with `/`")?);
         let verb = verb.map(literal).transpose()?;
-        let mut template = Self { text: text.to_owned(), segments: Vec::new(), variables: Vec::new(), verb };
+        let mut template =
+            Self { text: text.to_owned(), segments: Vec::new(), variables: Vec::new(), verb };
         loop {
             rest = template.push_next(rest)?;
             if rest.is_empty() {
@@ -90,7 +91,8 @@ impl PathTemplate {
             return None;
         }
         let offset = |index: usize| -> usize {
-            let width = |segment: &Segment| if *segment == Segment::Many { taken_by_many } else { 1 };
+            let width =
+                |segment: &Segment| if *segment == Segment::Many { taken_by_many } else { 1 };
             let earlier_parts = self.segments.iter().take(index).map(width).sum();
             path.split('/').take(earlier_parts).map(|part| part.len() + 1).sum()
         };
@@ -101,9 +103,13 @@ impl PathTemplate {
         Some(self.variables.iter().map(text).collect())
     }
 
-    /// Returns true if the value of a variable can have several segments. `%2F` then stays encoded in it.
+    /// Returns true if the value of a variable can have several segments. `%2F` then stays encoded
+    /// in it.
     pub fn has_several_segments(&self, variable: &Variable) -> bool {
-        !matches!(self.segments.get(variable.segments.clone()), Some([Segment::One | Segment::Literal(_)]))
+        !matches!(
+            self.segments.get(variable.segments.clone()),
+            Some([Segment::One | Segment::Literal(_)])
+        )
     }
 
     /// Returns a key by which the more specific of two templates that match a path is sorted first.
@@ -122,7 +128,11 @@ impl PathTemplate {
     fn push_next<'t>(&mut self, text: &'t str) -> Result<&'t str, &'static str> {
         let Some(variable) = text.strip_prefix('{') else {
             let (first, rest) = text.split_at(text.find('/').unwrap_or(text.len()));
-            self.segments.push(if text.is_empty() { Segment::Literal(String::new()) } else { segment(first)? });
+            self.segments.push(if text.is_empty() {
+                Segment::Literal(String::new())
+            } else {
+                segment(first)?
+            });
             return Ok(rest);
         };
         let (variable, rest) = variable.split_once('}').ok_or("a `{` is not closed")?;
@@ -137,7 +147,8 @@ impl PathTemplate {
         for part in pattern.split('/') {
             self.segments.push(segment(part)?);
         }
-        self.variables.push(Variable { field: field.to_owned(), segments: start..self.segments.len() });
+        self.variables
+            .push(Variable { field: field.to_owned(), segments: start..self.segments.len() });
         Ok(rest)
     }
 }
@@ -162,7 +173,10 @@ fn literal(text: &str) -> Result<String, &'static str> {
     if text.is_empty() {
         return Err("a segment or the verb is empty");
     }
-    if !text.bytes().all(|byte| byte.is_ascii_alphanumeric() || b"-._~!$&'()+,;=:@%".contains(&byte)) {
+    if !text
+        .bytes()
+        .all(|byte| byte.is_ascii_alphanumeric() || b"-._~!$&'()+,;=:@%".contains(&byte))
+    {
         return Err("a segment has a character that must be percent-encoded");
     }
     Ok(text.to_owned())
@@ -183,8 +197,8 @@ mod tests {
             |text| PathTemplate::parse(text).is_ok(),
             &["/", "/a/", "/a.B/C", "/a:b", "/{a}:b", "/{a.b=c/*}/**", "/{a=**}/{b}", "/a:b/c"],
             &[
-                "", "a", "//a", "/a:", "/{a", "/{a}b", "/a{b}", "/{}", "/{1}", "/{a=}", "/{a={b}}", "/{a}/{a}",
-                "/**/**", "/ä",
+                "", "a", "//a", "/a:", "/{a", "/{a}b", "/a{b}", "/{}", "/{1}", "/{a=}", "/{a={b}}",
+                "/{a}/{a}", "/**/**", "/ä",
             ],
         );
     }
@@ -206,13 +220,21 @@ mod tests {
             ("/a/**/b/c", "/a/c", None),
         ];
         for (template, path, expected) in cases {
-            assert_eq!(PathTemplate::parse(template).unwrap().capture(path).as_deref(), expected, "{template} {path}");
+            assert_eq!(
+                PathTemplate::parse(template).unwrap().capture(path).as_deref(),
+                expected,
+                "{template} {path}"
+            );
         }
     }
 
     #[test]
     fn specific_templates_come_first() {
         let ordered = ["/a/**:v", "/a/b", "/a/*", "/a", "/a/**/b", "/a/**", "/*/b"];
-        assert!(ordered.map(|text| PathTemplate::parse(text).unwrap().precedence()).is_sorted_by(|a, b| a < b));
+        assert!(
+            ordered
+                .map(|text| PathTemplate::parse(text).unwrap().precedence())
+                .is_sorted_by(|a, b| a < b)
+        );
     }
 }

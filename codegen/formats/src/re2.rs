@@ -21,9 +21,16 @@ const MOST_REPEATS: u32 = 1000;
 
 /// Rewrites a pattern, or returns why RE2 rejects it.
 ///
-/// The names of Unicode and POSIX classes and the order of ranges are left to `regex-syntax` to check.
+/// The names of Unicode and POSIX classes and the order of ranges are left to `regex-syntax` to
+/// check.
 pub fn translate(pattern: &str) -> Result<String, &'static str> {
-    let mut translator = Translator { rest: pattern, out: String::new(), operand: None, repeats: 1, outer: Vec::new() };
+    let mut translator = Translator {
+        rest: pattern,
+        out: String::new(),
+        operand: None,
+        repeats: 1,
+        outer: Vec::new(),
+    };
     while let Some(c) = translator.next() {
         translator.item(c)?;
     }
@@ -83,7 +90,9 @@ impl Translator<'_> {
         }
         let mut flags = "";
         if self.take("?P<") || self.take("?<") {
-            let is_name = |name: &str| !name.is_empty() && name.chars().all(|c| c.is_ascii_alphanumeric() || c == '_');
+            let is_name = |name: &str| {
+                !name.is_empty() && name.chars().all(|c| c.is_ascii_alphanumeric() || c == '_')
+            };
             let named = self.rest.split_once('>').filter(|(name, _)| is_name(name));
             self.rest = named.ok_or("the name of a group is invalid")?.1;
         } else if self.take("?") {
@@ -124,11 +133,13 @@ impl Translator<'_> {
         Ok(())
     }
 
-    /// Reads the rest of `{2}`, `{2,}` or `{2,5}`, and returns it with its highest count. Any other `{` is a character.
+    /// Reads the rest of `{2}`, `{2,}` or `{2,5}`, and returns it with its highest count. Any other
+    /// `{` is a character.
     fn counts(&mut self) -> Result<Option<(String, u32)>, &'static str> {
         let number = |digits: &str| {
             let is_plain = digits == "0" || digits.starts_with(|c| matches!(c, '1'..='9'));
-            (is_plain && digits.bytes().all(|digit| digit.is_ascii_digit())).then(|| digits.parse().unwrap_or(u32::MAX))
+            (is_plain && digits.bytes().all(|digit| digit.is_ascii_digit()))
+                .then(|| digits.parse().unwrap_or(u32::MAX))
         };
         let Some((inside, rest)) = self.rest.split_once('}') else { return Ok(None) };
         let (least, most) = match inside.split_once(',') {
@@ -155,7 +166,9 @@ impl Translator<'_> {
     }
 
     fn escape(&mut self) -> Result<(), &'static str> {
-        for (name, assertion) in [("A", r"\A"), ("z", r"\z"), ("b", r"(?-u:\b)"), ("B", r"(?-u:\B)")] {
+        for (name, assertion) in
+            [("A", r"\A"), ("z", r"\z"), ("b", r"(?-u:\b)"), ("B", r"(?-u:\B)")]
+        {
             if self.take(name) {
                 self.out.push_str(assertion);
                 return Ok(());
@@ -175,7 +188,9 @@ impl Translator<'_> {
     /// Translates a class such as `\d` or `\pL`, if one follows the backslash.
     fn escaped_class(&mut self) -> Result<bool, &'static str> {
         let negation = if self.rest.starts_with(char::is_uppercase) { "^" } else { "" };
-        for (letters, members) in [(['d', 'D'], "0-9"), (['w', 'W'], "0-9A-Za-z_"), (['s', 'S'], r"\t\n\f\r ")] {
+        for (letters, members) in
+            [(['d', 'D'], "0-9"), (['w', 'W'], "0-9A-Za-z_"), (['s', 'S'], r"\t\n\f\r ")]
+        {
             if let Some(rest) = self.rest.strip_prefix(letters) {
                 self.rest = rest;
                 self.out.push_str(&format!("[{negation}{members}]"));
@@ -183,7 +198,9 @@ impl Translator<'_> {
             }
         }
         let Some(rest) = self.rest.strip_prefix(['p', 'P']) else { return Ok(false) };
-        let named = rest.strip_prefix('{').map_or(rest.split_at_checked(1), |braced| braced.split_once('}'));
+        let named = rest
+            .strip_prefix('{')
+            .map_or(rest.split_at_checked(1), |braced| braced.split_once('}'));
         let (name, rest) = named.ok_or("`\\p` needs the name of a class")?;
         self.rest = rest;
         let letter = if name.starts_with('^') == negation.is_empty() { 'P' } else { 'p' };
@@ -192,7 +209,8 @@ impl Translator<'_> {
     }
 
     fn escaped_character(&mut self) -> Result<char, &'static str> {
-        let octal = self.rest.bytes().take(3).take_while(|digit| matches!(digit, b'0'..=b'7')).count();
+        let octal =
+            self.rest.bytes().take(3).take_while(|digit| matches!(digit, b'0'..=b'7')).count();
         if octal > 1 || self.rest.starts_with('0') {
             let (digits, rest) = self.rest.split_at(octal);
             self.rest = rest;
@@ -201,7 +219,8 @@ impl Translator<'_> {
         match self.next().ok_or("the pattern ends with a backslash")? {
             'x' => {
                 let braced = self.rest.strip_prefix('{');
-                let number = braced.map_or(self.rest.split_at_checked(2), |braced| braced.split_once('}'));
+                let number =
+                    braced.map_or(self.rest.split_at_checked(2), |braced| braced.split_once('}'));
                 let (digits, rest) = number.unwrap_or_default();
                 self.rest = rest;
                 character(digits, 16)
@@ -232,9 +251,12 @@ impl Translator<'_> {
     }
 
     fn class_member(&mut self) -> Result<(), &'static str> {
-        if let Some((name, rest)) = self.rest.strip_prefix("[:").and_then(|rest| rest.split_once(":]")) {
+        if let Some((name, rest)) =
+            self.rest.strip_prefix("[:").and_then(|rest| rest.split_once(":]"))
+        {
             // `regex` would read an unknown name as a list of characters.
-            let known = "alnum alpha ascii blank cntrl digit graph lower print punct space upper word xdigit";
+            let known = "alnum alpha ascii blank cntrl digit graph lower print punct space upper \
+                         word xdigit";
             if !known.split(' ').any(|known| known == name.strip_prefix('^').unwrap_or(name)) {
                 return Err("a POSIX class is unknown");
             }

@@ -31,7 +31,8 @@ pub fn is_iri_reference(text: &str) -> bool {
     is_reference(text, Characters::Unicode)
 }
 
-/// Like [`is_uri`], but an IPv6 address can have a zone (RFC 6874), and the escaped bytes of a host must be UTF-8.
+/// Like [`is_uri`], but an IPv6 address can have a zone (RFC 6874), and the escaped bytes of a host
+/// must be UTF-8.
 pub fn is_zoned_uri(text: &str) -> bool {
     is_absolute(text, Characters::AsciiWithZones)
 }
@@ -53,9 +54,12 @@ fn is_absolute(text: &str, characters: Characters) -> bool {
     is_usual(text) || is_any_absolute(text, characters)
 }
 
-/// Accepts the form `scheme://host/path?query#fragment` in one pass. The host has no escapes, and may have a port.
+/// Accepts the form `scheme://host/path?query#fragment` in one pass. The host has no escapes, and
+/// may have a port.
 fn is_usual(text: &str) -> bool {
-    let ([first, ..], [b':', b'/', b'/', rest @ ..]) = SCHEME.split(text.as_bytes()) else { return false };
+    let ([first, ..], [b':', b'/', b'/', rest @ ..]) = SCHEME.split(text.as_bytes()) else {
+        return false;
+    };
     let (_, mut rest) = HOST.split(rest);
     if let [b':', port @ ..] = rest {
         rest = ByteSet::DIGITS.split(port).1;
@@ -74,7 +78,9 @@ fn is_usual(text: &str) -> bool {
 fn after_query(mut bytes: &[u8]) -> &[u8] {
     loop {
         match QUERY.split(bytes).1 {
-            [b'%', high, low, rest @ ..] if high.is_ascii_hexdigit() && low.is_ascii_hexdigit() => bytes = rest,
+            [b'%', high, low, rest @ ..] if high.is_ascii_hexdigit() && low.is_ascii_hexdigit() => {
+                bytes = rest
+            }
             rest => return rest,
         }
     }
@@ -89,7 +95,8 @@ fn is_any_absolute(text: &str, characters: Characters) -> bool {
 
 fn is_reference(text: &str, characters: Characters) -> bool {
     let first_segment = text.split(['/', '?', '#']).next().unwrap_or_default();
-    is_absolute(text, characters) || !first_segment.contains(':') && is_after_scheme(text, characters)
+    is_absolute(text, characters)
+        || !first_segment.contains(':') && is_after_scheme(text, characters)
 }
 
 /// Authority, path, query and fragment.
@@ -97,7 +104,9 @@ fn is_after_scheme(text: &str, characters: Characters) -> bool {
     let (text, fragment) = text.split_once('#').unwrap_or((text, ""));
     let (text, query) = text.split_once('?').unwrap_or((text, ""));
     let (authority, path) = match text.strip_prefix("//") {
-        Some(rest) => rest.split_at_checked(rest.find('/').unwrap_or(rest.len())).unwrap_or_default(),
+        Some(rest) => {
+            rest.split_at_checked(rest.find('/').unwrap_or(rest.len())).unwrap_or_default()
+        }
         None => ("", text),
     };
     consists_of(fragment, &QUERY, characters)
@@ -109,8 +118,11 @@ fn is_after_scheme(text: &str, characters: Characters) -> bool {
 fn is_authority(text: &str, characters: Characters) -> bool {
     let (user, host) = text.rsplit_once('@').unwrap_or(("", text));
     let (host, port) = match host.strip_prefix('[').and_then(|rest| rest.split_once(']')) {
-        Some((address, "")) => return is_ip_literal(address, characters) && consists_of(user, &USER, characters),
-        Some((address, port)) if is_ip_literal(address, characters) => match port.strip_prefix(':') {
+        Some((address, "")) => {
+            return is_ip_literal(address, characters) && consists_of(user, &USER, characters);
+        }
+        Some((address, port)) if is_ip_literal(address, characters) => match port.strip_prefix(':')
+        {
             Some(port) => ("", port),
             None => return false,
         },
@@ -124,14 +136,19 @@ fn is_authority(text: &str, characters: Characters) -> bool {
 
 /// An address in brackets: IPv6, or a later version such as `v7.a:b`.
 fn is_ip_literal(text: &str, characters: Characters) -> bool {
-    if let (Characters::AsciiWithZones, Some((address, zone))) = (characters, text.split_once("%25")) {
+    if let (Characters::AsciiWithZones, Some((address, zone))) =
+        (characters, text.split_once("%25"))
+    {
         let is_allowed = |byte: u8| byte.is_ascii_alphanumeric() || b"-._~%".contains(&byte);
-        let is_zone = !zone.is_empty() && zone.bytes().all(is_allowed) && consists_of(zone, &HOST, characters);
+        let is_zone = !zone.is_empty()
+            && zone.bytes().all(is_allowed)
+            && consists_of(zone, &HOST, characters);
         return is_ipv6(address) && is_zone && escapes_are_utf8(zone);
     }
     let is_later_version = || {
         let (version, address) = text.strip_prefix(['v', 'V'])?.split_once('.')?;
-        let is_version = !version.is_empty() && version.bytes().all(|digit| digit.is_ascii_hexdigit());
+        let is_version =
+            !version.is_empty() && version.bytes().all(|digit| digit.is_ascii_hexdigit());
         Some(
             is_version
                 && !address.is_empty()
@@ -160,7 +177,10 @@ fn consists_of(part: &str, plain: &ByteSet, characters: Characters) -> bool {
 fn escapes_are_utf8(text: &str) -> bool {
     let (mut pending, mut length) = ([0; 4], 0);
     for escape in text.split('%').skip(1) {
-        let Some(byte) = escape.get(..2).and_then(|digits| u8::from_str_radix(digits, 16).ok()) else { return false };
+        let Some(byte) = escape.get(..2).and_then(|digits| u8::from_str_radix(digits, 16).ok())
+        else {
+            return false;
+        };
         let Some(slot) = pending.get_mut(length) else { return false };
         *slot = byte;
         length += 1;
@@ -175,7 +195,9 @@ fn escapes_are_utf8(text: &str) -> bool {
 
 /// Noncharacters and specials, which `ucschar` of RFC 3987 leaves out.
 fn is_excluded(c: char) -> bool {
-    u32::from(c) & 0xFFFE == 0xFFFE || ('\u{fdd0}'..='\u{fdef}').contains(&c) || ('\u{fff0}'..='\u{ffff}').contains(&c)
+    u32::from(c) & 0xFFFE == 0xFFFE
+        || ('\u{fdd0}'..='\u{fdef}').contains(&c)
+        || ('\u{fff0}'..='\u{ffff}').contains(&c)
 }
 
 #[cfg(test)]
@@ -226,7 +248,10 @@ mod tests {
         for rest in crate::texts(&["a", "1", ":", "/", "?", "#", "@", "%", "%C3", "[", "é"], 4) {
             for text in ["a://", "a://b/", "1://", "a:", ""].map(|start| format!("{start}{rest}")) {
                 let kinds = [Characters::Ascii, Characters::AsciiWithZones, Characters::Unicode];
-                assert!(!is_usual(&text) || kinds.iter().all(|kind| is_any_absolute(&text, *kind)), "{text}");
+                assert!(
+                    !is_usual(&text) || kinds.iter().all(|kind| is_any_absolute(&text, *kind)),
+                    "{text}"
+                );
             }
         }
     }
@@ -241,8 +266,16 @@ mod tests {
     fn zoned_uri() {
         let zoned = ["a://[::1%25en%C3%A4]:1"];
         check(super::is_zoned_uri, URIS, INVALID);
-        check(super::is_zoned_uri, &zoned, &["a://[::1%en]", "a://[::1%25]", "a://[::1%25a!]", "a://[::1%25%C3]"]);
-        check(super::is_zoned_uri, &["a://%C3%A4b/%C3"], &["a://%C3", "a://%C3b%A4", "a://%80%80%80%80%80"]);
+        check(
+            super::is_zoned_uri,
+            &zoned,
+            &["a://[::1%en]", "a://[::1%25]", "a://[::1%25a!]", "a://[::1%25%C3]"],
+        );
+        check(
+            super::is_zoned_uri,
+            &["a://%C3%A4b/%C3"],
+            &["a://%C3", "a://%C3b%A4", "a://%80%80%80%80%80"],
+        );
         check(super::is_zoned_uri_reference, RELATIVE, INVALID);
         check(super::is_uri, &[], &zoned);
     }

@@ -36,7 +36,9 @@ fn is_variable(text: &str) -> bool {
 }
 
 fn is_prefix_length(text: &str) -> bool {
-    (1..=4).contains(&text.len()) && !text.starts_with('0') && text.bytes().all(|digit| digit.is_ascii_digit())
+    (1..=4).contains(&text.len())
+        && !text.starts_with('0')
+        && text.bytes().all(|digit| digit.is_ascii_digit())
 }
 
 #[cfg(test)]

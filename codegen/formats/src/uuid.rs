@@ -13,7 +13,8 @@ pub fn is_uuid(text: &str) -> bool {
 mod tests {
     #[test]
     fn uuid() {
-        let valid = ["0190c6f0-a2b3-7c4d-8e5f-0123456789ab", "0190C6F0-A2B3-7C4D-8E5F-0123456789AB"];
+        let valid =
+            ["0190c6f0-a2b3-7c4d-8e5f-0123456789ab", "0190C6F0-A2B3-7C4D-8E5F-0123456789AB"];
         let invalid = [
             "",
             "0190c6f0a2b37c4d8e5f0123456789ab",

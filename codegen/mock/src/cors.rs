@@ -1,4 +1,5 @@
-//! Cross-origin requests. Pages on this machine may call the mock; a site that the developer visits may not.
+//! Cross-origin requests. Pages on this machine may call the mock; a site that the developer visits
+//! may not.
 
 use std::str::FromStr;
 
@@ -11,7 +12,8 @@ use http::header::{
 };
 use http::{HeaderMap, HeaderName, HeaderValue, Method, Request, Response, StatusCode, Uri};
 
-/// An origin whose pages may call the mock: `https://app.example.com`, `null` for local files, or `*` for all.
+/// An origin whose pages may call the mock: `https://app.example.com`, `null` for local files, or
+/// `*` for all.
 #[derive(Debug, Clone, PartialEq, Eq)]
 pub struct AllowedOrigin(String);
 
@@ -20,7 +22,9 @@ impl FromStr for AllowedOrigin {
 
     fn from_str(text: &str) -> Result<Self, Self::Err> {
         let origin = text.trim_end_matches('/').to_ascii_lowercase();
-        let has_host = origin.split_once("://").is_some_and(|(_, host)| !host.is_empty() && !host.contains(['/', '*']));
+        let has_host = origin
+            .split_once("://")
+            .is_some_and(|(_, host)| !host.is_empty() && !host.contains(['/', '*']));
         if has_host || origin == "*" || origin == "null" {
             return Ok(Self(origin));
         }
@@ -44,8 +48,8 @@ impl Access {
         if is_listed || is_local(text) {
             return Self::Allowed(origin.clone());
         }
-        // The page `/docs` needs no permission to call its own origin. None is given, since any site can point its name
-        // at this machine.
+        // The page `/docs` needs no permission to call its own origin. None is given, since any
+        // site can point its name at this machine.
         let is_same_origin = headers
             .get(http::header::HOST)
             .is_some_and(|host| text.strip_prefix("http://").is_some_and(|own| host == own));
@@ -54,8 +58,10 @@ impl Access {
 
     /// The response if the request is a preflight.
     pub(crate) fn preflight(&self, request: &Request<Body>) -> Option<Response<Body>> {
-        let method =
-            request.headers().get(ACCESS_CONTROL_REQUEST_METHOD).filter(|_| request.method() == Method::OPTIONS)?;
+        let method = request
+            .headers()
+            .get(ACCESS_CONTROL_REQUEST_METHOD)
+            .filter(|_| request.method() == Method::OPTIONS)?;
         let mut response = Response::new(Body::empty());
         match self {
             Self::Direct => return None,

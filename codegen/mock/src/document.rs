@@ -1,4 +1,5 @@
-//! A document with its model. The model decides which values are valid; examples are only in the document.
+//! A document with its model. The model decides which values are valid; examples are only in the
+//! document.
 
 use std::collections::HashSet;
 use std::ops::Deref;
@@ -31,7 +32,8 @@ pub(crate) struct Document {
     pub(crate) gaps: Vec<Gap>,
     /// The other parts that the model lacks, each as a message with its position.
     pub(crate) omissions: Vec<String>,
-    /// References that cannot be followed. A first version is served despite them, but in an edit they are mistakes.
+    /// References that cannot be followed. A first version is served despite them, but in an edit
+    /// they are mistakes.
     pub(crate) broken: Vec<BrokenReference>,
     pub(crate) rules: Derived<DefinitionRules>,
     pub(crate) formats: Derived<Format>,
@@ -47,7 +49,12 @@ pub(crate) struct BrokenReference {
 impl Document {
     /// The error lists the diagnostics that would also prevent the generation of code.
     pub(crate) fn load(input: &Input, files: &dyn Files) -> Result<Self, String> {
-        Self::new(LoadedDocument::read_with_includes(&input.path, &input.includes, &input.overlays, files)?)
+        Self::new(LoadedDocument::read_with_includes(
+            &input.path,
+            &input.includes,
+            &input.overlays,
+            files,
+        )?)
     }
 
     pub(crate) fn new(loaded: LoadedDocument) -> Result<Self, String> {
@@ -85,13 +92,15 @@ impl Deref for Document {
 }
 
 fn is_broken_reference(found: &Diagnostic) -> bool {
-    found.severity == Severity::Skipped && [load::ALL, resolve::ALL].iter().any(|codes| codes.contains(&found.code))
+    found.severity == Severity::Skipped
+        && [load::ALL, resolve::ALL].iter().any(|codes| codes.contains(&found.code))
 }
 
 /// The target of the `$ref` in a node, if it has one.
 pub(crate) fn target<'w>(resolver: &Resolver<'w>, node: Node<'w>) -> Option<Node<'w>> {
     let reference = node.get("$ref")?;
-    // A new resolver first searches all files for identifiers, which takes longer than a whole response.
+    // A new resolver first searches all files for identifiers, which takes longer than a whole
+    // response.
     let pointer = reference.as_str()?.strip_prefix('#').filter(|pointer| pointer.starts_with('/'));
     let local = pointer.and_then(|pointer| node.document().root().at(pointer));
     local.or_else(|| resolver.resolve_text(reference, &mut Diagnostics::default()))

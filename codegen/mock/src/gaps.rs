@@ -14,8 +14,12 @@ use crate::document::{followed, target};
 use crate::reply::has_final_response;
 
 /// The unsupported features that callers of a mock notice. Most others only concern generated code.
-const NOTICEABLE: [&Code; 4] =
-    [lower::UNKNOWN_KEYWORD, lower::UNKNOWN_TYPE, operation::UNKNOWN_MEMBER, operation::OWN_SERVERS];
+const NOTICEABLE: [&Code; 4] = [
+    lower::UNKNOWN_KEYWORD,
+    lower::UNKNOWN_TYPE,
+    operation::UNKNOWN_MEMBER,
+    operation::OWN_SERVERS,
+];
 
 /// An operation that cannot be mocked.
 #[derive(Debug, Clone, PartialEq, Eq)]
@@ -31,7 +35,13 @@ pub struct Gap {
 
 impl fmt::Display for Gap {
     fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
-        write!(f, "{} {} cannot be mocked: {}", self.method, escape(&self.path), escape(&self.reason))
+        write!(
+            f,
+            "{} {} cannot be mocked: {}",
+            self.method,
+            escape(&self.path),
+            escape(&self.reason)
+        )
     }
 }
 
@@ -40,7 +50,12 @@ pub(crate) fn is_mocked(operation: &Operation) -> bool {
     operation.is_served() && has_final_response(operation)
 }
 
-pub(crate) fn find(resolver: &Resolver<'_>, contract: &Contract, found: &Diagnostics, sources: &Sources) -> Vec<Gap> {
+pub(crate) fn find(
+    resolver: &Resolver<'_>,
+    contract: &Contract,
+    found: &Diagnostics,
+    sources: &Sources,
+) -> Vec<Gap> {
     let mocked = contract.operations.iter().filter(|operation| is_mocked(operation));
     let key = |place: Span| (place.source, place.start);
     let mocked: HashSet<_> = mocked.map(|operation| key(operation.origin.span)).collect();
@@ -59,13 +74,24 @@ pub(crate) fn find(resolver: &Resolver<'_>, contract: &Contract, found: &Diagnos
                 Some(Operation { served: Served::By(other), .. }) => {
                     format!("no request distinguishes it from `{other}`, which responds")
                 }
-                Some(operation) if operation.responses.is_empty() => "it declares no response".to_owned(),
+                Some(operation) if operation.responses.is_empty() => {
+                    "it declares no response".to_owned()
+                }
                 Some(_) => "it only succeeds with a status below 200, as WebSockets do".to_owned(),
                 None => {
-                    let mut places = reachable(resolver, [node].into_iter().chain(item.get("parameters")).collect());
+                    let mut places = reachable(
+                        resolver,
+                        [node].into_iter().chain(item.get("parameters")).collect(),
+                    );
                     places.push(path.name_span);
                     // Operations refer to security schemes by name.
-                    places.extend(resolver.workspace().root().at("/components/securitySchemes").map(Node::span));
+                    places.extend(
+                        resolver
+                            .workspace()
+                            .root()
+                            .at("/components/securitySchemes")
+                            .map(Node::span),
+                    );
                     explanation(&places, found, sources)
                 }
             };
@@ -75,7 +101,8 @@ pub(crate) fn find(resolver: &Resolver<'_>, contract: &Contract, found: &Diagnos
     gaps
 }
 
-/// The distinct diagnostics that skip or ignore something and are not the reason of a gap, the most severe first.
+/// The distinct diagnostics that skip or ignore something and are not the reason of a gap, the most
+/// severe first.
 pub(crate) fn omissions(gaps: &[Gap], found: &Diagnostics, sources: &Sources) -> Vec<String> {
     let of = |severity| found.iter().filter(move |diagnostic| diagnostic.severity == severity);
     let mut seen = HashSet::new();
@@ -99,7 +126,9 @@ fn explanation(places: &[Span], found: &Diagnostics, sources: &Sources) -> Strin
     let span = |diagnostic: &Diagnostic| diagnostic.labels.first().map(|label| label.span);
     let skipping = found.iter().filter(|diagnostic| diagnostic.severity == Severity::Skipped);
     let cause = places.iter().find_map(|place| {
-        let is_within = |span: &Span| span.source == place.source && (place.start..place.end).contains(&span.start);
+        let is_within = |span: &Span| {
+            span.source == place.source && (place.start..place.end).contains(&span.start)
+        };
         skipping.clone().find(|diagnostic| span(diagnostic).as_ref().is_some_and(is_within))
     });
     match cause {
@@ -110,11 +139,13 @@ fn explanation(places: &[Span], found: &Diagnostics, sources: &Sources) -> Strin
 
 /// The places of some nodes, and of all that they refer to.
 fn reachable<'w>(resolver: &Resolver<'w>, mut waiting: Vec<Node<'w>>) -> Vec<Span> {
-    let whole = |node: &Node<'_>| Span { start: node.place().start.min(node.span().start), ..node.span() };
+    let whole =
+        |node: &Node<'_>| Span { start: node.place().start.min(node.span().start), ..node.span() };
     let mut places: Vec<Span> = waiting.iter().map(whole).collect();
     let mut seen = HashSet::new();
     while let Some(node) = waiting.pop() {
-        if let Some(target) = target(resolver, node).filter(|target| seen.insert(target.identity())) {
+        if let Some(target) = target(resolver, node).filter(|target| seen.insert(target.identity()))
+        {
             places.push(whole(&target));
             waiting.push(target);
         }

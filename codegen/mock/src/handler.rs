@@ -1,7 +1,9 @@
-//! The application behind the runtime's service: it accepts all credentials, and replies from the document.
+//! The application behind the runtime's service: it accepts all credentials, and replies from the
+//! document.
 
 use counterpart::server::{
-    AuthenticationFuture, Call, Caller, Exchange, Failure, Handler, HandlerFuture, PresentedCredentials,
+    AuthenticationFuture, Call, Caller, Exchange, Failure, Handler, HandlerFuture,
+    PresentedCredentials,
 };
 
 use crate::check::CheckedRequest;

@@ -1,4 +1,5 @@
-//! Notes that help a caller to correct a request. The runtime's responses omit these details on purpose.
+//! Notes that help a caller to correct a request. The runtime's responses omit these details on
+//! purpose.
 
 use counterpart_diagnostic::nearest_name;
 use counterpart_model::{Alternative, ApiKeyPlace, Contract, Operation, SchemeKind};
@@ -6,13 +7,20 @@ use counterpart_model::{Alternative, ApiKeyPlace, Contract, Operation, SchemeKin
 /// The credentials that an operation accepts, such as "send the cookie `sid`".
 pub(crate) fn credentials(contract: &Contract, operation: &Operation) -> Option<String> {
     let together = |alternative: &Alternative| {
-        let schemes = alternative.schemes.iter().filter_map(|(id, _)| contract.schemes.get(id.0 as usize));
+        let schemes =
+            alternative.schemes.iter().filter_map(|(id, _)| contract.schemes.get(id.0 as usize));
         schemes.map(|scheme| credential(&scheme.kind)).collect::<Vec<_>>().join(" and ")
     };
-    let mut alternatives: Vec<String> =
-        operation.security.alternatives.iter().map(together).filter(|text| !text.is_empty()).collect();
+    let mut alternatives: Vec<String> = operation
+        .security
+        .alternatives
+        .iter()
+        .map(together)
+        .filter(|text| !text.is_empty())
+        .collect();
     alternatives.dedup();
-    (!alternatives.is_empty()).then(|| format!("send {}; any value is accepted", alternatives.join(", or ")))
+    (!alternatives.is_empty())
+        .then(|| format!("send {}; any value is accepted", alternatives.join(", or ")))
 }
 
 fn credential(kind: &SchemeKind) -> String {
@@ -27,14 +35,16 @@ fn credential(kind: &SchemeKind) -> String {
     }
 }
 
-/// The path of the document that differs from an unknown one only in its prefix, its slashes, or by typos.
+/// The path of the document that differs from an unknown one only in its prefix, its slashes, or by
+/// typos.
 pub(crate) fn similar_path<'c>(contract: &'c Contract, sent: &str) -> Option<&'c str> {
     let paths = contract.operations.iter().map(|operation| operation.path.text.as_str());
     let rated = paths.filter_map(|path| Some((likeness(path, sent)?, path)));
     rated.max_by_key(|(likeness, _)| *likeness).map(|(_, path)| path)
 }
 
-/// Greater for a template that explains more of a path. The last segments are compared, because the prefix may be wrong.
+/// Greater for a template that explains more of a path. The last segments are compared, because the
+/// prefix may be wrong.
 fn likeness(template: &str, sent: &str) -> Option<usize> {
     let mut sent = sent.rsplit('/').filter(|segment| !segment.is_empty());
     let (mut fixed, mut parameters) = (0, 0);

@@ -29,8 +29,9 @@
 //! # }
 //! ```
 //!
-//! Requests pass through the runtime of generated servers, so they are routed and rejected in the same way. That runtime
-//! needs static tables, so the memory of these tables is not freed when a mock is dropped or reloaded.
+//! Requests pass through the runtime of generated servers, so they are routed and rejected in the
+//! same way. That runtime needs static tables, so the memory of these tables is not freed when a
+//! mock is dropped or reloaded.
 
 #![warn(missing_docs)]
 

@@ -8,7 +8,9 @@ use std::time::Duration;
 
 use axum::body::Body;
 use axum::extract::OriginalUri;
-use counterpart::server::{Fault, Options, ProblemCode, Refusal, RefusalReason, Service, Surface, Token};
+use counterpart::server::{
+    Fault, Options, ProblemCode, Refusal, RefusalReason, Service, Surface, Token,
+};
 use counterpart_build::LoadedDocument;
 use counterpart_diagnostic::render::escape;
 use counterpart_model::Contract;
@@ -60,7 +62,8 @@ pub(crate) struct Outcome {
 }
 
 impl Mock {
-    /// Reads a document, YAML or JSON, with the files that it refers to. The error explains what is wrong with them.
+    /// Reads a document, YAML or JSON, with the files that it refers to. The error explains what is
+    /// wrong with them.
     pub fn read(path: &Path) -> Result<Self, String> {
         Self::read_with_overlays(path, &[])
     }
@@ -70,14 +73,25 @@ impl Mock {
         Self::read_with_includes(path, &[], overlays)
     }
 
-    /// Like [`read_with_overlays`](Self::read_with_overlays), with the include folders of protos, whose REST interface is served.
-    pub fn read_with_includes(path: &Path, includes: &[PathBuf], overlays: &[PathBuf]) -> Result<Self, String> {
-        Self::read_watched(&Input { path: path.to_owned(), includes: includes.to_vec(), overlays: overlays.to_vec() }).0
+    /// Like [`read_with_overlays`](Self::read_with_overlays), with the include folders of protos,
+    /// whose REST interface is served.
+    pub fn read_with_includes(
+        path: &Path,
+        includes: &[PathBuf],
+        overlays: &[PathBuf],
+    ) -> Result<Self, String> {
+        Self::read_watched(&Input {
+            path: path.to_owned(),
+            includes: includes.to_vec(),
+            overlays: overlays.to_vec(),
+        })
+        .0
     }
 
     /// Parses the text of a document that refers to no other file.
     pub fn parse(text: &str) -> Result<Self, String> {
-        let input = Input { path: "openapi.yaml".into(), includes: Vec::new(), overlays: Vec::new() };
+        let input =
+            Input { path: "openapi.yaml".into(), includes: Vec::new(), overlays: Vec::new() };
         Document::load(&input, &|_: &Path| Ok(text.as_bytes().to_vec())).map(Self::new)
     }
 
@@ -92,25 +106,39 @@ impl Mock {
         Self { delay, ..self }
     }
 
-    /// Responds to invalid requests and to those without credentials as if they were valid. The header field `Mock-Note`
-    /// still names invalid values.
+    /// Responds to invalid requests and to those without credentials as if they were valid. The
+    /// header field `Mock-Note` still names invalid values.
     #[must_use]
     pub fn without_checks(self) -> Self {
         let surface = self.service.surface();
-        Self { service: service(decoding_first(surface)), fallback: Some(service(unchecked(surface))), ..self }
+        Self {
+            service: service(decoding_first(surface)),
+            fallback: Some(service(unchecked(surface))),
+            ..self
+        }
     }
 
-    /// Also returns the files that were needed, since one of them has to change before an error disappears.
+    /// Also returns the files that were needed, since one of them has to change before an error
+    /// disappears.
     pub(crate) fn read_watched(input: &Input) -> (Result<Self, String>, Stamps) {
         let files = Watched::default();
         let document = Document::load(input, &files);
         let stamps = files.into_stamps();
-        (document.map(|document| Self { source: Some((input.clone(), stamps.clone())), ..Self::new(document) }), stamps)
+        (
+            document.map(|document| Self {
+                source: Some((input.clone(), stamps.clone())),
+                ..Self::new(document)
+            }),
+            stamps,
+        )
     }
 
-    /// Gives a new version the settings of the previous one. Refuses it if it has further broken references.
+    /// Gives a new version the settings of the previous one. Refuses it if it has further broken
+    /// references.
     pub(crate) fn succeeding(self, previous: &Self) -> Result<Self, String> {
-        let is_known = |message: &String| previous.document.broken.iter().any(|known| known.message == *message);
+        let is_known = |message: &String| {
+            previous.document.broken.iter().any(|known| known.message == *message)
+        };
         let new = self.document.broken.iter().filter(|broken| !is_known(&broken.message));
         let reports: Vec<&str> = new.map(|broken| broken.report.trim_end()).collect();
         if !reports.is_empty() {
@@ -151,7 +179,8 @@ impl Mock {
         self.pages.docs_path()
     }
 
-    /// The service that refuses requests beyond the limits of the server. They have no [`Visit`] to take a note.
+    /// The service that refuses requests beyond the limits of the server. They have no [`Visit`] to
+    /// take a note.
     pub(crate) fn refusals(&self) -> Service {
         self.service.clone().on_refusal(|_| None)
     }
@@ -184,14 +213,20 @@ impl Mock {
         if visit.route.is_none() && response.status() == StatusCode::NOT_FOUND {
             self.path_hint(&visit.path).into_iter().for_each(|hint| visit.note(hint));
         }
-        visit.preferences.iter().flat_map(|preferences| &preferences.typos).for_each(|note| visit.note(note.clone()));
+        visit
+            .preferences
+            .iter()
+            .flat_map(|preferences| &preferences.typos)
+            .for_each(|note| visit.note(note.clone()));
         with_remarks(response, &visit)
     }
 
     async fn handle(&self, visit: &Visit, request: Request<Body>) -> Response<Body> {
         let fallback = self.fallback.as_ref().map(|service| (service, without_values(&request)));
         let Ok(response) = self.service.handle(request).await;
-        let Some((service, request)) = fallback.filter(|_| visit.operation().is_some() && visit.is_rejected()) else {
+        let Some((service, request)) =
+            fallback.filter(|_| visit.operation().is_some() && visit.is_rejected())
+        else {
             return response;
         };
         let Ok(response) = service.handle(request).await;
@@ -202,12 +237,14 @@ impl Mock {
         if unknown == "/" {
             return Some(format!("the documentation is at `{}`", self.docs_path()));
         }
-        hints::similar_path(&self.document.contract, unknown).map(|path| format!("did you mean `{path}`?"))
+        hints::similar_path(&self.document.contract, unknown)
+            .map(|path| format!("did you mean `{path}`?"))
     }
 
     fn route(&self, method: &Method, target: &Uri) -> Option<Route> {
         let found = self.service.operation_for(method, target)?;
-        let index = self.service.surface().operations.iter().position(|one| std::ptr::eq(one, found))?;
+        let index =
+            self.service.surface().operations.iter().position(|one| std::ptr::eq(one, found))?;
         self.routes.get(index).copied()
     }
 
@@ -215,16 +252,21 @@ impl Mock {
     fn target(&self, method: &Method, sent: &Uri) -> Uri {
         let query = sent.query().map(without_preferences).filter(|query| !query.is_empty());
         let query = query.map_or_else(String::new, |query| format!("?{query}"));
-        let rests = self.prefixes.iter().filter_map(|prefix| match sent.path().strip_prefix(prefix)? {
-            "" => Some("/"),
-            rest => rest.starts_with('/').then_some(rest),
-        });
-        let targets: Vec<Uri> =
-            rests.chain([sent.path()]).filter_map(|path| format!("{path}{query}").parse().ok()).collect();
-        let has_operation =
-            |method: &Method| targets.iter().find(|target| self.service.operation_for(method, target).is_some());
+        let rests =
+            self.prefixes.iter().filter_map(|prefix| match sent.path().strip_prefix(prefix)? {
+                "" => Some("/"),
+                rest => rest.starts_with('/').then_some(rest),
+            });
+        let targets: Vec<Uri> = rests
+            .chain([sent.path()])
+            .filter_map(|path| format!("{path}{query}").parse().ok())
+            .collect();
+        let has_operation = |method: &Method| {
+            targets.iter().find(|target| self.service.operation_for(method, target).is_some())
+        };
         // With another method, the response is 405 instead of 404.
-        let methods = [method.clone(), Method::GET, Method::POST, Method::PUT, Method::PATCH, Method::DELETE];
+        let methods =
+            [method.clone(), Method::GET, Method::POST, Method::PUT, Method::PATCH, Method::DELETE];
         methods.iter().find_map(has_operation).or(targets.first()).unwrap_or(sent).clone()
     }
 
@@ -238,21 +280,34 @@ impl Mock {
             _ => String::new(),
         };
         let text = format!("{} {variation}", request.uri());
-        text.bytes().fold(0xcbf2_9ce4_8422_2325, |hash, byte| (hash ^ u64::from(byte)).wrapping_mul(0x0100_0000_01b3))
+        text.bytes().fold(0xcbf2_9ce4_8422_2325, |hash, byte| {
+            (hash ^ u64::from(byte)).wrapping_mul(0x0100_0000_01b3)
+        })
     }
 }
 
-/// The name of the API and the number of its operations, followed by warnings about each [`Gap`] and other ignored parts.
+/// The name of the API and the number of its operations, followed by warnings about each [`Gap`]
+/// and other ignored parts.
 impl fmt::Display for Mock {
     fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
         let (contract, mocked) = (&self.document.contract, self.operations());
         let (title, version) = (escape(&contract.title), escape(&contract.version.text));
-        write!(f, "{title} {version}: {mocked} of {} operations are mocked", mocked + self.gaps().len())?;
+        write!(
+            f,
+            "{title} {version}: {mocked} of {} operations are mocked",
+            mocked + self.gaps().len()
+        )?;
         self.gaps().iter().try_for_each(|gap| write!(f, "\nwarning: {gap}"))?;
         let omissions = &self.document.omissions;
-        omissions.iter().take(SHOWN_OMISSIONS).try_for_each(|one| write!(f, "\nwarning: {}", escape(one)))?;
+        omissions
+            .iter()
+            .take(SHOWN_OMISSIONS)
+            .try_for_each(|one| write!(f, "\nwarning: {}", escape(one)))?;
         if omissions.len() > SHOWN_OMISSIONS {
-            write!(f, "\nwarning: further parts of the document are ignored; `counterpart check` lists them")?;
+            write!(
+                f,
+                "\nwarning: further parts of the document are ignored; `counterpart check` lists them"
+            )?;
         }
         Ok(())
     }
@@ -305,10 +360,14 @@ fn grpc_refusal(refusal: &Refusal<'_>, visit: &Visit) -> Option<Response<Body>> 
     };
     let mut body = serde_json::json!({ "code": code, "message": refusal.detail(), "details": [] });
     let responses = visit.operation().into_iter().flat_map(|operation| &operation.responses);
-    if responses.flat_map(|response| &response.media).any(|media| media.media_type == "application/x-ndjson") {
+    if responses
+        .flat_map(|response| &response.media)
+        .any(|media| media.media_type == "application/x-ndjson")
+    {
         body = serde_json::json!({ "error": body });
     }
-    let response = Response::builder().status(status).header(http::header::CONTENT_TYPE, "application/json");
+    let response =
+        Response::builder().status(status).header(http::header::CONTENT_TYPE, "application/json");
     response.body(Body::from(body.to_string())).ok()
 }
 
@@ -321,19 +380,24 @@ fn with_remarks(mut response: Response<Body>, visit: &Visit) -> Response<Body> {
         response.headers_mut().append("vary", vary);
     }
     for note in &notes {
-        let printable = note.chars().take(LONGEST_NOTE).map(|c| if c == ' ' || c.is_ascii_graphic() { c } else { '?' });
+        let printable = note
+            .chars()
+            .take(LONGEST_NOTE)
+            .map(|c| if c == ' ' || c.is_ascii_graphic() { c } else { '?' });
         if let Ok(value) = HeaderValue::from_str(printable.collect::<String>().trim()) {
             response.headers_mut().append(NOTE, value);
         }
     }
-    let code = code.or_else(|| response.extensions().get::<ProblemCode>().map(|code| code.0.to_owned()));
+    let code =
+        code.or_else(|| response.extensions().get::<ProblemCode>().map(|code| code.0.to_owned()));
     let operation = visit.operation().map(|operation| operation.names.wire.clone());
     response.extensions_mut().insert(Outcome { operation, code, notes });
     response
 }
 
 fn prefixes(contract: &Contract) -> Vec<String> {
-    let mut prefixes: Vec<String> = contract.servers.iter().filter_map(counterpart_model::Server::base_path).collect();
+    let mut prefixes: Vec<String> =
+        contract.servers.iter().filter_map(counterpart_model::Server::base_path).collect();
     prefixes.sort_by_key(|prefix| std::cmp::Reverse(prefix.len()));
     prefixes
 }

@@ -17,7 +17,8 @@ use crate::document::Document;
 const ASIDE: &str = "/_mock";
 
 pub(crate) struct Pages {
-    /// Set if an operation has the path of a page. One that only matches through a parameter does not count.
+    /// Set if an operation has the path of a page. One that only matches through a parameter does
+    /// not count.
     is_displaced: bool,
     document: OnceLock<Option<Bytes>>,
 }
@@ -35,14 +36,23 @@ impl Pages {
         format!("{}/docs", if self.is_displaced { ASIDE } else { "" })
     }
 
-    pub(crate) fn respond(&self, document: &Document, method: &Method, path: &str) -> Option<Response<Body>> {
+    pub(crate) fn respond(
+        &self,
+        document: &Document,
+        method: &Method,
+        path: &str,
+    ) -> Option<Response<Body>> {
         if !matches!(*method, Method::GET | Method::HEAD) {
             return None;
         }
         match path.strip_prefix(ASIDE).or((!self.is_displaced).then_some(path))? {
             "/openapi.json" => {
-                let json = self.document.get_or_init(|| for_viewer(document).map(Bytes::from)).clone()?;
-                Some(([(CONTENT_TYPE, "application/json"), (CACHE_CONTROL, "no-store")], json).into_response())
+                let json =
+                    self.document.get_or_init(|| for_viewer(document).map(Bytes::from)).clone()?;
+                Some(
+                    ([(CONTENT_TYPE, "application/json"), (CACHE_CONTROL, "no-store")], json)
+                        .into_response(),
+                )
             }
             "/docs/" => Some(Redirect::temporary("../docs").into_response()),
             other => ViewerFile::find(other).map(ViewerFile::response),

@@ -1,4 +1,5 @@
-//! The header `Prefer` (RFC 7240), with which a caller selects a response. The syntax is that of Prism.
+//! The header `Prefer` (RFC 7240), with which a caller selects a response. The syntax is that of
+//! Prism.
 
 use counterpart_diagnostic::nearest_name;
 use http::{HeaderMap, Uri};
@@ -18,8 +19,8 @@ pub(crate) struct Preferences {
 }
 
 impl Preferences {
-    /// Reads the header, and query parameters such as `__code`. Unknown preferences are ignored, since they may be meant
-    /// for the API itself.
+    /// Reads the header, and query parameters such as `__code`. Unknown preferences are ignored,
+    /// since they may be meant for the API itself.
     pub(crate) fn of(headers: &HeaderMap, uri: &Uri) -> Result<Self, String> {
         let mut preferences = Self::default();
         for (name, value) in form_urlencoded::parse(uri.query().unwrap_or_default().as_bytes()) {
@@ -39,17 +40,22 @@ impl Preferences {
         match name {
             "code" => {
                 let status = value.parse().ok().filter(|status| (200..600).contains(status));
-                self.status = Some(status.ok_or("the preference `code` must be a status from 200 to 599")?);
+                self.status =
+                    Some(status.ok_or("the preference `code` must be a status from 200 to 599")?);
             }
             "dynamic" => {
-                self.is_dynamic = value.parse().map_err(|_| "the preference `dynamic` must be true or false")?;
+                self.is_dynamic =
+                    value.parse().map_err(|_| "the preference `dynamic` must be true or false")?;
             }
             "example" => self.example = Some(value),
             "problem" => self.problem = Some(value),
             "seed" => self.seed = Some(value),
             unknown => {
-                let known = if unknown == "status" { Some("code") } else { nearest_name(unknown, NAMES) };
-                let note = |known| format!("the preference `{unknown}` is ignored; did you mean `{known}`?");
+                let known =
+                    if unknown == "status" { Some("code") } else { nearest_name(unknown, NAMES) };
+                let note = |known| {
+                    format!("the preference `{unknown}` is ignored; did you mean `{known}`?")
+                };
                 self.typos.extend(known.map(note));
             }
         }
@@ -57,7 +63,8 @@ impl Preferences {
     }
 }
 
-/// A query without preferences, which a parameter with free-form properties would otherwise receive.
+/// A query without preferences, which a parameter with free-form properties would otherwise
+/// receive.
 pub(crate) fn without_preferences(query: &str) -> String {
     let is_preference = |pair: &str| {
         let name = pair.split('=').next().and_then(|name| name.strip_prefix("__"));

@@ -3,7 +3,8 @@
 use counterpart_model::{Operation, Parameter};
 use serde_json::Value;
 
-/// The values as far as the runtime could read them. They are invalid only if the checks are turned off.
+/// The values as far as the runtime could read them. They are invalid only if the checks are turned
+/// off.
 #[derive(Debug, Default)]
 pub(crate) struct Sent {
     /// In the order of the operation's parameters.
@@ -29,11 +30,14 @@ impl Sent {
         all.filter_map(|(parameter, value)| Some((parameter, value.as_ref()?)))
     }
 
-    /// Returns true if the body or the query sets `stream` to true, whether or not the document declares that name.
+    /// Returns true if the body or the query sets `stream` to true, whether or not the document
+    /// declares that name.
     pub(crate) fn asks_for_stream(&self, query: &str) -> bool {
         let is_true = |text: &str| text.eq_ignore_ascii_case("true");
         let property = self.body.as_ref().and_then(|body| body.value.get("stream"));
-        property.is_some_and(|value| value.as_bool() == Some(true) || value.as_str().is_some_and(is_true))
-            || form_urlencoded::parse(query.as_bytes()).any(|(name, value)| name == "stream" && is_true(&value))
+        property.is_some_and(|value| {
+            value.as_bool() == Some(true) || value.as_str().is_some_and(is_true)
+        }) || form_urlencoded::parse(query.as_bytes())
+            .any(|(name, value)| name == "stream" && is_true(&value))
     }
 }

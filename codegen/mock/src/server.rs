@@ -68,13 +68,16 @@ impl Server {
         Self { report: Box::new(report), ..self }
     }
 
-    /// Serves on the current thread until SIGTERM or Ctrl-C. It must not be called within a runtime of tokio.
+    /// Serves on the current thread until SIGTERM or Ctrl-C. It must not be called within a runtime
+    /// of tokio.
     pub fn run(self, listener: std::net::TcpListener) -> io::Result<()> {
         listener.set_nonblocking(true)?;
         let refusals = lock(&self.mock).refusals();
         let (router, _watching) = self.start()?;
         let runtime = tokio::runtime::Builder::new_current_thread().enable_all().build()?;
-        runtime.block_on(async { serve(TcpListener::from_std(listener)?, router).with_refusals_of(refusals).await })
+        runtime.block_on(async {
+            serve(TcpListener::from_std(listener)?, router).with_refusals_of(refusals).await
+        })
     }
 
     /// Serves until a future completes, and leaves signals to the program.
@@ -123,7 +126,8 @@ impl Server {
             None => mock.respond(request).await,
         };
         access.add_headers(response.headers_mut());
-        let Outcome { operation, code, mut notes } = response.extensions_mut().remove().unwrap_or_default();
+        let Outcome { operation, code, mut notes } =
+            response.extensions_mut().remove().unwrap_or_default();
         notes.extend(access.note());
         (self.report)(Event::Response {
             method: method.as_str(),
@@ -139,7 +143,10 @@ impl Server {
 
 impl fmt::Debug for Server {
     fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
-        f.debug_struct("Server").field("mock", &self.mock).field("origins", &self.origins).finish_non_exhaustive()
+        f.debug_struct("Server")
+            .field("mock", &self.mock)
+            .field("origins", &self.origins)
+            .finish_non_exhaustive()
     }
 }
 
@@ -148,7 +155,10 @@ impl fmt::Display for Event<'_> {
         match self {
             Self::Response { method, path, status, operation, code, notes } => {
                 write!(f, "{status} {method} {}", escape(path))?;
-                operation.iter().chain(code).try_for_each(|name| write!(f, "  {}", escape(name)))?;
+                operation
+                    .iter()
+                    .chain(code)
+                    .try_for_each(|name| write!(f, "  {}", escape(name)))?;
                 notes.iter().try_for_each(|note| write!(f, "\n    note: {}", escape(note)))
             }
             Self::Reloaded(mock) => write!(f, "reloaded {mock}"),

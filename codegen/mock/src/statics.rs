@@ -1,11 +1,13 @@
-//! Static copies of parts of a contract. The runtime expects them, because generated code has them as constants.
+//! Static copies of parts of a contract. The runtime expects them, because generated code has them
+//! as constants.
 
 use std::collections::{BTreeMap, BTreeSet};
 use std::sync::{Mutex, MutexGuard, PoisonError};
 
 use counterpart::Pattern;
 
-/// A static copy of a text. Each distinct text is allocated once, however often the document is reloaded.
+/// A static copy of a text. Each distinct text is allocated once, however often the document is
+/// reloaded.
 pub(crate) fn text(text: &str) -> &'static str {
     static TEXTS: Mutex<BTreeSet<&'static str>> = Mutex::new(BTreeSet::new());
     let mut texts = lock(&TEXTS);
@@ -19,7 +21,8 @@ pub(crate) fn text(text: &str) -> &'static str {
 
 /// Like [`text`], for a list.
 pub(crate) fn texts(texts: &[String]) -> &'static [&'static str] {
-    static LISTS: Mutex<BTreeMap<Vec<String>, &'static [&'static str]>> = Mutex::new(BTreeMap::new());
+    static LISTS: Mutex<BTreeMap<Vec<String>, &'static [&'static str]>> =
+        Mutex::new(BTreeMap::new());
     lock(&LISTS).entry(texts.to_vec()).or_insert_with(|| list(texts.iter().map(|one| text(one))))
 }
 
@@ -47,7 +50,8 @@ impl<T: Clone> Derived<T> {
         Self(Mutex::default())
     }
 
-    /// The value for a part of the contract. The address identifies the part, so it must not be a copy.
+    /// The value for a part of the contract. The address identifies the part, so it must not be a
+    /// copy.
     pub(crate) fn of<P>(&self, part: &P, derive: impl FnOnce() -> T) -> T {
         lock(&self.0).entry(std::ptr::from_ref(part).addr()).or_insert_with(derive).clone()
     }

@@ -1,4 +1,5 @@
-//! The state of one request. It is local to the task, because the runtime calls back through plain function pointers.
+//! The state of one request. It is local to the task, because the runtime calls back through plain
+//! function pointers.
 
 use std::sync::{Arc, Mutex};
 
@@ -25,7 +26,8 @@ pub(crate) struct Visit {
     pub(crate) path: String,
     pub(crate) query: String,
     pub(crate) seed: u64,
-    /// It is kept here and not in the decoded request, which the runtime discards when it rejects one.
+    /// It is kept here and not in the decoded request, which the runtime discards when it rejects
+    /// one.
     pub(crate) sent: Mutex<Sent>,
     pub(crate) remarks: Mutex<Remarks>,
 }

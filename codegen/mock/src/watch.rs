@@ -1,7 +1,7 @@
 //! Notices changes of the files of a document.
 //!
-//! The paths are polled. Unlike notifications, that also works for editors that replace a file, for files that do not exist
-//! yet, and for folders that are mounted into a container.
+//! The paths are polled. Unlike notifications, that also works for editors that replace a file, for
+//! files that do not exist yet, and for folders that are mounted into a container.
 
 use std::cell::RefCell;
 use std::io;
@@ -31,7 +31,11 @@ struct Stamp {
 impl Stamp {
     fn of(path: &Path) -> Option<Self> {
         let metadata = path.metadata().ok()?;
-        Some(Self { length: metadata.len(), modified: metadata.modified().ok(), created: metadata.created().ok() })
+        Some(Self {
+            length: metadata.len(),
+            modified: metadata.modified().ok(),
+            created: metadata.created().ok(),
+        })
     }
 }
 
@@ -41,7 +45,8 @@ impl Stamps {
     }
 }
 
-/// The disk. It records the state of each file before reading it, so that no later change is missed.
+/// The disk. It records the state of each file before reading it, so that no later change is
+/// missed.
 #[derive(Default)]
 pub(crate) struct Watched(RefCell<Stamps>);
 
@@ -59,7 +64,12 @@ impl Files for Watched {
 }
 
 /// Reads the document again after each change, until the sender of `stop` is dropped.
-pub(crate) fn watch(input: &Input, mut loaded: Stamps, stop: &Receiver<()>, on_change: impl Fn(Result<Mock, String>)) {
+pub(crate) fn watch(
+    input: &Input,
+    mut loaded: Stamps,
+    stop: &Receiver<()>,
+    on_change: impl Fn(Result<Mock, String>),
+) {
     let mut previous = loaded.clone();
     while stop.recv_timeout(INTERVAL) == Err(RecvTimeoutError::Timeout) {
         let current = loaded.current();

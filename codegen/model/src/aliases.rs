@@ -1,6 +1,7 @@
 //! Follows aliases and newtypes to the types that they name.
 //!
-//! During lowering, aliases can still form a cycle, so no function here takes more steps than a chain without one has.
+//! During lowering, aliases can still form a cycle, so no function here takes more steps than a
+//! chain without one has.
 
 use crate::{Definition, Shape, Type, TypeId, Types};
 

@@ -1,7 +1,9 @@
-//! Keywords of JSON Schema that a type cannot express, such as `not` and `if`. The runtime evaluates them as a tree.
+//! Keywords of JSON Schema that a type cannot express, such as `not` and `if`. The runtime
+//! evaluates them as a tree.
 //!
-//! `type: string` with `maxLength: 60` becomes a [`Type`](crate::Type). `{ not: { required: [id] } }` becomes an object
-//! type and the assertion `Not([Required(["id"])])`.
+//! `type: string` with `maxLength: 60` becomes a [`Type`](crate::Type).
+//! `{ not: { required: [id] } }` becomes an object type and the assertion
+//! `Not([Required(["id"])])`.
 
 use crate::{Bound, Format, Literal, Pattern, TypeId};
 
@@ -18,7 +20,8 @@ pub enum JsonType {
 
 /// A condition that a JSON value has to meet. In a list, all assertions have to hold.
 ///
-/// As in JSON Schema, a keyword for one type accepts every value of another type: `MaxLength(3)` accepts any number.
+/// As in JSON Schema, a keyword for one type accepts every value of another type: `MaxLength(3)`
+/// accepts any number.
 #[derive(Debug, Clone, PartialEq)]
 pub enum Assertion {
     /// The schema `false`: no value is valid.
@@ -79,9 +82,11 @@ pub enum Assertion {
         then: Vec<Assertion>,
         otherwise: Vec<Assertion>,
     },
-    /// Holds for properties that no keyword next to this one evaluates, neither directly nor in an applied subschema.
+    /// Holds for properties that no keyword next to this one evaluates, neither directly nor in an
+    /// applied subschema.
     UnevaluatedMembers(Vec<Assertion>),
-    /// Holds for items that no keyword next to this one evaluates, neither directly nor in an applied subschema.
+    /// Holds for items that no keyword next to this one evaluates, neither directly nor in an
+    /// applied subschema.
     UnevaluatedItems(Vec<Assertion>),
     /// The value is valid for this definition, with its type and its assertions.
     Named(TypeId),

@@ -48,7 +48,9 @@ pub struct Server {
 impl Server {
     /// The URL with the default value of each variable.
     pub fn default_url(&self) -> String {
-        let fill = |url: String, (name, value): &(String, String)| url.replace(&format!("{{{name}}}"), value);
+        let fill = |url: String, (name, value): &(String, String)| {
+            url.replace(&format!("{{{name}}}"), value)
+        };
         self.variables.iter().fold(self.url.clone(), fill)
     }
 
@@ -60,10 +62,11 @@ impl Server {
         }
     }
 
-    /// The path of the [default URL](Self::default_url): `/v1` for `https://example.com/v1/`, and `None` for the root.
+    /// The path of the [default URL](Self::default_url): `/v1` for `https://example.com/v1/`, and
+    /// `None` for the root.
     ///
-    /// Many documents leave out the scheme, as in `api.example/v1`, so a first segment that looks like a host is not a
-    /// part of the path.
+    /// Many documents leave out the scheme, as in `api.example/v1`, so a first segment that looks
+    /// like a host is not a part of the path.
     pub fn base_path(&self) -> Option<String> {
         let url = self.default_url();
         let url = url.trim().split(['?', '#']).next()?;
@@ -76,9 +79,12 @@ impl Server {
     }
 }
 
-/// Returns true for `api.example`, `localhost:8080` and `{root}`, but not for a version such as `v1.0`.
+/// Returns true for `api.example`, `localhost:8080` and `{root}`, but not for a version such as
+/// `v1.0`.
 fn looks_like_host(segment: &str) -> bool {
-    let is_version = segment.strip_prefix('v').is_some_and(|rest| rest.chars().all(|c| c.is_ascii_digit() || c == '.'));
+    let is_version = segment
+        .strip_prefix('v')
+        .is_some_and(|rest| rest.chars().all(|c| c.is_ascii_digit() || c == '.'));
     segment == "localhost" || segment.contains(['.', ':', '{']) && !is_version
 }
 
@@ -139,7 +145,8 @@ pub struct Contract {
     pub operations: Vec<Operation>,
     pub webhooks: Webhooks,
     pub schemes: Vec<Scheme>,
-    /// Whether the document lists its error codes below `x-counterpart`, rather than in the schemas of responses.
+    /// Whether the document lists its error codes below `x-counterpart`, rather than in the schemas
+    /// of responses.
     pub compact: bool,
 }
 
@@ -149,11 +156,16 @@ impl Contract {
         self.servers.first().map_or_else(|| "/".to_owned(), Server::canonical_url)
     }
 
-    /// The default URL of an operation's first server, unless the contract's first server has the operation too.
+    /// The default URL of an operation's first server, unless the contract's first server has the
+    /// operation too.
     pub fn own_url(&self, operation: &Operation) -> Option<String> {
         let first = operation.servers.first()?;
         let main = self.main_url();
-        operation.servers.iter().all(|server| server.canonical_url() != main).then(|| first.canonical_url())
+        operation
+            .servers
+            .iter()
+            .all(|server| server.canonical_url() != main)
+            .then(|| first.canonical_url())
     }
 
     /// The operations, and then the webhooks.

@@ -11,7 +11,8 @@ pub struct TypeId(pub u32);
 #[derive(Debug, Clone, Default, PartialEq)]
 pub struct Types {
     definitions: Vec<Definition>,
-    /// The names that the types for requests had in a published version, by the name of their schema's type.
+    /// The names that the types for requests had in a published version, by the name of their
+    /// schema's type.
     pub(crate) kept_request_names: BTreeMap<String, String>,
 }
 
@@ -22,7 +23,9 @@ impl Types {
     ///
     /// If there are more than four billion definitions.
     pub fn add(&mut self, definition: Definition) -> TypeId {
-        let id = TypeId(u32::try_from(self.definitions.len()).expect("fewer than four billion definitions"));
+        let id = TypeId(
+            u32::try_from(self.definitions.len()).expect("fewer than four billion definitions"),
+        );
         self.definitions.push(definition);
         id
     }
@@ -59,8 +62,8 @@ impl Types {
     }
 }
 
-/// Whether values of a type are sent in requests, in responses, or in both. It decides which side needs code to read
-/// them.
+/// Whether values of a type are sent in requests, in responses, or in both. It decides which side
+/// needs code to read them.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, Default)]
 pub struct Direction {
     /// Servers read it.
@@ -69,12 +72,12 @@ pub struct Direction {
     pub response: bool,
 }
 
-/// A schema with a name: a component such as `#/components/schemas/Bundle`, or an inline schema that needs a type of
-/// its own.
+/// A schema with a name: a component such as `#/components/schemas/Bundle`, or an inline schema
+/// that needs a type of its own.
 #[derive(Debug, Clone, PartialEq)]
 pub struct Definition {
-    /// For an inline schema, `wire` is the last part of its JSON pointer: `address` for the schema of the property
-    /// `address`.
+    /// For an inline schema, `wire` is the last part of its JSON pointer: `address` for the schema
+    /// of the property `address`.
     pub name: Name,
     pub docs: Docs,
     pub origin: Origin,
@@ -92,13 +95,13 @@ pub enum Shape {
     Object(Object),
     /// An enum without data, from `enum: [up, down]`.
     Enum(Enum),
-    /// An enum over schemas that a discriminator selects, from `oneOf` with `discriminator`, or where one property is
-    /// different in every schema.
+    /// An enum over schemas that a discriminator selects, from `oneOf` with `discriminator`, or
+    /// where one property is different in every schema.
     Tagged(TaggedUnion),
     /// An enum over schemas without a discriminator: the value itself decides.
     Untagged(UntaggedUnion),
-    /// A struct around a type with limits, from `{ type: string, maxLength: 60 }`. An invalid value cannot be
-    /// constructed.
+    /// A struct around a type with limits, from `{ type: string, maxLength: 60 }`. An invalid value
+    /// cannot be constructed.
     Newtype(Type),
     /// Another name for a type, from `{ type: string }`.
     Alias(Type),
@@ -162,14 +165,16 @@ pub struct Member {
     pub deprecated: bool,
     /// The value is never logged, and hidden in `Debug` output.
     pub secret: bool,
-    /// True if `null` is valid and is read like a missing property, so that `ty` lacks it. Only the emitter sets it.
+    /// True if `null` is valid and is read like a missing property, so that `ty` lacks it. Only the
+    /// emitter sets it.
     pub null_is_absent: bool,
 }
 
 /// The only direction in which a property is sent, or in which it is required.
 ///
-/// If a type is used in both directions, the presence of the property is [`Presence::Optional`], and only this field still
-/// tells that the document requires it. Generated code has a type for each direction.
+/// If a type is used in both directions, the presence of the property is [`Presence::Optional`],
+/// and only this field still tells that the document requires it. Generated code has a type for
+/// each direction.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
 pub enum OneWay {
     /// A required `readOnly` property. Requests need not contain it.
@@ -178,8 +183,8 @@ pub enum OneWay {
     WriteOnly { required: bool },
 }
 
-/// Whether a property, parameter or header has to be present. Whether it may be null is a part of its type:
-/// [`Type::Nullable`].
+/// Whether a property, parameter or header has to be present. Whether it may be null is a part of
+/// its type: [`Type::Nullable`].
 #[derive(Debug, Clone, PartialEq)]
 pub enum Presence {
     Required,
@@ -196,7 +201,8 @@ pub struct Pin {
     pub required: bool,
 }
 
-/// A closed set of values: all strings, all integers, or mixed. It does not contain `null`; that is [`Type::Nullable`].
+/// A closed set of values: all strings, all integers, or mixed. It does not contain `null`; that is
+/// [`Type::Nullable`].
 #[derive(Debug, Clone, PartialEq)]
 pub struct Enum {
     pub variants: Vec<Variant>,
@@ -211,7 +217,8 @@ pub struct Variant {
 
 /// A union whose variants are selected by a property.
 ///
-/// In `{ "kind": "cat", "lives": 9 }` the tag `kind` selects the variant with `cat` among its [`UnionVariant::tags`].
+/// In `{ "kind": "cat", "lives": 9 }` the tag `kind` selects the variant with `cat` among its
+/// [`UnionVariant::tags`].
 #[derive(Debug, Clone, PartialEq)]
 pub struct TaggedUnion {
     pub tag: String,
@@ -237,23 +244,26 @@ pub struct UntaggedUnion {
 }
 
 impl UntaggedUnion {
-    /// Returns true if the variants are the data of server-sent events. The only tag of each is the name of its event.
+    /// Returns true if the variants are the data of server-sent events. The only tag of each is the
+    /// name of its event.
     ///
-    /// A variant whose type is [`Type::Text`] without any restriction is sent as text, and all others as JSON.
+    /// A variant whose type is [`Type::Text`] without any restriction is sent as text, and all
+    /// others as JSON.
     pub fn is_of_events(&self) -> bool {
         self.selector.is_none() && self.variants.iter().any(|variant| !variant.tags.is_empty())
     }
 }
 
-/// A discriminator that cannot make a [`TaggedUnion`], because the variants only inherit it or its values are no strings.
+/// A discriminator that cannot make a [`TaggedUnion`], because the variants only inherit it or its
+/// values are no strings.
 ///
-/// It selects the variant whose [`UnionVariant::tags`] contain its value: the content of a string, or the JSON text of
-/// another value. Without the property, the rule of the union decides.
+/// It selects the variant whose [`UnionVariant::tags`] contain its value: the content of a string,
+/// or the JSON text of another value. Without the property, the rule of the union decides.
 #[derive(Debug, Clone, PartialEq, Eq)]
 pub struct Selector {
     pub property: String,
-    /// True if other values are invalid. Otherwise the rule of the union decides for them: a document without `mapping`
-    /// often has other values than the names of its schemas.
+    /// True if other values are invalid. Otherwise the rule of the union decides for them: a
+    /// document without `mapping` often has other values than the names of its schemas.
     pub is_closed: bool,
 }
 
@@ -264,7 +274,8 @@ pub struct UnionVariant {
     pub ty: Type,
     /// The values of the tag that select the variant.
     pub tags: Vec<String>,
-    /// Whether the variant's own type has the tag as a property or pin. Otherwise the union reads and writes it.
+    /// Whether the variant's own type has the tag as a property or pin. Otherwise the union reads
+    /// and writes it.
     pub carries_tag: bool,
     /// Whether the schema requires a tag that was removed from the type.
     pub requires_tag: bool,

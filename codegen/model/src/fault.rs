@@ -29,7 +29,8 @@ pub enum Fault {
     TooLarge,
     /// The request body is malformed, such as JSON with a missing brace.
     Unreadable,
-    /// The request body has a value of a wrong JSON type, an unknown property or an unexpected null.
+    /// The request body has a value of a wrong JSON type, an unknown property or an unexpected
+    /// null.
     Shape,
     /// The request body breaks any other rule of its schema.
     Constraint,
@@ -54,11 +55,12 @@ pub struct FaultAnswer {
 #[derive(Debug, Clone, Copy, PartialEq, Eq, PartialOrd, Ord, Hash)]
 pub struct PreparedId(pub u32);
 
-/// An error response that generated code can send by itself, since everything except a sentence is known in advance.
+/// An error response that generated code can send by itself, since everything except a sentence is
+/// known in advance.
 #[derive(Debug, Clone, PartialEq)]
 pub struct PreparedAnswer {
-    /// The error code that the response has. When access is denied, the implementation of the authorization check
-    /// creates the problem, and `members` only holds what is known in advance.
+    /// The error code that the response has. When access is denied, the implementation of the
+    /// authorization check creates the problem, and `members` only holds what is known in advance.
     pub problem: Option<ProblemId>,
     pub status: u16,
     pub code: Option<String>,
@@ -98,8 +100,10 @@ pub enum ViolationForm {
     Joined,
     /// An array of strings.
     Sentences,
-    /// An array of objects with these properties. [`FaultSource::Detail`] is the sentence about the violation.
+    /// An array of objects with these properties. [`FaultSource::Detail`] is the sentence about the
+    /// violation.
     Objects(Vec<(String, FaultSource)>),
-    /// An object with an array of strings for each invalid property: `{ "user.email": ["is required"] }`.
+    /// An object with an array of strings for each invalid property:
+    /// `{ "user.email": ["is required"] }`.
     ByProperty,
 }

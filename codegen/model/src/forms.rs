@@ -1,13 +1,18 @@
-//! Facts about types that decide how the fields of forms and the parts of multipart bodies are read.
+//! Facts about types that decide how the fields of forms and the parts of multipart bodies are
+//! read.
 
 use crate::{Content, Field, Literal, Part, Shape, Type, Types};
 
 impl Field {
-    /// Returns true if the field is a string whose format or enumeration excludes the empty text, which a browser sends for
-    /// an input that was left empty. `form` is the type of the whole form.
+    /// Returns true if the field is a string whose format or enumeration excludes the empty text,
+    /// which a browser sends for an input that was left empty. `form` is the type of the whole
+    /// form.
     pub fn is_never_empty(&self, types: &Types, form: &Type) -> bool {
         let Some(Shape::Object(object)) = shape(types, form) else { return false };
-        object.members.iter().any(|member| member.name.wire == self.wire && is_never_empty(types, &member.ty))
+        object
+            .members
+            .iter()
+            .any(|member| member.name.wire == self.wire && is_never_empty(types, &member.ty))
     }
 }
 
@@ -22,7 +27,9 @@ impl Part {
         let Content::Json(item) = &self.content else { return false };
         self.repeated
             && match shape(types, item) {
-                Some(Shape::Untagged(union)) => union.variants.iter().all(|one| is_never_array(types, &one.ty)),
+                Some(Shape::Untagged(union)) => {
+                    union.variants.iter().all(|one| is_never_array(types, &one.ty))
+                }
                 _ => is_never_array(types, item),
             }
     }
@@ -44,11 +51,18 @@ fn is_never_empty(types: &Types, ty: &Type) -> bool {
 fn is_never_array(types: &Types, ty: &Type) -> bool {
     match shape(types, ty) {
         Some(Shape::Object(_) | Shape::Tagged(_)) => true,
-        Some(Shape::Enum(set)) => set.variants.iter().all(|variant| !matches!(variant.value, Literal::Array(_))),
+        Some(Shape::Enum(set)) => {
+            set.variants.iter().all(|variant| !matches!(variant.value, Literal::Array(_)))
+        }
         Some(_) => false,
         None => matches!(
             types.behind(ty),
-            Type::Null | Type::Boolean | Type::Integer(_) | Type::Number(_) | Type::Text(_) | Type::Map(_)
+            Type::Null
+                | Type::Boolean
+                | Type::Integer(_)
+                | Type::Number(_)
+                | Type::Text(_)
+                | Type::Map(_)
         ),
     }
 }

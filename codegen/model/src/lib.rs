@@ -1,8 +1,9 @@
 //! The model of an API contract, from which code is generated.
 //!
-//! The readers of OpenAPI documents and protocol buffers produce a [`Contract`] (or [`rpc::Contract`]), and all later stages
-//! work only with it. References are resolved and every name is decided: a [`Name`] has the spelling of the document and the
-//! one in Rust. Each part knows its [`Origin`], for diagnostics. Lists have the order of the document.
+//! The readers of OpenAPI documents and protocol buffers produce a [`Contract`] (or
+//! [`rpc::Contract`]), and all later stages work only with it. References are resolved and every
+//! name is decided: a [`Name`] has the spelling of the document and the one in Rust. Each part
+//! knows its [`Origin`], for diagnostics. Lists have the order of the document.
 //!
 //! ```
 //! # use counterpart_document::{load::{Version, Workspace}, resolve::Resolver};
@@ -26,8 +27,8 @@
 //! assert_eq!(names.method, "remove_pets");
 //! ```
 //!
-//! This crate is a part of Counterpart's code generator. To generate code, use the command `counterpart` or the library
-//! `counterpart-build`.
+//! This crate is a part of Counterpart's code generator. To generate code, use the command
+//! `counterpart` or the library `counterpart-build`.
 
 mod aliases;
 mod assertion;
@@ -58,33 +59,36 @@ pub mod wildcard;
 mod xml;
 
 pub use assertion::{Assertion, JsonType};
-pub use contract::{Contract, ContractName, Outside, OutsideAnswer, Server, Service, ServiceId, Version, Webhooks};
+pub use contract::{
+    Contract, ContractName, Outside, OutsideAnswer, Server, Service, ServiceId, Version, Webhooks,
+};
 pub use counterpart_formats::Format;
 pub use definition::{
-    Additional, Definition, Direction, Enum, Member, Object, OneWay, PatternMembers, Pin, Presence, Selector, Shape,
-    TaggedUnion, TypeId, Types, UnionRule, UnionVariant, UntaggedUnion, Variant,
+    Additional, Definition, Direction, Enum, Member, Object, OneWay, PatternMembers, Pin, Presence,
+    Selector, Shape, TaggedUnion, TypeId, Types, UnionRule, UnionVariant, UntaggedUnion, Variant,
 };
 pub use fault::{Fault, FaultAnswer, FaultSource, PreparedAnswer, PreparedId, ViolationForm};
 pub use literal::Literal;
 pub use name::{Docs, Name, Origin};
 pub use operation::{
-    Content, ErrorCase, ErrorKind, Field, HeaderField, Media, Method, Operation, OperationNames, Part, PathPart,
-    PathSegment, PathTemplate, RequestBody, Response, Served, Status,
+    Content, ErrorCase, ErrorKind, Field, HeaderField, Media, Method, Operation, OperationNames,
+    Part, PathPart, PathSegment, PathTemplate, RequestBody, Response, Served, Status,
 };
 pub use own::{Choices, Import, OwnType, Via};
 pub use paging::{PageBody, PageInput, Paging, PagingStyle, PropertyPath};
 pub use parameter::{Kind, Parameter, ParameterStyle, Place};
 pub use phase::Phase;
 pub use policy::{
-    Aggregate, Audit, AuditPlace, AuditWhen, Bind, Cursor, Event, Gate, GateId, LongRunning, Page, PassThrough,
-    PassedMethods, Policy, Reject, RejectRule, Rows,
+    Aggregate, Audit, AuditPlace, AuditWhen, Bind, Cursor, Event, Gate, GateId, LongRunning, Page,
+    PassThrough, PassedMethods, Policy, Reject, RejectRule, Rows,
 };
 pub use problem::{Effect, MemberSource, Problem, ProblemId, ProblemMember, Retry, RetryWhen};
 pub use raised::{Raised, raised};
 pub use remainder::{Details, Fingerprint, Remainder, SkippedOperation, UnreadPart};
 pub use security::{Alternative, ApiKeyPlace, Flows, Scheme, SchemeId, SchemeKind, Security};
 pub use types::{
-    Array, Bound, CursorType, Integer, IntegerRepr, Map, Number, Pattern, Text, Tuple, Type, has_own_type,
+    Array, Bound, CursorType, Integer, IntegerRepr, Map, Number, Pattern, Text, Tuple, Type,
+    has_own_type,
 };
 pub use visit::Node;
 pub use xml::{Xml, XmlForm, XmlMember, XmlName, XmlOthers, XmlPlace};

@@ -107,7 +107,10 @@ mod tests {
     #[test]
     fn json_text() {
         let value = Literal::Object(vec![
-            ("a\"b".to_owned(), Literal::Array(vec![Literal::Null, Literal::Boolean(true), Literal::Integer(-3)])),
+            (
+                "a\"b".to_owned(),
+                Literal::Array(vec![Literal::Null, Literal::Boolean(true), Literal::Integer(-3)]),
+            ),
             ("n".to_owned(), Literal::Number("1.50".to_owned())),
             ("s".to_owned(), Literal::String("\u{1}\n".to_owned())),
         ]);

@@ -1,7 +1,8 @@
 //! Operations with their requests and responses.
 
 use crate::{
-    Docs, FaultAnswer, Name, Origin, Parameter, PassedMethods, Policy, Presence, ProblemId, Security, ServiceId, Type,
+    Docs, FaultAnswer, Name, Origin, Parameter, PassedMethods, Policy, Presence, ProblemId,
+    Security, ServiceId, Type,
 };
 
 #[derive(Debug, Clone, Copy, PartialEq, Eq, PartialOrd, Ord, Hash)]
@@ -17,8 +18,10 @@ pub enum Method {
 }
 
 impl Method {
-    /// The keys of a path item that hold an operation. OpenAPI 3.2 adds `query`, for which there is no variant.
-    pub const KEYS: [&'static str; 8] = ["get", "put", "post", "delete", "options", "head", "patch", "trace"];
+    /// The keys of a path item that hold an operation. OpenAPI 3.2 adds `query`, for which there is
+    /// no variant.
+    pub const KEYS: [&'static str; 8] =
+        ["get", "put", "post", "delete", "options", "head", "patch", "trace"];
 
     /// The method in a request line.
     pub const fn as_str(self) -> &'static str {
@@ -54,7 +57,8 @@ pub struct OperationNames {
 pub enum Served {
     /// The trait has a method for the operation.
     Itself,
-    /// No request distinguishes the operation from this one, which handles its requests. Only clients have both.
+    /// No request distinguishes the operation from this one, which handles its requests. Only
+    /// clients have both.
     By(String),
 }
 
@@ -75,8 +79,8 @@ pub struct Operation {
     /// In the order of the document, those of the path first.
     pub parameters: Vec<Parameter>,
     pub body: Option<RequestBody>,
-    /// Successful responses (1xx, 2xx, 3xx) by status. `default` is among them, and among the errors, if no
-    /// other response reports success.
+    /// Successful responses (1xx, 2xx, 3xx) by status. `default` is among them, and among the
+    /// errors, if no other response reports success.
     /// Empty if the contract only documents errors.
     pub responses: Vec<Response>,
     /// Errors by status, one for each code.
@@ -98,7 +102,10 @@ impl Operation {
     /// Whether it is a pass-through operation with all methods.
     #[must_use]
     pub fn has_any_method(&self) -> bool {
-        self.policy.pass_through.as_ref().is_some_and(|passing| passing.methods == PassedMethods::Any)
+        self.policy
+            .pass_through
+            .as_ref()
+            .is_some_and(|passing| passing.methods == PassedMethods::Any)
     }
 }
 
@@ -112,8 +119,8 @@ pub struct PathTemplate {
     pub query: Vec<(String, String)>,
 }
 
-/// The part of a path between two slashes. It has several parts if a parameter does not fill it: `{id}:cancel`,
-/// `{base}...{head}`.
+/// The part of a path between two slashes. It has several parts if a parameter does not fill it:
+/// `{id}:cancel`, `{base}...{head}`.
 #[derive(Debug, Clone, PartialEq, Eq)]
 pub struct PathSegment {
     /// Two parameters are never adjacent.
@@ -148,7 +155,8 @@ pub struct Media {
     /// The variant of the enum over several media types: `Json`.
     pub rust: String,
     pub content: Content,
-    /// True for an event stream whose schema lists the data `[DONE]` as its end. The type of the events excludes it.
+    /// True for an event stream whose schema lists the data `[DONE]` as its end. The type of the
+    /// events excludes it.
     pub ends_with_done: bool,
 }
 
@@ -173,9 +181,11 @@ pub enum Content {
     Text(Type),
     /// Arbitrary bytes, streamed in both directions.
     Bytes,
-    /// `text/event-stream`, with the type of the data. It can be [a union by name](crate::UntaggedUnion::is_of_events).
+    /// `text/event-stream`, with the type of the data. It can be [a union by
+    /// name](crate::UntaggedUnion::is_of_events).
     EventStream(Type),
-    /// One JSON value per line: `application/jsonl`, `application/x-ndjson`, `application/json-seq`.
+    /// One JSON value per line: `application/jsonl`, `application/x-ndjson`,
+    /// `application/json-seq`.
     JsonLines(Type),
     /// A media type without a schema.
     Empty,
@@ -229,7 +239,8 @@ pub struct HeaderField {
 /// A successful response.
 #[derive(Debug, Clone, PartialEq)]
 pub struct Response {
-    /// The variant of the response enum: `Created`, `NoContent`, `Success` for `2XX`, `Other` for `default`.
+    /// The variant of the response enum: `Created`, `NoContent`, `Success` for `2XX`, `Other` for
+    /// `default`.
     pub rust: String,
     pub status: Status,
     pub docs: Docs,
@@ -244,7 +255,8 @@ pub struct Response {
 /// An error of an operation. A response with several codes is split into one case per code.
 #[derive(Debug, Clone, PartialEq)]
 pub struct ErrorCase {
-    /// The variant of the error enum, from the code (`ProviderBundleStale`) or the status (`BadRequest`).
+    /// The variant of the error enum, from the code (`ProviderBundleStale`) or the status
+    /// (`BadRequest`).
     pub rust: String,
     pub status: Status,
     pub docs: Docs,

@@ -1,9 +1,11 @@
 //! Finds unions whose variants cannot hold all declared properties of a value.
 //!
-//! `{ "mail": "a", "phone": "1" }` satisfies both schemas of an `anyOf` that declare one of these properties each. Either
-//! variant would drop the other property.
+//! `{ "mail": "a", "phone": "1" }` satisfies both schemas of an `anyOf` that declare one of these
+//! properties each. Either variant would drop the other property.
 
-use crate::{Additional, Literal, Object, Presence, Shape, Type, TypeId, Types, UnionRule, UntaggedUnion};
+use crate::{
+    Additional, Literal, Object, Presence, Shape, Type, TypeId, Types, UnionRule, UntaggedUnion,
+};
 use std::collections::{BTreeMap, BTreeSet};
 
 /// Maximum number of pairs of types to compare for one union. A larger union is assumed to overlap.
@@ -13,12 +15,14 @@ const MOST_COMPARED: usize = 20_000;
 const DEEPEST: usize = 32;
 
 impl Types {
-    /// Returns true if a value can satisfy two variants that each declare a property that the other one drops.
+    /// Returns true if a value can satisfy two variants that each declare a property that the other
+    /// one drops.
     pub fn has_overlapping_variants(&self, union: &UntaggedUnion) -> bool {
         if union.rule != UnionRule::AnyOf || union.selector.is_some() {
             return false;
         }
-        let mut comparison = Comparison { types: self, left: MOST_COMPARED, depth: 0, seen: BTreeSet::new() };
+        let mut comparison =
+            Comparison { types: self, left: MOST_COMPARED, depth: 0, seen: BTreeSet::new() };
         let variants: Vec<Vec<Container<'_>>> =
             union.variants.iter().map(|variant| comparison.containers(&variant.ty)).collect();
         variants.iter().enumerate().any(|(at, variant)| {
@@ -66,17 +70,20 @@ impl<'t> Comparison<'t> {
         })
     }
 
-    /// Returns true if a value of both types can have a property that the first declares and the second drops.
+    /// Returns true if a value of both types can have a property that the first declares and the
+    /// second drops.
     fn declares_more(&mut self, declaring: &Container<'t>, dropping: &Container<'t>) -> bool {
         let Some(left) = self.left.checked_sub(1) else { return true };
         self.left = left;
         match (declaring, dropping) {
-            (Container::Array(one), Container::Array(other)) | (Container::Map(one), Container::Map(other)) => {
-                self.type_declares_more(one, other)
-            }
+            (Container::Array(one), Container::Array(other))
+            | (Container::Map(one), Container::Map(other)) => self.type_declares_more(one, other),
             (Container::Struct(one), Container::Struct(other)) => {
                 let is_new = one.id != other.id && self.seen.insert((one.id, other.id));
-                is_new && !one.excludes(other) && !other.excludes(one) && self.struct_declares_more(one, other)
+                is_new
+                    && !one.excludes(other)
+                    && !other.excludes(one)
+                    && self.struct_declares_more(one, other)
             }
             _ => false,
         }
@@ -85,13 +92,16 @@ impl<'t> Comparison<'t> {
     fn struct_declares_more(&mut self, declaring: &Struct<'t>, dropping: &Struct<'t>) -> bool {
         declaring.properties.iter().any(|(name, own)| match dropping.properties.get(name) {
             None => *dropping.additional == Additional::Ignored,
-            Some(other) => own.ty.zip(other.ty).is_some_and(|(own, other)| self.type_declares_more(own, other)),
+            Some(other) => {
+                own.ty.zip(other.ty).is_some_and(|(own, other)| self.type_declares_more(own, other))
+            }
         })
     }
 
     fn type_declares_more(&mut self, declaring: &'t Type, dropping: &'t Type) -> bool {
         let (declaring, dropping) = (self.types.behind(declaring), self.types.behind(dropping));
-        let ids = |ty: &Type| if let Type::Named(id) | Type::Boxed(id) = ty { Some(*id) } else { None };
+        let ids =
+            |ty: &Type| if let Type::Named(id) | Type::Boxed(id) = ty { Some(*id) } else { None };
         if declaring == dropping || ids(declaring).is_some_and(|id| ids(dropping) == Some(id)) {
             return false;
         }
@@ -100,7 +110,8 @@ impl<'t> Comparison<'t> {
         }
         let (declaring, dropping) = (self.containers(declaring), self.containers(dropping));
         self.depth += 1;
-        let found = declaring.iter().any(|one| dropping.iter().any(|other| self.declares_more(one, other)));
+        let found =
+            declaring.iter().any(|one| dropping.iter().any(|other| self.declares_more(one, other)));
         self.depth -= 1;
         found
     }
@@ -112,12 +123,20 @@ impl<'t> Comparison<'t> {
             match self.types.behind(ty) {
                 Type::Array(array) => found.push(Container::Array(&array.items)),
                 Type::Map(map) => found.push(Container::Map(&map.values)),
-                Type::Named(id) | Type::Boxed(id) if seen.insert(*id) => match &self.types.get(*id).shape {
-                    Shape::Object(object) => found.push(Container::Struct(self.properties(*id, object))),
-                    Shape::Tagged(union) => waiting.extend(union.variants.iter().map(|variant| &variant.ty)),
-                    Shape::Untagged(union) => waiting.extend(union.variants.iter().map(|variant| &variant.ty)),
-                    Shape::Enum(_) | Shape::Newtype(_) | Shape::Alias(_) => {}
-                },
+                Type::Named(id) | Type::Boxed(id) if seen.insert(*id) => {
+                    match &self.types.get(*id).shape {
+                        Shape::Object(object) => {
+                            found.push(Container::Struct(self.properties(*id, object)))
+                        }
+                        Shape::Tagged(union) => {
+                            waiting.extend(union.variants.iter().map(|variant| &variant.ty))
+                        }
+                        Shape::Untagged(union) => {
+                            waiting.extend(union.variants.iter().map(|variant| &variant.ty))
+                        }
+                        Shape::Enum(_) | Shape::Newtype(_) | Shape::Alias(_) => {}
+                    }
+                }
                 _ => {}
             }
         }
@@ -127,10 +146,16 @@ impl<'t> Comparison<'t> {
     fn properties(&self, id: TypeId, object: &'t Object) -> Struct<'t> {
         let members = object.members.iter().map(|member| {
             let is_required = member.presence == Presence::Required;
-            (member.name.wire.as_str(), Property { ty: Some(&member.ty), values: self.values(&member.ty), is_required })
+            (
+                member.name.wire.as_str(),
+                Property { ty: Some(&member.ty), values: self.values(&member.ty), is_required },
+            )
         });
         let pins = object.pins.iter().map(|pin| {
-            (pin.wire.as_str(), Property { ty: None, values: Some(vec![&pin.value]), is_required: pin.required })
+            (
+                pin.wire.as_str(),
+                Property { ty: None, values: Some(vec![&pin.value]), is_required: pin.required },
+            )
         });
         Struct { id, additional: &object.additional, properties: members.chain(pins).collect() }
     }
@@ -145,7 +170,8 @@ impl<'t> Comparison<'t> {
 }
 
 impl Struct<'_> {
-    /// Returns true if this struct requires a property with which no value is valid for the other one.
+    /// Returns true if this struct requires a property with which no value is valid for the other
+    /// one.
     fn excludes(&self, other: &Self) -> bool {
         let mut required = self.properties.iter().filter(|(_, property)| property.is_required);
         required.any(|(name, own)| match other.properties.get(name) {

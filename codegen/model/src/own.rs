@@ -25,7 +25,8 @@ pub struct Choices {
     pub own: Option<Box<OwnType>>,
     /// Paths of derive macros.
     pub derives: Vec<String>,
-    /// True if several contracts have this type, so that its shape must not depend on how one of them uses it.
+    /// True if several contracts have this type, so that its shape must not depend on how one of
+    /// them uses it.
     pub is_shared: bool,
     /// Set if another crate declares the type.
     pub import: Option<Import>,

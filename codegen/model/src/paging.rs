@@ -1,6 +1,8 @@
-//! Pagination as a client follows it. The user's rules decide it, so it is no part of the contract's meaning.
+//! Pagination as a client follows it. The user's rules decide it, so it is no part of the
+//! contract's meaning.
 //!
-//! It refers to values by their names in JSON. Those stay the same when types are renamed, split or replaced.
+//! It refers to values by their names in JSON. Those stay the same when types are renamed, split or
+//! replaced.
 
 use crate::{Content, Media, Member, OneWay, Operation, Shape, Status, Type, Types};
 use std::collections::BTreeSet;
@@ -57,12 +59,17 @@ pub struct PageBody<'o> {
 impl Operation {
     /// The first JSON content of a successful response.
     pub fn page_body(&self) -> Option<PageBody<'_>> {
-        let is_success =
-            |status: Status| matches!(status, Status::Exact(200..300) | Status::Range(2) | Status::Default);
+        let is_success = |status: Status| {
+            matches!(status, Status::Exact(200..300) | Status::Range(2) | Status::Default)
+        };
         let mut successes = self.responses.iter().filter(|response| is_success(response.status));
         successes.find_map(|response| {
-            let (media, ty) = response.media.iter().find_map(|media| Some((media, media.json()?)))?;
-            Some(PageBody { ty, accept: (response.media.len() > 1).then_some(media.media_type.as_str()) })
+            let (media, ty) =
+                response.media.iter().find_map(|media| Some((media, media.json()?)))?;
+            Some(PageBody {
+                ty,
+                accept: (response.media.len() > 1).then_some(media.media_type.as_str()),
+            })
         })
     }
 }
@@ -77,15 +84,19 @@ impl Media {
 static ANY: Type = Type::Json;
 
 impl Types {
-    /// The types that the value at a path can have, without `null`. There are several if the path leads through unions, and
-    /// none if no schema has the property. Everything within a value without a schema is [`Type::Json`].
+    /// The types that the value at a path can have, without `null`. There are several if the path
+    /// leads through unions, and none if no schema has the property. Everything within a value
+    /// without a schema is [`Type::Json`].
     pub fn values_at<'t>(&'t self, ty: &'t Type, path: &[String]) -> Vec<&'t Type> {
         path.iter().fold(self.alternatives(vec![ty]), |objects, name| {
-            self.alternatives(objects.into_iter().filter_map(|object| self.property_type(object, name)).collect())
+            self.alternatives(
+                objects.into_iter().filter_map(|object| self.property_type(object, name)).collect(),
+            )
         })
     }
 
-    /// The type of the items, if the value at a path is always an array of the same type, or has no schema.
+    /// The type of the items, if the value at a path is always an array of the same type, or has no
+    /// schema.
     pub fn item_at<'t>(&'t self, ty: &'t Type, path: &[String]) -> Option<&'t Type> {
         let mut items = self.values_at(ty, path).into_iter().map(|value| match value {
             Type::Array(array) => Some(&array.items),
@@ -105,18 +116,27 @@ impl Types {
         match object {
             Type::Json => Some(&ANY),
             Type::Map(map) => Some(&map.values),
-            _ => self.sent_members(object).find(|member| member.name.wire == name).map(|member| &member.ty),
+            _ => self
+                .sent_members(object)
+                .find(|member| member.name.wire == name)
+                .map(|member| &member.ty),
         }
     }
 
     /// The types for responses lack `writeOnly` properties, so no path may lead through one.
     fn sent_members<'t>(&'t self, ty: &Type) -> impl Iterator<Item = &'t Member> + use<'t> {
-        let shape = if let Type::Named(id) | Type::Boxed(id) = ty { Some(&self.get(*id).shape) } else { None };
-        let members: &[Member] = if let Some(Shape::Object(object)) = shape { &object.members } else { &[] };
+        let shape = if let Type::Named(id) | Type::Boxed(id) = ty {
+            Some(&self.get(*id).shape)
+        } else {
+            None
+        };
+        let members: &[Member] =
+            if let Some(Shape::Object(object)) = shape { &object.members } else { &[] };
         members.iter().filter(|member| !matches!(member.one_way, Some(OneWay::WriteOnly { .. })))
     }
 
-    /// Resolves aliases, newtypes, unions and `null`. Each definition is visited once, since unions can contain themselves.
+    /// Resolves aliases, newtypes, unions and `null`. Each definition is visited once, since unions
+    /// can contain themselves.
     fn alternatives<'t>(&'t self, mut waiting: Vec<&'t Type>) -> Vec<&'t Type> {
         let (mut found, mut visited) = (Vec::new(), BTreeSet::new());
         while let Some(ty) = waiting.pop() {
@@ -126,8 +146,12 @@ impl Types {
                 Type::Named(id) | Type::Boxed(id) => match &self.get(*id).shape {
                     _ if !visited.insert(*id) => {}
                     Shape::Alias(inner) | Shape::Newtype(inner) => waiting.push(inner),
-                    Shape::Tagged(union) => waiting.extend(union.variants.iter().map(|variant| &variant.ty)),
-                    Shape::Untagged(union) => waiting.extend(union.variants.iter().map(|variant| &variant.ty)),
+                    Shape::Tagged(union) => {
+                        waiting.extend(union.variants.iter().map(|variant| &variant.ty))
+                    }
+                    Shape::Untagged(union) => {
+                        waiting.extend(union.variants.iter().map(|variant| &variant.ty))
+                    }
                     Shape::Object(_) | Shape::Enum(_) => found.push(ty),
                 },
                 _ => found.push(ty),

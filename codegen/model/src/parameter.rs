@@ -36,9 +36,9 @@ pub enum ParameterStyle {
 
 /// How the text of a parameter is converted to JSON, before its type checks it.
 ///
-/// The text `5` is the string `"5"` for `type: string`, and the number `5` for `type: integer`. `Boolean`, `Number` and
-/// `Words` only occur within `Either`: where there is no alternative, the type reports better what is wrong with a
-/// text.
+/// The text `5` is the string `"5"` for `type: string`, and the number `5` for `type: integer`.
+/// `Boolean`, `Number` and `Words` only occur within `Either`: where there is no alternative, the
+/// type reports better what is wrong with a text.
 #[derive(Debug, Clone, PartialEq, Eq)]
 pub enum Kind {
     Text,
@@ -55,31 +55,34 @@ pub enum Kind {
     Number,
     /// One of these strings.
     Words(Vec<String>),
-    /// Alternatives: first scalars in the order in which they are tried, then arrays, then at most one object.
+    /// Alternatives: first scalars in the order in which they are tried, then arrays, then at most
+    /// one object.
     ///
-    /// The serialization decides between the three groups. Of several arrays, whose items are scalars, the first one is
-    /// used whose items fit.
+    /// The serialization decides between the three groups. Of several arrays, whose items are
+    /// scalars, the first one is used whose items fit.
     Either(Vec<Kind>),
 }
 
 impl Kind {
-    /// The kind of a body or a part with the media type `text/plain`: [`Whole`](Self::Whole), [`Bare`](Self::Bare) or
-    /// [`Text`](Self::Text).
+    /// The kind of a body or a part with the media type `text/plain`: [`Whole`](Self::Whole),
+    /// [`Bare`](Self::Bare) or [`Text`](Self::Text).
     pub fn of_plain_text(types: &Types, ty: &Type) -> Self {
         let ty = types.behind(ty);
-        let values: Vec<&Literal> = match (ty, types.definition_of(ty).map(|definition| &definition.shape)) {
-            (Type::Integer(_), _) => return Self::Whole,
-            (Type::Number(_) | Type::Boolean, _) => return Self::Bare,
-            (Type::Literal(value), _) => vec![value],
-            (_, Some(Shape::Enum(set))) => set.variants.iter().map(|variant| &variant.value).collect(),
-            _ => return Self::Text,
-        };
+        let values: Vec<&Literal> =
+            match (ty, types.definition_of(ty).map(|definition| &definition.shape)) {
+                (Type::Integer(_), _) => return Self::Whole,
+                (Type::Number(_) | Type::Boolean, _) => return Self::Bare,
+                (Type::Literal(value), _) => vec![value],
+                (_, Some(Shape::Enum(set))) => {
+                    set.variants.iter().map(|variant| &variant.value).collect()
+                }
+                _ => return Self::Text,
+            };
         if values.iter().all(|value| matches!(value, Literal::Integer(_))) {
             Self::Whole
-        } else if values
-            .iter()
-            .all(|value| matches!(value, Literal::Integer(_) | Literal::Number(_) | Literal::Boolean(_)))
-        {
+        } else if values.iter().all(|value| {
+            matches!(value, Literal::Integer(_) | Literal::Number(_) | Literal::Boolean(_))
+        }) {
             Self::Bare
         } else {
             Self::Text

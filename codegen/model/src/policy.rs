@@ -1,4 +1,5 @@
-//! Policies: what `x-counterpart` specifies for an operation in addition to its request and responses.
+//! Policies: what `x-counterpart` specifies for an operation in addition to its request and
+//! responses.
 
 use crate::{Docs, Literal, Member, Name, Paging, ProblemId, Type};
 
@@ -23,13 +24,15 @@ pub struct Policy {
     pub long_running: Option<LongRunning>,
     /// Properties that are rejected with a code of their own.
     pub reject: Vec<Reject>,
-    /// Whether the handler checks the limits of the request body itself, after it has loaded what it needs.
+    /// Whether the handler checks the limits of the request body itself, after it has loaded what
+    /// it needs.
     pub defer_constraints: bool,
     /// Set if the handler receives the original request and returns any response.
     pub pass_through: Option<PassThrough>,
 }
 
-/// An operation for a whole tree of paths, whose messages the contract does not describe. Proxies use it.
+/// An operation for a whole tree of paths, whose messages the contract does not describe. Proxies
+/// use it.
 #[derive(Debug, Clone, PartialEq, Eq)]
 pub struct PassThrough {
     /// The path parameter that takes the rest of the path. It fills the last segment.
@@ -56,8 +59,8 @@ pub enum GateId {
 
 /// A permission that the caller needs.
 ///
-/// `gate: { object: bundle, id: { path: id }, permission: manage }` lets a caller in who may `manage` the bundle whose
-/// id is in the path.
+/// `gate: { object: bundle, id: { path: id }, permission: manage }` lets a caller in who may
+/// `manage` the bundle whose id is in the path.
 #[derive(Debug, Clone, PartialEq, Eq)]
 pub struct Gate {
     /// The type of the object, and the Rust module of its permissions.
@@ -192,8 +195,8 @@ pub enum RejectRule {
 
 /// A mistake in the request body that has an error code of its own.
 ///
-/// `reject: [{ member: slug, problem: slug_immutable }]` tells a client that it may not change `slug`, rather than that
-/// the property is unknown.
+/// `reject: [{ member: slug, problem: slug_immutable }]` tells a client that it may not change
+/// `slug`, rather than that the property is unknown.
 #[derive(Debug, Clone, PartialEq)]
 pub struct Reject {
     pub rule: RejectRule,

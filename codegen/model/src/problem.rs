@@ -1,4 +1,5 @@
-//! Problems: errors with a code. Each becomes one Rust type, which all operations with this error share.
+//! Problems: errors with a code. Each becomes one Rust type, which all operations with this error
+//! share.
 
 use crate::{Docs, HeaderField, Literal, Member, Origin};
 
@@ -12,8 +13,8 @@ pub struct ProblemId(pub u32);
 /// { "code": "stale", "title": "Stale read", "detail": "Bundle 7 has changed.", "version": 12 }
 /// ```
 ///
-/// Here `code` is the discriminator and `stale` the code. `title` is pinned, `detail` takes a sentence, and `version`
-/// is a field of the struct.
+/// Here `code` is the discriminator and `stale` the code. `title` is pinned, `detail` takes a
+/// sentence, and `version` is a field of the struct.
 #[derive(Debug, Clone, PartialEq)]
 pub struct Problem {
     /// The type in the module `problem`: `ProviderBundleStale`.

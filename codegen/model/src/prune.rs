@@ -1,4 +1,5 @@
-//! Removes types that are not used, such as those of skipped operations. Components are always kept.
+//! Removes types that are not used, such as those of skipped operations. Components are always
+//! kept.
 
 use crate::references::{in_contract, in_definition};
 use crate::{Contract, Definition, Shape, Type, TypeId, Types};
@@ -12,10 +13,14 @@ impl Definition {
         self.origin.span.source == root && name.is_some_and(|name| !name.contains('/'))
     }
 
-    /// Returns `false` for inline schemas. They have the last part of their pointer as a name, which is not theirs alone.
+    /// Returns `false` for inline schemas. They have the last part of their pointer as a name,
+    /// which is not theirs alone.
     pub fn has_name(&self) -> bool {
         let parent = self.origin.pointer.rsplit_once('/').map_or("", |(parent, _)| parent);
-        parent.is_empty() || ["/components/schemas", "/$defs", "/definitions"].iter().any(|list| parent.ends_with(list))
+        parent.is_empty()
+            || ["/components/schemas", "/$defs", "/definitions"]
+                .iter()
+                .any(|list| parent.ends_with(list))
     }
 }
 
@@ -36,8 +41,12 @@ impl Contract {
 
 fn prune(contract: &mut Contract, keeps: impl Fn(&Definition) -> bool) {
     let mut used = BTreeSet::new();
-    let mut waiting: Vec<TypeId> =
-        contract.types.iter().filter(|(_, definition)| keeps(definition)).map(|(id, _)| id).collect();
+    let mut waiting: Vec<TypeId> = contract
+        .types
+        .iter()
+        .filter(|(_, definition)| keeps(definition))
+        .map(|(id, _)| id)
+        .collect();
     in_contract(contract, &mut |id| waiting.push(*id));
     while let Some(id) = waiting.pop() {
         if used.insert(id) {
@@ -45,9 +54,12 @@ fn prune(contract: &mut Contract, keeps: impl Fn(&Definition) -> bool) {
         }
     }
     // Aliases of a used type are kept, since code can refer to any of its names.
-    let is_alias_of_used =
-        |definition: &Definition| matches!(&definition.shape, Shape::Alias(Type::Named(id)) if used.contains(id));
-    let aliases = contract.types.iter().filter(|(_, definition)| is_alias_of_used(definition)).map(|(id, _)| id);
+    let is_alias_of_used = |definition: &Definition| matches!(&definition.shape, Shape::Alias(Type::Named(id)) if used.contains(id));
+    let aliases = contract
+        .types
+        .iter()
+        .filter(|(_, definition)| is_alias_of_used(definition))
+        .map(|(id, _)| id);
     let aliases: Vec<TypeId> = aliases.collect();
     used.extend(aliases);
     if used.len() == contract.types.len() {

@@ -1,7 +1,8 @@
 //! Determines the faults that can occur in an operation.
 
 use crate::{
-    Additional, Bind, Content, Fault, FaultAnswer, Media, Operation, PreparedId, Presence, Shape, Type, TypeId, Types,
+    Additional, Bind, Content, Fault, FaultAnswer, Media, Operation, PreparedId, Presence, Shape,
+    Type, TypeId, Types,
 };
 use std::collections::BTreeSet;
 
@@ -29,13 +30,22 @@ pub fn raised(operation: &Operation, types: &Types) -> Vec<Raised> {
         }
     };
     let policy = &operation.policy;
-    let asks = operation.security.alternatives.iter().any(|alternative| !alternative.schemes.is_empty());
+    let asks =
+        operation.security.alternatives.iter().any(|alternative| !alternative.schemes.is_empty());
     raise(asks, Fault::Unauthenticated, false);
     raise(true, Fault::NotProvisioned, true);
     let cursor = policy.page.as_ref().map(|page| &page.cursor);
     raise(cursor.is_some(), Fault::CursorInvalid, false);
-    raise(cursor.is_some_and(|cursor| cursor.bind.contains(&Bind::Caller)), Fault::CursorForeign, false);
-    raise(policy.gate.is_some() || operation.security.has_scopes(), Fault::Denied, policy.gate.is_none());
+    raise(
+        cursor.is_some_and(|cursor| cursor.bind.contains(&Bind::Caller)),
+        Fault::CursorForeign,
+        false,
+    );
+    raise(
+        policy.gate.is_some() || operation.security.has_scopes(),
+        Fault::Denied,
+        policy.gate.is_none(),
+    );
     raise(policy.gate.is_some() || policy.rows.is_some(), Fault::GateUnavailable, false);
     raise(policy.pass_through.is_none(), Fault::NotAcceptable, true);
     let media = operation.body.as_ref().map(|body| body.media.as_slice()).unwrap_or_default();
@@ -44,7 +54,11 @@ pub fn raised(operation: &Operation, types: &Types) -> Vec<Raised> {
     raise(media.iter().any(is_text), Fault::Unreadable, false);
     raise(media.iter().any(|media| has_shape(&media.content)), Fault::Shape, false);
     let mut walk = Walk { types, seen: BTreeSet::new(), waiting: Vec::new() };
-    raise(media.iter().any(|media| walk.content(&media.content)) || walk.definitions(), Fault::Constraint, false);
+    raise(
+        media.iter().any(|media| walk.content(&media.content)) || walk.definitions(),
+        Fault::Constraint,
+        false,
+    );
     raise(true, Fault::Timeout, true);
     raise(true, Fault::Panic, false);
     raise(true, Fault::Answer, false);
@@ -90,9 +104,9 @@ impl Walk<'_> {
             | Content::Text(ty)
             | Content::Form { ty, .. }
             | Content::Xml { ty, .. } => self.ty(ty),
-            Content::Multipart(parts) => {
-                parts.iter().any(|part| part.presence == Presence::Required || self.content(&part.content))
-            }
+            Content::Multipart(parts) => parts
+                .iter()
+                .any(|part| part.presence == Presence::Required || self.content(&part.content)),
             Content::Bytes | Content::Empty => false,
         }
     }
@@ -103,7 +117,10 @@ impl Walk<'_> {
             // The type of an integer always has a range.
             Type::Integer(_) | Type::Literal(_) | Type::Tuple(_) | Type::Cursor(_) => true,
             Type::Number(limits) => {
-                limits.minimum.is_some() || limits.maximum.is_some() || limits.multiple_of.is_some() || limits.single
+                limits.minimum.is_some()
+                    || limits.maximum.is_some()
+                    || limits.multiple_of.is_some()
+                    || limits.single
             }
             Type::Text(limits) => {
                 limits.format.is_some()
@@ -119,7 +136,10 @@ impl Walk<'_> {
                     || self.ty(&array.items)
             }
             Type::Map(map) => {
-                map.keys.is_some() || map.min_members.is_some() || map.max_members.is_some() || self.ty(&map.values)
+                map.keys.is_some()
+                    || map.min_members.is_some()
+                    || map.max_members.is_some()
+                    || self.ty(&map.values)
             }
             Type::Named(id) | Type::Boxed(id) => {
                 self.waiting.extend(self.seen.insert(*id).then_some(*id));

@@ -1,8 +1,8 @@
 //! Visits references to types, to change them.
 
 use crate::{
-    Additional, Assertion, Content, Contract, Definition, ErrorCase, ErrorKind, HeaderField, Media, MemberSource,
-    Operation, ParameterStyle, Policy, Problem, Shape, Type, TypeId,
+    Additional, Assertion, Content, Contract, Definition, ErrorCase, ErrorKind, HeaderField, Media,
+    MemberSource, Operation, ParameterStyle, Policy, Problem, Shape, Type, TypeId,
 };
 
 /// The function that is called for each reference.
@@ -127,8 +127,12 @@ pub fn in_shape(shape: &mut Shape, visit: Visit<'_>) {
                 in_type(values, visit);
             }
         }
-        Shape::Tagged(union) => union.variants.iter_mut().for_each(|variant| in_type(&mut variant.ty, visit)),
-        Shape::Untagged(union) => union.variants.iter_mut().for_each(|variant| in_type(&mut variant.ty, visit)),
+        Shape::Tagged(union) => {
+            union.variants.iter_mut().for_each(|variant| in_type(&mut variant.ty, visit))
+        }
+        Shape::Untagged(union) => {
+            union.variants.iter_mut().for_each(|variant| in_type(&mut variant.ty, visit))
+        }
         Shape::Newtype(inner) | Shape::Alias(inner) => in_type(inner, visit),
         Shape::Enum(_) => {}
     }

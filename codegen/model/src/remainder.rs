@@ -1,6 +1,7 @@
 //! Parts of an OpenAPI document that matter to callers, but from which no code is generated.
 //!
-//! Only the comparison of versions needs them, so they are not in the [`Contract`](crate::Contract).
+//! Only the comparison of versions needs them, so they are not in the
+//! [`Contract`](crate::Contract).
 
 use std::collections::{BTreeMap, BTreeSet, HashMap};
 
@@ -18,9 +19,11 @@ pub struct Remainder {
     pub servers_span: Option<Span>,
     /// For each security scheme, its type and the URLs of its flows, by the words that name them.
     pub schemes: BTreeMap<String, BTreeMap<String, String>>,
-    /// By the span of the [`Origin`](crate::Origin) of an operation, parameter, body, response or property.
+    /// By the span of the [`Origin`](crate::Origin) of an operation, parameter, body, response or
+    /// property.
     pub details: HashMap<Span, Details>,
-    /// Parts that are in neither the contract nor the other fields, each with the message of its diagnostic.
+    /// Parts that are in neither the contract nor the other fields, each with the message of its
+    /// diagnostic.
     pub gaps: Vec<(Span, String)>,
 }
 
@@ -65,7 +68,8 @@ pub enum UnreadPart {
     Callback(String),
 }
 
-/// A hash of a part of the document and of everything that it refers to, without descriptions and examples.
+/// A hash of a part of the document and of everything that it refers to, without descriptions and
+/// examples.
 ///
 /// Only hashes from one process can be compared.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]

@@ -1,39 +1,48 @@
-//! Schemas that need a second type for requests, because a property is only sent or only required in one direction.
+//! Schemas that need a second type for requests, because a property is only sent or only required
+//! in one direction.
 
 use crate::references::in_definition;
 use crate::{Direction, Object, Shape, TypeId, Types};
 use std::collections::{BTreeMap, BTreeSet};
 
 impl Types {
-    /// The definitions that differ between requests and responses, with the name of their type for requests:
-    /// `UserRequest`, or `UserRequestBody` if there is a type of that name.
+    /// The definitions that differ between requests and responses, with the name of their type for
+    /// requests: `UserRequest`, or `UserRequestBody` if there is a type of that name.
     pub fn request_types(&self) -> BTreeMap<TypeId, String> {
-        let mut taken: BTreeSet<String> = self.iter().map(|(_, definition)| definition.name.rust.clone()).collect();
+        let mut taken: BTreeSet<String> =
+            self.iter().map(|(_, definition)| definition.name.rust.clone()).collect();
         taken.extend(self.kept_request_names.values().cloned());
         let mut named = BTreeMap::new();
         for id in self.differing() {
             let own = &self.get(id).name.rust;
-            let name = self.kept_request_names.get(own).cloned().unwrap_or_else(|| free_name(own, &taken));
+            let name =
+                self.kept_request_names.get(own).cloned().unwrap_or_else(|| free_name(own, &taken));
             taken.insert(name.clone());
             named.insert(id, name);
         }
         named
     }
 
-    /// Gives the types for requests the names that they have in `earlier`. No definition may have one of these names.
+    /// Gives the types for requests the names that they have in `earlier`. No definition may have
+    /// one of these names.
     pub fn keep_request_names(&mut self, earlier: &Self) {
         let names = earlier.request_types().into_iter();
-        self.kept_request_names = names.map(|(id, name)| (earlier.get(id).name.rust.clone(), name)).collect();
+        self.kept_request_names =
+            names.map(|(id, name)| (earlier.get(id).name.rust.clone(), name)).collect();
     }
 
-    /// Definitions that are used in both directions and differ between them, themselves or in a part.
+    /// Definitions that are used in both directions and differ between them, themselves or in a
+    /// part.
     fn differing(&self) -> BTreeSet<TypeId> {
         let both = Direction { request: true, response: true };
         let mut holders: BTreeMap<TypeId, Vec<TypeId>> = BTreeMap::new();
         let mut waiting = Vec::new();
         for (id, definition) in self.iter().filter(|(_, definition)| definition.direction == both) {
-            in_definition(&mut definition.clone(), &mut |part| holders.entry(*part).or_default().push(id));
-            let differs = |object: &Object| object.members.iter().any(|member| member.one_way.is_some());
+            in_definition(&mut definition.clone(), &mut |part| {
+                holders.entry(*part).or_default().push(id)
+            });
+            let differs =
+                |object: &Object| object.members.iter().any(|member| member.one_way.is_some());
             if matches!(&definition.shape, Shape::Object(object) if differs(object)) {
                 waiting.push(id);
             }

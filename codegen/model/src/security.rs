@@ -39,7 +39,8 @@ pub struct Scheme {
     pub flows: Flows,
 }
 
-/// The parts of the OAuth flows that a client can use without a browser. The URLs can be relative to that of the server.
+/// The parts of the OAuth flows that a client can use without a browser. The URLs can be relative
+/// to that of the server.
 #[derive(Debug, Clone, PartialEq, Eq, Default)]
 pub struct Flows {
     /// The `tokenUrl` of the flow `clientCredentials`.
@@ -50,7 +51,8 @@ pub struct Flows {
     pub refresh_url: Option<String>,
 }
 
-/// Schemes that are required together, with their scopes. Without any scheme, the caller may be anonymous.
+/// Schemes that are required together, with their scopes. Without any scheme, the caller may be
+/// anonymous.
 #[derive(Debug, Clone, PartialEq, Eq)]
 pub struct Alternative {
     pub schemes: Vec<(SchemeId, Vec<String>)>,
@@ -60,12 +62,16 @@ pub struct Alternative {
 #[derive(Debug, Clone, PartialEq, Eq, Default)]
 pub struct Security {
     pub alternatives: Vec<Alternative>,
-    /// True if the document has `security: []`. Without `security`, callers may still send credentials.
+    /// True if the document has `security: []`. Without `security`, callers may still send
+    /// credentials.
     pub ignores_credentials: bool,
 }
 
 impl Security {
     pub fn has_scopes(&self) -> bool {
-        self.alternatives.iter().flat_map(|alternative| &alternative.schemes).any(|(_, scopes)| !scopes.is_empty())
+        self.alternatives
+            .iter()
+            .flat_map(|alternative| &alternative.schemes)
+            .any(|(_, scopes)| !scopes.is_empty())
     }
 }

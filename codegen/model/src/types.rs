@@ -4,8 +4,9 @@ use crate::{Format, Literal, OwnType, TypeId};
 
 /// The type of a value.
 ///
-/// `{ type: array, items: { type: [string, 'null'], format: uuid } }` is an `Array` of `Nullable` `Text`. Schemas that
-/// need an item of generated code, such as objects, are a [`Definition`](crate::Definition), and a type refers to it.
+/// `{ type: array, items: { type: [string, 'null'], format: uuid } }` is an `Array` of `Nullable`
+/// `Text`. Schemas that need an item of generated code, such as objects, are a
+/// [`Definition`](crate::Definition), and a type refers to it.
 #[derive(Debug, Clone, PartialEq)]
 pub enum Type {
     /// Any JSON value. It is kept as text.
@@ -34,9 +35,9 @@ impl Type {
     /// The type that the user chose for a string or a number.
     pub fn own(&self) -> Option<&OwnType> {
         match self {
-            Self::Integer(Integer { own, .. }) | Self::Number(Number { own, .. }) | Self::Text(Text { own, .. }) => {
-                own.as_deref()
-            }
+            Self::Integer(Integer { own, .. })
+            | Self::Number(Number { own, .. })
+            | Self::Text(Text { own, .. }) => own.as_deref(),
             _ => None,
         }
     }
@@ -44,9 +45,9 @@ impl Type {
     /// The place for such a type; `None` unless this is a string or a number.
     pub fn own_mut(&mut self) -> Option<&mut Option<Box<OwnType>>> {
         match self {
-            Self::Integer(Integer { own, .. }) | Self::Number(Number { own, .. }) | Self::Text(Text { own, .. }) => {
-                Some(own)
-            }
+            Self::Integer(Integer { own, .. })
+            | Self::Number(Number { own, .. })
+            | Self::Text(Text { own, .. }) => Some(own),
             _ => None,
         }
     }
@@ -118,8 +119,8 @@ pub struct Pattern {
 
 /// A string with its limits.
 ///
-/// With some formats the Rust type is not `String`: `format: uuid` gives `Uuid`. Length and pattern are checked
-/// nevertheless.
+/// With some formats the Rust type is not `String`: `format: uuid` gives `Uuid`. Length and pattern
+/// are checked nevertheless.
 #[derive(Debug, Clone, PartialEq, Eq, Default)]
 pub struct Text {
     pub format: Option<Format>,
@@ -194,7 +195,8 @@ pub struct Tuple {
     pub max_items: Option<u64>,
 }
 
-/// An object whose properties all have the same type, from `additionalProperties` without `properties`.
+/// An object whose properties all have the same type, from `additionalProperties` without
+/// `properties`.
 #[derive(Debug, Clone, PartialEq)]
 pub struct Map {
     pub values: Type,

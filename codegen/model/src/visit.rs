@@ -1,4 +1,5 @@
-//! Finds every type, media type, string, pattern and assertion of a contract, however deeply it is nested.
+//! Finds every type, media type, string, pattern and assertion of a contract, however deeply it is
+//! nested.
 //!
 //! A stage that needs to know whether a contract uses a feature does not have to walk through it:
 //!
@@ -13,18 +14,21 @@
 //! }
 //! ```
 //!
-//! Structs that can hold a type are destructured without `..`. A new field therefore does not compile until it is
-//! decided whether the visitor has to look into it.
+//! Structs that can hold a type are destructured without `..`. A new field therefore does not
+//! compile until it is decided whether the visitor has to look into it.
 
 use crate::{
-    Additional, Array, Assertion, Audit, Content, Contract, Cursor, CursorType, Definition, ErrorCase, ErrorKind,
-    Event, Format, HeaderField, Map, Media, Member, MemberSource, Object, Operation, Page, Parameter, ParameterStyle,
-    Part, Pattern, Policy, Problem, RequestBody, Response, Shape, Text, Tuple, Type, TypeId,
+    Additional, Array, Assertion, Audit, Content, Contract, Cursor, CursorType, Definition,
+    ErrorCase, ErrorKind, Event, Format, HeaderField, Map, Media, Member, MemberSource, Object,
+    Operation, Page, Parameter, ParameterStyle, Part, Pattern, Policy, Problem, RequestBody,
+    Response, Shape, Text, Tuple, Type, TypeId,
 };
 
-/// A part of a contract, passed to the callback of [`Contract::visit`] and [`Contract::visit_operation`].
+/// A part of a contract, passed to the callback of [`Contract::visit`] and
+/// [`Contract::visit_operation`].
 ///
-/// Outer parts come first: a definition, then the type of its first property, then that type's text.
+/// Outer parts come first: a definition, then the type of its first property, then that type's
+/// text.
 #[derive(Debug, Clone, Copy)]
 pub enum Node<'c> {
     Definition(TypeId, &'c Definition),
@@ -44,7 +48,8 @@ pub enum Node<'c> {
 }
 
 impl Contract {
-    /// Visits all operations, problems and definitions, also those that no operation uses. Each definition comes once.
+    /// Visits all operations, problems and definitions, also those that no operation uses. Each
+    /// definition comes once.
     pub fn visit<'c>(&'c self, visit: &mut dyn FnMut(Node<'c>)) {
         let mut walk = Walk { visit, references: Vec::new() };
         self.all_operations().for_each(|operation| walk.operation(operation));
@@ -52,8 +57,13 @@ impl Contract {
         self.types.iter().for_each(|(id, definition)| walk.definition(id, definition));
     }
 
-    /// Visits an operation with its problems and all definitions that it uses. Each definition comes once.
-    pub fn visit_operation<'c>(&'c self, operation: &'c Operation, visit: &mut dyn FnMut(Node<'c>)) {
+    /// Visits an operation with its problems and all definitions that it uses. Each definition
+    /// comes once.
+    pub fn visit_operation<'c>(
+        &'c self,
+        operation: &'c Operation,
+        visit: &mut dyn FnMut(Node<'c>),
+    ) {
         let mut walk = Walk { visit, references: Vec::new() };
         walk.operation(operation);
         let coded = operation.errors.iter().filter_map(|case| match case.kind {
@@ -63,7 +73,8 @@ impl Contract {
         coded.for_each(|problem| walk.problem(problem));
         let mut seen = vec![false; self.types.len()];
         while let Some(id) = walk.references.pop() {
-            let known = seen.get_mut(id.0 as usize).is_none_or(|seen| std::mem::replace(seen, true));
+            let known =
+                seen.get_mut(id.0 as usize).is_none_or(|seen| std::mem::replace(seen, true));
             if !known {
                 walk.definition(id, self.types.get(id));
             }
@@ -73,18 +84,22 @@ impl Contract {
 
 struct Walk<'c, 'v> {
     visit: &'v mut dyn FnMut(Node<'c>),
-    /// Definitions that were referred to, possibly several times. They are visited later, so that recursive types need
-    /// no special treatment.
+    /// Definitions that were referred to, possibly several times. They are visited later, so that
+    /// recursive types need no special treatment.
     references: Vec<TypeId>,
 }
 
 impl<'c> Walk<'c, '_> {
     fn operation(&mut self, operation: &'c Operation) {
         operation.parameters.iter().for_each(|parameter| self.parameter(parameter));
-        if let Some(RequestBody { media, field: _, choice: _, docs: _, origin: _, required: _ }) = &operation.body {
+        if let Some(RequestBody { media, field: _, choice: _, docs: _, origin: _, required: _ }) =
+            &operation.body
+        {
             self.media(media);
         }
-        for Response { headers, media, rust: _, status: _, docs: _, origin: _, choice: _ } in &operation.responses {
+        for Response { headers, media, rust: _, status: _, docs: _, origin: _, choice: _ } in
+            &operation.responses
+        {
             self.headers(headers);
             self.media(media);
         }
@@ -190,14 +205,17 @@ impl<'c> Walk<'c, '_> {
             Shape::Object(object) => self.object(object),
             Shape::Enum(_) => {}
             Shape::Tagged(union) => union.variants.iter().for_each(|variant| self.ty(&variant.ty)),
-            Shape::Untagged(union) => union.variants.iter().for_each(|variant| self.ty(&variant.ty)),
+            Shape::Untagged(union) => {
+                union.variants.iter().for_each(|variant| self.ty(&variant.ty))
+            }
             Shape::Newtype(ty) | Shape::Alias(ty) => self.ty(ty),
         }
         self.assertions(&definition.assertions);
     }
 
     fn object(&mut self, object: &'c Object) {
-        let Object { members, additional, patterns, pins: _, min_members: _, max_members: _ } = object;
+        let Object { members, additional, patterns, pins: _, min_members: _, max_members: _ } =
+            object;
         self.members(members);
         match additional {
             Additional::Closed | Additional::Ignored => {}
@@ -216,7 +234,12 @@ impl<'c> Walk<'c, '_> {
     fn ty(&mut self, ty: &'c Type) {
         (self.visit)(Node::Type(ty));
         match ty {
-            Type::Json | Type::Null | Type::Boolean | Type::Integer(_) | Type::Number(_) | Type::Literal(_) => {}
+            Type::Json
+            | Type::Null
+            | Type::Boolean
+            | Type::Integer(_)
+            | Type::Number(_)
+            | Type::Literal(_) => {}
             Type::Text(text) => self.text(text),
             Type::Named(id) | Type::Boxed(id) => self.references.push(*id),
             Type::Nullable(inner) => self.ty(inner),
@@ -280,8 +303,12 @@ impl<'c> Walk<'c, '_> {
             | Assertion::Not(inner)
             | Assertion::UnevaluatedMembers(inner)
             | Assertion::UnevaluatedItems(inner) => self.assertions(inner),
-            Assertion::AnyOf(lists) | Assertion::OneOf(lists) => lists.iter().for_each(|list| self.assertions(list)),
-            Assertion::Items { prefix, rest } => prefix.iter().chain([rest]).for_each(|list| self.assertions(list)),
+            Assertion::AnyOf(lists) | Assertion::OneOf(lists) => {
+                lists.iter().for_each(|list| self.assertions(list))
+            }
+            Assertion::Items { prefix, rest } => {
+                prefix.iter().chain([rest]).for_each(|list| self.assertions(list))
+            }
             Assertion::Members { named, patterns, additional } => {
                 named.iter().for_each(|(_, list)| self.assertions(list));
                 for (pattern, list) in patterns {
@@ -330,9 +357,11 @@ mod tests {
     fn patterns_are_found_in_keys_of_nested_maps_and_in_assertions() {
         let pattern = Pattern { ecma: "^a".to_owned(), rust: "^a".to_owned() };
         let keys = Text { patterns: vec![pattern.clone()], ..Text::default() };
-        let map = Map { values: Type::Json, keys: Some(keys), min_members: None, max_members: None };
+        let map =
+            Map { values: Type::Json, keys: Some(keys), min_members: None, max_members: None };
         let nested = Type::Nullable(Box::new(Type::Map(Box::new(map))));
-        let assertion = Assertion::Not(vec![Assertion::AnyOf(vec![vec![Assertion::Pattern(pattern)]])]);
+        let assertion =
+            Assertion::Not(vec![Assertion::AnyOf(vec![vec![Assertion::Pattern(pattern)]])]);
         let mut types = Types::default();
         types.add(definition(Shape::Alias(nested), Vec::new()));
         types.add(definition(Shape::Alias(Type::Named(TypeId(1))), vec![assertion]));

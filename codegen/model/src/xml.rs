@@ -1,7 +1,7 @@
 //! The XML form of a value.
 //!
-//! The runtime converts XML to JSON and back with a table of elements and attributes. The rows of the table are
-//! [`XmlForm`]s, which refer to each other by index.
+//! The runtime converts XML to JSON and back with a table of elements and attributes. The rows of
+//! the table are [`XmlForm`]s, which refer to each other by index.
 
 use crate::Kind;
 
@@ -58,7 +58,8 @@ pub enum XmlPlace {
     Attribute,
     /// An element for each item, without an element around them.
     Repeated {
-        /// Whether the JSON array is always present. XML cannot distinguish a missing array from an empty one.
+        /// Whether the JSON array is always present. XML cannot distinguish a missing array from an
+        /// empty one.
         required: bool,
     },
 }

@@ -1,6 +1,7 @@
 //! The rules by which names become Rust identifiers, for readers of other languages than OpenAPI.
 //!
-//! Each function for several names returns distinct identifiers in the order of the names, and none of `taken`.
+//! Each function for several names returns distinct identifiers in the order of the names, and none
+//! of `taken`.
 
 use counterpart_model::Version;
 

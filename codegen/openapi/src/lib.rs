@@ -1,7 +1,7 @@
 //! Converts OpenAPI 3.0 to 3.2 documents to the model of a contract.
 //!
-//! [`lower()`] reads schemas, parameters, responses and the rest into types that can be generated. A keyword that is not
-//! supported is reported, and never ignored silently.
+//! [`lower()`] reads schemas, parameters, responses and the rest into types that can be generated.
+//! A keyword that is not supported is reported, and never ignored silently.
 //!
 //! ```
 //! use counterpart_diagnostic::{Diagnostics, Sources};
@@ -24,8 +24,8 @@
 //! assert_eq!(lowered.unwrap().contract.operations[0].names.method, "remove_pets");
 //! ```
 //!
-//! This crate is a part of Counterpart's code generator. To generate code, use the command `counterpart` or the library
-//! `counterpart-build`.
+//! This crate is a part of Counterpart's code generator. To generate code, use the command
+//! `counterpart` or the library `counterpart-build`.
 
 mod expand;
 pub mod identifiers;
@@ -36,7 +36,9 @@ pub use expand::expand;
 pub use lower::names::keep::keep_names;
 pub use lower::paging::{PageOptions, PageReport, PageRule, PageSuggestion, Suggestions};
 pub use lower::schema::literal;
-pub use lower::{Lowered, Options, Selection, Settings, lower, lower_with_options, lower_with_patterns};
+pub use lower::{
+    Lowered, Options, Selection, Settings, lower, lower_with_options, lower_with_patterns,
+};
 pub use remainder::remainder;
 
 // These modules were a part of this crate. See `docs/upgrading.md`.

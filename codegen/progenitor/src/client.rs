@@ -14,7 +14,8 @@ use crate::{Lowered, defects, document, reach};
 /// A client made by progenitor.
 #[derive(Debug, Default)]
 pub struct Client {
-    /// Formatted Rust; empty if progenitor cannot make a client at all, in which case `omitted` holds an error.
+    /// Formatted Rust; empty if progenitor cannot make a client at all, in which case `omitted`
+    /// holds an error.
     pub text: String,
     /// The crates that the text needs, sorted by name.
     pub dependencies: Vec<Dependency>,
@@ -22,9 +23,9 @@ pub struct Client {
     pub omitted: Diagnostics,
 }
 
-/// Makes the client that progenitor itself would make of this OpenAPI document (as JSON), so that call sites written for
-/// progenitor keep compiling. `None` if progenitor does not accept the document, or makes code of it that is known not
-/// to compile; use [`adapted_client`] then.
+/// Makes the client that progenitor itself would make of this OpenAPI document (as JSON), so that
+/// call sites written for progenitor keep compiling. `None` if progenitor does not accept the
+/// document, or makes code of it that is known not to compile; use [`adapted_client`] then.
 #[must_use]
 pub fn exact_client(json: &str, settings: &GenerationSettings) -> Option<Client> {
     let document: OpenAPI = serde_json::from_str(json).ok()?;
@@ -32,7 +33,8 @@ pub fn exact_client(json: &str, settings: &GenerationSettings) -> Option<Client>
 }
 
 /// Makes a client from the document that [`document`] derives from a contract.
-/// It covers documents that progenitor rejects: OpenAPI 3.1, several error schemas, several success statuses.
+/// It covers documents that progenitor rejects: OpenAPI 3.1, several error schemas, several success
+/// statuses.
 #[must_use]
 pub fn adapted_client(contract: &Contract, settings: &GenerationSettings) -> Client {
     let Lowered { mut document, mut omitted } = document(contract);
@@ -50,31 +52,40 @@ pub(crate) struct Generated {
     pub(crate) types: Vec<String>,
 }
 
-/// Tries each operation separately, after progenitor has rejected the whole document for a `reason`. Removes those that
-/// it fails at from the document.
+/// Tries each operation separately, after progenitor has rejected the whole document for a
+/// `reason`. Removes those that it fails at from the document.
 pub(crate) fn generate_what_works(
     contract: &Contract,
     document: &mut OpenAPI,
     settings: &GenerationSettings,
     reason: String,
 ) -> Generated {
-    let places: BTreeMap<&str, Span> =
-        contract.operations.iter().map(|operation| (operation.names.wire.as_str(), operation.origin.span)).collect();
+    let places: BTreeMap<&str, Span> = contract
+        .operations
+        .iter()
+        .map(|operation| (operation.names.wire.as_str(), operation.origin.span))
+        .collect();
     let mut omitted = Diagnostics::default();
     let mut accepted = Vec::new();
-    for id in document.operations().filter_map(|(_, _, operation)| operation.operation_id.as_deref()) {
+    for id in
+        document.operations().filter_map(|(_, _, operation)| operation.operation_id.as_deref())
+    {
         match generate(&with_only(document, &[id]), settings) {
             Ok(_) => accepted.push(id),
             Err(reason) => {
                 let place = places.get(id).copied().unwrap_or(contract.origin.span);
                 let message = format!("progenitor cannot generate operation `{id}`");
-                omitted
-                    .push(Diagnostic::skipped(codes::progenitor::REJECTED, message).at(place, "skipped").note(reason));
+                omitted.push(
+                    Diagnostic::skipped(codes::progenitor::REJECTED, message)
+                        .at(place, "skipped")
+                        .note(reason),
+                );
             }
         }
     }
     if omitted.is_empty() {
-        let message = "progenitor cannot generate all operations together, although it accepts each of them";
+        let message =
+            "progenitor cannot generate all operations together, although it accepts each of them";
         let diagnostic = Diagnostic::skipped(codes::progenitor::REJECTED, message);
         omitted.push(diagnostic.at(contract.origin.span, "this contract").note(reason));
     }
@@ -90,28 +101,42 @@ pub(crate) fn generate_what_works(
 }
 
 /// Generates the client. The error is progenitor's reason.
-pub(crate) fn generate(document: &OpenAPI, settings: &GenerationSettings) -> Result<Generated, String> {
+pub(crate) fn generate(
+    document: &OpenAPI,
+    settings: &GenerationSettings,
+) -> Result<Generated, String> {
     run(settings, |generator| {
         let tokens = generator.generate_tokens(document).map_err(|error| error.to_string())?;
         let file: syn::File = syn::parse2(tokens).map_err(|error| error.to_string())?;
         if let Some(defect) = defects::find(&file) {
             return Err(defect);
         }
-        let types = defects::types(&file).iter().filter_map(defects::type_name).map(ToString::to_string).collect();
+        let types = defects::types(&file)
+            .iter()
+            .filter_map(defects::type_name)
+            .map(ToString::to_string)
+            .collect();
         let text = prettyplease::unparse(&file);
-        let client = Client { text, dependencies: dependencies::of(generator), omitted: Diagnostics::default() };
+        let client = Client {
+            text,
+            dependencies: dependencies::of(generator),
+            omitted: Diagnostics::default(),
+        };
         Ok(Generated { client, types })
     })
 }
 
-/// Runs progenitor, which panics on documents and settings that it does not expect. The error is the first line of its
-/// message.
+/// Runs progenitor, which panics on documents and settings that it does not expect. The error is
+/// the first line of its message.
 pub(crate) fn run<T>(
     settings: &GenerationSettings,
     work: impl FnOnce(&mut Generator) -> Result<T, String>,
 ) -> Result<T, String> {
     let result = catch_quietly(|| work(&mut Generator::new(settings))).unwrap_or_else(|panic| {
-        let message = panic.downcast_ref::<String>().map(String::as_str).or_else(|| panic.downcast_ref().copied());
+        let message = panic
+            .downcast_ref::<String>()
+            .map(String::as_str)
+            .or_else(|| panic.downcast_ref().copied());
         Err(message.unwrap_or("it panics").to_owned())
     });
     result.map_err(|message: String| message.lines().next().unwrap_or_default().to_owned())
@@ -127,9 +152,13 @@ fn with_only(document: &OpenAPI, ids: &[&str]) -> OpenAPI {
             retain_operations(item, ids);
         }
     }
-    part.paths.paths.retain(|_, item| item.as_item().is_some_and(|item| item.iter().next().is_some()));
-    let needed: Vec<String> =
-        part.operations().flat_map(|(_, _, operation)| reach::needs(operation, components)).collect();
+    part.paths
+        .paths
+        .retain(|_, item| item.as_item().is_some_and(|item| item.iter().next().is_some()));
+    let needed: Vec<String> = part
+        .operations()
+        .flat_map(|(_, _, operation)| reach::needs(operation, components))
+        .collect();
     if let Some(components) = &mut part.components {
         components.schemas.retain(|key, _| needed.contains(key));
     }
@@ -148,6 +177,8 @@ fn retain_operations(item: &mut PathItem, ids: &[&str]) {
         &mut item.trace,
     ];
     for method in methods {
-        method.take_if(|operation| !operation.operation_id.as_deref().is_some_and(|id| ids.contains(&id)));
+        method.take_if(|operation| {
+            !operation.operation_id.as_deref().is_some_and(|id| ids.contains(&id))
+        });
     }
 }

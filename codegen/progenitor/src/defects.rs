@@ -1,16 +1,21 @@
 //! Finds output of progenitor that is valid syntax, but does not compile.
 //!
-//! A large document nearly always has an operation that progenitor rejects, and is then adapted. A selection of its
-//! operations can pass, together with schemas that progenitor gets wrong without noticing.
+//! A large document nearly always has an operation that progenitor rejects, and is then adapted. A
+//! selection of its operations can pass, together with schemas that progenitor gets wrong without
+//! noticing.
 
 use std::collections::{BTreeMap, BTreeSet};
 
 use syn::visit::{self, Visit};
-use syn::{Attribute, Expr, ExprStruct, Fields, Ident, ImplItem, Item, ItemStruct, Member, Path, Type};
+use syn::{
+    Attribute, Expr, ExprStruct, Fields, Ident, ImplItem, Item, ItemStruct, Member, Path, Type,
+};
 
 /// Describes the first defect.
 pub(crate) fn find(file: &syn::File) -> Option<String> {
-    duplicate(&file.items).map(|name| format!("it defines `{name}` twice")).or_else(|| missing_default(types(file)))
+    duplicate(&file.items)
+        .map(|name| format!("it defines `{name}` twice"))
+        .or_else(|| missing_default(types(file)))
 }
 
 /// The items of the module `types`.
@@ -31,13 +36,15 @@ pub(crate) fn type_name(item: &Item) -> Option<&Ident> {
     }
 }
 
-/// A type, field, variant or method that is defined twice in one scope, such as a nullable schema and its `title`.
+/// A type, field, variant or method that is defined twice in one scope, such as a nullable schema
+/// and its `title`.
 fn duplicate(items: &[Item]) -> Option<String> {
     repeated(items.iter().filter_map(type_name)).or_else(|| items.iter().find_map(duplicate_within))
 }
 
 fn duplicate_within(item: &Item) -> Option<String> {
-    let in_fields = |fields: &Fields| repeated(fields.iter().filter_map(|field| field.ident.as_ref()));
+    let in_fields =
+        |fields: &Fields| repeated(fields.iter().filter_map(|field| field.ident.as_ref()));
     match item {
         Item::Mod(module) => duplicate(&module.content.as_ref()?.1),
         Item::Struct(item) => in_fields(&item.fields),
@@ -56,17 +63,22 @@ fn repeated<'i>(names: impl Iterator<Item = &'i Ident>) -> Option<String> {
     names.map(Ident::to_string).find(|name| !seen.insert(name.clone()))
 }
 
-/// If the default value of an object omits a property, progenitor writes `Default::default()` for it. But a property
-/// with a default value of its own is no `Option`, and its type can lack that trait.
+/// If the default value of an object omits a property, progenitor writes `Default::default()` for
+/// it. But a property with a default value of its own is no `Option`, and its type can lack that
+/// trait.
 fn missing_default(types: &[Item]) -> Option<String> {
     let mut search = DefaultSearch::default();
     for item in types {
         match item {
             Item::Struct(item) => {
                 search.structs.insert(item.ident.to_string(), item);
-                search.lacking.extend((!derives_default(&item.attrs)).then(|| item.ident.to_string()));
+                search
+                    .lacking
+                    .extend((!derives_default(&item.attrs)).then(|| item.ident.to_string()));
             }
-            Item::Enum(item) => search.lacking.extend((!derives_default(&item.attrs)).then(|| item.ident.to_string())),
+            Item::Enum(item) => search
+                .lacking
+                .extend((!derives_default(&item.attrs)).then(|| item.ident.to_string())),
             _ => {}
         }
     }
@@ -89,11 +101,19 @@ impl DefaultSearch<'_> {
     /// The type of a field, if it does not implement `Default`.
     fn lacking_type(&self, owner: &Path, member: &Member) -> Option<String> {
         let Member::Named(name) = member else { return None };
-        let field = self.structs.get(&last(owner))?.fields.iter().find(|field| field.ident.as_ref() == Some(name))?;
+        let field = self
+            .structs
+            .get(&last(owner))?
+            .fields
+            .iter()
+            .find(|field| field.ident.as_ref() == Some(name))?;
         let Type::Path(ty) = &field.ty else { return None };
         let name = last(&ty.path);
-        let lacks =
-            if ty.path.get_ident().is_some() { self.lacking.contains(&name) } else { name.starts_with("NonZero") };
+        let lacks = if ty.path.get_ident().is_some() {
+            self.lacking.contains(&name)
+        } else {
+            name.starts_with("NonZero")
+        };
         lacks.then_some(name)
     }
 }
@@ -101,7 +121,8 @@ impl DefaultSearch<'_> {
 impl<'e> Visit<'e> for DefaultSearch<'_> {
     fn visit_expr_struct(&mut self, value: &'e ExprStruct) {
         for field in value.fields.iter().filter(|field| is_default_call(&field.expr)) {
-            self.found = self.found.take().or_else(|| self.lacking_type(&value.path, &field.member));
+            self.found =
+                self.found.take().or_else(|| self.lacking_type(&value.path, &field.member));
         }
         visit::visit_expr_struct(self, value);
     }
@@ -146,7 +167,10 @@ mod tests {
         for code in twice {
             assert_eq!(find(code).as_deref(), Some("it defines `B` twice"), "{code}");
         }
-        assert_eq!(find("struct A; mod builder { struct A; } impl A { fn b() {} } impl C { fn b() {} }"), None);
+        assert_eq!(
+            find("struct A; mod builder { struct A; } impl A { fn b() {} } impl C { fn b() {} }"),
+            None
+        );
     }
 
     #[test]

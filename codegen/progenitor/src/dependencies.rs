@@ -24,15 +24,22 @@ const ALWAYS: &[Dependency] = &[
     Dependency { name: "serde_json", requirement: "\"1\"" },
 ];
 
-/// The crates that only the CLI needs. With `string`, clap takes the values of an enum as `String`s.
+/// The crates that only the CLI needs. With `string`, clap takes the values of an enum as
+/// `String`s.
 pub(crate) const CLI: &[Dependency] = &[
     Dependency { name: "anyhow", requirement: "{ version = \"1\", optional = true }" },
-    Dependency { name: "clap", requirement: "{ version = \"4\", features = [\"string\"], optional = true }" },
+    Dependency {
+        name: "clap",
+        requirement: "{ version = \"4\", features = [\"string\"], optional = true }",
+    },
 ];
 
-/// The CLI requires `JsonSchema` of all types, so the client derives it. Some implementations are written out for 0.8.
-pub(crate) const SCHEMARS: Dependency =
-    Dependency { name: "schemars", requirement: "{ version = \"0.8\", features = [\"chrono\", \"uuid1\"] }" };
+/// The CLI requires `JsonSchema` of all types, so the client derives it. Some implementations are
+/// written out for 0.8.
+pub(crate) const SCHEMARS: Dependency = Dependency {
+    name: "schemars",
+    requirement: "{ version = \"0.8\", features = [\"chrono\", \"uuid1\"] }",
+};
 
 /// The crates that only the code for httpmock needs.
 pub(crate) const HTTPMOCK: &[Dependency] = &[

@@ -56,8 +56,13 @@ impl Build {
 
     /// Writes the client to a file that is named after the contract, by default in `OUT_DIR`.
     pub fn write(&self, contract: &Contract) -> io::Result<Written> {
-        let Some(folder) = self.folder.clone().or_else(|| env::var_os("OUT_DIR").map(PathBuf::from)) else {
-            return Err(io::Error::new(io::ErrorKind::NotFound, "only build scripts have `OUT_DIR`; name a folder"));
+        let Some(folder) =
+            self.folder.clone().or_else(|| env::var_os("OUT_DIR").map(PathBuf::from))
+        else {
+            return Err(io::Error::new(
+                io::ErrorKind::NotFound,
+                "only build scripts have `OUT_DIR`; name a folder",
+            ));
         };
         let (text, omitted) = client_with(contract, &self.settings);
         let path = folder.join(format!("{}.rs", contract.name.snake));

@@ -31,7 +31,8 @@ pub struct Request<'a> {
 pub struct Output {
     /// The client.
     pub client: Client,
-    /// It is true if progenitor has read the document itself, and false if it has read an [adapted one](document()).
+    /// It is true if progenitor has read the document itself, and false if it has read an [adapted
+    /// one](document()).
     pub is_exact: bool,
     /// The commands for clap, if the options ask for them.
     pub cli: Option<Addition>,
@@ -57,7 +58,8 @@ struct Source {
 }
 
 impl<'a> Request<'a> {
-    /// Asks for a client with progenitor's default settings. `expanded` is the contract's document as one JSON text.
+    /// Asks for a client with progenitor's default settings. `expanded` is the contract's document
+    /// as one JSON text.
     pub fn new(contract: &'a Contract, expanded: Option<&'a str>, style: InterfaceStyle) -> Self {
         Self { contract, expanded, style, settings: None, options: ProgenitorOptions::default() }
     }
@@ -74,11 +76,13 @@ impl<'a> Request<'a> {
         Self { options, ..self }
     }
 
-    /// Generates the exact client if progenitor accepts the document, and otherwise the adapted one.
+    /// Generates the exact client if progenitor accepts the document, and otherwise the adapted
+    /// one.
     ///
     /// # Errors
     ///
-    /// A message about the settings or options. Problems of the contract are diagnostics of the client.
+    /// A message about the settings or options. Problems of the contract are diagnostics of the
+    /// client.
     pub fn generate(&self) -> Result<Output, String> {
         let settings = self.checked_settings()?;
         let Source { document, generated, is_exact } = self.client(&settings)?;
@@ -91,9 +95,13 @@ impl<'a> Request<'a> {
             client.dependencies.push(dependencies::SCHEMARS);
             client.dependencies.sort_by_key(|dependency| dependency.name);
         }
-        let cli = self.options.cli.then(|| self.addition(Kind::Cli, &document, &settings)).transpose()?;
-        let httpmock =
-            self.options.httpmock.then(|| self.addition(Kind::Httpmock, &document, &settings)).transpose()?;
+        let cli =
+            self.options.cli.then(|| self.addition(Kind::Cli, &document, &settings)).transpose()?;
+        let httpmock = self
+            .options
+            .httpmock
+            .then(|| self.addition(Kind::Httpmock, &document, &settings))
+            .transpose()?;
         Ok(Output { client, is_exact, cli, httpmock })
     }
 
@@ -112,9 +120,9 @@ impl<'a> Request<'a> {
         self.options.apply(&mut settings)?;
         let probe = Probe::run(&settings)?;
         if self.options.cli && probe.style != InterfaceStyle::Builder {
-            return Err(
-                "progenitor's CLI needs the builder interface; set `client = \"progenitor-builder\"`".to_owned()
-            );
+            return Err("progenitor's CLI needs the builder interface; set `client = \
+                        \"progenitor-builder\"`"
+                .to_owned());
         }
         if self.options.cli && !probe.derives_json_schema {
             settings.with_derive("schemars::JsonSchema");
@@ -123,7 +131,9 @@ impl<'a> Request<'a> {
     }
 
     fn client(&self, settings: &GenerationSettings) -> Result<Source, String> {
-        if let Some(document) = self.expanded.and_then(|json| serde_json::from_str::<OpenAPI>(json).ok()) {
+        if let Some(document) =
+            self.expanded.and_then(|json| serde_json::from_str::<OpenAPI>(json).ok())
+        {
             match client::generate(&document, settings) {
                 Ok(generated) => return Ok(Source { document, generated, is_exact: true }),
                 Err(reason) => self.blame_settings(&document, settings, &reason)?,
@@ -142,9 +152,14 @@ impl<'a> Request<'a> {
         Ok(Source { document, generated, is_exact: false })
     }
 
-    /// Fails if progenitor accepts the document without the user's settings. Adapting it or skipping operations would hide
-    /// the mistake.
-    fn blame_settings(&self, document: &OpenAPI, settings: &GenerationSettings, reason: &str) -> Result<(), String> {
+    /// Fails if progenitor accepts the document without the user's settings. Adapting it or
+    /// skipping operations would hide the mistake.
+    fn blame_settings(
+        &self,
+        document: &OpenAPI,
+        settings: &GenerationSettings,
+        reason: &str,
+    ) -> Result<(), String> {
         if !self.is_customized() {
             return Ok(());
         }
@@ -153,21 +168,29 @@ impl<'a> Request<'a> {
         if client::generate(document, &plain).is_ok() { Err(refusal(reason)) } else { Ok(()) }
     }
 
-    fn addition(&self, kind: Kind, document: &OpenAPI, settings: &GenerationSettings) -> Result<Addition, String> {
+    fn addition(
+        &self,
+        kind: Kind,
+        document: &OpenAPI,
+        settings: &GenerationSettings,
+    ) -> Result<Addition, String> {
         let path = self.options.client_path.as_deref().unwrap_or("crate");
         let text = client::run(settings, |generator| {
             let tokens = match kind {
                 Kind::Cli => generator.cli(document, path),
                 Kind::Httpmock => generator.httpmock(document, path),
             };
-            let file = syn::parse2(tokens.map_err(|error| error.to_string())?).map_err(|error| error.to_string())?;
+            let file = syn::parse2(tokens.map_err(|error| error.to_string())?)
+                .map_err(|error| error.to_string())?;
             Ok(prettyplease::unparse(&file))
         });
         let (key, dependencies) = match kind {
             Kind::Cli => ("cli", dependencies::CLI),
             Kind::Httpmock => ("httpmock", dependencies::HTTPMOCK),
         };
-        let text = text.map_err(|reason| format!("progenitor cannot generate the code for `{key}`: {reason}"))?;
+        let text = text.map_err(|reason| {
+            format!("progenitor cannot generate the code for `{key}`: {reason}")
+        })?;
         Ok(Addition { text, dependencies })
     }
 }
@@ -178,7 +201,8 @@ enum Kind {
     Httpmock,
 }
 
-/// The fields of `GenerationSettings` are private, so they are read from the client for a small document.
+/// The fields of `GenerationSettings` are private, so they are read from the client for a small
+/// document.
 struct Probe {
     style: InterfaceStyle,
     derives_json_schema: bool,
@@ -187,12 +211,20 @@ struct Probe {
 impl Probe {
     fn run(settings: &GenerationSettings) -> Result<Self, String> {
         let document = serde_json::from_str(PROBE).expect("the probe is an OpenAPI document");
-        let text = client::generate(&document, settings).map_err(|reason| refusal(&reason))?.client.text;
-        let style = if text.contains("pub mod builder") { InterfaceStyle::Builder } else { InterfaceStyle::Positional };
+        let text =
+            client::generate(&document, settings).map_err(|reason| refusal(&reason))?.client.text;
+        let style = if text.contains("pub mod builder") {
+            InterfaceStyle::Builder
+        } else {
+            InterfaceStyle::Positional
+        };
         Ok(Self { style, derives_json_schema: text.contains("JsonSchema") })
     }
 }
 
 fn refusal(reason: &str) -> String {
-    format!("progenitor fails with these settings, but not without them; check their paths, types and names: {reason}")
+    format!(
+        "progenitor fails with these settings, but not without them; check their paths, types and \
+         names: {reason}"
+    )
 }

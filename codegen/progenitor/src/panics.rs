@@ -8,7 +8,8 @@ thread_local! {
     static IS_EXPECTED: Cell<bool> = const { Cell::new(false) };
 }
 
-/// Like `catch_unwind`, but prints nothing: the caller falls back or reports a diagnostic, so this is no crash.
+/// Like `catch_unwind`, but prints nothing: the caller falls back or reports a diagnostic, so this
+/// is no crash.
 pub(crate) fn catch_quietly<T>(work: impl FnOnce() -> T) -> std::thread::Result<T> {
     // The hook belongs to the whole process, so all other panics still reach the former one.
     static HOOK: Once = Once::new();

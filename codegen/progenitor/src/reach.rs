@@ -3,8 +3,8 @@
 use std::collections::BTreeSet;
 
 use openapiv3::{
-    AdditionalProperties, Components, MediaType, Operation, Parameter, ParameterSchemaOrContent, ReferenceOr, Schema,
-    SchemaKind, Type,
+    AdditionalProperties, Components, MediaType, Operation, Parameter, ParameterSchemaOrContent,
+    ReferenceOr, Schema, SchemaKind, Type,
 };
 
 /// The schemas that a schema refers to directly.
@@ -46,7 +46,9 @@ pub(crate) fn needs(operation: &Operation, components: &Components) -> BTreeSet<
 fn of_parameter(parameter: &Parameter, found: &mut BTreeSet<String>) {
     match &parameter.parameter_data_ref().format {
         ParameterSchemaOrContent::Schema(schema) => of_reference_or(schema, found),
-        ParameterSchemaOrContent::Content(content) => content.values().for_each(|media| of_media(media, found)),
+        ParameterSchemaOrContent::Content(content) => {
+            content.values().for_each(|media| of_media(media, found))
+        }
     }
 }
 
@@ -82,7 +84,9 @@ fn of_schema(schema: &Schema, found: &mut BTreeSet<String>) {
                 of_reference_or(values, found);
             }
         }
-        SchemaKind::Type(Type::Array(array)) => array.items.iter().for_each(|items| of_boxed(items, found)),
+        SchemaKind::Type(Type::Array(array)) => {
+            array.items.iter().for_each(|items| of_boxed(items, found))
+        }
         SchemaKind::OneOf { one_of: variants }
         | SchemaKind::AllOf { all_of: variants }
         | SchemaKind::AnyOf { any_of: variants } => {

@@ -13,7 +13,8 @@ use crate::{failure, library, readable};
 pub(crate) struct Compiled {
     /// All files, including their options.
     pub(crate) pool: DescriptorPool,
-    /// The encoded `FileDescriptorSet`. Kept as bytes because the types of `prost-types` drop custom options.
+    /// The encoded `FileDescriptorSet`. Kept as bytes because the types of `prost-types` drop
+    /// custom options.
     pub(crate) encoded: Vec<u8>,
     pub(crate) places: Places,
     /// Names of the entry files in `pool`. Other files contribute only the types that these use.
@@ -40,7 +41,8 @@ pub(crate) fn is_own(name: &str) -> bool {
     name != OPTIONS_NAME && !name.starts_with("google/protobuf/")
 }
 
-/// Compiles the files and their imports. Continues after an error, so that one run reports the errors of all files.
+/// Compiles the files and their imports. Continues after an error, so that one run reports the
+/// errors of all files.
 pub(crate) fn compile(
     roots: &[String],
     documents: &Documents,
@@ -64,7 +66,10 @@ pub(crate) fn compile(
     }
     let encoded = compiler.encode_file_descriptor_set();
     let Ok(pool) = DescriptorPool::decode(encoded.as_slice()) else {
-        diagnostics.push(Diagnostic::error(codes::proto::SYNTAX, "the compiled documents cannot be decoded"));
+        diagnostics.push(Diagnostic::error(
+            codes::proto::SYNTAX,
+            "the compiled documents cannot be decoded",
+        ));
         return None;
     };
     let declarations = documents.declarations.iter().map(|file| DeclarationFile {
@@ -72,7 +77,8 @@ pub(crate) fn compile(
         text: file.text.clone(),
         is_imported: file.is_imported,
     });
-    let (declarations, extern_packages) = (declarations.collect(), documents.extern_packages.clone());
+    let (declarations, extern_packages) =
+        (declarations.collect(), documents.extern_packages.clone());
     Some(Compiled { pool, encoded, places, roots: roots.to_vec(), declarations, extern_packages })
 }
 
@@ -91,6 +97,7 @@ struct Resolver {
 impl FileResolver for Resolver {
     fn open_file(&self, name: &str) -> Result<File, protox::Error> {
         let own = self.files.get(name).and_then(|document| document.file().cloned());
-        own.or_else(|| library::built_in_file(name)).ok_or_else(|| protox::Error::file_not_found(name))
+        own.or_else(|| library::built_in_file(name))
+            .ok_or_else(|| protox::Error::file_not_found(name))
     }
 }

@@ -70,23 +70,34 @@ impl Documents {
     }
 
     /// Uses files in memory: pairs of name and text.
-    pub fn texts<N: Into<String>, T: Into<String>>(texts: impl IntoIterator<Item = (N, T)>) -> Self {
+    pub fn texts<N: Into<String>, T: Into<String>>(
+        texts: impl IntoIterator<Item = (N, T)>,
+    ) -> Self {
         let texts = texts.into_iter().map(|(name, text)| (name.into(), text.into()));
         Self::new(Place::Texts(texts.collect()))
     }
 
-    /// Adds the text of a TOML file that declares errors, secret and required fields, and the version. `shown` is its
-    /// name in diagnostics.
+    /// Adds the text of a TOML file that declares errors, secret and required fields, and the
+    /// version. `shown` is its name in diagnostics.
     #[must_use]
     pub fn with_declarations(mut self, shown: impl Into<String>, text: impl Into<String>) -> Self {
-        self.declarations.push(DeclarationText { shown: shown.into(), text: text.into(), is_imported: false });
+        self.declarations.push(DeclarationText {
+            shown: shown.into(),
+            text: text.into(),
+            is_imported: false,
+        });
         self
     }
 
-    /// Takes the types of a package, and of those below it, from a module of another crate: `::google_types::r#type`.
-    /// For the full name of a message or enum, `module` is the path of its type.
+    /// Takes the types of a package, and of those below it, from a module of another crate:
+    /// `::google_types::r#type`. For the full name of a message or enum, `module` is the path of
+    /// its type.
     #[must_use]
-    pub fn with_extern_package(mut self, package: impl Into<String>, module: impl Into<String>) -> Self {
+    pub fn with_extern_package(
+        mut self,
+        package: impl Into<String>,
+        module: impl Into<String>,
+    ) -> Self {
         self.extern_packages.push(ExternPackage { name: package.into(), module: module.into() });
         self
     }
@@ -102,10 +113,16 @@ impl Documents {
     }
 
     fn new(place: Place) -> Self {
-        Self { place, declarations: Vec::new(), extern_packages: Vec::new(), prost: ProstSettings::default() }
+        Self {
+            place,
+            declarations: Vec::new(),
+            extern_packages: Vec::new(),
+            prost: ProstSettings::default(),
+        }
     }
 
-    /// The roots and all that they import, without missing files and without those that are built in as descriptors.
+    /// The roots and all that they import, without missing files and without those that are built
+    /// in as descriptors.
     pub(crate) fn with_imports(&self, roots: &[String]) -> Files {
         let mut files = Files::new();
         let mut open = roots.to_vec();
@@ -113,8 +130,11 @@ impl Documents {
             if files.contains_key(&name) || library::well_known_file(&name).is_some() {
                 continue;
             }
-            let options = || Arc::new(Document::parse(&name, name.clone(), library::OPTIONS.as_bytes()));
-            if let Some(document) = self.open(&name).or_else(|| (name == OPTIONS_NAME).then(options)) {
+            let options =
+                || Arc::new(Document::parse(&name, name.clone(), library::OPTIONS.as_bytes()));
+            if let Some(document) =
+                self.open(&name).or_else(|| (name == OPTIONS_NAME).then(options))
+            {
                 open.extend_from_slice(document.imports());
                 files.insert(name, document);
             }
@@ -125,11 +145,14 @@ impl Documents {
     fn open(&self, name: &str) -> Option<Arc<Document>> {
         let document = match &self.place {
             Place::Parsed(files) => return files.get(name).cloned(),
-            Place::Texts(texts) => Document::parse(name, name.to_owned(), texts.get(name)?.as_bytes()),
+            Place::Texts(texts) => {
+                Document::parse(name, name.to_owned(), texts.get(name)?.as_bytes())
+            }
             Place::Folder { path, shown } => {
                 let path = Some(path.join(name)).filter(|path| path.is_file())?;
                 let folder = shown.trim_end_matches('/');
-                let shown = if shown.is_empty() { name.to_owned() } else { format!("{folder}/{name}") };
+                let shown =
+                    if shown.is_empty() { name.to_owned() } else { format!("{folder}/{name}") };
                 Document::of_content(name, shown, &read(&path))
             }
         };
@@ -140,14 +163,19 @@ impl Documents {
 impl Document {
     pub(crate) fn parse(name: &str, shown: String, bytes: &[u8]) -> Self {
         let text = Text::decode(bytes);
-        let content = File::from_source(name, &text.text).map_or(Content::Invalid, |file| Content::Parsed(file.into()));
+        let content = File::from_source(name, &text.text)
+            .map_or(Content::Invalid, |file| Content::Parsed(file.into()));
         Self { shown, text, content }
     }
 
     pub(crate) fn of_content(name: &str, shown: String, content: &io::Result<Vec<u8>>) -> Self {
         match content {
             Ok(bytes) => Self::parse(name, shown, bytes),
-            Err(error) => Self { shown, text: Text::default(), content: Content::Unreadable(error.to_string()) },
+            Err(error) => Self {
+                shown,
+                text: Text::default(),
+                content: Content::Unreadable(error.to_string()),
+            },
         }
     }
 

@@ -15,7 +15,8 @@ pub(crate) fn report(error: &protox::Error, places: &Places, diagnostics: &mut D
     }
 }
 
-/// Skips diagnostics that were already reported, since an invalid file can be imported several times.
+/// Skips diagnostics that were already reported, since an invalid file can be imported several
+/// times.
 fn push(diagnostic: Diagnostic, diagnostics: &mut Diagnostics) {
     if !diagnostics.iter().any(|known| *known == diagnostic) {
         diagnostics.push(diagnostic);
@@ -36,15 +37,21 @@ fn diagnostic(said: &dyn miette::Diagnostic, file: &str, places: &Places) -> Dia
     }
     let advice = said.help().map(|help| backticked(&help.to_string()));
     let import = forgotten_import(&diagnostic.message);
-    // If another import has a part of the package, the compiler takes the name for a shadowed one and advises a leading dot.
-    let help = if diagnostic.message.contains("resolves to") { import.or(advice) } else { advice.or(import) };
+    // If another import has a part of the package, the compiler takes the name for a shadowed one
+    // and advises a leading dot.
+    let help = if diagnostic.message.contains("resolves to") {
+        import.or(advice)
+    } else {
+        advice.or(import)
+    };
     match help {
         Some(help) => diagnostic.help(help),
         None => diagnostic,
     }
 }
 
-/// The remedy for an undefined name of a well-known file. The last name in the message is the one that was looked up.
+/// The remedy for an undefined name of a well-known file. The last name in the message is the one
+/// that was looked up.
 fn forgotten_import(message: &str) -> Option<String> {
     let name = message.rsplit('`').nth(1).filter(|_| message.contains("is not defined"))?;
     library::file_of(name.trim_start_matches('.')).map(|file| format!("add `import \"{file}\";`"))
@@ -66,7 +73,9 @@ fn sentence(said: &dyn miette::Diagnostic) -> String {
         }
         cause = error.source();
     }
-    if let Some(inner) = said.diagnostic_source().map(ToString::to_string).filter(|inner| !text.contains(inner)) {
+    if let Some(inner) =
+        said.diagnostic_source().map(ToString::to_string).filter(|inner| !text.contains(inner))
+    {
         text = format!("{text}: {inner}");
     }
     backticked(&text)

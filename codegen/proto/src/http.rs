@@ -5,7 +5,8 @@ use std::collections::btree_map::Entry;
 
 pub use counterpart_formats::path_template::{PathTemplate, Segment, Variable};
 use prost_reflect::{
-    DynamicMessage, FieldDescriptor, Kind, MessageDescriptor, MethodDescriptor, ServiceDescriptor, Value,
+    DynamicMessage, FieldDescriptor, Kind, MessageDescriptor, MethodDescriptor, ServiceDescriptor,
+    Value,
 };
 
 use crate::lower::option_value;
@@ -13,11 +14,13 @@ use crate::lower::option_value;
 /// The full name of the option.
 pub(crate) const OPTION: &str = "google.api.http";
 
-/// One way to call a method over HTTP. Fields that are neither in the path nor in the body are query parameters.
+/// One way to call a method over HTTP. Fields that are neither in the path nor in the body are
+/// query parameters.
 #[derive(Debug, Clone)]
 pub struct Binding {
     pub method: MethodDescriptor,
-    /// `GET`, `POST` and so on, or the `kind` of a custom binding, where `*` stands for every HTTP method.
+    /// `GET`, `POST` and so on, or the `kind` of a custom binding, where `*` stands for every HTTP
+    /// method.
     pub http_method: String,
     pub template: PathTemplate,
     /// For each variable of the template, the fields that lead from the request to its value.
@@ -58,7 +61,8 @@ pub(crate) struct Conflict {
     pub(crate) earlier: MethodDescriptor,
 }
 
-/// Returns the valid bindings of all methods. Of those that match the same requests, only the first is served.
+/// Returns the valid bindings of all methods. Of those that match the same requests, only the first
+/// is served.
 pub fn served<'s>(services: impl IntoIterator<Item = &'s ServiceDescriptor>) -> Served {
     let mut served = Served::default();
     let mut owners = BTreeMap::new();
@@ -77,7 +81,9 @@ pub fn served<'s>(services: impl IntoIterator<Item = &'s ServiceDescriptor>) -> 
                     entry.insert(method.clone());
                     served.bindings.push(binding);
                 }
-                Entry::Occupied(entry) => served.conflicts.push(Conflict { binding, earlier: entry.get().clone() }),
+                Entry::Occupied(entry) => {
+                    served.conflicts.push(Conflict { binding, earlier: entry.get().clone() })
+                }
             }
         }
     }
@@ -86,16 +92,27 @@ pub fn served<'s>(services: impl IntoIterator<Item = &'s ServiceDescriptor>) -> 
 
 /// Returns each binding of a method, or the reason why it is invalid.
 ///
-/// A method without the option has `POST /package.Service/Method`, with the whole request as its body.
+/// A method without the option has `POST /package.Service/Method`, with the whole request as its
+/// body.
 pub fn bindings(method: &MethodDescriptor) -> Vec<Result<Binding, String>> {
     let options = method.options();
     let Some(first) = option_value(&options, OPTION).and_then(Value::as_message) else {
         let path = format!("/{}/{}", method.parent_service().full_name(), method.name());
-        let rule = Rule { http_method: "POST".to_owned(), path, body: "*".to_owned(), response_body: String::new() };
+        let rule = Rule {
+            http_method: "POST".to_owned(),
+            path,
+            body: "*".to_owned(),
+            response_body: String::new(),
+        };
         return vec![rule.resolve(method)];
     };
     let more = first.get_field_by_name("additional_bindings");
-    let more = more.as_deref().and_then(Value::as_list).unwrap_or_default().iter().filter_map(Value::as_message);
+    let more = more
+        .as_deref()
+        .and_then(Value::as_list)
+        .unwrap_or_default()
+        .iter()
+        .filter_map(Value::as_message);
     std::iter::once(first).chain(more).map(|rule| Rule::read(rule)?.resolve(method)).collect()
 }
 
@@ -113,11 +130,18 @@ impl Rule {
             ("get" | "put" | "post" | "delete" | "patch", Value::String(path)) => {
                 Some((field.name().to_uppercase(), path.clone()))
             }
-            ("custom", Value::Message(custom)) => Some((text(custom, "kind"), text(custom, "path"))),
+            ("custom", Value::Message(custom)) => {
+                Some((text(custom, "kind"), text(custom, "path")))
+            }
             _ => None,
         });
         let (http_method, path) = pattern.ok_or("it has neither an HTTP method nor a path")?;
-        Ok(Self { http_method, path, body: text(rule, "body"), response_body: text(rule, "response_body") })
+        Ok(Self {
+            http_method,
+            path,
+            body: text(rule, "body"),
+            response_body: text(rule, "response_body"),
+        })
     }
 
     fn resolve(self, method: &MethodDescriptor) -> Result<Binding, String> {
@@ -126,10 +150,11 @@ impl Rule {
         if http_method.is_empty() || !http_method.bytes().all(is_token) {
             return Err(format!("`{http_method}` is not an HTTP method"));
         }
-        let template =
-            PathTemplate::parse(&path).map_err(|reason| format!("the path `{path}` is invalid: {reason}"))?;
+        let template = PathTemplate::parse(&path)
+            .map_err(|reason| format!("the path `{path}` is invalid: {reason}"))?;
         let request = method.input();
-        let path_fields = template.variables.iter().map(|variable| path_field(&request, &variable.field));
+        let path_fields =
+            template.variables.iter().map(|variable| path_field(&request, &variable.field));
         let path_fields = path_fields.collect::<Result<_, _>>()?;
         let body = match body.as_str() {
             "" => Body::None,
@@ -141,7 +166,14 @@ impl Rule {
             "" | "*" => None,
             name => Some(field(&method.output(), name)?),
         };
-        Ok(Binding { method: method.clone(), http_method, template, path_fields, body, response_body })
+        Ok(Binding {
+            method: method.clone(),
+            http_method,
+            template,
+            path_fields,
+            body,
+            response_body,
+        })
     }
 }
 
@@ -149,7 +181,9 @@ fn path_field(request: &MessageDescriptor, path: &str) -> Result<Vec<FieldDescri
     let mut kind = Kind::Message(request.clone());
     let mut fields = Vec::new();
     for name in path.split('.') {
-        let message = kind.as_message().ok_or_else(|| format!("`{path}` leads through a field that is no message"))?;
+        let message = kind
+            .as_message()
+            .ok_or_else(|| format!("`{path}` leads through a field that is no message"))?;
         let next = field(message, name)?;
         if next.is_list() || next.is_map() {
             return Err(format!("the path cannot set `{name}`, which is repeated"));
@@ -158,12 +192,15 @@ fn path_field(request: &MessageDescriptor, path: &str) -> Result<Vec<FieldDescri
         fields.push(next);
     }
     match kind.as_message() {
-        Some(message) if !has_text_form(message) => Err(format!("the path cannot set `{path}`, which is a message")),
+        Some(message) if !has_text_form(message) => {
+            Err(format!("the path cannot set `{path}`, which is a message"))
+        }
         _ => Ok(fields),
     }
 }
 
-/// Returns true for the well-known messages that a path or a query parameter can contain as plain text.
+/// Returns true for the well-known messages that a path or a query parameter can contain as plain
+/// text.
 pub fn has_text_form(message: &MessageDescriptor) -> bool {
     let is_wrapper = message.parent_file().name() == "google/protobuf/wrappers.proto";
     let name = message.full_name().strip_prefix("google.protobuf.");
@@ -171,9 +208,14 @@ pub fn has_text_form(message: &MessageDescriptor) -> bool {
 }
 
 fn field(message: &MessageDescriptor, name: &str) -> Result<FieldDescriptor, String> {
-    message.get_field_by_name(name).ok_or_else(|| format!("`{}` has no field `{name}`", message.full_name()))
+    message
+        .get_field_by_name(name)
+        .ok_or_else(|| format!("`{}` has no field `{name}`", message.full_name()))
 }
 
 fn text(message: &DynamicMessage, name: &str) -> String {
-    message.get_field_by_name(name).and_then(|value| value.as_str().map(str::to_owned)).unwrap_or_default()
+    message
+        .get_field_by_name(name)
+        .and_then(|value| value.as_str().map(str::to_owned))
+        .unwrap_or_default()
 }

@@ -1,10 +1,11 @@
 //! Compiles Protocol Buffers files, and converts gRPC contracts to their model.
 //!
-//! [`Search`] finds the files that a user means. [`load`] compiles them without `protoc`, and returns a [`counterpart_model::rpc::Contract`].
-//! Problems are reported as diagnostics with positions in the files. [`judge`] compares two versions of a [`Model`].
+//! [`Search`] finds the files that a user means. [`load`] compiles them without `protoc`, and
+//! returns a [`counterpart_model::rpc::Contract`]. Problems are reported as diagnostics with
+//! positions in the files. [`judge`] compares two versions of a [`Model`].
 //!
-//! This crate is a part of Counterpart's code generator. To generate code, use the command `counterpart` or the library
-//! `counterpart-build`.
+//! This crate is a part of Counterpart's code generator. To generate code, use the command
+//! `counterpart` or the library `counterpart-build`.
 //!
 //! ```
 //! use counterpart_diagnostic::{Diagnostics, Sources};
@@ -49,7 +50,8 @@ pub struct Request<'a> {
     pub name: &'a str,
     /// For example `1.0.0`.
     pub version: &'a str,
-    /// The files of the contract, by their names in `documents`. Imported files are added automatically.
+    /// The files of the contract, by their names in `documents`. Imported files are added
+    /// automatically.
     pub roots: &'a [String],
     pub documents: Documents,
 }
@@ -58,11 +60,16 @@ pub struct Request<'a> {
 #[derive(Debug)]
 pub struct Loaded {
     pub contract: Contract,
-    /// An encoded `google.protobuf.FileDescriptorSet` of all files, with imports, comments and options.
+    /// An encoded `google.protobuf.FileDescriptorSet` of all files, with imports, comments and
+    /// options.
     pub descriptors: Vec<u8>,
 }
 
 /// Compiles a contract. Returns `None` if there are errors in `diagnostics`.
-pub fn load(request: &Request<'_>, sources: &mut Sources, diagnostics: &mut Diagnostics) -> Option<Loaded> {
+pub fn load(
+    request: &Request<'_>,
+    sources: &mut Sources,
+    diagnostics: &mut Diagnostics,
+) -> Option<Loaded> {
     Model::load(request, Purpose::Generation, sources, diagnostics).map(Model::into_loaded)
 }

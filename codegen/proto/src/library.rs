@@ -2,7 +2,9 @@
 
 use heck::ToSnakeCase;
 use prost::Message as _;
-use prost_types::{EnumDescriptorProto, EnumValueDescriptorProto, FileDescriptorProto, FileDescriptorSet};
+use prost_types::{
+    EnumDescriptorProto, EnumValueDescriptorProto, FileDescriptorProto, FileDescriptorSet,
+};
 use protox::file::{File, FileResolver as _, GoogleFileResolver};
 
 /// `counterpart/v1/options.proto`, which contracts can import without a copy in their folder.
@@ -18,32 +20,59 @@ pub(crate) struct Library {
 }
 
 const LIBRARIES: &[Library] = &[
-    Library { prefixes: &["google/protobuf/"], repository: "protocolbuffers/protobuf", root: "/src" },
     Library {
-        prefixes: &["google/api/", "google/iam/v1/", "google/longrunning/", "google/rpc/", "google/type/"],
+        prefixes: &["google/protobuf/"],
+        repository: "protocolbuffers/protobuf",
+        root: "/src",
+    },
+    Library {
+        prefixes: &[
+            "google/api/",
+            "google/iam/v1/",
+            "google/longrunning/",
+            "google/rpc/",
+            "google/type/",
+        ],
         repository: "googleapis/googleapis",
         root: "",
     },
-    Library { prefixes: &["buf/validate/"], repository: "bufbuild/protovalidate", root: "/proto/protovalidate" },
-    Library { prefixes: &["validate/validate.proto"], repository: "bufbuild/protoc-gen-validate", root: "" },
-    Library { prefixes: &["protoc-gen-openapiv2/"], repository: "grpc-ecosystem/grpc-gateway", root: "" },
+    Library {
+        prefixes: &["buf/validate/"],
+        repository: "bufbuild/protovalidate",
+        root: "/proto/protovalidate",
+    },
+    Library {
+        prefixes: &["validate/validate.proto"],
+        repository: "bufbuild/protoc-gen-validate",
+        root: "",
+    },
+    Library {
+        prefixes: &["protoc-gen-openapiv2/"],
+        repository: "grpc-ecosystem/grpc-gateway",
+        root: "",
+    },
     Library { prefixes: &["gogoproto/"], repository: "gogo/protobuf", root: "" },
 ];
 
 impl Library {
     pub(crate) fn of(name: &str) -> Option<&'static Self> {
-        LIBRARIES.iter().find(|library| library.prefixes.iter().any(|prefix| name.starts_with(prefix)))
+        LIBRARIES
+            .iter()
+            .find(|library| library.prefixes.iter().any(|prefix| name.starts_with(prefix)))
     }
 
     /// How to get the files.
     pub(crate) fn advice(&self) -> String {
         let Self { repository, root, .. } = self;
         let folder = repository.rsplit('/').next().unwrap_or(repository);
-        format!("get it with `git clone https://github.com/{repository}`, and add `-I {folder}{root}`")
+        format!(
+            "get it with `git clone https://github.com/{repository}`, and add `-I {folder}{root}`"
+        )
     }
 }
 
-/// Whether a file belongs to another project even if it is among the user's files, like a vendored `google/api/http.proto`.
+/// Whether a file belongs to another project even if it is among the user's files, like a vendored
+/// `google/api/http.proto`.
 pub(crate) fn is_shared(name: &str) -> bool {
     name == crate::documents::OPTIONS_NAME || Library::of(name).is_some()
 }
@@ -55,7 +84,9 @@ pub(crate) fn file_of(full_name: &str) -> Option<String> {
         ("google.api", "http") => "google/api/annotations",
         ("google.api", "field_behavior") => "google/api/field_behavior",
         ("google.rpc", "Status") => "google/rpc/status",
-        ("google.protobuf", "Struct" | "Value" | "ListValue" | "NullValue") => "google/protobuf/struct",
+        ("google.protobuf", "Struct" | "Value" | "ListValue" | "NullValue") => {
+            "google/protobuf/struct"
+        }
         ("google.protobuf", name) if name.ends_with("Value") => "google/protobuf/wrappers",
         ("google.protobuf", name) => {
             let file = format!("google/protobuf/{}.proto", name.to_snake_case());
@@ -70,8 +101,8 @@ pub(crate) fn built_in_file(name: &str) -> Option<File> {
     well_known_file(name).or_else(|| rpc_file(name))
 }
 
-/// A file of `google/protobuf`. It wins over the user's copies, because its types are those of `prost-types` in any case,
-/// and recent copies of `descriptor.proto` need a newer compiler.
+/// A file of `google/protobuf`. It wins over the user's copies, because its types are those of
+/// `prost-types` in any case, and recent copies of `descriptor.proto` need a newer compiler.
 pub(crate) fn well_known_file(name: &str) -> Option<File> {
     GoogleFileResolver::new().open_file(name).ok()
 }
@@ -82,7 +113,8 @@ fn rpc_file(name: &str) -> Option<File> {
     let file = if short == "code.proto" {
         status_codes()
     } else {
-        let files = FileDescriptorSet::decode(tonic_types::pb::FILE_DESCRIPTOR_SET).ok()?.file.into_iter();
+        let files =
+            FileDescriptorSet::decode(tonic_types::pb::FILE_DESCRIPTOR_SET).ok()?.file.into_iter();
         files
             .filter(|file| file.package() == "google.rpc")
             .find(|file| file.name().rsplit('/').next() == Some(short))?
@@ -92,9 +124,10 @@ fn rpc_file(name: &str) -> Option<File> {
 
 /// `google.rpc.Code`, which `tonic-types` lacks.
 fn status_codes() -> FileDescriptorProto {
-    const NAMES: &str = "OK CANCELLED UNKNOWN INVALID_ARGUMENT DEADLINE_EXCEEDED NOT_FOUND ALREADY_EXISTS \
-        PERMISSION_DENIED RESOURCE_EXHAUSTED FAILED_PRECONDITION ABORTED OUT_OF_RANGE UNIMPLEMENTED INTERNAL \
-        UNAVAILABLE DATA_LOSS UNAUTHENTICATED";
+    const NAMES: &str = "OK CANCELLED UNKNOWN INVALID_ARGUMENT DEADLINE_EXCEEDED NOT_FOUND \
+                         ALREADY_EXISTS PERMISSION_DENIED RESOURCE_EXHAUSTED FAILED_PRECONDITION \
+                         ABORTED OUT_OF_RANGE UNIMPLEMENTED INTERNAL UNAVAILABLE DATA_LOSS \
+                         UNAUTHENTICATED";
     let values = NAMES.split(' ').zip(0..).map(|(name, number)| EnumValueDescriptorProto {
         name: Some(name.to_owned()),
         number: Some(number),

@@ -10,7 +10,8 @@ use counterpart_model::rpc::Contract;
 use crate::compile::{self, Compiled};
 use crate::{Loaded, Request, lower};
 
-/// A compiled contract. Its descriptors have the parts that do not affect generated code, such as reserved numbers.
+/// A compiled contract. Its descriptors have the parts that do not affect generated code, such as
+/// reserved numbers.
 pub struct Model {
     contract: Contract,
     pub(crate) compiled: Compiled,
@@ -21,7 +22,8 @@ pub struct Model {
 #[non_exhaustive]
 pub enum Purpose {
     Generation,
-    /// Only [`judge`](crate::judge) reads the model, so it may be empty or have names that clash in Rust.
+    /// Only [`judge`](crate::judge) reads the model, so it may be empty or have names that clash in
+    /// Rust.
     Comparison,
 }
 
@@ -35,7 +37,10 @@ impl Model {
     ) -> Option<Self> {
         let mut found = Diagnostics::default();
         let compiled = compile::compile(request.roots, &request.documents, sources, &mut found);
-        let model = compiled.map(|compiled| Self { contract: lower::lower(request, &compiled, &mut found), compiled });
+        let model = compiled.map(|compiled| Self {
+            contract: lower::lower(request, &compiled, &mut found),
+            compiled,
+        });
         if purpose == Purpose::Comparison {
             found = for_comparison(&found);
         }
@@ -59,14 +64,20 @@ impl Model {
     }
 }
 
-/// Turns the errors that only prevent the generation of code into warnings. The others leave methods out of the model.
+/// Turns the errors that only prevent the generation of code into warnings. The others leave
+/// methods out of the model.
 fn for_comparison(found: &Diagnostics) -> Diagnostics {
     use codes::proto::{MESSAGES, NAME_CLASH, NO_SERVICE, ONEOF_RULE, RULE_PATTERN, RULE_TYPE};
 
-    let harmless = [MESSAGES, NAME_CLASH, NO_SERVICE, ONEOF_RULE, RULE_PATTERN, RULE_TYPE].map(|code| code.id);
+    let harmless =
+        [MESSAGES, NAME_CLASH, NO_SERVICE, ONEOF_RULE, RULE_PATTERN, RULE_TYPE].map(|code| code.id);
     let mut kept = Diagnostics::default();
     for diagnostic in found {
-        let severity = if harmless.contains(&diagnostic.code.id) { Severity::Warning } else { diagnostic.severity };
+        let severity = if harmless.contains(&diagnostic.code.id) {
+            Severity::Warning
+        } else {
+            diagnostic.severity
+        };
         kept.push(Diagnostic { severity, ..diagnostic.clone() });
     }
     kept

@@ -49,7 +49,12 @@ pub(crate) struct FieldOption {
 impl Options {
     pub(crate) fn new(pool: &DescriptorPool) -> Self {
         let find = |name: &str| pool.get_extension_by_name(&format!("counterpart.v1.{name}"));
-        Self { service: find("service"), method: find("method"), code: find("code"), field: find("field") }
+        Self {
+            service: find("service"),
+            method: find("method"),
+            code: find("code"),
+            field: find("field"),
+        }
     }
 
     pub(crate) fn service(&self, options: &DynamicMessage) -> Option<ServiceOption> {
@@ -65,7 +70,9 @@ impl Options {
     pub(crate) fn method(&self, options: &DynamicMessage) -> Option<MethodOption> {
         let said = said(options, self.method.as_ref())?;
         let errors = match said.get_field_by_name("error").as_deref() {
-            Some(Value::List(names)) => names.iter().filter_map(Value::as_str).map(str::to_owned).collect(),
+            Some(Value::List(names)) => {
+                names.iter().filter_map(Value::as_str).map(str::to_owned).collect()
+            }
             _ => Vec::new(),
         };
         Some(MethodOption {
@@ -80,7 +87,11 @@ impl Options {
             errors,
             timeout_seconds: number(&said, "timeout_seconds"),
             event_stream: flag(&said, "event_stream"),
-            validation: if choice(&said, "validation") == 1 { Validation::Handler } else { Validation::Server },
+            validation: if choice(&said, "validation") == 1 {
+                Validation::Handler
+            } else {
+                Validation::Server
+            },
         })
     }
 
@@ -99,18 +110,26 @@ impl Options {
 
     pub(crate) fn field(&self, options: &DynamicMessage) -> FieldOption {
         let said = said(options, self.field.as_ref());
-        said.map(|said| FieldOption { secret: flag(&said, "secret"), opaque: flag(&said, "opaque") })
-            .unwrap_or_default()
+        said.map(|said| FieldOption {
+            secret: flag(&said, "secret"),
+            opaque: flag(&said, "opaque"),
+        })
+        .unwrap_or_default()
     }
 }
 
-fn said(options: &DynamicMessage, extension: Option<&ExtensionDescriptor>) -> Option<DynamicMessage> {
+fn said(
+    options: &DynamicMessage,
+    extension: Option<&ExtensionDescriptor>,
+) -> Option<DynamicMessage> {
     let extension = extension.filter(|extension| options.has_extension(extension))?;
     options.get_extension(extension).as_message().cloned()
 }
 
 fn text(said: &DynamicMessage, field: &str) -> String {
-    said.get_field_by_name(field).and_then(|value| value.as_str().map(str::to_owned)).unwrap_or_default()
+    said.get_field_by_name(field)
+        .and_then(|value| value.as_str().map(str::to_owned))
+        .unwrap_or_default()
 }
 
 fn number(said: &DynamicMessage, field: &str) -> u32 {

@@ -44,7 +44,8 @@ impl Places {
 
     pub(crate) fn of_descriptor(&self, file: &FileDescriptorProto) -> FilePlaces<'_> {
         let info = file.source_code_info.clone().unwrap_or_default();
-        let locations = info.location.into_iter().map(|location| (location.path.clone(), location)).collect();
+        let locations =
+            info.location.into_iter().map(|location| (location.path.clone(), location)).collect();
         FilePlaces { places: self, document: file.name().to_owned(), locations }
     }
 }
@@ -61,7 +62,9 @@ impl FilePlaces<'_> {
     pub(crate) fn span(&self, path: &[i32]) -> Span {
         let mut path = path;
         loop {
-            if let Some(span) = self.locations.get(path).and_then(|location| self.located(&location.span)) {
+            if let Some(span) =
+                self.locations.get(path).and_then(|location| self.located(&location.span))
+            {
                 return span;
             }
             match path.split_last() {
@@ -71,11 +74,14 @@ impl FilePlaces<'_> {
         }
     }
 
-    /// The position of `text` within a descriptor. If it does not occur there, the position of the descriptor.
+    /// The position of `text` within a descriptor. If it does not occur there, the position of the
+    /// descriptor.
     pub(crate) fn span_of(&self, path: &[i32], text: &str) -> Span {
         let span = self.span(path);
         let Some(document) = self.places.documents.get(&self.document) else { return span };
-        let Some(inside) = document.text.get(span.start as usize..span.end as usize) else { return span };
+        let Some(inside) = document.text.get(span.start as usize..span.end as usize) else {
+            return span;
+        };
         inside
             .find(text)
             .and_then(|at| self.places.range(&self.document, span.start as usize + at, text.len()))
@@ -90,15 +96,18 @@ impl FilePlaces<'_> {
     pub(crate) fn docs(&self, path: &[i32]) -> Docs {
         let location = self.locations.get(path);
         let comment = location.and_then(|location| {
-            let leading = location.leading_comments.as_deref().filter(|comment| !comment.trim().is_empty());
+            let leading =
+                location.leading_comments.as_deref().filter(|comment| !comment.trim().is_empty());
             leading.or(location.trailing_comments.as_deref())
         });
-        let text = comment.map(|comment| comment.lines().map(str::trim).collect::<Vec<_>>().join("\n"));
+        let text =
+            comment.map(|comment| comment.lines().map(str::trim).collect::<Vec<_>>().join("\n"));
         let text = text.map(|text| text.trim().to_owned()).filter(|text| !text.is_empty());
         Docs { summary: None, description: text }
     }
 
-    /// Converts a position of the compiler. Its lines and columns start at zero, and columns count bytes.
+    /// Converts a position of the compiler. Its lines and columns start at zero, and columns count
+    /// bytes.
     fn located(&self, span: &[i32]) -> Option<Span> {
         let document = self.places.documents.get(&self.document)?;
         let at = |line: i32, column: i32| {
@@ -113,7 +122,8 @@ impl FilePlaces<'_> {
         self.places.range(&self.document, start, end.saturating_sub(start))
     }
 
-    /// The start of the file. For files that are built into the compiler, the start of one of the contract's files.
+    /// The start of the file. For files that are built into the compiler, the start of one of the
+    /// contract's files.
     fn whole(&self) -> Span {
         let documents = &self.places.documents;
         let document = documents.get(&self.document).or_else(|| documents.values().next());

@@ -1,4 +1,5 @@
-//! Problems of single files, which come before linking: missing imports, encodings, editions and syntax.
+//! Problems of single files, which come before linking: missing imports, encodings, editions and
+//! syntax.
 //!
 //! The compiler stops at the first of them. Checking them here reports all in one run.
 
@@ -20,9 +21,18 @@ const DEEPEST: usize = 200;
 /// The same for imports. Without optimisations, the 8 MiB of a main thread are enough for 1,500.
 const LONGEST_CHAIN: usize = 1000;
 
-pub(crate) fn check(roots: &[String], files: &Files, places: &Places, diagnostics: &mut Diagnostics) {
+pub(crate) fn check(
+    roots: &[String],
+    files: &Files,
+    places: &Places,
+    diagnostics: &mut Diagnostics,
+) {
     for root in roots.iter().filter(|root| !files.contains_key(*root)) {
-        let reason = if library::built_in_file(root).is_some() { "is built in already" } else { "does not exist" };
+        let reason = if library::built_in_file(root).is_some() {
+            "is built in already"
+        } else {
+            "does not exist"
+        };
         diagnostics.push(Diagnostic::error(codes::proto::IMPORT, format!("`{root}` {reason}")));
     }
     for (name, document) in files {
@@ -30,38 +40,54 @@ pub(crate) fn check(roots: &[String], files: &Files, places: &Places, diagnostic
     }
     check_imports(files, places, diagnostics);
     let mut seen = BTreeSet::new();
-    if let Some(file) = roots.iter().find_map(|root| imported_too_deeply(root, files, LONGEST_CHAIN, &mut seen)) {
+    if let Some(file) =
+        roots.iter().find_map(|root| imported_too_deeply(root, files, LONGEST_CHAIN, &mut seen))
+    {
         let message = format!("more than {LONGEST_CHAIN} imports follow each other");
         diagnostics.push(
             Diagnostic::error(codes::proto::IMPORT, message)
-                .at(places.of_descriptor(file.file_descriptor_proto()).span(&[DEPENDENCY, 0]), "limit exceeded here")
+                .at(
+                    places.of_descriptor(file.file_descriptor_proto()).span(&[DEPENDENCY, 0]),
+                    "limit exceeded here",
+                )
                 .help("merge some of the files"),
         );
     }
 }
 
-/// Follows imports in the order of the compiler, and returns the file whose imports exceed the depth.
+/// Follows imports in the order of the compiler, and returns the file whose imports exceed the
+/// depth.
 fn imported_too_deeply<'f>(
     name: &'f str,
     files: &'f Files,
     depth: usize,
     seen: &mut BTreeSet<&'f str>,
 ) -> Option<&'f File> {
-    let document = files.get(name).filter(|document| !document.imports().is_empty() && seen.insert(name))?;
+    let document =
+        files.get(name).filter(|document| !document.imports().is_empty() && seen.insert(name))?;
     let Some(depth) = depth.checked_sub(1) else { return document.file() };
     document.imports().iter().find_map(|import| imported_too_deeply(import, files, depth, seen))
 }
 
 fn check_file(name: &str, document: &Document, places: &Places, diagnostics: &mut Diagnostics) {
     let Document { shown, text, content } = document;
-    let place = |start: usize, length: usize| places.range(name, start, length).expect("every file has a place");
+    let place = |start: usize, length: usize| {
+        places.range(name, start, length).expect("every file has a place")
+    };
     let character = |at: usize| place(at, char::REPLACEMENT_CHARACTER.len_utf8());
     if let Some(at) = text.invalid_outside_comments() {
         return diagnostics.push(not_utf8(shown, character(at)));
     }
     if let Some(at) = text.invalid.first() {
-        let diagnostic = Diagnostic::warning(codes::proto::ENCODING, format!("a comment in `{shown}` is not UTF-8"));
-        diagnostics.push(diagnostic.at(character(*at), "replaced in documentation").help("save the file as UTF-8"));
+        let diagnostic = Diagnostic::warning(
+            codes::proto::ENCODING,
+            format!("a comment in `{shown}` is not UTF-8"),
+        );
+        diagnostics.push(
+            diagnostic
+                .at(character(*at), "replaced in documentation")
+                .help("save the file as UTF-8"),
+        );
     }
     match content {
         Content::Unreadable(reason) => diagnostics.push(unreadable(shown, reason)),
@@ -71,8 +97,10 @@ fn check_file(name: &str, document: &Document, places: &Places, diagnostics: &mu
         Content::Parsed(_) => {
             if let Some(at) = text.deeper_than(DEEPEST) {
                 let message = format!("a value or a name has more than {DEEPEST} levels");
-                diagnostics
-                    .push(Diagnostic::error(codes::proto::SYNTAX, message).at(place(at, 1), "limit exceeded here"));
+                diagnostics.push(
+                    Diagnostic::error(codes::proto::SYNTAX, message)
+                        .at(place(at, 1), "limit exceeded here"),
+                );
             }
         }
         Content::Invalid => {
@@ -89,13 +117,19 @@ fn check_file(name: &str, document: &Document, places: &Places, diagnostics: &mu
 /// Reports each missing file once, where it is imported first.
 fn check_imports(files: &Files, places: &Places, diagnostics: &mut Diagnostics) {
     let mut seen = BTreeSet::new();
-    for file in files.values().filter_map(|document| document.file()).map(File::file_descriptor_proto) {
+    for file in
+        files.values().filter_map(|document| document.file()).map(File::file_descriptor_proto)
+    {
         for (name, index) in file.dependency.iter().zip(0..) {
-            if files.contains_key(name) || !seen.insert(name) || library::built_in_file(name).is_some() {
+            if files.contains_key(name)
+                || !seen.insert(name)
+                || library::built_in_file(name).is_some()
+            {
                 continue;
             }
             let general = format!("add `-I FOLDER`, where `FOLDER/{name}` is the file");
-            let origin = Library::of(name).map(|library| format!("; if you do not have it, {}", library.advice()));
+            let origin = Library::of(name)
+                .map(|library| format!("; if you do not have it, {}", library.advice()));
             diagnostics.push(
                 Diagnostic::error(codes::proto::IMPORT, format!("import `{name}` not found"))
                     .at(places.of_descriptor(file).span(&[DEPENDENCY, index]), "imported here")
@@ -106,11 +140,15 @@ fn check_imports(files: &Files, places: &Places, diagnostics: &mut Diagnostics) 
 }
 
 fn edition(name: &str, place: Span) -> Diagnostic {
-    Diagnostic::error(codes::proto::EDITION, format!("`{name}` uses editions, which are not supported"))
-        .at(place, "only `proto2` and `proto3` can be generated")
-        .help(
-            "write `syntax = \"proto3\";`, remove the `features` options, and mark fields with presence as `optional`",
-        )
+    Diagnostic::error(
+        codes::proto::EDITION,
+        format!("`{name}` uses editions, which are not supported"),
+    )
+    .at(place, "only `proto2` and `proto3` can be generated")
+    .help(
+        "write `syntax = \"proto3\";`, remove the `features` options, and mark fields with \
+         presence as `optional`",
+    )
 }
 
 pub(crate) fn not_utf8(shown: &str, place: Span) -> Diagnostic {

@@ -39,7 +39,8 @@ impl Text {
     /// `None` is a sequence of invalid bytes.
     fn collect(characters: impl Iterator<Item = Option<char>>) -> Self {
         let characters: Vec<Option<char>> = characters.collect();
-        // The compiler ends a comment only at `\n`, so a file with other line ends would be one long comment.
+        // The compiler ends a comment only at `\n`, so a file with other line ends would be one
+        // long comment.
         let lone_return = if characters.contains(&Some('\n')) { ' ' } else { '\n' };
         let mut decoded = Self::default();
         for (index, character) in characters.iter().enumerate() {

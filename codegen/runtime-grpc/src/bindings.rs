@@ -2,7 +2,8 @@
 //!
 //! They need no feature, because the code of a build script cannot know the features of this crate.
 
-/// The ways to call the methods of a contract as REST. A generated crate has them as `REST_BINDINGS`.
+/// The ways to call the methods of a contract as REST. A generated crate has them as
+/// `REST_BINDINGS`.
 #[derive(Debug, Clone, Copy)]
 pub struct RestBindings {
     #[doc(hidden)]

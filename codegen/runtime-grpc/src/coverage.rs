@@ -35,7 +35,10 @@ pub(crate) fn record_strict<E: strict::problem::MethodError>(extensions: &Extens
 
 /// Marks a request to a method of a standard service.
 #[inline]
-pub(crate) fn mark_standard<E: standard::MethodError>(extensions: &mut Extensions, server: &'static str) {
+pub(crate) fn mark_standard<E: standard::MethodError>(
+    extensions: &mut Extensions,
+    server: &'static str,
+) {
     if is_recording() {
         extensions.insert(ServerType(server));
         extensions.insert(Recognizer(|status| E::variant_name(&E::from_status(status)?)));

@@ -1,11 +1,13 @@
-//! Cuts calls off, and notices that they were: tonic reports that like a response of the server or the end of a request.
+//! Cuts calls off, and notices that they were: tonic reports that like a response of the server or
+//! the end of a request.
 
 use http_body_util::BodyExt;
 use http_body_util::combinators::MapErr;
 use tonic::codegen::{Body, http};
 use tonic::{CancellationHandle, Request, Status};
 
-/// Stops a request stream. The connection would otherwise keep sending it after the caller has lost interest.
+/// Stops a request stream. The connection would otherwise keep sending it after the caller has lost
+/// interest.
 #[derive(Debug)]
 pub(crate) struct CancelOnDrop(Option<CancellationHandle>);
 
@@ -23,7 +25,8 @@ impl Drop for CancelOnDrop {
     }
 }
 
-/// Whether tonic created the status on this side because the connection failed. tonic offers no better way to tell.
+/// Whether tonic created the status on this side because the connection failed. tonic offers no
+/// better way to tell.
 pub(crate) fn is_local(status: &Status) -> bool {
     if !status.details().is_empty() {
         return false;
@@ -35,8 +38,8 @@ pub(crate) fn is_local(status: &Status) -> bool {
 
 type NoticingBody<B> = MapErr<B, fn(<B as Body>::Error) -> Status>;
 
-/// tonic reports a cancelled request stream as complete, so a handler would store half of an upload. Other errors of the
-/// body reach the handler.
+/// tonic reports a cancelled request stream as complete, so a handler would store half of an
+/// upload. Other errors of the body reach the handler.
 #[doc(hidden)]
 pub fn noticing_cancellation<B: Body>(request: http::Request<B>) -> http::Request<NoticingBody<B>> {
     let cut_off: fn(B::Error) -> Status = |_| Status::aborted("the request stream was cut off");

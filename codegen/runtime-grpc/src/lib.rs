@@ -2,9 +2,10 @@
 //!
 //! Most protos use the module [`standard`], which a generated crate exports as `grpc`.
 //!
-//! The items at the root serve strict services: those with the option `counterpart.v1.service`, whose errors have a message
-//! of the contract. They run handlers under a deadline, send errors in the contract's format, and check every response
-//! that a client receives. The examples below use the crate `plugin`, generated from such a contract.
+//! The items at the root serve strict services: those with the option `counterpart.v1.service`,
+//! whose errors have a message of the contract. They run handlers under a deadline, send errors in
+//! the contract's format, and check every response that a client receives. The examples below use
+//! the crate `plugin`, generated from such a contract.
 //!
 //! # Implementing a service
 //!
@@ -18,8 +19,9 @@
 //! }
 //! ```
 //!
-//! Each method receives a [`Call`] and the request, and returns the response or an error that the contract lists for this
-//! method. `?` converts one problem into the error of every method that lists it:
+//! Each method receives a [`Call`] and the request, and returns the response or an error that the
+//! contract lists for this method. `?` converts one problem into the error of every method that
+//! lists it:
 //!
 //! ```
 //! use counterpart_grpc::{Call, Outcome};
@@ -36,9 +38,9 @@
 //! }
 //! ```
 //!
-//! Handlers run in a task of their own. When the caller disconnects or the deadline passes, [`Call::cancelled`] completes,
-//! and the handler has ten seconds to clean up. A panic is logged without its message, and reported to the caller as
-//! `INTERNAL`.
+//! Handlers run in a task of their own. When the caller disconnects or the deadline passes,
+//! [`Call::cancelled`] completes, and the handler has ten seconds to clean up. A panic is logged
+//! without its message, and reported to the caller as `INTERNAL`.
 //!
 //! # Calling a service
 //!
@@ -109,14 +111,17 @@ pub use strict::retry_policy::RetryPolicy;
 #[doc(hidden)]
 pub use strict::{client, legacy, server};
 
-/// Limit of a received message, in bytes. tonic's default of 4 MiB is too small for messages that contain stored state.
+/// Limit of a received message, in bytes. tonic's default of 4 MiB is too small for messages that
+/// contain stored state.
 pub const MAX_MESSAGE_SIZE: usize = 64 << 20;
 
-/// The bytes of a stream that a peer may send before they are read. Use it together with [`CONNECTION_WINDOW`].
+/// The bytes of a stream that a peer may send before they are read. Use it together with
+/// [`CONNECTION_WINDOW`].
 pub const STREAM_WINDOW: u32 = 256 << 10;
 
 /// The largest flow-control window that HTTP/2 allows for a connection.
 ///
-/// h2 counts each unread frame as at least 256 bytes, and closes the connection if they exceed half of this window. The
-/// smallest message has 5 bytes, so a full [`STREAM_WINDOW`] counts as 13 MB at most, and 80 such streams fit.
+/// h2 counts each unread frame as at least 256 bytes, and closes the connection if they exceed half
+/// of this window. The smallest message has 5 bytes, so a full [`STREAM_WINDOW`] counts as 13 MB at
+/// most, and 80 such streams fit.
 pub const CONNECTION_WINDOW: u32 = (1 << 31) - 1;

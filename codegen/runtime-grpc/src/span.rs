@@ -15,7 +15,8 @@ use crate::propagation;
 /// The method of a request that no handler serves. The caller could make up any number of names.
 const UNKNOWN_METHOD: &str = "_OTHER";
 
-/// The span of a call, unless it is disabled or has ended. If it is dropped before its end, the call was cancelled.
+/// The span of a call, unless it is disabled or has ended. If it is dropped before its end, the
+/// call was cancelled.
 #[derive(Debug)]
 pub(crate) struct RpcSpan {
     span: Option<Span>,
@@ -29,16 +30,28 @@ enum Side {
 }
 
 impl RpcSpan {
-    /// Begins the span of a client, and adds its trace to the metadata. `method` is `package.Service/Method`.
+    /// Begins the span of a client, and adds its trace to the metadata. `method` is
+    /// `package.Service/Method`.
     #[inline]
-    pub(crate) fn client(method: &dyn fmt::Display, origin: Option<&Uri>, metadata: &mut HeaderMap) -> Self {
-        Self { span: if may_be_enabled() { client_span(method, origin, metadata) } else { None }, side: Side::Client }
+    pub(crate) fn client(
+        method: &dyn fmt::Display,
+        origin: Option<&Uri>,
+        metadata: &mut HeaderMap,
+    ) -> Self {
+        Self {
+            span: if may_be_enabled() { client_span(method, origin, metadata) } else { None },
+            side: Side::Client,
+        }
     }
 
-    /// Begins the span of a server, in the trace that the metadata names. `method` is `None` if it is unknown.
+    /// Begins the span of a server, in the trace that the metadata names. `method` is `None` if it
+    /// is unknown.
     #[inline]
     pub(crate) fn server(method: Option<&dyn fmt::Display>, metadata: &HeaderMap) -> Self {
-        Self { span: if may_be_enabled() { server_span(method, metadata) } else { None }, side: Side::Server }
+        Self {
+            span: if may_be_enabled() { server_span(method, metadata) } else { None },
+            side: Side::Server,
+        }
     }
 
     pub(crate) fn is_open(&self) -> bool {
@@ -72,7 +85,11 @@ fn may_be_enabled() -> bool {
     Level::INFO <= LevelFilter::current()
 }
 
-fn client_span(method: &dyn fmt::Display, origin: Option<&Uri>, metadata: &mut HeaderMap) -> Option<Span> {
+fn client_span(
+    method: &dyn fmt::Display,
+    origin: Option<&Uri>,
+    metadata: &mut HeaderMap,
+) -> Option<Span> {
     let span = tracing::info_span!(
         target: "counterpart_grpc::client",
         "rpc",

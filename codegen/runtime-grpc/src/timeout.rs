@@ -13,7 +13,8 @@ pub(crate) const MAX_TIMEOUT: Duration = Duration::from_hours(365 * 24);
 
 /// The timeout in the metadata of a request, if it has a valid one.
 pub(crate) fn requested_timeout(metadata: &MetadataMap) -> Option<Duration> {
-    parse_timeout(metadata.as_ref().get(&GRPC_TIMEOUT)?.to_str().ok()?).map(|timeout| timeout.min(MAX_TIMEOUT))
+    parse_timeout(metadata.as_ref().get(&GRPC_TIMEOUT)?.to_str().ok()?)
+        .map(|timeout| timeout.min(MAX_TIMEOUT))
 }
 
 /// Parses the value of `grpc-timeout`: at most eight digits and a unit.

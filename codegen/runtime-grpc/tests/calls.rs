@@ -1,4 +1,5 @@
-//! Calls of a small contract, written by hand in the macros of generated code, for cases that no method of `plugin` has.
+//! Calls of a small contract, written by hand in the macros of generated code, for cases that no
+//! method of `plugin` has.
 
 #![expect(clippy::panic, reason = "a test that cannot go on fails")]
 
@@ -10,8 +11,8 @@ use prost::Message;
 use tonic::{Code, Request, Status};
 
 use counterpart_grpc::{
-    Call, CallError, Inbound, Interrupted, MethodError, Outcome, Problem, ResponseBody, RetryPolicy, Sender, client,
-    server,
+    Call, CallError, Inbound, Interrupted, MethodError, Outcome, Problem, ResponseBody,
+    RetryPolicy, Sender, client, server,
 };
 
 #[derive(Clone, PartialEq, Message)]
@@ -108,7 +109,9 @@ fn busy(retryable: bool, outcome: Outcome) -> CountError {
 
 #[tokio::test]
 async fn problems_are_received_as_they_were_sent() {
-    for problem in [busy(true, Outcome::NothingChanged), Internal::new(Outcome::Unknown, "broken").into()] {
+    for problem in
+        [busy(true, Outcome::NothingChanged), Internal::new(Outcome::Unknown, "broken").into()]
+    {
         // `INTERNAL` may always be retried, so the problem has no field for it.
         assert_eq!(round_trip(problem.clone()).await, problem);
     }
@@ -170,7 +173,9 @@ async fn calls_are_repeated_while_the_contract_allows_it() {
 
 async fn collected(mut body: ResponseBody<Number>) -> Vec<Result<Number, Status>> {
     let mut messages = Vec::new();
-    while let Some(next) = std::future::poll_fn(|context| Pin::new(&mut body).poll_next(context)).await {
+    while let Some(next) =
+        std::future::poll_fn(|context| Pin::new(&mut body).poll_next(context)).await
+    {
         messages.push(next);
     }
     messages
@@ -223,6 +228,8 @@ async fn a_stream_ends_with_the_problem_of_its_handler() {
 async fn undecodable_requests_are_internal_errors_if_the_method_lists_no_invalid_request() {
     let broken = Number::decode(&[0xff][..]).expect_err("half a number");
     let handler = |_: Call, _: Number| async { Ok::<_, LookError>(Number { value: 1 }) };
-    let status = server::unary(Request::new(Inbound::from(Err(broken))), handler).await.expect_err("nothing to read");
+    let status = server::unary(Request::new(Inbound::from(Err(broken))), handler)
+        .await
+        .expect_err("nothing to read");
     assert_eq!(status.code(), Code::Internal);
 }

@@ -1,10 +1,12 @@
-//! Schemas of generated types for schemars, in a form that kube's `#[derive(CustomResource)]` accepts.
+//! Schemas of generated types for schemars, in a form that kube's `#[derive(CustomResource)]`
+//! accepts.
 
 use serde_json::{Map, Value, json};
 
 use crate::kind::Kind;
 
-/// The schema at a JSON pointer into that of the kind. The empty pointer is the kind itself, as a part of another one.
+/// The schema at a JSON pointer into that of the kind. The empty pointer is the kind itself, as a
+/// part of another one.
 pub fn json_schema<K: Kind>(pointer: &str) -> schemars::Schema {
     part(crate::definition::schema(K::definition(), &K::version(&())), pointer).into()
 }
@@ -26,8 +28,9 @@ fn part(mut root: Value, pointer: &str) -> Map<String, Value> {
     schema
 }
 
-/// kube takes `oneOf` and `anyOf` for Rust enums. It moves the properties and values of their items to the schema around
-/// them, and panics if that has them already. It leaves them alone inside an `allOf`, which means the same.
+/// kube takes `oneOf` and `anyOf` for Rust enums. It moves the properties and values of their items
+/// to the schema around them, and panics if that has them already. It leaves them alone inside an
+/// `allOf`, which means the same.
 fn protect_alternatives(schema: &mut Map<String, Value>) {
     for (keyword, value) in schema {
         let inner: Vec<&mut Value> = match (keyword.as_str(), value) {
@@ -66,16 +69,20 @@ mod tests {
     fn alternatives_keep_their_meaning() {
         let only = |value: &str| json!({ "properties": { "a": { "enum": [value] } } });
         let properties = json!({ "a": { "type": "string" } });
-        let spec = json!({ "properties": properties, "oneOf": [only("x"), only("y")], "default": {} });
-        let expected =
-            json!({ "properties": properties, "oneOf": [{ "allOf": [only("x")] }, { "allOf": [only("y")] }] });
-        assert_eq!(rewritten_by_kube(json!({ "properties": { "spec": spec } }), "/properties/spec"), expected);
+        let spec =
+            json!({ "properties": properties, "oneOf": [only("x"), only("y")], "default": {} });
+        let expected = json!({ "properties": properties, "oneOf": [{ "allOf": [only("x")] }, { "allOf": [only("y")] }] });
+        assert_eq!(
+            rewritten_by_kube(json!({ "properties": { "spec": spec } }), "/properties/spec"),
+            expected
+        );
     }
 
     #[test]
     fn kube_accepts_all_public_kinds() {
         for kind in crate::definition::public().into_iter().flatten() {
-            let accepted = serde_json::from_value::<JSONSchemaProps>(rewritten_by_kube(kind.schema, ""));
+            let accepted =
+                serde_json::from_value::<JSONSchemaProps>(rewritten_by_kube(kind.schema, ""));
             assert!(accepted.is_ok_and(|schema| schema.properties.is_some()), "{}", kind.name);
         }
     }

@@ -10,11 +10,12 @@ use crate::salvage::Salvage;
 
 pub use k8s_openapi::ByteString;
 pub use k8s_openapi::api::core::v1::{
-    Affinity, ConfigMapKeySelector, Container, ContainerPort, EnvFromSource, EnvVar, EnvVarSource, HostAlias,
-    Lifecycle, LocalObjectReference, NodeAffinity, NodeSelector, ObjectReference, PersistentVolumeClaimSpec,
-    PodAffinity, PodAntiAffinity, PodDNSConfig, PodSecurityContext, PodSpec, PodTemplateSpec, Probe,
-    ResourceRequirements, SeccompProfile, SecretKeySelector, SecretReference, SecurityContext, Toleration,
-    TopologySpreadConstraint, TypedLocalObjectReference, Volume, VolumeMount,
+    Affinity, ConfigMapKeySelector, Container, ContainerPort, EnvFromSource, EnvVar, EnvVarSource,
+    HostAlias, Lifecycle, LocalObjectReference, NodeAffinity, NodeSelector, ObjectReference,
+    PersistentVolumeClaimSpec, PodAffinity, PodAntiAffinity, PodDNSConfig, PodSecurityContext,
+    PodSpec, PodTemplateSpec, Probe, ResourceRequirements, SeccompProfile, SecretKeySelector,
+    SecretReference, SecurityContext, Toleration, TopologySpreadConstraint,
+    TypedLocalObjectReference, Volume, VolumeMount,
 };
 pub use k8s_openapi::apimachinery::pkg::api::resource::Quantity;
 pub use k8s_openapi::apimachinery::pkg::apis::meta::v1::{
@@ -66,7 +67,8 @@ impl Part for Time {
         read(value)
     }
 
-    /// k8s-openapi drops fractions of a second. Six digits are what both `Time` and `MicroTime` of Go read.
+    /// k8s-openapi drops fractions of a second. Six digits are what both `Time` and `MicroTime` of
+    /// Go read.
     fn write(&self) -> Value {
         if self.0.subsec_microsecond() == 0 { write(self) } else { format!("{:.6}", self.0).into() }
     }
@@ -78,7 +80,8 @@ impl Part for Time {
 
 fn read<T: Part + DeserializeOwned>(value: &Value) -> Option<Read<T>> {
     let part = T::deserialize(value).ok().or_else(|| {
-        let mut salvage = Salvage { usable: T::zero().write(), fits: |value| T::deserialize(value).is_ok() };
+        let mut salvage =
+            Salvage { usable: T::zero().write(), fits: |value| T::deserialize(value).is_ok() };
         salvage.take_properties("", value.as_object()?);
         T::deserialize(&salvage.usable).ok()
     })?;
@@ -102,8 +105,12 @@ mod tests {
         let original = json!({ "name": "a", "env": [{ "name": "A", "value": 1 }, { "name": "B", "value": "x" }] });
         let mut container = <Container as Part>::read(&original).unwrap().part;
         let understood = container.write();
-        container.env.get_or_insert_default().push(EnvVar { name: "C".to_owned(), ..EnvVar::default() });
-        let expected = json!([{ "name": "A", "value": 1 }, { "name": "B", "value": "x" }, { "name": "C" }]);
+        container
+            .env
+            .get_or_insert_default()
+            .push(EnvVar { name: "C".to_owned(), ..EnvVar::default() });
+        let expected =
+            json!([{ "name": "A", "value": 1 }, { "name": "B", "value": "x" }, { "name": "C" }]);
         assert_eq!(merge(&original, &understood, container.write())["env"], expected);
     }
 

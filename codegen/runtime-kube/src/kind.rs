@@ -31,14 +31,16 @@ pub trait Kind: Part + Resource<DynamicType = ()> {
 
 /// The `spec` of an object in which the program has set nothing.
 ///
-/// The field is no `Option`, so the value itself is marked. One that the program assigns lacks the mark, and is written
-/// even if it is empty, as `replicas: 0` is.
+/// The field is no `Option`, so the value itself is marked. One that the program assigns lacks the
+/// mark, and is written even if it is empty, as `replicas: 0` is.
 pub fn default_spec<K: Kind, S: Part>() -> S {
     if K::schema().requires("spec") { S::zero() } else { S::placeholder() }
 }
 
 /// Reads any object, unless it is of another kind or version.
-pub fn deserialize_kind<'de, K: Kind, D: Deserializer<'de>>(deserializer: D) -> Result<K, D::Error> {
+pub fn deserialize_kind<'de, K: Kind, D: Deserializer<'de>>(
+    deserializer: D,
+) -> Result<K, D::Error> {
     read(Value::deserialize(deserializer)?).map_err(serde::de::Error::custom)
 }
 
@@ -69,15 +71,21 @@ pub(crate) fn expect_kind<K: Resource<DynamicType = ()>>(
     Err(format!("expected an object of kind `{own_version} {own_kind}`, found `{version} {kind}`"))
 }
 
-/// Writes an object, unless it has violations that it was not read with. The API server is as lenient with updates.
-pub fn serialize_kind<K: Kind, S: Serializer>(object: &K, serializer: S) -> Result<S::Ok, S::Error> {
+/// Writes an object, unless it has violations that it was not read with. The API server is as
+/// lenient with updates.
+pub fn serialize_kind<K: Kind, S: Serializer>(
+    object: &K,
+    serializer: S,
+) -> Result<S::Ok, S::Error> {
     let value = to_json(object);
-    let known: HashSet<u64> = object.rest().known_violations().iter().map(Violation::fingerprint).collect();
+    let known: HashSet<u64> =
+        object.rest().known_violations().iter().map(Violation::fingerprint).collect();
     let mut violations = K::schema().violations(value.clone());
     violations.retain(|violation| !known.contains(&violation.fingerprint()));
     violations.extend(new_rule_violations(object, &value));
-    Violations::of(violations)
-        .map_err(|all| serde::ser::Error::custom(format_args!("invalid {}: {all}", K::kind(&()))))?;
+    Violations::of(violations).map_err(|all| {
+        serde::ser::Error::custom(format_args!("invalid {}: {all}", K::kind(&())))
+    })?;
     value.serialize(serializer)
 }
 

@@ -1,11 +1,14 @@
 //! Runtime of the Kubernetes types that Counterpart generates from CustomResourceDefinitions.
 //!
-//! A generated crate declares a struct for each kind, which [kube](https://kube.rs) can read, write and watch.
+//! A generated crate declares a struct for each kind, which [kube](https://kube.rs) can read, write
+//! and watch.
 //!
-//! - **Reading is tolerant.** A cluster often has another version of a definition, so no property of an object makes it
-//!   fail.
-//! - **Nothing is lost.** Each struct keeps what its fields cannot hold in an [`Unrecognized`], and writes it back.
-//! - **Writing is checked.** Serialising an object fails with its [`Violations`], unless it was read with them.
+//! - **Reading is tolerant.** A cluster often has another version of a definition, so no property
+//!   of an object makes it fail.
+//! - **Nothing is lost.** Each struct keeps what its fields cannot hold in an [`Unrecognized`], and
+//!   writes it back.
+//! - **Writing is checked.** Serialising an object fails with its [`Violations`], unless it was
+//!   read with them.
 //! - **A patch has only the changes.** [`merge_patch`] is the difference of two objects.
 //!
 //! ```
@@ -37,7 +40,8 @@
 //! | `cel` | the rules in CEL of a definition, wherever objects are checked |
 //! | `schemars` | `JsonSchema` for generated types, with the schema of the definition |
 //!
-//! The macros are the language of generated code, and may change with every version of the generator.
+//! The macros are the language of generated code, and may change with every version of the
+//! generator.
 
 #![warn(missing_docs)]
 
@@ -80,7 +84,9 @@ pub mod __private {
     pub use crate::cel::Rules;
     #[cfg(feature = "schemars")]
     pub use crate::json_schema::json_schema;
-    pub use crate::kind::{Kind, default_spec, deserialize_kind, serialize_kind, to_json, validate};
+    pub use crate::kind::{
+        Kind, default_spec, deserialize_kind, serialize_kind, to_json, validate,
+    };
     pub use crate::part::{Part, Read, deserialize, or_default};
     pub use crate::schema::Schema;
     pub use crate::unrecognized::{Reader, Writer};

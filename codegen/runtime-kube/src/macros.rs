@@ -1,4 +1,5 @@
-//! The macros in which generated code declares its types. They use whole paths, since a schema can take any name.
+//! The macros in which generated code declares its types. They use whole paths, since a schema can
+//! take any name.
 
 /// Declares the struct of a kind. The documentation of the crate has an example.
 #[macro_export]
@@ -27,13 +28,15 @@ macro_rules! kind {
             }
             /// The object as JSON, without the check that serialising does.
             ///
-            /// It has all required properties, also those that are still empty. For a patch, use `merge_patch`.
+            /// It has all required properties, also those that are still empty. For a patch, use
+            /// `merge_patch`.
             pub fn to_json(&self) -> $crate::Value {
                 $crate::__private::to_json(self)
             }
         }
         impl ::std::default::Default for $name {
-            /// An empty object. The struct of an optional `spec` is not written until it is replaced or changed.
+            /// An empty object. The struct of an optional `spec` is not written until it is
+            /// replaced or changed.
             fn default() -> Self {
                 Self { $(spec: $crate::__private::default_spec::<Self, $spec>(),)? ..$crate::__private::Part::zero() }
             }
@@ -167,7 +170,8 @@ macro_rules! enumeration {
 
 /// Names the place of each type in the schema of its kind, as a JSON pointer.
 ///
-/// The choice is made here, because in the code of a build script a `cfg` would refer to the features of the user's crate.
+/// The choice is made here, because in the code of a build script a `cfg` would refer to the
+/// features of the user's crate.
 #[cfg(feature = "schemars")]
 #[doc(hidden)]
 #[macro_export]
@@ -247,12 +251,17 @@ macro_rules! __fields {
 macro_rules! __serde {
     ($name:ident, $expected:literal) => {
         impl<'de> $crate::__private::Deserialize<'de> for $name {
-            fn deserialize<D: $crate::__private::Deserializer<'de>>(from: D) -> ::std::result::Result<Self, D::Error> {
+            fn deserialize<D: $crate::__private::Deserializer<'de>>(
+                from: D,
+            ) -> ::std::result::Result<Self, D::Error> {
                 $crate::__private::deserialize(from, $expected)
             }
         }
         impl $crate::__private::Serialize for $name {
-            fn serialize<S: $crate::__private::Serializer>(&self, to: S) -> ::std::result::Result<S::Ok, S::Error> {
+            fn serialize<S: $crate::__private::Serializer>(
+                &self,
+                to: S,
+            ) -> ::std::result::Result<S::Ok, S::Error> {
                 $crate::__private::Serialize::serialize(&$crate::__private::Part::write(self), to)
             }
         }

@@ -17,7 +17,8 @@ pub trait Part: Sized {
     /// Stands for a required value that is missing or cannot be read, like the zero value in Go.
     fn zero() -> Self;
 
-    /// A zero that the struct around it does not write while it is unchanged. Only structs can remember that they are one.
+    /// A zero that the struct around it does not write while it is unchanged. Only structs can
+    /// remember that they are one.
     fn placeholder() -> Self {
         Self::zero()
     }
@@ -33,7 +34,8 @@ pub trait Part: Sized {
 pub struct Read<T> {
     /// The value.
     pub part: T,
-    /// Whether writing it gives the same JSON again. If not, the struct around it keeps the original.
+    /// Whether writing it gives the same JSON again. If not, the struct around it keeps the
+    /// original.
     pub is_exact: bool,
 }
 
@@ -49,14 +51,19 @@ impl<T: Part> Read<T> {
 }
 
 /// Deserialises a generated struct or enum.
-pub fn deserialize<'de, T: Part, D: Deserializer<'de>>(deserializer: D, expected: &str) -> Result<T, D::Error> {
+pub fn deserialize<'de, T: Part, D: Deserializer<'de>>(
+    deserializer: D,
+    expected: &str,
+) -> Result<T, D::Error> {
     let read = T::read(&Value::deserialize(deserializer)?);
     read.map(|read| read.part).ok_or_else(|| D::Error::custom(format_args!("expected {expected}")))
 }
 
 /// The value of an optional field, or else its default, which is JSON text.
 pub fn or_default<T: Part + Clone>(field: Option<&T>, default: &str) -> T {
-    field.cloned().unwrap_or_else(|| Read::or_zero(serde_json::from_str(default).ok().as_ref()).part)
+    field
+        .cloned()
+        .unwrap_or_else(|| Read::or_zero(serde_json::from_str(default).ok().as_ref()).part)
 }
 
 macro_rules! scalars {

@@ -4,16 +4,19 @@ use serde_json::{Map, Value};
 
 use crate::kind::{Kind, to_json};
 
-/// Returns the JSON merge patch (RFC 7396) that turns `before` into `after`, for kube's `Patch::Merge`.
+/// Returns the JSON merge patch (RFC 7396) that turns `before` into `after`, for kube's
+/// `Patch::Merge`.
 ///
-/// It has only the properties that differ, and `null` for those that were removed. A list that differs is replaced as a
-/// whole, and a merge patch cannot set a property to `null`. The objects are not checked against their schema.
+/// It has only the properties that differ, and `null` for those that were removed. A list that
+/// differs is replaced as a whole, and a merge patch cannot set a property to `null`. The objects
+/// are not checked against their schema.
 ///
-/// `before` is usually the object as it was read. If it is `Default::default()`, the patch has the fields of the object
-/// and of its `spec` that are not empty in `after`.
+/// `before` is usually the object as it was read. If it is `Default::default()`, the patch has the
+/// fields of the object and of its `spec` that are not empty in `after`.
 pub fn merge_patch<K: Kind>(before: &K, after: &K) -> Value {
     let (mut old, mut new) = (to_json(before), to_json(after));
-    // Nothing is known about the `spec` in the cluster then, so the empty values of required fields must not look new.
+    // Nothing is known about the `spec` in the cluster then, so the empty values of required fields
+    // must not look new.
     if before.has_placeholder_spec()
         && let Some(empty) = K::zero().write().get("spec")
     {

@@ -1,4 +1,5 @@
-//! Finds the part of an object that a type of k8s-openapi can hold, so that one odd value does not hide the others.
+//! Finds the part of an object that a type of k8s-openapi can hold, so that one odd value does not
+//! hide the others.
 
 use counterpart_formats::json_pointer;
 use serde_json::{Map, Value, json};
@@ -22,7 +23,8 @@ impl Salvage {
         }
     }
 
-    /// A list keeps its length, because its items are later matched with those of the original by their index.
+    /// A list keeps its length, because its items are later matched with those of the original by
+    /// their index.
     fn take_items(&mut self, list: &str, items: &[Value]) {
         for (index, item) in items.iter().enumerate() {
             let pointer = format!("{list}/{index}");
@@ -45,7 +47,9 @@ impl Salvage {
             return;
         }
         match value {
-            Value::Object(properties) if try_put(json!({})) => self.take_properties(pointer, properties),
+            Value::Object(properties) if try_put(json!({})) => {
+                self.take_properties(pointer, properties)
+            }
             Value::Array(items) => {
                 let mut blanks = [json!({}), json!(""), json!(0)].into_iter();
                 if blanks.any(|blank| try_put(vec![blank; items.len()].into())) {

@@ -1,6 +1,7 @@
 //! Checks objects as the API server does, except for rules in CEL.
 //!
-//! A violation stops an object from being written. So where the two could differ, this check is the more lenient one.
+//! A violation stops an object from being written. So where the two could differ, this check is the
+//! more lenient one.
 
 use std::collections::{BTreeMap, HashSet};
 use std::sync::OnceLock;
@@ -74,14 +75,16 @@ impl Schema {
     }
 
     pub(crate) fn requires(&self, property: &str) -> bool {
-        self.required.iter().any(|name| name == property) || self.all_of.iter().any(|part| part.requires(property))
+        self.required.iter().any(|name| name == property)
+            || self.all_of.iter().any(|part| part.requires(property))
     }
 
     fn of_property(&self, name: &str) -> Option<&Self> {
         self.properties.get(name).or(self.additional_properties.as_deref())
     }
 
-    /// Before its check, the API server removes each `null` that is not allowed, and fills in defaults.
+    /// Before its check, the API server removes each `null` that is not allowed, and fills in
+    /// defaults.
     pub(crate) fn apply_defaults(&self, value: &mut Value) {
         if let (Value::Null, false, Some(default)) = (&*value, self.nullable, &self.default) {
             *value = default.clone();
@@ -99,7 +102,9 @@ impl Schema {
                     schema.nullable || !inner.is_null()
                 });
             }
-            (Value::Array(items), Some(schema)) => items.iter_mut().for_each(|item| schema.apply_defaults(item)),
+            (Value::Array(items), Some(schema)) => {
+                items.iter_mut().for_each(|item| schema.apply_defaults(item))
+            }
             _ => {}
         }
     }
@@ -114,7 +119,10 @@ impl Schema {
             Some("string") => (value.is_string(), "a string"),
             Some("integer") if self.format.as_deref() == Some("int32") => {
                 let range = f64::from(i32::MIN)..=f64::from(i32::MAX);
-                (is_integer && value.as_f64().is_some_and(|number| range.contains(&number)), "an integer of 32 bits")
+                (
+                    is_integer && value.as_f64().is_some_and(|number| range.contains(&number)),
+                    "an integer of 32 bits",
+                )
             }
             Some("integer") => (is_integer, "an integer"),
             Some("number") => (value.is_number(), "a number"),
@@ -127,8 +135,12 @@ impl Schema {
     /// The pattern, if the text does not match it.
     fn missed_pattern(&self, text: &str) -> Option<&str> {
         let pattern = self.pattern.as_deref()?;
-        let compile =
-            || RegexBuilder::new(self.regex.as_deref().unwrap_or(pattern)).size_limit(MAX_REGEX_BYTES).build().ok();
+        let compile = || {
+            RegexBuilder::new(self.regex.as_deref().unwrap_or(pattern))
+                .size_limit(MAX_REGEX_BYTES)
+                .build()
+                .ok()
+        };
         (!self.compiled.get_or_init(compile).as_ref()?.is_match(text)).then_some(pattern)
     }
 
@@ -163,14 +175,18 @@ impl<'v> Check<'v> {
         if let Some(words) = schema.missed_type(value) {
             return self.report(value, format!("must be {words}"));
         }
-        let is_equal = |allowed: &Value| allowed == value || (value.is_number() && allowed.as_f64() == value.as_f64());
+        let is_equal = |allowed: &Value| {
+            allowed == value || (value.is_number() && allowed.as_f64() == value.as_f64())
+        };
         if !schema.r#enum.is_empty() && !schema.r#enum.iter().any(is_equal) {
             let allowed: Vec<String> = schema.r#enum.iter().map(Value::to_string).collect();
             self.report(value, format!("must be one of {}", allowed.join(", ")));
         }
         match value {
             Value::String(text) => self.string(schema, value, text),
-            Value::Number(number) => self.number(schema, value, number.as_f64().unwrap_or_default()),
+            Value::Number(number) => {
+                self.number(schema, value, number.as_f64().unwrap_or_default())
+            }
             Value::Array(items) => self.array(schema, value, items),
             Value::Object(properties) => self.object(schema, value, properties),
             Value::Bool(_) | Value::Null => {}
@@ -180,7 +196,8 @@ impl<'v> Check<'v> {
 
     fn conditions(&mut self, schema: &'v Schema, value: &'v Value) {
         schema.all_of.iter().for_each(|condition| self.value(condition, value));
-        let accepting = |conditions: &[Schema]| conditions.iter().filter(|one| one.accepts(value)).count();
+        let accepting =
+            |conditions: &[Schema]| conditions.iter().filter(|one| one.accepts(value)).count();
         if !schema.any_of.is_empty() && accepting(&schema.any_of) == 0 {
             self.report(value, "must match at least one schema of `anyOf`");
         }
@@ -193,11 +210,18 @@ impl<'v> Check<'v> {
     }
 
     fn string(&mut self, schema: &Schema, value: &Value, text: &str) {
-        self.count(value, text.chars().count(), [schema.min_length, schema.max_length], ["character", "characters"]);
+        self.count(
+            value,
+            text.chars().count(),
+            [schema.min_length, schema.max_length],
+            ["character", "characters"],
+        );
         if let Some(pattern) = schema.missed_pattern(text) {
             self.report(value, format!("must match `{pattern}`"));
         }
-        if let Some(format) = schema.format.as_deref().filter(|format| !kubernetes::allows(format, text)) {
+        if let Some(format) =
+            schema.format.as_deref().filter(|format| !kubernetes::allows(format, text))
+        {
             self.report(value, format!("must have the format `{format}`"));
         }
     }
@@ -207,7 +231,9 @@ impl<'v> Check<'v> {
             Some(limit) if schema.exclusive_minimum && number <= limit => {
                 self.report(value, format!("must be greater than {limit}"));
             }
-            Some(limit) if number < limit => self.report(value, format!("must be at least {limit}")),
+            Some(limit) if number < limit => {
+                self.report(value, format!("must be at least {limit}"))
+            }
             _ => {}
         }
         match schema.maximum {
@@ -217,7 +243,9 @@ impl<'v> Check<'v> {
             Some(limit) if number > limit => self.report(value, format!("must be at most {limit}")),
             _ => {}
         }
-        if let Some(step) = schema.multiple_of.filter(|step| !kubernetes::is_multiple(&value.to_string(), *step)) {
+        if let Some(step) =
+            schema.multiple_of.filter(|step| !kubernetes::is_multiple(&value.to_string(), *step))
+        {
             self.report(value, format!("must be a multiple of {step}"));
         }
     }
@@ -229,9 +257,16 @@ impl<'v> Check<'v> {
             self.within(Step::Item(index), |check| {
                 if schema.unique_items && !seen.insert(vec![Some(item)]) {
                     check.report(item, "must differ from the other items");
-                } else if !schema.keys.is_empty() && !seen.insert(schema.keys.iter().map(|key| item.get(key)).collect())
+                } else if !schema.keys.is_empty()
+                    && !seen.insert(schema.keys.iter().map(|key| item.get(key)).collect())
                 {
-                    check.report(item, format!("must differ from the other items in `{}`", schema.keys.join("` or `")));
+                    check.report(
+                        item,
+                        format!(
+                            "must differ from the other items in `{}`",
+                            schema.keys.join("` or `")
+                        ),
+                    );
                 }
                 schema.items.iter().for_each(|schema| check.value(schema, item));
             });
@@ -239,7 +274,12 @@ impl<'v> Check<'v> {
     }
 
     fn object(&mut self, schema: &'v Schema, value: &Value, object: &'v Map<String, Value>) {
-        self.count(value, object.len(), [schema.min_properties, schema.max_properties], ["property", "properties"]);
+        self.count(
+            value,
+            object.len(),
+            [schema.min_properties, schema.max_properties],
+            ["property", "properties"],
+        );
         for name in schema.required.iter().filter(|name| !object.contains_key(*name)) {
             self.within(Step::Property(name), |check| check.report(&Value::Null, "is required"));
         }
@@ -250,12 +290,27 @@ impl<'v> Check<'v> {
         }
     }
 
-    fn count(&mut self, value: &Value, count: usize, [least, most]: [Option<f64>; 2], [one, several]: [&str; 2]) {
+    fn count(
+        &mut self,
+        value: &Value,
+        count: usize,
+        [least, most]: [Option<f64>; 2],
+        [one, several]: [&str; 2],
+    ) {
         let count = f64::from(u32::try_from(count).unwrap_or(u32::MAX));
-        let missed = [("least", least.filter(|least| count < *least)), ("most", most.filter(|most| count > *most))];
+        let missed = [
+            ("least", least.filter(|least| count < *least)),
+            ("most", most.filter(|most| count > *most)),
+        ];
         for (word, limit) in missed {
             if let Some(limit) = limit.map(|limit| limit.to_string()) {
-                self.report(value, format!("must have at {word} {limit} {}", if limit == "1" { one } else { several }));
+                self.report(
+                    value,
+                    format!(
+                        "must have at {word} {limit} {}",
+                        if limit == "1" { one } else { several }
+                    ),
+                );
             }
         }
     }
@@ -295,12 +350,16 @@ mod tests {
     #[test]
     fn each_keyword_is_checked() {
         for case in CASES.lines().skip(1) {
-            let [schema, valid, invalid, expected] = case.split(" | ").collect::<Vec<_>>()[..] else {
+            let [schema, valid, invalid, expected] = case.split(" | ").collect::<Vec<_>>()[..]
+            else {
                 panic!("{case}")
             };
             let found = |value: &str| -> String {
                 let violations = Schema::parse(schema).violations(value.parse().unwrap());
-                violations.iter().map(|violation| violation.to_string().replace("the object ", "")).collect()
+                violations
+                    .iter()
+                    .map(|violation| violation.to_string().replace("the object ", ""))
+                    .collect()
             };
             assert_eq!([found(valid), found(invalid)], ["", expected], "{case}");
         }

@@ -11,11 +11,12 @@ use crate::part::{Part, Read};
 
 /// Everything of an object that the fields of its struct cannot hold. It is written back with them.
 ///
-/// As a map, it has the properties without a field, and those whose optional field is `None` because they are `null` or of
-/// another type. Insert into it to write such properties. A field with a value wins over an entry.
+/// As a map, it has the properties without a field, and those whose optional field is `None`
+/// because they are `null` or of another type. Insert into it to write such properties. A field
+/// with a value wins over an entry.
 ///
-/// It also remembers how fields were spelled: that a required one was missing, or that a type of k8s-openapi had unknown
-/// properties. Assign `Unrecognized::default()` to forget everything.
+/// It also remembers how fields were spelled: that a required one was missing, or that a type of
+/// k8s-openapi had unknown properties. Assign `Unrecognized::default()` to forget everything.
 #[derive(Clone, Default)]
 pub struct Unrecognized {
     properties: Map<String, Value>,
@@ -28,7 +29,8 @@ struct Memory {
     originals: Vec<Original>,
     /// Those that the object had when it was read. Only the struct of a kind has any.
     violations: Vec<Violation>,
-    /// The object as it was read, if its kind has rules in CEL. As text, it takes a fraction of the memory.
+    /// The object as it was read, if its kind has rules in CEL. As text, it takes a fraction of the
+    /// memory.
     as_read: Option<String>,
     /// Set if the struct stands for an optional `spec` that the program has not assigned.
     is_placeholder: bool,
@@ -177,7 +179,9 @@ impl<'s> Writer<'s> {
 
     fn insert(&mut self, name: &str, now: Value) {
         let value = match self.originals.iter().find(|original| original.name == name) {
-            Some(Original { value: Some(original), understood, .. }) => merge(original, understood, now),
+            Some(Original { value: Some(original), understood, .. }) => {
+                merge(original, understood, now)
+            }
             Some(Original { value: None, understood, .. }) if *understood == now => return,
             _ => now,
         };

@@ -9,7 +9,8 @@ use crate::{Violation, Violations};
 
 /// Checks `after` like its method `validate`, with `before` as the object in the cluster.
 ///
-/// With the feature `cel`, this includes the rules with `oldSelf`, such as those for immutable fields.
+/// With the feature `cel`, this includes the rules with `oldSelf`, such as those for immutable
+/// fields.
 pub fn validate_update<K: Kind>(before: &K, after: &K) -> Result<(), Violations> {
     let new = to_json(after);
     let mut violations = K::schema().violations(new.clone());
@@ -22,14 +23,20 @@ pub(crate) fn rule_violations<K: Kind>(object: &K, json: &Value) -> Vec<Violatio
     if !K::rules().are_present::<K>() {
         return Vec::new();
     }
-    // Only the same `resourceVersion` proves that it replaces the original. It could be the template of a new object.
-    let version = |object: &Value| object.pointer("/metadata/resourceVersion").filter(|text| **text != "").cloned();
-    let replaced = object.rest().as_read().filter(|old| version(old).is_some() && version(old) == version(json));
+    // Only the same `resourceVersion` proves that it replaces the original. It could be the
+    // template of a new object.
+    let version = |object: &Value| {
+        object.pointer("/metadata/resourceVersion").filter(|text| **text != "").cloned()
+    };
+    let replaced = object
+        .rest()
+        .as_read()
+        .filter(|old| version(old).is_some() && version(old) == version(json));
     broken_rules::<K>(json.clone(), replaced)
 }
 
-/// Like [`rule_violations`], without those that the object was read with. Reading evaluates no rule, so that watching
-/// many objects stays cheap.
+/// Like [`rule_violations`], without those that the object was read with. Reading evaluates no
+/// rule, so that watching many objects stays cheap.
 pub(crate) fn new_rule_violations<K: Kind>(object: &K, json: &Value) -> Vec<Violation> {
     let mut violations = rule_violations(object, json);
     if !violations.is_empty()

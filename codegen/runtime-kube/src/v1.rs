@@ -21,9 +21,12 @@ pub struct Incoming<S, T> {
 
 impl<'de, S: Deserialize<'de>, T: Deserialize<'de>> Incoming<S, T> {
     /// Reads an object, and rejects those of another kind.
-    pub fn read<K: Resource<DynamicType = ()>, D: Deserializer<'de>>(deserializer: D) -> Result<Self, D::Error> {
+    pub fn read<K: Resource<DynamicType = ()>, D: Deserializer<'de>>(
+        deserializer: D,
+    ) -> Result<Self, D::Error> {
         let read = Self::deserialize(deserializer)?;
-        expect_kind::<K>(read.api_version.as_deref(), read.kind.as_deref()).map_err(D::Error::custom)?;
+        expect_kind::<K>(read.api_version.as_deref(), read.kind.as_deref())
+            .map_err(D::Error::custom)?;
         Ok(read)
     }
 }
@@ -53,7 +56,8 @@ impl<'a, S: Serialize, T: Serialize> Outgoing<'a, S, T> {
     }
 }
 
-/// Declares the struct of a kind. `definition` can be omitted for kinds that the API server has by itself.
+/// Declares the struct of a kind. `definition` can be omitted for kinds that the API server has by
+/// itself.
 ///
 /// ```
 /// counterpart_kube::custom_resource! {

@@ -41,7 +41,8 @@ impl Violation {
         Self { path, message, fingerprint: hasher.finish() }
     }
 
-    /// The place in the object, as the API server writes it: `spec.rules[0].host`. Empty for the object itself.
+    /// The place in the object, as the API server writes it: `spec.rules[0].host`. Empty for the
+    /// object itself.
     pub fn path(&self) -> &str {
         &self.path
     }
@@ -51,7 +52,8 @@ impl Violation {
         &self.message
     }
 
-    /// Stays the same if an item moves within its list, or if something changes next to the offending value.
+    /// Stays the same if an item moves within its list, or if something changes next to the
+    /// offending value.
     pub(crate) fn fingerprint(&self) -> u64 {
         self.fingerprint
     }

@@ -61,8 +61,11 @@ fn an_optional_spec_is_written_only_if_the_program_has_set_it() {
 
 #[test]
 fn a_patch_has_the_changes_of_an_object_that_was_read() {
-    let spec = json!({ "bucket": "b", "copies": 3, "paused": true, "zones": ["a", "b"], "unknown": 1 });
-    let before = read(json!({ "metadata": { "name": "a", "labels": { "x": "1", "y": "2" } }, "spec": spec }));
+    let spec =
+        json!({ "bucket": "b", "copies": 3, "paused": true, "zones": ["a", "b"], "unknown": 1 });
+    let before = read(
+        json!({ "metadata": { "name": "a", "labels": { "x": "1", "y": "2" } }, "spec": spec }),
+    );
     assert_eq!(merge_patch(&before, &before), json!({}));
 
     let mut after = before.clone();
@@ -71,15 +74,24 @@ fn a_patch_has_the_changes_of_an_object_that_was_read() {
     after.spec.paused = None;
     after.spec.zones.as_mut().unwrap().pop();
     let spec = json!({ "copies": 0, "paused": null, "zones": ["a"] });
-    assert_eq!(merge_patch(&before, &after), json!({ "metadata": { "labels": { "x": null } }, "spec": spec }));
+    assert_eq!(
+        merge_patch(&before, &after),
+        json!({ "metadata": { "labels": { "x": null } }, "spec": spec })
+    );
 }
 
 #[test]
 fn a_patch_from_the_default_has_no_empty_values() {
     let expected = json!({ "spec": { "paused": true } });
-    assert_eq!(merge_patch(&Vault::default(), &Vault { spec: paused(), ..Vault::default() }), expected);
     assert_eq!(
-        merge_patch(&StrictVault::default(), &StrictVault { spec: paused(), ..StrictVault::default() }),
+        merge_patch(&Vault::default(), &Vault { spec: paused(), ..Vault::default() }),
+        expected
+    );
+    assert_eq!(
+        merge_patch(
+            &StrictVault::default(),
+            &StrictVault { spec: paused(), ..StrictVault::default() }
+        ),
         expected
     );
     let from_template = Vault { template: Some("small".to_owned()), ..Vault::default() };
@@ -90,6 +102,7 @@ fn a_patch_from_the_default_has_no_empty_values() {
 fn a_patch_has_the_whole_spec_if_the_object_was_read_without_one() {
     let before = read(json!({ "template": "small" }));
     let after = Vault { spec: paused(), template: None, ..before.clone() };
-    let expected = json!({ "spec": { "bucket": "", "copies": 0, "paused": true }, "template": null });
+    let expected =
+        json!({ "spec": { "bucket": "", "copies": 0, "paused": true }, "template": null });
     assert_eq!(merge_patch(&before, &after), expected);
 }

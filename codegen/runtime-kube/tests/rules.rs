@@ -1,4 +1,5 @@
-//! Rules in CEL stop the same writes as other violations do, and know the old object where that is certain.
+//! Rules in CEL stop the same writes as other violations do, and know the old object where that is
+//! certain.
 
 #![cfg(feature = "cel")]
 #![expect(clippy::unwrap_used, reason = "a test fails by a panic")]
@@ -29,7 +30,10 @@ spec:
 }
 
 fn stored(size: i64) -> Disk {
-    serde_json::from_value(json!({ "metadata": { "name": "a", "resourceVersion": "7" }, "size": size })).unwrap()
+    serde_json::from_value(
+        json!({ "metadata": { "name": "a", "resourceVersion": "7" }, "size": size }),
+    )
+    .unwrap()
 }
 
 fn write(disk: &Disk) -> Result<Value, String> {
@@ -39,7 +43,10 @@ fn write(disk: &Disk) -> Result<Value, String> {
 #[test]
 fn only_a_new_violation_stops_writing() {
     let odd = "`size` must satisfy the rule \"sizes are even\"";
-    assert_eq!(write(&Disk { size: Some(3), ..Disk::new("a") }), Err(format!("invalid Disk: {odd}")));
+    assert_eq!(
+        write(&Disk { size: Some(3), ..Disk::new("a") }),
+        Err(format!("invalid Disk: {odd}"))
+    );
     assert_eq!(stored(3).validate().unwrap_err().to_string(), odd);
     assert_eq!(write(&stored(3)), Ok(json!(3)));
     assert!(write(&Disk { size: Some(5), ..stored(3) }).is_err());

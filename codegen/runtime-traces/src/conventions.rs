@@ -1,6 +1,7 @@
 //! The attributes that OpenTelemetry's semantic conventions specify for HTTP spans.
 //!
-//! Any parameter can be a credential. Paths are therefore derived from the contract, and queries are omitted.
+//! Any parameter can be a credential. Paths are therefore derived from the contract, and queries
+//! are omitted.
 
 use counterpart::propagation::{CallEnd, IncomingRequest, OutgoingCall};
 use http::header::HOST;
@@ -20,8 +21,10 @@ pub(crate) fn describe_request(span: &Span, request: &IncomingRequest<'_>) {
     span.set_attribute("http.request.method", method.unwrap_or("_OTHER"));
     span.set_attribute("http.route", request.path);
     span.set_attribute("url.path", redacted(request.path));
-    let forwarded = request.headers.get("x-forwarded-proto").and_then(|scheme| scheme.to_str().ok());
-    let is_secure = forwarded.or(request.uri.scheme_str()).is_some_and(|scheme| scheme.starts_with("https"));
+    let forwarded =
+        request.headers.get("x-forwarded-proto").and_then(|scheme| scheme.to_str().ok());
+    let is_secure =
+        forwarded.or(request.uri.scheme_str()).is_some_and(|scheme| scheme.starts_with("https"));
     span.set_attribute("url.scheme", if is_secure { "https" } else { "http" });
     if let Some(version) = version_number(request.version) {
         span.set_attribute("network.protocol.version", version);
@@ -82,8 +85,12 @@ fn describe_server(span: &Span, host: &str, port: Option<u16>) {
 }
 
 fn version_number(version: Version) -> Option<&'static str> {
-    let numbers =
-        [(Version::HTTP_10, "1.0"), (Version::HTTP_11, "1.1"), (Version::HTTP_2, "2"), (Version::HTTP_3, "3")];
+    let numbers = [
+        (Version::HTTP_10, "1.0"),
+        (Version::HTTP_11, "1.1"),
+        (Version::HTTP_2, "2"),
+        (Version::HTTP_3, "3"),
+    ];
     numbers.into_iter().find_map(|(known, number)| (known == version).then_some(number))
 }
 
@@ -110,8 +117,16 @@ mod tests {
     fn a_url_keeps_only_its_origin_and_the_text_of_the_contract() {
         for (base, template, expected) in [
             ("http://shop", "/pets", "http://shop/pets"),
-            ("https://ada:secret@[::1]:8443/?key=secret", "/{a}.{b}", "https://[::1]:8443/REDACTED.REDACTED"),
-            ("https://chat/bot-secret", "/pets/{id}:archive?full", "https://chat/REDACTED/pets/REDACTED:archive"),
+            (
+                "https://ada:secret@[::1]:8443/?key=secret",
+                "/{a}.{b}",
+                "https://[::1]:8443/REDACTED.REDACTED",
+            ),
+            (
+                "https://chat/bot-secret",
+                "/pets/{id}:archive?full",
+                "https://chat/REDACTED/pets/REDACTED:archive",
+            ),
         ] {
             assert_eq!(full_url(&base.parse().unwrap(), template), expected);
         }

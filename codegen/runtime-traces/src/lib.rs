@@ -1,8 +1,9 @@
 //! Exports the traces of generated servers and clients over OTLP.
 //!
-//! Servers continue the trace in the header field `traceparent`, and clients pass it on. The standard variables of
-//! OpenTelemetry configure the export, and nothing is exported unless `OTEL_EXPORTER_OTLP_ENDPOINT` names a collector.
-//! gRPC servers and clients need the feature `grpc` to read and write `traceparent`.
+//! Servers continue the trace in the header field `traceparent`, and clients pass it on. The
+//! standard variables of OpenTelemetry configure the export, and nothing is exported unless
+//! `OTEL_EXPORTER_OTLP_ENDPOINT` names a collector. gRPC servers and clients need the feature
+//! `grpc` to read and write `traceparent`.
 //!
 //! ```
 //! use counterpart_traces::Traces;
@@ -42,22 +43,26 @@ use tracing_subscriber::registry::LookupSpan;
 use self::propagator::TraceContext;
 use self::settings::Settings;
 
-/// The export of this process. Dropping it sends the remaining spans, and waits up to five seconds for that.
+/// The export of this process. Dropping it sends the remaining spans, and waits up to five seconds
+/// for that.
 #[derive(Debug)]
 #[must_use = "the export ends when this is dropped"]
 pub struct Traces(Option<SdkTracerProvider>);
 
 impl Traces {
-    /// Starts the export if the variables ask for it. `service` is the default of `OTEL_SERVICE_NAME`.
+    /// Starts the export if the variables ask for it. `service` is the default of
+    /// `OTEL_SERVICE_NAME`.
     pub fn from_env(service: &str) -> Result<Self, InvalidSettings> {
-        let variable = |name: &str| std::env::var(name).ok().filter(|value| !value.trim().is_empty());
+        let variable =
+            |name: &str| std::env::var(name).ok().filter(|value| !value.trim().is_empty());
         match Settings::read(&variable)? {
             Some(settings) => Self::start(&settings, service),
             None => Ok(Self(None)),
         }
     }
 
-    /// Starts the export to a collector, such as `http://localhost:4318`, whatever the variables name.
+    /// Starts the export to a collector, such as `http://localhost:4318`, whatever the variables
+    /// name.
     pub fn to_collector(url: &str, service: &str) -> Result<Self, InvalidSettings> {
         Self::start(&Settings::for_collector(url)?, service)
     }
@@ -72,7 +77,9 @@ impl Traces {
         if !settings.names_service {
             resource = resource.with_service_name(service.to_owned());
         }
-        let provider = SdkTracerProvider::builder().with_batch_exporter(exporter).with_resource(resource.build());
+        let provider = SdkTracerProvider::builder()
+            .with_batch_exporter(exporter)
+            .with_resource(resource.build());
         counterpart::propagation::install(TraceContext);
         #[cfg(feature = "grpc")]
         counterpart_grpc::propagation::install(TraceContext);
@@ -81,12 +88,18 @@ impl Traces {
 
     /// The layer that exports spans, or `None`, which is a layer without any cost.
     ///
-    /// It exports spans from the level `INFO` on, spans of the level `DEBUG` within these, and warnings and errors. The
-    /// level of the log must therefore be a filter of the log's own layer.
+    /// It exports spans from the level `INFO` on, spans of the level `DEBUG` within these, and
+    /// warnings and errors. The level of the log must therefore be a filter of the log's own layer.
     pub fn layer<S: Subscriber + for<'s> LookupSpan<'s>>(&self) -> Option<impl Layer<S> + use<S>> {
         let tracer = self.0.as_ref()?.tracer("counterpart");
         let layer = tracing_opentelemetry::layer().with_tracer(tracer);
-        Some(layer.with_location(false).with_threads(false).with_tracked_inactivity(false).with_filter(Exported))
+        Some(
+            layer
+                .with_location(false)
+                .with_threads(false)
+                .with_tracked_inactivity(false)
+                .with_filter(Exported),
+        )
     }
 }
 
@@ -97,22 +110,28 @@ impl Drop for Traces {
     }
 }
 
-/// Libraries whose spans and events describe their own connections, or can contain what was sent over them.
-const NOT_EXPORTED: &[&str] = &["h2", "hyper", "kube_", "opentelemetry", "reqwest", "rmcp", "sqlx", "tonic", "tower"];
+/// Libraries whose spans and events describe their own connections, or can contain what was sent
+/// over them.
+const NOT_EXPORTED: &[&str] =
+    &["h2", "hyper", "kube_", "opentelemetry", "reqwest", "rmcp", "sqlx", "tonic", "tower"];
 
 struct Exported;
 
 impl Exported {
     fn is_candidate(metadata: &Metadata<'_>) -> bool {
         let finest = if metadata.is_span() { Level::DEBUG } else { Level::WARN };
-        *metadata.level() <= finest && !NOT_EXPORTED.iter().any(|library| metadata.target().starts_with(library))
+        *metadata.level() <= finest
+            && !NOT_EXPORTED.iter().any(|library| metadata.target().starts_with(library))
     }
 }
 
 impl<S: Subscriber + for<'s> LookupSpan<'s>> Filter<S> for Exported {
     fn enabled(&self, metadata: &Metadata<'_>, context: &Context<'_, S>) -> bool {
-        // Otherwise each poll of a background task would become a trace of its own, and so would its gRPC calls.
-        let is_detail = |metadata: &Metadata<'_>| *metadata.level() == Level::DEBUG && Self::is_candidate(metadata);
+        // Otherwise each poll of a background task would become a trace of its own, and so would
+        // its gRPC calls.
+        let is_detail = |metadata: &Metadata<'_>| {
+            *metadata.level() == Level::DEBUG && Self::is_candidate(metadata)
+        };
         let is_in_detail = || context.current_span().metadata().is_some_and(is_detail);
         let is_grpc_call = metadata.is_span() && metadata.target() == "counterpart_grpc::client";
         let needs_parent = is_detail(metadata) || (is_grpc_call && is_in_detail());

@@ -19,7 +19,8 @@ impl Propagator for TraceContext {
         if span.is_disabled() {
             return;
         }
-        // A sampler sees only what is set before the span starts. The kind cannot be set later at all.
+        // A sampler sees only what is set before the span starts. The kind cannot be set later at
+        // all.
         span.record("otel.kind", "server");
         conventions::describe_request(span, request);
         let context = start(span, request.headers);
@@ -54,7 +55,8 @@ impl counterpart_grpc::propagation::Propagator for TraceContext {
     }
 }
 
-/// The value of `traceparent` for the current span, for calls that no generated client makes. `None` outside a trace.
+/// The value of `traceparent` for the current span, for calls that no generated client makes.
+/// `None` outside a trace.
 pub fn traceparent() -> Option<String> {
     let headers = trace_headers(&Span::current());
     Some(headers.get("traceparent")?.to_str().ok()?.to_owned())
@@ -62,7 +64,8 @@ pub fn traceparent() -> Option<String> {
 
 /// Starts the span of a server in the trace of its caller.
 fn start(span: &Span, headers: &HeaderMap) -> Context {
-    let caller = TraceContextPropagator::new().extract_with_context(&Context::new(), &HeaderExtractor(headers));
+    let caller = TraceContextPropagator::new()
+        .extract_with_context(&Context::new(), &HeaderExtractor(headers));
     if caller.span().span_context().is_valid() {
         // Fails only if the span is not exported.
         let _ = span.set_parent(caller);
@@ -76,7 +79,8 @@ fn start(span: &Span, headers: &HeaderMap) -> Context {
 
 fn trace_headers(span: &Span) -> HeaderMap {
     let mut headers = HeaderMap::new();
-    TraceContextPropagator::new().inject_context(&span.context(), &mut HeaderInjector(&mut headers));
+    TraceContextPropagator::new()
+        .inject_context(&span.context(), &mut HeaderInjector(&mut headers));
     if headers.get("tracestate").is_some_and(http::HeaderValue::is_empty) {
         headers.remove("tracestate");
     }

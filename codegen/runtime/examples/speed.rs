@@ -105,7 +105,12 @@ fn best(mut runs: [&mut dyn FnMut(); 2]) -> [f64; 2] {
 
 fn report(what: &str, [ours, derived]: [f64; 2], bytes: usize) {
     let speed = |time: f64| f64::from(u32::try_from(bytes).unwrap_or(u32::MAX)) / time;
-    println!("{what}: {:.2} of derive ({:.0} against {:.0} MB/s)", ours / derived, speed(ours), speed(derived));
+    println!(
+        "{what}: {:.2} of derive ({:.0} against {:.0} MB/s)",
+        ours / derived,
+        speed(ours),
+        speed(derived)
+    );
 }
 
 fn main() {
@@ -115,14 +120,17 @@ fn main() {
         let ours: Vec<Change> = counterpart::decode(bytes).expect("a valid body");
         let derived: Vec<derived::Change> = serde_json::from_slice(bytes).expect("a valid body");
         assert_eq!(counterpart::encode(&ours), bytes);
-        let decoding =
-            best([&mut || drop(black_box(counterpart::decode::<Vec<Change>>(black_box(bytes)))), &mut || {
+        let decoding = best([
+            &mut || drop(black_box(counterpart::decode::<Vec<Change>>(black_box(bytes)))),
+            &mut || {
                 drop(black_box(serde_json::from_slice::<Vec<derived::Change>>(black_box(bytes))));
-            }]);
+            },
+        ]);
         report(&format!("decode, {name}"), decoding, bytes.len());
-        let encoding = best([&mut || drop(black_box(counterpart::encode(black_box(&ours)))), &mut || {
-            drop(black_box(serde_json::to_vec(black_box(&derived))));
-        }]);
+        let encoding =
+            best([&mut || drop(black_box(counterpart::encode(black_box(&ours)))), &mut || {
+                drop(black_box(serde_json::to_vec(black_box(&derived))));
+            }]);
         report(&format!("encode, {name}"), encoding, bytes.len());
     }
 }

@@ -45,9 +45,11 @@ impl<'t> Value<'t> {
     #[inline]
     pub fn array<T>(self, min: usize, max: usize, read: fn(Self) -> Option<T>) -> Option<Vec<T>> {
         let count = self.counted(min, max)?;
-        // A small text can contain many items of a large type, so the capacity is bounded by the length of the text.
+        // A small text can contain many items of a large type, so the capacity is bounded by the
+        // length of the text.
         let affordable = || 8 * self.tape.raw_len(self.node) / size_of::<T>().max(1);
-        let mut items = Vec::with_capacity(if count <= 4 { count } else { count.min(affordable().max(4)) });
+        let mut items =
+            Vec::with_capacity(if count <= 4 { count } else { count.min(affordable().max(4)) });
         let mut node = self.node + 1;
         for _ in 0..count {
             if let Some(item) = read(self.at(node)) {
@@ -62,7 +64,8 @@ impl<'t> Value<'t> {
         let read = self.array(items.min, items.max, read)?;
         let unique = match items.unique {
             Unique::Nothing => true,
-            // A tolerated `null` has no items to compare. The length spares other arrays the look at their text.
+            // A tolerated `null` has no items to compare. The length spares other arrays the look
+            // at their text.
             _ if read.is_empty() && self.is_null() => true,
             Unique::Items => self.is_unique(),
             Unique::By(members) => self.is_unique_by(members),
@@ -76,7 +79,8 @@ impl<'t> Value<'t> {
             return if self.is_tolerated_null() { Some(0) } else { self.shape(&error_text::ARRAY) };
         }
         let count = self.tape.elements(self.node).count();
-        ((min..=max).contains(&count) || self.reads_despite_length(count, min, max)).then_some(count)
+        ((min..=max).contains(&count) || self.reads_despite_length(count, min, max))
+            .then_some(count)
     }
     #[cold]
     fn reads_despite_length(self, count: usize, min: usize, max: usize) -> bool {

@@ -5,7 +5,8 @@ use crate::value::Value;
 use crate::{Decode, Number, Text};
 use std::collections::BTreeMap;
 
-/// Generates four methods for a kind of value: required, required but nullable, optional, and optional and nullable.
+/// Generates four methods for a kind of value: required, required but nullable, optional, and
+/// optional and nullable.
 ///
 /// After a violation, the return value of a required property is never used.
 macro_rules! ask {
@@ -75,17 +76,29 @@ impl<'t> Members<'t> {
         read(self.require(name)?)
     }
     /// A required, nullable property, decoded by `read`.
-    pub fn with_or_null<T>(&mut self, name: &'static str, read: fn(Value<'t>) -> Option<T>) -> Option<T> {
+    pub fn with_or_null<T>(
+        &mut self,
+        name: &'static str,
+        read: fn(Value<'t>) -> Option<T>,
+    ) -> Option<T> {
         read(self.require_unless_null(name)?)
     }
     /// An optional property, decoded by `read`.
-    pub fn with_if<T>(&mut self, name: &'static str, read: fn(Value<'t>) -> Option<T>) -> Option<T> {
+    pub fn with_if<T>(
+        &mut self,
+        name: &'static str,
+        read: fn(Value<'t>) -> Option<T>,
+    ) -> Option<T> {
         let value = self.find(name)?;
         let _excuse = value.excuse_null();
         read(value)
     }
     /// An optional, nullable property, decoded by `read`.
-    pub fn with_if_or_null<T>(&mut self, name: &'static str, read: fn(Value<'t>) -> Option<T>) -> Option<Option<T>> {
+    pub fn with_if_or_null<T>(
+        &mut self,
+        name: &'static str,
+        read: fn(Value<'t>) -> Option<T>,
+    ) -> Option<Option<T>> {
         self.find(name).map(|value| if value.is_null() { None } else { read(value) })
     }
     /// An optional property of a named type, for which `null` means the same as no value.
@@ -93,7 +106,11 @@ impl<'t> Members<'t> {
         self.with_unless_null(name, T::decode)
     }
     /// An optional property, decoded by `read`, for which `null` means the same as no value.
-    pub fn with_unless_null<T>(&mut self, name: &'static str, read: fn(Value<'t>) -> Option<T>) -> Option<T> {
+    pub fn with_unless_null<T>(
+        &mut self,
+        name: &'static str,
+        read: fn(Value<'t>) -> Option<T>,
+    ) -> Option<T> {
         self.find(name).filter(|value| !value.is_null()).and_then(read)
     }
     /// All undeclared properties, with values of a named type.

@@ -141,13 +141,13 @@ impl Body {
     }
     /// The file name, for parts of a multipart body.
     ///
-    /// A received name has no folders, has `_` in place of control characters, and is never empty, `.` or `..`. The sender
-    /// still chooses it, so it can be that of an existing file.
+    /// A received name has no folders, has `_` in place of control characters, and is never empty,
+    /// `.` or `..`. The sender still chooses it, so it can be that of an existing file.
     pub fn file_name(&self) -> Option<&str> {
         self.file_name.as_ref()?.checked.as_deref()
     }
-    /// The file name as it was sent, for example with the path of a file in an uploaded folder. It can contain `../` and
-    /// line breaks.
+    /// The file name as it was sent, for example with the path of a file in an uploaded folder. It
+    /// can contain `../` and line breaks.
     pub fn unchecked_file_name(&self) -> Option<&str> {
         self.file_name.as_ref().map(|name| &*name.unchecked)
     }
@@ -233,7 +233,11 @@ impl From<axum::body::Body> for Body {
 #[cfg(feature = "server")]
 impl From<Body> for axum::body::Body {
     fn from(mut body: Body) -> Self {
-        if let Source::Axum(original) = body.source_mut() { std::mem::take(original) } else { Self::new(body) }
+        if let Source::Axum(original) = body.source_mut() {
+            std::mem::take(original)
+        } else {
+            Self::new(body)
+        }
     }
 }
 impl fmt::Debug for Body {
@@ -251,7 +255,9 @@ impl Stream for Body {
         let is_watched = self.watch.is_some();
         let polled = match self.source_mut() {
             Source::Whole(bytes) if bytes.is_empty() => Poll::Ready(None),
-            Source::Whole(bytes) if is_watched && bytes.len() > PIECE => Poll::Ready(Some(Ok(bytes.split_to(PIECE)))),
+            Source::Whole(bytes) if is_watched && bytes.len() > PIECE => {
+                Poll::Ready(Some(Ok(bytes.split_to(PIECE))))
+            }
             Source::Whole(bytes) => Poll::Ready(Some(Ok(std::mem::take(bytes)))),
             Source::Stream(stream) => stream.as_mut().poll_next(context),
             #[cfg(feature = "server")]
@@ -270,14 +276,18 @@ impl Stream for Body {
 impl http_body::Body for Body {
     type Data = Bytes;
     type Error = BodyError;
-    fn poll_frame(self: Pin<&mut Self>, context: &mut Context<'_>) -> Poll<Option<Result<Frame<Bytes>, BodyError>>> {
+    fn poll_frame(
+        self: Pin<&mut Self>,
+        context: &mut Context<'_>,
+    ) -> Poll<Option<Result<Frame<Bytes>, BodyError>>> {
         self.poll_next(context).map(|item| item.map(|item| item.map(Frame::data)))
     }
     fn is_end_stream(&self) -> bool {
         self.whole().is_some_and(|bytes| bytes.is_empty())
     }
     fn size_hint(&self) -> SizeHint {
-        self.whole().map_or_else(SizeHint::default, |bytes| SizeHint::with_exact(bytes.len() as u64))
+        self.whole()
+            .map_or_else(SizeHint::default, |bytes| SizeHint::with_exact(bytes.len() as u64))
     }
 }
 
@@ -297,7 +307,11 @@ impl Gathered {
         self.add_before(bytes, || 0)
     }
     /// Like [`add`](Self::add). `announced` returns the number of bytes that will follow the chunk.
-    pub(crate) fn add_before(&mut self, bytes: Bytes, announced: impl FnOnce() -> u64) -> Result<(), u64> {
+    pub(crate) fn add_before(
+        &mut self,
+        bytes: Bytes,
+        announced: impl FnOnce() -> u64,
+    ) -> Result<(), u64> {
         let received = self.first.len() + self.more.len() + bytes.len();
         if received as u64 > self.limit {
             return Err(self.limit);
@@ -307,8 +321,11 @@ impl Gathered {
             return Ok(());
         }
         if received > self.more.capacity() {
-            // Announcing a length is free, so the peer gets memory only in proportion to the bytes that it has sent.
-            let expected = usize::try_from(announced()).unwrap_or(usize::MAX).min(received.saturating_mul(ADVANCE));
+            // Announcing a length is free, so the peer gets memory only in proportion to the bytes
+            // that it has sent.
+            let expected = usize::try_from(announced())
+                .unwrap_or(usize::MAX)
+                .min(received.saturating_mul(ADVANCE));
             self.more.reserve(received.saturating_add(expected) - self.more.len());
         }
         self.more.extend_from_slice(&std::mem::take(&mut self.first));
@@ -337,7 +354,10 @@ impl Future for Collect {
         let this = &mut *self;
         loop {
             match ready!(Pin::new(&mut this.body).poll_next(context)).transpose()? {
-                Some(bytes) => this.gathered.add(bytes).map_err(|limit| this.body.blame(BodyError::TooLarge(limit)))?,
+                Some(bytes) => this
+                    .gathered
+                    .add(bytes)
+                    .map_err(|limit| this.body.blame(BodyError::TooLarge(limit)))?,
                 None => return Poll::Ready(Ok(this.gathered.take())),
             }
         }

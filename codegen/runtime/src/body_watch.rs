@@ -9,7 +9,8 @@ use std::sync::{Mutex, PoisonError};
 use std::task::{Context, Poll, ready};
 use std::time::Duration;
 
-/// Lets a client see that its upload advances, and a server that the body of a request has failed in a handler.
+/// Lets a client see that its upload advances, and a server that the body of a request has failed
+/// in a handler.
 #[derive(Debug, Default)]
 pub(crate) struct Watch {
     last_chunk: Mutex<Option<Instant>>,
@@ -26,13 +27,15 @@ impl Watch {
     }
     /// Records an error for which the sender of the body is responsible.
     pub(crate) fn note_error(&self, error: &BodyError) {
-        self.first_error.lock().unwrap_or_else(PoisonError::into_inner).get_or_insert_with(|| match error {
-            BodyError::TooLarge(limit) => BodyError::TooLarge(*limit),
-            BodyError::TimedOut => BodyError::TimedOut,
-            BodyError::Sent => BodyError::Sent,
-            BodyError::Decode(error) => BodyError::Decode(error.clone()),
-            BodyError::Malformed(sentence) => BodyError::Malformed(sentence),
-            BodyError::Failed(error) => BodyError::Failed(error.to_string().into()),
+        self.first_error.lock().unwrap_or_else(PoisonError::into_inner).get_or_insert_with(|| {
+            match error {
+                BodyError::TooLarge(limit) => BodyError::TooLarge(*limit),
+                BodyError::TimedOut => BodyError::TimedOut,
+                BodyError::Sent => BodyError::Sent,
+                BodyError::Decode(error) => BodyError::Decode(error.clone()),
+                BodyError::Malformed(sentence) => BodyError::Malformed(sentence),
+                BodyError::Failed(error) => BodyError::Failed(error.to_string().into()),
+            }
         });
     }
     #[cfg(feature = "server")]
@@ -41,7 +44,8 @@ impl Watch {
     }
 }
 
-/// Measures how long a reader has been waiting for a stream. Time that the reader spends otherwise does not count.
+/// Measures how long a reader has been waiting for a stream. Time that the reader spends otherwise
+/// does not count.
 pub(crate) struct Pause {
     longest: Duration,
     timer: Option<Pin<Box<Sleep>>>,
@@ -51,12 +55,22 @@ impl Pause {
     pub(crate) fn new(longest: Duration) -> Self {
         Self { longest, timer: None }
     }
-    /// Passes on what the stream has returned; `None` each time that it has been pending for too long.
-    pub(crate) fn limit<T>(&mut self, polled: Poll<T>, context: &mut Context<'_>) -> Poll<Option<T>> {
+    /// Passes on what the stream has returned; `None` each time that it has been pending for too
+    /// long.
+    pub(crate) fn limit<T>(
+        &mut self,
+        polled: Poll<T>,
+        context: &mut Context<'_>,
+    ) -> Poll<Option<T>> {
         let item = if let Poll::Ready(item) = polled {
             Some(item)
         } else {
-            ready!(self.timer.get_or_insert_with(|| Box::pin(sleep(self.longest))).as_mut().poll(context));
+            ready!(
+                self.timer
+                    .get_or_insert_with(|| Box::pin(sleep(self.longest)))
+                    .as_mut()
+                    .poll(context)
+            );
             None
         };
         self.timer = None;

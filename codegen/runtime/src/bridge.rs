@@ -1,5 +1,5 @@
-//! serde support for generated types. Values pass through JSON text, so that deserialising enforces the same rules as
-//! decoding.
+//! serde support for generated types. Values pass through JSON text, so that deserialising enforces
+//! the same rules as decoding.
 
 use crate::decode::{Decode, Mode};
 use crate::tape::Tape;
@@ -42,7 +42,9 @@ pub fn serialize<S: Serializer>(value: &dyn Encode, serializer: S) -> Result<S::
     let (is_exact, text) = (w.has_exact_number, w.into_text());
     let tape = Tape::new(text.as_bytes()).map_err(S::Error::custom)?;
     if is_exact && Value::root(&tape).has_long_number() {
-        return Err(S::Error::custom("serde would round a number to `f64`; `counterpart::encode` keeps all digits"));
+        return Err(S::Error::custom(
+            "serde would round a number to `f64`; `counterpart::encode` keeps all digits",
+        ));
     }
     Replay(Value::root(&tape)).serialize(serializer)
 }
@@ -57,7 +59,11 @@ impl Text<'_> {
     /// Enters an array or object.
     fn within<E: serde::de::Error>(&mut self) -> Result<Text<'_>, E> {
         let depth = self.depth + 1;
-        if depth > MAX_DEPTH { Err(E::custom("values nest too deeply")) } else { Ok(Text { w: self.w, depth }) }
+        if depth > MAX_DEPTH {
+            Err(E::custom("values nest too deeply"))
+        } else {
+            Ok(Text { w: self.w, depth })
+        }
     }
 }
 
@@ -150,14 +156,17 @@ impl Serialize for Replay<'_> {
             Kind::Number => number(tape.scalar(value.node), serializer),
             Kind::String => serializer.serialize_str(&tape.str(value.node)),
             Kind::Array => {
-                let mut items = serializer.serialize_seq(Some(tape.elements(value.node).count()))?;
-                tape.elements(value.node).try_for_each(|item| items.serialize_element(&Self(value.at(item))))?;
+                let mut items =
+                    serializer.serialize_seq(Some(tape.elements(value.node).count()))?;
+                tape.elements(value.node)
+                    .try_for_each(|item| items.serialize_element(&Self(value.at(item))))?;
                 items.end()
             }
             Kind::Object => {
                 let mut members = serializer.serialize_map(Some(tape.keys(value.node).count()))?;
-                tape.keys(value.node)
-                    .try_for_each(|key| members.serialize_entry(&*tape.str(key), &Self(value.at(key + 1))))?;
+                tape.keys(value.node).try_for_each(|key| {
+                    members.serialize_entry(&*tape.str(key), &Self(value.at(key + 1)))
+                })?;
                 members.end()
             }
         }

@@ -1,7 +1,7 @@
 //! The limits for the stack, the time and the memory that decoding one text may take.
 //!
-//! A limit never decides between values. Once one is exceeded, the whole text is invalid, even if that happens in an
-//! attempt or under `not`.
+//! A limit never decides between values. Once one is exceeded, the whole text is invalid, even if
+//! that happens in an attempt or under `not`.
 
 use crate::stack;
 use crate::tape::Tape;
@@ -23,8 +23,8 @@ impl Allowance {
 }
 
 pub(crate) struct Budget {
-    /// The lowest address of the stack that is known to be safe. After a limit was exceeded, no address is high enough,
-    /// which ends all further descents.
+    /// The lowest address of the stack that is known to be safe. After a limit was exceeded, no
+    /// address is high enough, which ends all further descents.
     stack_floor: Cell<usize>,
     /// Whether `stack_floor` can no longer be lowered.
     is_floor_final: Cell<bool>,
@@ -125,7 +125,8 @@ impl<'t> Value<'t> {
         if self.tape.budget.copied_bytes.spend(bytes, limit) { Some(()) } else { self.give_up() }
     }
 
-    /// Whether the value may be read this many times to describe why it is invalid. It is invalid in any case.
+    /// Whether the value may be read this many times to describe why it is invalid. It is invalid
+    /// in any case.
     pub(crate) fn can_explain(self, times: usize) -> bool {
         let limit = 200_000 + 128 * u64::from(self.tape.after(0));
         self.tape.budget.explained_nodes.spend(self.nodes().saturating_mul(times), limit)

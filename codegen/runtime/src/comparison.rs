@@ -7,8 +7,8 @@ use crate::value::{Kind, Value};
 use crate::writer::{Encode, encode};
 use counterpart_formats::decimal::Decimal;
 
-/// Hashes the JSON of a value, regardless of the order of properties and the notation of numbers. Values that are
-/// [`same`](crate::__private::same) therefore have the same hash.
+/// Hashes the JSON of a value, regardless of the order of properties and the notation of numbers.
+/// Values that are [`same`](crate::__private::same) therefore have the same hash.
 pub fn hash(value: &dyn Encode, mut state: &mut dyn Hasher) {
     let json = encode(value);
     match Tape::new(&json) {
@@ -48,13 +48,15 @@ macro_rules! hash_by_json {
     )* };
 }
 
-/// Implements `Eq` for types whose `PartialEq` compares their JSON, in which even NaN equals itself.
+/// Implements `Eq` for types whose `PartialEq` compares their JSON, in which even NaN equals
+/// itself.
 #[macro_export]
 macro_rules! eq_by_json {
     ($($name:ty),* $(,)?) => { $(impl ::std::cmp::Eq for $name {})* };
 }
 
-/// Orders enumerations of integers by their numbers. The derive would follow the order of the contract.
+/// Orders enumerations of integers by their numbers. The derive would follow the order of the
+/// contract.
 #[macro_export]
 macro_rules! ord_by_number {
     ($($name:ty),* $(,)?) => { $(

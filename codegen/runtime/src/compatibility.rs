@@ -1,7 +1,8 @@
 //! The check that generated code and this crate have compatible versions.
 
-/// Compiles to nothing if code was generated for this version of the crate, and otherwise fails with a message that ends
-/// in `$fix`. Generated code calls it once, so that a mismatch is one clear error above many confusing ones.
+/// Compiles to nothing if code was generated for this version of the crate, and otherwise fails
+/// with a message that ends in `$fix`. Generated code calls it once, so that a mismatch is one
+/// clear error above many confusing ones.
 ///
 /// ```
 /// counterpart::generated_for!("0.1", "run `counterpart generate` again");

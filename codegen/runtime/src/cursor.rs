@@ -18,8 +18,9 @@ enum State<P> {
 
 /// The start of a page.
 ///
-/// A client holds the text that a server sent and passes it back. A handler holds a position: either the one that a
-/// client asked for, or the one of the next page, which is sealed before it is sent.
+/// A client holds the text that a server sent and passes it back. A handler holds a position:
+/// either the one that a client asked for, or the one of the next page, which is sealed before it
+/// is sent.
 #[derive(Clone, PartialEq, Eq)]
 pub struct Cursor<P>(State<P>);
 
@@ -64,7 +65,8 @@ impl<P> Cursor<P> {
 }
 
 impl<P: Decode> Cursor<P> {
-    /// Reads a parameter. `opened` tells whether the value is the position of a cursor that was unsealed.
+    /// Reads a parameter. `opened` tells whether the value is the position of a cursor that was
+    /// unsealed.
     #[doc(hidden)]
     pub fn read(value: Value<'_>, opened: bool, text: &Text) -> Option<Self> {
         if opened { P::decode(value).map(Self::at) } else { value.cursor(text) }
@@ -84,7 +86,8 @@ impl<P> Decode for Cursor<P> {
     }
 }
 impl<P> Encode for Cursor<P> {
-    /// Positions are never sent in plain text. An unsealed one is written as null, which the runtime then rejects.
+    /// Positions are never sent in plain text. An unsealed one is written as null, which the
+    /// runtime then rejects.
     fn encode(&self, w: &mut Writer) {
         w.unsealed |= !self.is_sealed();
         self.as_str().map(str::to_owned).encode(w);

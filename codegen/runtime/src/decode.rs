@@ -17,8 +17,8 @@ pub fn decode<T: Decode>(bytes: &[u8]) -> Result<T, DecodeError> {
     read(bytes, T::decode)
 }
 
-/// Decodes a JSON text as a tolerant client does: formats and constraints are not enforced, as far as the type can hold
-/// the value. Use it to read again what such a client has received.
+/// Decodes a JSON text as a tolerant client does: formats and constraints are not enforced, as far
+/// as the type can hold the value. Use it to read again what such a client has received.
 ///
 /// ```
 /// let local: counterpart::DateTime = counterpart::decode_tolerantly(br#""2026-02-28 12:30:00""#)?;
@@ -34,7 +34,8 @@ pub fn read<T>(bytes: &[u8], read: fn(Value<'_>) -> Option<T>) -> Result<T, Deco
     Mode::Strict.read_as_sent(bytes, read)
 }
 
-/// Decodes a JSON text in which strings may stand for numbers and booleans, as in parameters and forms.
+/// Decodes a JSON text in which strings may stand for numbers and booleans, as in parameters and
+/// forms.
 pub fn read_texts<T>(text: &str, read: fn(Value<'_>) -> Option<T>) -> Result<T, DecodeError> {
     let tape = Tape::of_texts(text).map_err(DecodeError::Syntax)?;
     tape.finish(read(Value::root(&tape))).map_err(DecodeError::Invalid)
@@ -45,15 +46,17 @@ pub fn read_texts<T>(text: &str, read: fn(Value<'_>) -> Option<T>) -> Result<T, 
 pub(crate) enum Mode {
     /// Exactly, as in requests.
     Strict,
-    /// Of several matching schemas of `oneOf`, the one that declares most of the value is used. Clients read responses
-    /// this way, since a server cannot help it if a value happens to match two schemas.
+    /// Of several matching schemas of `oneOf`, the one that declares most of the value is used.
+    /// Clients read responses this way, since a server cannot help it if a value happens to match
+    /// two schemas.
     ///
     /// Values that an open enumeration or union does not list are accepted, too.
     Lenient,
     /// Like `Lenient`, and with [tolerance](crate::tolerance).
     Tolerant,
-    /// Finds out whether a client that is generated with `--tolerant` would accept the value. Its enumerations would be
-    /// open, so closed ones yield a substitute, and the result must be discarded.
+    /// Finds out whether a client that is generated with `--tolerant` would accept the value. Its
+    /// enumerations would be open, so closed ones yield a substitute, and the result must be
+    /// discarded.
     Trial,
 }
 
@@ -68,18 +71,28 @@ impl Mode {
     }
 
     pub(crate) fn scan(self, bytes: &[u8]) -> Result<Scanned<'_>, SyntaxError> {
-        let unmarked = if self.is_tolerant() { bytes.strip_prefix("\u{feff}".as_bytes()) } else { None };
+        let unmarked =
+            if self.is_tolerant() { bytes.strip_prefix("\u{feff}".as_bytes()) } else { None };
         Scanned::new(unmarked.unwrap_or(bytes))
     }
 
-    pub(crate) fn read<T>(self, bytes: &[u8], read: fn(Value<'_>) -> Option<T>) -> Result<T, DecodeError> {
+    pub(crate) fn read<T>(
+        self,
+        bytes: &[u8],
+        read: fn(Value<'_>) -> Option<T>,
+    ) -> Result<T, DecodeError> {
         if !self.is_tolerant() {
             return self.read_as_sent(bytes, read);
         }
-        self.read_as_sent(bytes, read).or_else(|error| self.read_as_sent(&self.repaired(bytes).ok_or(error)?, read))
+        self.read_as_sent(bytes, read)
+            .or_else(|error| self.read_as_sent(&self.repaired(bytes).ok_or(error)?, read))
     }
 
-    fn read_as_sent<T>(self, bytes: &[u8], read: fn(Value<'_>) -> Option<T>) -> Result<T, DecodeError> {
+    fn read_as_sent<T>(
+        self,
+        bytes: &[u8],
+        read: fn(Value<'_>) -> Option<T>,
+    ) -> Result<T, DecodeError> {
         let tape = self.tape(bytes).map_err(DecodeError::Syntax)?;
         tape.finish(read(Value::root(&tape))).map_err(DecodeError::Invalid)
     }

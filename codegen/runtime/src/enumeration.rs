@@ -25,10 +25,14 @@ enum Name {
 /// Returns the index of `text` among the first `values` names.
 #[inline]
 fn position(names: &[&str], values: usize, text: &str) -> Option<usize> {
-    names.iter().position(|name| same_bytes(name.as_bytes(), text.as_bytes())).filter(|index| *index < values)
+    names
+        .iter()
+        .position(|name| same_bytes(name.as_bytes(), text.as_bytes()))
+        .filter(|index| *index < values)
 }
 
-// A large API has hundreds of enumerations of strings, so their generic functions only turn an index into a value.
+// A large API has hundreds of enumerations of strings, so their generic functions only turn an
+// index into a value.
 impl Value<'_> {
     /// A value of an enumeration of strings.
     #[inline]
@@ -40,7 +44,12 @@ impl Value<'_> {
     }
     /// A value of an enumeration of strings to which servers may add values.
     #[inline]
-    pub fn open_string_enum<T: Clone>(self, names: &[&str], values: &[T], other: fn(Box<str>) -> T) -> Option<T> {
+    pub fn open_string_enum<T: Clone>(
+        self,
+        names: &[&str],
+        values: &[T],
+        other: fn(Box<str>) -> T,
+    ) -> Option<T> {
         match self.open_name(names, values.len())? {
             Name::Listed { index } => values.get(index).cloned(),
             Name::Other(text) => Some(other(text)),
@@ -55,7 +64,12 @@ impl Value<'_> {
         }
     }
     /// A listed string, or any other one.
-    pub fn any_string<T: Clone>(self, names: &[&str], values: &[T], other: fn(Box<str>) -> T) -> Option<T> {
+    pub fn any_string<T: Clone>(
+        self,
+        names: &[&str],
+        values: &[T],
+        other: fn(Box<str>) -> T,
+    ) -> Option<T> {
         let text = self.str()?;
         match position(names, values.len(), &text) {
             Some(index) => values.get(index).cloned(),
@@ -65,7 +79,8 @@ impl Value<'_> {
     /// A value of an enumeration of integers.
     pub fn integer_enum<T: Copy>(self, numbers: &[i64], values: &[T]) -> Option<T> {
         let number = self.i64(i64::MIN, i64::MAX)?;
-        let found = numbers.iter().position(|other| *other == number).and_then(|index| values.get(index));
+        let found =
+            numbers.iter().position(|other| *other == number).and_then(|index| values.get(index));
         if let Some(value) = found {
             return Some(*value);
         }
@@ -73,21 +88,32 @@ impl Value<'_> {
         self.unlisted(values, &numbers.iter().map(String::as_str).collect::<Vec<_>>())
     }
     /// A value of an enumeration of integers to which servers may add values.
-    pub fn open_integer_enum<T: Copy>(self, numbers: &[i64], values: &[T], other: fn(i64) -> T) -> Option<T> {
+    pub fn open_integer_enum<T: Copy>(
+        self,
+        numbers: &[i64],
+        values: &[T],
+        other: fn(i64) -> T,
+    ) -> Option<T> {
         let number = self.i64(i64::MIN, i64::MAX)?;
         let is_listed = numbers.contains(&number);
-        if is_listed || !self.accepts_unlisted() { self.integer_enum(numbers, values) } else { Some(other(number)) }
+        if is_listed || !self.accepts_unlisted() {
+            self.integer_enum(numbers, values)
+        } else {
+            Some(other(number))
+        }
     }
     /// A value of an enumeration of JSON values.
     pub fn literal_enum<T: Copy>(self, texts: &[&str], values: &[T]) -> Option<T> {
-        let found = texts.iter().position(|text| self.is_text(text)).and_then(|index| values.get(index));
+        let found =
+            texts.iter().position(|text| self.is_text(text)).and_then(|index| values.get(index));
         if let Some(value) = found {
             return Some(*value);
         }
         self.constraint(&error_text::enumeration(texts.iter().copied()))
     }
-    /// Evaluates the assertions of an enumeration, except in a response. Its type holds the excluded values, and programs
-    /// rely on receiving them, as well as the unlisted values of an open enumeration.
+    /// Evaluates the assertions of an enumeration, except in a response. Its type holds the
+    /// excluded values, and programs rely on receiving them, as well as the unlisted values of an
+    /// open enumeration.
     #[doc(hidden)]
     pub fn assert_in_request(self, rules: Rules) -> bool {
         self.tape.mode.get() != Mode::Strict || self.assert(rules)
@@ -109,8 +135,8 @@ impl Value<'_> {
         }
         self.tape.mode.get() != Mode::Strict && listing.get() == Listing::Optional
     }
-    /// Selects the variant of a union by listed values, and by others only if there is no such variant. The values of
-    /// enumerations often distinguish the variants.
+    /// Selects the variant of a union by listed values, and by others only if there is no such
+    /// variant. The values of enumerations often distinguish the variants.
     pub(crate) fn listed_first<T>(self, select: impl Fn() -> Option<T>) -> Option<T> {
         let listing = &self.tape.listing;
         if self.tape.mode.get() == Mode::Strict || listing.get() != Listing::Optional {
@@ -168,14 +194,21 @@ mod tests {
         assert_eq!(crate::decode::<Size>(br#""s""#).unwrap(), Size::S);
         assert!(crate::decode::<Size>(br#""xl""#).is_err());
         assert_eq!(Mode::Lenient.read(br#""xl""#, Size::decode).unwrap(), Size::Xl);
-        assert_eq!(Mode::Lenient.read(br#""xxl""#, Size::decode).unwrap(), Size::Unrecognized("xxl".into()));
+        assert_eq!(
+            Mode::Lenient.read(br#""xxl""#, Size::decode).unwrap(),
+            Size::Unrecognized("xxl".into())
+        );
     }
 
     /// Reads the first matching type: `Level`, a list of either, or `State`.
     fn name(value: Value<'_>) -> Option<String> {
         value.any_of(&[
             |value| Level::decode(value).map(|level| format!("{level:?}")),
-            |value| value.items(1, 1).and_then(|items: Vec<Name>| Some(format!("[{}]", items.first()?.0))),
+            |value| {
+                value
+                    .items(1, 1)
+                    .and_then(|items: Vec<Name>| Some(format!("[{}]", items.first()?.0)))
+            },
             |value| State::decode(value).map(|state| format!("{state:?}")),
         ])
     }

@@ -1,7 +1,8 @@
-//! The texts that describe invalid values and requests, for example in the `detail` of a 400 response.
+//! The texts that describe invalid values and requests, for example in the `detail` of a 400
+//! response.
 //!
-//! The text of a violation is a phrase that follows the name of the value: `/name must be a string`. Clients use the
-//! same texts for invalid responses.
+//! The text of a violation is a phrase that follows the name of the value:
+//! `/name must be a string`. Clients use the same texts for invalid responses.
 
 use std::fmt::{Display, from_fn};
 
@@ -16,14 +17,16 @@ pub(crate) const OUT_OF_RANGE: &str = "is out of range";
 pub(crate) const TOO_PRECISE: &str = "has more digits than are supported";
 pub(crate) const UNSUPPORTED_VALUE: &str = "is not a supported value";
 #[cfg(any(feature = "client", feature = "server"))]
-pub(crate) const UNFIT: &str = "contains a value that cannot be written in the format of the contract";
+pub(crate) const UNFIT: &str =
+    "contains a value that cannot be written in the format of the contract";
 pub(crate) const DUPLICATE_ITEM: &str = "must not repeat an earlier item";
 pub(crate) const TOO_DEEP: &str = "is nested too deeply";
 pub(crate) const TOO_COMPLEX: &str = "is too complex to be validated";
 
 /// Follows the violations of a response.
 #[cfg(any(feature = "client", feature = "server"))]
-pub(crate) const TOLERABLE: &str = "a tolerant client accepts this (`counterpart generate --tolerant`)";
+pub(crate) const TOLERABLE: &str =
+    "a tolerant client accepts this (`counterpart generate --tolerant`)";
 
 pub(crate) const STRING: &str = "must be a string";
 pub(crate) const BOOLEAN: &str = "must be true or false";
@@ -40,7 +43,9 @@ pub(crate) fn types<'n>(names: impl ExactSizeIterator<Item = &'n str> + Clone) -
 pub(crate) fn constant(value: impl Display) -> impl Display {
     from_fn(move |f| write!(f, "must be {value}"))
 }
-pub(crate) fn enumeration<'n>(names: impl ExactSizeIterator<Item = &'n str> + Clone) -> impl Display {
+pub(crate) fn enumeration<'n>(
+    names: impl ExactSizeIterator<Item = &'n str> + Clone,
+) -> impl Display {
     from_fn(move |f| write!(f, "must be one of {}", list(names.clone())))
 }
 pub(crate) fn excluded(value: impl Display) -> impl Display {
@@ -92,7 +97,12 @@ pub(crate) fn duplicate_values(names: &[&str]) -> impl Display {
 
 /// `oneOf`, if two alternatives match. They are counted from 1.
 pub(crate) fn several_alternatives(first: usize, second: usize) -> impl Display {
-    from_fn(move |f| write!(f, "must match exactly one alternative, but matches alternatives {first} and {second}"))
+    from_fn(move |f| {
+        write!(
+            f,
+            "must match exactly one alternative, but matches alternatives {first} and {second}"
+        )
+    })
 }
 /// `oneOf` or `anyOf`, if no alternative matches.
 pub(crate) fn no_alternative(count: usize) -> impl Display {
@@ -159,7 +169,8 @@ pub(crate) mod parameter {
     pub(crate) const NO_BOUNDARY: &str = "is not valid multipart: the media type has no boundary";
     pub(crate) const BOUNDARY_MISSING: &str = "is not valid multipart: the boundary does not occur";
     pub(crate) const INCOMPLETE_PART: &str = "is not valid multipart: the last part is incomplete";
-    pub(crate) const LONG_PART_HEAD: &str = "is not valid multipart: the header fields of a part exceed 16 KiB";
+    pub(crate) const LONG_PART_HEAD: &str =
+        "is not valid multipart: the header fields of a part exceed 16 KiB";
     pub(crate) const UNNAMED_PART: &str = "is not valid multipart: a part has no name";
 
     pub(crate) fn too_many_parts(max: usize) -> String {
@@ -167,7 +178,8 @@ pub(crate) mod parameter {
     }
     /// A form that cannot be read because of one of its fields.
     pub(crate) fn form(field: &str, text: &str) -> String {
-        let field = if field.is_empty() { "a field".to_owned() } else { format!("the field `{field}`") };
+        let field =
+            if field.is_empty() { "a field".to_owned() } else { format!("the field `{field}`") };
         format!("is not a valid form: {field} {text}")
     }
 }

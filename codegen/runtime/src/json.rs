@@ -14,8 +14,8 @@ use std::str::FromStr;
 
 /// Any JSON value, kept as text.
 ///
-/// The text is valid: at most 128 levels deep, without duplicate properties, with numbers that fit into a double and
-/// strings that are valid Unicode.
+/// The text is valid: at most 128 levels deep, without duplicate properties, with numbers that fit
+/// into a double and strings that are valid Unicode.
 #[derive(Clone)]
 pub struct Json(Short<22>);
 
@@ -76,7 +76,10 @@ impl Json {
     pub fn members(&self) -> Vec<(String, Self)> {
         let members = self.look(|value| {
             let keys = (value.kind() == Kind::Object).then(|| value.tape.keys(value.node))?;
-            Some(keys.map(|key| (value.tape.str(key).into_owned(), Self::copy(value.at(key + 1)))).collect())
+            Some(
+                keys.map(|key| (value.tape.str(key).into_owned(), Self::copy(value.at(key + 1))))
+                    .collect(),
+            )
         });
         members.unwrap_or_default()
     }
@@ -94,9 +97,11 @@ impl Json {
     /// Copies the text of a validated value.
     fn copy(value: Value<'_>) -> Self {
         let raw = value.tape.raw(value.node);
-        // Text without line breaks can be used in line-based streams as it is. Searching the smallest byte instead of the
-        // first line break has no early exit, so the compiler vectorises the loop.
-        let broken = matches!(value.byte(), b'{' | b'[') && raw.bytes().fold(u8::MAX, u8::min) < b' ';
+        // Text without line breaks can be used in line-based streams as it is. Searching the
+        // smallest byte instead of the first line break has no early exit, so the compiler
+        // vectorises the loop.
+        let broken =
+            matches!(value.byte(), b'{' | b'[') && raw.bytes().fold(u8::MAX, u8::min) < b' ';
         if broken { Self(compact(raw).as_str().into()) } else { Self(raw.into()) }
     }
 }
@@ -127,7 +132,9 @@ impl Value<'_> {
     fn check_sound(self) {
         match self.kind() {
             Kind::Number => self.check_number(),
-            Kind::Array => self.tape.elements(self.node).for_each(|item| self.at(item).check_sound()),
+            Kind::Array => {
+                self.tape.elements(self.node).for_each(|item| self.at(item).check_sound())
+            }
             Kind::Object => {
                 self.check_names();
                 self.tape.keys(self.node).for_each(|key| self.at(key + 1).check_sound());
@@ -196,7 +203,8 @@ impl FromStr for Json {
 }
 impl PartialEq for Json {
     fn eq(&self, other: &Self) -> bool {
-        self.as_raw() == other.as_raw() || same_texts(self.as_raw().as_bytes(), other.as_raw().as_bytes())
+        self.as_raw() == other.as_raw()
+            || same_texts(self.as_raw().as_bytes(), other.as_raw().as_bytes())
     }
 }
 impl fmt::Debug for Json {
@@ -245,7 +253,11 @@ impl JsonObject {
 impl Decode for JsonObject {
     fn decode(value: Value<'_>) -> Option<Self> {
         if value.kind() != Kind::Object {
-            return if value.is_tolerated_null() { Some(Self::default()) } else { value.shape(&error_text::OBJECT) };
+            return if value.is_tolerated_null() {
+                Some(Self::default())
+            } else {
+                value.shape(&error_text::OBJECT)
+            };
         }
         // the discriminator of a union is not a property of the variant
         if value.tag_set_aside().is_some() {

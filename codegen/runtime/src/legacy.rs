@@ -1,4 +1,5 @@
-//! Earlier names of renamed items, and the support for code with the interface `legacy`. See `docs/upgrading.md`.
+//! Earlier names of renamed items, and the support for code with the interface `legacy`. See
+//! `docs/upgrading.md`.
 //!
 //! Each module here is re-exported by the public module of the same name.
 
@@ -148,7 +149,10 @@ pub(crate) mod server {
     #[deprecated = "use `Denial`"]
     pub type Refused = server::Denial;
 
-    #[allow(non_upper_case_globals, reason = "constants take the place of variants, also in patterns")]
+    #[allow(
+        non_upper_case_globals,
+        reason = "constants take the place of variants, also in patterns"
+    )]
     impl ServiceError {
         #[doc(hidden)]
         #[deprecated = "use `PathNotFound`"]
@@ -179,7 +183,12 @@ pub(crate) mod server {
 
         #[doc(hidden)]
         #[deprecated = "use `error_response`"]
-        pub fn outside(&self, error: ServiceError, path: &str, detail: &str) -> http::Response<Body> {
+        pub fn outside(
+            &self,
+            error: ServiceError,
+            path: &str,
+            detail: &str,
+        ) -> http::Response<Body> {
             self.error_response(error, path, detail)
         }
     }
@@ -187,7 +196,8 @@ pub(crate) mod server {
     #[doc(hidden)]
     #[deprecated = "return `Failure`, and use `?` alone"]
     pub trait OrInternal<T> {
-        /// Logs the cause. `?` converts the result into the operation's problem for internal errors.
+        /// Logs the cause. `?` converts the result into the operation's problem for internal
+        /// errors.
         fn or_internal(self) -> Result<T, Internal>;
         /// Logs the cause, and ends the handler like a panic.
         fn or_abandon(self) -> T;
@@ -209,13 +219,16 @@ pub(crate) mod server {
 
         #[track_caller]
         fn or_abandon(self) -> T {
-            self.or_internal().unwrap_or_else(|_| resume_unwind(Box::new("the handler called `or_abandon`")))
+            self.or_internal()
+                .unwrap_or_else(|_| resume_unwind(Box::new("the handler called `or_abandon`")))
         }
     }
 
     /// Adapts a handler or an authenticator that returns its error without [`Failure`].
     #[doc(hidden)]
-    pub async fn with_failure<R, E>(outcome: impl Future<Output = Result<R, E>>) -> Result<R, Failure<E>> {
+    pub async fn with_failure<R, E>(
+        outcome: impl Future<Output = Result<R, E>>,
+    ) -> Result<R, Failure<E>> {
         outcome.await.map_err(Failure::Problem)
     }
 }

@@ -1,16 +1,19 @@
 //! Runtime of the servers and clients that Counterpart generates from OpenAPI documents.
 //!
-//! A generated crate contains the types of a contract, one trait with its operations, one closed error enum per
-//! operation, and a client. This crate contains what is the same for every contract: it routes and validates requests,
-//! sends errors in the contract's format, and checks every response that a client receives. Generated crates re-export
-//! it as `counterpart`, so programs do not have to depend on it themselves.
+//! A generated crate contains the types of a contract, one trait with its operations, one closed
+//! error enum per operation, and a client. This crate contains what is the same for every contract:
+//! it routes and validates requests, sends errors in the contract's format, and checks every
+//! response that a client receives. Generated crates re-export it as `counterpart`, so programs do
+//! not have to depend on it themselves.
 //!
-//! The examples below use the crate `provisioner`, generated from a contract for services that create cloud resources.
+//! The examples below use the crate `provisioner`, generated from a contract for services that
+//! create cloud resources.
 //!
 //! # Implementing a server
 //!
-//! Implement the generated trait, convert the generated router into a [`Service`](server::Service), and serve it with
-//! [`serve`](server::serve()), with [axum], or with anything else that accepts a tower service:
+//! Implement the generated trait, convert the generated router into a [`Service`](server::Service),
+//! and serve it with [`serve`](server::serve()), with [axum], or with anything else that accepts a
+//! tower service:
 //!
 //! ```no_run
 //! use provisioner::server::{Provisioner, Router};
@@ -22,9 +25,9 @@
 //! }
 //! ```
 //!
-//! Each method receives a [`Call`](server::Call) and the validated request, and returns a response or a
-//! [`Failure`](server::Failure): one of the errors that the contract lists for this operation, or an internal failure.
-//! Nothing else compiles. `?` converts both:
+//! Each method receives a [`Call`](server::Call) and the validated request, and returns a response
+//! or a [`Failure`](server::Failure): one of the errors that the contract lists for this operation,
+//! or an internal failure. Nothing else compiles. `?` converts both:
 //!
 //! ```
 //! use counterpart::server::{Call, Failure};
@@ -46,13 +49,14 @@
 //! }
 //! ```
 //!
-//! Invalid requests never reach a handler. The contract defines in which order they are checked, and which response
-//! the client receives.
+//! Invalid requests never reach a handler. The contract defines in which order they are checked,
+//! and which response the client receives.
 //!
 //! # Calling a server
 //!
 //! A generated client sends its requests over a [`Transport`](client::Transport): a
-//! [`ReqwestTransport`](client::ReqwestTransport), or in tests the service itself, without a network:
+//! [`ReqwestTransport`](client::ReqwestTransport), or in tests the service itself, without a
+//! network:
 //!
 //! ```
 //! use counterpart::client::{CallError, ReqwestTransport};
@@ -72,8 +76,8 @@
 //!
 //! # Features
 //!
-//! A generated crate enables the features that its contract needs. Without any, only JSON is supported, and the
-//! dependencies are small.
+//! A generated crate enables the features that its contract needs. Without any, only JSON is
+//! supported, and the dependencies are small.
 //!
 //! | Feature | Adds | Dependencies |
 //! |---|---|---|
@@ -93,8 +97,9 @@
 //! # Macros
 //!
 //! The macros of this crate are the language of generated code. A type such as
-//! `pub name: String = required "name" text(1, 64)` shows its JSON form and its constraints at a glance. Their interface
-//! may change with every version of the generator, so do not call them in other code.
+//! `pub name: String = required "name" text(1, 64)` shows its JSON form and its constraints at a
+//! glance. Their interface may change with every version of the generator, so do not call them in
+//! other code.
 //!
 //! [axum]: https://docs.rs/axum
 

@@ -27,12 +27,16 @@ impl Names<'_> {
     /// Whether names have constraints.
     fn has_rules(&self) -> bool {
         let Text { min, max, pattern, format, trim: _ } = self.text;
-        !self.patterns.is_empty() || (*min, *max) != (0, usize::MAX) || pattern.is_some() || format.is_some()
+        !self.patterns.is_empty()
+            || (*min, *max) != (0, usize::MAX)
+            || pattern.is_some()
+            || format.is_some()
     }
 
     fn holds(&self, value: Value<'_>, name: &str) -> bool {
-        let known =
-            self.patterns.is_empty() || self.patterns.iter().any(|pattern| pattern.is_match(name)) || value.tolerates();
+        let known = self.patterns.is_empty()
+            || self.patterns.iter().any(|pattern| pattern.is_match(name))
+            || value.tolerates();
         if !known {
             let _: Option<()> = value.shape(&error_text::UNDECLARED);
         }
@@ -50,9 +54,17 @@ impl Value<'_> {
         self.map_where(&Names::ANY, read)
     }
     /// A map whose values `read` decodes, with constraints for its names.
-    pub fn map_where<T>(self, names: &Names<'_>, read: fn(Self) -> Option<T>) -> Option<BTreeMap<String, T>> {
+    pub fn map_where<T>(
+        self,
+        names: &Names<'_>,
+        read: fn(Self) -> Option<T>,
+    ) -> Option<BTreeMap<String, T>> {
         if self.byte() != b'{' {
-            return if self.is_tolerated_null() { Some(BTreeMap::new()) } else { self.shape(&error_text::OBJECT) };
+            return if self.is_tolerated_null() {
+                Some(BTreeMap::new())
+            } else {
+                self.shape(&error_text::OBJECT)
+            };
         }
         let set_aside = self.tag_set_aside();
         let (mut map, mut count, has_rules) = (BTreeMap::new(), 0, names.has_rules());
@@ -78,6 +90,7 @@ impl Value<'_> {
             }
         }
         let Names { min, max, .. } = *names;
-        ((min..=max).contains(&count) || self.tolerates_or_notes(&error_text::properties(min, max))).then_some(map)
+        ((min..=max).contains(&count) || self.tolerates_or_notes(&error_text::properties(min, max)))
+            .then_some(map)
     }
 }

@@ -1,4 +1,5 @@
-//! Writing values that satisfy several variants of a union, none of which declares all of their properties.
+//! Writing values that satisfy several variants of a union, none of which declares all of their
+//! properties.
 
 use crate::tape::Tape;
 use crate::value::Value;
@@ -7,7 +8,8 @@ use std::borrow::Cow;
 use std::collections::HashMap;
 
 impl Writer {
-    /// Writes one value with the properties of all of these. Where they differ, the first one counts.
+    /// Writes one value with the properties of all of these. Where they differ, the first one
+    /// counts.
     pub fn merged<T: Encode>(&mut self, values: &[T]) {
         let texts: Vec<String> = values.iter().map(|value| self.aside(value)).collect();
         let merge_or_refuse = |first: String, second: String| {

@@ -1,7 +1,7 @@
 //! Enums over the kinds of events in a stream, whose variant is selected by the name of the event.
 //!
-//! In a stream, name and data are fields of the event. Elsewhere, as with serde, such a value is the JSON object
-//! `{"event":"began","data":…}`.
+//! In a stream, name and data are fields of the event. Elsewhere, as with serde, such a value is
+//! the JSON object `{"event":"began","data":…}`.
 
 use crate::decode::Mode;
 use crate::value::Value;
@@ -40,7 +40,9 @@ pub fn decode_event<T: NamedEvent>(value: Value<'_>) -> Option<T> {
         return (kind.read)(data);
     }
     match T::UNRECOGNIZED {
-        Some(create) if value.tape.mode.get() != Mode::Strict => Some(create(name.into_owned(), data.string()?)),
+        Some(create) if value.tape.mode.get() != Mode::Strict => {
+            Some(create(name.into_owned(), data.string()?))
+        }
         _ => value.unknown_tag("event", &T::KINDS.iter().map(|kind| kind.name).collect::<Vec<_>>()),
     }
 }

@@ -63,12 +63,13 @@ pub(crate) struct Notes {
     faults: Cell<u32>,
     /// Set in attempts, which only count violations.
     quiet: Cell<bool>,
-    /// Set under conditions (`if`, `dependentSchemas`), where every violation counts as a constraint, because the value
-    /// could be valid if the condition did not hold.
+    /// Set under conditions (`if`, `dependentSchemas`), where every violation counts as a
+    /// constraint, because the value could be valid if the condition did not hold.
     conditional: Cell<bool>,
     /// The number of enclosing attempts that collect their violations.
     reasons: Cell<u32>,
-    /// The number of nodes in properties that the schema does not declare, and of tolerated violations.
+    /// The number of nodes in properties that the schema does not declare, and of tolerated
+    /// violations.
     undeclared: Cell<u32>,
 }
 
@@ -85,7 +86,13 @@ impl Notes {
     }
     #[cold]
     #[inline(never)]
-    pub(crate) fn note(&self, node: u32, member: Option<&str>, kind: ViolationKind, message: &dyn fmt::Display) {
+    pub(crate) fn note(
+        &self,
+        node: u32,
+        member: Option<&str>,
+        kind: ViolationKind,
+        message: &dyn fmt::Display,
+    ) {
         self.count_fault();
         if !self.quiet.get() {
             let kind = if self.conditional.get() { ViolationKind::Constraint } else { kind };
@@ -165,7 +172,11 @@ impl Tape<'_> {
         let (mut pointer, mut at) = (String::new(), from);
         while at < to && pointer.len() < MAX_POINTER {
             let object = u32::from(self.byte(at) == b'{');
-            let children = if object == 1 { self.keys(at).last_before(to) } else { self.elements(at).last_before(to) };
+            let children = if object == 1 {
+                self.keys(at).last_before(to)
+            } else {
+                self.elements(at).last_before(to)
+            };
             let Some((index, child)) = children else { break };
             pointer += &if object == 1 { step(&self.str(child)) } else { step(&index.to_string()) };
             at = child + object;
@@ -197,7 +208,8 @@ impl Tape<'_> {
         let List { mut notes, shape, constraint } = list;
         let more = |count: usize| count.saturating_sub(MAX_VIOLATIONS);
         notes.sort_by_key(|note| note.node);
-        let mut place = Placing { tape: self, left: notes.into_iter().peekable(), violations: Vec::new() };
+        let mut place =
+            Placing { tape: self, left: notes.into_iter().peekable(), violations: Vec::new() };
         place.within(0, &mut String::new());
         let (more_shape, more_constraint) = (more(shape), more(constraint));
         Invalid { violations: place.violations, more_shape, more_constraint, is_tolerable: false }
@@ -212,13 +224,18 @@ struct Placing<'n, 't> {
 }
 
 impl Placing<'_, '_> {
-    /// Assigns pointers to the violations in a value. The recursion is bounded by the maximum depth of 128.
+    /// Assigns pointers to the violations in a value. The recursion is bounded by the maximum depth
+    /// of 128.
     fn within(&mut self, node: u32, pointer: &mut String) {
         let end = self.tape.after(node);
         // violations of a name precede those of the value, and have the same position
         while let Some(note) = self.left.next_if(|note| note.node <= node) {
             let member = note.member.as_deref().map(step).unwrap_or_default();
-            let violation = Violation { pointer: format!("{pointer}{member}"), message: note.message, kind: note.kind };
+            let violation = Violation {
+                pointer: format!("{pointer}{member}"),
+                message: note.message,
+                kind: note.kind,
+            };
             self.violations.push(violation);
         }
         let object = self.tape.byte(node) == b'{';
@@ -229,7 +246,11 @@ impl Placing<'_, '_> {
             if self.left.peek().is_some_and(|note| note.node < after) {
                 let length = pointer.len();
                 if length < MAX_POINTER {
-                    *pointer += &if object { step(&self.tape.str(child)) } else { step(&index.to_string()) };
+                    *pointer += &if object {
+                        step(&self.tape.str(child))
+                    } else {
+                        step(&index.to_string())
+                    };
                 }
                 self.within(value, pointer);
                 pointer.truncate(length);

@@ -43,7 +43,11 @@ impl Number {
             value.tolerates_or_notes(message);
         };
         let before = value.tape.notes.faults();
-        let number = if number.is_infinite() && value.ignores_limit() { f64::MAX.copysign(number) } else { number };
+        let number = if number.is_infinite() && value.ignores_limit() {
+            f64::MAX.copysign(number)
+        } else {
+            number
+        };
         if number.is_infinite() {
             let _: Option<()> = value.constraint(&error_text::OUT_OF_RANGE);
         }
@@ -81,14 +85,16 @@ fn short_digits(digits: &[u8]) -> Option<i64> {
     if digits.len() > 18 {
         return None;
     }
-    let append = |number: i64, digit: &u8| digit.is_ascii_digit().then(|| number * 10 + i64::from(digit - b'0'));
+    let append = |number: i64, digit: &u8| {
+        digit.is_ascii_digit().then(|| number * 10 + i64::from(digit - b'0'))
+    };
     digits.iter().try_fold(0, append)
 }
 
 /// Parses the text of a JSON value if it is a number of at most 15 characters without an exponent.
 ///
-/// Its digits and the power of ten are both exact as `f64`, so their quotient is rounded correctly. For `19.99`, this
-/// saves about 200 instructions.
+/// Its digits and the power of ten are both exact as `f64`, so their quotient is rounded correctly.
+/// For `19.99`, this saves about 200 instructions.
 #[inline]
 pub(crate) fn short_float(text: &[u8]) -> Option<f64> {
     if let [b'-', digits @ ..] = text { Some(-short_decimal(digits)?) } else { short_decimal(text) }
@@ -96,7 +102,8 @@ pub(crate) fn short_float(text: &[u8]) -> Option<f64> {
 
 #[inline]
 fn short_decimal(mut rest: &[u8]) -> Option<f64> {
-    const POWERS: [f64; 15] = [1e0, 1e1, 1e2, 1e3, 1e4, 1e5, 1e6, 1e7, 1e8, 1e9, 1e10, 1e11, 1e12, 1e13, 1e14];
+    const POWERS: [f64; 15] =
+        [1e0, 1e1, 1e2, 1e3, 1e4, 1e5, 1e6, 1e7, 1e8, 1e9, 1e10, 1e11, 1e12, 1e13, 1e14];
     if rest.len() > POWERS.len() {
         return None;
     }
@@ -124,7 +131,11 @@ mod tests {
         for _ in 0..sample_or_all(20_000, 5_000_000) {
             let mut text = (random.number() >> random.below(64)).to_string();
             if random.percent(70) {
-                text = format!("{text}.{}{}", "0".repeat(random.below(4)), random.number() >> random.below(64));
+                text = format!(
+                    "{text}.{}{}",
+                    "0".repeat(random.below(4)),
+                    random.number() >> random.below(64)
+                );
             }
             let length = text.len();
             if random.percent(30) {
@@ -132,14 +143,22 @@ mod tests {
             }
             let float = text.parse().ok().filter(|_| length <= 15).map(f64::to_bits);
             assert_eq!(short_float(text.as_bytes()).map(f64::to_bits), float, "{text}");
-            assert_eq!(short_integer(text.as_bytes()), text.parse().ok().filter(|_| length <= 18), "{text}");
+            assert_eq!(
+                short_integer(text.as_bytes()),
+                text.parse().ok().filter(|_| length <= 18),
+                "{text}"
+            );
         }
     }
 
     #[test]
     fn other_values_are_left_to_the_general_parser() {
         for text in ["1e2", "1.5E-1", "null", "true", "\"", "\"12"] {
-            assert_eq!((short_float(text.as_bytes()), short_integer(text.as_bytes())), (None, None), "{text}");
+            assert_eq!(
+                (short_float(text.as_bytes()), short_integer(text.as_bytes())),
+                (None, None),
+                "{text}"
+            );
         }
     }
 }

@@ -56,7 +56,8 @@ impl fmt::Display for Pin {
 impl Pin {
     #[inline]
     pub(crate) fn holds(self, value: Value<'_>) -> bool {
-        matches!(self, Self::Text(text) if value.tape.is_plain_string(value.node, text)) || self.check(value)
+        matches!(self, Self::Text(text) if value.tape.is_plain_string(value.node, text))
+            || self.check(value)
     }
 
     fn check(self, value: Value<'_>) -> bool {

@@ -23,7 +23,8 @@ pub fn checked<T: Decode>(value: &dyn Encode) -> Result<T, Invalid> {
 /// If that type refuses the value, which the generator cannot know.
 #[track_caller]
 pub fn from_contract_with<T>(json: &str, read: fn(Value<'_>) -> Option<T>) -> T {
-    crate::read(json.as_bytes(), read).expect("the type for a format or schema accepts the defaults of the contract")
+    crate::read(json.as_bytes(), read)
+        .expect("the type for a format or schema accepts the defaults of the contract")
 }
 
 /// Decodes a type from the text of a string.

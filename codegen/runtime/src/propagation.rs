@@ -1,7 +1,8 @@
 //! Carries distributed traces across HTTP.
 //!
-//! Servers and clients report their work as spans of `tracing`. A [`Propagator`] joins these spans with those of other
-//! processes, through header fields such as `traceparent`. The crate `counterpart-traces` installs one for OpenTelemetry.
+//! Servers and clients report their work as spans of `tracing`. A [`Propagator`] joins these spans
+//! with those of other processes, through header fields such as `traceparent`. The crate
+//! `counterpart-traces` installs one for OpenTelemetry.
 
 use crate::message::show::HeaderNames;
 use http::{HeaderMap, Method, StatusCode, Uri, Version};
@@ -12,11 +13,11 @@ use tracing::Span;
 
 static INSTALLED: OnceLock<Box<dyn Propagator>> = OnceLock::new();
 
-/// Reads and writes the header fields that identify a trace. It can also add attributes to the spans, which then stay out
-/// of the log.
+/// Reads and writes the header fields that identify a trace. It can also add attributes to the
+/// spans, which then stay out of the log.
 pub trait Propagator: Send + Sync + 'static {
-    /// Continues the trace of a request. The span has not been entered yet, and its fields `otel.kind` and `trace_id` are
-    /// empty.
+    /// Continues the trace of a request. The span has not been entered yet, and its fields
+    /// `otel.kind` and `trace_id` are empty.
     fn take_up(&self, span: &Span, request: &IncomingRequest<'_>);
 
     /// The header fields that make the server of a call continue the trace of this span.
@@ -41,7 +42,8 @@ pub struct IncomingRequest<'r> {
     pub path: &'static str,
     /// The header fields as they were received.
     pub headers: &'r HeaderMap,
-    /// The method that was received. It differs from that of the operation for `HEAD` and for pass-through operations.
+    /// The method that was received. It differs from that of the operation for `HEAD` and for
+    /// pass-through operations.
     pub received_method: &'r Method,
     /// The target as it was received. Its path and its query can contain credentials.
     pub uri: &'r Uri,
@@ -68,8 +70,8 @@ pub struct OutgoingCall {
 pub struct CallEnd {
     /// The status of the last response, if one arrived.
     pub status: Option<StatusCode>,
-    /// The reason why there is no documented response: `timeout`, `transport`, `incomplete_body`, `token`,
-    /// `invalid_request`, `invalid_response` or `undocumented_response`.
+    /// The reason why there is no documented response: `timeout`, `transport`, `incomplete_body`,
+    /// `token`, `invalid_request`, `invalid_response` or `undocumented_response`.
     pub failure: Option<&'static str>,
     /// The number of attempts after the first.
     pub repetitions: u32,
@@ -77,7 +79,10 @@ pub struct CallEnd {
 
 impl fmt::Debug for OutgoingCall {
     fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
-        f.debug_struct("OutgoingCall").field("method", &self.method).field("path", &self.path).finish_non_exhaustive()
+        f.debug_struct("OutgoingCall")
+            .field("method", &self.method)
+            .field("path", &self.path)
+            .finish_non_exhaustive()
     }
 }
 
@@ -91,7 +96,8 @@ impl fmt::Debug for IncomingRequest<'_> {
     }
 }
 
-/// Makes all servers and clients of this process use a propagator. Returns `false` if another one was installed before.
+/// Makes all servers and clients of this process use a propagator. Returns `false` if another one
+/// was installed before.
 pub fn install(propagator: impl Propagator) -> bool {
     INSTALLED.set(Box::new(propagator)).is_ok()
 }

@@ -1,7 +1,8 @@
 //! Repairs of JSON texts that a tolerant client cannot decode as they are.
 //!
-//! They change the text instead of the decoder, so that a [`Json`](crate::Json) or a type of the user never holds a broken
-//! character or a repeated name. A text that can be decoded is never repaired, and pays nothing for this.
+//! They change the text instead of the decoder, so that a [`Json`](crate::Json) or a type of the
+//! user never holds a broken character or a repeated name. A text that can be decoded is never
+//! repaired, and pays nothing for this.
 
 use crate::decode::Mode;
 use crate::error_text::json::SURROGATE;
@@ -11,8 +12,9 @@ use crate::writer::Writer;
 use std::collections::HashMap;
 
 impl Mode {
-    /// The text with U+FFFD for each broken character, and without properties that repeat both a name and its value.
-    /// Returns `None` if the mode is not tolerant, or if that does not yield another JSON text.
+    /// The text with U+FFFD for each broken character, and without properties that repeat both a
+    /// name and its value. Returns `None` if the mode is not tolerant, or if that does not yield
+    /// another JSON text.
     #[cold]
     pub(crate) fn repaired(self, json: &[u8]) -> Option<Vec<u8>> {
         if !self.is_tolerant() {
@@ -44,12 +46,16 @@ fn write_without_repetitions(value: Value<'_>, w: &mut Writer) {
     let tape = value.tape;
     match value.kind() {
         Kind::Object => {
-            // Comparing with the latest value instead of the first keeps the time linear if the first one is large.
+            // Comparing with the latest value instead of the first keeps the time linear if the
+            // first one is large.
             let mut latest = HashMap::new();
             w.begin();
             for key in tape.keys(value.node) {
                 let property = value.at(key + 1);
-                if !latest.insert(tape.str(key), property).is_some_and(|earlier| earlier.is_same(property)) {
+                if !latest
+                    .insert(tape.str(key), property)
+                    .is_some_and(|earlier| earlier.is_same(property))
+                {
                     w.name(&tape.str(key));
                     write_without_repetitions(property, w);
                 }

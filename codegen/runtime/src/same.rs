@@ -1,4 +1,5 @@
-//! Equality of JSON values. Numbers are compared by value, and objects regardless of the order of their properties.
+//! Equality of JSON values. Numbers are compared by value, and objects regardless of the order of
+//! their properties.
 
 use crate::value::{Kind, Value};
 use counterpart_formats::decimal::Decimal;
@@ -36,14 +37,14 @@ impl Value<'_> {
     fn same_members(self, other: Value<'_>) -> bool {
         let (left, right) = (self.sorted_keys(), other.sorted_keys());
         left.len() == right.len()
-            && left
-                .into_iter()
-                .zip(right)
-                .all(|((left, at), (right, other_at))| left == right && self.at(at + 1).is_same(other.at(other_at + 1)))
+            && left.into_iter().zip(right).all(|((left, at), (right, other_at))| {
+                left == right && self.at(at + 1).is_same(other.at(other_at + 1))
+            })
     }
 
     pub(crate) fn sorted_keys(&self) -> Vec<(std::borrow::Cow<'_, str>, u32)> {
-        let mut keys: Vec<_> = self.tape.keys(self.node).map(|key| (self.tape.str(key), key)).collect();
+        let mut keys: Vec<_> =
+            self.tape.keys(self.node).map(|key| (self.tape.str(key), key)).collect();
         keys.sort();
         keys
     }
@@ -55,7 +56,11 @@ impl Value<'_> {
             Kind::String => self.tape.str(self.node).hash(hasher),
             Kind::Number => Decimal::parse(self.tape.scalar(self.node)).hash(hasher),
             Kind::Array => {
-                self.tape.elements(self.node).map(|node| self.at(node).hash_into(state, hasher)).count().hash(hasher);
+                self.tape
+                    .elements(self.node)
+                    .map(|node| self.at(node).hash_into(state, hasher))
+                    .count()
+                    .hash(hasher);
             }
             // the order of the properties does not matter, so their hashes are added
             Kind::Object => {

@@ -48,11 +48,13 @@ pub(crate) fn skip_escapes(bytes: &[u8], mut at: usize) -> Result<usize, SyntaxE
     }
 }
 
-/// The position of the next quote, backslash or control character, or the end. The text is shorter than 2^31 bytes.
+/// The position of the next quote, backslash or control character, or the end. The text is shorter
+/// than 2^31 bytes.
 #[expect(clippy::inline_always, reason = "a call costs as much as a short string")]
 #[inline(always)]
 pub(crate) fn plain_end(bytes: &[u8], mut at: usize) -> usize {
-    // Most strings end in the first chunk. Skipping the setup of the loop for them saves 6 % of a scan.
+    // Most strings end in the first chunk. Skipping the setup of the loop for them saves 6 % of a
+    // scan.
     if let Some(len) = window(bytes, at).and_then(first_special) {
         return at + len;
     }
@@ -69,8 +71,9 @@ pub(crate) fn plain_end(bytes: &[u8], mut at: usize) -> usize {
 #[expect(clippy::inline_always, reason = "the constants stay in the registers of the caller")]
 #[inline(always)]
 fn first_special(chunk: &[u8; 16]) -> Option<usize> {
-    // The compiler turns this loop into five vector instructions, provided that `black_box` keeps the marks in memory.
-    // The crate `wide` needs three instructions less for each chunk, but takes many seconds to compile.
+    // The compiler turns this loop into five vector instructions, provided that `black_box` keeps
+    // the marks in memory. The crate `wide` needs three instructions less for each chunk, but takes
+    // many seconds to compile.
     let (mut marks, mut lane) = ([0; 16], 0);
     while lane < 16 {
         let byte = chunk[lane];
@@ -80,8 +83,9 @@ fn first_special(chunk: &[u8; 16]) -> Option<usize> {
         lane += 1;
     }
     std::hint::black_box(&mut marks);
-    let first =
-        |half: &[u8; 8]| NonZeroU64::new(u64::from_le_bytes(*half)).map(|half| half.trailing_zeros() as usize / 8);
+    let first = |half: &[u8; 8]| {
+        NonZeroU64::new(u64::from_le_bytes(*half)).map(|half| half.trailing_zeros() as usize / 8)
+    };
     first(marks.first_chunk()?).or_else(|| Some(8 + first(marks.last_chunk()?)?))
 }
 
@@ -102,24 +106,29 @@ pub(crate) fn plain_len(bytes: &[u8]) -> usize {
     len_before(bytes, special_bytes, |byte| byte < 0x20 || byte == b'"' || byte == b'\\')
 }
 
-/// Sets the highest bit of the first quote, backslash or control character among eight bytes, and of none before it.
+/// Sets the highest bit of the first quote, backslash or control character among eight bytes, and
+/// of none before it.
 #[inline]
 pub(crate) fn special_bytes(word: u64) -> u64 {
-    // Subtracting sets the highest bit of each byte that is smaller; bytes in which it was set before are not candidates.
-    // Exchanging the quote and the space puts the quote next to the control characters.
-    let less = (word ^ each(b'"' ^ b' ')).wrapping_sub(each(b' ' + 1)) | (word ^ each(b'\\')).wrapping_sub(each(1));
+    // Subtracting sets the highest bit of each byte that is smaller; bytes in which it was set
+    // before are not candidates. Exchanging the quote and the space puts the quote next to the
+    // control characters.
+    let less = (word ^ each(b'"' ^ b' ')).wrapping_sub(each(b' ' + 1))
+        | (word ^ each(b'\\')).wrapping_sub(each(1));
     less & !word & each(0x80)
 }
 
-/// The number of bytes before the first one with this value, or of all. For a few words, it is quicker than `memchr`.
+/// The number of bytes before the first one with this value, or of all. For a few words, it is
+/// quicker than `memchr`.
 #[inline]
 pub(crate) fn len_to(bytes: &[u8], end: u8) -> usize {
-    let hits = |word: u64| (word ^ each(end)).wrapping_sub(each(1)) & !(word ^ each(end)) & each(0x80);
+    let hits =
+        |word: u64| (word ^ each(end)).wrapping_sub(each(1)) & !(word ^ each(end)) & each(0x80);
     len_before(bytes, hits, |byte| byte == end)
 }
 
-/// The number of bytes before the first one that matches. Eight bytes are tested at once; `hits` sets the highest bit
-/// of each match.
+/// The number of bytes before the first one that matches. Eight bytes are tested at once; `hits`
+/// sets the highest bit of each match.
 #[inline]
 fn len_before(bytes: &[u8], hits: impl Fn(u64) -> u64, is_meant: impl Fn(u8) -> bool) -> usize {
     let (words, rest) = bytes.as_chunks::<8>();
@@ -146,7 +155,8 @@ pub(crate) fn same_bytes(left: &[u8], right: &[u8]) -> bool {
     // Without a call of `memcmp`, callers need not save registers.
     if left.len() > 16 {
         let mut words = left.as_chunks::<8>().0.iter().zip(right.as_chunks::<8>().0);
-        left.last_chunk::<8>() == right.last_chunk::<8>() && words.all(|(left, right)| left == right)
+        left.last_chunk::<8>() == right.last_chunk::<8>()
+            && words.all(|(left, right)| left == right)
     } else if left.len() >= 8 {
         ends::<8>(left) == ends::<8>(right)
     } else if left.len() >= 4 {
@@ -178,7 +188,8 @@ fn unicode_escape(bytes: &[u8]) -> Result<(char, usize), &'static str> {
     if let Some(simple) = char::from_u32(code) {
         return Ok((simple, 6));
     }
-    let low = hex(bytes, 8).filter(|low| bytes.get(6..8) == Some(b"\\u") && (0xDC00..0xE000).contains(low));
+    let low = hex(bytes, 8)
+        .filter(|low| bytes.get(6..8) == Some(b"\\u") && (0xDC00..0xE000).contains(low));
     match low {
         Some(low) if code < 0xDC00 => {
             let pair = 0x10000 + ((code - 0xD800) << 10) + (low - 0xDC00);
@@ -257,7 +268,8 @@ fn number_end(bytes: &[u8], at: usize) -> Option<usize> {
 
 /// Validates UTF-8.
 pub(crate) fn utf8(bytes: &[u8]) -> Result<&str, std::str::Utf8Error> {
-    // With AVX2, `encoding_rs` takes a third of the instructions of `std` for ASCII. Only HTTP needs that crate.
+    // With AVX2, `encoding_rs` takes a third of the instructions of `std` for ASCII. Only HTTP
+    // needs that crate.
     #[cfg(any(feature = "client", feature = "server"))]
     if let Some(std::borrow::Cow::Borrowed(text)) =
         encoding_rs::UTF_8.decode_without_bom_handling_and_without_replacement(bytes)
@@ -278,7 +290,11 @@ mod tests {
                 let mut bytes = [b'a'; 40];
                 (bytes[0], bytes[position]) = (b'"', byte);
                 let is_special = byte < b' ' || byte == b'"' || byte == b'\\';
-                assert_eq!(plain_end(&bytes, 1), if is_special { position } else { 40 }, "{byte} at {position}");
+                assert_eq!(
+                    plain_end(&bytes, 1),
+                    if is_special { position } else { 40 },
+                    "{byte} at {position}"
+                );
             }
         }
     }

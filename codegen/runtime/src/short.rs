@@ -1,4 +1,5 @@
-//! Strings that are stored in place if they are short, which most free-form values and timestamps are.
+//! Strings that are stored in place if they are short, which most free-form values and timestamps
+//! are.
 
 /// `ROOM` is the maximum length of a string that is stored in place. The type takes two more bytes.
 #[derive(Clone)]
@@ -12,9 +13,10 @@ impl<const ROOM: usize> Short<ROOM> {
     pub(crate) fn as_str(&self) -> &str {
         match self {
             // the bytes were copied from a `str`
-            Self::InPlace(len, bytes) => {
-                bytes.get(..usize::from(*len)).and_then(|bytes| std::str::from_utf8(bytes).ok()).unwrap_or_default()
-            }
+            Self::InPlace(len, bytes) => bytes
+                .get(..usize::from(*len))
+                .and_then(|bytes| std::str::from_utf8(bytes).ok())
+                .unwrap_or_default(),
             Self::Apart(text) => text,
         }
     }

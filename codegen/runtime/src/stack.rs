@@ -1,7 +1,7 @@
 //! How far decoding may descend on the stack of the current thread.
 //!
-//! Bytes are counted and not levels, since a frame grows with its type. Stacks grow downwards on all platforms that Rust
-//! supports.
+//! Bytes are counted and not levels, since a frame grows with its type. Stacks grow downwards on
+//! all platforms that Rust supports.
 
 use std::cell::OnceCell;
 use std::ops::Range;
@@ -61,7 +61,12 @@ fn bounds_around(address: usize) -> Option<Range<usize>> {
 /// The size to which the stack of the main thread can grow.
 fn main_stack_size() -> Option<usize> {
     let limits = std::fs::read_to_string("/proc/self/limits").ok()?;
-    match limits.lines().find_map(|line| line.strip_prefix("Max stack size"))?.split_whitespace().next()? {
+    match limits
+        .lines()
+        .find_map(|line| line.strip_prefix("Max stack size"))?
+        .split_whitespace()
+        .next()?
+    {
         "unlimited" => Some(usize::MAX),
         bytes => bytes.parse().ok(),
     }

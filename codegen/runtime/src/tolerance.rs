@@ -1,8 +1,8 @@
 //! Reading values that depart from their schema, as far as their Rust types can hold them.
 //!
-//! Tolerance only begins where a check has failed, so a valid value is read in the same way as without it. In a union, the
-//! variants are first tried without tolerance. If none matches, departures count like undeclared properties, so that the
-//! closest variant is selected.
+//! Tolerance only begins where a check has failed, so a valid value is read in the same way as
+//! without it. In a union, the variants are first tried without tolerance. If none matches,
+//! departures count like undeclared properties, so that the closest variant is selected.
 
 use crate::decode::Mode;
 use crate::notes::Attempt;
@@ -42,13 +42,15 @@ impl<'t> Value<'t> {
         self.is_tolerant()
     }
 
-    /// Records the violation of a constraint that the Rust type does not depend on, unless it is tolerated.
+    /// Records the violation of a constraint that the Rust type does not depend on, unless it is
+    /// tolerated.
     #[cold]
     pub(crate) fn tolerates_or_notes(self, message: &dyn fmt::Display) -> bool {
         self.tolerates() || self.constraint::<()>(message).is_some()
     }
 
-    /// Returns true for a `null` that is read as an empty collection. Go writes its empty slices and maps that way.
+    /// Returns true for a `null` that is read as an empty collection. Go writes its empty slices
+    /// and maps that way.
     #[cold]
     pub(crate) fn is_tolerated_null(self) -> bool {
         self.is_null() && self.tolerates()
@@ -56,10 +58,17 @@ impl<'t> Value<'t> {
 
     /// A string that does not have its format. `read` knows other spellings.
     #[cold]
-    pub(crate) fn respelled<T>(self, format: Format, read: impl FnOnce() -> Option<T>) -> Option<T> {
+    pub(crate) fn respelled<T>(
+        self,
+        format: Format,
+        read: impl FnOnce() -> Option<T>,
+    ) -> Option<T> {
         let found = if self.is_tolerant() { read() } else { None };
-        // A timestamp is no departure, so that a union prefers it to a date or a URI, which can hold the same text.
-        found.filter(|_| format == Format::DateTime || self.tolerates()).or_else(|| self.constraint(&format.message()))
+        // A timestamp is no departure, so that a union prefers it to a date or a URI, which can
+        // hold the same text.
+        found
+            .filter(|_| format == Format::DateTime || self.tolerates())
+            .or_else(|| self.constraint(&format.message()))
     }
 
     #[cold]
@@ -74,7 +83,8 @@ impl<'t> Value<'t> {
         if self.is_tolerant() && self.is_null() { Some(self.excuse()) } else { None }
     }
 
-    /// Selects the variant of a union without tolerance, and with it only if there is no such variant.
+    /// Selects the variant of a union without tolerance, and with it only if there is no such
+    /// variant.
     pub(crate) fn exact_first<T>(self, select: impl Fn() -> Option<T>) -> Option<T> {
         if self.is_tolerant() {
             let mode = self.tape.mode.replace(Mode::Lenient);

@@ -5,8 +5,8 @@ use crate::violation::{Invalid, Violation};
 use crate::{Decode, Encode, Writer};
 use std::fmt;
 
-/// A value that has the right JSON types but may violate constraints. [`check`](Self::check) returns it or the
-/// violations.
+/// A value that has the right JSON types but may violate constraints. [`check`](Self::check)
+/// returns it or the violations.
 #[derive(Clone, PartialEq)]
 pub struct Unchecked<T>(Result<T, ConstraintError>);
 

@@ -17,13 +17,18 @@ impl Value<'_> {
     fn has_distinct_items(self) -> bool {
         self.repeats(&Parts { count: 1, part: |item, _| Some(item) }, &error_text::DUPLICATE_ITEM)
     }
-    /// Whether no two items have equal values for all these properties. Items without any of them are not compared.
+    /// Whether no two items have equal values for all these properties. Items without any of them
+    /// are not compared.
     pub(crate) fn is_unique_by(self, members: &[&str]) -> bool {
         let part = |item: Self, index: usize| members.get(index).and_then(|name| item.get(name));
         self.repeats(&Parts { count: members.len(), part }, &error_text::duplicate_values(members))
     }
     /// Records the items whose compared parts equal those of an earlier item.
-    fn repeats(self, parts: &Parts<impl Fn(Self, usize) -> Option<Self>>, message: &dyn fmt::Display) -> bool {
+    fn repeats(
+        self,
+        parts: &Parts<impl Fn(Self, usize) -> Option<Self>>,
+        message: &dyn fmt::Display,
+    ) -> bool {
         let items = || self.tape.elements(self.node);
         let faults = self.tape.notes.faults();
         let report = |node: u32| self.at(node).tolerates_or_notes(message);
@@ -43,13 +48,15 @@ impl Value<'_> {
         let mut earlier = Earlier::new(count);
         for node in items() {
             let Some(hash) = parts.hash(self.at(node), parts.count, &keys) else { continue };
-            if earlier.meets(hash, node, |earlier| parts.are_alike(self.at(earlier), self.at(node))) {
+            if earlier.meets(hash, node, |earlier| parts.are_alike(self.at(earlier), self.at(node)))
+            {
                 report(node);
             }
         }
         self.tape.notes.faults() == faults
     }
-    /// Whether the first part is different for all items, which is the usual case; `false` if that is uncertain.
+    /// Whether the first part is different for all items, which is the usual case; `false` if that
+    /// is uncertain.
     fn firsts_differ(
         self,
         parts: &Parts<impl Fn(Self, usize) -> Option<Self>>,
@@ -98,7 +105,8 @@ impl<'t, F: Fn(Value<'t>, usize) -> Option<Value<'t>>> Parts<F> {
 ///
 /// The hashes are keyed, so that clients cannot provoke collisions.
 struct Earlier {
-    /// The upper half of each hash, and the node. At least half of the entries are empty, with node 0.
+    /// The upper half of each hash, and the node. At least half of the entries are empty, with
+    /// node 0.
     places: Vec<(u32, u32)>,
 }
 
@@ -107,7 +115,10 @@ impl Earlier {
         Self { places: vec![(0, 0); (2 * items).next_power_of_two()] }
     }
     /// Whether an equal item was added before. If not, the item is added.
-    #[expect(clippy::cast_possible_truncation, reason = "the lower half of a hash is one place, the upper half a mark")]
+    #[expect(
+        clippy::cast_possible_truncation,
+        reason = "the lower half of a hash is one place, the upper half a mark"
+    )]
     fn meets(&mut self, hash: u64, item: u32, is_alike: impl Fn(u32) -> bool) -> bool {
         let (mark, last) = ((hash >> 32) as u32, self.places.len() - 1);
         let mut at = hash as usize & last;
@@ -131,13 +142,16 @@ mod tests {
 
     /// The pointers of the duplicates.
     fn repeated(text: &str, rules: fn(Value<'_>) -> Option<()>) -> Vec<String> {
-        let Err(crate::DecodeError::Invalid(invalid)) = crate::read(text.as_bytes(), rules) else { return Vec::new() };
+        let Err(crate::DecodeError::Invalid(invalid)) = crate::read(text.as_bytes(), rules) else {
+            return Vec::new();
+        };
         invalid.violations().iter().map(|violation| violation.pointer.clone()).collect()
     }
 
     /// Checks the result for few and for many items.
     fn check(few: &str, rules: fn(Value<'_>) -> Option<()>, expected: &[&str]) {
-        let others = (0..20).map(|n| format!(r#"{{"id":"other-{n}"}}"#)).collect::<Vec<_>>().join(",");
+        let others =
+            (0..20).map(|n| format!(r#"{{"id":"other-{n}"}}"#)).collect::<Vec<_>>().join(",");
         assert_eq!(repeated(&format!("[{few}]"), rules), expected, "{few}");
         assert_eq!(repeated(&format!("[{few},{others}]"), rules), expected, "{few} and others");
     }
@@ -155,14 +169,21 @@ mod tests {
             check(few, |value| value.is_unique_by(&["id", "in"]).then_some(()), expected);
         }
         for count in [0, 3, 30, 300] {
-            let strings: Vec<_> = (0..count).map(|n| format!(r#""same-start-{n}-same-end","#)).collect();
+            let strings: Vec<_> =
+                (0..count).map(|n| format!(r#""same-start-{n}-same-end","#)).collect();
             let check = |last: &str| {
-                repeated(&format!("[{}{last}]", strings.concat()), |value| value.is_unique().then_some(()))
+                repeated(&format!("[{}{last}]", strings.concat()), |value| {
+                    value.is_unique().then_some(())
+                })
             };
             assert!(check(r#""a","","ab","ac""#).is_empty());
             assert_eq!(check(r#""a","","a""#), [format!("/{}", count + 2)]);
             assert_eq!(check(r#""\u0061","a""#), [format!("/{}", count + 1)]);
         }
-        check(r#"[1,"1"],["1",1],[1.0,"1"],null"#, |value| value.is_unique().then_some(()), &["/2"]);
+        check(
+            r#"[1,"1"],["1",1],[1.0,"1"],null"#,
+            |value| value.is_unique().then_some(()),
+            &["/2"],
+        );
     }
 }

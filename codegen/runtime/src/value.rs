@@ -60,13 +60,15 @@ impl fmt::Debug for Value<'_> {
     }
 }
 
-/// Copies a text. `to_owned` allocates through a general function, which costs 40 instructions more.
+/// Copies a text. `to_owned` allocates through a general function, which costs 40 instructions
+/// more.
 #[inline]
 pub(crate) fn owned(text: &str) -> String {
     Box::<str>::from(text).into_string()
 }
 
-/// Generates methods for an integer type: with limits, its general case with any notation, and as a multiple.
+/// Generates methods for an integer type: with limits, its general case with any notation, and as a
+/// multiple.
 macro_rules! integers {
     ($($type:ident $any:ident $multiple:ident;)*) => { $(
         /// An integer with inclusive limits.
@@ -175,7 +177,11 @@ impl<'t> Value<'t> {
     /// A string, borrowed if it contains no escapes.
     #[inline]
     pub fn str(self) -> Option<Cow<'t, str>> {
-        if let Some(text) = self.plain() { Some(Cow::Borrowed(text)) } else { self.unescaped().map(Cow::Owned) }
+        if let Some(text) = self.plain() {
+            Some(Cow::Borrowed(text))
+        } else {
+            self.unescaped().map(Cow::Owned)
+        }
     }
     /// A string without escapes.
     #[inline]
@@ -184,7 +190,11 @@ impl<'t> Value<'t> {
     }
     #[inline(never)]
     fn unescaped(self) -> Option<String> {
-        if self.byte() == b'"' { Some(self.tape.str(self.node).into_owned()) } else { self.shape(&error_text::STRING) }
+        if self.byte() == b'"' {
+            Some(self.tape.str(self.node).into_owned())
+        } else {
+            self.shape(&error_text::STRING)
+        }
     }
     /// A string.
     pub fn string(self) -> Option<String> {
@@ -195,7 +205,8 @@ impl<'t> Value<'t> {
     pub fn text(self, min: usize, max: usize) -> Option<String> {
         self.boxed_text(min, max).map(str::into_string)
     }
-    /// Like [`text`](Self::text), as a `Box<str>`. Its two words are returned in registers instead of through memory.
+    /// Like [`text`](Self::text), as a `Box<str>`. Its two words are returned in registers instead
+    /// of through memory.
     #[doc(hidden)]
     pub fn boxed_text(self, min: usize, max: usize) -> Option<Box<str>> {
         if let Some(text) = self.plain().filter(|text| crate::pattern::fits(text, min, max)) {
@@ -206,7 +217,8 @@ impl<'t> Value<'t> {
     #[inline(never)]
     fn any_boxed_text(self, min: usize, max: usize) -> Option<Box<str>> {
         let text = self.str()?;
-        let fits = crate::pattern::fits(&text, min, max) || self.tolerates_or_notes(&error_text::characters(min, max));
+        let fits = crate::pattern::fits(&text, min, max)
+            || self.tolerates_or_notes(&error_text::characters(min, max));
         fits.then(|| text.into())
     }
     /// A string with constraints.
@@ -218,8 +230,12 @@ impl<'t> Value<'t> {
         match self.byte() {
             b't' => Some(true),
             b'f' => Some(false),
-            b'"' if self.tape.lax.get() && self.tape.plain_str(self.node) == Some("true") => Some(true),
-            b'"' if self.tape.lax.get() && self.tape.plain_str(self.node) == Some("false") => Some(false),
+            b'"' if self.tape.lax.get() && self.tape.plain_str(self.node) == Some("true") => {
+                Some(true)
+            }
+            b'"' if self.tape.lax.get() && self.tape.plain_str(self.node) == Some("false") => {
+                Some(false)
+            }
             _ => self.shape(&error_text::BOOLEAN),
         }
     }
@@ -228,8 +244,10 @@ impl<'t> Value<'t> {
         match self.byte() {
             b'-' | b'0'..=b'9' => return Some(self.tape.scalar(self.node)),
             b'"' if self.tape.lax.get() => {
-                let text =
-                    self.tape.plain_str(self.node).filter(|text| number_len(text.as_bytes()) == Some(text.len()));
+                let text = self
+                    .tape
+                    .plain_str(self.node)
+                    .filter(|text| number_len(text.as_bytes()) == Some(text.len()));
                 if text.is_some() {
                     return text;
                 }
@@ -252,8 +270,15 @@ impl<'t> Value<'t> {
     /// Returns true for an integer on whose side the only bound is that of 64 bits.
     #[cold]
     fn is_unbounded_integer(self, minimum: i128, maximum: i128) -> bool {
-        let Some(digits) = self.digits().filter(|digits| Decimal::parse(digits).is_integer()) else { return false };
-        if digits.starts_with('-') { minimum <= i128::from(i64::MIN) } else { maximum >= i128::from(i64::MAX) }
+        let Some(digits) = self.digits().filter(|digits| Decimal::parse(digits).is_integer())
+        else {
+            return false;
+        };
+        if digits.starts_with('-') {
+            minimum <= i128::from(i64::MIN)
+        } else {
+            maximum >= i128::from(i64::MAX)
+        }
     }
     #[cold]
     fn refuse_integer<T>(self, minimum: i128, maximum: i128) -> Option<T> {

@@ -21,7 +21,8 @@ pub enum ViolationKind {
 /// A violation: its position, and a message for the caller.
 #[derive(Debug, Clone, PartialEq, Eq)]
 pub struct Violation {
-    /// JSON pointer to the invalid value. For a missing property, it includes the name of the property.
+    /// JSON pointer to the invalid value. For a missing property, it includes the name of the
+    /// property.
     pub pointer: String,
     /// A phrase that follows the name of the value, such as "must hold from 1 to 64 characters".
     pub message: String,
@@ -59,12 +60,18 @@ impl Invalid {
     }
     /// The violations of one kind; `None` if there are none.
     pub fn of(&self, kind: ViolationKind) -> Option<Self> {
-        let violations: Vec<_> = self.violations.iter().filter(|violation| violation.kind == kind).cloned().collect();
+        let violations: Vec<_> =
+            self.violations.iter().filter(|violation| violation.kind == kind).cloned().collect();
         let (more_shape, more_constraint) = match kind {
             ViolationKind::Shape => (self.more_shape, 0),
             ViolationKind::Constraint => (0, self.more_constraint),
         };
-        (!violations.is_empty()).then_some(Self { violations, more_shape, more_constraint, ..*self })
+        (!violations.is_empty()).then_some(Self {
+            violations,
+            more_shape,
+            more_constraint,
+            ..*self
+        })
     }
     /// A sentence for each violation, and the number of those that are not listed.
     pub fn sentences(&self) -> Vec<String> {
@@ -74,7 +81,8 @@ impl Invalid {
     }
     /// A list with a single violation.
     pub fn one(pointer: &str, kind: ViolationKind, message: &str) -> Self {
-        let violation = Violation { pointer: pointer.to_owned(), message: message.to_owned(), kind };
+        let violation =
+            Violation { pointer: pointer.to_owned(), message: message.to_owned(), kind };
         Self { violations: vec![violation], ..Self::default() }
     }
 }
@@ -121,7 +129,8 @@ impl fmt::Display for DecodeError {
 }
 impl std::error::Error for DecodeError {}
 
-/// The part of a received name that messages repeat: at most 64 characters, without control characters.
+/// The part of a received name that messages repeat: at most 64 characters, without control
+/// characters.
 pub(crate) fn echo(name: &str) -> String {
     name.chars().filter(|c| !c.is_control()).take(MAX_ECHO).collect()
 }

@@ -1,7 +1,8 @@
 //! Derives invalid values, and valid ones at the limits, from a valid value.
 //!
-//! Changes are proposed without regard to the type; the validator decides which of them break a rule. It therefore finds
-//! every limit, wherever the contract states it, and its message describes the only fault of the case.
+//! Changes are proposed without regard to the type; the validator decides which of them break a
+//! rule. It therefore finds every limit, wherever the contract states it, and its message describes
+//! the only fault of the case.
 
 use std::collections::HashSet;
 
@@ -43,7 +44,8 @@ pub struct Case {
 pub fn cases(validator: &Validator<'_>, ty: &Type, valid: &Value) -> Vec<Case> {
     let mut places = Vec::new();
     collect(valid, "", &mut places);
-    let mut probe = Probe { validator, ty, whole: valid.clone(), cases: Vec::new(), seen: HashSet::new() };
+    let mut probe =
+        Probe { validator, ty, whole: valid.clone(), cases: Vec::new(), seen: HashSet::new() };
     for pointer in places.into_iter().take(MAX_PLACES) {
         let Some(value) = valid.pointer(&pointer) else { continue };
         probe.other_types(&pointer, value);
@@ -62,7 +64,9 @@ pub fn cases(validator: &Validator<'_>, ty: &Type, valid: &Value) -> Vec<Case> {
             Value::String(text) => {
                 probe.add_fault(&pointer, json!(""));
                 let last = text.chars().last().unwrap_or('a').to_string();
-                let grown = |count: u64| json!(text.clone() + &last.repeat(usize::try_from(count).unwrap_or(0)));
+                let grown = |count: u64| {
+                    json!(text.clone() + &last.repeat(usize::try_from(count).unwrap_or(0)))
+                };
                 probe.grow(&pointer, MAX_CHARACTERS, &grown);
             }
             Value::Number(number) => probe.number(&pointer, number.as_i64()),
@@ -76,7 +80,9 @@ pub fn cases(validator: &Validator<'_>, ty: &Type, valid: &Value) -> Vec<Case> {
 fn collect(value: &Value, pointer: &str, places: &mut Vec<String>) {
     places.push(pointer.to_owned());
     match value {
-        Value::Array(items) => items.iter().take(1).for_each(|item| collect(item, &format!("{pointer}/0"), places)),
+        Value::Array(items) => {
+            items.iter().take(1).for_each(|item| collect(item, &format!("{pointer}/0"), places))
+        }
         Value::Object(members) => {
             for (name, member) in members {
                 collect(member, &format!("{pointer}{}", step(name)), places);
@@ -110,7 +116,8 @@ impl Probe<'_, '_> {
     }
 
     fn is_valid(&mut self, pointer: &str, value: Value) -> bool {
-        self.with(pointer, value, |validator, ty, whole| validator.check(ty, whole).is_ok()) == Some(true)
+        self.with(pointer, value, |validator, ty, whole| validator.check(ty, whole).is_ok())
+            == Some(true)
     }
 
     /// Adds a case if the value is invalid.
@@ -126,8 +133,8 @@ impl Probe<'_, '_> {
         }
     }
 
-    /// Values of other types, among them those that a lenient parser takes: an array for an object, and an object for
-    /// the value of an enumeration.
+    /// Values of other types, among them those that a lenient parser takes: an array for an object,
+    /// and an object for the value of an enumeration.
     fn other_types(&mut self, pointer: &str, value: &Value) {
         let others = match value {
             Value::String(text) => vec![json!(7), json!({ text: null })],
@@ -138,7 +145,8 @@ impl Probe<'_, '_> {
         others.into_iter().chain([Value::Null]).for_each(|other| self.add_fault(pointer, other));
     }
 
-    /// Searches for the limit of values that grow with a number. Adds the last valid value and the first invalid one.
+    /// Searches for the limit of values that grow with a number. Adds the last valid value and the
+    /// first invalid one.
     fn grow(&mut self, pointer: &str, most: u64, grown: &dyn Fn(u64) -> Value) {
         let (mut valid, mut invalid) = (0, 1);
         while self.is_valid(pointer, grown(invalid)) {
@@ -162,12 +170,14 @@ impl Probe<'_, '_> {
         self.add_fault(pointer, json!([]));
         let Some(last) = items.last() else { return };
         let at = format!("{pointer}/{}", items.len() - 1);
-        let names: Vec<&String> = last.as_object().into_iter().flatten().map(|(name, _)| name).collect();
+        let names: Vec<&String> =
+            last.as_object().into_iter().flatten().map(|(name, _)| name).collect();
         // Items have to differ where the type allows it, since they may have to be unique.
         let free: Vec<&String> = names
             .into_iter()
             .filter(|name| {
-                self.is_valid(&at, numbered(last, &[name], 1)) && last.get(*name).is_some_and(Value::is_string)
+                self.is_valid(&at, numbered(last, &[name], 1))
+                    && last.get(*name).is_some_and(Value::is_string)
             })
             .collect();
         let more = |count: u64| (1..=count).map(|number| numbered(last, &free, number));
@@ -178,7 +188,8 @@ impl Probe<'_, '_> {
         let Some(number) = number else { return };
         self.add_fault(pointer, json!(0.5));
         for direction in [1, -1] {
-            let far = |count: u64| i64::try_from(count).unwrap_or(i64::MAX).saturating_mul(direction);
+            let far =
+                |count: u64| i64::try_from(count).unwrap_or(i64::MAX).saturating_mul(direction);
             self.grow(pointer, 1 << 62, &|count| json!(number.saturating_add(far(count))));
         }
     }

@@ -14,9 +14,10 @@ pub fn constant(literal: &Literal) -> Option<Value> {
         Literal::Integer(_) | Literal::Number(_) => literal.to_json().parse().ok()?,
         Literal::String(text) => Value::String(text.clone()),
         Literal::Array(items) => items.iter().map(constant).collect::<Option<_>>()?,
-        Literal::Object(members) => {
-            members.iter().map(|(name, value)| Some((name.clone(), constant(value)?))).collect::<Option<_>>()?
-        }
+        Literal::Object(members) => members
+            .iter()
+            .map(|(name, value)| Some((name.clone(), constant(value)?)))
+            .collect::<Option<_>>()?,
     })
 }
 
@@ -25,12 +26,14 @@ pub fn literal(value: Value) -> Literal {
     match value {
         Value::Null => Literal::Null,
         Value::Bool(value) => Literal::Boolean(value),
-        Value::Number(number) => number.as_i128().map_or_else(|| Literal::Number(number.to_string()), Literal::Integer),
+        Value::Number(number) => {
+            number.as_i128().map_or_else(|| Literal::Number(number.to_string()), Literal::Integer)
+        }
         Value::String(text) => Literal::String(text),
         Value::Array(items) => Literal::Array(items.into_iter().map(literal).collect()),
-        Value::Object(members) => {
-            Literal::Object(members.into_iter().map(|(name, value)| (name, literal(value))).collect())
-        }
+        Value::Object(members) => Literal::Object(
+            members.into_iter().map(|(name, value)| (name, literal(value))).collect(),
+        ),
     }
 }
 

@@ -1,4 +1,5 @@
-//! JSON values for the types of a contract. This crate knows the model, but neither documents nor HTTP.
+//! JSON values for the types of a contract. This crate knows the model, but neither documents nor
+//! HTTP.
 //!
 //! ```
 //! use counterpart_model::{Text, Type, Types};
@@ -17,11 +18,12 @@
 //! | [`cases()`] | derives values with exactly one fault, and valid ones at the limits |
 //! | [`witness`] | finds a value that an old version of a contract accepts and a new one rejects |
 //!
-//! Three modules propose changes of a value, and leave the verdict to the [`Validator`]. [`cases()`] ignores the type
-//! and searches for limits. [`vary`] follows the type, and names the purpose of each change. [`witness`] compares the
-//! limits of two types.
+//! Three modules propose changes of a value, and leave the verdict to the [`Validator`].
+//! [`cases()`] ignores the type and searches for limits. [`vary`] follows the type, and names the
+//! purpose of each change. [`witness`] compares the limits of two types.
 //!
-//! The modules that the table does not list serve `counterpart-conform` and `counterpart-mock`, and may change in any release.
+//! The modules that the table does not list serve `counterpart-conform` and `counterpart-mock`, and
+//! may change in any release.
 
 #![warn(missing_docs)]
 

@@ -56,7 +56,9 @@ pub fn stretched(text: &str, length: usize, random: &mut Random) -> Option<Strin
     if length <= characters.len() {
         let gap = characters.len() - length;
         let from = random.within(0, length);
-        return Some(characters.iter().take(from).chain(characters.iter().skip(from + gap)).collect());
+        return Some(
+            characters.iter().take(from).chain(characters.iter().skip(from + gap)).collect(),
+        );
     }
     let again = std::iter::repeat_n(characters.get(at)?, length - characters.len());
     Some(characters.iter().take(at).chain(again).chain(characters.iter().skip(at)).collect())
@@ -93,9 +95,12 @@ fn character(class: &Class, random: &mut Random) -> Option<char> {
         Class::Unicode(class) => {
             class.ranges().iter().map(|range| (range.start().into(), range.end().into())).collect()
         }
-        Class::Bytes(class) => class.ranges().iter().map(|range| (range.start().into(), range.end().into())).collect(),
+        Class::Bytes(class) => {
+            class.ranges().iter().map(|range| (range.start().into(), range.end().into())).collect()
+        }
     };
-    let plain: Vec<(u32, u32)> = ranges.iter().copied().filter(|(start, _)| *start < 0x7F).collect();
+    let plain: Vec<(u32, u32)> =
+        ranges.iter().copied().filter(|(start, _)| *start < 0x7F).collect();
     let wide = plain.is_empty() || random.once_in(8);
     let (start, end) = *random.pick(if wide { &ranges } else { &plain })?;
     let end = if start < 0x7F && !random.once_in(8) { end.min(0x7E) } else { end };

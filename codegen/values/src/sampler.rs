@@ -3,7 +3,8 @@
 use std::collections::HashMap;
 
 use counterpart_model::{
-    Array, Format, Integer, Literal, Map, Member, Number, Pattern, Text, Type, TypeId, Types, UnionVariant,
+    Array, Format, Integer, Literal, Map, Member, Number, Pattern, Text, Type, TypeId, Types,
+    UnionVariant,
 };
 use serde_json::{Value, json};
 
@@ -85,26 +86,39 @@ impl<'c> Sampler<'c> {
             (None, None) => 1.0,
         };
         let factor = limits.multiple_of.as_ref().and_then(|factor| factor.parse::<f64>().ok());
-        let candidates =
-            [middle.floor(), middle, factor.map_or(middle, |factor| times((middle / factor).ceil(), factor))];
+        let candidates = [
+            middle.floor(),
+            middle,
+            factor.map_or(middle, |factor| times((middle / factor).ceil(), factor)),
+        ];
         let ty = Type::Number(limits.clone());
-        candidates.iter().map(|number| plain(*number)).find(|value| self.validator.check(&ty, value).is_ok())
+        candidates
+            .iter()
+            .map(|number| plain(*number))
+            .find(|value| self.validator.check(&ty, value).is_ok())
     }
 
     fn text(&mut self, limits: &Text, position: usize) -> Option<String> {
         if limits.patterns.len() + usize::from(limits.format.is_some()) < 2 {
             return self.simple_text(limits, position);
         }
-        // A text for one pattern rarely has the format too, or matches the other patterns. A pattern next to a format
-        // usually describes that format, and further patterns come from look-ahead, such as "contains a digit".
+        // A text for one pattern rarely has the format too, or matches the other patterns. A
+        // pattern next to a format usually describes that format, and further patterns come from
+        // look-ahead, such as "contains a digit".
         let ty = Type::Text(limits.clone());
         (0..TRIES).find_map(|_| {
             let formatted = limits.format.map(|format| example(format, position, &mut self.random));
-            let only = |pattern: &Pattern| Text { patterns: vec![pattern.clone()], ..Text::default() };
-            let parts: Vec<String> =
-                limits.patterns.iter().filter_map(|one| self.simple_text(&only(one), position)).collect();
-            let mut candidates =
-                formatted.into_iter().chain(self.simple_text(limits, position)).chain([parts.concat()]);
+            let only =
+                |pattern: &Pattern| Text { patterns: vec![pattern.clone()], ..Text::default() };
+            let parts: Vec<String> = limits
+                .patterns
+                .iter()
+                .filter_map(|one| self.simple_text(&only(one), position))
+                .collect();
+            let mut candidates = formatted
+                .into_iter()
+                .chain(self.simple_text(limits, position))
+                .chain([parts.concat()]);
             candidates.find(|text| self.validator.check(&ty, &text.as_str().into()).is_ok())
         })
     }
@@ -115,9 +129,14 @@ impl<'c> Sampler<'c> {
         if min > LONGEST {
             return None;
         }
-        let clamp = |length: usize| usize::try_from((length as u64).clamp(min, max.max(min))).unwrap_or(length);
+        let clamp = |length: usize| {
+            usize::try_from((length as u64).clamp(min, max.max(min))).unwrap_or(length)
+        };
         if let Some(pattern) = limits.patterns.first() {
-            let regular = self.patterns.entry(pattern.rust.clone()).or_insert_with(|| Regular::new(&pattern.rust));
+            let regular = self
+                .patterns
+                .entry(pattern.rust.clone())
+                .or_insert_with(|| Regular::new(&pattern.rust));
             let regular = regular.as_ref()?;
             let text = regular.text(&mut self.random);
             let length = text.chars().count();
@@ -138,8 +157,8 @@ impl<'c> Sampler<'c> {
     }
 }
 
-/// Proposes values that are valid except for keywords that a type cannot express. [`Sampler::value`] checks the whole
-/// value, and starts again.
+/// Proposes values that are valid except for keywords that a type cannot express.
+/// [`Sampler::value`] checks the whole value, and starts again.
 impl<'c> Policy<'c> for Sampler<'c> {
     type Source = ();
 
@@ -157,7 +176,10 @@ impl<'c> Policy<'c> for Sampler<'c> {
 
     fn scalar(&mut self, ty: &Type, place: Place<'_>) -> Option<Literal> {
         let value = match ty {
-            Type::Json => self.random.pick(&[json!("text"), json!(1), json!({}), json!([]), json!(true)]).cloned(),
+            Type::Json => self
+                .random
+                .pick(&[json!("text"), json!(1), json!({}), json!([]), json!(true)])
+                .cloned(),
             Type::Boolean => Some(self.random.once_in(2).into()),
             Type::Integer(limits) => self.integer(limits),
             Type::Number(limits) => self.number(limits),
@@ -202,7 +224,8 @@ impl<'c> Policy<'c> for Sampler<'c> {
         }
         // Each part is completed before the whole is tried again.
         (0..TRIES).find_map(|_| {
-            walk::definition(self, id, place).filter(|value| self.validator.allows(&Type::Named(id), value))
+            walk::definition(self, id, place)
+                .filter(|value| self.validator.allows(&Type::Named(id), value))
         })
     }
 
@@ -216,7 +239,12 @@ fn example(format: Format, position: usize, random: &mut Random) -> String {
     let suffix = if position == 0 { String::new() } else { position.to_string() };
     let date = match position {
         0 => "2026-01-31".to_owned(),
-        _ => format!("{}-{:02}-{:02}", 2026 + position / (12 * 28), position / 28 % 12 + 1, position % 28 + 1),
+        _ => format!(
+            "{}-{:02}-{:02}",
+            2026 + position / (12 * 28),
+            position / 28 % 12 + 1,
+            position % 28 + 1
+        ),
     };
     match format {
         Format::Uuid => uuid(random),
@@ -224,7 +252,11 @@ fn example(format: Format, position: usize, random: &mut Random) -> String {
         Format::Date => date,
         Format::Time => format!("12:{:02}:{:02}Z", (30 + position / 60) % 60, position % 60),
         Format::Duration => format!("PT{}S", 30 + position),
-        Format::Uri | Format::Iri | Format::UriReference | Format::IriReference | Format::UriTemplate => {
+        Format::Uri
+        | Format::Iri
+        | Format::UriReference
+        | Format::IriReference
+        | Format::UriTemplate => {
             format!("https://example.com/a{suffix}")
         }
         Format::Ipv4 => format!("192.0.2.{}", position % 254 + 1),

@@ -25,18 +25,28 @@ pub fn tag_property(shape: &Shape) -> Option<&str> {
 }
 
 /// The variant of a union that a value has.
-pub fn variant_of<'s>(validator: &Validator<'_>, shape: &'s Shape, value: &Value) -> Option<&'s UnionVariant> {
+pub fn variant_of<'s>(
+    validator: &Validator<'_>,
+    shape: &'s Shape,
+    value: &Value,
+) -> Option<&'s UnionVariant> {
     let tag = tag_property(shape).and_then(|property| value.get(property)).map(tag_text);
-    let tagged = variants(shape).iter().find(|variant| tag.as_ref().is_some_and(|tag| variant.tags.contains(tag)));
-    tagged.or_else(|| variants(shape).iter().find(|variant| validator.check(&variant.ty, value).is_ok()))
+    let tagged = variants(shape)
+        .iter()
+        .find(|variant| tag.as_ref().is_some_and(|tag| variant.tags.contains(tag)));
+    tagged.or_else(|| {
+        variants(shape).iter().find(|variant| validator.check(&variant.ty, value).is_ok())
+    })
 }
 
-/// The value of a discriminator as the model lists it: the content of a string, or the JSON text of another value.
+/// The value of a discriminator as the model lists it: the content of a string, or the JSON text of
+/// another value.
 pub(crate) fn tag_text(tag: &Value) -> String {
     tag.as_str().map_or_else(|| tag.to_string(), str::to_owned)
 }
 
-/// Sets the discriminator of an object. It is a string unless the object has a value of another type there.
+/// Sets the discriminator of an object. It is a string unless the object has a value of another
+/// type there.
 pub(crate) fn set_tag(object: &mut Literal, property: &str, tag: &str) {
     let Literal::Object(members) = object else { return };
     let text = Literal::String(tag.to_owned());

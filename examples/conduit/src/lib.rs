@@ -20,7 +20,8 @@ impl App {
     /// Opens the database, and creates it if the file does not exist.
     pub async fn open(database: impl AsRef<Path>) -> Result<Self, sqlx::Error> {
         let options = SqliteConnectOptions::new().filename(database).create_if_missing(true);
-        let database = SqlitePool::connect_with(options.journal_mode(SqliteJournalMode::Wal)).await?;
+        let database =
+            SqlitePool::connect_with(options.journal_mode(SqliteJournalMode::Wal)).await?;
         sqlx::raw_sql(include_str!("schema.sql")).execute(&database).await?;
         Ok(Self { database })
     }

@@ -1,6 +1,8 @@
 //! Sessions: users log in once, and present a token from then on.
 
-use conduit_api::counterpart::server::{Caller, Failure, Internal, SecurityRequirement, Token, Unauthenticated};
+use conduit_api::counterpart::server::{
+    Caller, Failure, Internal, SecurityRequirement, Token, Unauthenticated,
+};
 use conduit_api::server::{Authenticator, Credentials};
 use sha2::{Digest, Sha256};
 use uuid::Uuid;
@@ -14,12 +16,15 @@ impl Authenticator for App {
         _: SecurityRequirement,
     ) -> Result<Caller, Failure<Unauthenticated>> {
         let header = credentials.token.as_ref().map_or("", Token::reveal);
-        let token = header.strip_prefix("Token ").ok_or_else(|| Unauthenticated::new("expected `Token …`"))?;
-        let user: Option<String> =
-            sqlx::query_scalar("select user from sessions where token_hash = ? and expires_at > datetime('now')")
-                .bind(hash(token))
-                .fetch_optional(&self.database)
-                .await?;
+        let token = header
+            .strip_prefix("Token ")
+            .ok_or_else(|| Unauthenticated::new("expected `Token …`"))?;
+        let user: Option<String> = sqlx::query_scalar(
+            "select user from sessions where token_hash = ? and expires_at > datetime('now')",
+        )
+        .bind(hash(token))
+        .fetch_optional(&self.database)
+        .await?;
         let user = user.ok_or_else(|| Unauthenticated::new("unknown or expired token"))?;
         Ok(caller(user, token))
     }

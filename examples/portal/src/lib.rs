@@ -1,4 +1,5 @@
-//! A portal where a team orders repositories. Gitea keeps them, and a billing service charges for them.
+//! A portal where a team orders repositories. Gitea keeps them, and a billing service charges for
+//! them.
 
 mod handlers;
 

@@ -11,9 +11,10 @@ use team_portal::{App, billing, gitea};
 async fn main() -> Result<(), Box<dyn Error>> {
     tracing_subscriber::fmt().with_writer(std::io::stderr).init();
 
-    let gitea = gitea::client::Client::new(ReqwestTransport::new(variable("GITEA_URL")? + "/api/v1"))
-        .with_options(ClientOptions::default().with_repetition(Repetition::default()))
-        .with_authorization_header_token(format!("token {}", variable("GITEA_TOKEN")?));
+    let gitea =
+        gitea::client::Client::new(ReqwestTransport::new(variable("GITEA_URL")? + "/api/v1"))
+            .with_options(ClientOptions::default().with_repetition(Repetition::default()))
+            .with_authorization_header_token(format!("token {}", variable("GITEA_TOKEN")?));
 
     let login = OAuth2::client_credentials(variable("CLIENT_ID")?, variable("CLIENT_SECRET")?)
         .with_token_url(variable("TOKEN_URL")?);

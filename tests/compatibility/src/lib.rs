@@ -1,4 +1,5 @@
-//! Programs of earlier releases, compiled against the code that the build script has just generated.
+//! Programs of earlier releases, compiled against the code that the build script has just
+//! generated.
 
 // The programs use both sides.
 #![cfg(all(feature = "client", feature = "server"))]
@@ -60,7 +61,8 @@ pub mod release_50d1d47 {
     generated!(backups, "50d1d47/backups");
 }
 
-/// The crates that `50d1d47` generated, with the programs of earlier releases for the same contracts.
+/// The crates that `50d1d47` generated, with the programs of earlier releases for the same
+/// contracts.
 #[allow(rustdoc::all)]
 pub mod crates_50d1d47 {
     include!(concat!(env!("OUT_DIR"), "/crates_50d1d47.rs"));

@@ -9,8 +9,8 @@ use hyper_util::rt::TokioIo;
 use serde_json::{Map, Value, json};
 use tokio::io::{AsyncReadExt, AsyncWriteExt};
 
-/// Describes each request in its response. `/never` does not respond, `/upgrade` switches to a protocol that sends each byte
-/// back, and `/stream` sends the request body back as it arrives.
+/// Describes each request in its response. `/never` does not respond, `/upgrade` switches to a
+/// protocol that sends each byte back, and `/stream` sends the request body back as it arrives.
 #[derive(Debug, Clone)]
 pub struct Backend {
     pub url: String,
@@ -40,8 +40,10 @@ async fn respond(mut request: Request) -> Response {
             (StatusCode::SWITCHING_PROTOCOLS, headers, Body::empty()).into_response()
         }
         path => {
-            let headers =
-                request.headers().iter().map(|(name, value)| (name.to_string(), value.to_str().unwrap().into()));
+            let headers = request
+                .headers()
+                .iter()
+                .map(|(name, value)| (name.to_string(), value.to_str().unwrap().into()));
             let headers: Map<String, Value> = headers.collect();
             let target = request.uri().path_and_query().unwrap().as_str();
             let text = json!({ "method": request.method().as_str(), "target": target, "headers": headers }).to_string();

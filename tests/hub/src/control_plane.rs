@@ -30,9 +30,9 @@ impl Account {
         Self { client: connect(config) }
     }
 
-    /// Returns status and body. Like `kubectl`, it repeats a request after 429, which kcp sends for the first list of a
-    /// new kind while it fills its cache. It also repeats a `GET` whose connection breaks, as when kcp deactivates the
-    /// workspace during the request.
+    /// Returns status and body. Like `kubectl`, it repeats a request after 429, which kcp sends for
+    /// the first list of a new kind while it fills its cache. It also repeats a `GET` whose
+    /// connection breaks, as when kcp deactivates the workspace during the request.
     pub async fn request(&self, method: Method, path: &str, body: Option<&Value>) -> (u16, Value) {
         let attempt = async || match self.send(method.clone(), path, body).await {
             Ok((429, _)) => None,
@@ -45,9 +45,19 @@ impl Account {
         eventually("the control plane takes the request", attempt).await
     }
 
-    async fn send(&self, method: Method, path: &str, body: Option<&Value>) -> Result<(u16, Value), kube::Error> {
-        let media_type = if method == Method::PATCH { "application/merge-patch+json" } else { "application/json" };
-        let request = Request::builder().method(method).uri(path).header("content-type", media_type);
+    async fn send(
+        &self,
+        method: Method,
+        path: &str,
+        body: Option<&Value>,
+    ) -> Result<(u16, Value), kube::Error> {
+        let media_type = if method == Method::PATCH {
+            "application/merge-patch+json"
+        } else {
+            "application/json"
+        };
+        let request =
+            Request::builder().method(method).uri(path).header("content-type", media_type);
         let body = body.map_or_else(Body::empty, |body| Body::from(body.to_string().into_bytes()));
         let response = self.client.send(request.body(body).unwrap()).await?;
         let status = response.status().as_u16();
@@ -68,7 +78,8 @@ impl Account {
     pub async fn names(&self, list: &str) -> Vec<String> {
         let list = self.get(list).await.unwrap_or_default();
         let items = list["items"].as_array().into_iter().flatten();
-        let mut names: Vec<_> = items.map(|item| item["metadata"]["name"].as_str().unwrap().to_owned()).collect();
+        let mut names: Vec<_> =
+            items.map(|item| item["metadata"]["name"].as_str().unwrap().to_owned()).collect();
         names.sort();
         names
     }
@@ -76,10 +87,13 @@ impl Account {
     /// Creates an object in a list, or leaves the present one.
     pub async fn create(&self, list: &str, object: &Value) {
         // kcp refuses a binding until its cache has the export.
-        let is_early =
-            |body: &Value| body["message"].as_str().is_some_and(|text| text.contains("no permission to bind"));
-        let attempt =
-            async || Some(self.request(Method::POST, list, Some(object)).await).filter(|(_, body)| !is_early(body));
+        let is_early = |body: &Value| {
+            body["message"].as_str().is_some_and(|text| text.contains("no permission to bind"))
+        };
+        let attempt = async || {
+            Some(self.request(Method::POST, list, Some(object)).await)
+                .filter(|(_, body)| !is_early(body))
+        };
         let (status, body) = eventually("the export can be bound", attempt).await;
         assert!(matches!(status, 201 | 409), "POST {list}: {status} {body}");
     }
@@ -97,7 +111,8 @@ impl Account {
 
 pub(crate) async fn read_config(kubeconfig: &str, scope: Scope) -> Config {
     let file = Kubeconfig::from_yaml(kubeconfig).unwrap();
-    let mut config = Config::from_custom_kubeconfig(file, &KubeConfigOptions::default()).await.unwrap();
+    let mut config =
+        Config::from_custom_kubeconfig(file, &KubeConfigOptions::default()).await.unwrap();
     if scope == Scope::ControlPlane {
         let url = config.cluster_url.to_string();
         config.cluster_url = url.split("/clusters/").next().unwrap().parse().unwrap();
@@ -112,6 +127,8 @@ pub(crate) fn connect(config: Config) -> Client {
     }
     // Setting up TLS would take longer than all requests of most accounts.
     let plain = hyper_util::client::legacy::Client::builder(TokioExecutor::new()).build_http();
-    let layers = ServiceBuilder::new().layer(config.base_uri_layer()).option_layer(config.auth_layer().unwrap());
+    let layers = ServiceBuilder::new()
+        .layer(config.base_uri_layer())
+        .option_layer(config.auth_layer().unwrap());
     Client::new(layers.map_err(BoxError::from).service(plain), "default")
 }

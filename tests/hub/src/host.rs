@@ -1,7 +1,9 @@
-//! The control plane of a world: an embedded one, a kcp that the tests start, or one that is already running.
+//! The control plane of a world: an embedded one, a kcp that the tests start, or one that is
+//! already running.
 //!
-//! The hub works below a fixed path, so a control plane serves one world at a time. Starting kcp takes much longer than
-//! [cleaning](crate::leftovers) it, so a world hands its kcp on to the next one.
+//! The hub works below a fixed path, so a control plane serves one world at a time. Starting kcp
+//! takes much longer than [cleaning](crate::leftovers) it, so a world hands its kcp on to the next
+//! one.
 
 use crate::control_plane::{Account, Scope};
 use crate::{eventually, leftovers};
@@ -14,7 +16,8 @@ use std::sync::Mutex;
 use tempfile::TempDir;
 use tokio::sync::{Semaphore, SemaphorePermit};
 
-/// The number of kcp processes grows with that of test threads up to this limit, since each takes up to 1 GiB.
+/// The number of kcp processes grows with that of test threads up to this limit, since each takes
+/// up to 1 GiB.
 static KCP_TURNS: Semaphore = Semaphore::const_new(4);
 static IDLE_KCPS: Mutex<Vec<Kcp>> = Mutex::new(Vec::new());
 static EXTERNAL_TURN: Semaphore = Semaphore::const_new(1);
@@ -38,13 +41,15 @@ impl Host {
     /// Waits for a control plane of the kind that the environment selects.
     pub(crate) async fn reserve(start: Start) -> Self {
         let host = match (external_kubeconfig(), counterpart_hub_tour::kcp::program()) {
-            (Some(path), _) => {
-                Self::External { _turn: external_turn().await, kubeconfig: std::fs::read_to_string(path).unwrap() }
-            }
+            (Some(path), _) => Self::External {
+                _turn: external_turn().await,
+                kubeconfig: std::fs::read_to_string(path).unwrap(),
+            },
             (None, Some(program)) => Self::Kcp(BorrowedKcp::take(&program).await),
             (None, None) => return Self::Embedded(Embedded::create().await),
         };
-        leftovers::remove(&Account::open(&host.kubeconfig(), Scope::ControlPlane).await, start).await;
+        leftovers::remove(&Account::open(&host.kubeconfig(), Scope::ControlPlane).await, start)
+            .await;
         host
     }
 
@@ -73,15 +78,21 @@ impl Host {
         match self {
             Self::Embedded(embedded) => embedded.start().await,
             Self::Kcp(borrowed) => {
-                borrowed.kcp.as_mut().unwrap().restart().await.unwrap_or_else(|failure| panic!("{failure}"));
+                borrowed
+                    .kcp
+                    .as_mut()
+                    .unwrap()
+                    .restart()
+                    .await
+                    .unwrap_or_else(|failure| panic!("{failure}"));
             }
             Self::External { .. } => panic!("an external control plane cannot be started"),
         }
     }
 }
 
-/// Keeps the other tests of this process off an external control plane, if there is one. A test holds it while a child
-/// process has a world.
+/// Keeps the other tests of this process off an external control plane, if there is one. A test
+/// holds it while a child process has a world.
 pub async fn external_turn() -> Option<SemaphorePermit<'static>> {
     external_kubeconfig()?;
     Some(EXTERNAL_TURN.acquire().await.unwrap())
@@ -104,7 +115,8 @@ pub(crate) struct Embedded {
 
 impl Embedded {
     async fn create() -> Self {
-        let mut embedded = Self { plane: None, address: reserve_address(), folder: tempfile::tempdir().unwrap() };
+        let mut embedded =
+            Self { plane: None, address: reserve_address(), folder: tempfile::tempdir().unwrap() };
         embedded.start().await;
         embedded
     }
@@ -112,8 +124,11 @@ impl Embedded {
     async fn start(&mut self) {
         let data = Some(self.folder.path().join("data"));
         let settings = Settings { listen: self.address, data, ..Settings::default() };
-        // A process that another test is just starting can hold a copy of the lock on the data file.
-        let start = async || Plane::start(settings.clone()).await.inspect_err(|error| eprintln!("{error}")).ok();
+        // A process that another test is just starting can hold a copy of the lock on the data
+        // file.
+        let start = async || {
+            Plane::start(settings.clone()).await.inspect_err(|error| eprintln!("{error}")).ok()
+        };
         self.plane = Some(eventually("the embedded control plane starts", start).await);
     }
 
@@ -136,7 +151,9 @@ impl BorrowedKcp {
         let idle = IDLE_KCPS.lock().unwrap().pop();
         let kcp = match idle {
             Some(kcp) => kcp,
-            None => Kcp::start(program).await.unwrap_or_else(|failure| panic!("KCP_BIN: {failure}")),
+            None => {
+                Kcp::start(program).await.unwrap_or_else(|failure| panic!("KCP_BIN: {failure}"))
+            }
         };
         Self { kcp: Some(kcp), _turn: turn }
     }

@@ -13,7 +13,11 @@ pub(crate) async fn remove(admin: &Account, start: Start) {
     let root = format!("{}/kedge", workspaces("root"));
     if let Some(present) = admin.get(&root).await {
         let is_own = present["metadata"]["labels"][LABEL] == "true";
-        assert!(is_own, "this control plane has a workspace `root:kedge`, which the tests would delete; use another");
+        assert!(
+            is_own,
+            "this control plane has a workspace `root:kedge`, which the tests would delete; use \
+             another"
+        );
         remove_providers_and_tenants(admin).await;
         if start == Start::Clean && present["metadata"]["deletionTimestamp"].is_null() {
             return remove_state_of_hub(admin).await;
@@ -44,7 +48,13 @@ async fn remove_providers_and_tenants(admin: &Account) {
     }
     // kcp would go through the tree level by level, with a pause of seconds at each.
     for workspace in doomed.iter().rev() {
-        admin.request(Method::DELETE, &format!("{}/{}", workspaces(&workspace.parent), workspace.name), None).await;
+        admin
+            .request(
+                Method::DELETE,
+                &format!("{}/{}", workspaces(&workspace.parent), workspace.name),
+                None,
+            )
+            .await;
     }
     for parent in parents {
         eventually("the workspaces of the last test are gone", async || {
@@ -71,15 +81,20 @@ async fn descendants(admin: &Account, root: &str) -> Vec<Workspace> {
     found
 }
 
-/// A binding waits for the finalizers of its objects, whose controllers have ended with their test. Without its own
-/// finalizer it leaves them in etcd, where nothing can reach them once the export is gone. The exports of the platform stay.
+/// A binding waits for the finalizers of its objects, whose controllers have ended with their test.
+/// Without its own finalizer it leaves them in etcd, where nothing can reach them once the export
+/// is gone. The exports of the platform stay.
 async fn remove_bindings(admin: &Account, workspace: &str) {
     let list = format!("/clusters/{workspace}/apis/apis.kcp.io/v1alpha2/apibindings");
     let bindings = admin.get(&list).await.unwrap_or_default();
     for binding in bindings["items"].as_array().into_iter().flatten() {
         let path = binding["spec"]["reference"]["export"]["path"].as_str().unwrap_or_default();
         if path != "root" && !SYSTEM.contains(&path) {
-            delete_at_once(admin, &format!("{list}/{}", binding["metadata"]["name"].as_str().unwrap())).await;
+            delete_at_once(
+                admin,
+                &format!("{list}/{}", binding["metadata"]["name"].as_str().unwrap()),
+            )
+            .await;
         }
     }
 }
@@ -97,7 +112,9 @@ async fn remove_state_of_hub(admin: &Account) {
 
 async fn delete_at_once(admin: &Account, object: &str) {
     admin.request(Method::DELETE, object, None).await;
-    admin.request(Method::PATCH, object, Some(&json!({ "metadata": { "finalizers": Value::Null } }))).await;
+    admin
+        .request(Method::PATCH, object, Some(&json!({ "metadata": { "finalizers": Value::Null } })))
+        .await;
 }
 
 fn workspaces(parent: &str) -> String {

@@ -1,9 +1,14 @@
 //! A hub on a control plane, for tests.
 //!
-//! Each [`World`] has a hub and a control plane to itself: an embedded one, or a kcp if `KCP_BIN` names the program or
-//! `COUNTERPART_TEST_KUBECONFIG` a running one. See `docs/hub/testing.md`.
+//! Each [`World`] has a hub and a control plane to itself: an embedded one, or a kcp if `KCP_BIN`
+//! names the program or `COUNTERPART_TEST_KUBECONFIG` a running one. See `docs/hub/testing.md`.
 
-#![expect(clippy::unwrap_used, clippy::panic, clippy::missing_panics_doc, reason = "a test fails by a panic")]
+#![expect(
+    clippy::unwrap_used,
+    clippy::panic,
+    clippy::missing_panics_doc,
+    reason = "a test fails by a panic"
+)]
 
 mod backend;
 mod control_plane;
@@ -19,7 +24,9 @@ pub use self::backend::Backend;
 pub use self::control_plane::Account;
 pub use self::host::external_turn;
 pub use self::program::Program;
-pub use self::provider::{ENTRIES, PROVIDERS, ProviderAccess, SECRETS, WORKSPACES, catalogue_entry};
+pub use self::provider::{
+    ENTRIES, PROVIDERS, ProviderAccess, SECRETS, WORKSPACES, catalogue_entry,
+};
 pub use self::relay::{Relay, Trouble};
 pub use self::wait::eventually;
 pub use self::world::{LEASE, Reply, World, can_restart, token};

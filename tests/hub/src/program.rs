@@ -7,7 +7,8 @@ use tempfile::NamedTempFile;
 
 const SHOWN_LINES: usize = 30;
 
-/// A server that prints `listening on URL`. Dropping it sends SIGKILL, and shows the end of its log if the test has failed.
+/// A server that prints `listening on URL`. Dropping it sends SIGKILL, and shows the end of its log
+/// if the test has failed.
 #[derive(Debug)]
 pub struct Program {
     pub url: String,
@@ -18,9 +19,13 @@ pub struct Program {
 impl Program {
     pub fn start(command: &mut Command) -> Self {
         let log = NamedTempFile::new().unwrap();
-        let child = programs::Program::start(command.stdout(Stdio::piped()).stderr(log.reopen().unwrap()));
+        let child =
+            programs::Program::start(command.stdout(Stdio::piped()).stderr(log.reopen().unwrap()));
         let mut program = Self { url: String::new(), child, log };
-        let address = program.child.read_address().unwrap_or_else(|line| panic!("{command:?} printed {line:?}"));
+        let address = program
+            .child
+            .read_address()
+            .unwrap_or_else(|line| panic!("{command:?} printed {line:?}"));
         program.url = format!("http://{address}");
         program
     }

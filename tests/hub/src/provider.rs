@@ -9,8 +9,10 @@ use http::Request;
 use serde_json::{Value, json};
 use std::path::PathBuf;
 
-pub const PROVIDERS: &str = "/clusters/root:kedge:system:providers/apis/admin.kedge.faros.sh/v1alpha1/providers";
-pub const WORKSPACES: &str = "/clusters/root:kedge:providers/apis/tenancy.kcp.io/v1alpha1/workspaces";
+pub const PROVIDERS: &str =
+    "/clusters/root:kedge:system:providers/apis/admin.kedge.faros.sh/v1alpha1/providers";
+pub const WORKSPACES: &str =
+    "/clusters/root:kedge:providers/apis/tenancy.kcp.io/v1alpha1/workspaces";
 pub const SECRETS: &str = "/clusters/root:kedge:system:providers/api/v1/namespaces/default/secrets";
 pub const ENTRIES: &str = "/apis/providers.kedge.faros.sh/v1alpha1/catalogentries";
 
@@ -73,7 +75,8 @@ impl World {
         }
     }
 
-    /// Provisions a provider that exports an API and enters the catalogue, and waits until the hub lists it.
+    /// Provisions a provider that exports an API and enters the catalogue, and waits until the hub
+    /// lists it.
     pub async fn add_provider(&self, name: &str, spec: Value) -> ProviderAccess {
         let provider = self.provision(name).await;
         provider.export_api().await;
@@ -103,7 +106,9 @@ impl World {
         });
         self.admin.create(&list, &greeting).await;
         eventually("the controller writes a message", async || {
-            self.admin.get(&format!("{list}/morning")).await?["status"]["message"].as_str().map(str::to_owned)
+            self.admin.get(&format!("{list}/morning")).await?["status"]["message"]
+                .as_str()
+                .map(str::to_owned)
         })
         .await
     }

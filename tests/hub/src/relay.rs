@@ -19,13 +19,14 @@ use tokio::sync::watch;
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
 pub enum Trouble {
     None,
-    /// The response to the request with this number is lost, after the control plane has handled it. Numbers begin with 1.
+    /// The response to the request with this number is lost, after the control plane has handled
+    /// it. Numbers begin with 1.
     LostResponse(usize),
     /// The request with this number does not arrive.
     LostRequest(usize),
-    /// Each different request does not arrive the first time. Unlike numbers, this does not depend on how often a client
-    /// polls. Requests are the same if they differ only in hexadecimal digits of their bodies, as versions, times and
-    /// uids do.
+    /// Each different request does not arrive the first time. Unlike numbers, this does not depend
+    /// on how often a client polls. Requests are the same if they differ only in hexadecimal digits
+    /// of their bodies, as versions, times and uids do.
     NewRequestsLost,
     /// The response to each different request is lost the first time.
     NewResponsesLost,
@@ -63,9 +64,11 @@ struct Position {
 impl Log {
     fn record(&mut self, head: &Parts, body: &[u8]) -> Position {
         let line = format!("{} {}", head.method, head.uri.path());
-        let is_new = self
-            .different
-            .insert(line.bytes().chain(body.iter().copied().filter(|byte| !byte.is_ascii_hexdigit())).collect());
+        let is_new = self.different.insert(
+            line.bytes()
+                .chain(body.iter().copied().filter(|byte| !byte.is_ascii_hexdigit()))
+                .collect(),
+        );
         self.requests.push(line);
         Position { number: self.requests.len(), is_new }
     }
@@ -119,7 +122,8 @@ impl Relay {
         *self.shared.user.lock().unwrap() = user;
     }
 
-    /// Ends all open watches as a control plane does that has discarded their versions. Returns their number.
+    /// Ends all open watches as a control plane does that has discarded their versions. Returns
+    /// their number.
     pub fn expire_watches(&self) -> usize {
         let open = self.shared.expiry.receiver_count();
         self.shared.expiry.send_replace(());
@@ -132,19 +136,21 @@ impl Relay {
         *self.shared.trouble.lock().unwrap() = trouble;
     }
 
-    /// From now on, responds with this status to all requests that name a workspace by this path or id.
+    /// From now on, responds with this status to all requests that name a workspace by this path or
+    /// id.
     pub fn fail_workspace(&self, workspace: &str, status: StatusCode) {
         self.shared.failures.lock().unwrap().insert(workspace.to_owned(), status);
     }
 
     /// The [`requests`](Self::requests) that could change something.
     pub fn writes(&self) -> Vec<String> {
-        let is_question = |request: &String| request.starts_with("GET ") || request.ends_with("accessreviews");
+        let is_question =
+            |request: &String| request.starts_with("GET ") || request.ends_with("accessreviews");
         self.requests().into_iter().filter(|request| !is_question(request)).collect()
     }
 
-    /// Method and path of each request since the last call of [`cause`](Self::cause), except watches and
-    /// those of the election.
+    /// Method and path of each request since the last call of [`cause`](Self::cause), except
+    /// watches and those of the election.
     pub fn requests(&self) -> Vec<String> {
         self.shared.log.lock().unwrap().requests.clone()
     }
@@ -154,28 +160,38 @@ async fn pass_on(State(shared): State<Arc<Shared>>, request: Request) -> Respons
     let lost = || (StatusCode::BAD_GATEWAY, "lost").into_response();
     let (mut parts, body) = request.into_parts();
     let Ok(body) = axum::body::to_bytes(body, usize::MAX).await else { return lost() };
-    let is_watch = parts.uri.query().unwrap_or_default().split('&').any(|parameter| parameter == "watch=true");
+    let is_watch =
+        parts.uri.query().unwrap_or_default().split('&').any(|parameter| parameter == "watch=true");
     // Elections and watches have timers, which would make numbers a matter of chance.
     let is_counted = !is_watch && !parts.uri.path().contains("/leases");
     let position = is_counted.then(|| shared.log.lock().unwrap().record(&parts, &body));
-    let (number, is_new) = position.map_or((0, false), |position| (position.number, position.is_new));
+    let (number, is_new) =
+        position.map_or((0, false), |position| (position.number, position.is_new));
     let trouble = *shared.trouble.lock().unwrap();
     match trouble {
-        Trouble::Starting if parts.uri.path() != "/readyz" => return StatusCode::FORBIDDEN.into_response(),
+        Trouble::Starting if parts.uri.path() != "/readyz" => {
+            return StatusCode::FORBIDDEN.into_response();
+        }
         Trouble::Outage | Trouble::Starting => return lost(),
         Trouble::LostRequest(own) if own == number => return lost(),
         Trouble::NewRequestsLost if is_new => return lost(),
         Trouble::Garbage => return "{}".into_response(),
         _ => {}
     }
-    let workspace = parts.uri.path().strip_prefix("/clusters/").and_then(|rest| rest.split('/').next());
-    if let Some(status) = workspace.and_then(|workspace| shared.failures.lock().unwrap().get(workspace).copied()) {
+    let workspace =
+        parts.uri.path().strip_prefix("/clusters/").and_then(|rest| rest.split('/').next());
+    if let Some(status) =
+        workspace.and_then(|workspace| shared.failures.lock().unwrap().get(workspace).copied())
+    {
         return status.into_response();
     }
     let expiry = is_watch.then(|| shared.expiry.subscribe());
     parts.headers.remove("host");
-    let Ok(response) = shared.client.send(Request::from_parts(parts, body.into())).await else { return lost() };
-    if trouble == Trouble::LostResponse(number) || (trouble == Trouble::NewResponsesLost && is_new) {
+    let Ok(response) = shared.client.send(Request::from_parts(parts, body.into())).await else {
+        return lost();
+    };
+    if trouble == Trouble::LostResponse(number) || (trouble == Trouble::NewResponsesLost && is_new)
+    {
         return lost();
     }
     match expiry.filter(|_| response.status().is_success()) {
@@ -184,7 +200,8 @@ async fn pass_on(State(shared): State<Arc<Shared>>, request: Request) -> Respons
     }
 }
 
-/// Passes on the events of a watch, one on each line, until the control plane ends it or it expires.
+/// Passes on the events of a watch, one on each line, until the control plane ends it or it
+/// expires.
 fn until_expiry(events: Body, expiry: watch::Receiver<()>) -> Body {
     let open = Some((events.into_data_stream(), expiry, true));
     Body::from_stream(futures::stream::unfold(open, |open| async move {

@@ -4,7 +4,9 @@ use crate::control_plane::{Account, Scope};
 use crate::host::{Host, Start, external_kubeconfig};
 use crate::{Program, Relay, eventually};
 use counterpart_hub::{AddressPolicy, Options, RunningServer, Settings, start_with};
-use counterpart_identity::{ExpectedClaims, Grant, KeySource, PrincipalType, PrincipalTypeClaim, Secret, mint};
+use counterpart_identity::{
+    ExpectedClaims, Grant, KeySource, PrincipalType, PrincipalTypeClaim, Secret, mint,
+};
 use counterpart_process::{Limits, LogFormat};
 use counterpart_test_support::components::skip;
 use http::{HeaderMap, Method, Request};
@@ -18,8 +20,7 @@ use std::process::Command;
 use std::time::{Duration, SystemTime};
 use tempfile::TempDir;
 
-pub const LEASE: &str =
-    "/clusters/root:kedge:system:controllers/apis/coordination.k8s.io/v1/namespaces/default/leases/counterpart-hub";
+pub const LEASE: &str = "/clusters/root:kedge:system:controllers/apis/coordination.k8s.io/v1/namespaces/default/leases/counterpart-hub";
 const SECRET: &[u8] = b"a secret of thirty-two bytes for tests";
 
 /// The response of the hub.
@@ -53,7 +54,8 @@ pub struct World {
     pub request_timeout: Duration,
     /// For the next [`restart`](Self::restart).
     pub options: Options,
-    /// The hub knows no certificate authority to put into the kubeconfigs of providers, so they need a relay too.
+    /// The hub knows no certificate authority to put into the kubeconfigs of providers, so they
+    /// need a relay too.
     provider_relay: Relay,
     client: Client<HttpConnector, String>,
     server: Option<RunningServer>,
@@ -70,18 +72,20 @@ impl World {
         world
     }
 
-    /// Like [`start`](Self::start), for a test that [stops the control plane](Self::stop_control_plane). With an external
-    /// one, the test is listed as skipped.
+    /// Like [`start`](Self::start), for a test that [stops the control
+    /// plane](Self::stop_control_plane). With an external one, the test is listed as skipped.
     pub async fn start_restartable() -> Option<Self> {
         if can_restart() { Some(Self::start().await) } else { None }
     }
 
-    /// A control plane without providers and tenants. On kcp, it may have the workspaces and kinds that a hub installs.
+    /// A control plane without providers and tenants. On kcp, it may have the workspaces and kinds
+    /// that a hub installs.
     pub async fn without_hub() -> Self {
         Self::on_host(Host::reserve(Start::Clean).await).await
     }
 
-    /// A control plane on which no hub has run. On kcp, this takes longer than [`without_hub`](Self::without_hub).
+    /// A control plane on which no hub has run. On kcp, this takes longer than
+    /// [`without_hub`](Self::without_hub).
     pub async fn empty() -> Self {
         Self::on_host(Host::reserve(Start::Empty).await).await
     }
@@ -106,7 +110,8 @@ impl World {
             request_timeout: Duration::from_mins(1),
             options: Options::default(),
             provider_relay: Relay::start(text).await,
-            // The hub closes a connection whose request it has not read completely, so none is used twice.
+            // The hub closes a connection whose request it has not read completely, so none is used
+            // twice.
             client: Client::builder(TokioExecutor::new()).pool_max_idle_per_host(0).build_http(),
             server: None,
             host,
@@ -127,13 +132,15 @@ impl World {
         &self.provider_relay
     }
 
-    /// Ends the control plane without warning: kcp gets SIGKILL. Open watches end, and relays respond with 502.
+    /// Ends the control plane without warning: kcp gets SIGKILL. Open watches end, and relays
+    /// respond with 502.
     pub async fn stop_control_plane(&mut self) {
         self.host.stop().await;
     }
 
     /// Starts it again with the same address and data. The administrator gets a new token, which
-    /// [`admin`](Self::admin) has at once, and the file of the hub after [`renew_kubeconfig`](Self::renew_kubeconfig).
+    /// [`admin`](Self::admin) has at once, and the file of the hub after
+    /// [`renew_kubeconfig`](Self::renew_kubeconfig).
     pub async fn start_control_plane(&mut self) {
         self.host.start().await;
         let text = self.host.kubeconfig();
@@ -150,15 +157,28 @@ impl World {
     }
 
     pub async fn wait_until_ready(&self) {
-        eventually("the hub is ready", async || (self.get("/readyz", None).await.status == 200).then_some(())).await;
+        eventually("the hub is ready", async || {
+            (self.get("/readyz", None).await.status == 200).then_some(())
+        })
+        .await;
     }
 
     /// Starts a hub in a process of its own, to which requests go from now on.
     pub fn spawn_hub(&mut self, program: &Path, kubeconfig: &Path) -> Program {
         let mut command = Command::new(program);
-        command.args(["serve", "--listen", "127.0.0.1:0", "--jwt-issuer", "tests", "--jwt-secret-file", "secret"]);
+        command.args([
+            "serve",
+            "--listen",
+            "127.0.0.1:0",
+            "--jwt-issuer",
+            "tests",
+            "--jwt-secret-file",
+            "secret",
+        ]);
         command.arg(format!("--request-timeout={}s", self.request_timeout.as_secs().max(5)));
-        command.args(["--provider-server-url", self.provider_relay.url(), "--kubeconfig"]).arg(kubeconfig);
+        command
+            .args(["--provider-server-url", self.provider_relay.url(), "--kubeconfig"])
+            .arg(kubeconfig);
         let hub = Program::start(command.current_dir(&self.folder));
         self.url.clone_from(&hub.url);
         hub
@@ -176,7 +196,10 @@ impl World {
     pub async fn next_leader(&self, former: &str) -> String {
         eventually("there is a new leader", async || {
             let lease = self.admin.get(LEASE).await?;
-            lease["spec"]["holderIdentity"].as_str().filter(|holder| *holder != former).map(str::to_owned)
+            lease["spec"]["holderIdentity"]
+                .as_str()
+                .filter(|holder| *holder != former)
+                .map(str::to_owned)
         })
         .await
     }
@@ -231,7 +254,13 @@ impl World {
     }
 
     /// A request of a user about the providers of a workspace: `enabled`, `quickstart/enable`.
-    pub async fn tenant(&self, user: &str, workspace: (&str, &str), path: &str, body: Option<Value>) -> Reply {
+    pub async fn tenant(
+        &self,
+        user: &str,
+        workspace: (&str, &str),
+        path: &str,
+        body: Option<Value>,
+    ) -> Reply {
         let (org, name) = workspace;
         let method = if path == "enabled" { Method::GET } else { Method::POST };
         let request = Request::builder()
@@ -241,13 +270,16 @@ impl World {
             .header("x-kedge-org", org)
             .header("x-kedge-workspace", name)
             .header("content-type", "application/json");
-        self.send(request.body(body.map(|body| body.to_string()).unwrap_or_default()).unwrap()).await
+        self.send(request.body(body.map(|body| body.to_string()).unwrap_or_default()).unwrap())
+            .await
     }
 
-    /// Enables a provider as `ada`, without any permission claim, and waits until its API can be used.
+    /// Enables a provider as `ada`, without any permission claim, and waits until its API can be
+    /// used.
     pub async fn enable(&self, workspace: (&str, &str), provider: &str) {
         eventually("the provider is enabled", async || {
-            let reply = self.tenant("ada", workspace, &format!("{provider}/enable"), Some(json!({}))).await;
+            let reply =
+                self.tenant("ada", workspace, &format!("{provider}/enable"), Some(json!({}))).await;
             assert!(reply.status == 200 || reply.headers.contains_key("retry-after"), "{reply:?}");
             (reply.status == 200).then_some(())
         })
@@ -265,7 +297,8 @@ impl World {
             "roleRef": { "apiGroup": "rbac.authorization.k8s.io", "kind": "ClusterRole", "name": "cluster-admin" },
             "subjects": [{ "apiGroup": "rbac.authorization.k8s.io", "kind": "User", "name": user }],
         });
-        let list = format!("/clusters/{cluster}/apis/rbac.authorization.k8s.io/v1/clusterrolebindings");
+        let list =
+            format!("/clusters/{cluster}/apis/rbac.authorization.k8s.io/v1/clusterrolebindings");
         self.admin.create(&list, &binding).await;
         if self.is_on_kcp() {
             self.wait_for_access(&cluster, user).await;
@@ -275,14 +308,16 @@ impl World {
 
     /// kcp authorizes with a cache of the role bindings.
     async fn wait_for_access(&self, cluster: &str, user: &str) {
-        let reviews = format!("/clusters/{cluster}/apis/authorization.k8s.io/v1/subjectaccessreviews");
+        let reviews =
+            format!("/clusters/{cluster}/apis/authorization.k8s.io/v1/subjectaccessreviews");
         let review = json!({
             "apiVersion": "authorization.k8s.io/v1",
             "kind": "SubjectAccessReview",
             "spec": { "user": user, "nonResourceAttributes": { "verb": "access", "path": "/" } },
         });
         eventually("the role is in force", async || {
-            self.admin.request(Method::POST, &reviews, Some(&review)).await.1["status"]["allowed"] == true
+            self.admin.request(Method::POST, &reviews, Some(&review)).await.1["status"]["allowed"]
+                == true
         })
         .await;
     }
@@ -305,7 +340,8 @@ impl World {
     }
 }
 
-/// Whether the tests start their control planes themselves. Otherwise, the running test is listed as skipped.
+/// Whether the tests start their control planes themselves. Otherwise, the running test is listed
+/// as skipped.
 pub fn can_restart() -> bool {
     let is_external = external_kubeconfig().is_some();
     if is_external {

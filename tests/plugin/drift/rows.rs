@@ -25,7 +25,12 @@ const EMPTY: &str = "  rpc EmptyBox(GetBoxRequest) returns (Box) {
   // Fills a box.\n";
 
 pub(crate) const ROWS: &[Row] = &[
-    row("only comments changed", &[("// Fills a box.", "// Fills a box with layers.")], &[Nothing], &[Nothing]),
+    row(
+        "only comments changed",
+        &[("// Fills a box.", "// Fills a box with layers.")],
+        &[Nothing],
+        &[Nothing],
+    ),
     row(
         "operation added",
         &[("  // Fills a box.\n", EMPTY)],
@@ -40,7 +45,10 @@ pub(crate) const ROWS: &[Row] = &[
             Code("E0432", "GetBoxError", "use vault::operations"),
             Code("E0046", "read_box", "impl Vault"),
         ],
-        &[Code("E0432", "GetBoxError", "use vault::operations"), Code("E0599", "get_box", "fn read")],
+        &[
+            Code("E0432", "GetBoxError", "use vault::operations"),
+            Code("E0599", "get_box", "fn read"),
+        ],
     ),
     row(
         "request field added",
@@ -130,7 +138,10 @@ pub(crate) const ROWS: &[Row] = &[
         "problem removed from the contract",
         &[
             (LIST, "[\"NO_BOX\", \"TIMEOUT\", \"CANCELLED\", \"INTERNAL\"]"),
-            ("  CODE_FULL = 2 [(counterpart.v1.code) = {grpc_status: 9 retry: RETRY_RULE_PER_ERROR}];\n", ""),
+            (
+                "  CODE_FULL = 2 [(counterpart.v1.code) = {grpc_status: 9 retry: RETRY_RULE_PER_ERROR}];\n",
+                "",
+            ),
         ],
         &[Code("E0425", "Full", "fn fit"), Code("E0422", "Full", "fn fit")],
         &[Code("E0599", "Full", "fn told"), Version],
@@ -171,9 +182,24 @@ pub(crate) const ROWS: &[Row] = &[
         &[Code("E0599", "Up", "fn get_box"), Version],
         &[Code("E0599", "Up", "fn read"), Version],
     ),
-    row("deadline changed", &[("timeout_seconds: 60", "timeout_seconds: 90")], &[Version], &[Version]),
-    row("effect changed", &[("effect: EFFECT_READ", "effect: EFFECT_MUTATE")], &[Version], &[Version]),
-    row("status of a code changed", &[("grpc_status: 9", "grpc_status: 8")], &[Version], &[Version]),
+    row(
+        "deadline changed",
+        &[("timeout_seconds: 60", "timeout_seconds: 90")],
+        &[Version],
+        &[Version],
+    ),
+    row(
+        "effect changed",
+        &[("effect: EFFECT_READ", "effect: EFFECT_MUTATE")],
+        &[Version],
+        &[Version],
+    ),
+    row(
+        "status of a code changed",
+        &[("grpc_status: 9", "grpc_status: 8")],
+        &[Version],
+        &[Version],
+    ),
     row("stable name changed", &[("\"fill-box\"", "\"fill\"")], &[Version], &[Version]),
     row(
         "retry left to the contract",

@@ -1,6 +1,8 @@
 //! Calls methods by name, with encoded messages.
 
-use counterpart_grpc::{CallError, ContractViolation, EventMessage, EventStream, MethodError, Outcome};
+use counterpart_grpc::{
+    CallError, ContractViolation, EventMessage, EventStream, MethodError, Outcome,
+};
 use plugin::client::Client;
 use plugin::types::{self, OperationError};
 use prost::Message;
@@ -38,7 +40,9 @@ impl<E: MethodError<Detail = OperationError>> From<CallError<E>> for Failure {
                 Self::Problem { code, outcome, retryable, detail: problem.into_detail() }
             }
             CallError::Violation(violation) => Self::Violation(violation),
-            CallError::Transport(error) => Self::Transport { outcome, retryable, late: error.is_timeout() },
+            CallError::Transport(error) => {
+                Self::Transport { outcome, retryable, late: error.is_timeout() }
+            }
         }
     }
 }
@@ -56,7 +60,9 @@ fn read<M: Message + Default>(request: &[u8]) -> M {
     M::decode(request).expect("requests of a test can be read")
 }
 
-fn one<M: Message, E: MethodError<Detail = OperationError>>(answer: Result<M, CallError<E>>) -> Answer {
+fn one<M: Message, E: MethodError<Detail = OperationError>>(
+    answer: Result<M, CallError<E>>,
+) -> Answer {
     match answer {
         Ok(message) => (vec![message.encode_to_vec()], Ok(())),
         Err(error) => (Vec::new(), Err(error.into())),
@@ -103,7 +109,8 @@ pub async fn exchange(client: &Client, method: &str, requests: &[Vec<u8>]) -> An
         "Status" => one(client.status(read(request)).await),
         "Logs" => all(client.logs(read(request)).await).await,
         "Exec" => {
-            let messages: Vec<types::ExecInput> = requests.iter().map(|request| read(request)).collect();
+            let messages: Vec<types::ExecInput> =
+                requests.iter().map(|request| read(request)).collect();
             all(client.exec(tokio_stream::iter(messages)).await).await
         }
         "Backup" => all(client.backup(read(request)).await).await,

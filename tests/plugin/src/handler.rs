@@ -193,7 +193,9 @@ impl server::Provider for Scripted {
             self.script.saw(&message);
             read += 1;
             match message.input {
-                Some(Input::Start(_)) if prepared.is_empty() => events.started(types::Started::default()).await?,
+                Some(Input::Start(_)) if prepared.is_empty() => {
+                    events.started(types::Started::default()).await?
+                }
                 Some(Input::Stdin(bytes)) if prepared.is_empty() => events.stdout(bytes).await?,
                 Some(Input::Signal(_)) => events.stderr(b"signal".to_vec()).await?,
                 _ => {}

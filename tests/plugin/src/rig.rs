@@ -30,7 +30,8 @@ impl Rig {
     /// If no port is free.
     pub async fn start() -> Self {
         let script = Arc::new(Script::default());
-        let port = serve(Routes::new(server::provider(Scripted { script: Arc::clone(&script) }))).await;
+        let port =
+            serve(Routes::new(server::provider(Scripted { script: Arc::clone(&script) }))).await;
         let channel = connect(port).await;
         Self { script, client: Client::new(channel.clone(), version::V1_0_0), channel, port }
     }
@@ -45,7 +46,9 @@ pub async fn serve(routes: Routes) -> u16 {
     let listener = TcpListener::bind("127.0.0.1:0").await.expect("a free port");
     let port = listener.local_addr().expect("a bound listener has an address").port();
     let incoming = TcpListenerStream::new(listener);
-    drop(tokio::spawn(counterpart_grpc::standard::server().add_routes(routes).serve_with_incoming(incoming)));
+    drop(tokio::spawn(
+        counterpart_grpc::standard::server().add_routes(routes).serve_with_incoming(incoming),
+    ));
     port
 }
 
@@ -55,5 +58,7 @@ pub async fn serve(routes: Routes) -> u16 {
 ///
 /// If no server listens on it.
 pub async fn connect(port: u16) -> Channel {
-    counterpart_grpc::standard::connect(format!("http://127.0.0.1:{port}")).await.expect("somebody listens")
+    counterpart_grpc::standard::connect(format!("http://127.0.0.1:{port}"))
+        .await
+        .expect("somebody listens")
 }

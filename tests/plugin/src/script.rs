@@ -103,7 +103,9 @@ impl Script {
     /// If a message of another type was prepared.
     pub fn answer<M: Message + Default>(&self) -> M {
         let prepared = locked(&self.answers).pop_front();
-        prepared.map_or_else(M::default, |bytes| M::decode(bytes.as_slice()).expect("prepared messages can be read"))
+        prepared.map_or_else(M::default, |bytes| {
+            M::decode(bytes.as_slice()).expect("prepared messages can be read")
+        })
     }
 
     /// Takes all prepared messages.
@@ -113,7 +115,8 @@ impl Script {
     /// If a message of another type was prepared.
     pub fn answers<M: Message + Default>(&self) -> Vec<M> {
         let prepared = std::mem::take(&mut *locked(&self.answers));
-        let read = |bytes: Vec<u8>| M::decode(bytes.as_slice()).expect("prepared messages can be read");
+        let read =
+            |bytes: Vec<u8>| M::decode(bytes.as_slice()).expect("prepared messages can be read");
         prepared.into_iter().map(read).collect()
     }
 
@@ -135,7 +138,9 @@ impl Script {
         let act = locked(&self.act).clone();
         match act {
             Act::Succeed | Act::Fail(_) => {}
-            Act::Panic => panic!("the body was told to panic; its words stay on this side: hunter2"),
+            Act::Panic => {
+                panic!("the body was told to panic; its words stay on this side: hunter2")
+            }
             Act::Wait => {
                 call.cancelled().await;
                 self.cancelled.notify_one();

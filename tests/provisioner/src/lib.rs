@@ -1,7 +1,7 @@
 //! Runs `counterpart-control` and `counterpart-provisioner` in tests.
 //!
-//! A [`World`] is a folder with the files of an operator, in which both programs run. A [`Relay`] between them records what
-//! the provisioner is sent.
+//! A [`World`] is a folder with the files of an operator, in which both programs run. A [`Relay`]
+//! between them records what the provisioner is sent.
 
 #![expect(clippy::panic, clippy::missing_panics_doc, reason = "a test that cannot go on fails")]
 

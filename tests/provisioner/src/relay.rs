@@ -52,7 +52,11 @@ impl Relay {
 
     /// The change sets that were sent to `/apply` since the last call.
     pub fn take_applied(&self) -> Vec<Value> {
-        self.state().applied.drain(..).map(|body| serde_json::from_slice(&body).expect("the body is JSON")).collect()
+        self.state()
+            .applied
+            .drain(..)
+            .map(|body| serde_json::from_slice(&body).expect("the body is JSON"))
+            .collect()
     }
 
     fn state(&self) -> MutexGuard<'_, State> {
@@ -74,14 +78,19 @@ impl Relay {
         });
     }
 
-    fn pass_request(&self, client: &mut BufReader<&TcpStream>, mut server: &TcpStream) -> io::Result<()> {
+    fn pass_request(
+        &self,
+        client: &mut BufReader<&TcpStream>,
+        mut server: &TcpStream,
+    ) -> io::Result<()> {
         let mut head = String::new();
         while !head.ends_with("\r\n\r\n") {
             if client.read_line(&mut head)? == 0 {
                 return Err(io::ErrorKind::UnexpectedEof.into());
             }
         }
-        let length = head.lines().find_map(|line| line.strip_prefix("content-length: ")?.parse().ok());
+        let length =
+            head.lines().find_map(|line| line.strip_prefix("content-length: ")?.parse().ok());
         let mut body = vec![0; length.unwrap_or(0)];
         client.read_exact(&mut body)?;
         if head.starts_with("POST /apply ") {

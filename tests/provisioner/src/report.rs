@@ -14,13 +14,20 @@ impl Report {
     /// Runs a command of [`World::kit`](crate::World::kit).
     pub fn run(kit: &mut Command) -> Self {
         let output = kit.args(["--format", "json"]).output().expect("the kit starts");
-        let report: Value = serde_json::from_slice(&output.stdout).unwrap_or_else(|_| panic!("{output:?}"));
-        Self { code: output.status.code(), checks: report["checks"].as_array().expect("there are checks").clone() }
+        let report: Value =
+            serde_json::from_slice(&output.stdout).unwrap_or_else(|_| panic!("{output:?}"));
+        Self {
+            code: output.status.code(),
+            checks: report["checks"].as_array().expect("there are checks").clone(),
+        }
     }
 
     /// The ids of the checks with one of these results.
     pub fn ids(&self, results: &[&str]) -> Vec<&str> {
-        let checks = self.checks.iter().filter(|check| results.iter().any(|result| check["result"] == *result));
+        let checks = self
+            .checks
+            .iter()
+            .filter(|check| results.iter().any(|result| check["result"] == *result));
         checks.filter_map(|check| check["id"].as_str()).collect()
     }
 
@@ -30,7 +37,10 @@ impl Report {
     }
 
     pub fn check(&self, id: &str) -> &Value {
-        self.checks.iter().find(|check| check["id"] == id).unwrap_or_else(|| panic!("{id} is not reported"))
+        self.checks
+            .iter()
+            .find(|check| check["id"] == id)
+            .unwrap_or_else(|| panic!("{id} is not reported"))
     }
 
     #[track_caller]

@@ -33,7 +33,10 @@ impl World {
     /// A folder with a catalogue whose provisioner is at this address.
     pub fn new(provisioner: &str) -> Self {
         let world = Self { folder: tempfile::tempdir().expect("a folder can be created") };
-        world.write("catalogue.yaml", &format!("types:{}", DIRECTORY.replace("ADDRESS", provisioner)));
+        world.write(
+            "catalogue.yaml",
+            &format!("types:{}", DIRECTORY.replace("ADDRESS", provisioner)),
+        );
         world
     }
 
@@ -48,7 +51,10 @@ impl World {
     /// Starts a provisioner on a free port.
     pub fn serve(&self, arguments: &[&str]) -> Provisioner {
         let mut command = self.command(programs::provisioner());
-        Provisioner::start(command.args(["serve", "--listen", "127.0.0.1:0"]).args(arguments), &self.file("serve.log"))
+        Provisioner::start(
+            command.args(["serve", "--listen", "127.0.0.1:0"]).args(arguments),
+            &self.file("serve.log"),
+        )
     }
 
     /// `counterpart-provisioner check`, ready to be started in the folder.
@@ -79,7 +85,10 @@ impl World {
     pub fn run(&self, arguments: &[&str]) -> (i32, String, String) {
         let output = self.control(arguments).output().expect("the program starts");
         let text = |bytes: &[u8]| String::from_utf8_lossy(bytes).into_owned();
-        let code = output.status.code().unwrap_or_else(|| panic!("{arguments:?} ended with {}", output.status));
+        let code = output
+            .status
+            .code()
+            .unwrap_or_else(|| panic!("{arguments:?} ended with {}", output.status));
         (code, text(&output.stdout), text(&output.stderr))
     }
 
@@ -87,7 +96,8 @@ impl World {
     pub fn json(&self, arguments: &[&str]) -> Value {
         let (code, output, errors) = self.run(&[arguments, &["--json"]].concat());
         assert_eq!(code, 0, "{arguments:?}: {output}{errors}");
-        serde_json::from_str(&output).unwrap_or_else(|error| panic!("{arguments:?}: {error}: {output}"))
+        serde_json::from_str(&output)
+            .unwrap_or_else(|error| panic!("{arguments:?}: {error}: {output}"))
     }
 
     fn command(&self, program: &Path) -> Command {
@@ -110,7 +120,10 @@ impl Provisioner {
         let errors = File::create(log).expect("a log can be written");
         let mut program = Program::start(command.stdout(Stdio::piped()).stderr(errors));
         let address = program.read_address().unwrap_or_else(|line| {
-            panic!("the provisioner does not listen: {line}{}", std::fs::read_to_string(log).unwrap_or_default())
+            panic!(
+                "the provisioner does not listen: {line}{}",
+                std::fs::read_to_string(log).unwrap_or_default()
+            )
         });
         Self { _program: program, address: address.parse().expect("an address with a port") }
     }

@@ -1,7 +1,8 @@
 //! Runs cargo on generated crates, and reads the compiler's errors.
 //!
-//! All runs share one target directory, so that dependencies are compiled once for all suites. Cargo tells the crates of
-//! different workspaces apart by name only, so two suites must not use the same package name for different sources.
+//! All runs share one target directory, so that dependencies are compiled once for all suites.
+//! Cargo tells the crates of different workspaces apart by name only, so two suites must not use
+//! the same package name for different sources.
 
 #![expect(clippy::panic, reason = "test support fails the test")]
 
@@ -40,10 +41,13 @@ pub fn cargo() -> Command {
     command
 }
 
-/// Build scripts watch the variables that describe the running test's package, which would cause rebuilds.
+/// Build scripts watch the variables that describe the running test's package, which would cause
+/// rebuilds.
 pub(crate) fn remove_package_variables(command: &mut Command) {
     for (name, _) in std::env::vars_os() {
-        if name.to_str().is_some_and(|name| name.starts_with("CARGO_PKG_") || name.starts_with("CARGO_MANIFEST_")) {
+        if name.to_str().is_some_and(|name| {
+            name.starts_with("CARGO_PKG_") || name.starts_with("CARGO_MANIFEST_")
+        }) {
             command.env_remove(name);
         }
     }
@@ -52,14 +56,19 @@ pub(crate) fn remove_package_variables(command: &mut Command) {
 /// The packages of this repository, as `cargo metadata` describes them.
 pub(crate) fn members() -> &'static [Value] {
     static METADATA: LazyLock<Value> = LazyLock::new(|| {
-        let output = cargo().args(["metadata", "--no-deps", "--format-version=1"]).current_dir(root()).output();
-        serde_json::from_slice(&output.expect("cargo can be started").stdout).expect("cargo prints JSON")
+        let output = cargo()
+            .args(["metadata", "--no-deps", "--format-version=1"])
+            .current_dir(root())
+            .output();
+        serde_json::from_slice(&output.expect("cargo can be started").stdout)
+            .expect("cargo prints JSON")
     });
     METADATA["packages"].as_array().expect("a workspace has packages")
 }
 
 pub(crate) fn workspace_target() -> PathBuf {
-    std::env::var_os("CARGO_TARGET_DIR").map_or_else(|| root().join("target"), |path| root().join(path))
+    std::env::var_os("CARGO_TARGET_DIR")
+        .map_or_else(|| root().join("target"), |path| root().join(path))
 }
 
 /// The target directory that all nested runs share.
@@ -68,7 +77,8 @@ pub fn shared_target() -> PathBuf {
     workspace_target().join("generated-crates")
 }
 
-/// Cargo on generated crates: the shared target directory, and the profile of this repository's own tests.
+/// Cargo on generated crates: the shared target directory, and the profile of this repository's own
+/// tests.
 #[must_use]
 pub fn nested_cargo(workspace: &Path) -> Command {
     let mut command = cargo();
@@ -93,7 +103,8 @@ pub fn check(workspace: &Path, arguments: &[&str]) -> Vec<CompilerError> {
 #[must_use]
 pub fn compiler_errors(workspace: &Path, command: &mut Command) -> Vec<CompilerError> {
     let messages = messages(command);
-    let mut errors: Vec<CompilerError> = messages.iter().filter_map(|message| error(workspace, message)).collect();
+    let mut errors: Vec<CompilerError> =
+        messages.iter().filter_map(|message| error(workspace, message)).collect();
     errors.sort();
     errors.dedup_by(|left, right| {
         (&left.file, left.line, &left.message, &left.package)
@@ -107,8 +118,13 @@ pub(crate) fn messages(command: &mut Command) -> Vec<Value> {
     let output = command.arg("--message-format=json").output();
     let output = output.unwrap_or_else(|error| panic!("cargo cannot be started: {error}"));
     let text = String::from_utf8_lossy(&output.stdout);
-    let messages: Vec<Value> = text.lines().filter_map(|line| serde_json::from_str(line).ok()).collect();
-    assert!(messages.len() > 1, "cargo compiled nothing: {}", String::from_utf8_lossy(&output.stderr));
+    let messages: Vec<Value> =
+        text.lines().filter_map(|line| serde_json::from_str(line).ok()).collect();
+    assert!(
+        messages.len() > 1,
+        "cargo compiled nothing: {}",
+        String::from_utf8_lossy(&output.stderr)
+    );
     messages
 }
 
@@ -123,7 +139,8 @@ fn error(workspace: &Path, value: &Value) -> Option<CompilerError> {
     let line = usize::try_from(primary["line_start"].as_u64()?).ok()?;
     let source = std::fs::read_to_string(workspace.join(&file)).unwrap_or_default();
     let root = PathBuf::from(value["target"]["src_path"].as_str()?);
-    let package = root.strip_prefix(workspace).ok()?.components().next()?.as_os_str().to_str()?.to_owned();
+    let package =
+        root.strip_prefix(workspace).ok()?.components().next()?.as_os_str().to_str()?.to_owned();
     Some(CompilerError {
         file,
         line,
@@ -137,9 +154,19 @@ fn error(workspace: &Path, value: &Value) -> Option<CompilerError> {
 
 /// The nearest line at or above this one that begins an item.
 fn enclosing_item(text: &str, line: usize) -> String {
-    let openings = ["use ", "fn ", "async fn ", "pub fn ", "pub async fn ", "pub(crate) fn ", "impl ", "type "];
+    let openings = [
+        "use ",
+        "fn ",
+        "async fn ",
+        "pub fn ",
+        "pub async fn ",
+        "pub(crate) fn ",
+        "impl ",
+        "type ",
+    ];
     let above: Vec<&str> = text.lines().take(line).map(str::trim).collect();
-    let found = above.iter().rev().find(|line| openings.iter().any(|opening| line.starts_with(opening)));
+    let found =
+        above.iter().rev().find(|line| openings.iter().any(|opening| line.starts_with(opening)));
     found.copied().unwrap_or_default().to_owned()
 }
 
@@ -150,7 +177,8 @@ mod tests {
     #[test]
     fn a_line_belongs_to_the_item_above_it() {
         let text = "use a::b;\n\nimpl A for B {\n    type C = D;\n\n    fn e(&self) {\n        f()\n    }\n}\n";
-        let items: Vec<String> = [1, 3, 4, 7].iter().map(|line| enclosing_item(text, *line)).collect();
+        let items: Vec<String> =
+            [1, 3, 4, 7].iter().map(|line| enclosing_item(text, *line)).collect();
         assert_eq!(items, ["use a::b;", "impl A for B {", "type C = D;", "fn e(&self) {"]);
     }
 }

@@ -71,9 +71,11 @@ impl Collector {
 fn receive(stream: TcpStream, spans: &Mutex<Vec<Span>>) -> Option<()> {
     let mut stream = BufReader::new(stream);
     let lines = stream.by_ref().lines().map_while(Result::ok);
-    let head: Vec<String> = lines.take_while(|line| !line.is_empty()).map(|line| line.to_lowercase()).collect();
+    let head: Vec<String> =
+        lines.take_while(|line| !line.is_empty()).map(|line| line.to_lowercase()).collect();
     assert_eq!(head.first()?, "post /v1/traces http/1.1");
-    let length = head.iter().find_map(|line| line.strip_prefix("content-length: ")?.parse().ok())?;
+    let length =
+        head.iter().find_map(|line| line.strip_prefix("content-length: ")?.parse().ok())?;
     let mut body = vec![0; length];
     stream.read_exact(&mut body).ok()?;
     let is_compressed = head.iter().any(|line| line == "content-encoding: gzip");
@@ -81,17 +83,21 @@ fn receive(stream: TcpStream, spans: &Mutex<Vec<Span>>) -> Option<()> {
         let compressed = std::mem::take(&mut body);
         GzDecoder::new(compressed.as_slice()).read_to_end(&mut body).unwrap();
     }
-    spans.lock().unwrap().extend(decode(&body).into_iter().map(|span| Span { is_compressed, ..span }));
-    let response =
-        "HTTP/1.1 200 OK\r\nContent-Type: application/x-protobuf\r\nContent-Length: 0\r\nConnection: close\r\n\r\n";
+    spans
+        .lock()
+        .unwrap()
+        .extend(decode(&body).into_iter().map(|span| Span { is_compressed, ..span }));
+    let response = "HTTP/1.1 200 OK\r\nContent-Type: application/x-protobuf\r\nContent-Length: 0\r\nConnection: close\r\n\r\n";
     stream.get_mut().write_all(response.as_bytes()).ok()
 }
 
 fn decode(body: &[u8]) -> Vec<Span> {
-    let hex = |bytes: &[u8]| bytes.iter().fold(String::new(), |text, byte| format!("{text}{byte:02x}"));
+    let hex =
+        |bytes: &[u8]| bytes.iter().fold(String::new(), |text, byte| format!("{text}{byte:02x}"));
     let mut spans = Vec::new();
     for process in ExportTraceServiceRequest::decode(body).unwrap().resource_spans {
-        let service = service_name(process.resource.unwrap_or_default().attributes).unwrap_or_default();
+        let service =
+            service_name(process.resource.unwrap_or_default().attributes).unwrap_or_default();
         for span in process.scope_spans.into_iter().flat_map(|scope| scope.spans) {
             spans.push(Span {
                 service: service.clone(),
@@ -100,7 +106,10 @@ fn decode(body: &[u8]) -> Vec<Span> {
                 id: hex(&span.span_id),
                 parent: hex(&span.parent_span_id),
                 details: format!("{:?} {:?}", span.attributes, span.events),
-                is_error: span.status.as_ref().is_some_and(|status| status.code() == StatusCode::Error),
+                is_error: span
+                    .status
+                    .as_ref()
+                    .is_some_and(|status| status.code() == StatusCode::Error),
                 is_compressed: false,
                 attributes: span.attributes.into_iter().filter_map(text_or_number).collect(),
                 name: span.name,
@@ -119,6 +128,7 @@ fn text_or_number(attribute: KeyValue) -> Option<(String, String)> {
 }
 
 fn service_name(attributes: Vec<KeyValue>) -> Option<String> {
-    let value = attributes.into_iter().find(|attribute| attribute.key == "service.name")?.value?.value?;
+    let value =
+        attributes.into_iter().find(|attribute| attribute.key == "service.name")?.value?.value?;
     if let any_value::Value::StringValue(name) = value { Some(name) } else { None }
 }

@@ -1,16 +1,18 @@
 //! Programs and documents that some tests need and that are not part of this repository.
 //!
-//! The test harness of Rust cannot skip a test at run time, so a test without its component returns early. [`skip`] tells
-//! `cargo xtask test` about it, which lists the test and does not count it as passed.
+//! The test harness of Rust cannot skip a test at run time, so a test without its component returns
+//! early. [`skip`] tells `cargo xtask test` about it, which lists the test and does not count it as
+//! passed.
 
 use std::fs::File;
 use std::io::Write;
 use std::path::PathBuf;
 
-/// The path in an environment variable such as `COUNTERPART_CORPUS`. Without one, the running test is [skipped](skip).
+/// The path in an environment variable such as `COUNTERPART_CORPUS`. Without one, the running test
+/// is [skipped](skip).
 ///
-/// `cargo xtask test --all` sets these variables for everything that it finds. `xtask/src/components.rs` lists all
-/// components and how to install them.
+/// `cargo xtask test --all` sets these variables for everything that it finds.
+/// `xtask/src/components.rs` lists all components and how to install them.
 #[must_use]
 pub fn component(variable: &str) -> Option<PathBuf> {
     let found = std::env::var_os(variable).map(PathBuf::from).filter(|path| path.exists());
@@ -20,7 +22,8 @@ pub fn component(variable: &str) -> Option<PathBuf> {
     found
 }
 
-/// Returns true if tests that take minutes should run. Otherwise, the running test is [skipped](skip).
+/// Returns true if tests that take minutes should run. Otherwise, the running test is
+/// [skipped](skip).
 #[must_use]
 pub fn slow_tests() -> bool {
     let enabled = std::env::var_os("COUNTERPART_SLOW_TESTS").is_some();
@@ -30,13 +33,17 @@ pub fn slow_tests() -> bool {
     enabled
 }
 
-/// Reports that the running test lacks something. Call it on the thread of the test, which has the test's name.
+/// Reports that the running test lacks something. Call it on the thread of the test, which has the
+/// test's name.
 ///
 /// # Panics
 ///
 /// If `COUNTERPART_REQUIRED` is set, as it is in CI.
 pub fn skip(needs: &str) {
-    assert!(std::env::var_os("COUNTERPART_REQUIRED").is_none(), "no test may be skipped, and this one needs {needs}");
+    assert!(
+        std::env::var_os("COUNTERPART_REQUIRED").is_none(),
+        "no test may be skipped, and this one needs {needs}"
+    );
     let thread = std::thread::current();
     let test = thread.name().unwrap_or("a test");
     let written = match std::env::var_os("COUNTERPART_SKIPPED") {

@@ -52,13 +52,17 @@ impl Connection {
 
 /// Offset and length of the body, as soon as the header is complete.
 fn head(received: &[u8]) -> Result<Option<(usize, usize)>, String> {
-    let Some(end) = received.windows(4).position(|bytes| bytes == b"\r\n\r\n") else { return Ok(None) };
+    let Some(end) = received.windows(4).position(|bytes| bytes == b"\r\n\r\n") else {
+        return Ok(None);
+    };
     let head = String::from_utf8_lossy(received.get(..end).unwrap_or_default()).to_lowercase();
     if !head.starts_with("http/1.1 20") {
         return Err(format!("the answer is no success: {}", String::from_utf8_lossy(received)));
     }
     let length = head.lines().find_map(|line| line.strip_prefix("content-length:"));
-    let length = length.and_then(|length| length.trim().parse().ok()).ok_or("the answer does not say its length")?;
+    let length = length
+        .and_then(|length| length.trim().parse().ok())
+        .ok_or("the answer does not say its length")?;
     Ok(Some((end + 4, length)))
 }
 

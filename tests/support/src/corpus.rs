@@ -1,7 +1,8 @@
 //! The public OpenAPI documents in the folder that `COUNTERPART_CORPUS` names.
 //!
-//! `cargo xtask corpus` takes each of them through the whole generator in every run. Tests of a single stage get a sample,
-//! because a build without optimisation needs more than a minute for each pass over all of them.
+//! `cargo xtask corpus` takes each of them through the whole generator in every run. Tests of a
+//! single stage get a sample, because a build without optimisation needs more than a minute for
+//! each pass over all of them.
 
 use std::path::PathBuf;
 
@@ -11,7 +12,8 @@ use crate::random::sample_within;
 /// The size of a sample, in bytes. All documents have about 35 MB.
 const SAMPLE_BYTES: u64 = 1_000_000;
 
-/// A seeded sample of the root documents; all of them under `cargo xtask soak`. Without the folder, the test is skipped.
+/// A seeded sample of the root documents; all of them under `cargo xtask soak`. Without the folder,
+/// the test is skipped.
 pub fn documents() -> Vec<PathBuf> {
     documents_up_to(u64::MAX)
 }

@@ -1,11 +1,12 @@
 //! Lets a project outside the workspace use the third-party crates that the workspace has compiled.
 //!
-//! Cargo compiles a crate again for each set of features, and with it everything that depends on it. A project that needs
-//! a few features of tokio and serde would therefore share almost nothing with the workspace. It gets one more dependency
-//! here: an empty crate that requests every third-party crate exactly as the members of the workspace do.
+//! Cargo compiles a crate again for each set of features, and with it everything that depends on
+//! it. A project that needs a few features of tokio and serde would therefore share almost nothing
+//! with the workspace. It gets one more dependency here: an empty crate that requests every
+//! third-party crate exactly as the members of the workspace do.
 //!
-//! This hides a third-party feature that a project forgets to enable. The tests of generated manifests do not use it, and
-//! neither does `cargo xtask release-check`.
+//! This hides a third-party feature that a project forgets to enable. The tests of generated
+//! manifests do not use it, and neither does `cargo xtask release-check`.
 
 #![expect(clippy::unwrap_used, reason = "a test fails by a panic")]
 
@@ -20,7 +21,8 @@ use serde_json::Value;
 use crate::cargo::{members, nested_cargo, shared_target, workspace_target};
 use crate::drift::write_if_changed;
 
-/// A table to append to the manifest of a package. Its workspace also needs a copy of the repository's `Cargo.lock`.
+/// A table to append to the manifest of a package. Its workspace also needs a copy of the
+/// repository's `Cargo.lock`.
 #[must_use]
 pub fn manifest_table() -> String {
     static FOLDER: LazyLock<PathBuf> = LazyLock::new(write_crate);
@@ -35,7 +37,8 @@ pub fn build_folder() -> PathBuf {
     std::env::var_os("CARGO_BUILD_BUILD_DIR").map_or_else(workspace_target, PathBuf::from)
 }
 
-/// Cargo for packages with the [`manifest_table`]. Use `build` or `test`: `check` shares nothing with them.
+/// Cargo for packages with the [`manifest_table`]. Use `build` or `test`: `check` shares nothing
+/// with them.
 #[must_use]
 pub fn reusing_cargo(workspace: &Path) -> Command {
     let mut command = nested_cargo(workspace);
@@ -86,19 +89,25 @@ impl Requests {
     fn add(&mut self, member: &'static Value, dependency: &'static Value) {
         let package = dependency["name"].as_str().unwrap();
         if let Some(other) = members().iter().find(|other| other["name"] == package) {
-            dependencies_of(other).filter(|next| next["kind"].is_null()).for_each(|next| self.add(other, next));
+            dependencies_of(other)
+                .filter(|next| next["kind"].is_null())
+                .for_each(|next| self.add(other, next));
             return;
         }
         let version = dependency["req"].as_str().unwrap();
         let key = format!("{package}-{}", compatible_part(version));
-        let request = self.0.entry(key).or_insert_with(|| Request { package, version, ..Request::default() });
+        let request =
+            self.0.entry(key).or_insert_with(|| Request { package, version, ..Request::default() });
         request.default_features |= dependency["uses_default_features"] == true;
         request.features.extend(texts(&dependency["features"]));
 
-        // The workspace is tested with all features, which enable others as `name/feature` or `name?/feature`.
+        // The workspace is tested with all features, which enable others as `name/feature` or
+        // `name?/feature`.
         let name = dependency["rename"].as_str().unwrap_or(package);
         let enabled = member["features"].as_object().unwrap().values().flat_map(texts);
-        let forwarded = enabled.filter_map(|entry| entry.strip_prefix(name)?.trim_start_matches('?').strip_prefix('/'));
+        let forwarded = enabled.filter_map(|entry| {
+            entry.strip_prefix(name)?.trim_start_matches('?').strip_prefix('/')
+        });
         request.features.extend(forwarded);
     }
 
@@ -124,8 +133,14 @@ fn compatible_part(requirement: &str) -> String {
 
 /// Those for browsers are skipped, because the workspace does not compile them.
 fn dependencies_of(member: &Value) -> impl Iterator<Item = &Value> {
-    let is_for_browsers = |dependency: &Value| dependency["target"].as_str().is_some_and(|cfg| cfg.contains("wasm32"));
-    member["dependencies"].as_array().unwrap().iter().filter(move |dependency| !is_for_browsers(dependency))
+    let is_for_browsers = |dependency: &Value| {
+        dependency["target"].as_str().is_some_and(|cfg| cfg.contains("wasm32"))
+    };
+    member["dependencies"]
+        .as_array()
+        .unwrap()
+        .iter()
+        .filter(move |dependency| !is_for_browsers(dependency))
 }
 
 fn texts(list: &Value) -> impl Iterator<Item = &str> {

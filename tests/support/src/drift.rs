@@ -1,8 +1,9 @@
 //! Checks that a changed contract breaks hand-written code exactly where it should.
 //!
-//! Each row of a drift table edits a base contract and lists the compiler errors that the edit must cause in a server and
-//! in a client that were written for the base. One cargo workspace holds three crates for each row: the generated crate
-//! (`openapi-r07-vault`), the server and the client. A single `cargo check` compiles them all.
+//! Each row of a drift table edits a base contract and lists the compiler errors that the edit must
+//! cause in a server and in a client that were written for the base. One cargo workspace holds
+//! three crates for each row: the generated crate (`openapi-r07-vault`), the server and the client.
+//! A single `cargo check` compiles them all.
 
 #![expect(clippy::panic, reason = "test support fails the test")]
 
@@ -14,11 +15,13 @@ use crate::root;
 /// What the compiler must report on one side of a row.
 #[derive(Debug, Clone, Copy)]
 pub enum Expected {
-    /// An error with this code, whose text contains the second value, in the item that contains the third.
+    /// An error with this code, whose text contains the second value, in the item that contains the
+    /// third.
     Code(&'static str, &'static str, &'static str),
     /// The error that names the contract's new version.
     Version,
-    /// The error that names the contract's new version, at the implementation of this trait and at no other.
+    /// The error that names the contract's new version, at the implementation of this trait and at
+    /// no other.
     VersionOf(&'static str),
     /// No error.
     Nothing,
@@ -47,7 +50,11 @@ impl Row {
     pub fn edit(&self, base: &str) -> String {
         let mut document = base.to_owned();
         for (from, to) in self.edits {
-            assert!(document.contains(from), "{}: the base contract does not contain {from:?}", self.name);
+            assert!(
+                document.contains(from),
+                "{}: the base contract does not contain {from:?}",
+                self.name
+            );
             document = document.replace(from, to);
         }
         document
@@ -59,14 +66,16 @@ impl Row {
 pub struct VersionError {
     /// A part of its message.
     pub message: &'static str,
-    /// Names of changed operations, of which its notes mention at least one. If empty, any note will do.
+    /// Names of changed operations, of which its notes mention at least one. If empty, any note
+    /// will do.
     pub names: &'static [&'static str],
 }
 
 /// The cargo workspace of a drift table.
 #[derive(Debug)]
 pub struct Workspace {
-    /// Begins the names of all packages: workspaces share a target directory and need different names.
+    /// Begins the names of all packages: workspaces share a target directory and need different
+    /// names.
     pub prefix: &'static str,
     /// The folder of the workspace.
     pub folder: PathBuf,
@@ -93,7 +102,8 @@ impl Workspace {
         }
     }
 
-    /// Compiles all rows, and further packages that must not have errors. Returns a sentence for each deviation.
+    /// Compiles all rows, and further packages that must not have errors. Returns a sentence for
+    /// each deviation.
     ///
     /// # Panics
     ///
@@ -102,22 +112,30 @@ impl Workspace {
     pub fn check(&self, rows: &[Row], more: &[&str], version: VersionError) -> Vec<String> {
         self.write_manifest(rows.len(), more);
         let errors = cargo::check(&self.folder, &[]);
-        let errors_of = |package: &str| -> Vec<_> { errors.iter().filter(|error| error.package == package).collect() };
+        let errors_of = |package: &str| -> Vec<_> {
+            errors.iter().filter(|error| error.package == package).collect()
+        };
         let mut wrong = Vec::new();
         for (index, row) in rows.iter().enumerate() {
             for (side, expected) in [("server", row.server), ("client", row.client)] {
                 let found = compare(expected, &errors_of(&self.package(index, side)), version);
-                wrong.extend(found.into_iter().map(|text| format!("{} ({side}): {text}", row.name)));
+                wrong
+                    .extend(found.into_iter().map(|text| format!("{} ({side}): {text}", row.name)));
             }
             let generated = errors_of(&self.package(index, "vault")).into_iter();
-            wrong.extend(generated.map(|error| format!("{}: generated code: {}", row.name, error.rendered)));
+            wrong.extend(
+                generated.map(|error| format!("{}: generated code: {}", row.name, error.rendered)),
+            );
         }
-        wrong.extend(more.iter().flat_map(|package| errors_of(package)).map(|error| error.rendered.clone()));
+        wrong.extend(
+            more.iter().flat_map(|package| errors_of(package)).map(|error| error.rendered.clone()),
+        );
         wrong
     }
 
     fn write_manifest(&self, rows: usize, more: &[&str]) {
-        let members = (0..rows).flat_map(|row| ["vault", "server", "client"].map(|side| self.package(row, side)));
+        let members = (0..rows)
+            .flat_map(|row| ["vault", "server", "client"].map(|side| self.package(row, side)));
         let members = members.chain(more.iter().map(ToString::to_string));
         let members = members.map(|member| format!("{member:?}")).collect::<Vec<_>>().join(", ");
         let manifest = format!("[workspace]\nresolver = \"3\"\nmembers = [{members}]\n");
@@ -130,7 +148,8 @@ impl Workspace {
 /// The deviations on one side of a row.
 fn compare(expected: &[Expected], found: &[&CompilerError], version: VersionError) -> Vec<String> {
     let is_version = |error: &&&CompilerError| error.message.contains(version.message);
-    let (versions, others): (Vec<&CompilerError>, Vec<&CompilerError>) = found.iter().partition(is_version);
+    let (versions, others): (Vec<&CompilerError>, Vec<&CompilerError>) =
+        found.iter().partition(is_version);
     let mut wrong = Vec::new();
     let mut items = Vec::new();
     for one in expected {
@@ -138,10 +157,15 @@ fn compare(expected: &[Expected], found: &[&CompilerError], version: VersionErro
             Expected::Code(code, text, item) => {
                 items.push(*item);
                 let fits = |error: &&CompilerError| {
-                    error.code == *code && error.item.contains(item) && error.rendered.contains(text)
+                    error.code == *code
+                        && error.item.contains(item)
+                        && error.rendered.contains(text)
                 };
                 if !others.iter().any(fits) {
-                    wrong.push(format!("no {code} with {text:?} in `{item}`; found: {}", list(found)));
+                    wrong.push(format!(
+                        "no {code} with {text:?} in `{item}`; found: {}",
+                        list(found)
+                    ));
                 }
             }
             Expected::Version => wrong.extend(compare_version(&versions, version)),
@@ -149,7 +173,9 @@ fn compare(expected: &[Expected], found: &[&CompilerError], version: VersionErro
                 wrong.extend(compare_version(&versions, version));
                 let bound = format!("{name}::Implements");
                 let other = versions.iter().filter(|error| !error.rendered.contains(&bound));
-                wrong.extend(other.map(|error| format!("not only `{name}` has a new version: {}", error.rendered)));
+                wrong.extend(other.map(|error| {
+                    format!("not only `{name}` has a new version: {}", error.rendered)
+                }));
             }
             Expected::Nothing if found.is_empty() => {}
             Expected::Nothing => wrong.push(format!("it should compile; found: {}", list(found))),
@@ -157,12 +183,16 @@ fn compare(expected: &[Expected], found: &[&CompilerError], version: VersionErro
     }
     // Further errors are allowed in the items that use the change, and nowhere else.
     for error in others.iter().filter(|error| !items.iter().any(|item| error.item.contains(item))) {
-        wrong.push(format!("{} in `{}`, which uses nothing that changed: {}", error.code, error.item, error.message));
+        wrong.push(format!(
+            "{} in `{}`, which uses nothing that changed: {}",
+            error.code, error.item, error.message
+        ));
     }
     wrong
 }
 
-/// The version error must be at the line that names the version, and its notes must name what changed.
+/// The version error must be at the line that names the version, and its notes must name what
+/// changed.
 fn compare_version(errors: &[&CompilerError], version: VersionError) -> Vec<String> {
     if errors.is_empty() {
         return vec!["no error names the new version".to_owned()];
@@ -173,7 +203,9 @@ fn compare_version(errors: &[&CompilerError], version: VersionError) -> Vec<Stri
             wrong.push(format!("the version error is in `{}`", error.item));
         }
         let mut notes = error.rendered.lines().filter(|line| line.contains("= note: "));
-        if !notes.any(|note| version.names.is_empty() || version.names.iter().any(|name| note.contains(name))) {
+        if !notes.any(|note| {
+            version.names.is_empty() || version.names.iter().any(|name| note.contains(name))
+        }) {
             wrong.push(format!("the version error names no change: {}", error.rendered));
         }
     }
@@ -181,8 +213,10 @@ fn compare_version(errors: &[&CompilerError], version: VersionError) -> Vec<Stri
 }
 
 fn list(errors: &[&CompilerError]) -> String {
-    let all: Vec<String> =
-        errors.iter().map(|error| format!("{} in `{}`: {}", error.code, error.item, error.message)).collect();
+    let all: Vec<String> = errors
+        .iter()
+        .map(|error| format!("{} in `{}`: {}", error.code, error.item, error.message))
+        .collect();
     if all.is_empty() { "no error".to_owned() } else { all.join("; ") }
 }
 
@@ -195,6 +229,9 @@ pub fn write_if_changed(path: &Path, text: &str) {
     if std::fs::read_to_string(path).is_ok_and(|present| present == text) {
         return;
     }
-    let written = path.parent().map_or(Ok(()), std::fs::create_dir_all).and_then(|()| std::fs::write(path, text));
+    let written = path
+        .parent()
+        .map_or(Ok(()), std::fs::create_dir_all)
+        .and_then(|()| std::fs::write(path, text));
     written.unwrap_or_else(|error| panic!("{}: {error}", path.display()));
 }

@@ -54,8 +54,10 @@ pub fn examples(contract: &str) -> Vec<Example> {
 }
 
 fn sorted(folder: &Path) -> Vec<PathBuf> {
-    let entries = std::fs::read_dir(folder).unwrap_or_else(|error| panic!("{}: {error}", folder.display()));
-    let mut paths: Vec<PathBuf> = entries.map(|entry| entry.expect("a readable folder").path()).collect();
+    let entries =
+        std::fs::read_dir(folder).unwrap_or_else(|error| panic!("{}: {error}", folder.display()));
+    let mut paths: Vec<PathBuf> =
+        entries.map(|entry| entry.expect("a readable folder").path()).collect();
     paths.sort();
     paths
 }
@@ -101,12 +103,14 @@ fn plain(value: &Value) -> String {
 /// If the file cannot be read.
 #[must_use]
 pub fn yaml(file: &Path) -> Value {
-    let text = std::fs::read_to_string(file).unwrap_or_else(|error| panic!("{}: {error}", file.display()));
+    let text =
+        std::fs::read_to_string(file).unwrap_or_else(|error| panic!("{}: {error}", file.display()));
     let mut sources = Sources::default();
     let mut diagnostics = Diagnostics::default();
     let id = sources.add(file.display().to_string(), text);
     let source = sources.get(id);
-    let document = load::parse(id, source, Format::of(source.name(), source.text()), &mut diagnostics);
+    let document =
+        load::parse(id, source, Format::of(source.name(), source.text()), &mut diagnostics);
     let document = document.unwrap_or_else(|| panic!("{}: {diagnostics:?}", file.display()));
     value(document.root())
 }
@@ -115,11 +119,15 @@ fn value(node: Node<'_>) -> Value {
     match node.kind() {
         Kind::Null => Value::Null,
         Kind::Bool(value) => Value::Bool(value),
-        Kind::Number(text) => serde_json::from_str::<Number>(text).map_or(Value::Null, Value::Number),
+        Kind::Number(text) => {
+            serde_json::from_str::<Number>(text).map_or(Value::Null, Value::Number)
+        }
         Kind::String(text) => Value::String(text.to_owned()),
         Kind::Array => Value::Array(node.items().map(value).collect()),
         Kind::Object => Value::Object(
-            node.members().map(|member| (member.name.to_owned(), value(member.value))).collect::<Map<_, _>>(),
+            node.members()
+                .map(|member| (member.name.to_owned(), value(member.value)))
+                .collect::<Map<_, _>>(),
         ),
     }
 }
@@ -132,7 +140,12 @@ mod tests {
     fn all_examples_can_be_read() {
         for contract in ["provider-bundles", "provisioner"] {
             for example in examples(contract) {
-                assert!((200..600).contains(&example.status), "{}/{}", example.operation, example.case);
+                assert!(
+                    (200..600).contains(&example.status),
+                    "{}/{}",
+                    example.operation,
+                    example.case
+                );
             }
         }
     }

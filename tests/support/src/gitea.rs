@@ -16,7 +16,8 @@ use crate::wait::eventually_blocking;
 /// The name of the only user.
 pub const USER: &str = "ada";
 
-/// The settings that do not depend on the port. They end with the section `server`, to which it is appended.
+/// The settings that do not depend on the port. They end with the section `server`, to which it is
+/// appended.
 const SETTINGS: &str = "\
 ; CI runs as root.
 I_AM_BEING_UNSAFE_RUNNING_AS_ROOT = true
@@ -63,7 +64,8 @@ impl Gitea {
     /// Starts a server that keeps its data in an empty folder, and waits until it listens.
     pub fn start(program: &Path, folder: &Path) -> Self {
         let address = reserve_address();
-        let settings = format!("{SETTINGS}HTTP_PORT = {}\nROOT_URL = http://{address}/\n", address.port());
+        let settings =
+            format!("{SETTINGS}HTTP_PORT = {}\nROOT_URL = http://{address}/\n", address.port());
         fs::write(folder.join("app.ini"), settings).expect("the folder is writable");
         let gitea = |arguments: &str| {
             let mut command = Command::new(program);
@@ -73,11 +75,17 @@ impl Gitea {
         };
         last_line(gitea("migrate"));
         let account = format!("--username {USER} --email {USER}@example.com --random-password");
-        last_line(gitea(&format!("admin user create --admin {account} --must-change-password=false")));
-        let token = last_line(gitea(&format!("admin user generate-access-token --username {USER} --scopes all --raw")));
+        last_line(gitea(&format!(
+            "admin user create --admin {account} --must-change-password=false"
+        )));
+        let token = last_line(gitea(&format!(
+            "admin user generate-access-token --username {USER} --scopes all --raw"
+        )));
 
         let log = folder.join("web.log");
-        let mut process = Program::start(gitea("web").stdout(File::create(&log).expect("the folder is writable")));
+        let mut process = Program::start(
+            gitea("web").stdout(File::create(&log).expect("the folder is writable")),
+        );
         eventually_blocking("Gitea listens", || {
             let printed = fs::read_to_string(&log).unwrap_or_default();
             assert!(matches!(process.try_wait(), Ok(None)), "Gitea has ended: {printed}");

@@ -1,8 +1,10 @@
 //! Code that several test suites share.
 //!
-//! - [`examples`]: the request and response examples of a contract, from `contracts/<name>/examples`.
+//! - [`examples`]: the request and response examples of a contract, from
+//!   `contracts/<name>/examples`.
 //! - [`cargo`]: runs cargo on generated crates and reads the compiler's errors.
-//! - [`drift`]: checks a table of contract changes against the compiler errors that each one must cause.
+//! - [`drift`]: checks a table of contract changes against the compiler errors that each one must
+//!   cause.
 //! - `charts`: renders Helm charts and starts their containers, with the feature of this name.
 //! - `collector`: receives traces over OTLP, with the feature `traces`.
 //! - [`components`]: programs and documents that are not part of this repository.
@@ -16,7 +18,8 @@
 //! - [`spicedb`]: a SpiceDB server for a test.
 //! - `tofu`: OpenTofu with providers that work offline.
 //! - [`programs`]: finds and starts the programs under test.
-//! - [`sandbox`]: runs commands outside the workspace, with the packaged crates in place of crates.io.
+//! - [`sandbox`]: runs commands outside the workspace, with the packaged crates in place of
+//!   crates.io.
 //! - [`dependencies`]: saves other workspaces from compiling third-party crates again.
 //! - [`random`]: seeded choices, and the sizes of samples.
 //! - [`records`]: records the errors that servers send during one test.
@@ -62,5 +65,9 @@ use std::path::{Path, PathBuf};
 /// Never: this crate is a folder of the repository.
 #[must_use]
 pub fn root() -> PathBuf {
-    Path::new(env!("CARGO_MANIFEST_DIR")).ancestors().nth(2).expect("this crate is at `tests/support`").to_owned()
+    Path::new(env!("CARGO_MANIFEST_DIR"))
+        .ancestors()
+        .nth(2)
+        .expect("this crate is at `tests/support`")
+        .to_owned()
 }

@@ -13,17 +13,26 @@ use crate::root;
 /// Packages the crates and unpacks them below `cache`. Returns the folder of each by its name.
 pub(crate) fn unpack_all(cache: &Path) -> BTreeMap<&'static str, PathBuf> {
     let published = members().iter().filter(|package| package["publish"].is_null());
-    let versions: BTreeMap<&str, &str> =
-        published.map(|package| (package["name"].as_str().unwrap(), package["version"].as_str().unwrap())).collect();
+    let versions: BTreeMap<&str, &str> = published
+        .map(|package| (package["name"].as_str().unwrap(), package["version"].as_str().unwrap()))
+        .collect();
     let mut package = cargo();
-    package.args(["package", "--no-verify", "--allow-dirty", "--exclude-lockfile", "--offline", "--quiet"]);
+    package.args([
+        "package",
+        "--no-verify",
+        "--allow-dirty",
+        "--exclude-lockfile",
+        "--offline",
+        "--quiet",
+    ]);
     package.args(versions.keys().flat_map(|name| ["--package", name]));
     assert!(package.env("CARGO_TARGET_DIR", cache).current_dir(root()).status().unwrap().success());
 
     let mut folders = BTreeMap::new();
     for (name, version) in versions {
         let archive = cache.join(format!("package/{name}-{version}.crate"));
-        // All files of an archive have the same fixed time, so cargo only notices changed content at another path.
+        // All files of an archive have the same fixed time, so cargo only notices changed content
+        // at another path.
         let folder = cache.join(format!("{name}-{:x}", source_hash(&archive)));
         if !folder.exists() {
             unpack(&archive, &folder);

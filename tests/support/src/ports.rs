@@ -4,8 +4,8 @@ use std::net::{Ipv4Addr, SocketAddr, TcpListener, TcpStream};
 
 /// A free address of the loopback interface, which Linux assigns to no other socket for a minute.
 ///
-/// A connection in the state `TIME_WAIT` holds the port. A server that names the port can still bind it if it sets
-/// `SO_REUSEADDR`, as Rust, Go and Node.js do.
+/// A connection in the state `TIME_WAIT` holds the port. A server that names the port can still
+/// bind it if it sets `SO_REUSEADDR`, as Rust, Go and Node.js do.
 ///
 /// # Panics
 ///

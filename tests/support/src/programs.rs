@@ -14,9 +14,9 @@ use crate::root;
 
 /// The path of a program such as `counterpart-server`, or of an example such as `examples/seed`.
 ///
-/// `cargo xtask test` has built all programs, and names their folder in `COUNTERPART_PROGRAMS`. Under a plain
-/// `cargo test`, the first call builds the program. A variable named after the program, such as `COUNTERPART_SERVER`,
-/// selects another build of it.
+/// `cargo xtask test` has built all programs, and names their folder in `COUNTERPART_PROGRAMS`.
+/// Under a plain `cargo test`, the first call builds the program. A variable named after the
+/// program, such as `COUNTERPART_SERVER`, selects another build of it.
 ///
 /// # Panics
 ///
@@ -25,7 +25,8 @@ use crate::root;
 pub fn program(name: &str) -> PathBuf {
     static BUILT: Mutex<BTreeMap<String, PathBuf>> = Mutex::new(BTreeMap::new());
     let variable = name.to_uppercase().replace('-', "_");
-    if let Some(path) = std::env::var_os(&variable).filter(|_| variable.starts_with("COUNTERPART_")) {
+    if let Some(path) = std::env::var_os(&variable).filter(|_| variable.starts_with("COUNTERPART_"))
+    {
         return path.into();
     }
     if let Some(folder) = std::env::var_os("COUNTERPART_PROGRAMS") {
@@ -46,10 +47,15 @@ impl Program {
     ///
     /// If it cannot be started.
     pub fn start(command: &mut Command) -> Self {
-        Self(command.spawn().unwrap_or_else(|error| panic!("{}: {error}", command.get_program().display())))
+        Self(
+            command
+                .spawn()
+                .unwrap_or_else(|error| panic!("{}: {error}", command.get_program().display())),
+        )
     }
 
-    /// Reads the line `listening on http://ADDRESS` from the piped output. The error is the line that came instead.
+    /// Reads the line `listening on http://ADDRESS` from the piped output. The error is the line
+    /// that came instead.
     pub fn read_address(&mut self) -> Result<String, String> {
         let output = self.0.stdout.as_mut().ok_or("the output is not piped")?;
         let mut line = String::new();
@@ -91,8 +97,11 @@ impl Drop for Program {
 }
 
 fn build(name: &str) -> PathBuf {
-    let target = name.strip_prefix("examples/").map_or(["--bin", name], |example| ["--example", example]);
-    let messages = messages(cargo().args(["build", "--quiet", "--workspace"]).args(target).current_dir(root()));
+    let target =
+        name.strip_prefix("examples/").map_or(["--bin", name], |example| ["--example", example]);
+    let messages = messages(
+        cargo().args(["build", "--quiet", "--workspace"]).args(target).current_dir(root()),
+    );
     let executable = messages.iter().rev().find_map(|message| message["executable"].as_str());
     executable.unwrap_or_else(|| panic!("`{name}` does not compile")).into()
 }

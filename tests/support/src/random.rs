@@ -7,7 +7,8 @@
 /// If the variable is not a number.
 #[must_use]
 pub fn seed() -> u64 {
-    std::env::var("COUNTERPART_SEED").map_or(0, |seed| seed.parse().expect("`COUNTERPART_SEED` is a number"))
+    std::env::var("COUNTERPART_SEED")
+        .map_or(0, |seed| seed.parse().expect("`COUNTERPART_SEED` is a number"))
 }
 
 /// Returns `all` under `cargo xtask soak`, and `sample` in every other run.
@@ -15,15 +16,17 @@ pub fn sample_or_all<T>(sample: T, all: T) -> T {
     if std::env::var_os("COUNTERPART_SOAK").is_some() { all } else { sample }
 }
 
-/// A seeded sample of items whose sizes add up to at most `budget`, in their order; all items under `cargo xtask soak`.
+/// A seeded sample of items whose sizes add up to at most `budget`, in their order; all items under
+/// `cargo xtask soak`.
 ///
-/// For inputs of very different sizes, where a fixed number of them would take a second with one seed and minutes with
-/// another.
+/// For inputs of very different sizes, where a fixed number of them would take a second with one
+/// seed and minutes with another.
 pub fn sample_within<T>(items: Vec<T>, budget: u64, size: impl Fn(&T) -> u64) -> Vec<T> {
     let mut left = sample_or_all(budget, u64::MAX);
     let mut numbered: Vec<(usize, T)> = items.into_iter().enumerate().collect();
     Random::new(seed()).shuffle(&mut numbered);
-    numbered.retain(|(_, item)| left.checked_sub(size(item)).inspect(|rest| left = *rest).is_some());
+    numbered
+        .retain(|(_, item)| left.checked_sub(size(item)).inspect(|rest| left = *rest).is_some());
     numbered.sort_by_key(|(number, _)| *number);
     numbered.into_iter().map(|(_, item)| item).collect()
 }

@@ -1,7 +1,7 @@
 //! Records the errors that servers send during one test, for `counterpart_build::coverage`.
 //!
-//! Servers record for their whole process. The test therefore runs in a process of its own, where neither other tests nor
-//! a filter can change the result.
+//! Servers record for their whole process. The test therefore runs in a process of its own, where
+//! neither other tests nor a filter can change the result.
 
 use std::fs::File;
 use std::path::{Path, PathBuf};
@@ -17,7 +17,8 @@ const RECORDED_TEST: &str = "COUNTERPART_RECORDED_TEST";
 pub struct Records(PathBuf);
 
 impl Records {
-    /// Starts the calling test again, and runs `provoke` there. `test` is the name with its modules, as the harness prints it.
+    /// Starts the calling test again, and runs `provoke` there. `test` is the name with its
+    /// modules, as the harness prints it.
     ///
     /// Returns `None` in that second process, where the test has nothing more to do.
     ///
@@ -33,7 +34,8 @@ impl Records {
             crate::components::skip("debug assertions");
             return None;
         }
-        let name = format!("counterpart-records-{}-{}", std::process::id(), test.replace("::", "-"));
+        let name =
+            format!("counterpart-records-{}-{}", std::process::id(), test.replace("::", "-"));
         let records = Self(std::env::temp_dir().join(name));
         let _ = std::fs::remove_dir_all(records.folder());
         std::fs::create_dir(records.folder()).expect("a temporary folder can be created");
@@ -41,7 +43,8 @@ impl Records {
         // A process that the test leaves behind would keep a pipe open.
         let log = records.folder().join("output");
         let output = File::create(&log).expect("the folder is writable");
-        let mut command = Command::new(std::env::current_exe().expect("the test program has a path"));
+        let mut command =
+            Command::new(std::env::current_exe().expect("the test program has a path"));
         command.args(["--exact", test]).env(RECORDED_TEST, test).env(VARIABLE, records.folder());
         command.stdout(output.try_clone().expect("a file can be shared")).stderr(output);
         let status = command.status().expect("the test program starts");
@@ -49,7 +52,10 @@ impl Records {
         // `cargo xtask test` adds up the lines that begin with `test result`.
         let output = std::fs::read(&log).expect("the output can be read");
         let output = String::from_utf8_lossy(&output).replace('\n', "\n    ");
-        assert!(status.success() && output.contains(" 1 passed;"), "`{test}` did not pass in its process:{output}");
+        assert!(
+            status.success() && output.contains(" 1 passed;"),
+            "`{test}` did not pass in its process:{output}"
+        );
         Some(records)
     }
 

@@ -1,4 +1,5 @@
-//! Runs commands as a user who has Rust and the command `counterpart`, but no checkout of this repository.
+//! Runs commands as a user who has Rust and the command `counterpart`, but no checkout of this
+//! repository.
 //!
 //! ```text
 //! let sandbox = Sandbox::with_counterpart();
@@ -17,7 +18,8 @@ use std::process::{Command, Output};
 use crate::cargo::{remove_package_variables, shared_target};
 use crate::{dependencies, packaged, programs, root};
 
-/// Where the command and the libraries come from. `cargo xtask release-check` selects it with `COUNTERPART_INSTALL`.
+/// Where the command and the libraries come from. `cargo xtask release-check` selects it with
+/// `COUNTERPART_INSTALL`.
 #[derive(Debug, PartialEq, Eq)]
 enum Installation {
     /// The command that the workspace has built, and packaged libraries.
@@ -40,7 +42,8 @@ impl Installation {
 
 /// An empty folder outside the workspace.
 ///
-/// A target folder has one sandbox at a time: creating another, in any process, blocks until this one is dropped.
+/// A target folder has one sandbox at a time: creating another, in any process, blocks until this
+/// one is dropped.
 #[derive(Debug)]
 pub struct Sandbox {
     /// Contains the folder of the user's commands, `bin`, and the configuration of cargo.
@@ -60,7 +63,8 @@ impl Sandbox {
         lock.lock().unwrap();
 
         // Outside the repository, since cargo would look for the workspace of a crate inside it.
-        let home = std::env::temp_dir().join(format!("counterpart-sandbox-{:x}", packaged::hash(&cache)));
+        let home =
+            std::env::temp_dir().join(format!("counterpart-sandbox-{:x}", packaged::hash(&cache)));
         let _ = std::fs::remove_dir_all(&home);
         for folder in ["visit", "bin", ".cargo"] {
             std::fs::create_dir_all(home.join(folder)).unwrap();
@@ -75,7 +79,8 @@ impl Sandbox {
         match &self.installation {
             Installation::Built => {
                 self.patch_registry();
-                // A copy: inside a checkout, the command would make projects depend on that checkout.
+                // A copy: inside a checkout, the command would make projects depend on that
+                // checkout.
                 self.run(&format!("cp '{}' ../bin", programs::program("counterpart").display()));
             }
             Installation::Packaged => {
@@ -83,7 +88,10 @@ impl Sandbox {
                 let config = self.home.join(".cargo/config.toml");
                 // Cargo refuses to install from a folder inside another workspace.
                 self.run(&format!("cp -R '{}' ../cli", source.display()));
-                self.run(&format!("cargo install --debug --config '{}' --path ../cli", config.display()));
+                self.run(&format!(
+                    "cargo install --debug --config '{}' --path ../cli",
+                    config.display()
+                ));
             }
             Installation::Git(url) => {
                 self.run(&format!("cargo install --debug --locked --git '{url}' counterpart-cli"));
@@ -91,7 +99,8 @@ impl Sandbox {
         }
     }
 
-    /// Puts the packaged crates in the place of published ones. Returns the folder of the command's crate.
+    /// Puts the packaged crates in the place of published ones. Returns the folder of the command's
+    /// crate.
     fn patch_registry(&self) -> PathBuf {
         let folders = packaged::unpack_all(&self.cache.join("crates"));
         let mut config = "[patch.crates-io]\n".to_owned();
@@ -102,11 +111,15 @@ impl Sandbox {
         folders["counterpart-cli"].clone()
     }
 
-    /// Lets a project use the [third-party crates of the workspace](dependencies). A release check leaves it unchanged.
+    /// Lets a project use the [third-party crates of the workspace](dependencies). A release check
+    /// leaves it unchanged.
     pub fn reuse_dependencies(&self, project: &str) {
         if self.installation == Installation::Built {
-            self.edit(&format!("{project}/Cargo.toml"), |text| text.to_owned() + &dependencies::manifest_table());
-            std::fs::copy(root().join("Cargo.lock"), self.folder.join(project).join("Cargo.lock")).unwrap();
+            self.edit(&format!("{project}/Cargo.toml"), |text| {
+                text.to_owned() + &dependencies::manifest_table()
+            });
+            std::fs::copy(root().join("Cargo.lock"), self.folder.join(project).join("Cargo.lock"))
+                .unwrap();
         }
     }
 
@@ -122,14 +135,22 @@ impl Sandbox {
 
     /// Prepares a shell command, for callers that add variables or start it in the background.
     pub fn command(&self, line: &str) -> Command {
-        let path = format!("{}:{}", self.home.join("bin").display(), std::env::var("PATH").unwrap());
+        let path =
+            format!("{}:{}", self.home.join("bin").display(), std::env::var("PATH").unwrap());
         let mut command = Command::new("sh");
         command.args(["-c", line]).current_dir(&self.folder).env("PATH", path);
         remove_package_variables(&mut command);
-        command.env("CARGO_INSTALL_ROOT", &self.home).env("CARGO_TARGET_DIR", self.cache.join("target"));
-        command.env("CARGO_INCREMENTAL", "0").env("CARGO_PROFILE_DEV_DEBUG", "0").env("CARGO_TERM_COLOR", "never");
+        command
+            .env("CARGO_INSTALL_ROOT", &self.home)
+            .env("CARGO_TARGET_DIR", self.cache.join("target"));
+        command
+            .env("CARGO_INCREMENTAL", "0")
+            .env("CARGO_PROFILE_DEV_DEBUG", "0")
+            .env("CARGO_TERM_COLOR", "never");
         if self.installation == Installation::Built {
-            command.env("CARGO_BUILD_BUILD_DIR", dependencies::build_folder()).env("CARGO_NET_OFFLINE", "true");
+            command
+                .env("CARGO_BUILD_BUILD_DIR", dependencies::build_folder())
+                .env("CARGO_NET_OFFLINE", "true");
         }
         command
     }

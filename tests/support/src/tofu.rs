@@ -13,7 +13,8 @@ use crate::postgres::Postgres;
 pub const DATABASE_PASSWORD: &str = "owner-hunter-22";
 const ADMIN_PASSWORD: &str = "admin-hunter-23";
 
-/// The sources that modules name. conda-forge installs every provider as one of `registry.terraform.io/hashicorp`.
+/// The sources that modules name. conda-forge installs every provider as one of
+/// `registry.terraform.io/hashicorp`.
 const PROVIDERS: &[(&str, &str)] = &[("hashicorp", "local"), ("cyrilgdn", "postgresql")];
 
 /// How to run OpenTofu.
@@ -25,7 +26,8 @@ pub struct OfflineTofu {
     pub environment: Vec<(String, String)>,
 }
 
-/// Writes a mirror of the providers and the configuration `tofurc` into `scratch`. `None` if the component is missing.
+/// Writes a mirror of the providers and the configuration `tofurc` into `scratch`. `None` if the
+/// component is missing.
 ///
 /// # Panics
 ///
@@ -33,25 +35,33 @@ pub struct OfflineTofu {
 #[must_use]
 pub fn offline(scratch: &Path) -> Option<OfflineTofu> {
     let program = component("COUNTERPART_TOFU")?.canonicalize().expect("the program exists");
-    let installed =
-        program.ancestors().nth(2).expect("the program is in `bin`").join("plugins/registry.terraform.io/hashicorp");
+    let installed = program
+        .ancestors()
+        .nth(2)
+        .expect("the program is in `bin`")
+        .join("plugins/registry.terraform.io/hashicorp");
     let mirror = scratch.join("tofu-mirror");
     for (namespace, name) in PROVIDERS {
         let provider = installed.join(name);
         for version in entries(&provider) {
             // OpenTofu follows a link only at the level of the platform.
-            let folder = mirror.join("registry.opentofu.org").join(namespace).join(name).join(&version);
+            let folder =
+                mirror.join("registry.opentofu.org").join(namespace).join(name).join(&version);
             fs::create_dir_all(&folder).expect("the mirror can be created");
             for platform in entries(&provider.join(&version)) {
                 let link = folder.join(&platform);
                 if !link.exists() {
-                    symlink(provider.join(&version).join(&platform), &link).expect("the mirror can be filled");
+                    symlink(provider.join(&version).join(&platform), &link)
+                        .expect("the mirror can be filled");
                 }
             }
         }
     }
     let configuration = scratch.join("tofurc");
-    let text = format!("provider_installation {{\n  filesystem_mirror {{ path = \"{}\" }}\n}}\n", mirror.display());
+    let text = format!(
+        "provider_installation {{\n  filesystem_mirror {{ path = \"{}\" }}\n}}\n",
+        mirror.display()
+    );
     fs::write(&configuration, text).expect("the configuration can be written");
     let environment = [("COUNTERPART_TOFU", &program), ("TF_CLI_CONFIG_FILE", &configuration)]
         .map(|(name, path)| (name.to_owned(), path.display().to_string()))
@@ -65,7 +75,8 @@ pub fn database_module() -> PathBuf {
     crate::root().join("examples/tofu-database")
 }
 
-/// The variables of [`database_module`] for a database on this server. It gives the superuser a password.
+/// The variables of [`database_module`] for a database on this server. It gives the superuser a
+/// password.
 ///
 /// # Panics
 ///
@@ -88,6 +99,7 @@ pub fn database_variables(postgres: &Postgres, name: &str) -> Map<String, Value>
 }
 
 fn entries(folder: &Path) -> Vec<PathBuf> {
-    let entries = fs::read_dir(folder).expect("conda-forge's providers are in the environment of `tofu`");
+    let entries =
+        fs::read_dir(folder).expect("conda-forge's providers are in the environment of `tofu`");
     entries.flatten().map(|entry| entry.file_name().into()).collect()
 }

@@ -1,4 +1,5 @@
-//! A build script that generates code from `openapi.yaml`, as a program that the test module `build_script` runs.
+//! A build script that generates code from `openapi.yaml`, as a program that the test module
+//! `build_script` runs.
 
 use counterpart_build::{Build, Interface};
 

@@ -1,4 +1,5 @@
-//! The build script of the guide's page on progenitor, as a program that the test module `guide` runs.
+//! The build script of the guide's page on progenitor, as a program that the test module `guide`
+//! runs.
 
 use counterpart_build::{Build, GenerationSettings, InterfaceStyle};
 
@@ -9,6 +10,7 @@ fn settings() -> GenerationSettings {
 }
 
 fn main() {
-    // Was: read the document, call `Generator::new(&settings()).generate_tokens(&spec)`, format and write the code.
+    // Was: read the document, call `Generator::new(&settings()).generate_tokens(&spec)`, format and
+    // write the code.
     Build::new("openapi.yaml").progenitor_settings(settings).compile();
 }

@@ -1,4 +1,5 @@
-//! The snapshot test of the guide's page on workspaces, as a program that the test module `workspaces` runs.
+//! The snapshot test of the guide's page on workspaces, as a program that the test module
+//! `workspaces` runs.
 
 fn main() -> Result<(), counterpart_build::WorkspaceError> {
     let workspace = counterpart_build::generate_workspace(".")?;

@@ -1,4 +1,5 @@
-//! A build script for any contract, as a program that the test module `languages` runs: `NAME INPUT [INCLUDE]…`.
+//! A build script for any contract, as a program that the test module `languages` runs:
+//! `NAME INPUT [INCLUDE]…`.
 
 fn main() {
     let mut arguments = std::env::args().skip(1);

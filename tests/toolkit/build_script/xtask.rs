@@ -1,4 +1,5 @@
-//! The `xtask` of the guide's page on workspaces, as a program that the test module `workspaces` runs.
+//! The `xtask` of the guide's page on workspaces, as a program that the test module `workspaces`
+//! runs.
 
 fn main() -> Result<(), Box<dyn std::error::Error>> {
     if std::env::args().nth(1).as_deref() != Some("regenerate") {

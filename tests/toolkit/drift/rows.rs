@@ -16,7 +16,10 @@ pub(crate) const ROWS: &[Row] = &[
     Row {
         name: "operation renamed",
         edits: &[("operationId: CountKeys", "operationId: SumKeys")],
-        server: &[Code("E0407", "count_keys", "fn count_keys"), Code("E0046", "sum_keys", "impl Keys for Vault")],
+        server: &[
+            Code("E0407", "count_keys", "fn count_keys"),
+            Code("E0046", "sum_keys", "impl Keys for Vault"),
+        ],
         client: &[Code("E0599", "count_keys", "fn count")],
     },
     Row {
@@ -48,7 +51,10 @@ pub(crate) const ROWS: &[Row] = &[
     },
     Row {
         name: "request property's type changed",
-        edits: &[("        weight: { type: integer, format: int32 }\n", "        weight: { type: string }\n")],
+        edits: &[(
+            "        weight: { type: integer, format: int32 }\n",
+            "        weight: { type: string }\n",
+        )],
         server: &[Code("E0308", "mismatched", "fn fill_chest")],
         client: &[Code("E0308", "mismatched", "fn fill")],
     },
@@ -64,7 +70,10 @@ pub(crate) const ROWS: &[Row] = &[
             "        health: { $ref: '#/components/schemas/Health' }\n",
             "        health: { $ref: '#/components/schemas/Health' }\n        colour: { type: string }\n",
         )],
-        server: &[Code("E0063", "colour", "fn get_chest"), Code("E0063", "colour", "fn fill_chest")],
+        server: &[
+            Code("E0063", "colour", "fn get_chest"),
+            Code("E0063", "colour", "fn fill_chest"),
+        ],
         client: &[Code("E0027", "colour", "fn read")],
     },
     Row {
@@ -73,7 +82,10 @@ pub(crate) const ROWS: &[Row] = &[
             ("      required: [id, health]", "      required: [id]"),
             ("        health: { $ref: '#/components/schemas/Health' }\n", ""),
         ],
-        server: &[Code("E0560", "health", "fn get_chest"), Code("E0560", "health", "fn fill_chest")],
+        server: &[
+            Code("E0560", "health", "fn get_chest"),
+            Code("E0560", "health", "fn fill_chest"),
+        ],
         client: &[Code("E0026", "health", "fn read")],
     },
     Row {
@@ -156,7 +168,10 @@ pub(crate) const ROWS: &[Row] = &[
     },
     Row {
         name: "problem property's type changed",
-        edits: &[("left: { schema: { type: integer, format: int32 }", "left: { schema: { type: string }")],
+        edits: &[(
+            "left: { schema: { type: integer, format: int32 }",
+            "left: { schema: { type: string }",
+        )],
         server: &[Code("E0308", "mismatched", "fn fit")],
         client: &[Version],
     },
@@ -199,12 +214,30 @@ pub(crate) const ROWS: &[Row] = &[
         server: &[Code("E0053", "incompatible", "fn fill_chest")],
         client: &[Version],
     },
-    Row { name: "limit changed", edits: &[("maximum: 200", "maximum: 100")], server: &[Version], client: &[Version] },
-    Row { name: "default changed", edits: &[("default: 50", "default: 20")], server: &[Version], client: &[Version] },
-    Row { name: "path changed", edits: &[("  /keys:\n", "  /key-ring:\n")], server: &[Version], client: &[Version] },
+    Row {
+        name: "limit changed",
+        edits: &[("maximum: 200", "maximum: 100")],
+        server: &[Version],
+        client: &[Version],
+    },
+    Row {
+        name: "default changed",
+        edits: &[("default: 50", "default: 20")],
+        server: &[Version],
+        client: &[Version],
+    },
+    Row {
+        name: "path changed",
+        edits: &[("  /keys:\n", "  /key-ring:\n")],
+        server: &[Version],
+        client: &[Version],
+    },
     Row {
         name: "method changed",
-        edits: &[("    put:\n      operationId: FillChest", "    post:\n      operationId: FillChest")],
+        edits: &[(
+            "    put:\n      operationId: FillChest",
+            "    post:\n      operationId: FillChest",
+        )],
         server: &[Version],
         client: &[Version],
     },
@@ -247,7 +280,10 @@ pub(crate) const ROWS: &[Row] = &[
     Row {
         name: "problem codes, properties and values in another order",
         edits: &[
-            ("      internal: { status: 500, title: Internal error, means: The server failed. }\n", ""),
+            (
+                "      internal: { status: 500, title: Internal error, means: The server failed. }\n",
+                "",
+            ),
             (
                 "    codes:\n",
                 "    codes:\n      internal: { status: 500, title: Internal error, means: The server failed. }\n",
@@ -265,8 +301,14 @@ pub(crate) const ROWS: &[Row] = &[
     Row {
         name: "schema and problem code added that nothing uses",
         edits: &[
-            ("    codes:\n", "    codes:\n      chest_worn: { status: 409, title: Worn, means: Too old. }\n"),
-            ("    Mode: {", "    Lid: { type: object, properties: { id: { type: string } } }\n    Mode: {"),
+            (
+                "    codes:\n",
+                "    codes:\n      chest_worn: { status: 409, title: Worn, means: Too old. }\n",
+            ),
+            (
+                "    Mode: {",
+                "    Lid: { type: object, properties: { id: { type: string } } }\n    Mode: {",
+            ),
         ],
         server: &[Nothing],
         client: &[Nothing],
@@ -285,7 +327,10 @@ pub(crate) const ROWS: &[Row] = &[
     },
     Row {
         name: "schema renamed",
-        edits: &[("#/components/schemas/Count'", "#/components/schemas/Total'"), ("    Count:\n", "    Total:\n")],
+        edits: &[
+            ("#/components/schemas/Count'", "#/components/schemas/Total'"),
+            ("    Count:\n", "    Total:\n"),
+        ],
         server: &[Nothing],
         client: &[Nothing],
     },

@@ -1,5 +1,5 @@
-//! Measures how long the client of a large API takes to compile, and the size of a program with one call, next to other
-//! generators.
+//! Measures how long the client of a large API takes to compile, and the size of a program with one
+//! call, next to other generators.
 
 use std::path::{Path, PathBuf};
 use std::process::Command;
@@ -35,13 +35,15 @@ const APIS: [Api; 2] = [
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
 enum Generator {
     Counterpart,
-    /// progenitor cannot read these documents as they are, so it gets them through `--client progenitor`. It leaves out
-    /// the operations that it cannot express, which is to its advantage.
+    /// progenitor cannot read these documents as they are, so it gets them through
+    /// `--client progenitor`. It leaves out the operations that it cannot express, which is to its
+    /// advantage.
     Progenitor,
     OpenapiToRust,
 }
 
-/// The figures of one generator. Times are CPU seconds of the generated crate and the program, without dependencies.
+/// The figures of one generator. Times are CPU seconds of the generated crate and the program,
+/// without dependencies.
 #[derive(Debug, Clone, Copy)]
 struct Figures {
     check: f64,
@@ -69,9 +71,14 @@ tokio = { version = "1", features = ["macros", "rt"] }
 "#;
 
 pub(super) fn run(arguments: &Arguments) -> Outcome {
-    let corpus = arguments.corpus().ok_or("pass the folder of the corpus with --corpus or COUNTERPART_CORPUS")?;
+    let corpus = arguments
+        .corpus()
+        .ok_or("pass the folder of the corpus with --corpus or COUNTERPART_CORPUS")?;
     let counterpart = super::commands::program()?;
-    println!("\n{:<36} {:>10} {:>10} {:>10}", "CPU seconds, and the stripped program", "check", "release", "MB");
+    println!(
+        "\n{:<36} {:>10} {:>10} {:>10}",
+        "CPU seconds, and the stripped program", "check", "release", "MB"
+    );
     for api in &APIS {
         let mut ours = None;
         let mut best_peer: Option<Figures> = None;
@@ -88,12 +95,16 @@ pub(super) fn run(arguments: &Arguments) -> Outcome {
                     if generator == Generator::Counterpart {
                         ours = Some(figures);
                     } else {
-                        best_peer = Some(best_peer.map_or(figures, |best| best.combine(figures, f64::min)));
+                        best_peer =
+                            Some(best_peer.map_or(figures, |best| best.combine(figures, f64::min)));
                     }
                 }
                 Err(fault) if generator == Generator::Counterpart => return Err(fault),
                 // A peer may be missing, or generate code that does not compile.
-                Err(fault) => println!("{name} is skipped: {}", fault.lines().take(20).collect::<Vec<_>>().join("\n")),
+                Err(fault) => println!(
+                    "{name} is skipped: {}",
+                    fault.lines().take(20).collect::<Vec<_>>().join("\n")
+                ),
             }
         }
         if let (Some(ours), Some(best_peer)) = (ours, best_peer) {
@@ -105,7 +116,10 @@ pub(super) fn run(arguments: &Arguments) -> Outcome {
 }
 
 fn print_row(name: &str, figures: Figures) {
-    println!("{name:<36} {:>10.2} {:>10.2} {:>10.2}", figures.check, figures.release, figures.megabytes);
+    println!(
+        "{name:<36} {:>10.2} {:>10.2} {:>10.2}",
+        figures.check, figures.release, figures.megabytes
+    );
 }
 
 impl Figures {
@@ -137,14 +151,22 @@ struct Project<'a> {
 
 impl<'a> Project<'a> {
     fn new(api: &'a Api, generator: Generator) -> Self {
-        Self { api, generator, folder: target().join("bench/clients").join(api.document).join(generator.name()) }
+        Self {
+            api,
+            generator,
+            folder: target().join("bench/clients").join(api.document).join(generator.name()),
+        }
     }
 
     fn generate(&self, counterpart: &Path, document: &Path) -> Outcome {
         let _ = std::fs::remove_dir_all(&self.folder);
         // All three programs use reqwest with rustls.
-        let features = if self.generator == Generator::Counterpart { r#"["reqwest"]"# } else { "[]" };
-        self.write("Cargo.toml", &format!("{MANIFEST}api = {{ path = \"api\", features = {features} }}\n"))?;
+        let features =
+            if self.generator == Generator::Counterpart { r#"["reqwest"]"# } else { "[]" };
+        self.write(
+            "Cargo.toml",
+            &format!("{MANIFEST}api = {{ path = \"api\", features = {features} }}\n"),
+        )?;
         self.write("Cargo.lock", &read(&root().join("Cargo.lock"))?)?;
         self.write("src/main.rs", &self.main())?;
 
@@ -154,7 +176,12 @@ impl<'a> Project<'a> {
             Generator::OpenapiToRust => return self.generate_with_openapi_to_rust(document),
         };
         let mut command = Command::new(counterpart);
-        command.arg("generate").arg(document).args(choice).arg("--output").arg(self.folder.join("api"));
+        command
+            .arg("generate")
+            .arg(document)
+            .args(choice)
+            .arg("--output")
+            .arg(self.folder.join("api"));
         workspace::output(command.arg("--runtime").arg(root().join("codegen/runtime"))).map(drop)
     }
 
@@ -164,18 +191,24 @@ impl<'a> Project<'a> {
         let mut command = Command::new(require("COUNTERPART_OPENAPI_TO_RUST")?);
         workspace::output(command.arg("generate").arg(document).arg("--output-dir").arg(&module))?;
         let dependencies = read(&module.join("REQUIRED_DEPS.toml"))?;
-        self.write("api/Cargo.toml", &format!("[package]\nname = \"api\"\nedition = \"2024\"\n{dependencies}"))?;
+        self.write(
+            "api/Cargo.toml",
+            &format!("[package]\nname = \"api\"\nedition = \"2024\"\n{dependencies}"),
+        )?;
         self.write("api/src/lib.rs", "mod generated;\npub use generated::*;\n")
     }
 
     /// The program prints its result, so that the linker keeps all that decodes it.
     fn main(&self) -> String {
         let (client, call) = match self.generator {
-            Generator::Counterpart => {
-                ("api::client::Client::new(api::counterpart::client::ReqwestTransport::new(url))", self.api.ours)
-            }
+            Generator::Counterpart => (
+                "api::client::Client::new(api::counterpart::client::ReqwestTransport::new(url))",
+                self.api.ours,
+            ),
             Generator::Progenitor => ("api::Client::new(&url).unwrap()", self.api.progenitor),
-            Generator::OpenapiToRust => ("api::client::HttpClient::new().with_base_url(url)", self.api.openapi_to_rust),
+            Generator::OpenapiToRust => {
+                ("api::client::HttpClient::new().with_base_url(url)", self.api.openapi_to_rust)
+            }
         };
         format!(
             r#"#[tokio::main(flavor = "current_thread")]
@@ -190,15 +223,22 @@ async fn main() {{
     fn measure(&self) -> Outcome<Figures> {
         let check = self.seconds(&["check"])?;
         let release = match self.seconds(&["build", "--release"]) {
-            Err(fault) if fault.contains(OUT_OF_TIME) && self.generator != Generator::Counterpart => {
-                println!("the release build with {} is stopped after {CPU_SECONDS} CPU seconds", self.generator.name());
+            Err(fault)
+                if fault.contains(OUT_OF_TIME) && self.generator != Generator::Counterpart =>
+            {
+                println!(
+                    "the release build with {} is stopped after {CPU_SECONDS} CPU seconds",
+                    self.generator.name()
+                );
                 // `f64::min` ignores NaN, so the other peer counts.
                 return Ok(Figures { check, release: f64::NAN, megabytes: f64::NAN });
             }
             seconds => seconds?,
         };
         let program = build_folder().join("release/program");
-        let size = std::fs::metadata(&program).map_err(|error| format!("{}: {error}", program.display()))?.len();
+        let size = std::fs::metadata(&program)
+            .map_err(|error| format!("{}: {error}", program.display()))?
+            .len();
         let kilobytes = u32::try_from(size / 1000).unwrap_or(u32::MAX);
         Ok(Figures { check, release, megabytes: f64::from(kilobytes) / 1000.0 })
     }
@@ -210,7 +250,8 @@ async fn main() {{
         arguments.push(self.folder.join("Cargo.toml").display().to_string());
         arguments.extend(["--target-dir".to_owned(), build_folder().display().to_string()]);
 
-        // With empty sources, the command compiles only the dependencies. Writing the real ones makes both crates stale.
+        // With empty sources, the command compiles only the dependencies. Writing the real ones
+        // makes both crates stale.
         let library = read(&self.folder.join("api/src/lib.rs"))?;
         self.write("api/src/lib.rs", "")?;
         self.write("src/main.rs", "fn main() {}\n")?;
@@ -223,7 +264,9 @@ async fn main() {{
     fn write(&self, name: &str, text: &str) -> Outcome {
         let path = self.folder.join(name);
         let created = path.parent().map_or(Ok(()), std::fs::create_dir_all);
-        created.and_then(|()| std::fs::write(&path, text)).map_err(|error| format!("{}: {error}", path.display()))
+        created
+            .and_then(|()| std::fs::write(&path, text))
+            .map_err(|error| format!("{}: {error}", path.display()))
     }
 }
 

@@ -11,8 +11,8 @@ use crate::workspace::{Outcome, cargo, root, run};
 pub(super) struct Generated {
     package: String,
     folder: PathBuf,
-    /// An empty crate with the same dependencies, which is compiled first. Crates of this repository have none; they are
-    /// compiled twice instead.
+    /// An empty crate with the same dependencies, which is compiled first. Crates of this
+    /// repository have none; they are compiled twice instead.
     empty: Option<PathBuf>,
 }
 

@@ -56,13 +56,24 @@ pub(super) fn run(arguments: &Arguments) -> Outcome {
 /// The contracts of this repository, and the large documents that are available.
 fn subjects(arguments: &Arguments) -> Outcome<Vec<Subject>> {
     let contracts = counterpart_build::projects(&root().join("contracts"))?.into_iter();
-    let own = contracts.map(|project| Subject { name: project.name, document: None, seconds: OWN, megabytes: None });
+    let own = contracts.map(|project| Subject {
+        name: project.name,
+        document: None,
+        seconds: OWN,
+        megabytes: None,
+    });
     let mut subjects: Vec<Subject> = own.collect();
     let corpus = arguments.corpus();
     for (name, seconds, megabytes) in LARGE {
-        let document = corpus.as_ref().map(|folder| folder.join(name)).filter(|path| path.is_file());
+        let document =
+            corpus.as_ref().map(|folder| folder.join(name)).filter(|path| path.is_file());
         if document.is_some() {
-            subjects.push(Subject { name: name.to_owned(), document, seconds, megabytes: Some(megabytes) });
+            subjects.push(Subject {
+                name: name.to_owned(),
+                document,
+                seconds,
+                megabytes: Some(megabytes),
+            });
         } else {
             println!("{name:<18} not found; pass its folder with --corpus or COUNTERPART_CORPUS");
         }
@@ -73,11 +84,15 @@ fn subjects(arguments: &Arguments) -> Outcome<Vec<Subject>> {
 /// Measures a document and prints its line. Returns whether it is within the limits.
 fn one(arguments: &Arguments, subject: &Subject) -> Outcome<bool> {
     let begun = std::time::Instant::now();
-    let now = |what: &str| eprintln!("{}: {what}, {:.0} s so far", subject.name, begun.elapsed().as_secs_f64());
+    let now = |what: &str| {
+        eprintln!("{}: {what}, {:.0} s so far", subject.name, begun.elapsed().as_secs_f64())
+    };
     now("generating");
     let (found, generated) = match &subject.document {
         None => (step(&["contract", &subject.name])?, Generated::contract(&subject.name)),
-        Some(path) => (step(&["document", &path.display().to_string()])?, Generated::document(&subject.name)?),
+        Some(path) => {
+            (step(&["document", &path.display().to_string()])?, Generated::document(&subject.name)?)
+        }
     };
     now("checking, what it depends on first");
     let check = generated.cost("check")?;
@@ -88,7 +103,8 @@ fn one(arguments: &Arguments, subject: &Subject) -> Outcome<bool> {
         now("building, what it depends on first");
         Some(generated.cost("build")?)
     };
-    let met = check.seconds <= subject.seconds && subject.megabytes.is_none_or(|most| check.megabytes <= most);
+    let met = check.seconds <= subject.seconds
+        && subject.megabytes.is_none_or(|most| check.megabytes <= most);
     println!(
         "{:<18} {:>7} {:>14} {:>16} {:>16}  {:.0} s{}: {}",
         subject.name,
@@ -106,7 +122,8 @@ fn one(arguments: &Arguments, subject: &Subject) -> Outcome<bool> {
     }
 }
 
-/// Measures five operations of GitHub, and prints their line. Returns true if they are within their share of `whole`.
+/// Measures five operations of GitHub, and prints their line. Returns true if they are within their
+/// share of `whole`.
 fn selection(document: &Path, whole: Cost) -> Outcome<bool> {
     let path = document.display().to_string();
     let found = step(&[&["document", &path], SELECTED.as_slice()].concat())?;

@@ -1,4 +1,5 @@
-//! Installs the command of an earlier release and that of this checkout, and compares what they cost.
+//! Installs the command of an earlier release and that of this checkout, and compares what they
+//! cost.
 
 use std::ffi::OsString;
 use std::path::{Path, PathBuf};
@@ -9,7 +10,8 @@ use crate::cost::Cost;
 use crate::release::export_release;
 use crate::workspace::{self, Outcome, cargo, root, target};
 
-/// The aims and the figures in `docs/measurements.md` are ratios to this release, also after later ones.
+/// The aims and the figures in `docs/measurements.md` are ratios to this release, also after later
+/// ones.
 const BASELINE: &str = "f3c8d93";
 const INSTALLATION_AIM: f64 = 0.5;
 const GENERATION_AIM: f64 = 1.2;
@@ -28,22 +30,36 @@ const JOBS: [Job; 4] = [
 ];
 
 pub(super) fn run(arguments: &Arguments) -> Outcome {
-    let corpus = arguments.corpus().ok_or("pass the folder of the corpus with --corpus or COUNTERPART_CORPUS")?;
+    let corpus = arguments
+        .corpus()
+        .ok_or("pass the folder of the corpus with --corpus or COUNTERPART_CORPUS")?;
     let folder = target().join("bench/install");
     let _ = std::fs::remove_dir_all(&folder);
-    let released = Installation::create(&export_release(BASELINE, &folder)?, &folder.join("released"))?;
+    let released =
+        Installation::create(&export_release(BASELINE, &folder)?, &folder.join("released"))?;
     let current = Installation::create(&root(), &folder.join("current"))?;
 
     println!("\n{:<48} {:>9} {BASELINE:>9} {:>6}  aim", "CPU seconds", "now", "ratio");
-    print_row("cargo install", Times { current: current.seconds, released: released.seconds }, INSTALLATION_AIM);
+    print_row(
+        "cargo install",
+        Times { current: current.seconds, released: released.seconds },
+        INSTALLATION_AIM,
+    );
     let rounds = if arguments.quick { 3 } else { 7 };
     for job in &JOBS {
         let mut all = Vec::new();
         for _ in 0..rounds {
-            all.push(Times { current: current.generate(&corpus, job)?, released: released.generate(&corpus, job)? });
+            all.push(Times {
+                current: current.generate(&corpus, job)?,
+                released: released.generate(&corpus, job)?,
+            });
         }
         all.sort_by(|one, other| one.ratio().total_cmp(&other.ratio()));
-        print_row(&format!("generate {} {}", job.document, job.options.join(" ")), all[rounds / 2], GENERATION_AIM);
+        print_row(
+            &format!("generate {} {}", job.document, job.options.join(" ")),
+            all[rounds / 2],
+            GENERATION_AIM,
+        );
     }
     Ok(())
 }
@@ -63,7 +79,12 @@ impl Times {
 
 fn print_row(work: &str, times: Times, aim: f64) {
     let verdict = if times.ratio() <= aim { "met" } else { "not met" };
-    println!("{work:<48} {:>9.2} {:>9.2} {:>6.2}  {aim}: {verdict}", times.current, times.released, times.ratio());
+    println!(
+        "{work:<48} {:>9.2} {:>9.2} {:>6.2}  {aim}: {verdict}",
+        times.current,
+        times.released,
+        times.ratio()
+    );
 }
 
 struct Installation {
@@ -75,7 +96,9 @@ struct Installation {
 impl Installation {
     /// Builds in an empty folder. Downloading is not measured.
     fn create(source: &Path, folder: &Path) -> Outcome<Self> {
-        workspace::run(cargo().args(["fetch", "--locked", "--manifest-path"]).arg(source.join("Cargo.toml")))?;
+        workspace::run(
+            cargo().args(["fetch", "--locked", "--manifest-path"]).arg(source.join("Cargo.toml")),
+        )?;
         let mut install = cargo();
         install.args(["install", "--locked", "--path"]).arg(source.join("codegen/cli"));
         install.arg("--root").arg(folder).arg("--target-dir").arg(folder.join("target"));
@@ -89,7 +112,8 @@ impl Installation {
         let arguments: [OsString; 4] =
             ["generate".into(), corpus.join(job.document).into(), "--output".into(), output.into()];
         let mut command = Command::new(self.folder.join("bin/counterpart"));
-        let (outcome, cost) = Cost::children(|| workspace::output(command.args(arguments).args(job.options)))?;
+        let (outcome, cost) =
+            Cost::children(|| workspace::output(command.args(arguments).args(job.options)))?;
         outcome.map(|_| cost.seconds)
     }
 }

@@ -1,4 +1,5 @@
-//! `cargo xtask bench`: measures generated code against handwritten code, and how long generating and compiling take.
+//! `cargo xtask bench`: measures generated code against handwritten code, and how long generating
+//! and compiling take.
 
 mod clients;
 mod commands;
@@ -42,23 +43,30 @@ impl Arguments {
 
 #[derive(Debug, Clone, Copy, PartialEq, Eq, clap::ValueEnum)]
 enum Part {
-    /// Requests, calls, routing, encoding and decoding, and gRPC; with COUNTERPART_PROTOS, also generating gRPC code.
+    /// Requests, calls, routing, encoding and decoding, and gRPC; with COUNTERPART_PROTOS, also
+    /// generating gRPC code.
     RunTime,
-    /// A REST call of a gRPC service, compared with grpc-gateway. `run-time` includes it if the gateway is installed.
+    /// A REST call of a gRPC service, compared with grpc-gateway. `run-time` includes it if the
+    /// gateway is installed.
     Rest,
     /// Generating and compiling.
     Generation,
-    /// The provider-bundle service under load. `--only growth` selects its runs with up to 1,000,000 bundles.
+    /// The provider-bundle service under load. `--only growth` selects its runs with up to
+    /// 1,000,000 bundles.
     Service,
     /// Calls and events of plugins, compared with Go.
     Plugin,
-    /// The hub with up to 1,000 providers and 10,000 bindings; with KCP_BIN, also a small platform on that kcp.
+    /// The hub with up to 1,000 providers and 10,000 bindings; with KCP_BIN, also a small platform
+    /// on that kcp.
     Hub,
-    /// `diff`, `mock` and `conform`, compared with oasdiff, Prism and Schemathesis where these are installed.
+    /// `diff`, `mock` and `conform`, compared with oasdiff, Prism and Schemathesis where these are
+    /// installed.
     Commands,
-    /// Installing the command and generating with it, compared with an earlier release. Runs only if it is named.
+    /// Installing the command and generating with it, compared with an earlier release. Runs only
+    /// if it is named.
     Install,
-    /// Compiling the clients of Stripe and GitHub, compared with progenitor and openapi-to-rust. Runs only if it is named.
+    /// Compiling the clients of Stripe and GitHub, compared with progenitor and openapi-to-rust.
+    /// Runs only if it is named.
     Clients,
 }
 
@@ -99,8 +107,11 @@ pub(crate) fn run(arguments: &Arguments) -> Outcome {
 
 /// Runs `tests/hub/src/bench.rs`, with the programs that it starts.
 fn hub(arguments: &Arguments) -> Outcome {
-    let packages = ["counterpart-hub", "counterpart-hub-tests", "counterpart-plane"].map(|name| ["--package", name]);
+    let packages = ["counterpart-hub", "counterpart-hub-tests", "counterpart-plane"]
+        .map(|name| ["--package", name]);
     run_command(cargo().args(["build", "--release", "--quiet"]).args(packages.concat()))?;
     let mut bench = Command::new(target().join("release/counterpart-hub-bench"));
-    run_command(bench.args(arguments.quick.then_some("--quick")).envs(kcp().map(|program| (KCP, program))))
+    run_command(
+        bench.args(arguments.quick.then_some("--quick")).envs(kcp().map(|program| (KCP, program))),
+    )
 }

@@ -23,10 +23,14 @@ pub(super) fn run(arguments: &Arguments) -> Outcome {
     let programs = target().join("release");
     let rust_programs = ["--bin", "counterpart-bench-plugin", "--bin", "counterpart-test-provider"];
     run_command(
-        cargo().args(["build", "--release", "--quiet", "--package", "counterpart-plugin-tests"]).args(rust_programs),
+        cargo()
+            .args(["build", "--release", "--quiet", "--package", "counterpart-plugin-tests"])
+            .args(rust_programs),
     )?;
     let build = ["build", "-C", "tests/plugin/go", "-buildvcs=false", "-o"];
-    run_command(Command::new(go).args(build).arg(programs.join("go/")).args(["./host", "./provider"]))?;
+    run_command(
+        Command::new(go).args(build).arg(programs.join("go/")).args(["./host", "./provider"]),
+    )?;
 
     let rounds = if arguments.quick { 1 } else { 5 };
     println!("\nplugins over mutual TLS: {CALLS} calls and {EVENTS} events, best of {rounds}");
@@ -37,7 +41,10 @@ pub(super) fn run(arguments: &Arguments) -> Outcome {
             command.arg(programs.join(provider)).args([CALLS.to_string(), EVENTS.to_string()]);
             let [call, events, cpu] = best_seconds(&mut command, rounds)?;
             let (call, rate) = (call * 1e6, f64::from(EVENTS) / events);
-            println!("{host_language:<5} {provider_language:<9} {call:>8.0} µs {rate:>18.0} {cpu:>15.2} s");
+            println!(
+                "{host_language:<5} {provider_language:<9} {call:>8.0} µs {rate:>18.0} \
+                 {cpu:>15.2} s"
+            );
         }
     }
     Ok(())
@@ -48,8 +55,11 @@ fn best_seconds(host: &mut Command, rounds: u32) -> Outcome<[f64; 3]> {
     let mut best = [f64::INFINITY; 3];
     for _ in 0..rounds {
         let (text, cost) = Cost::children(|| output(host))?;
-        let times: Vec<f64> = text?.split_whitespace().filter_map(|time| time.parse().ok()).collect();
-        let [call, events] = times[..] else { return Err("expected two numbers from the host".to_owned()) };
+        let times: Vec<f64> =
+            text?.split_whitespace().filter_map(|time| time.parse().ok()).collect();
+        let [call, events] = times[..] else {
+            return Err("expected two numbers from the host".to_owned());
+        };
         best = [best[0].min(call), best[1].min(events), best[2].min(cost.seconds)];
     }
     Ok(best)

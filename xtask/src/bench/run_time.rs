@@ -1,4 +1,5 @@
-//! Measures requests, calls, routing, encoding and decoding, and gRPC, with the programs in `tests/toolkit`.
+//! Measures requests, calls, routing, encoding and decoding, and gRPC, with the programs in
+//! `tests/toolkit`.
 
 use std::fs;
 use std::path::{Path, PathBuf};
@@ -11,7 +12,8 @@ use crate::workspace::{Outcome, cargo, output, root, run as run_command, target}
 const OGEN: &str = "github.com/ogen-go/ogen";
 const OGEN_VERSION: &str = "v1.25.0";
 
-/// The dependencies of the handwritten server as in `counterpart-cost`, with sonic-rs in the place of serde_json.
+/// The dependencies of the handwritten server as in `counterpart-cost`, with sonic-rs in the place
+/// of serde_json.
 const SONIC_MANIFEST: &str = r#"
 [workspace]
 
@@ -46,12 +48,20 @@ pub(super) fn run(arguments: &Arguments) -> Outcome {
 
     match arguments.corpus().and_then(|folder| folder.canonicalize().ok()) {
         Some(corpus) => {
-            let selection =
-                ["--package", "counterpart-cost", "--features", "corpus", "--bin", "counterpart-cost-corpus"];
+            let selection = [
+                "--package",
+                "counterpart-cost",
+                "--features",
+                "corpus",
+                "--bin",
+                "counterpart-cost-corpus",
+            ];
             run_command(program(&selection, arguments).env("COUNTERPART_COST_CORPUS", corpus))?;
         }
         None => {
-            println!("\nbodies and routes of public documents are not measured without --corpus or COUNTERPART_CORPUS");
+            println!(
+                "\nbodies and routes of public documents are not measured without --corpus or COUNTERPART_CORPUS"
+            );
         }
     }
 
@@ -68,7 +78,8 @@ pub(super) fn run_rest(arguments: &Arguments) -> Outcome {
     run_command(bench.args(arguments.quick.then_some("--quick")))
 }
 
-/// Runs the program that the arguments for cargo select, built with the default optimisations of a user's project.
+/// Runs the program that the arguments for cargo select, built with the default optimisations of a
+/// user's project.
 fn program(selection: &[&str], arguments: &Arguments) -> Command {
     let mut command = cargo();
     command.args(["run", "--profile", "comparison", "--quiet"]).args(selection).arg("--");
@@ -78,18 +89,22 @@ fn program(selection: &[&str], arguments: &Arguments) -> Command {
 
 /// Builds the handwritten server with sonic-rs in a new project, and returns its program.
 fn build_sonic_server() -> Outcome<PathBuf> {
-    let (source, project) = (root().join("tests/toolkit/cost/sonic/main.rs"), target().join("bench/sonic"));
+    let (source, project) =
+        (root().join("tests/toolkit/cost/sonic/main.rs"), target().join("bench/sonic"));
     // A string of JSON is also one of TOML.
     let path = serde_json::Value::from(source.to_string_lossy());
     let manifest = format!("{SONIC_MANIFEST}\n[[bin]]\nname = \"sonic\"\npath = {path}\n");
-    // With the lock file of the workspace, all servers have the same versions of axum, hyper and tokio.
+    // With the lock file of the workspace, all servers have the same versions of axum, hyper and
+    // tokio.
     let prepared = fs::create_dir_all(&project)
         .and_then(|()| fs::write(project.join("Cargo.toml"), manifest))
         .and_then(|()| fs::copy(root().join("Cargo.lock"), project.join("Cargo.lock")));
     prepared.map_err(|error| format!("{}: {error}", project.display()))?;
 
     let mut build = cargo();
-    build.args(["build", "--release", "--quiet", "--manifest-path"]).arg(project.join("Cargo.toml"));
+    build
+        .args(["build", "--release", "--quiet", "--manifest-path"])
+        .arg(project.join("Cargo.toml"));
     output(build.arg("--target-dir").arg(project.join("target")))?;
     Ok(project.join("target/release/sonic"))
 }
@@ -98,7 +113,12 @@ fn build_sonic_server() -> Outcome<PathBuf> {
 fn build_ogen_server(go: &Path) -> Outcome<PathBuf> {
     let (sources, module) = (root().join("tests/toolkit/cost"), target().join("bench/ogen"));
     let prepared = fs::create_dir_all(&module)
-        .and_then(|()| fs::write(module.join("go.mod"), format!("module orders\n\nrequire {OGEN} {OGEN_VERSION}\n")))
+        .and_then(|()| {
+            fs::write(
+                module.join("go.mod"),
+                format!("module orders\n\nrequire {OGEN} {OGEN_VERSION}\n"),
+            )
+        })
         .and_then(|()| fs::copy(sources.join("ogen/main.go"), module.join("main.go")));
     prepared.map_err(|error| format!("{}: {error}", module.display()))?;
 
@@ -108,7 +128,13 @@ fn build_ogen_server(go: &Path) -> Outcome<PathBuf> {
         command
     };
     let mut generate = go("run");
-    generate.args([&format!("{OGEN}/cmd/ogen@{OGEN_VERSION}"), "--clean", "--target", "api", "--config"]);
+    generate.args([
+        &format!("{OGEN}/cmd/ogen@{OGEN_VERSION}"),
+        "--clean",
+        "--target",
+        "api",
+        "--config",
+    ]);
     output(generate.arg(sources.join("ogen/ogen.yml")).arg(sources.join("contracts/orders.yaml")))?;
     output(go("build").args(["-mod=mod", "-buildvcs=false", "-o", "server", "."]))?;
     Ok(module.join("server"))

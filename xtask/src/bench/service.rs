@@ -1,4 +1,5 @@
-//! Measures the provider-bundle service under load: next to the same routes written by hand, and as its data grows.
+//! Measures the provider-bundle service under load: next to the same routes written by hand, and as
+//! its data grows.
 
 use std::process::Command;
 
@@ -6,7 +7,8 @@ use super::Arguments;
 use crate::components;
 use crate::workspace::{Outcome, cargo, run as run_command, target};
 
-/// Runs each server as an optimised program in a process of its own, so that CPU time and memory can be told apart.
+/// Runs each server as an optimised program in a process of its own, so that CPU time and memory
+/// can be told apart.
 pub(super) fn run(arguments: &Arguments) -> Outcome {
     let packages = ["--package", "counterpart-server", "--package", "counterpart-bench-service"];
     run_command(cargo().args(["build", "--release", "--quiet", "--bins"]).args(packages))?;
@@ -18,13 +20,17 @@ pub(super) fn run(arguments: &Arguments) -> Outcome {
     };
     let only = arguments.only.as_deref();
     if only != Some("growth") {
-        println!("\nthe provider-bundle service, and the same routes written by hand with axum, sqlx and serde");
+        println!(
+            "\nthe provider-bundle service, and the same routes written by hand with axum, sqlx and serde"
+        );
         run_command(bench("measure").args(only.into_iter().flat_map(|only| ["--only", only])))?;
     }
     if only.is_none_or(|only| only == "growth") {
         println!("\nthe provider-bundle service with more and more bundles");
         let engines = ["COUNTERPART_POSTGRES", "COUNTERPART_SPICEDB"];
-        let found = engines.into_iter().filter_map(|variable| Some((variable, components::require(variable).ok()?)));
+        let found = engines
+            .into_iter()
+            .filter_map(|variable| Some((variable, components::require(variable).ok()?)));
         run_command(bench("growth").envs(found))?;
     }
     Ok(())

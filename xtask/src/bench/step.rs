@@ -12,7 +12,8 @@ use crate::corpus::{build, crate_name, lines};
 use crate::cost::Cost;
 use crate::workspace::{Outcome, cargo, output, root};
 
-/// A compiler gets SIGXCPU after this time. A release build with progenitor's client for Stripe takes longer.
+/// A compiler gets SIGXCPU after this time. A release build with progenitor's client for Stripe
+/// takes longer.
 pub(super) const CPU_SECONDS: u64 = 1800;
 
 #[derive(Debug, clap::Args)]
@@ -71,7 +72,8 @@ fn document(path: &Path, operations: &[String]) -> Outcome<Found> {
     let (generation, cost) = Cost::own(|| selected.generate(&mut |_| ()))?;
     let product = generation?.into_product();
     let folder = folder(&name);
-    write::write(&folder, &product.files).map_err(|error| format!("{}: {error}", folder.display()))?;
+    write::write(&folder, &product.files)
+        .map_err(|error| format!("{}: {error}", folder.display()))?;
     Ok(found(&product.files, cost))
 }
 
@@ -97,13 +99,16 @@ fn run_cargo(arguments: &[String]) -> Outcome<Found> {
 
 /// Runs a step and returns its result.
 pub(super) fn step(arguments: &[&str]) -> Outcome<Found> {
-    let own = std::env::current_exe().map_err(|error| format!("this program cannot be found: {error}"))?;
+    let own = std::env::current_exe()
+        .map_err(|error| format!("this program cannot be found: {error}"))?;
     let text = output(Command::new(own).arg("bench-step").args(arguments))?;
-    serde_json::from_str(&text).map_err(|error| format!("the output of a step cannot be read: {error}"))
+    serde_json::from_str(&text)
+        .map_err(|error| format!("the output of a step cannot be read: {error}"))
 }
 
 /// Runs cargo as a step.
 pub(super) fn cargo_step(arguments: &[String]) -> Outcome<Cost> {
-    let own: Vec<&str> = ["cargo", "--"].into_iter().chain(arguments.iter().map(String::as_str)).collect();
+    let own: Vec<&str> =
+        ["cargo", "--"].into_iter().chain(arguments.iter().map(String::as_str)).collect();
     Ok(step(&own)?.cost)
 }

@@ -33,14 +33,18 @@ impl<'l> Destination<'l> {
     }
 }
 
-/// Passes the destination of each link and image to `replace`, and replaces it if that returns another.
+/// Passes the destination of each link and image to `replace`, and replaces it if that returns
+/// another.
 pub(super) fn rewrite(markdown: &str, mut replace: impl FnMut(&str) -> Option<String>) -> String {
     let (mut rewritten, mut copied) = (String::new(), 0);
     for (event, range) in Parser::new_ext(markdown, Options::ENABLE_TABLES).into_offset_iter() {
-        let Event::Start(Tag::Link { dest_url, .. } | Tag::Image { dest_url, .. }) = event else { continue };
+        let Event::Start(Tag::Link { dest_url, .. } | Tag::Image { dest_url, .. }) = event else {
+            continue;
+        };
         let Some(replacement) = replace(&dest_url) else { continue };
         // The text of a link can repeat its destination, which comes last.
-        let start = markdown[range.clone()].rfind(dest_url.as_ref()).map(|offset| range.start + offset);
+        let start =
+            markdown[range.clone()].rfind(dest_url.as_ref()).map(|offset| range.start + offset);
         if let Some(start) = start.filter(|start| *start >= copied) {
             rewritten += &markdown[copied..start];
             // The brackets allow spaces in the path of a clone.
@@ -57,7 +61,8 @@ mod tests {
 
     #[test]
     fn links_are_resolved_from_the_folder_of_their_page() {
-        let resolve = |link| Destination::resolve("docs/guide/a.md", link).map(|to| to.path + to.fragment);
+        let resolve =
+            |link| Destination::resolve("docs/guide/a.md", link).map(|to| to.path + to.fragment);
         assert_eq!(resolve("b.md#x").unwrap(), "docs/guide/b.md#x");
         assert_eq!(resolve("#x").unwrap(), "docs/guide/a.md#x");
         assert_eq!(resolve("../../examples/").unwrap(), "examples");
@@ -67,7 +72,9 @@ mod tests {
 
     #[test]
     fn only_the_destinations_of_links_are_replaced() {
-        let rewritten = rewrite("[`a`](a), `[a](a)` and [b](b).", |link| (link == "a").then(|| "x y".to_owned()));
+        let rewritten = rewrite("[`a`](a), `[a](a)` and [b](b).", |link| {
+            (link == "a").then(|| "x y".to_owned())
+        });
         assert_eq!(rewritten, "[`a`](<x y>), `[a](a)` and [b](b).");
     }
 }

@@ -1,8 +1,8 @@
 //! `cargo xtask book`: builds the manual as a book with mdBook, and checks its links.
 //!
-//! The pages are written to be read in the repository, so they also link to source files, and some are outside `docs/`.
-//! mdBook gets copies of the pages that `docs/SUMMARY.md` lists, at the same paths. In these, a link to anything but a
-//! page leads to the repository.
+//! The pages are written to be read in the repository, so they also link to source files, and some
+//! are outside `docs/`. mdBook gets copies of the pages that `docs/SUMMARY.md` lists, at the same
+//! paths. In these, a link to anything but a page leads to the repository.
 
 mod anchors;
 mod links;
@@ -19,7 +19,8 @@ const SETTINGS: &str = "docs/book.toml";
 
 #[derive(Debug, clap::Args)]
 pub(crate) struct Arguments {
-    /// The start of links to source files, such as `https://example.com/counterpart/blob/main` [default: this clone]
+    /// The start of links to source files, such as `https://example.com/counterpart/blob/main`
+    /// [default: this clone]
     #[arg(long, value_name = "URL")]
     files: Option<String>,
 }
@@ -33,12 +34,15 @@ struct Book {
 
 pub(crate) fn run(arguments: &Arguments) -> Outcome {
     if workspace::output(Command::new("mdbook").arg("--version")).is_err() {
-        return Err("mdBook is missing: run `cargo install --locked mdbook`, or install it from conda-forge".to_owned());
+        return Err("mdBook is missing: run `cargo install --locked mdbook`, or install it from \
+                    conda-forge"
+            .to_owned());
     }
     let folder = target().join("book");
     // Pages that were removed must not stay.
     let _ = std::fs::remove_dir_all(&folder);
-    let files_url = arguments.files.clone().unwrap_or_else(|| format!("file://{}", root().display()));
+    let files_url =
+        arguments.files.clone().unwrap_or_else(|| format!("file://{}", root().display()));
 
     let mut book = Book::from_summary(files_url, &folder.join("src"))?;
     for page in book.pages.clone() {
@@ -84,7 +88,8 @@ impl Book {
             None
         });
         for image in images {
-            let bytes = std::fs::read(root().join(&image)).map_err(|error| format!("{image}: {error}"))?;
+            let bytes =
+                std::fs::read(root().join(&image)).map_err(|error| format!("{image}: {error}"))?;
             write(&source.join(image), &bytes)?;
         }
         write(&source.join(page), text.as_bytes())

@@ -12,8 +12,8 @@ use serde::{Deserialize, Serialize};
 use crate::cost::Cost;
 use crate::workspace::{Outcome, nested_cargo, root, target};
 
-/// With `--quick`, each compilation costs about this many lines on average: a crate of ten times the size is compiled
-/// with a probability of one in ten.
+/// With `--quick`, each compilation costs about this many lines on average: a crate of ten times
+/// the size is compiled with a probability of one in ten.
 const SAMPLED_LINES: u64 = 800;
 
 /// The cell `compiles` of a crate that was not compiled.
@@ -62,7 +62,12 @@ pub(crate) struct Row {
 impl Row {
     /// A document on which the generator crashed.
     pub(crate) fn crashed(name: &str, fault: &str) -> Self {
-        Self { name: name.to_owned(), compiles: "crashed".to_owned(), fault: Some(fault.to_owned()), ..Self::default() }
+        Self {
+            name: name.to_owned(),
+            compiles: "crashed".to_owned(),
+            fault: Some(fault.to_owned()),
+            ..Self::default()
+        }
     }
 }
 
@@ -82,7 +87,8 @@ pub(crate) fn run(arguments: &DocumentArguments) -> Outcome {
 }
 
 fn row(arguments: &DocumentArguments, product: &Product) -> Row {
-    let mut row = Row { name: arguments.shown.clone(), compiles: NOT_TRIED.to_owned(), ..Row::default() };
+    let mut row =
+        Row { name: arguments.shown.clone(), compiles: NOT_TRIED.to_owned(), ..Row::default() };
     for diagnostic in &product.diagnostics {
         let counts = match diagnostic.severity {
             Severity::Error | Severity::Skipped => &mut row.skipped,
@@ -92,8 +98,11 @@ fn row(arguments: &DocumentArguments, product: &Product) -> Row {
         *counts.entry(diagnostic.code.id.to_owned()).or_default() += 1;
     }
     row.declared = product.declared;
-    row.covered =
-        if product.files.is_empty() { 0 } else { product.contract.as_ref().map_or(0, |c| c.operations.len()) };
+    row.covered = if product.files.is_empty() {
+        0
+    } else {
+        product.contract.as_ref().map_or(0, |c| c.operations.len())
+    };
     row.triples = product.contract.as_ref().map_or(0, counterpart_build::triples);
     row.pagers = product.files.iter().map(|file| file.text.matches("self.0.pager(").count()).sum();
     row.lines = lines(&product.files);
@@ -102,7 +111,9 @@ fn row(arguments: &DocumentArguments, product: &Product) -> Row {
 
 /// The number of lines of Rust.
 pub(crate) fn lines(files: &[write::File]) -> usize {
-    let is_rust = |file: &&write::File| Path::new(&file.path).extension().is_some_and(|extension| extension == "rs");
+    let is_rust = |file: &&write::File| {
+        Path::new(&file.path).extension().is_some_and(|extension| extension == "rs")
+    };
     files.iter().filter(is_rust).map(|file| file.text.lines().count()).sum()
 }
 
@@ -110,15 +121,22 @@ pub(crate) fn lines(files: &[write::File]) -> usize {
 pub(crate) fn build(document: &Path, shown: &str) -> Build {
     let runtime = Runtime::Path(root().join("codegen/runtime").display().to_string());
     let name = crate_name(shown);
-    let layout = Layout::Crate(Package { name: name.clone(), runtime, membership: Membership::Alone });
-    Build::new(document).shown(shown).name(name).published(Vec::new()).layout(layout).command("cargo xtask corpus")
+    let layout =
+        Layout::Crate(Package { name: name.clone(), runtime, membership: Membership::Alone });
+    Build::new(document)
+        .shown(shown)
+        .name(name)
+        .published(Vec::new())
+        .layout(layout)
+        .command("cargo xtask corpus")
 }
 
 /// `oai30-petstore.yaml` → `oai30-petstore`
 pub(crate) fn crate_name(shown: &str) -> String {
     let stem = Path::new(shown).with_extension("");
     let text = stem.to_string_lossy().to_lowercase();
-    let name: String = text.chars().map(|c| if c.is_ascii_alphanumeric() { c } else { '-' }).collect();
+    let name: String =
+        text.chars().map(|c| if c.is_ascii_alphanumeric() { c } else { '-' }).collect();
     let name = name.trim_matches('-').to_owned();
     if name.starts_with(|c: char| c.is_ascii_digit()) { format!("api-{name}") } else { name }
 }
@@ -146,18 +164,21 @@ fn compile(arguments: &DocumentArguments, product: &Product, row: &mut Row) -> O
         if !output.status.success() {
             failed.push(name);
             let text = String::from_utf8_lossy(&output.stderr);
-            let fault = text.lines().find(|line| line.starts_with("error")).unwrap_or_default().to_owned();
+            let fault =
+                text.lines().find(|line| line.starts_with("error")).unwrap_or_default().to_owned();
             row.fault.get_or_insert(fault);
         }
     }
-    row.compiles = if failed.is_empty() { "yes".to_owned() } else { format!("not {}", failed.join(", ")) };
+    row.compiles =
+        if failed.is_empty() { "yes".to_owned() } else { format!("not {}", failed.join(", ")) };
     Ok(())
 }
 
 /// The names are the seed, so that a document keeps its place in the sample when others are added.
 fn is_sampled(row: &Row, side: &str) -> bool {
     let random = BuildHasherDefault::<DefaultHasher>::default().hash_one((&row.name, side));
-    // Cargo's own start takes as long as a small crate, so even those are compiled only half of the time.
+    // Cargo's own start takes as long as a small crate, so even those are compiled only half of the
+    // time.
     let lines = (row.lines as u64).max(2 * SAMPLED_LINES);
     random / (u64::MAX / lines) < SAMPLED_LINES
 }
@@ -172,7 +193,8 @@ fn write_crate(folder: &Path, product: &Product) -> std::io::Result<()> {
     std::fs::copy(root().join("Cargo.lock"), folder.join("Cargo.lock")).map(drop)
 }
 
-/// Each crate is checked alone: in one workspace, a crate could use features of the runtime that only another enables.
+/// Each crate is checked alone: in one workspace, a crate could use features of the runtime that
+/// only another enables.
 fn check(folder: &Path, features: &str) -> Command {
     let mut command = nested_cargo();
     command
@@ -188,7 +210,10 @@ mod tests {
     #[test]
     fn crate_names() {
         assert_eq!(crate_name("oai30-petstore.yaml"), "oai30-petstore");
-        assert_eq!(crate_name("SimSwap/API_definitions/sim-swap.yaml"), "simswap-api-definitions-sim-swap");
+        assert_eq!(
+            crate_name("SimSwap/API_definitions/sim-swap.yaml"),
+            "simswap-api-definitions-sim-swap"
+        );
         assert_eq!(crate_name("2ch.yml"), "api-2ch");
     }
 }

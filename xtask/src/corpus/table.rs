@@ -9,7 +9,15 @@ use crate::workspace::Outcome;
 pub(super) fn head() {
     println!(
         "{:<40} {:>5} {:>7} {:>7} {:>7} {:>7} {:>7} {:>8} {:>9}  skipped",
-        "document", "oper.", "covered", "lines", "gen s", "gen MB", "check s", "check MB", "compiles"
+        "document",
+        "oper.",
+        "covered",
+        "lines",
+        "gen s",
+        "gen MB",
+        "check s",
+        "check MB",
+        "compiles"
     );
 }
 
@@ -38,9 +46,15 @@ pub(super) fn summary(rows: &[Row]) {
     let crashed = rows.iter().filter(|row| row.compiles == "crashed").count();
     let tenths = covered * 1000 / declared.max(1);
     let not_tried = rows.iter().filter(|row| row.compiles == NOT_TRIED).count();
-    println!("{} documents, {compiled} compile, {not_tried} were not compiled, {crashed} crashed", rows.len());
+    println!(
+        "{} documents, {compiled} compile, {not_tried} were not compiled, {crashed} crashed",
+        rows.len()
+    );
     println!("{covered} of {declared} operations covered ({}.{} %)", tenths / 10, tenths % 10);
-    println!("{} operations have a pager, with the rules that are suggested for their document", pagers(rows));
+    println!(
+        "{} operations have a pager, with the rules that are suggested for their document",
+        pagers(rows)
+    );
 }
 
 /// The number of pagers, without those in crates that failed to compile.
@@ -50,7 +64,8 @@ pub(super) fn pagers(rows: &[Row]) -> usize {
 
 /// The columns that are equal in every run, as tab-separated values.
 pub(super) fn text(rows: &[Row]) -> String {
-    let mut lines = vec!["document\toperations\tcovered\ttriples\tcompiles\tskipped\tunsupported".to_owned()];
+    let mut lines =
+        vec!["document\toperations\tcovered\ttriples\tcompiles\tskipped\tunsupported".to_owned()];
     lines.extend(rows.iter().map(|row| {
         let Row { name, declared, covered, triples, compiles, .. } = row;
         format!(
@@ -64,9 +79,11 @@ pub(super) fn text(rows: &[Row]) -> String {
 
 /// Compares the table with a file; the error lists the lines that differ.
 pub(super) fn expect(path: &Path, text: &str) -> Outcome {
-    let expected = std::fs::read_to_string(path).map_err(|error| format!("{}: {error}", path.display()))?;
+    let expected =
+        std::fs::read_to_string(path).map_err(|error| format!("{}: {error}", path.display()))?;
     let lines = |text: &str| text.lines().map(str::to_owned).collect::<Vec<_>>();
-    // The file has no crate that fails to compile, so one that was not compiled differs in no other way.
+    // The file has no crate that fails to compile, so one that was not compiled differs in no other
+    // way.
     let found = text.replace(&format!("\t{NOT_TRIED}\t"), "\tyes\t");
     let (expected, found) = (lines(&expected), lines(&found));
     let gone = expected.iter().filter(|line| !found.contains(line)).map(|line| format!("- {line}"));

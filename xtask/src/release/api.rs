@@ -1,9 +1,11 @@
 //! Compares the public API of the published crates with that of the last release.
 //!
-//! By itself, cargo-semver-checks would build the dependencies of each crate separately. Here rustdoc describes all crates
-//! of a revision in one run, and the tool only compares the descriptions.
+//! By itself, cargo-semver-checks would build the dependencies of each crate separately. Here
+//! rustdoc describes all crates of a revision in one run, and the tool only compares the
+//! descriptions.
 //!
-//! Older releases are served by hidden aliases, which the tool does not take for API. `tests/compatibility` covers those.
+//! Older releases are served by hidden aliases, which the tool does not take for API.
+//! `tests/compatibility` covers those.
 
 use std::path::{Path, PathBuf};
 use std::process::{Command, Stdio};
@@ -15,11 +17,14 @@ use crate::workspace::{self, Outcome, cargo, root, target};
 
 /// The model passes between the stages of the generator, and may gain fields and variants.
 const MODEL: &str = "counterpart_model";
-const GROWTH: [&str; 3] =
-    ["constructible_struct_adds_field", "enum_variant_added", "enum_no_repr_variant_discriminant_changed"];
+const GROWTH: [&str; 3] = [
+    "constructible_struct_adds_field",
+    "enum_variant_added",
+    "enum_no_repr_variant_discriminant_changed",
+];
 
-const RUSTDOC_FLAGS: &str =
-    "-Z unstable-options --output-format=json --document-private-items --document-hidden-items --cap-lints=allow";
+const RUSTDOC_FLAGS: &str = "-Z unstable-options --output-format=json --document-private-items \
+                             --document-hidden-items --cap-lints=allow";
 
 pub(super) fn compare_with_release() -> Outcome {
     let folder = target().join("release-check");
@@ -27,7 +32,8 @@ pub(super) fn compare_with_release() -> Outcome {
     let released = describe(&source, &folder, "released")?;
     let current = describe(&root(), &folder, "current")?;
 
-    let libraries: Vec<String> = workspace::packages_in(&source)?.iter().filter_map(published_library).collect();
+    let libraries: Vec<String> =
+        workspace::packages_in(&source)?.iter().filter_map(published_library).collect();
     let mut broken = Vec::new();
     for library in &libraries {
         println!("{library}");
@@ -35,7 +41,11 @@ pub(super) fn compare_with_release() -> Outcome {
         let mut compare = cargo();
         // Only additions are allowed, whatever the version numbers are.
         compare.args(["semver-checks", "--release-type", "minor"]);
-        compare.arg("--baseline-rustdoc").arg(released.join(&file)).arg("--current-rustdoc").arg(current.join(&file));
+        compare
+            .arg("--baseline-rustdoc")
+            .arg(released.join(&file))
+            .arg("--current-rustdoc")
+            .arg(current.join(&file));
         if !is_compatible(library, &mut compare)? {
             broken.push(library.as_str());
         }
@@ -48,12 +58,15 @@ pub(super) fn compare_with_release() -> Outcome {
 }
 
 fn is_compatible(library: &str, compare: &mut Command) -> Outcome<bool> {
-    let output = compare.stderr(Stdio::inherit()).output().map_err(|error| format!("cargo: {error}"))?;
+    let output =
+        compare.stderr(Stdio::inherit()).output().map_err(|error| format!("cargo: {error}"))?;
     let report = String::from_utf8_lossy(&output.stdout);
     print!("{report}");
     // `--- failure enum_variant_added: enum variant added on exhaustive enum ---`
-    let lints: Vec<&str> =
-        report.lines().filter_map(|line| line.strip_prefix("--- failure ")?.split(':').next()).collect();
+    let lints: Vec<&str> = report
+        .lines()
+        .filter_map(|line| line.strip_prefix("--- failure ")?.split(':').next())
+        .collect();
     let has_only_grown = !lints.is_empty() && lints.iter().all(|lint| GROWTH.contains(lint));
     Ok(output.status.success() || (library == MODEL && has_only_grown))
 }
@@ -63,15 +76,22 @@ fn describe(source: &Path, folder: &Path, name: &str) -> Outcome<PathBuf> {
     let build = folder.join("target");
     let cargo_in_source = |subcommand: &str| {
         let mut command = cargo();
-        command.args([subcommand, "--manifest-path"]).arg(source.join("Cargo.toml")).env("CARGO_TARGET_DIR", &build);
+        command
+            .args([subcommand, "--manifest-path"])
+            .arg(source.join("Cargo.toml"))
+            .env("CARGO_TARGET_DIR", &build);
         // JSON output is unstable; the tool enables it in the same way.
         command.env("RUSTC_BOOTSTRAP", "1").env("RUSTDOCFLAGS", RUSTDOC_FLAGS);
         command
     };
-    // Both revisions share third-party crates. Their own crates have the same identities, and must not be mixed up.
+    // Both revisions share third-party crates. Their own crates have the same identities, and must
+    // not be mixed up.
     workspace::run(cargo_in_source("clean").arg("--workspace"))?;
     let mut document = cargo_in_source("doc");
-    for package in workspace::packages_in(source)?.iter().filter(|package| published_library(package).is_some()) {
+    for package in workspace::packages_in(source)?
+        .iter()
+        .filter(|package| published_library(package).is_some())
+    {
         document.arg("--package").args(package["name"].as_str());
     }
     workspace::run(document.args(["--lib", "--no-deps", "--all-features", "--locked"]))?;
@@ -84,6 +104,7 @@ fn describe(source: &Path, folder: &Path, name: &str) -> Outcome<PathBuf> {
 }
 
 fn published_library(package: &Value) -> Option<String> {
-    let library = package["targets"].as_array()?.iter().find(|target| target["kind"][0] == "lib")?;
+    let library =
+        package["targets"].as_array()?.iter().find(|target| target["kind"][0] == "lib")?;
     library["name"].as_str().filter(|_| package["publish"].is_null()).map(str::to_owned)
 }

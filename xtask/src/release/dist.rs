@@ -14,8 +14,8 @@ const DOCUMENTS: [&str; 4] = ["README.md", "CHANGELOG.md", "LICENSE-APACHE", "LI
 
 #[derive(Debug, clap::Args)]
 pub(crate) struct Arguments {
-    /// The tag of the release, such as `plugin-host-v0.1.3` or `provider-local-v0.1.0`. It must have the version of the
-    /// manifest [default: the command `counterpart`]
+    /// The tag of the release, such as `plugin-host-v0.1.3` or `provider-local-v0.1.0`. It must
+    /// have the version of the manifest [default: the command `counterpart`]
     #[arg(long)]
     tag: Option<String>,
     /// Only check the tag, and print `kind=` with `toolkit`, `host`, `sdk` or `provider`
@@ -27,8 +27,8 @@ pub(crate) struct Arguments {
     /// Pack this executable, which was built for this machine, instead of building one
     #[arg(long, value_name = "FILE", conflicts_with_all = ["target", "runtime"])]
     program: Option<PathBuf>,
-    /// Where generated crates get the runtime: `https://…#COMMIT`, or a version if the crates are published
-    /// [default: this clone, at its present commit]
+    /// Where generated crates get the runtime: `https://…#COMMIT`, or a version if the crates are
+    /// published [default: this clone, at its present commit]
     #[arg(long, value_name = "SOURCE", value_parser = runtime_source)]
     runtime: Option<String>,
 }
@@ -43,15 +43,22 @@ pub(crate) fn run(arguments: &Arguments) -> Outcome {
         println!("kind={}", product.kind);
         return Ok(());
     }
-    let program = product.program.ok_or_else(|| format!("{} is a library, and has no archive", product.package))?;
-    let platforms = if arguments.target.is_empty() { vec![this_platform()?] } else { arguments.target.clone() };
+    let program = product
+        .program
+        .ok_or_else(|| format!("{} is a library, and has no archive", product.package))?;
+    let platforms =
+        if arguments.target.is_empty() { vec![this_platform()?] } else { arguments.target.clone() };
     let folder = target().join("archives");
     for platform in &platforms {
         let file = match &arguments.program {
             Some(file) => file.clone(),
-            None => build(product, platform, arguments.runtime.as_deref())?.join(file_name(program, platform)),
+            None => build(product, platform, arguments.runtime.as_deref())?
+                .join(file_name(program, platform)),
         };
-        println!("wrote {}", pack(&file, &format!("{program}-{version}-{platform}"), &folder)?.display());
+        println!(
+            "wrote {}",
+            pack(&file, &format!("{program}-{version}-{platform}"), &folder)?.display()
+        );
     }
     Ok(())
 }
@@ -60,12 +67,17 @@ pub(crate) fn run(arguments: &Arguments) -> Outcome {
 fn runtime_source(text: &str) -> Outcome<String> {
     let version = env!("CARGO_PKG_VERSION");
     let is_valid = text == version || text.contains("://");
-    is_valid.then(|| text.to_owned()).ok_or_else(|| format!("expected the URL of a git repository, or {version}"))
+    is_valid
+        .then(|| text.to_owned())
+        .ok_or_else(|| format!("expected the URL of a git repository, or {version}"))
 }
 
 fn this_clone() -> Outcome<String> {
     if !workspace::output(git().args(["status", "--porcelain", "--", "codegen"]))?.is_empty() {
-        return Err("commit your changes of `codegen` first: generated crates depend on the present commit".to_owned());
+        return Err(
+            "commit your changes of `codegen` first: generated crates depend on the present commit"
+                .to_owned(),
+        );
     }
     let commit = workspace::output(git().args(["rev-parse", "HEAD"]))?;
     Ok(format!("file://{}#{}", root().display(), commit.trim()))
@@ -78,7 +90,16 @@ fn this_platform() -> Outcome<String> {
 /// Returns the folder of the program.
 fn build(product: &Product, platform: &str, runtime: Option<&str>) -> Outcome<PathBuf> {
     let mut build = cargo();
-    build.args(["build", "--locked", "--package", product.package, "--profile", PROFILE, "--target", platform]);
+    build.args([
+        "build",
+        "--locked",
+        "--package",
+        product.package,
+        "--profile",
+        PROFILE,
+        "--target",
+        platform,
+    ]);
     if product.package == TOOLKIT.package {
         let runtime = runtime.map(str::to_owned).map_or_else(this_clone, Ok)?;
         println!("crates that this command generates get their runtime from {runtime}");
@@ -92,7 +113,8 @@ fn file_name(program: &str, platform: &str) -> String {
     if platform.contains("windows") { format!("{program}.exe") } else { program.to_owned() }
 }
 
-/// Writes an archive with one folder of its own name, and a checksum for `sha256sum --check`. Returns the archive.
+/// Writes an archive with one folder of its own name, and a checksum for `sha256sum --check`.
+/// Returns the archive.
 fn pack(program: &Path, name: &str, folder: &Path) -> Outcome<PathBuf> {
     let content = folder.join(name);
     let fault = |error: std::io::Error| format!("{}: {error}", content.display());
@@ -105,15 +127,21 @@ fn pack(program: &Path, name: &str, folder: &Path) -> Outcome<PathBuf> {
 
     let archive_name = format!("{name}.tar.gz");
     let archive = folder.join(&archive_name);
-    // Otherwise, an administrator who unpacks it would give the files to the user ID of the builder.
+    // Otherwise, an administrator who unpacks it would give the files to the user ID of the
+    // builder.
     let owner = ["--owner=0", "--group=0", "--numeric-owner"];
-    workspace::run(Command::new("tar").args(owner).arg("-czf").arg(&archive).arg("-C").arg(folder).arg(name))?;
+    workspace::run(
+        Command::new("tar").args(owner).arg("-czf").arg(&archive).arg("-C").arg(folder).arg(name),
+    )?;
     std::fs::remove_dir_all(&content).map_err(fault)?;
 
     let line = workspace::output(Command::new("sha256sum").arg(&archive))?;
     let checksum = line.split_whitespace().next().unwrap_or_default().trim_start_matches('\\');
-    std::fs::write(folder.join(format!("{archive_name}.sha256")), format!("{checksum}  {archive_name}\n"))
-        .map_err(fault)?;
+    std::fs::write(
+        folder.join(format!("{archive_name}.sha256")),
+        format!("{checksum}  {archive_name}\n"),
+    )
+    .map_err(fault)?;
     Ok(archive)
 }
 
@@ -131,10 +159,17 @@ mod tests {
 
         let archive = pack(&folder.join(PROGRAM), "a-1", &folder).unwrap();
         let listing = workspace::output(Command::new("tar").arg("-tzf").arg(archive)).unwrap();
-        let mut files: Vec<&str> = listing.lines().filter_map(|line| line.strip_prefix("a-1/")).collect();
+        let mut files: Vec<&str> =
+            listing.lines().filter_map(|line| line.strip_prefix("a-1/")).collect();
         files.sort_unstable();
-        assert_eq!(files, ["", "CHANGELOG.md", "LICENSE-APACHE", "LICENSE-MIT", "README.md", PROGRAM]);
-        let check = Command::new("sha256sum").args(["--check", "a-1.tar.gz.sha256"]).current_dir(&folder).output();
+        assert_eq!(
+            files,
+            ["", "CHANGELOG.md", "LICENSE-APACHE", "LICENSE-MIT", "README.md", PROGRAM]
+        );
+        let check = Command::new("sha256sum")
+            .args(["--check", "a-1.tar.gz.sha256"])
+            .current_dir(&folder)
+            .output();
         assert_eq!(check.unwrap().stdout, b"a-1.tar.gz: OK\n");
         std::fs::remove_dir_all(folder).unwrap();
     }

@@ -1,4 +1,5 @@
-//! `cargo xtask release-check`: the checks that a release needs and that are too slow for each change.
+//! `cargo xtask release-check`: the checks that a release needs and that are too slow for each
+//! change.
 
 mod api;
 pub(crate) mod dist;
@@ -21,13 +22,15 @@ pub(crate) struct Arguments {
 
 #[derive(Debug, Clone, Copy, PartialEq, Eq, ValueEnum)]
 enum Check {
-    /// The version is higher than that of the last release, satisfies its requirements, and is in the changelog.
+    /// The version is higher than that of the last release, satisfies its requirements, and is in
+    /// the changelog.
     Version,
     /// No dependency has a security advisory. Needs cargo-deny, and downloads its database.
     Advisories,
     /// The published crates keep the public API of the last release. Needs cargo-semver-checks.
     Api,
-    /// Each package compiles alone: with its default features, without them, and with each single feature.
+    /// Each package compiles alone: with its default features, without them, and with each single
+    /// feature.
     Features,
     /// The command installs from packaged crates, and the README's example works with it.
     Packaged,
@@ -45,7 +48,11 @@ pub(crate) fn run(arguments: &Arguments) -> Outcome {
         println!("\n== {check:?}");
         check.run()?;
     }
-    println!("\n{} of {} release checks ran, and passed", checks.len(), Check::value_variants().len());
+    println!(
+        "\n{} of {} release checks ran, and passed",
+        checks.len(),
+        Check::value_variants().len()
+    );
     Ok(())
 }
 
@@ -55,7 +62,8 @@ impl Check {
             Self::Advisories => require_subcommand("deny"),
             Self::Api => require_subcommand("semver-checks"),
             Self::Git if !workspace::output(git().args(["status", "--porcelain"]))?.is_empty() => {
-                Err("commit your changes first: an installation from git would not contain them".to_owned())
+                Err("commit your changes first: an installation from git would not contain them"
+                    .to_owned())
             }
             Self::Features | Self::Git | Self::Packaged | Self::Templates | Self::Version => Ok(()),
         }
@@ -68,7 +76,9 @@ impl Check {
             Self::Api => api::compare_with_release(),
             Self::Features => selections::check_each_package(),
             Self::Packaged => test_installed("packaged", "readme::five_minutes"),
-            Self::Git => test_installed(&format!("file://{}", root().display()), "readme::five_minutes"),
+            Self::Git => {
+                test_installed(&format!("file://{}", root().display()), "readme::five_minutes")
+            }
             Self::Templates => {
                 test_installed("packaged", "readme::next_steps")?;
                 test_installed("packaged", "template::a_new_")
@@ -79,11 +89,19 @@ impl Check {
 
 fn require_subcommand(name: &str) -> Outcome {
     let version = workspace::output(cargo().args([name, "--version"]));
-    version.map(drop).map_err(|_| format!("cargo-{name} is missing: run `cargo install --locked cargo-{name}`"))
+    version
+        .map(drop)
+        .map_err(|_| format!("cargo-{name} is missing: run `cargo install --locked cargo-{name}`"))
 }
 
-/// Runs tests whose sandbox installs the command from this source; see `tests/support/src/sandbox.rs`.
+/// Runs tests whose sandbox installs the command from this source; see
+/// `tests/support/src/sandbox.rs`.
 fn test_installed(source: &str, filter: &str) -> Outcome {
-    let variables = [("COUNTERPART_INSTALL", source.into()), ("COUNTERPART_SLOW_TESTS", "1".into())].into();
-    test::run(&test::Arguments { filter: Some(filter.to_owned()), variables, ..test::Arguments::default() })
+    let variables =
+        [("COUNTERPART_INSTALL", source.into()), ("COUNTERPART_SLOW_TESTS", "1".into())].into();
+    test::run(&test::Arguments {
+        filter: Some(filter.to_owned()),
+        variables,
+        ..test::Arguments::default()
+    })
 }

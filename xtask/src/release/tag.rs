@@ -15,10 +15,19 @@ pub(super) struct Product {
     pub(super) program: Option<&'static str>,
 }
 
-pub(super) const TOOLKIT: Product =
-    Product { prefix: "v", kind: "toolkit", package: "counterpart-cli", program: Some("counterpart") };
+pub(super) const TOOLKIT: Product = Product {
+    prefix: "v",
+    kind: "toolkit",
+    package: "counterpart-cli",
+    program: Some("counterpart"),
+};
 const HOST: Product = Product::with_program("plugin-host-v", "host", "counterpart-plugins");
-const SDK: Product = Product { prefix: "plugin-sdk-v", kind: "sdk", package: "counterpart-plugin-sdk", program: None };
+const SDK: Product = Product {
+    prefix: "plugin-sdk-v",
+    kind: "sdk",
+    package: "counterpart-plugin-sdk",
+    program: None,
+};
 
 static PRODUCTS: [Product; 5] = [
     TOOLKIT,
@@ -46,7 +55,8 @@ impl Product {
 impl Release {
     /// Refuses a tag that differs from the manifests. `packages` is from `cargo metadata`.
     pub(super) fn of_tag(tag: &str, packages: &[Value]) -> Outcome<Self> {
-        let found = PRODUCTS.iter().find_map(|product| Some((product, tag.strip_prefix(product.prefix)?)));
+        let found =
+            PRODUCTS.iter().find_map(|product| Some((product, tag.strip_prefix(product.prefix)?)));
         let (product, version) = found.ok_or_else(|| {
             let prefixes: Vec<&str> = PRODUCTS.iter().map(|product| product.prefix).collect();
             format!("the tag `{tag}` begins with none of `{}`", prefixes.join("`, `"))
@@ -55,7 +65,9 @@ impl Release {
         for package in std::iter::once(product.package).chain(launcher) {
             let declared = version_of(package, packages)?;
             if declared != version {
-                return Err(format!("the tag `{tag}` differs from the manifest of {package}, which has {declared}"));
+                return Err(format!(
+                    "the tag `{tag}` differs from the manifest of {package}, which has {declared}"
+                ));
             }
         }
         if product.package == TOOLKIT.package {
@@ -72,13 +84,17 @@ fn version_of<'p>(name: &str, packages: &'p [Value]) -> Outcome<&'p str> {
         .ok_or_else(|| format!("the workspace has no package {name}"))
 }
 
-/// `counterpart new --template plugin` requires the SDK in the version of the command, or a later one.
+/// `counterpart new --template plugin` requires the SDK in the version of the command, or a later
+/// one.
 fn check_template(toolkit: &str, sdk: &str) -> Outcome {
     let both = VersionReq::parse(toolkit).ok().zip(Version::parse(sdk).ok());
     if both.is_some_and(|(required, sdk)| required.matches(&sdk)) {
         return Ok(());
     }
-    Err(format!("new plugin projects would require {} {toolkit}, but its manifest has {sdk}", SDK.package))
+    Err(format!(
+        "new plugin projects would require {} {toolkit}, but its manifest has {sdk}",
+        SDK.package
+    ))
 }
 
 #[cfg(test)]
@@ -89,8 +105,12 @@ mod tests {
 
     #[test]
     fn a_tag_has_the_version_of_its_own_product() {
-        let versions =
-            [(TOOLKIT.package, "0.1.4"), (SDK.package, "0.1.3"), (HOST.package, "0.2.0"), (LAUNCHER, "0.1.9")];
+        let versions = [
+            (TOOLKIT.package, "0.1.4"),
+            (SDK.package, "0.1.3"),
+            (HOST.package, "0.2.0"),
+            (LAUNCHER, "0.1.9"),
+        ];
         let packages = versions.map(|(name, version)| json!({ "name": name, "version": version }));
         assert_eq!(Release::of_tag("plugin-sdk-v0.1.3", &packages).unwrap().product.kind, "sdk");
         for (tag, expected) in [
@@ -108,11 +128,18 @@ mod tests {
     fn each_product_of_the_workspace_can_be_released() {
         let packages = crate::workspace::packages().unwrap();
         for product in &PRODUCTS {
-            let tag = format!("{}{}", product.prefix, version_of(product.package, &packages).unwrap());
+            let tag =
+                format!("{}{}", product.prefix, version_of(product.package, &packages).unwrap());
             assert_eq!(Release::of_tag(&tag, &packages).unwrap().product.package, product.package);
-            let package = packages.iter().find(|package| package["name"] == product.package).unwrap();
+            let package =
+                packages.iter().find(|package| package["name"] == product.package).unwrap();
             let targets = package["targets"].as_array().unwrap();
-            assert!(product.program.is_none_or(|name| targets.iter().any(|target| target["name"] == name)), "{tag}");
+            assert!(
+                product
+                    .program
+                    .is_none_or(|name| targets.iter().any(|target| target["name"] == name)),
+                "{tag}"
+            );
         }
     }
 }

@@ -7,21 +7,28 @@ use crate::workspace::{self, Outcome, git, root};
 
 pub(super) fn check() -> Outcome {
     let manifest = workspace::output(git().args(["show", &format!("{LAST_RELEASE}:Cargo.toml")]))?;
-    let released = manifest.lines().find_map(|line| line.strip_prefix("version = \"")?.strip_suffix('"'));
-    let released = released.ok_or_else(|| format!("`Cargo.toml` of {LAST_RELEASE} has no version"))?;
-    let changelog =
-        std::fs::read_to_string(root().join("CHANGELOG.md")).map_err(|error| format!("CHANGELOG.md: {error}"))?;
+    let released =
+        manifest.lines().find_map(|line| line.strip_prefix("version = \"")?.strip_suffix('"'));
+    let released =
+        released.ok_or_else(|| format!("`Cargo.toml` of {LAST_RELEASE} has no version"))?;
+    let changelog = std::fs::read_to_string(root().join("CHANGELOG.md"))
+        .map_err(|error| format!("CHANGELOG.md: {error}"))?;
     check_step(released, env!("CARGO_PKG_VERSION"), &changelog)
 }
 
 fn check_step(released: &str, next: &str, changelog: &str) -> Outcome {
-    let parse = |text: &str| Version::parse(text).map_err(|error| format!("version `{text}`: {error}"));
+    let parse =
+        |text: &str| Version::parse(text).map_err(|error| format!("version `{text}`: {error}"));
     let (released, next) = (parse(released)?, parse(next)?);
     if next <= released {
-        return Err(format!("the last release has the version {released}: increase it in `Cargo.toml`"));
+        return Err(format!(
+            "the last release has the version {released}: increase it in `Cargo.toml`"
+        ));
     }
     if (next.major, next.minor) != (released.major, released.minor) {
-        return Err(format!("programs that require {released} would not get {next}: increase only the last number"));
+        return Err(format!(
+            "programs that require {released} would not get {next}: increase only the last number"
+        ));
     }
     let mut headings = changelog.lines().filter_map(|line| line.strip_prefix("## "));
     if !headings.any(|heading| heading.split(' ').next() == Some(&next.to_string())) {

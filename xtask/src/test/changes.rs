@@ -23,13 +23,23 @@ pub(super) struct State {
 }
 
 impl State {
-    /// Call this before the build, so that a file that is saved meanwhile counts as changed in the next run.
+    /// Call this before the build, so that a file that is saved meanwhile counts as changed in the
+    /// next run.
     ///
     /// Without git there are no sources, hence no changes, and all suites run.
     pub(super) fn of_sources() -> Self {
-        let list = workspace::output(git().args(["ls-files", "-z", "--cached", "--others", "--exclude-standard"]));
+        let list = workspace::output(git().args([
+            "ls-files",
+            "-z",
+            "--cached",
+            "--others",
+            "--exclude-standard",
+        ]));
         let list = list.unwrap_or_default();
-        Self { sources: times(list.split_terminator('\0').map(|file| root().join(file))), programs: Times::new() }
+        Self {
+            sources: times(list.split_terminator('\0').map(|file| root().join(file))),
+            programs: Times::new(),
+        }
     }
 
     pub(super) fn with_programs(self, suites: &[Suite]) -> Self {
@@ -48,7 +58,9 @@ impl State {
 
     /// Removes the suites that the changes since `passed` cannot affect, and returns them.
     pub(super) fn take_unaffected(&self, passed: &Self, suites: &mut Vec<Suite>) -> Vec<Suite> {
-        let Some(systems) = systems_of(&changed(&self.sources, &passed.sources)) else { return Vec::new() };
+        let Some(systems) = systems_of(&changed(&self.sources, &passed.sources)) else {
+            return Vec::new();
+        };
         // Cargo knows the dependencies between the parts better than any table.
         let rebuilt = changed(&self.programs, &passed.programs);
         let is_unaffected = |suite: &mut Suite| {
@@ -71,20 +83,29 @@ fn program(suite: &Suite) -> Option<&Path> {
 }
 
 fn times(files: impl Iterator<Item = PathBuf>) -> Times {
-    files.filter_map(|file| Some((file.clone(), fs::metadata(file).ok()?.modified().ok()?))).collect()
+    files
+        .filter_map(|file| Some((file.clone(), fs::metadata(file).ok()?.modified().ok()?)))
+        .collect()
 }
 
 /// The files that were added, changed or removed.
 fn changed<'t>(now: &'t Times, before: &'t Times) -> BTreeSet<&'t Path> {
-    now.keys().chain(before.keys()).filter(|file| now.get(*file) != before.get(*file)).map(PathBuf::as_path).collect()
+    now.keys()
+        .chain(before.keys())
+        .filter(|file| now.get(*file) != before.get(*file))
+        .map(PathBuf::as_path)
+        .collect()
 }
 
-/// The systems with these files. `None` if any other file is among them, since every suite may read it, and if there are no
-/// files: whoever repeats a run wants to see the tests run.
+/// The systems with these files. `None` if any other file is among them, since every suite may read
+/// it, and if there are no files: whoever repeats a run wants to see the tests run.
 fn systems_of(files: &BTreeSet<&Path>) -> Option<Vec<Part>> {
     let all_systems = Part::value_variants().iter().copied().filter(|part| *part != Part::Toolkit);
-    let systems: Vec<Part> = all_systems.filter(|system| files.iter().any(|file| system.contains(file))).collect();
-    let is_of_a_system = |file: &&Path| !Part::Toolkit.contains(file) && systems.iter().any(|own| own.contains(file));
+    let systems: Vec<Part> =
+        all_systems.filter(|system| files.iter().any(|file| system.contains(file))).collect();
+    let is_of_a_system = |file: &&Path| {
+        !Part::Toolkit.contains(file) && systems.iter().any(|own| own.contains(file))
+    };
     (!files.is_empty() && files.iter().all(is_of_a_system)).then_some(systems)
 }
 
@@ -92,7 +113,8 @@ fn systems_of(files: &BTreeSet<&Path>) -> Option<Vec<Part>> {
 mod tests {
     use super::*;
 
-    const SUITES: [&str; 5] = ["codegen/cli", "tests/compatibility", "tests/hub", "tests/plugin", "tests/provisioner"];
+    const SUITES: [&str; 5] =
+        ["codegen/cli", "tests/compatibility", "tests/hub", "tests/plugin", "tests/provisioner"];
 
     fn epoch(paths: &[&str]) -> Times {
         paths.iter().map(|path| (root().join(path), SystemTime::UNIX_EPOCH)).collect()
@@ -104,7 +126,11 @@ mod tests {
             let folder = root().join(name);
             Suite { name: name.to_owned(), kind: Kind::Program(folder.clone()), folder }
         };
-        state.take_unaffected(passed, &mut SUITES.map(suite).into()).into_iter().map(|suite| suite.name).collect()
+        state
+            .take_unaffected(passed, &mut SUITES.map(suite).into())
+            .into_iter()
+            .map(|suite| suite.name)
+            .collect()
     }
 
     fn skipped_after_adding(files: &[&str]) -> Vec<String> {
@@ -115,10 +141,21 @@ mod tests {
     #[test]
     fn only_changes_within_systems_spare_other_suites() {
         let hub = "server/hub/service/portal/portal.js";
-        assert_eq!(skipped_after_adding(&[hub]), ["codegen/cli", "tests/plugin", "tests/provisioner"]);
-        assert_eq!(skipped_after_adding(&["clients/shared/src/lib.rs"]), ["codegen/cli", "tests/hub"]);
-        for other in ["Cargo.lock", "README.md", "contracts/hub/openapi.yaml", "codegen/a.rs", "tests/compatibility/a"]
-        {
+        assert_eq!(
+            skipped_after_adding(&[hub]),
+            ["codegen/cli", "tests/plugin", "tests/provisioner"]
+        );
+        assert_eq!(
+            skipped_after_adding(&["clients/shared/src/lib.rs"]),
+            ["codegen/cli", "tests/hub"]
+        );
+        for other in [
+            "Cargo.lock",
+            "README.md",
+            "contracts/hub/openapi.yaml",
+            "codegen/a.rs",
+            "tests/compatibility/a",
+        ] {
             assert_eq!(skipped_after_adding(&[hub, other]), [""; 0], "{other}");
         }
         assert_eq!(skipped_after_adding(&[]), [""; 0]);

@@ -23,7 +23,8 @@ use crate::workspace::{Outcome, PROGRAMS, root, target};
 
 #[derive(Debug, Default, clap::Args)]
 pub(crate) struct Arguments {
-    /// Also run the tests that need external programs and documents; with `CI=true`, fail if one of those is missing.
+    /// Also run the tests that need external programs and documents; with `CI=true`, fail if one of
+    /// those is missing.
     #[arg(long)]
     pub(crate) all: bool,
     /// Only run tests whose name contains this text.
@@ -51,13 +52,18 @@ pub(crate) fn run(arguments: &Arguments) -> Outcome {
     println!("built the workspace in {}", report::duration(begun.elapsed()));
 
     suites.retain(|suite| arguments.part.is_none_or(|part| part.contains(&suite.folder)));
-    // Rustdoc compiles the examples of all crates before it applies a filter, which would take most of the time.
+    // Rustdoc compiles the examples of all crates before it applies a filter, which would take most
+    // of the time.
     if arguments.filter.is_none() && arguments.part.is_none_or(|part| part == Part::Toolkit) {
         suites.extend(other_suites());
     }
     let is_whole = arguments.part.is_none() && arguments.filter.is_none();
     let may_skip = is_whole && !arguments.all;
-    let unaffected = if may_skip { state.take_unaffected(&State::last_passed(), &mut suites) } else { Vec::new() };
+    let unaffected = if may_skip {
+        state.take_unaffected(&State::last_passed(), &mut suites)
+    } else {
+        Vec::new()
+    };
 
     let results = schedule::run_all(suites, arguments, &variables)?;
     let spared = report::list_unaffected(&unaffected)?;
@@ -71,10 +77,18 @@ pub(crate) fn run(arguments: &Arguments) -> Outcome {
 fn other_suites() -> [Suite; 3] {
     let corpus = |name: &str, variable| {
         let expected = PathBuf::from(format!("tests/toolkit/corpus/{name}.tsv"));
-        Suite { name: expected.display().to_string(), folder: root(), kind: Kind::Corpus { variable, expected } }
+        Suite {
+            name: expected.display().to_string(),
+            folder: root(),
+            kind: Kind::Corpus { variable, expected },
+        }
     };
     [
-        Suite { name: "examples in documentation".to_owned(), folder: root(), kind: Kind::Doctests },
+        Suite {
+            name: "examples in documentation".to_owned(),
+            folder: root(),
+            kind: Kind::Doctests,
+        },
         corpus("corpus", "COUNTERPART_CORPUS"),
         corpus("camara", "COUNTERPART_CAMARA"),
     ]
@@ -103,10 +117,14 @@ fn variables(arguments: &Arguments) -> Outcome<Variables> {
     let mut missing = String::new();
     let peers = if variables.contains_key("COUNTERPART_SOAK") { components::PEERS } else { &[] };
     for component in components::ALL.iter().chain(peers) {
-        // Each program runs in the folder of its package, where a relative path would name something else.
+        // Each program runs in the folder of its package, where a relative path would name
+        // something else.
         match component.find().and_then(|path| std::path::absolute(path).ok()) {
             Some(path) => _ = variables.insert(component.variable, path.into()),
-            None => missing += &format!("\n  {} ({}): {}", component.name, component.variable, component.needs),
+            None => {
+                missing +=
+                    &format!("\n  {} ({}): {}", component.name, component.variable, component.needs)
+            }
         }
     }
     let is_ci = std::env::var("CI").is_ok_and(|value| value == "true");
@@ -114,7 +132,9 @@ fn variables(arguments: &Arguments) -> Outcome<Variables> {
         (true, true) => _ = variables.insert("COUNTERPART_REQUIRED", "1".into()),
         (true, false) => return Err(format!("these components are missing:{missing}")),
         (false, true) => {}
-        (false, false) => println!("the tests that need these missing components will be skipped:{missing}"),
+        (false, false) => {
+            println!("the tests that need these missing components will be skipped:{missing}")
+        }
     }
     Ok(variables)
 }

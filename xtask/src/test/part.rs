@@ -10,7 +10,8 @@ use crate::workspace::root;
 pub(crate) enum Part {
     /// With the examples in the documentation of all crates.
     Toolkit,
-    /// On the kcp program in `KCP_BIN`, else on the running kcp of `KUBECONFIG`, else on the embedded control plane.
+    /// On the kcp program in `KCP_BIN`, else on the running kcp of `KUBECONFIG`, else on the
+    /// embedded control plane.
     Hub,
     Plugin,
     ProviderBundles,
@@ -18,14 +19,19 @@ pub(crate) enum Part {
 }
 
 impl Part {
-    /// Whether a file, or the package in a folder, is tested with this part. The folders of a system have its name.
+    /// Whether a file, or the package in a folder, is tested with this part. The folders of a
+    /// system have its name.
     pub(super) fn contains(self, path: &Path) -> bool {
-        let (Ok(path), Some(own)) = (path.strip_prefix(root()), self.to_possible_value()) else { return false };
+        let (Ok(path), Some(own)) = (path.strip_prefix(root()), self.to_possible_value()) else {
+            return false;
+        };
         let mut names = path.iter().filter_map(|name| name.to_str());
         match (names.next().unwrap_or_default(), names.next().unwrap_or_default()) {
             ("codegen" | "examples" | "xtask", _) | ("tests", "support") => self == Self::Toolkit,
             ("tests", "compatibility") => true,
-            (side @ ("server" | "clients"), "shared") => root().join(side).join(own.get_name()).is_dir(),
+            (side @ ("server" | "clients"), "shared") => {
+                root().join(side).join(own.get_name()).is_dir()
+            }
             ("server" | "clients" | "tests", name) => name == own.get_name(),
             _ => false,
         }
@@ -41,7 +47,11 @@ mod tests {
         for package in crate::workspace::packages().unwrap() {
             let manifest = Path::new(package["manifest_path"].as_str().unwrap());
             let is_tested = Part::value_variants().iter().any(|part| part.contains(manifest));
-            assert!(is_tested || manifest.starts_with(root().join("generated")), "{}", manifest.display());
+            assert!(
+                is_tested || manifest.starts_with(root().join("generated")),
+                "{}",
+                manifest.display()
+            );
         }
     }
 }

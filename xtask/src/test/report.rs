@@ -8,18 +8,26 @@ use crate::workspace::Outcome;
 pub(super) fn progress(result: &SuiteResult, number: usize, total: usize) {
     let SuiteResult { name, passed, failed, skipped, .. } = result;
     let counts = [(*failed, "FAILED"), (*passed, "passed"), (skipped.len(), "skipped")];
-    let counts: Vec<String> =
-        counts.iter().filter(|(count, _)| *count > 0).map(|(count, label)| format!("{count} {label}")).collect();
+    let counts: Vec<String> = counts
+        .iter()
+        .filter(|(count, _)| *count > 0)
+        .map(|(count, label)| format!("{count} {label}"))
+        .collect();
     if !counts.is_empty() {
         let (elapsed, cpu) = (duration(result.duration), duration(result.cpu));
-        println!("[{number:>3}/{total}] {elapsed:>11}, CPU {cpu:>11}  {name}: {}", counts.join(", "));
+        println!(
+            "[{number:>3}/{total}] {elapsed:>11}, CPU {cpu:>11}  {name}: {}",
+            counts.join(", ")
+        );
     }
 }
 
 /// Lists the suites that no change affects, and returns the number of their tests.
 pub(super) fn list_unaffected(suites: &[Suite]) -> Outcome<usize> {
     if !suites.is_empty() {
-        println!("\nskipped, as only other systems have changed since they passed; run the command again for all:");
+        println!(
+            "\nskipped, as only other systems have changed since they passed; run the command again for all:"
+        );
     }
     let mut total = 0;
     for suite in suites {
@@ -32,7 +40,8 @@ pub(super) fn list_unaffected(suites: &[Suite]) -> Outcome<usize> {
     Ok(total)
 }
 
-/// Lists skipped tests, prints the output of failed suites, and ends with the totals. `unaffected` tests count as skipped.
+/// Lists skipped tests, prints the output of failed suites, and ends with the totals. `unaffected`
+/// tests count as skipped.
 pub(super) fn summarize(results: &[SuiteResult], unaffected: usize, elapsed: Duration) -> Outcome {
     let skipped: usize = results.iter().map(|result| result.skipped.len()).sum();
     if skipped > 0 {
@@ -46,13 +55,20 @@ pub(super) fn summarize(results: &[SuiteResult], unaffected: usize, elapsed: Dur
     let failures: Vec<&SuiteResult> = results.iter().filter(|result| result.failed > 0).collect();
     for failure in &failures {
         println!("\n==== {} ====", failure.name);
-        failure.output.lines().filter(|line| !line.ends_with(" ... ok")).for_each(|line| println!("{line}"));
+        failure
+            .output
+            .lines()
+            .filter(|line| !line.ends_with(" ... ok"))
+            .for_each(|line| println!("{line}"));
     }
 
     let passed: usize = results.iter().map(|result| result.passed).sum();
     let failed: usize = failures.iter().map(|result| result.failed).sum();
     let skipped = skipped + unaffected;
-    println!("\nfinished in {}\n{passed} passed, {failed} failed, {skipped} skipped", duration(elapsed));
+    println!(
+        "\nfinished in {}\n{passed} passed, {failed} failed, {skipped} skipped",
+        duration(elapsed)
+    );
     if !failures.is_empty() {
         let names: Vec<&str> = failures.iter().map(|failure| failure.name.as_str()).collect();
         return Err(format!("tests failed in: {}", names.join(", ")));

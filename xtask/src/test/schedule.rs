@@ -27,11 +27,17 @@ pub(super) fn run_all(
     let mut durations: Durations =
         serde_json::from_slice(&std::fs::read(&record).unwrap_or_default()).unwrap_or_default();
     // Without a record, the tests of whole systems are likely to take longest.
-    suites.sort_by_key(|suite| Reverse((durations.get(&suite.name).copied(), suite.name.starts_with("tests/"))));
+    suites.sort_by_key(|suite| {
+        Reverse((durations.get(&suite.name).copied(), suite.name.starts_with("tests/")))
+    });
 
     // Many suites mostly wait: for a timeout, a lease, or the lock of a build folder.
     let jobs = arguments.jobs.map_or(processors() + 2, Into::into);
-    println!("running {} suites, {jobs} at a time, with their output in {}", suites.len(), logs.display());
+    println!(
+        "running {} suites, {jobs} at a time, with their output in {}",
+        suites.len(),
+        logs.display()
+    );
     let started = AtomicUsize::new(0);
     let results = std::thread::scope(|scope| {
         let (sender, receiver) = mpsc::channel();
@@ -40,7 +46,10 @@ pub(super) fn run_all(
             scope.spawn(move || {
                 while let Some(suite) = suites.get(started.fetch_add(1, Ordering::Relaxed)) {
                     let result = suite.run(arguments.filter.as_deref(), variables, logs);
-                    if sender.send(result.map_err(|error| format!("{}: {error}", suite.name))).is_err() {
+                    if sender
+                        .send(result.map_err(|error| format!("{}: {error}", suite.name)))
+                        .is_err()
+                    {
                         return;
                     }
                 }
@@ -50,7 +59,8 @@ pub(super) fn run_all(
     })?;
 
     if arguments.filter.is_none() {
-        durations.extend(results.iter().map(|result| (result.name.clone(), result.duration.as_secs())));
+        durations
+            .extend(results.iter().map(|result| (result.name.clone(), result.duration.as_secs())));
         // The record only improves the order of the next run.
         let _ = std::fs::write(record, serde_json::json!(durations).to_string());
     }
@@ -72,8 +82,12 @@ fn collect(
                 results.push(result);
             }
             Err(RecvTimeoutError::Timeout) => {
-                let names = suites.iter().take(started.load(Ordering::Relaxed)).map(|suite| suite.name.as_str());
-                let running: Vec<&str> = names.filter(|name| results.iter().all(|done| done.name != *name)).collect();
+                let names = suites
+                    .iter()
+                    .take(started.load(Ordering::Relaxed))
+                    .map(|suite| suite.name.as_str());
+                let running: Vec<&str> =
+                    names.filter(|name| results.iter().all(|done| done.name != *name)).collect();
                 println!("          still running: {}", running.join(", "));
             }
             Err(RecvTimeoutError::Disconnected) => return Ok(results),

@@ -24,7 +24,8 @@ pub(super) struct Suite {
 pub(super) enum Kind {
     Program(PathBuf),
     Doctests,
-    /// The public documents in the folder that a variable names, and the table of their results. Counts as one test.
+    /// The public documents in the folder that a variable names, and the table of their results.
+    /// Counts as one test.
     Corpus {
         variable: &'static str,
         expected: PathBuf,
@@ -35,7 +36,8 @@ pub(super) enum Kind {
 pub(super) struct SuiteResult {
     pub(super) name: String,
     pub(super) duration: Duration,
-    /// With all processes that the suite has waited for. Unlike the duration, it does not depend on other suites.
+    /// With all processes that the suite has waited for. Unlike the duration, it does not depend on
+    /// other suites.
     pub(super) cpu: Duration,
     pub(super) passed: usize,
     pub(super) failed: usize,
@@ -45,7 +47,12 @@ pub(super) struct SuiteResult {
 }
 
 impl Suite {
-    pub(super) fn run(&self, filter: Option<&str>, variables: &Variables, logs: &Path) -> io::Result<SuiteResult> {
+    pub(super) fn run(
+        &self,
+        filter: Option<&str>,
+        variables: &Variables,
+        logs: &Path,
+    ) -> io::Result<SuiteResult> {
         let mut result = SuiteResult { name: self.name.clone(), ..SuiteResult::default() };
         let mut command = match self.command(filter, variables) {
             Ok(command) => command,
@@ -59,12 +66,18 @@ impl Suite {
         File::create(&skipped)?;
         // A file, not a pipe: a process that a test leaves behind would keep a pipe open.
         let output = File::create(&log)?;
-        command.env("COUNTERPART_SKIPPED", &skipped).stdin(Stdio::null()).stdout(output.try_clone()?).stderr(output);
+        command
+            .env("COUNTERPART_SKIPPED", &skipped)
+            .stdin(Stdio::null())
+            .stdout(output.try_clone()?)
+            .stderr(output);
 
         let begun = Instant::now();
         // A single test of a soak run can take hours.
-        let silence = if variables.contains_key("COUNTERPART_SOAK") { Duration::MAX } else { watch::SILENCE };
-        let wait4::ResUse { status, rusage } = watch::wait_unless_silent(command.spawn()?, &log, silence)?;
+        let silence =
+            if variables.contains_key("COUNTERPART_SOAK") { Duration::MAX } else { watch::SILENCE };
+        let wait4::ResUse { status, rusage } =
+            watch::wait_unless_silent(command.spawn()?, &log, silence)?;
         result.duration = begun.elapsed();
         result.cpu = rusage.utime + rusage.stime;
         result.output = String::from_utf8_lossy(&fs::read(&log)?).into_owned();
@@ -82,28 +95,44 @@ impl Suite {
     /// The number of tests in a program, without running them.
     pub(super) fn count_tests(&self) -> Outcome<usize> {
         let Kind::Program(path) = &self.kind else { return Ok(0) };
-        Ok(workspace::output(Command::new(path).args(["--list", "--format=terse"]))?.lines().count())
+        Ok(workspace::output(Command::new(path).args(["--list", "--format=terse"]))?
+            .lines()
+            .count())
     }
 
     /// The error is the variable of a missing component.
-    fn command(&self, filter: Option<&str>, variables: &Variables) -> Result<Command, &'static str> {
+    fn command(
+        &self,
+        filter: Option<&str>,
+        variables: &Variables,
+    ) -> Result<Command, &'static str> {
         let mut command;
         match &self.kind {
             Kind::Program(path) => {
                 command = Command::new(path);
-                // With a single thread, tests would run on the main thread and could not report their names.
+                // With a single thread, tests would run on the main thread and could not report
+                // their names.
                 command.args(filter).arg(format!("--test-threads={}", processors().max(2)));
                 command.env("CARGO_MANIFEST_DIR", &self.folder);
             }
             Kind::Doctests => {
                 command = cargo();
                 command.args(["test", "--doc", "--no-fail-fast"]).args(WORKSPACE);
-                // The code that progenitor writes to `OUT_DIR` has sketches of calls, which are no tests.
-                command.args(["--", "--skip", "::builder::Client::", "--skip", "_builder::Client::"]);
+                // The code that progenitor writes to `OUT_DIR` has sketches of calls, which are no
+                // tests.
+                command.args([
+                    "--",
+                    "--skip",
+                    "::builder::Client::",
+                    "--skip",
+                    "_builder::Client::",
+                ]);
             }
             Kind::Corpus { variable, expected } => {
                 command = Command::new(target().join("debug/xtask"));
-                command.args(["corpus", "--jobs", "1", "--from"]).arg(variables.get(variable).ok_or(*variable)?);
+                command
+                    .args(["corpus", "--jobs", "1", "--from"])
+                    .arg(variables.get(variable).ok_or(*variable)?);
                 command.arg("--expect").arg(expected);
                 command.args((*variable == "COUNTERPART_CORPUS").then_some("--least-pagers=900"));
                 command.args((!variables.contains_key("COUNTERPART_SOAK")).then_some("--quick"));
@@ -118,12 +147,17 @@ impl Suite {
 }
 
 impl SuiteResult {
-    /// Reads the output's lines `test result: ok. 3 passed; 0 failed; …`, and the list that skipped tests have written.
+    /// Reads the output's lines `test result: ok. 3 passed; 0 failed; …`, and the list that skipped
+    /// tests have written.
     fn count(&mut self, skipped: &str) {
         let summaries = self.output.lines().filter(|line| line.starts_with("test result: "));
         let words: Vec<&str> = summaries.flat_map(str::split_whitespace).collect();
         let sum = |label: &str| -> usize {
-            words.windows(2).filter(|pair| pair[1] == label).filter_map(|pair| pair[0].parse::<usize>().ok()).sum()
+            words
+                .windows(2)
+                .filter(|pair| pair[1] == label)
+                .filter_map(|pair| pair[0].parse::<usize>().ok())
+                .sum()
         };
         let lines = skipped.lines().filter_map(|line| line.split_once('\t'));
         self.skipped = lines.map(|(test, needs)| (test.to_owned(), needs.to_owned())).collect();
@@ -131,8 +165,12 @@ impl SuiteResult {
         self.passed = sum("passed;").saturating_sub(self.skipped.len());
         self.failed = sum("failed;");
 
-        let ignored = self.output.lines().filter_map(|line| line.strip_prefix("test ")?.split_once(" ... ignored"));
-        self.skipped.extend(ignored.map(|(test, _)| (test.to_owned(), "to lose its `ignore`".to_owned())));
+        let ignored = self
+            .output
+            .lines()
+            .filter_map(|line| line.strip_prefix("test ")?.split_once(" ... ignored"));
+        self.skipped
+            .extend(ignored.map(|(test, _)| (test.to_owned(), "to lose its `ignore`".to_owned())));
     }
 }
 
@@ -140,12 +178,17 @@ impl SuiteResult {
 mod tests {
     use super::*;
 
-    /// Runs a shell script as a test program. The script takes the place of the filter, which is the first argument.
+    /// Runs a shell script as a test program. The script takes the place of the filter, which is
+    /// the first argument.
     fn run_script(name: &str, script: &str) -> SuiteResult {
         let folder = target().join("tmp/xtask-suite");
         fs::create_dir_all(&folder).unwrap();
         fs::write(folder.join(name), script).unwrap();
-        let suite = Suite { name: name.to_owned(), folder: folder.clone(), kind: Kind::Program("sh".into()) };
+        let suite = Suite {
+            name: name.to_owned(),
+            folder: folder.clone(),
+            kind: Kind::Program("sh".into()),
+        };
         suite.run(Some(name), &Variables::new(), &folder).unwrap()
     }
 
@@ -160,7 +203,10 @@ mod tests {
 
     #[test]
     fn failures_and_crashes_are_counted() {
-        let result = run_script("fails", "echo 'test result: FAILED. 1 passed; 2 failed; 0 ignored'; exit 101");
+        let result = run_script(
+            "fails",
+            "echo 'test result: FAILED. 1 passed; 2 failed; 0 ignored'; exit 101",
+        );
         assert_eq!((result.passed, result.failed), (1, 2));
         assert_eq!(run_script("crashes", "kill -9 $$").failed, 1);
     }

@@ -19,11 +19,17 @@ pub(super) const SILENCE: Duration = Duration::from_mins(20);
 const PAUSE: Duration = Duration::from_millis(500);
 
 /// Waits for a program, and kills it once it has written nothing to its log for as long as `limit`.
-pub(super) fn wait_unless_silent(program: Child, log: &Path, limit: Duration) -> io::Result<ResUse> {
+pub(super) fn wait_unless_silent(
+    program: Child,
+    log: &Path,
+    limit: Duration,
+) -> io::Result<ResUse> {
     let process = Pid::from_raw(program.id().cast_signed());
     let (running, ended) = mpsc::channel();
     let (usage, was_killed) = std::thread::scope(|scope| {
-        let watcher = scope.spawn(move || falls_silent(log, limit, &ended) && kill(process, Signal::SIGKILL).is_ok());
+        let watcher = scope.spawn(move || {
+            falls_silent(log, limit, &ended) && kill(process, Signal::SIGKILL).is_ok()
+        });
         let usage = program.wait4();
         drop(running);
         (usage, watcher.join().unwrap_or_default())

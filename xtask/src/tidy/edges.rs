@@ -1,7 +1,8 @@
 //! Rules for the dependencies between packages.
 //!
-//! Two directions matter most. The toolkit depends on no system, so that its readers meet no code of ours that they cannot
-//! use. And what is linked into services depends on no part of the generator. `docs/architecture.md` has the whole table.
+//! Two directions matter most. The toolkit depends on no system, so that its readers meet no code
+//! of ours that they cannot use. And what is linked into services depends on no part of the
+//! generator. `docs/architecture.md` has the whole table.
 
 use super::packages::Package;
 
@@ -33,7 +34,10 @@ impl<'f> Part<'f> {
     fn of(folder: &'f str) -> Self {
         let mut names = folder.split('/');
         match (names.next().unwrap_or_default(), names.next().unwrap_or_default()) {
-            ("codegen", "formats" | "runtime" | "runtime-grpc" | "runtime-kube" | "runtime-traces") => Self::Runtime,
+            (
+                "codegen",
+                "formats" | "runtime" | "runtime-grpc" | "runtime-kube" | "runtime-traces",
+            ) => Self::Runtime,
             ("codegen", stage) => Self::Generator(stage),
             ("generated", contract) => Self::Generated(contract),
             ("tests", "support" | "toolkit") | ("examples", _) => Self::ToolkitTests,
@@ -52,9 +56,16 @@ pub(super) fn check(packages: &[Package]) -> Vec<String> {
     let mut findings = Vec::new();
     for package in packages {
         for dependency in &package.dependencies {
-            let Some(target) = packages.iter().find(|other| other.name == dependency.name) else { continue };
-            if let Some(reason) = forbidden(&package.folder, &target.folder, dependency.is_for_tests) {
-                findings.push(format!("{}: must not depend on `{}`: {reason}", package.folder, target.name));
+            let Some(target) = packages.iter().find(|other| other.name == dependency.name) else {
+                continue;
+            };
+            if let Some(reason) =
+                forbidden(&package.folder, &target.folder, dependency.is_for_tests)
+            {
+                findings.push(format!(
+                    "{}: must not depend on `{}`: {reason}",
+                    package.folder, target.name
+                ));
             }
         }
     }
@@ -68,27 +79,35 @@ fn forbidden(from: &str, to: &str, is_for_tests: bool) -> Option<&'static str> {
         return Some("servers do not depend on clients");
     }
     between_systems(part, target).or_else(|| {
-        if is_for_tests { None } else { outside_its_list(from, to).or_else(|| between_layers(part, target, from, to)) }
+        if is_for_tests {
+            None
+        } else {
+            outside_its_list(from, to).or_else(|| between_layers(part, target, from, to))
+        }
     })
 }
 
 /// Rules that hold for tests too.
 fn between_systems(from: Part<'_>, to: Part<'_>) -> Option<&'static str> {
-    let is_of_systems = matches!(to, Part::System(_) | Part::Shared | Part::Client(_) | Part::SharedClient);
+    let is_of_systems =
+        matches!(to, Part::System(_) | Part::Shared | Part::Client(_) | Part::SharedClient);
     match (from, to) {
         (Part::Generator(_) | Part::Runtime | Part::ToolkitTests, _) if is_of_systems => {
             Some("the toolkit depends on no system")
         }
-        (Part::System(own) | Part::Client(own), Part::System(other) | Part::Client(other)) if own != other => {
+        (Part::System(own) | Part::Client(own), Part::System(other) | Part::Client(other))
+            if own != other =>
+        {
             Some("systems do not depend on each other")
         }
         (Part::Client(system), Part::Generated(contract)) if !is_contract_of(system, contract) => {
             Some("a client calls the contracts of its own system")
         }
         (_, Part::Compatibility) => Some("frozen programs are only for their own tests"),
-        (Part::Shared | Part::SharedClient, Part::System(_) | Part::Client(_) | Part::Generated(_)) => {
-            Some("shared code depends on no system")
-        }
+        (
+            Part::Shared | Part::SharedClient,
+            Part::System(_) | Part::Client(_) | Part::Generated(_),
+        ) => Some("shared code depends on no system"),
         _ => None,
     }
 }
@@ -102,7 +121,9 @@ fn is_contract_of(system: &str, contract: &str) -> bool {
 fn outside_its_list(from: &str, to: &str) -> Option<&'static str> {
     let (known, reason): (&[&str], _) = match from.strip_prefix("codegen/")? {
         "formats" => (&[], "the rules for scalars know nothing else of ours"),
-        "values" => (&["check", "formats", "model"], "values know neither documents, HTTP nor the runtime"),
+        "values" => {
+            (&["check", "formats", "model"], "values know neither documents, HTTP nor the runtime")
+        }
         "crd" => (
             &["check", "diagnostic", "document", "emit", "formats", "model", "openapi", "values"],
             "CRDs know documents, the shared rules and the emitter",
@@ -114,15 +135,26 @@ fn outside_its_list(from: &str, to: &str) -> Option<&'static str> {
 }
 
 /// Rules for published crates and programs; tests may use any part of their system.
-fn between_layers(from: Part<'_>, to: Part<'_>, from_folder: &str, to_folder: &str) -> Option<&'static str> {
+fn between_layers(
+    from: Part<'_>,
+    to: Part<'_>,
+    from_folder: &str,
+    to_folder: &str,
+) -> Option<&'static str> {
     let is_reader = |part| matches!(part, Part::Generator("document" | "openapi" | "proto"));
     match (from, to) {
-        (Part::Generator("emit" | "check"), _) if is_reader(to) => Some("later stages see the model, not documents"),
+        (Part::Generator("emit" | "check"), _) if is_reader(to) => {
+            Some("later stages see the model, not documents")
+        }
         (Part::Generator("document" | "openapi" | "proto" | "check"), Part::Generator("emit")) => {
             Some("earlier stages do not generate code")
         }
-        (Part::Generator("diagnostic"), Part::Generator(_)) => Some("all stages depend on diagnostics"),
-        (Part::Generator("document" | "model"), Part::Generator(other)) if other != "diagnostic" => {
+        (Part::Generator("diagnostic"), Part::Generator(_)) => {
+            Some("all stages depend on diagnostics")
+        }
+        (Part::Generator("document" | "model"), Part::Generator(other))
+            if other != "diagnostic" =>
+        {
             Some("documents and the model depend on diagnostics only")
         }
         (Part::Generator("mock" | "openapi"), Part::Generator("conform")) => {
@@ -134,7 +166,11 @@ fn between_layers(from: Part<'_>, to: Part<'_>, from_folder: &str, to_folder: &s
             Some("the generator does not link the runtime")
         }
         (
-            Part::Runtime | Part::Generated(_) | Part::Shared | Part::Client(_) | Part::SharedClient,
+            Part::Runtime
+            | Part::Generated(_)
+            | Part::Shared
+            | Part::Client(_)
+            | Part::SharedClient,
             Part::Generator(_),
         ) => Some("services do not link the generator"),
         // Programs that test other servers compare them with the contract itself.
@@ -162,14 +198,17 @@ fn is_kit(folder: &str) -> bool {
     matches!(folder.split('/').collect::<Vec<_>>()[..], ["server", _, "kit"])
 }
 
-/// The crates of a server: `service` composes the others, and `store` and `relationships` depend on no other.
+/// The crates of a server: `service` composes the others, and `store` and `relationships` depend on
+/// no other.
 fn within_server(from: &str, to: &str) -> Option<&'static str> {
     let name = |folder: &str| folder.strip_prefix("server/")?.split('/').nth(1).map(str::to_owned);
     match (name(from)?.as_str(), name(to)?.as_str()) {
         // A tour runs a whole system in one process.
         ("tour", _) => None,
         (_, "service") => Some("only the service composes the parts of a server"),
-        ("store" | "relationships", _) => Some("storage and authorization do not depend on other parts of the server"),
+        ("store" | "relationships", _) => {
+            Some("storage and authorization do not depend on other parts of the server")
+        }
         _ => None,
     }
 }

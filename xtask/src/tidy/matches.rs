@@ -1,7 +1,7 @@
 //! Matches on generated enums must not have a catch-all arm.
 //!
-//! Such an arm would also match variants that a later version of the contract adds, and the compiler would not point to the
-//! code that has to handle them.
+//! Such an arm would also match variants that a later version of the contract adds, and the
+//! compiler would not point to the code that has to handle them.
 
 use std::collections::BTreeSet;
 use std::path::{Path, PathBuf};
@@ -25,7 +25,9 @@ pub(super) fn check() -> Vec<String> {
             let text = std::fs::read_to_string(&path).unwrap_or_default();
             match catch_alls(&text, &enums) {
                 Ok(lines) => findings.extend(lines.into_iter().map(|(line, name)| {
-                    format!("{shown}:{line}: a catch-all arm in a match on the generated enum `{name}`")
+                    format!(
+                        "{shown}:{line}: a catch-all arm in a match on the generated enum `{name}`"
+                    )
                 })),
                 Err(error) => findings.push(format!("{shown}: {error}")),
             }
@@ -36,34 +38,43 @@ pub(super) fn check() -> Vec<String> {
 
 /// The packages below a folder, at any depth.
 fn packages(folder: &Path) -> Vec<PathBuf> {
-    let manifests = workspace::files(folder, "toml").into_iter().filter(|path| path.ends_with("Cargo.toml"));
+    let manifests =
+        workspace::files(folder, "toml").into_iter().filter(|path| path.ends_with("Cargo.toml"));
     manifests.filter_map(|path| path.parent().map(Path::to_owned)).collect()
 }
 
 /// The folders in a folder, sorted.
 fn folders(folder: &Path) -> Vec<PathBuf> {
     let entries = std::fs::read_dir(folder).into_iter().flatten().flatten();
-    let mut found: Vec<_> = entries.map(|entry| entry.path()).filter(|path| path.is_dir()).collect();
+    let mut found: Vec<_> =
+        entries.map(|entry| entry.path()).filter(|path| path.is_dir()).collect();
     found.sort();
     found
 }
 
-/// The enums of the generated crates that a package depends on. Enums of other contracts are not included, because the
-/// package may have enums of the same names.
+/// The enums of the generated crates that a package depends on. Enums of other contracts are not
+/// included, because the package may have enums of the same names.
 fn visible_enums(generated: &Path, package: &Path) -> BTreeSet<String> {
     let manifest = std::fs::read_to_string(package.join("Cargo.toml")).unwrap_or_default();
     let depends_on = |folder: &PathBuf| {
         let name = folder.file_name().and_then(|name| name.to_str()).unwrap_or_default();
-        manifest.lines().any(|line| line.strip_prefix(name).is_some_and(|rest| rest.starts_with(['.', ' ', '='])))
+        manifest.lines().any(|line| {
+            line.strip_prefix(name).is_some_and(|rest| rest.starts_with(['.', ' ', '=']))
+        })
     };
-    let files = folders(generated).into_iter().filter(depends_on).flat_map(|folder| workspace::files(&folder, "rs"));
+    let files = folders(generated)
+        .into_iter()
+        .filter(depends_on)
+        .flat_map(|folder| workspace::files(&folder, "rs"));
     generated_enums(files.filter_map(|path| std::fs::read_to_string(path).ok()))
 }
 
-/// The names of all enums in generated code. Some are declared inside macros, so the text is searched.
+/// The names of all enums in generated code. Some are declared inside macros, so the text is
+/// searched.
 fn generated_enums(texts: impl Iterator<Item = String>) -> BTreeSet<String> {
-    let name =
-        |rest: &str| rest.split(|c: char| !c.is_alphanumeric() && c != '_').next().unwrap_or_default().to_owned();
+    let name = |rest: &str| {
+        rest.split(|c: char| !c.is_alphanumeric() && c != '_').next().unwrap_or_default().to_owned()
+    };
     texts.flat_map(|text| text.split("pub enum ").skip(1).map(name).collect::<Vec<_>>()).collect()
 }
 
@@ -97,9 +108,9 @@ impl Finder<'_> {
     fn named(&self, pattern: &Pat) -> Option<String> {
         match pattern {
             Pat::Path(pattern) => self.enum_of(&pattern.path),
-            Pat::TupleStruct(pattern) => {
-                self.enum_of(&pattern.path).or_else(|| pattern.elems.iter().find_map(|inner| self.named(inner)))
-            }
+            Pat::TupleStruct(pattern) => self
+                .enum_of(&pattern.path)
+                .or_else(|| pattern.elems.iter().find_map(|inner| self.named(inner))),
             Pat::Struct(pattern) => self.enum_of(&pattern.path),
             Pat::Or(pattern) => pattern.cases.iter().find_map(|case| self.named(case)),
             Pat::Paren(pattern) => self.named(&pattern.pat),
@@ -110,7 +121,10 @@ impl Finder<'_> {
 
     fn enum_of(&self, path: &syn::Path) -> Option<String> {
         let mut segments = path.segments.iter().rev().skip(1);
-        segments.next().map(|segment| segment.ident.to_string()).filter(|name| self.enums.contains(name))
+        segments
+            .next()
+            .map(|segment| segment.ident.to_string())
+            .filter(|name| self.enums.contains(name))
     }
 }
 
@@ -125,7 +139,9 @@ mod tests {
     use super::*;
 
     fn found(body: &str) -> usize {
-        let enums = generated_enums(std::iter::once("string_enum! { pub enum Mode { Soft = \"soft\", } }".to_owned()));
+        let enums = generated_enums(std::iter::once(
+            "string_enum! { pub enum Mode { Soft = \"soft\", } }".to_owned(),
+        ));
         catch_alls(&format!("fn f(m: Mode) {{ {body} }}"), &enums).unwrap().len()
     }
 
@@ -135,6 +151,9 @@ mod tests {
         assert_eq!(found("match m { Ok(types::Mode::Soft) => 1, other => 2 };"), 1);
         assert_eq!(found("match m { Mode::Soft => 1, Mode::Hard => 2 };"), 0);
         assert_eq!(found("match n { 1 => 1, _ => 2 };"), 0);
-        assert_eq!(found("match m { Mode::Soft => match n { 1 => 1, _ => 2 }, Mode::Hard => 2 };"), 0);
+        assert_eq!(
+            found("match m { Mode::Soft => match n { 1 => 1, _ => 2 }, Mode::Hard => 2 };"),
+            0
+        );
     }
 }

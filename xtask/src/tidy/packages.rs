@@ -1,7 +1,7 @@
 //! The packages of the workspace, and the limits for the number of those that are tests.
 //!
-//! A new suite is a test program in the package of its system. It needs a package only if its dependencies would change
-//! what a benchmark measures, or slow down a command that builds it.
+//! A new suite is a test program in the package of its system. It needs a package only if its
+//! dependencies would change what a benchmark measures, or slow down a command that builds it.
 
 use std::collections::BTreeMap;
 use std::path::Path;
@@ -38,17 +38,24 @@ pub(super) fn check_counts<'f>(folders: impl Iterator<Item = &'f str>) -> Vec<St
     }
     let finding = |(part, count)| {
         let most = if part == "toolkit" { MOST_FOR_THE_TOOLKIT } else { MOST_FOR_A_SYSTEM };
-        (count > most)
-            .then(|| format!("tests/{part}: {count} packages, but {most} are allowed: add a test program to one"))
+        (count > most).then(|| {
+            format!(
+                "tests/{part}: {count} packages, but {most} are allowed: add a test program to one"
+            )
+        })
     };
     counts.into_iter().filter_map(finding).collect()
 }
 
 fn package(value: &Value) -> Option<Package> {
     let manifest = Path::new(value["manifest_path"].as_str()?);
-    let folder = manifest.parent()?.strip_prefix(workspace::root()).ok()?.to_string_lossy().into_owned();
+    let folder =
+        manifest.parent()?.strip_prefix(workspace::root()).ok()?.to_string_lossy().into_owned();
     let dependency = |value: &Value| {
-        Some(Dependency { name: value["name"].as_str()?.to_owned(), is_for_tests: value["kind"] == "dev" })
+        Some(Dependency {
+            name: value["name"].as_str()?.to_owned(),
+            is_for_tests: value["kind"] == "dev",
+        })
     };
     let dependencies = value["dependencies"].as_array()?.iter().filter_map(dependency).collect();
     Some(Package { name: value["name"].as_str()?.to_owned(), folder, dependencies })

@@ -22,8 +22,8 @@ pub(crate) struct Arguments {
 
 #[derive(Debug, Subcommand)]
 enum System {
-    /// A hub with its portal: takes a provider from its Provider object to the first object of a tenant. Runs on
-    /// the kcp program in `KCP_BIN`, or else on the embedded control plane.
+    /// A hub with its portal: takes a provider from its Provider object to the first object of a
+    /// tenant. Runs on the kcp program in `KCP_BIN`, or else on the embedded control plane.
     Hub(hub::Arguments),
     /// A provider plugin and its host: installs the provider, and takes a stack through its life.
     Plugin(plugin::Arguments),

@@ -14,18 +14,27 @@ const ADD_NOTE: &str = "echo 'water the plants' >> notes.txt";
 
 /// The commands of the demonstration. `BACKUP` stands for the ID that `backup` has printed.
 const STEPS: &[(&str, &[&str])] = &[
-    ("install the provider, which must be signed", &["install", "./local", "--identity", IDENTITY, "--issuer", ISSUER]),
+    (
+        "install the provider, which must be signed",
+        &["install", "./local", "--identity", IDENTITY, "--issuer", ISSUER],
+    ),
     ("plan a stack, which changes nothing", &["plan", "demo"]),
     ("create it: a small web application on this machine", &["apply", "demo"]),
     ("ask for its health", &["status", "demo"]),
     ("find its address", &["outputs", "demo"]),
     ("read its log", &["logs", "demo"]),
-    ("run a command in it, which adds a note", &["exec", "demo", "-w", "application", "--", "sh", "-c", ADD_NOTE]),
+    (
+        "run a command in it, which adds a note",
+        &["exec", "demo", "-w", "application", "--", "sh", "-c", ADD_NOTE],
+    ),
     ("back up its database", &["backup", "demo"]),
     ("delete everything except backups", &["destroy", "demo", "--yes"]),
     ("create it again, without data", &["apply", "demo"]),
     ("restore its data", &["restore", "demo", "BACKUP", "--yes"]),
-    ("see that the note is there again", &["exec", "demo", "-w", "application", "--", "cat", "notes.txt"]),
+    (
+        "see that the note is there again",
+        &["exec", "demo", "-w", "application", "--", "cat", "notes.txt"],
+    ),
     ("list what was done", &["history", "demo"]),
     ("delete everything", &["destroy", "demo", "--yes"]),
     ("delete the backups as well", &["teardown", "demo", "--delete-backups", "--yes"]),
@@ -79,7 +88,10 @@ impl Place {
         if self.data.exists() {
             // The folder may hold something else: only data of this command is deleted.
             if !["local", "trust-root.json"].iter().all(|name| self.data.join(name).is_file()) {
-                return Err(format!("{} was not created by this command, and is not deleted", self.data.display()));
+                return Err(format!(
+                    "{} was not created by this command, and is not deleted",
+                    self.data.display()
+                ));
             }
             // An application that the user has started could not be found without its files.
             let _ = self.host(&["teardown", "demo", "--without-destroy", "--yes"]).output();
@@ -92,9 +104,13 @@ impl Place {
              target:\n  local:\n    title: Notes\n    password: '{password}'\n"
         );
         fs::write(self.data.join("counterpart.yaml"), configuration).map_err(fault)?;
-        fs::copy(self.programs.join("counterpart-plugin-local"), self.data.join("local")).map_err(fault)?;
+        fs::copy(self.programs.join("counterpart-plugin-local"), self.data.join("local"))
+            .map_err(fault)?;
         let mut sign = Command::new(self.programs.join("counterpart-test-sign"));
-        run(sign.args([IDENTITY, ISSUER]).arg(self.data.join("trust-root.json")).arg(self.data.join("local")))
+        run(sign
+            .args([IDENTITY, ISSUER])
+            .arg(self.data.join("trust-root.json"))
+            .arg(self.data.join("local")))
     }
 
     fn host(&self, arguments: &[&str]) -> Command {
@@ -108,7 +124,9 @@ impl Place {
     fn show(&self) -> Outcome {
         let mut backup = String::new();
         for (purpose, arguments) in STEPS {
-            let arguments = arguments.iter().map(|argument| if *argument == "BACKUP" { &backup } else { *argument });
+            let arguments = arguments
+                .iter()
+                .map(|argument| if *argument == "BACKUP" { &backup } else { *argument });
             let arguments: Vec<&str> = arguments.collect();
             println!("\n# {purpose}\n$ counterpart-plugins {}", in_shell(&arguments));
             let output = self.host(&arguments).stderr(Stdio::inherit()).output();
@@ -129,8 +147,8 @@ impl Place {
 
 /// The arguments as a user would write them. None of them contains a double quote.
 fn in_shell(arguments: &[&str]) -> String {
-    let quoted = arguments
-        .iter()
-        .map(|argument| if argument.contains(' ') { format!("\"{argument}\"") } else { (*argument).to_owned() });
+    let quoted = arguments.iter().map(|argument| {
+        if argument.contains(' ') { format!("\"{argument}\"") } else { (*argument).to_owned() }
+    });
     quoted.collect::<Vec<_>>().join(" ")
 }

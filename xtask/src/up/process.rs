@@ -32,7 +32,9 @@ pub(super) fn signal(server: &Child, signal: Signal) {
 pub(super) fn random(length: usize) -> Outcome<String> {
     let mut bytes = vec![0; length];
     let fault = |error: std::io::Error| format!("/dev/urandom cannot be read: {error}");
-    fs::File::open("/dev/urandom").and_then(|mut file| file.read_exact(&mut bytes)).map_err(fault)?;
+    fs::File::open("/dev/urandom")
+        .and_then(|mut file| file.read_exact(&mut bytes))
+        .map_err(fault)?;
     Ok(bytes.iter().fold(String::new(), |text, byte| text + &format!("{byte:02x}")))
 }
 

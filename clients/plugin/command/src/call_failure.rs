@@ -10,7 +10,8 @@ use serde_json::{Value as Json, json};
 #[derive(Debug)]
 pub(crate) struct CallFailure {
     pub(crate) method: &'static Method,
-    /// An error code of the contract, or `VIOLATION` or `UNAVAILABLE` if the provider has sent none.
+    /// An error code of the contract, or `VIOLATION` or `UNAVAILABLE` if the provider has sent
+    /// none.
     pub(crate) code: &'static str,
     pub(crate) outcome: Outcome,
     pub(crate) is_retryable: bool,
@@ -22,7 +23,11 @@ pub(crate) struct CallFailure {
 impl<E: MethodError> From<CallError<E>> for CallFailure {
     fn from(error: CallError<E>) -> Self {
         let (is_retryable, retry_after) = (error.is_retryable(), error.retry_after());
-        let outcome = if E::METHOD.effect == Effect::Mutate { error.outcome() } else { Outcome::NothingChanged };
+        let outcome = if E::METHOD.effect == Effect::Mutate {
+            error.outcome()
+        } else {
+            Outcome::NothingChanged
+        };
         let (code, detail) = match error {
             // The contract `plugin-deploy` has a type of its own for the same message.
             CallError::Problem(problem) => (problem.code().name, transcode(&problem.into_detail())),
@@ -32,7 +37,9 @@ impl<E: MethodError> From<CallError<E>> for CallFailure {
             CallError::Transport(error) if error.is_timeout() => {
                 ("TIMEOUT", message("the provider did not respond in time"))
             }
-            CallError::Transport(_) => ("UNAVAILABLE", message("the connection to the provider was lost")),
+            CallError::Transport(_) => {
+                ("UNAVAILABLE", message("the connection to the provider was lost"))
+            }
         };
         Self { method: E::METHOD, code, outcome, is_retryable, retry_after, detail }
     }
@@ -56,19 +63,36 @@ impl CallFailure {
 
     /// The provider reported success, but its result cannot be used.
     pub(crate) fn violation(method: &'static Method, reason: &str) -> Self {
-        let outcome = if method.effect == Effect::Mutate { Outcome::Unknown } else { Outcome::NothingChanged };
-        Self::new(method, "VIOLATION", outcome, &format!("invalid response of the provider: {reason}"))
+        let outcome = if method.effect == Effect::Mutate {
+            Outcome::Unknown
+        } else {
+            Outcome::NothingChanged
+        };
+        Self::new(
+            method,
+            "VIOLATION",
+            outcome,
+            &format!("invalid response of the provider: {reason}"),
+        )
     }
 
     fn new(method: &'static Method, code: &'static str, outcome: Outcome, text: &str) -> Self {
-        Self { method, code, outcome, is_retryable: false, retry_after: None, detail: message(text) }
+        Self {
+            method,
+            code,
+            outcome,
+            is_retryable: false,
+            retry_after: None,
+            detail: message(text),
+        }
     }
 
     pub(crate) fn is_cancelled(&self) -> bool {
         self.code == "CANCELLED"
     }
 
-    /// Whether the call has ended without its handler. grpc-go ends a call at its deadline by resetting the stream.
+    /// Whether the call has ended without its handler. grpc-go ends a call at its deadline by
+    /// resetting the stream.
     pub(crate) fn is_cut_off(&self) -> bool {
         ["TIMEOUT", "UNAVAILABLE"].contains(&self.code)
     }
@@ -85,18 +109,29 @@ impl CallFailure {
     /// One sentence about the failure, and one about its effect.
     pub(crate) fn to_text(&self) -> String {
         let Self { method, code, detail, .. } = self;
-        let reference = if detail.reference.is_empty() { String::new() } else { format!(" ({})", detail.reference) };
+        let reference = if detail.reference.is_empty() {
+            String::new()
+        } else {
+            format!(" ({})", detail.reference)
+        };
         // Without the parentheses, the word after `CREDENTIAL:` would be redacted.
-        let mut text = format!("`{}` failed ({code}): {}{reference}", method.operation, detail.message);
+        let mut text =
+            format!("`{}` failed ({code}): {}{reference}", method.operation, detail.message);
         if method.effect == Effect::Mutate {
             text.push_str(match self.outcome {
                 Outcome::NothingChanged => "; nothing was changed",
-                Outcome::PartlyChanged => "; some changes were made, so run `refresh` before you continue",
-                Outcome::Unknown => "; it is unknown what was changed, so run `refresh` before you continue",
+                Outcome::PartlyChanged => {
+                    "; some changes were made, so run `refresh` before you continue"
+                }
+                Outcome::Unknown => {
+                    "; it is unknown what was changed, so run `refresh` before you continue"
+                }
             });
         }
         match self.retry_after {
-            Some(wait) if self.is_retryable => text.push_str(&format!("; try again in {} s", wait.as_secs().max(1))),
+            Some(wait) if self.is_retryable => {
+                text.push_str(&format!("; try again in {} s", wait.as_secs().max(1)))
+            }
             None if self.is_retryable => text.push_str("; you can try again"),
             _ => {}
         }

@@ -77,25 +77,34 @@ impl Event {
     /// Whether the event shows that the operation has changed something.
     pub(crate) fn is_change(&self) -> bool {
         let Self::Progress(progress) = self else { return false };
-        let is_read = matches!(progress.action(), Action::Unspecified | Action::Same | Action::Read);
+        let is_read =
+            matches!(progress.action(), Action::Unspecified | Action::Same | Action::Read);
         progress.phase() == Phase::RollingBack || progress.done > 0 && !is_read
     }
 }
 
 /// The progress in words, such as `2 of 5: waiting, create bucket/media`.
 pub(crate) fn describe(progress: &Progress) -> String {
-    let count = progress.total.map(|total| format!("{} of {total}: ", progress.done)).unwrap_or_default();
+    let count =
+        progress.total.map(|total| format!("{} of {total}: ", progress.done)).unwrap_or_default();
     let phase = match progress.phase() {
         Phase::Unspecified | Phase::Running => String::new(),
-        other @ (Phase::Queued | Phase::Waiting | Phase::RollingBack) => phase(other).replace('-', " "),
+        other @ (Phase::Queued | Phase::Waiting | Phase::RollingBack) => {
+            phase(other).replace('-', " ")
+        }
     };
-    let verb = if progress.action() == Action::Unspecified { String::new() } else { action(progress.action()) };
+    let verb = if progress.action() == Action::Unspecified {
+        String::new()
+    } else {
+        action(progress.action())
+    };
     let step = format!("{verb} {}", progress.resource);
     let parts = [phase.as_str(), step.trim(), &progress.message];
     count + &parts.into_iter().filter(|part| !part.is_empty()).collect::<Vec<_>>().join(", ")
 }
 
-/// The name of an enum value of the contract, without its prefix: `PHASE_ROLLING_BACK` becomes `rolling-back`.
+/// The name of an enum value of the contract, without its prefix: `PHASE_ROLLING_BACK` becomes
+/// `rolling-back`.
 pub(crate) fn label(name: &str, prefix: &str) -> String {
     name.strip_prefix(prefix).unwrap_or(name).to_ascii_lowercase().replace('_', "-")
 }

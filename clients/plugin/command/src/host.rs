@@ -17,7 +17,8 @@ use crate::reporter::Reporter;
 /// Largest configuration file, in bytes.
 const MAX_SIZE: u64 = 1 << 20;
 
-/// The configuration file, and the files next to it: the lock file of the providers, and the states of the stacks.
+/// The configuration file, and the files next to it: the lock file of the providers, and the states
+/// of the stacks.
 pub(crate) struct Host {
     pub(crate) file: PathBuf,
     pub(crate) trust_root: Option<PathBuf>,
@@ -34,7 +35,10 @@ pub(crate) struct Project {
 }
 
 impl Host {
-    pub(crate) fn new(Common { file, trust_root, state, lock, .. }: Common, reporter: Arc<Reporter>) -> Self {
+    pub(crate) fn new(
+        Common { file, trust_root, state, lock, .. }: Common,
+        reporter: Arc<Reporter>,
+    ) -> Self {
         Self { file, trust_root, state, reporter, lock }
     }
 
@@ -46,12 +50,19 @@ impl Host {
     /// Reads the configuration.
     pub(crate) fn project(self) -> Result<Project, Failure> {
         let mut text = String::new();
-        let read = File::open(&self.file).and_then(|file| file.take(MAX_SIZE + 1).read_to_string(&mut text));
+        let read = File::open(&self.file)
+            .and_then(|file| file.take(MAX_SIZE + 1).read_to_string(&mut text));
         let path = self.file.display();
         match read {
-            Err(error) => return Err(Failure::usage(format!("the configuration `{path}` cannot be read: {error}"))),
+            Err(error) => {
+                return Err(Failure::usage(format!(
+                    "the configuration `{path}` cannot be read: {error}"
+                )));
+            }
             Ok(_) if text.len() as u64 > MAX_SIZE => {
-                return Err(Failure::usage(format!("the configuration `{path}` is larger than 1 MiB")));
+                return Err(Failure::usage(format!(
+                    "the configuration `{path}` is larger than 1 MiB"
+                )));
             }
             Ok(_) => {}
         }
@@ -70,11 +81,14 @@ impl Host {
     pub(crate) fn private_folder(&self) -> Result<PathBuf, Failure> {
         let folder = self.folder();
         let ignore = folder.join(".gitignore");
-        let created = DirBuilder::new().recursive(true).mode(0o700).create(&folder).and_then(|()| {
-            let is_written = ignore.metadata().is_ok_and(|file| file.len() > 0);
-            if is_written { Ok(()) } else { std::fs::write(&ignore, "*\n") }
-        });
-        created.map_err(|error| Failure::work(format!("`{}` cannot be written: {error}", ignore.display())))?;
+        let created =
+            DirBuilder::new().recursive(true).mode(0o700).create(&folder).and_then(|()| {
+                let is_written = ignore.metadata().is_ok_and(|file| file.len() > 0);
+                if is_written { Ok(()) } else { std::fs::write(&ignore, "*\n") }
+            });
+        created.map_err(|error| {
+            Failure::work(format!("`{}` cannot be written: {error}", ignore.display()))
+        })?;
         Ok(folder)
     }
 
@@ -88,7 +102,11 @@ impl Host {
     /// Prints problems, and fails if one of them is an error.
     pub(crate) fn check(&self, problems: &[Problem]) -> Result<(), Failure> {
         let failure = self.invalid(problems);
-        if problems.iter().any(|problem| problem.severity == Severity::Error) { Err(failure) } else { Ok(()) }
+        if problems.iter().any(|problem| problem.severity == Severity::Error) {
+            Err(failure)
+        } else {
+            Ok(())
+        }
     }
 }
 
@@ -96,13 +114,20 @@ impl Project {
     /// The environment with this name, or with this name of its stack.
     pub(crate) fn environment(&self, name: &str) -> Result<&Environment, Failure> {
         let (environments, stack) = (&self.configuration.environments, self.stack_name(name));
-        environments.iter().find(|environment| environment.envelope.stack == stack).ok_or_else(|| {
-            let names: Vec<&str> = environments.iter().map(|environment| environment.name.as_str()).collect();
-            Failure::usage(format!("unknown environment `{name}`; the configuration has `{}`", names.join("`, `")))
-        })
+        environments.iter().find(|environment| environment.envelope.stack == stack).ok_or_else(
+            || {
+                let names: Vec<&str> =
+                    environments.iter().map(|environment| environment.name.as_str()).collect();
+                Failure::usage(format!(
+                    "unknown environment `{name}`; the configuration has `{}`",
+                    names.join("`, `")
+                ))
+            },
+        )
     }
 
-    /// Names of environments have no dot. A name with one is that of a stack, which may be of a renamed project.
+    /// Names of environments have no dot. A name with one is that of a stack, which may be of a
+    /// renamed project.
     pub(crate) fn stack_name(&self, environment: &str) -> String {
         if environment.contains('.') {
             environment.to_owned()

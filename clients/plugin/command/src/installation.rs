@@ -21,7 +21,9 @@ impl Host {
     pub(crate) fn launcher(&self) -> Result<Launcher, Failure> {
         let launcher = match &self.trust_root {
             Some(path) => Launcher::new(self.lock_file(), TrustRoot::read(path)?),
-            None => Launcher::new(self.lock_file(), TrustRoot::sigstore()).with_locked_trust_roots(),
+            None => {
+                Launcher::new(self.lock_file(), TrustRoot::sigstore()).with_locked_trust_roots()
+            }
         };
         match std::env::var_os(COPY).unwrap_or_default().to_str() {
             Some("" | "memory") => Ok(launcher),
@@ -32,7 +34,9 @@ impl Host {
 }
 
 /// Shows a line for each download.
-pub(crate) fn download_lines(reporter: Arc<Reporter>) -> impl Fn(DownloadProgress<'_>) + Send + Sync {
+pub(crate) fn download_lines(
+    reporter: Arc<Reporter>,
+) -> impl Fn(DownloadProgress<'_>) + Send + Sync {
     let current: Mutex<Option<Line>> = Mutex::default();
     move |progress| {
         let mut current = current.lock().unwrap_or_else(PoisonError::into_inner);
@@ -42,14 +46,22 @@ pub(crate) fn download_lines(reporter: Arc<Reporter>) -> impl Fn(DownloadProgres
         let Some(line) = &*current else { return };
         // Without a terminal each text is a line, so it changes in large steps.
         match progress.total {
-            _ if progress.is_complete => line.finish(&format!("downloaded {}", size(progress.received))),
+            _ if progress.is_complete => {
+                line.finish(&format!("downloaded {}", size(progress.received)))
+            }
             Some(total) if progress.received >= total => {}
-            Some(total) => line.update(&format!("{}% of {}", progress.received * 10 / total * 10, size(total))),
+            Some(total) => {
+                line.update(&format!("{}% of {}", progress.received * 10 / total * 10, size(total)))
+            }
             None => line.update(&format!("{} MiB", progress.received / (10 * MIB) * 10)),
         }
     }
 }
 
 fn size(bytes: u64) -> String {
-    if bytes < MIB { format!("{bytes} bytes") } else { format!("{}.{} MiB", bytes / MIB, bytes % MIB * 10 / MIB) }
+    if bytes < MIB {
+        format!("{bytes} bytes")
+    } else {
+        format!("{}.{} MiB", bytes / MIB, bytes % MIB * 10 / MIB)
+    }
 }

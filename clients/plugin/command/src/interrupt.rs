@@ -1,7 +1,8 @@
-//! Reasons to cancel a running call: Ctrl-C, SIGTERM, a closed terminal, a closed standard output, and a lost lock.
+//! Reasons to cancel a running call: Ctrl-C, SIGTERM, a closed terminal, a closed standard output,
+//! and a lost lock.
 //!
-//! The first signal cancels. Only Ctrl-C escalates after that: a closing terminal, `timeout` and CI runners send several
-//! signals for one event, and the provider has to clean up nonetheless.
+//! The first signal cancels. Only Ctrl-C escalates after that: a closing terminal, `timeout` and CI
+//! runners send several signals for one event, and the provider has to clean up nonetheless.
 
 use std::io;
 use std::process::{Command, Stdio};
@@ -73,7 +74,8 @@ impl Interrupt {
         while presses.recv().await.is_some() {
             let is_awaited = self.0.impatience.send(()).is_ok();
             if !is_awaited && self.reason() == Some(Reason::Signal) {
-                // The command is stuck elsewhere, such as in writing its output. The launcher's guard ends the provider.
+                // The command is stuck elsewhere, such as in writing its output. The launcher's
+                // guard ends the provider.
                 std::process::exit(1);
             }
             self.raise(Reason::Signal);
@@ -89,9 +91,14 @@ impl Interrupt {
 
 /// Whether the command runs under `nohup`.
 ///
-/// Safe Rust cannot read the disposition of a signal. But a child inherits it, so this shell survives only if it is ignored.
+/// Safe Rust cannot read the disposition of a signal. But a child inherits it, so this shell
+/// survives only if it is ignored.
 fn ignores_hangup() -> bool {
     let mut shell = Command::new("/bin/sh");
-    shell.args(["-c", "kill -s HUP $$"]).stdin(Stdio::null()).stdout(Stdio::null()).stderr(Stdio::null());
+    shell
+        .args(["-c", "kill -s HUP $$"])
+        .stdin(Stdio::null())
+        .stdout(Stdio::null())
+        .stderr(Stdio::null());
     shell.status().is_ok_and(|status| status.success())
 }

@@ -5,7 +5,8 @@ use std::path::Path;
 use counterpart_clients::console::Failure;
 use counterpart_yaml::{Problem, Severity};
 use plugin::types::{
-    Envelope, PlanRequest, PlanResponse, PreviewOwnership, StateSupport, StoredPlan, Tier, ValidateConfigRequest,
+    Envelope, PlanRequest, PlanResponse, PreviewOwnership, StateSupport, StoredPlan, Tier,
+    ValidateConfigRequest,
 };
 use serde_json::Value as Json;
 use uuid::Uuid;
@@ -29,13 +30,15 @@ impl Project {
         self.host.file.parent().unwrap_or(Path::new(""))
     }
 
-    /// Returns all problems in the settings of an environment, including variables and files that cannot be read.
+    /// Returns all problems in the settings of an environment, including variables and files that
+    /// cannot be read.
     pub(crate) async fn validate(
         &self,
         session: &Session<'_>,
         environment: &Environment,
     ) -> Result<Vec<Problem>, Failure> {
-        let mut problems = environment.target.resolve(self.folder(), &mut self.host.reporter.secrets());
+        let mut problems =
+            environment.target.resolve(self.folder(), &mut self.host.reporter.secrets());
         if problems.is_empty() {
             problems = Self::ask_provider(session, environment).await?;
         } else {
@@ -47,7 +50,8 @@ impl Project {
         Ok(problems)
     }
 
-    /// Returns the problems that can be found without the variables and files that the settings refer to.
+    /// Returns the problems that can be found without the variables and files that the settings
+    /// refer to.
     pub(crate) async fn validate_without_secrets(
         &self,
         session: &Session<'_>,
@@ -60,7 +64,10 @@ impl Project {
     }
 
     /// Returns the problems that the schema and the provider find.
-    async fn ask_provider(session: &Session<'_>, environment: &Environment) -> Result<Vec<Problem>, Failure> {
+    async fn ask_provider(
+        session: &Session<'_>,
+        environment: &Environment,
+    ) -> Result<Vec<Problem>, Failure> {
         let Environment { target, .. } = environment;
         let mut problems = check_schema(session, environment)?;
         let runtime = runtime(session, environment).unwrap_or_else(|problem| {
@@ -71,7 +78,10 @@ impl Project {
         let response = session.read(|| session.provider.validate_config(request.clone())).await?;
         for problem in response.problems.iter().map(|problem| target.problem(problem)) {
             // The schema often finds the same.
-            if !problems.iter().any(|known| known.at == problem.at && known.severity == problem.severity) {
+            if !problems
+                .iter()
+                .any(|known| known.at == problem.at && known.severity == problem.severity)
+            {
                 problems.push(problem);
             }
         }
@@ -79,7 +89,8 @@ impl Project {
         Ok(problems)
     }
 
-    /// Plans the stack of an environment, if its settings are valid and the provider can read its present state.
+    /// Plans the stack of an environment, if its settings are valid and the provider can read its
+    /// present state.
     pub(crate) async fn plan(
         &self,
         session: &Session<'_>,
@@ -104,10 +115,15 @@ impl Project {
         let warnings: Vec<Problem> =
             response.warnings.iter().map(|warning| environment.target.problem(warning)).collect();
         let new = warnings.into_iter().filter(|warning| !problems.contains(warning));
-        self.host.check(&new.map(|warning| Problem { severity: Severity::Warning, ..warning }).collect::<Vec<_>>())?;
+        self.host.check(
+            &new.map(|warning| Problem { severity: Severity::Warning, ..warning })
+                .collect::<Vec<_>>(),
+        )?;
         let plan = checked_plan(response.plan.take(), &request, &environment.target.provider)?;
         // A provider that lists no runtimes tells their tier only now.
-        if matches!(plan.tier(), Tier::Experimental | Tier::Community) && !environment.allow_uncertified_runtime {
+        if matches!(plan.tier(), Tier::Experimental | Tier::Community)
+            && !environment.allow_uncertified_runtime
+        {
             self.host.check(&[uncertified(environment, &plan.runtime)])?;
         }
         Ok((plan, response))
@@ -121,25 +137,37 @@ pub(crate) fn checked_plan(
     provider: &str,
 ) -> Result<StoredPlan, Failure> {
     let plan = plan.filter(|plan| {
-        plan.provider_id == provider && plan.envelope == request.envelope && plan.state.as_ref().is_none_or(is_intact)
+        plan.provider_id == provider
+            && plan.envelope == request.envelope
+            && plan.state.as_ref().is_none_or(is_intact)
     });
     plan.ok_or_else(|| {
         Failure::work(
-            "the provider has returned a plan for another stack, or one with a damaged state; nothing was changed",
+            "the provider has returned a plan for another stack, or one with a damaged state; \
+             nothing was changed",
         )
     })
 }
 
 /// The ownership after an `apply`. Its generation increases with each change of the owner.
-pub(crate) fn planned_ownership(environment: &Environment, record: Option<&Record>) -> Option<PreviewOwnership> {
+pub(crate) fn planned_ownership(
+    environment: &Environment,
+    record: Option<&Record>,
+) -> Option<PreviewOwnership> {
     let present = record.and_then(Record::ownership).cloned().unwrap_or_default();
-    let generation = present.generation.saturating_add(u64::from(present.owner != environment.owner));
-    let (owner, change_reference) = (environment.owner.clone(), environment.change_reference.clone());
+    let generation =
+        present.generation.saturating_add(u64::from(present.owner != environment.owner));
+    let (owner, change_reference) =
+        (environment.owner.clone(), environment.change_reference.clone());
     (generation > 0).then_some(PreviewOwnership { owner, generation, change_reference })
 }
 
-/// Refuses to plan a stack with another provider than its own, which would receive the secrets in the state.
-pub(crate) fn require_same_provider(environment: &Environment, present: Option<&StoredPlan>) -> Result<(), Failure> {
+/// Refuses to plan a stack with another provider than its own, which would receive the secrets in
+/// the state.
+pub(crate) fn require_same_provider(
+    environment: &Environment,
+    present: Option<&StoredPlan>,
+) -> Result<(), Failure> {
     let selected = &environment.target.provider;
     let Some(plan) = present.filter(|plan| plan.provider_id != *selected) else { return Ok(()) };
     Err(Failure::usage(format!(
@@ -149,15 +177,21 @@ pub(crate) fn require_same_provider(environment: &Environment, present: Option<&
     )))
 }
 
-/// Refuses to pass a stored plan to a provider that has not made it, or that would misread the format of its state.
-pub(crate) fn require_readable_state(session: &Session<'_>, plan: Option<&StoredPlan>) -> Result<(), Failure> {
+/// Refuses to pass a stored plan to a provider that has not made it, or that would misread the
+/// format of its state.
+pub(crate) fn require_readable_state(
+    session: &Session<'_>,
+    plan: Option<&StoredPlan>,
+) -> Result<(), Failure> {
     let Some(plan) = plan else { return Ok(()) };
     let description = session.provider.description();
     let (provider, version) = (&description.provider_id, &description.provider_version);
     let stack = plan.envelope.as_ref().map_or("", |envelope| &envelope.stack);
     if plan.provider_id != *provider {
         let owner = &plan.provider_id;
-        return Err(Failure::work(format!("`{stack}` belongs to the provider `{owner}`, not to `{provider}`")));
+        return Err(Failure::work(format!(
+            "`{stack}` belongs to the provider `{owner}`, not to `{provider}`"
+        )));
     }
     // Zero is what Protobuf reads if a provider does not number its formats.
     let format = plan.state.as_ref().map_or(0, |state| state.format);
@@ -165,16 +199,25 @@ pub(crate) fn require_readable_state(session: &Session<'_>, plan: Option<&Stored
     if format == 0 || writes == 0 || (reads_from..=writes).contains(&format) {
         return Ok(());
     }
-    let release = if format > writes { "a newer release" } else { "an older release, and run `apply` with it" };
+    let release = if format > writes {
+        "a newer release"
+    } else {
+        "an older release, and run `apply` with it"
+    };
     Err(Failure::work(format!(
-        "the state of `{stack}` has the format {format}, but the provider `{provider}` {version} reads the formats \
-         {reads_from} to {writes}, so nothing was changed; install {release} (the stack was planned with {})",
+        "the state of `{stack}` has the format {format}, but the provider `{provider}` {version} \
+         reads the formats {reads_from} to {writes}, so nothing was changed; install {release} \
+         (the stack was planned with {})",
         plan.provider_version
     )))
 }
 
 /// The envelope of the file, with the protection of the state unless the file ends it.
-fn planned_envelope(session: &Session<'_>, environment: &Environment, record: Option<&Record>) -> Envelope {
+fn planned_envelope(
+    session: &Session<'_>,
+    environment: &Environment,
+    record: Option<&Record>,
+) -> Envelope {
     let mut envelope = environment.envelope.clone();
     if envelope.protected || !record.is_some_and(|record| record.facts.is_protected) {
         return envelope;
@@ -184,7 +227,8 @@ fn planned_envelope(session: &Session<'_>, environment: &Environment, record: Op
         session.reporter.note(&format!("warning: `apply` ends the protection of `{stack}`"));
     } else {
         session.reporter.note(&format!(
-            "warning: the file lacks `protected: true`, but `{stack}` stays protected; `protected: false` ends that"
+            "warning: the file lacks `protected: true`, but `{stack}` stays protected; \
+             `protected: false` ends that"
         ));
         envelope.protected = true;
     }
@@ -194,13 +238,18 @@ fn planned_envelope(session: &Session<'_>, environment: &Environment, record: Op
 fn check_schema(session: &Session<'_>, environment: &Environment) -> Result<Vec<Problem>, Failure> {
     let Environment { target, .. } = environment;
     target.check(&session.schema).map_err(|problem| {
-        Failure::work(format!("provider `{}`: invalid configuration schema: {problem}", target.provider))
+        Failure::work(format!(
+            "provider `{}`: invalid configuration schema: {problem}",
+            target.provider
+        ))
     })
 }
 
 fn uncertified_runtime(session: &Session<'_>, environment: &Environment) -> Option<Problem> {
-    let selected = runtime(session, environment).ok().filter(|_| !environment.allow_uncertified_runtime)?;
-    let found = session.provider.description().runtimes.iter().find(|runtime| runtime.id == selected)?;
+    let selected =
+        runtime(session, environment).ok().filter(|_| !environment.allow_uncertified_runtime)?;
+    let found =
+        session.provider.description().runtimes.iter().find(|runtime| runtime.id == selected)?;
     (found.tier() != Tier::Certified).then(|| uncertified(environment, &selected))
 }
 

@@ -1,17 +1,20 @@
 //! Credentials that were renewed since the last `apply`.
 //!
-//! A provider receives settings only with `Plan`, and keeps them in its opaque state. So the host plans again with the
-//! settings that were *applied*, in which only the values of `!env` and `!file` are the present ones.
+//! A provider receives settings only with `Plan`, and keeps them in its opaque state. So the host
+//! plans again with the settings that were *applied*, in which only the values of `!env` and
+//! `!file` are the present ones.
 //!
-//! Such a value need not be a credential. It can be a new password that only `apply` may set, so the stored plan is used
-//! for as long as the provider can work with it. It can also name another account or database, which `destroy` must not
-//! reach, so only settings with the name of a secret may differ.
+//! Such a value need not be a credential. It can be a new password that only `apply` may set, so
+//! the stored plan is used for as long as the provider can work with it. It can also name another
+//! account or database, which `destroy` must not reach, so only settings with the name of a secret
+//! may differ.
 
 use counterpart_clients::console::Failure;
 use counterpart_secret_names::is_secret_name;
 use plugin::method::{PLAN, PREVIEW, STATUS, VALIDATE_CONFIG};
 use plugin::types::{
-    Application, Health, PlanRequest, PreviewOwnership, StatusRequest, StoredPlan, ValidateConfigRequest,
+    Application, Health, PlanRequest, PreviewOwnership, StatusRequest, StoredPlan,
+    ValidateConfigRequest,
 };
 use serde_json::Value as Json;
 use sha2::{Digest, Sha256};
@@ -26,7 +29,11 @@ use crate::store::record::{Origin, Record, envelope};
 
 impl Project {
     /// Returns the record with a plan that has the present credentials, if the provider needs them.
-    pub(crate) async fn renew(&self, session: &Session<'_>, record: &Record) -> Result<Record, Failure> {
+    pub(crate) async fn renew(
+        &self,
+        session: &Session<'_>,
+        record: &Record,
+    ) -> Result<Record, Failure> {
         let mut record = record.clone();
         Box::pin(self.renew_plan(
             session,
@@ -38,26 +45,44 @@ impl Project {
         Ok(record)
     }
 
-    /// Like [`Self::renew`], also for the places where an incomplete `apply` may have left resources.
-    pub(crate) async fn renew_everywhere(&self, session: &Session<'_>, record: &Record) -> Result<Record, Failure> {
+    /// Like [`Self::renew`], also for the places where an incomplete `apply` may have left
+    /// resources.
+    pub(crate) async fn renew_everywhere(
+        &self,
+        session: &Session<'_>,
+        record: &Record,
+    ) -> Result<Record, Failure> {
         let mut record = self.renew(session, record).await?;
         for plan in &mut record.facts.elsewhere {
-            Box::pin(self.renew_plan(session, plan, &mut record.facts.origins, record.facts.ownership.as_ref()))
-                .await?;
+            Box::pin(self.renew_plan(
+                session,
+                plan,
+                &mut record.facts.origins,
+                record.facts.ownership.as_ref(),
+            ))
+            .await?;
         }
         Ok(record)
     }
 
-    /// `Teardown` has neither settings nor a plan, so a provider can only remember them from this earlier call.
+    /// `Teardown` has neither settings nor a plan, so a provider can only remember them from this
+    /// earlier call.
     pub(crate) async fn offer_settings(&self, session: &Session<'_>, stack: &str) {
-        let Some(settings) = self.present_settings(session, stack).filter(|_| session.offers(&VALIDATE_CONFIG)) else {
+        let Some(settings) =
+            self.present_settings(session, stack).filter(|_| session.offers(&VALIDATE_CONFIG))
+        else {
             return;
         };
-        let runtime = self.environment(stack).ok().and_then(|environment| environment.runtime.clone());
-        let request =
-            ValidateConfigRequest { target: Some(target_block(&settings)), runtime: runtime.unwrap_or_default() };
-        // A deletion does not depend on the values of references, and the rest of the block is checked separately.
-        let _ = Box::pin(session.try_read(|| session.provider.validate_config(request.clone()))).await;
+        let runtime =
+            self.environment(stack).ok().and_then(|environment| environment.runtime.clone());
+        let request = ValidateConfigRequest {
+            target: Some(target_block(&settings)),
+            runtime: runtime.unwrap_or_default(),
+        };
+        // A deletion does not depend on the values of references, and the rest of the block is
+        // checked separately.
+        let _ =
+            Box::pin(session.try_read(|| session.provider.validate_config(request.clone()))).await;
     }
 
     async fn renew_plan(
@@ -74,24 +99,30 @@ impl Project {
             && session.offers(&PLAN)
             && !Box::pin(is_usable(session, plan, ownership)).await
         {
-            if digest_without_credentials(&settings, &origin.references) != origin.digest_without_credentials {
+            if digest_without_credentials(&settings, &origin.references)
+                != origin.digest_without_credentials
+            {
                 session.reporter.note(
-                    "note: the stored plan does not work, but the present values of `!env` and `!file` are not used, \
-                     since one that is no credential has changed; restore it, or run `apply`",
+                    "note: the stored plan does not work, but the present values of `!env` and \
+                     `!file` are not used, since one that is no credential has changed; restore \
+                     it, or run `apply`",
                 );
                 return Ok(());
             }
-            session
-                .reporter
-                .note("note: the stored plan does not work; using the present values of `!env` and `!file`");
-            *plan = Box::pin(plan_again(session, plan, &settings, origin.application.clone())).await?;
+            session.reporter.note(
+                "note: the stored plan does not work; using the present values of `!env` and \
+                 `!file`",
+            );
+            *plan =
+                Box::pin(plan_again(session, plan, &settings, origin.application.clone())).await?;
             origin.digest = digest(&settings);
             origin.plan_id.clone_from(&plan.plan_id);
         }
         Ok(())
     }
 
-    /// Settings are secrets, so they never reach another provider than the one that they were written for.
+    /// Settings are secrets, so they never reach another provider than the one that they were
+    /// written for.
     fn present_settings(&self, session: &Session<'_>, stack: &str) -> Option<Json> {
         let target = &self.environment(stack).ok()?.target;
         let is_meant = target.provider == session.provider.description().provider_id;
@@ -113,10 +144,18 @@ pub(crate) fn origin(environment: &Environment, application: &Application) -> Op
     }
     let application = Some(application.clone());
     let settings = settings.to_string();
-    Some(Origin { settings, references, digest, application, digest_without_credentials, ..Origin::default() })
+    Some(Origin {
+        settings,
+        references,
+        digest,
+        application,
+        digest_without_credentials,
+        ..Origin::default()
+    })
 }
 
-/// The applied settings. Returns nothing if the file no longer has a value for one of their references.
+/// The applied settings. Returns nothing if the file no longer has a value for one of their
+/// references.
 fn with_present_values(origin: &Origin, present: &Json) -> Option<Json> {
     let mut settings: Json = serde_json::from_str(&origin.settings).ok()?;
     for path in &origin.references {
@@ -127,8 +166,13 @@ fn with_present_values(origin: &Origin, present: &Json) -> Option<Json> {
 
 /// Not every provider reports a rejected credential as `CREDENTIAL`, so any failure counts.
 ///
-/// `Status` is not enough: it may need no credential, or call a stack that it cannot reach unavailable.
-async fn is_usable(session: &Session<'_>, plan: &StoredPlan, ownership: Option<&PreviewOwnership>) -> bool {
+/// `Status` is not enough: it may need no credential, or call a stack that it cannot reach
+/// unavailable.
+async fn is_usable(
+    session: &Session<'_>,
+    plan: &StoredPlan,
+    ownership: Option<&PreviewOwnership>,
+) -> bool {
     if session.offers(&STATUS) {
         let request = StatusRequest { envelope: plan.envelope.clone(), plan: Some(plan.clone()) };
         let status = session.try_read(|| session.provider.status(request.clone())).await;

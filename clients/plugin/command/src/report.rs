@@ -1,6 +1,7 @@
 //! The result of a command: sentences and tables for people, an object for programs.
 //!
-//! Only values and columns with the names of free text lose their [secrets](Secrets). The summary is printed as it is.
+//! Only values and columns with the names of free text lose their [secrets](Secrets). The summary
+//! is printed as it is.
 
 use counterpart_clients::console::printable;
 use plugin::types::ChangeCounts;
@@ -8,7 +9,8 @@ use serde_json::{Map, Value as Json, json};
 
 use crate::secrets::Secrets;
 
-/// Longer cells do not widen their column, so that one certificate does not make all rows unreadable.
+/// Longer cells do not widen their column, so that one certificate does not make all rows
+/// unreadable.
 const MAX_WIDTH: usize = 200;
 
 #[derive(Debug, Default)]
@@ -35,9 +37,17 @@ impl Report {
     /// The number of resources for each action.
     pub(crate) fn counts(summary: &str, counts: Option<ChangeCounts>) -> Self {
         let ChangeCounts { create, update, delete, replace, same } = counts.unwrap_or_default();
-        let words =
-            [(create, "created"), (update, "updated"), (delete, "deleted"), (replace, "replaced"), (same, "unchanged")];
-        let words = words.iter().filter(|(count, _)| *count > 0).map(|(count, word)| format!("{count} {word}"));
+        let words = [
+            (create, "created"),
+            (update, "updated"),
+            (delete, "deleted"),
+            (replace, "replaced"),
+            (same, "unchanged"),
+        ];
+        let words = words
+            .iter()
+            .filter(|(count, _)| *count > 0)
+            .map(|(count, word)| format!("{count} {word}"));
         let words = words.collect::<Vec<_>>().join(", ");
         let counts = json!({"create": create, "update": update, "delete": delete, "replace": replace, "same": same});
         Self::new(format!("{summary}: {}", if words.is_empty() { "no resources" } else { &words }))
@@ -66,7 +76,10 @@ impl Report {
         object.insert("event".to_owned(), json!("done"));
         for Table { name, columns, rows } in &self.tables {
             let row = |cells: &Vec<Json>| -> Json {
-                let named = columns.iter().zip(cells).map(|(column, cell)| ((*column).to_owned(), cell.clone()));
+                let named = columns
+                    .iter()
+                    .zip(cells)
+                    .map(|(column, cell)| ((*column).to_owned(), cell.clone()));
                 let mut row = named.collect();
                 secrets.clean(&mut row);
                 row
@@ -91,12 +104,14 @@ impl Report {
 impl Table {
     /// Columns of equal width under their names.
     fn to_text(&self, secrets: &Secrets) -> String {
-        let head = self.columns.iter().map(|column| column.replace('_', " ").to_uppercase()).collect();
+        let head =
+            self.columns.iter().map(|column| column.replace('_', " ").to_uppercase()).collect();
         let cell = |(column, cell): (&&str, &Json)| secrets.printable_cell(column, &in_words(cell));
         let cells = self.rows.iter().map(|row| self.columns.iter().zip(row).map(cell).collect());
         let lines: Vec<Vec<String>> = std::iter::once(head).chain(cells).collect();
         let width = |column: usize| {
-            let widths = lines.iter().filter_map(|line| line.get(column)).map(|cell| cell.chars().count());
+            let widths =
+                lines.iter().filter_map(|line| line.get(column)).map(|cell| cell.chars().count());
             widths.filter(|width| *width <= MAX_WIDTH).max().unwrap_or_default()
         };
         let widths: Vec<usize> = (0..self.columns.len()).map(width).collect();
@@ -127,15 +142,25 @@ mod tests {
 
     #[test]
     fn a_report_for_people_and_for_programs() {
-        let rows = [vec![json!("web"), json!(2), json!(["a", "b"])], vec![json!("Größe"), Json::Null, json!([])]];
-        let report = Report::new("2 parts").value("count", 2).table("parts", &["name", "restart_count", "tags"], rows);
+        let rows = [
+            vec![json!("web"), json!(2), json!(["a", "b"])],
+            vec![json!("Größe"), Json::Null, json!([])],
+        ];
+        let report = Report::new("2 parts").value("count", 2).table(
+            "parts",
+            &["name", "restart_count", "tags"],
+            rows,
+        );
         let text = "2 parts\nNAME   RESTART COUNT  TAGS\nweb    2              a, b\nGröße  -\n";
         assert_eq!(report.to_text(&Secrets::default()), text);
         let parts = json!([
             {"name": "web", "restart_count": 2, "tags": ["a", "b"]},
             {"name": "Größe", "restart_count": null, "tags": []},
         ]);
-        assert_eq!(report.to_json(&Secrets::default()), json!({"event": "done", "count": 2, "parts": parts}));
+        assert_eq!(
+            report.to_json(&Secrets::default()),
+            json!({"event": "done", "count": 2, "parts": parts})
+        );
     }
 
     #[test]
@@ -143,14 +168,14 @@ mod tests {
         let mut secrets = Secrets::default();
         secrets.add("shop");
         let long = "x".repeat(70_000);
-        let rows = [vec![json!("shop-db-1"), json!("shop is up")], vec![json!(long), json!("token=1")]];
+        let rows =
+            [vec![json!("shop-db-1"), json!("shop is up")], vec![json!(long), json!("token=1")]];
         let report = Report::new("`shop.test` is healthy").table("checks", &["id", "detail"], rows);
         let text = format!(
             "`shop.test` is healthy\nID         DETAIL\nshop-db-1  [redacted] is up\n{long}  token=[redacted]\n"
         );
         assert_eq!(report.to_text(&secrets), text);
-        let checks =
-            json!([{"id": "shop-db-1", "detail": "[redacted] is up"}, {"id": long, "detail": "token=[redacted]"}]);
+        let checks = json!([{"id": "shop-db-1", "detail": "[redacted] is up"}, {"id": long, "detail": "token=[redacted]"}]);
         assert_eq!(report.to_json(&secrets)["checks"], checks);
     }
 }

@@ -1,4 +1,5 @@
-//! Output of a running command: events and results on standard output, progress and notes on standard error.
+//! Output of a running command: events and results on standard output, progress and notes on
+//! standard error.
 //!
 //! Everything passes through here, so that known secrets are removed from all free text.
 
@@ -29,7 +30,12 @@ pub(crate) struct Reporter {
 
 impl Reporter {
     pub(crate) fn new(format: JsonFlag) -> Self {
-        Self { format, progress: Progress::new(format), secrets: Mutex::default(), failed_call: OnceLock::new() }
+        Self {
+            format,
+            progress: Progress::new(format),
+            secrets: Mutex::default(),
+            failed_call: OnceLock::new(),
+        }
     }
 
     pub(crate) fn is_json(&self) -> bool {
@@ -56,18 +62,25 @@ impl Reporter {
         }
     }
 
-    /// Prints an event, except for progress, which people see in a line. Fails if standard output is closed.
+    /// Prints an event, except for progress, which people see in a line. Fails if standard output
+    /// is closed.
     pub(crate) fn event(&self, head: EventHead, event: &Event) -> io::Result<()> {
         if self.format.json {
             return self.write_json(event.to_json(head));
         }
         match event {
             Event::Log(log) if !matches!(log.level(), Level::Trace | Level::Debug) => {
-                self.progress.print(&self.labelled(&format!("{}: {}", level(log.level()), log.source), &log.message));
+                self.progress.print(
+                    &self
+                        .labelled(&format!("{}: {}", level(log.level()), log.source), &log.message),
+                );
             }
             Event::Entry(entry) => {
                 let label = format!("{} {}", time(entry.at.as_ref()), entry.workload);
-                return write(&mut io::stdout(), (self.labelled(&label, &entry.message) + "\n").as_bytes());
+                return write(
+                    &mut io::stdout(),
+                    (self.labelled(&label, &entry.message) + "\n").as_bytes(),
+                );
             }
             Event::Stdout(bytes) => return write(&mut io::stdout(), bytes),
             Event::Stderr(bytes) => return write(&mut io::stderr(), bytes),
@@ -85,7 +98,8 @@ impl Reporter {
                 "event": "problem", "severity": severity, "line": at.line, "column": at.column, "message": message,
             }));
         } else {
-            let problem = Problem { message: self.secrets().printable(&problem.message), ..problem.clone() };
+            let problem =
+                Problem { message: self.secrets().printable(&problem.message), ..problem.clone() };
             self.progress.print(&printable(&format!("{}:{problem}", file.display()), usize::MAX));
         }
     }
@@ -118,13 +132,19 @@ impl Reporter {
         Failure::work(self.secrets().printable_in_full(&failure.to_text()))
     }
 
-    /// Prints the last line for `--json`, and makes the error safe to print: it can quote the provider.
+    /// Prints the last line for `--json`, and makes the error safe to print: it can quote the
+    /// provider.
     pub(crate) fn end_with(&self, mut failure: Failure) -> Failure {
         let (Failure::Work(message) | Failure::Usage(message)) = &mut failure;
-        *message = message.lines().map(|line| self.secrets().printable_in_full(line)).collect::<Vec<_>>().join("\n");
+        *message = message
+            .lines()
+            .map(|line| self.secrets().printable_in_full(line))
+            .collect::<Vec<_>>()
+            .join("\n");
         if self.format.json {
             let line = self.failed_call.get().cloned();
-            let _ = self.write_json(line.unwrap_or_else(|| json!({"event": "failed", "message": message})));
+            let _ = self
+                .write_json(line.unwrap_or_else(|| json!({"event": "failed", "message": message})));
         }
         failure
     }

@@ -1,7 +1,8 @@
 //! A plan in a file, for review.
 //!
-//! The file has nothing that could be sent. `apply` plans again, and goes on only if the state, the settings, the provider,
-//! the changes and their effects are all the same. So the file needs no secrets, and an edit cannot change what is applied.
+//! The file has nothing that could be sent. `apply` plans again, and goes on only if the state, the
+//! settings, the provider, the changes and their effects are all the same. So the file needs no
+//! secrets, and an edit cannot change what is applied.
 
 use std::fs::{self, OpenOptions};
 use std::io::{self, Write};
@@ -58,14 +59,20 @@ struct Basis {
 }
 
 impl SavedPlan {
-    pub(crate) fn new(project: &Project, session: &Session<'_>, proposal: &Proposal<'_>) -> Result<Self, Failure> {
+    pub(crate) fn new(
+        project: &Project,
+        session: &Session<'_>,
+        proposal: &Proposal<'_>,
+    ) -> Result<Self, Failure> {
         let description = session.provider.description();
         Ok(Self {
             format: FORMAT.to_owned(),
             stack: proposal.stack.to_owned(),
             provider: format!("{} {}", description.provider_id, description.provider_version),
             basis: Basis::new(project, proposal)?,
-            preview: proposal.changes.map_or(Json::Null, |changes| preview(changes, &session.reporter.secrets())),
+            preview: proposal
+                .changes
+                .map_or(Json::Null, |changes| preview(changes, &session.reporter.secrets())),
             effects: effects(proposal),
         })
     }
@@ -73,8 +80,13 @@ impl SavedPlan {
     pub(crate) fn read(path: &Path) -> Result<Self, Failure> {
         let refusal = |reason: &str| Failure::usage(format!("`{}` {reason}", path.display()));
         let bytes = fs::read(path).map_err(|error| refusal(&format!("cannot be read: {error}")))?;
-        let saved = serde_json::from_slice::<Self>(bytes.strip_prefix("\u{feff}".as_bytes()).unwrap_or(&bytes));
-        saved.ok().filter(|saved| saved.format == FORMAT).ok_or_else(|| refusal("is not a file of `plan --out`"))
+        let saved = serde_json::from_slice::<Self>(
+            bytes.strip_prefix("\u{feff}".as_bytes()).unwrap_or(&bytes),
+        );
+        saved
+            .ok()
+            .filter(|saved| saved.format == FORMAT)
+            .ok_or_else(|| refusal("is not a file of `plan --out`"))
     }
 
     /// Writes a file that only its owner can read. It replaces an earlier plan, but nothing else.
@@ -83,10 +95,17 @@ impl SavedPlan {
             if fs::metadata(path).is_ok_and(|file| file.len() > 0) && Self::read(path).is_err() {
                 return Err(io::Error::other("it exists, and is not a plan"));
             }
-            let mut file = OpenOptions::new().mode(0o600).write(true).create(true).truncate(true).open(path)?;
+            let mut file = OpenOptions::new()
+                .mode(0o600)
+                .write(true)
+                .create(true)
+                .truncate(true)
+                .open(path)?;
             file.write_all((serde_json::to_string_pretty(self)? + "\n").as_bytes())
         };
-        write().map_err(|error| Failure::usage(format!("`{}` cannot be written: {error}", path.display())))
+        write().map_err(|error| {
+            Failure::usage(format!("`{}` cannot be written: {error}", path.display()))
+        })
     }
 
     /// Checks that a new proposal is this plan.
@@ -106,18 +125,30 @@ impl SavedPlan {
                 "the configuration, or a value of `!env` or `!file`, has changed",
             ),
             (self.provider != present.provider, "it was made with another version of the provider"),
-            (self.preview != present.preview, "the provider plans other changes now, or the file was edited"),
-            (self.effects != present.effects, "the changes have other effects now, or the file was edited"),
+            (
+                self.preview != present.preview,
+                "the provider plans other changes now, or the file was edited",
+            ),
+            (
+                self.effects != present.effects,
+                "the changes have other effects now, or the file was edited",
+            ),
         ];
-        let Some((_, cause)) = causes.into_iter().find(|(differs, _)| *differs) else { return Ok(()) };
-        Err(Failure::usage(format!("the saved plan is stale: {cause}; nothing was changed, so plan again")))
+        let Some((_, cause)) = causes.into_iter().find(|(differs, _)| *differs) else {
+            return Ok(());
+        };
+        Err(Failure::usage(format!(
+            "the saved plan is stale: {cause}; nothing was changed, so plan again"
+        )))
     }
 }
 
 impl Basis {
     fn new(project: &Project, proposal: &Proposal<'_>) -> Result<Self, Failure> {
         let environment = project.environment(proposal.stack)?;
-        let record = proposal.record.map(|record| [record.plan.encode_to_vec(), record.facts.encode_to_vec()]);
+        let record = proposal
+            .record
+            .map(|record| [record.plan.encode_to_vec(), record.facts.encode_to_vec()]);
         let record = record.unwrap_or_default().concat();
         let settings = json!([
             environment.target.provider,
@@ -132,7 +163,8 @@ impl Basis {
         Ok(Self {
             location: digest(identity(&project.location()?)?.as_bytes()),
             state: digest(&record),
-            // With the record, which the file does not have, so that a weak password cannot be guessed from the digest.
+            // With the record, which the file does not have, so that a weak password cannot be
+            // guessed from the digest.
             settings: digest(&[settings.to_string().into_bytes(), record].concat()),
         })
     }
@@ -144,13 +176,18 @@ fn identity(location: &Location) -> io::Result<String> {
         return Ok(std::path::absolute(path)?.display().to_string());
     }
     let url = location.to_string();
-    Ok(url.split_once('@').map_or(url.as_str(), |(_, place)| place).trim_start_matches("postgres://").to_owned())
+    Ok(url
+        .split_once('@')
+        .map_or(url.as_str(), |(_, place)| place)
+        .trim_start_matches("postgres://")
+        .to_owned())
 }
 
 /// The changes in a fixed order, since a provider may find them concurrently.
 fn preview(report: &ChangeReport, secrets: &Secrets) -> Json {
     let describe = |change: &ResourceChange| {
-        let mut paths: Vec<String> = change.changed_paths.iter().map(|path| secrets.printable_in_full(path)).collect();
+        let mut paths: Vec<String> =
+            change.changed_paths.iter().map(|path| secrets.printable_in_full(path)).collect();
         paths.sort();
         let resource = secrets.printable_in_full(&change.resource);
         json!({"action": action(change.action()), "type": change.r#type, "resource": resource, "properties": paths})

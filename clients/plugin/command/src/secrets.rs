@@ -1,7 +1,7 @@
 //! Secrets that a provider might repeat in its messages.
 //!
-//! They are removed from free text only. IDs and values that the contract types as plain are printed unchanged, since
-//! programs and later commands need them as they are.
+//! They are removed from free text only. IDs and values that the contract types as plain are
+//! printed unchanged, since programs and later commands need them as they are.
 
 use counterpart_clients::console::printable;
 use counterpart_plugin_launcher::redact;
@@ -35,7 +35,8 @@ impl Secrets {
         self.values.dedup();
     }
 
-    /// Makes free text safe for a terminal: on one line of limited length, without escape sequences and secrets.
+    /// Makes free text safe for a terminal: on one line of limited length, without escape sequences
+    /// and secrets.
     pub(crate) fn printable(&self, text: &str) -> String {
         // The length last: it could cut a secret in two.
         printable(&self.printable_in_full(text), MAX_SHOWN)
@@ -51,7 +52,8 @@ impl Secrets {
         if FREE_TEXT.contains(&column) { self.printable(text) } else { printable(text, usize::MAX) }
     }
 
-    /// Removes secrets from the free text of an object. Nested objects are skipped, because their keys are arbitrary.
+    /// Removes secrets from the free text of an object. Nested objects are skipped, because their
+    /// keys are arbitrary.
     pub(crate) fn clean(&self, object: &mut Json) {
         for name in FREE_TEXT {
             if let Some(Json::String(text)) = object.get_mut(name) {
@@ -86,7 +88,9 @@ mod tests {
     fn secrets_are_replaced() {
         let mut secrets = Secrets::default();
         let key = "-----BEGIN KEY-----\n  c2VjcmV0\n";
-        for secret in ["hunter2", "hunter2-and-more", "more-or-less", "abc", "dact", "say \"hi\"", key] {
+        for secret in
+            ["hunter2", "hunter2-and-more", "more-or-less", "abc", "dact", "say \"hi\"", key]
+        {
             secrets.add(secret);
         }
         for (text, shown) in [
@@ -101,8 +105,12 @@ mod tests {
         ] {
             assert_eq!(secrets.printable(text), shown);
         }
-        let mut line = json!({"message": "hunter2\n", "id": "hunter2-1", "value": {"message": "token=1"}});
+        let mut line =
+            json!({"message": "hunter2\n", "id": "hunter2-1", "value": {"message": "token=1"}});
         secrets.clean(&mut line);
-        assert_eq!(line, json!({"message": "[redacted]\n", "id": "hunter2-1", "value": {"message": "token=1"}}));
+        assert_eq!(
+            line,
+            json!({"message": "[redacted]\n", "id": "hunter2-1", "value": {"message": "token=1"}})
+        );
     }
 }

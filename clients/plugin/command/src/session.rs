@@ -8,7 +8,9 @@ use std::cell::Cell;
 use std::time::Duration;
 
 use counterpart_clients::console::{Failure, Line};
-use counterpart_grpc::{CallError, Effect, EventHead, EventMessage, EventStream, Method, MethodError, RetryPolicy};
+use counterpart_grpc::{
+    CallError, Effect, EventHead, EventMessage, EventStream, Method, MethodError, RetryPolicy,
+};
 use counterpart_plugin_launcher::{Connection, Reason as Crash};
 use plugin::types::{ConfigSchema, ProviderState};
 use serde_json::Value as Json;
@@ -60,12 +62,22 @@ impl Project {
 }
 
 impl<'h> Session<'h> {
-    pub(crate) fn new(reporter: &'h Reporter, interrupt: Interrupt, provider: Connection) -> Result<Self, Failure> {
+    pub(crate) fn new(
+        reporter: &'h Reporter,
+        interrupt: Interrupt,
+        provider: Connection,
+    ) -> Result<Self, Failure> {
         let description = provider.description();
-        reporter.note(&format!("provider `{}` {}", description.provider_id, description.provider_version));
+        reporter.note(&format!(
+            "provider `{}` {}",
+            description.provider_id, description.provider_version
+        ));
         let schema = description.config_schema.as_ref().map_or(Ok(Json::Bool(true)), parse_schema);
         let schema = schema.map_err(|problem| {
-            Failure::work(format!("provider `{}`: invalid configuration schema: {problem}", description.provider_id))
+            Failure::work(format!(
+                "provider `{}`: invalid configuration schema: {problem}",
+                description.provider_id
+            ))
         })?;
         let idle_time = cleanup::idle_time()?;
         Ok(Self { reporter, interrupt, provider, schema, idle_time })
@@ -73,11 +85,13 @@ impl<'h> Session<'h> {
 
     pub(crate) fn offers(&self, method: &Method) -> bool {
         self.provider.description().operations.iter().any(|offered| {
-            offered.name == method.operation && offered.version.is_some_and(|version| version.major == method.version.0)
+            offered.name == method.operation
+                && offered.version.is_some_and(|version| version.major == method.version.0)
         })
     }
 
-    /// Calls an operation that changes nothing, again after errors for which the contract allows it.
+    /// Calls an operation that changes nothing, again after errors for which the contract allows
+    /// it.
     pub(crate) async fn read<R, E, F>(&self, call: impl FnMut() -> F) -> Result<R, Failure>
     where
         E: MethodError,
@@ -104,10 +118,14 @@ impl<'h> Session<'h> {
         V: EventMessage<Kind: Into<Event>>,
         E: MethodError,
     {
-        self.follow_with_checkpoints(call, async |_| Err("this operation has no state to store".to_owned())).await
+        self.follow_with_checkpoints(call, async |_| {
+            Err("this operation has no state to store".to_owned())
+        })
+        .await
     }
 
-    /// Like [`Self::follow`]. `store` makes a checkpoint of the provider durable, or says why it cannot.
+    /// Like [`Self::follow`]. `store` makes a checkpoint of the provider durable, or says why it
+    /// cannot.
     ///
     /// Checkpoints also arrive while the provider cleans up after a cancellation.
     pub(crate) async fn follow_with_checkpoints<V, E>(
@@ -120,12 +138,21 @@ impl<'h> Session<'h> {
         E: MethodError,
     {
         let has_changes = Cell::new(false);
-        let mut observer =
-            Observer { session: self, operation: E::METHOD.operation, line: None, has_changes: &has_changes };
-        let events = async { call.await?.done_after(|next| observer.see(next.head, &next.event.into())).await };
+        let mut observer = Observer {
+            session: self,
+            operation: E::METHOD.operation,
+            line: None,
+            has_changes: &has_changes,
+        };
+        let events = async {
+            call.await?.done_after(|next| observer.see(next.head, &next.event.into())).await
+        };
         let run = Box::pin(self.run(events, &has_changes));
-        let result =
-            if E::METHOD.effect == Effect::Mutate { self.with_checkpoints(store, run).await } else { run.await };
+        let result = if E::METHOD.effect == Effect::Mutate {
+            self.with_checkpoints(store, run).await
+        } else {
+            run.await
+        };
         if let Some(line) = observer.line {
             line.finish(match &result {
                 Ok(_) => "done",
@@ -136,7 +163,8 @@ impl<'h> Session<'h> {
         result
     }
 
-    /// Runs a call to its end. After a cancellation or a timeout, that is the end of the provider's handler.
+    /// Runs a call to its end. After a cancellation or a timeout, that is the end of the provider's
+    /// handler.
     async fn run<T, E: MethodError>(
         &self,
         call: impl Future<Output = Result<T, CallError<E>>>,
@@ -151,10 +179,13 @@ impl<'h> Session<'h> {
                 Some(Err(error)) => self.explain(error).await,
                 None => CallFailure::cancelled(E::METHOD, has_changes.get()),
             };
-            let is_handler_cancelled =
-                self.provider.is_running() && (failure.is_cut_off() || self.interrupt.reason().is_some());
+            let is_handler_cancelled = self.provider.is_running()
+                && (failure.is_cut_off() || self.interrupt.reason().is_some());
             if is_handler_cancelled && self.wait_for_cleanup(E::METHOD).await == Cleanup::Killed {
-                failure.detail.message.push_str(", and the provider was killed before it had cleaned up");
+                failure
+                    .detail
+                    .message
+                    .push_str(", and the provider was killed before it had cleaned up");
             }
             Err(failure)
         };

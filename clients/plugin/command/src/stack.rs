@@ -31,7 +31,8 @@ pub(crate) struct Stack {
     lock: SubjectLock,
 }
 
-/// An operation whose begin was recorded. It can consist of several calls, each of which is made exactly once.
+/// An operation whose begin was recorded. It can consist of several calls, each of which is made
+/// exactly once.
 pub(crate) struct Change<'c> {
     stack: &'c mut Stack,
     session: &'c Session<'c>,
@@ -41,7 +42,8 @@ pub(crate) struct Change<'c> {
     /// The record with all states that the provider has sent since the begin.
     record: Option<Record>,
     calls: usize,
-    /// Whether a call has succeeded or sent a checkpoint, so that a failure cannot be undone by forgetting the change.
+    /// Whether a call has succeeded or sent a checkpoint, so that a failure cannot be undone by
+    /// forgetting the change.
     has_progress: bool,
     /// What the history shows for a success.
     pub(crate) summary: String,
@@ -49,12 +51,17 @@ pub(crate) struct Change<'c> {
 
 impl Stack {
     /// Locks a stack without reading its record.
-    pub(crate) async fn lock(mut store: Store, name: String, folder: PathBuf) -> Result<Self, StateError> {
+    pub(crate) async fn lock(
+        mut store: Store,
+        name: String,
+        folder: PathBuf,
+    ) -> Result<Self, StateError> {
         let lock = store.lock(&name).await?;
         Ok(Self { name, record: None, store, folder, lock })
     }
 
-    /// Stores `record` before the provider is called: if this process is killed, it is needed to find what was changed.
+    /// Stores `record` before the provider is called: if this process is killed, it is needed to
+    /// find what was changed.
     pub(crate) async fn begin<'c>(
         &'c mut self,
         session: &'c Session<'c>,
@@ -65,7 +72,8 @@ impl Stack {
             return Err(Failure::work("cancelled; nothing was changed"));
         }
         let id = Uuid::now_v7();
-        let keeps_state = [BACKUP.operation, DEPLOY_APP_PHASE.operation].contains(&method.operation);
+        let keeps_state =
+            [BACKUP.operation, DEPLOY_APP_PHASE.operation].contains(&method.operation);
         if let Some(record) = record.as_mut().filter(|_| !keeps_state) {
             // It depends on the incomplete operation, which this one replaces.
             let expectation = record.expectation();
@@ -73,10 +81,24 @@ impl Stack {
             record.facts.unsettled = Some(Unsettled::new(method.operation, id));
         }
         let update = record.as_ref().map_or(Update::Keep, Update::Replace);
-        let entry = self.store.begin(&self.name, update, method.operation, &entry_detail(session, id)).await;
-        let entry = entry.map_err(|error| Failure::work(format!("{error}; nothing was changed")))?;
+        let entry = self
+            .store
+            .begin(&self.name, update, method.operation, &entry_detail(session, id))
+            .await;
+        let entry =
+            entry.map_err(|error| Failure::work(format!("{error}; nothing was changed")))?;
         let summary = String::new();
-        Ok(Change { stack: self, session, method, id, entry, record, calls: 0, has_progress: false, summary })
+        Ok(Change {
+            stack: self,
+            session,
+            method,
+            id,
+            entry,
+            record,
+            calls: 0,
+            has_progress: false,
+            summary,
+        })
     }
 }
 
@@ -90,7 +112,8 @@ impl Change<'_> {
         context
     }
 
-    /// Makes a call. Its checkpoints and the `state` in its result belong to this one of [`Record::plans`].
+    /// Makes a call. Its checkpoints and the `state` in its result belong to this one of
+    /// [`Record::plans`].
     pub(crate) async fn call<V, E>(
         &mut self,
         plan: usize,
@@ -104,10 +127,13 @@ impl Change<'_> {
         self.calls += 1;
         let session = self.session;
         let watch = cancel_when(self.stack.lock.lost(), session);
-        // A checkpoint that cannot be stored stays in the record, and is stored or rescued at the end.
+        // A checkpoint that cannot be stored stays in the record, and is stored or rescued at the
+        // end.
         let store = async |checkpoint: ProviderState| {
             self.accept(plan, Some(checkpoint));
-            let Some(record) = &self.record else { return Err("the stack has no stored state".to_owned()) };
+            let Some(record) = &self.record else {
+                return Err("the stack has no stored state".to_owned());
+            };
             self.stack.store.save(&self.stack.name, record).await.map_err(|error| error.to_string())
         };
         let done = tokio::select! {
@@ -117,13 +143,17 @@ impl Change<'_> {
         };
         let state = state(&done);
         if !state.as_ref().is_none_or(is_intact) {
-            return Err(CallFailure::violation(E::METHOD, "the new state does not match its digest"));
+            return Err(CallFailure::violation(
+                E::METHOD,
+                "the new state does not match its digest",
+            ));
         }
         self.accept(plan, state);
         Ok(done)
     }
 
-    /// Records the end. After a success, `complete` turns the record into the one that is stored, if any is.
+    /// Records the end. After a success, `complete` turns the record into the one that is stored,
+    /// if any is.
     pub(crate) async fn end<T>(
         mut self,
         mut result: Result<T, CallFailure>,
@@ -132,10 +162,13 @@ impl Change<'_> {
         let before = self.stack.record.take();
         let record = match &mut result {
             Ok(done) => self.record.take().and_then(|mut record| {
-                record.facts.unsettled = before.as_ref().and_then(|before| before.facts.unsettled.clone());
+                record.facts.unsettled =
+                    before.as_ref().and_then(|before| before.facts.unsettled.clone());
                 complete(record, done)
             }),
-            Err(failure) if failure.outcome == Outcome::NothingChanged && !self.has_progress => before.clone(),
+            Err(failure) if failure.outcome == Outcome::NothingChanged && !self.has_progress => {
+                before.clone()
+            }
             Err(failure) => self.incomplete(failure),
         };
         let (outcome, detail) = match &result {
@@ -148,8 +181,11 @@ impl Change<'_> {
             None if result.is_err() && self.method.operation != APPLY.operation => Update::Keep,
             None => Update::Forget,
         };
-        let stored =
-            self.stack.store.end(&self.stack.name, update, Ending { entry: self.entry, outcome, detail }).await;
+        let stored = self
+            .stack
+            .store
+            .end(&self.stack.name, update, Ending { entry: self.entry, outcome, detail })
+            .await;
         self.stack.record = record;
         match stored {
             Ok(()) => result.map_err(|failure| self.session.reporter.failed(&failure)),
@@ -162,10 +198,15 @@ impl Change<'_> {
         }
     }
 
-    /// Puts the previous record back after a call that has changed only the state, since its result is not accepted.
+    /// Puts the previous record back after a call that has changed only the state, since its result
+    /// is not accepted.
     pub(crate) async fn reject(self) -> Result<(), Failure> {
         let Stack { name, record, store, .. } = self.stack;
-        let ending = Ending { entry: self.entry, outcome: outcome_name(Outcome::NothingChanged), detail: "rejected" };
+        let ending = Ending {
+            entry: self.entry,
+            outcome: outcome_name(Outcome::NothingChanged),
+            detail: "rejected",
+        };
         Ok(store.end(name, record.as_ref().map_or(Update::Keep, Update::Replace), ending).await?)
     }
 
@@ -183,7 +224,9 @@ impl Change<'_> {
             failure.outcome = Outcome::PartlyChanged;
         }
         let mut record = self.record.take()?;
-        if let Some(unsettled) = record.facts.unsettled.as_mut().filter(|unsettled| unsettled.is_running()) {
+        if let Some(unsettled) =
+            record.facts.unsettled.as_mut().filter(|unsettled| unsettled.is_running())
+        {
             outcome_name(failure.outcome).clone_into(&mut unsettled.outcome);
         }
         Some(record)
@@ -191,17 +234,27 @@ impl Change<'_> {
 
     fn rescue(&self, error: &StateError) -> Failure {
         let Stack { name, record, folder, .. } = &*self.stack;
-        let advice = match record.as_ref().map(|record| rescue(folder, name, &self.id.to_string(), record)) {
+        let advice = match record
+            .as_ref()
+            .map(|record| rescue(folder, name, &self.id.to_string(), record))
+        {
             // An import would discard the result of the other process.
             Some(Some(path)) if matches!(error, StateError::TakenOver(_)) => format!(
-                "it was written to `{}`, which has secrets; the state has the result of the other process, so compare \
-                 `history` and `preview` with the cloud, where resources may exist twice",
+                "it was written to `{}`, which has secrets; the state has the result of the other \
+                 process, so compare `history` and `preview` with the cloud, where resources may \
+                 exist twice",
                 path.display()
             ),
             None => "run the command again when the state can be written".to_owned(),
-            Some(None) => "it could not be written to a file either, so run `refresh` when the state works".to_owned(),
+            Some(None) => {
+                "it could not be written to a file either, so run `refresh` when the state works"
+                    .to_owned()
+            }
             Some(Some(path)) => {
-                format!("it was written to a file with secrets; run `state import {} --replace`", path.display())
+                format!(
+                    "it was written to a file with secrets; run `state import {} --replace`",
+                    path.display()
+                )
             }
         };
         Failure::work(format!(
@@ -212,7 +265,10 @@ impl Change<'_> {
 }
 
 /// Cancels the call as Ctrl-C does, so that two providers do not go on changing one stack.
-async fn cancel_when(lock_is_lost: impl Future<Output = JournalError>, session: &Session<'_>) -> Infallible {
+async fn cancel_when(
+    lock_is_lost: impl Future<Output = JournalError>,
+    session: &Session<'_>,
+) -> Infallible {
     let error = lock_is_lost.await;
     session.reporter.note(&format!("warning: the lock is lost: {error}"));
     session.interrupt.raise(Reason::LockLost);
@@ -235,7 +291,12 @@ pub(crate) fn stack_request(
     ownership: Option<&PreviewOwnership>,
 ) -> StackRequest {
     let ownership = ownership.filter(|ownership| !ownership.owner.is_empty()).cloned();
-    StackRequest { context: Some(context), envelope: plan.envelope.clone(), plan: Some(plan), ownership }
+    StackRequest {
+        context: Some(context),
+        envelope: plan.envelope.clone(),
+        plan: Some(plan),
+        ownership,
+    }
 }
 
 /// The context of an operation, in the trace of the calling program if it has one.

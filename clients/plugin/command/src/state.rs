@@ -16,13 +16,21 @@ use crate::store::{StateError, Store, rescued};
 
 impl Project {
     pub(crate) fn location(&self) -> Result<Location, Failure> {
-        let invalid = |source: &str, problem: String| Failure::usage(format!("{source} is invalid: {problem}"));
+        let invalid = |source: &str, problem: String| {
+            Failure::usage(format!("{source} is invalid: {problem}"))
+        };
         match (&self.host.state, &self.configuration.state) {
-            (Some(text), _) => text.parse().map_err(|problem| invalid("`--state` or COUNTERPART_STATE", problem)),
-            (None, Some(text)) => match text.parse().map_err(|problem| invalid("the key `state`", problem))? {
-                Location::File(path) => Ok(Location::File(self.host.file.with_file_name("").join(path))),
-                server => Ok(server),
-            },
+            (Some(text), _) => {
+                text.parse().map_err(|problem| invalid("`--state` or COUNTERPART_STATE", problem))
+            }
+            (None, Some(text)) => {
+                match text.parse().map_err(|problem| invalid("the key `state`", problem))? {
+                    Location::File(path) => {
+                        Ok(Location::File(self.host.file.with_file_name("").join(path)))
+                    }
+                    server => Ok(server),
+                }
+            }
             (None, None) => Ok(Location::File(self.default_state())),
         }
     }
@@ -42,7 +50,9 @@ impl Project {
 
     /// Opens the state if it exists, so that a mistyped location leaves nothing behind.
     pub(crate) async fn find_store(&self) -> Result<Option<Store>, Failure> {
-        Ok(Store::find(&self.location()?).await?.map(|store| store.with_lock_wait(self.host.lock_wait())))
+        Ok(Store::find(&self.location()?)
+            .await?
+            .map(|store| store.with_lock_wait(self.host.lock_wait())))
     }
 
     /// Reads the record of a stack without its lock, and tells the user if it may be out of date.
@@ -60,13 +70,18 @@ impl Project {
 
     /// Locks a stack, which may be new.
     pub(crate) async fn lock(&self, store: Store, environment: &str) -> Result<Stack, StateError> {
-        let mut stack = Stack::lock(store, self.stack_name(environment), self.host.folder()).await?;
+        let mut stack =
+            Stack::lock(store, self.stack_name(environment), self.host.folder()).await?;
         self.recover(&mut stack).await?;
         Ok(stack)
     }
 
-    /// Locks a stack that was applied before, and returns a copy of its record too. It need not be in the configuration.
-    pub(crate) async fn lock_existing(&self, environment: &str) -> Result<(Stack, Record), Failure> {
+    /// Locks a stack that was applied before, and returns a copy of its record too. It need not be
+    /// in the configuration.
+    pub(crate) async fn lock_existing(
+        &self,
+        environment: &str,
+    ) -> Result<(Stack, Record), Failure> {
         let store = self.find_store().await?.ok_or_else(|| self.missing(environment))?;
         let stack = self.lock(store, environment).await?;
         let record = stack.record.clone().ok_or_else(|| self.missing(environment))?;
@@ -76,8 +91,12 @@ impl Project {
     /// Reads the record of a locked stack, unless a newer one waits in a file.
     pub(crate) async fn recover(&self, stack: &mut Stack) -> Result<(), StateError> {
         stack.record = stack.store.recover(&stack.name).await?;
-        if let Some(advice) = unsettled(stack.record.as_ref()).and_then(|unsettled| self.rescue_advice(unsettled)) {
-            return Err(StateError::Unavailable(format!("{advice}, or delete the file; nothing was changed")));
+        if let Some(advice) =
+            unsettled(stack.record.as_ref()).and_then(|unsettled| self.rescue_advice(unsettled))
+        {
+            return Err(StateError::Unavailable(format!(
+                "{advice}, or delete the file; nothing was changed"
+            )));
         }
         self.note_unsettled(stack.record.as_ref());
         Ok(())
@@ -117,9 +136,13 @@ impl Project {
     }
 
     fn rescue_advice(&self, unsettled: &Unsettled) -> Option<String> {
-        let path = rescued(&self.host.folder(), &unsettled.id).filter(|_| unsettled.was_interrupted())?;
+        let path =
+            rescued(&self.host.folder(), &unsettled.id).filter(|_| unsettled.was_interrupted())?;
         let (operation, path) = (&unsettled.operation, path.display());
-        Some(format!("the result of the last `{operation}` could not be stored; run `state import {path} --replace`"))
+        Some(format!(
+            "the result of the last `{operation}` could not be stored; run `state import {path} \
+             --replace`"
+        ))
     }
 }
 

@@ -24,8 +24,8 @@ use crate::output::{LogLine, Output};
 use crate::process::{PATIENCE, Process};
 use crate::program::CopyGuard;
 
-/// Time for the end of the log after a regular end. It is short, because each stop takes that long if a process outlives
-/// the provider with its output.
+/// Time for the end of the log after a regular end. It is short, because each stop takes that long
+/// if a process outlives the provider with its output.
 const LAST_LINES: Duration = Duration::from_secs(1);
 
 /// A running provider. Its operations are the methods of [`Client`].
@@ -82,14 +82,21 @@ impl Connection {
     pub async fn crash<E: MethodError>(&self, error: &CallError<E>) -> Option<ProviderError> {
         let CallError::Transport(error) = error else { return None };
         // A connection breaks shortly before its process has ended. A timeout is no sign of that.
-        let status = self.process.ended(if error.is_timeout() { Duration::ZERO } else { PATIENCE }).await?;
+        let status =
+            self.process.ended(if error.is_timeout() { Duration::ZERO } else { PATIENCE }).await?;
         let reason = Reason::Ended { operation: Some(E::METHOD.operation), status };
-        Some(ProviderError { provider: Some(self.provider.clone()), reason, log: self.output.recent().await })
+        Some(ProviderError {
+            provider: Some(self.provider.clone()),
+            reason,
+            log: self.output.recent().await,
+        })
     }
 
-    /// Asks the provider to end, and [terminates](Self::terminate) it if it does not within ten seconds.
+    /// Asks the provider to end, and [terminates](Self::terminate) it if it does not within ten
+    /// seconds.
     ///
-    /// Providers do not wait for their handlers then. After cancelling a call, use [`drain`](Self::drain) first.
+    /// Providers do not wait for their handlers then. After cancelling a call, use
+    /// [`drain`](Self::drain) first.
     pub async fn stop(self) -> Option<ExitStatus> {
         self.shut_down().await
     }
@@ -111,7 +118,8 @@ impl Connection {
         status
     }
 
-    /// Sends SIGTERM to the provider and its children, and SIGKILL to those that still run after five seconds.
+    /// Sends SIGTERM to the provider and its children, and SIGKILL to those that still run after
+    /// five seconds.
     pub async fn terminate(&self) -> Option<ExitStatus> {
         self.process.terminate().await
     }

@@ -14,8 +14,8 @@ const INSTALL_LOCKED: &str = "to install the locked release, run `counterpart-pl
 
 /// A provider cannot be installed, started or used.
 ///
-/// The message names the provider, what it offered, what is required, and a command that helps. Text that comes from the
-/// provider is safe to print.
+/// The message names the provider, what it offered, what is required, and a command that helps.
+/// Text that comes from the provider is safe to print.
 #[derive(Debug)]
 pub struct ProviderError {
     /// The ID of the provider or, during an installation, the path of its executable.
@@ -74,7 +74,8 @@ pub enum Reason {
     NoCertificate,
     /// One side has rejected the certificate of the other.
     Tls(String),
-    /// The provider cannot be reached at the address that it has printed, or it closed the connection.
+    /// The provider cannot be reached at the address that it has printed, or it closed the
+    /// connection.
     Connection(String),
     /// The provider reports that it does not serve requests.
     Unhealthy(String),
@@ -119,10 +120,16 @@ impl Reason {
             | Self::Interrupted(_)
             | Self::Ended { operation: Some(_), .. }
             | Self::TimedOut { .. } => None,
-            Self::NotInstalled { .. } => Some("to install it, run `counterpart-plugins install PATH`"),
-            Self::WrongPlatform { .. } => Some("to add this platform, run `counterpart-plugins install PATH --update`"),
+            Self::NotInstalled { .. } => {
+                Some("to install it, run `counterpart-plugins install PATH`")
+            }
+            Self::WrongPlatform { .. } => {
+                Some("to add this platform, run `counterpart-plugins install PATH --update`")
+            }
             Self::WrongDigest { .. } => Some(INSTALL_LOCKED),
-            _ => Some("to install another release, run `counterpart-plugins install PATH --update`"),
+            _ => {
+                Some("to install another release, run `counterpart-plugins install PATH --update`")
+            }
         }
     }
 
@@ -146,43 +153,82 @@ impl Reason {
 impl fmt::Display for Reason {
     fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
         match self {
-            Self::LockFile { path, problem } => write!(f, "lock file `{}`: {problem}", path.display()),
-            Self::TrustRoot { path, problem } => write!(f, "trust root `{}`: {problem}", path.display()),
+            Self::LockFile { path, problem } => {
+                write!(f, "lock file `{}`: {problem}", path.display())
+            }
+            Self::TrustRoot { path, problem } => {
+                write!(f, "trust root `{}`: {problem}", path.display())
+            }
             Self::InvalidId(problem) => f.write_str(problem),
             Self::NotInstalled { lock_file } => {
                 let path = lock_file.display();
                 write!(f, "it is not installed: `{path}` has no entry")?;
-                write!(f, ", and a release for version {PROTOCOL_VERSION}.x of the provider protocol is required")
+                write!(
+                    f,
+                    ", and a release for version {PROTOCOL_VERSION}.x of the provider protocol is \
+                     required"
+                )
             }
             Self::WrongPlatform { offered, required } => {
-                write!(f, "it is installed for {}, but this platform is {required}", offered.join(", "))
+                write!(
+                    f,
+                    "it is installed for {}, but this platform is {required}",
+                    offered.join(", ")
+                )
             }
-            Self::File { path, problem } => write!(f, "`{}` cannot be used: {problem}", path.display()),
+            Self::File { path, problem } => {
+                write!(f, "`{}` cannot be used: {problem}", path.display())
+            }
             Self::WrongDigest { offered, required } => {
-                write!(f, "the executable has the SHA-256 digest {offered}, but the lock file requires {required}")
+                write!(
+                    f,
+                    "the executable has the SHA-256 digest {offered}, but the lock file requires \
+                     {required}"
+                )
             }
             Self::Untrusted { bundle, required, problem } => {
-                write!(f, "`{}` does not prove a signature by {required}: {problem}", bundle.display())
+                write!(
+                    f,
+                    "`{}` does not prove a signature by {required}: {problem}",
+                    bundle.display()
+                )
             }
             Self::Interrupted(problem) => write!(f, "the verification was interrupted: {problem}"),
             Self::NotStarted(error) => write!(f, "the executable cannot be started: {error}"),
             Self::Handshake(problem) => problem.fmt(f),
             Self::WrongInterface { offered, required } => {
-                write!(f, "it has version {offered} of the plugin interface, but {required} is required")
+                write!(
+                    f,
+                    "it has version {offered} of the plugin interface, but {required} is required"
+                )
             }
-            Self::NoCertificate => f.write_str("it offers an unencrypted connection, but TLS is required"),
+            Self::NoCertificate => {
+                f.write_str("it offers an unencrypted connection, but TLS is required")
+            }
             Self::Tls(problem) => write!(f, "the TLS handshake failed: {problem}"),
             Self::Connection(problem) => write!(f, "the connection failed: {problem}"),
             Self::Unhealthy(problem) => write!(f, "it is not ready: {problem}"),
             Self::NotDescribed(problem) => write!(f, "it does not describe itself: {problem}"),
             Self::WrongProtocol { offered, required } => {
-                write!(f, "it has version {offered} of the provider protocol, but {required}.x is required")
+                write!(
+                    f,
+                    "it has version {offered} of the provider protocol, but {required}.x is \
+                     required"
+                )
             }
             Self::WrongOperation { operation, offered: None, required } => {
-                write!(f, "it lacks the operation `{operation}`, which is required in version {required}.x")
+                write!(
+                    f,
+                    "it lacks the operation `{operation}`, which is required in version \
+                     {required}.x"
+                )
             }
             Self::WrongOperation { operation, offered: Some(offered), required } => {
-                write!(f, "it has version {offered}.x of the operation `{operation}`, but {required}.x is required")
+                write!(
+                    f,
+                    "it has version {offered}.x of the operation `{operation}`, but {required}.x \
+                     is required"
+                )
             }
             Self::WrongRelease { offered, required } => {
                 write!(f, "it describes itself as {offered}, but the lock file requires {required}")

@@ -24,7 +24,9 @@ pub(crate) fn read_text(source: impl Read) -> io::Result<String> {
         return Err(io::Error::other("larger than 1 MiB"));
     }
     let utf16 = |bytes: &[u8], unit: fn([u8; 2]) -> u16| match bytes.as_chunks() {
-        (pairs, []) => char::decode_utf16(pairs.iter().copied().map(unit)).map(Result::ok).collect(),
+        (pairs, []) => {
+            char::decode_utf16(pairs.iter().copied().map(unit)).map(Result::ok).collect()
+        }
         _ => None,
     };
     let text: Option<String> = match bytes.as_slice() {
@@ -38,7 +40,10 @@ pub(crate) fn read_text(source: impl Read) -> io::Result<String> {
 /// Writes a file in such a way that it is never seen incomplete.
 pub(crate) fn replace(path: &Path, mut content: impl Read, mode: u32) -> io::Result<()> {
     let permissions = Permissions::from_mode(mode);
-    let mut file = tempfile::Builder::new().prefix(".").permissions(permissions).tempfile_in(folder_of(path))?;
+    let mut file = tempfile::Builder::new()
+        .prefix(".")
+        .permissions(permissions)
+        .tempfile_in(folder_of(path))?;
     io::copy(&mut content, &mut file)?;
     file.as_file().sync_all()?;
     file.persist(path).map(|_| ()).map_err(|error| error.error)
@@ -51,5 +56,6 @@ pub(crate) fn folder_of(path: &Path) -> &Path {
 
 /// Treats a file that does not exist as removed.
 pub(crate) fn removed(result: io::Result<()>) -> io::Result<()> {
-    result.or_else(|error| if error.kind() == io::ErrorKind::NotFound { Ok(()) } else { Err(error) })
+    result
+        .or_else(|error| if error.kind() == io::ErrorKind::NotFound { Ok(()) } else { Err(error) })
 }

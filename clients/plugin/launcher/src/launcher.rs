@@ -17,7 +17,9 @@ use crate::negotiation::{check_operations, check_release};
 use crate::platform::platform;
 use crate::program::{Place, Program};
 use crate::publisher::Publisher;
-use crate::release::{DownloadLimits, DownloadProgress, Fetcher, Format, Location, ReleaseTokens, Trust, Wanted};
+use crate::release::{
+    DownloadLimits, DownloadProgress, Fetcher, Format, Location, ReleaseTokens, Trust, Wanted,
+};
 use crate::start::start;
 use crate::store::Store;
 use crate::trust::TrustRoot;
@@ -38,18 +40,30 @@ pub struct Launcher {
 impl Launcher {
     /// Executables are stored in the folder `.counterpart/providers` next to the lock file.
     pub fn new(lock_file: impl Into<PathBuf>, trust_root: TrustRoot) -> Self {
-        let fetcher =
-            Fetcher { limits: DownloadLimits::default(), observer: None, place: Place::Memory, tokens: Arc::default() };
-        Self { lock_file: lock_file.into(), trust_root, uses_locked_roots: false, start_limit: START, fetcher }
+        let fetcher = Fetcher {
+            limits: DownloadLimits::default(),
+            observer: None,
+            place: Place::Memory,
+            tokens: Arc::default(),
+        };
+        Self {
+            lock_file: lock_file.into(),
+            trust_root,
+            uses_locked_roots: false,
+            start_limit: START,
+            fetcher,
+        }
     }
 
-    /// Sets the time in which a provider has to start and to describe itself. The default is 30 seconds.
+    /// Sets the time in which a provider has to start and to describe itself. The default is 30
+    /// seconds.
     #[must_use]
     pub fn with_start_limit(self, start_limit: Duration) -> Self {
         Self { start_limit, ..self }
     }
 
-    /// Verifies each provider against the trust root that its entry in the lock file names, if it names one.
+    /// Verifies each provider against the trust root that its entry in the lock file names, if it
+    /// names one.
     #[must_use]
     pub fn with_locked_trust_roots(self) -> Self {
         Self { uses_locked_roots: true, ..self }
@@ -78,7 +92,10 @@ impl Launcher {
 
     /// Calls `observer` at the beginning of a download, for each piece, and at its end.
     #[must_use]
-    pub fn with_download_progress(mut self, observer: impl Fn(DownloadProgress<'_>) + Send + Sync + 'static) -> Self {
+    pub fn with_download_progress(
+        mut self,
+        observer: impl Fn(DownloadProgress<'_>) + Send + Sync + 'static,
+    ) -> Self {
         self.fetcher.observer = Some(Arc::new(observer));
         self
     }
@@ -92,19 +109,28 @@ impl Launcher {
     pub async fn signer(&self, path: &Path) -> Result<Signer, ProviderError> {
         let failed = |reason: Reason| reason.about(path.display());
         let content = self.fetcher.fetch(&Location::Path(path.to_owned())).await.map_err(failed)?;
-        let (root, file) = (self.trust_root.clone(), signed(&self.fetcher, content).await.map_err(failed)?);
+        let (root, file) =
+            (self.trust_root.clone(), signed(&self.fetcher, content).await.map_err(failed)?);
         let signer = blocking(move || {
-            let signer = file.signature().and_then(|signature| root.signer(&signature, file.content.copy.digest));
+            let signer = file
+                .signature()
+                .and_then(|signature| root.signer(&signature, file.content.copy.digest));
             signer.map_err(|problem| file.signature.location.problem(problem))
         });
         signer.await.map_err(failed)
     }
 
-    /// Verifies an executable, starts it to learn its ID and version, stores it, and adds it to the lock file.
+    /// Verifies an executable, starts it to learn its ID and version, stores it, and adds it to the
+    /// lock file.
     ///
-    /// The bundle of `provider` is `provider.sigstore.json`. Another release of the same provider is replaced.
-    /// [`Self::install_release`] keeps to the lock file instead, and records where the release is from.
-    pub async fn install(&self, path: &Path, signer: Signer) -> Result<(ProviderId, LockedProvider), ProviderError> {
+    /// The bundle of `provider` is `provider.sigstore.json`. Another release of the same provider
+    /// is replaced. [`Self::install_release`] keeps to the lock file instead, and records where the
+    /// release is from.
+    pub async fn install(
+        &self,
+        path: &Path,
+        signer: Signer,
+    ) -> Result<(ProviderId, LockedProvider), ProviderError> {
         let request = InstallRequest::new(path).with_publisher(Publisher::Identity(signer));
         match self.install_release(request.with_update().without_origin(), |_| false).await {
             Ok(installation) => Ok((installation.id, installation.provider)),
@@ -116,7 +142,9 @@ impl Launcher {
     }
 
     /// Verifies the installed executables of all providers in the lock file.
-    pub async fn verify(&self) -> Result<Vec<(ProviderId, Result<(), ProviderError>)>, ProviderError> {
+    pub async fn verify(
+        &self,
+    ) -> Result<Vec<(ProviderId, Result<(), ProviderError>)>, ProviderError> {
         let mut results = Vec::new();
         for (id, entry) in Lock::read(&self.lock_file)?.providers {
             let verified = self.verified(&id, &entry).await;
@@ -126,15 +154,19 @@ impl Launcher {
     }
 
     /// Verifies and starts a provider, which must support the operations in `needed`.
-    pub async fn start(&self, provider: &str, needed: &[&'static Method]) -> Result<Connection, ProviderError> {
+    pub async fn start(
+        &self,
+        provider: &str,
+        needed: &[&'static Method],
+    ) -> Result<Connection, ProviderError> {
         let id = ProviderId::try_from(provider.to_owned());
         let id = id.map_err(|problem| Reason::InvalidId(problem).about(provider))?;
         let locked = self.entry(&id)?;
         let program = self.verified(&id, &locked).await?;
         let connection = self.run(provider, &program).await?;
         let description = connection.description();
-        let checked =
-            check_release(description, provider, &locked.version).and_then(|()| check_operations(description, needed));
+        let checked = check_release(description, provider, &locked.version)
+            .and_then(|()| check_operations(description, needed));
         if let Err(reason) = checked {
             connection.stop().await;
             return Err(reason.about(provider));
@@ -144,7 +176,11 @@ impl Launcher {
     }
 
     /// Starts a verified copy.
-    pub(crate) async fn run(&self, provider: &str, program: &Program) -> Result<Connection, ProviderError> {
+    pub(crate) async fn run(
+        &self,
+        provider: &str,
+        program: &Program,
+    ) -> Result<Connection, ProviderError> {
         start(provider, program, self.start_limit).await
     }
 
@@ -154,7 +190,11 @@ impl Launcher {
     }
 
     /// Returns a copy of the installed executable, which has the locked digest and signer.
-    pub(crate) async fn verified(&self, id: &ProviderId, entry: &Entry) -> Result<Arc<Program>, ProviderError> {
+    pub(crate) async fn verified(
+        &self,
+        id: &ProviderId,
+        entry: &Entry,
+    ) -> Result<Arc<Program>, ProviderError> {
         let (launcher, provider, entry) = (self.clone(), id.clone(), entry.clone());
         let checked = blocking(move || launcher.check(&provider, &entry)).await;
         checked.map_err(|reason| reason.of_installed_files().about(id))
@@ -173,7 +213,9 @@ impl Launcher {
 
     pub(crate) fn trust(&self, entry: &Entry) -> Result<Trust, Reason> {
         let root = match entry.trust_root.as_ref().filter(|_| self.uses_locked_roots) {
-            Some(path) => TrustRoot::read(&self.folder().join(path)).map_err(|error| error.reason)?,
+            Some(path) => {
+                TrustRoot::read(&self.folder().join(path)).map_err(|error| error.reason)?
+            }
             None => self.trust_root.clone(),
         };
         Ok(Trust { publisher: entry.signer.clone(), root })
@@ -192,18 +234,27 @@ impl Launcher {
 /// The digest of the executable that this host may start.
 pub(crate) fn locked_digest(entry: &Entry) -> Result<Digest, Reason> {
     if entry.protocol != PROTOCOL_VERSION {
-        return Err(Reason::WrongProtocol { offered: format!("{}.x", entry.protocol), required: PROTOCOL_VERSION });
+        return Err(Reason::WrongProtocol {
+            offered: format!("{}.x", entry.protocol),
+            required: PROTOCOL_VERSION,
+        });
     }
     let digest = entry.sha256.get(&platform()).cloned();
-    digest
-        .ok_or_else(|| Reason::WrongPlatform { offered: entry.sha256.keys().cloned().collect(), required: platform() })
+    digest.ok_or_else(|| Reason::WrongPlatform {
+        offered: entry.sha256.keys().cloned().collect(),
+        required: platform(),
+    })
 }
 
 /// Runs work that uses files or much computing time.
-pub(crate) async fn blocking<T, E>(work: impl FnOnce() -> Result<T, E> + Send + 'static) -> Result<T, E>
+pub(crate) async fn blocking<T, E>(
+    work: impl FnOnce() -> Result<T, E> + Send + 'static,
+) -> Result<T, E>
 where
     T: Send + 'static,
     E: From<Reason> + Send + 'static,
 {
-    tokio::task::spawn_blocking(work).await.unwrap_or_else(|error| Err(Reason::Interrupted(error.to_string()).into()))
+    tokio::task::spawn_blocking(work)
+        .await
+        .unwrap_or_else(|error| Err(Reason::Interrupted(error.to_string()).into()))
 }

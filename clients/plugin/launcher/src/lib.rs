@@ -1,7 +1,8 @@
 //! Installs, verifies and starts providers, and connects to them.
 //!
-//! Providers are programs that were written elsewhere. A [`Launcher`] starts only those that are in its [`LockFile`], and
-//! only after it has verified who has signed them. There is no way to skip this.
+//! Providers are programs that were written elsewhere. A [`Launcher`] starts only those that are in
+//! its [`LockFile`], and only after it has verified who has signed them. There is no way to skip
+//! this.
 //!
 //! ```no_run
 //! use counterpart_plugin_launcher::{InstallRequest, Launcher, Publisher, Signer, TrustRoot};
@@ -26,10 +27,16 @@
 //! # }
 //! ```
 
-#![expect(clippy::result_large_err, reason = "an error occurs at most once for each start of a process")]
+#![expect(
+    clippy::result_large_err,
+    reason = "an error occurs at most once for each start of a process"
+)]
 
 #[cfg(not(unix))]
-compile_error!("the launcher needs Unix sockets and signals: it does not support Windows, but you can use it in WSL");
+compile_error!(
+    "the launcher needs Unix sockets and signals: it does not support Windows, but you can use it \
+     in WSL"
+);
 
 mod connection;
 mod error;

@@ -32,7 +32,11 @@ pub(crate) struct Entry {
     /// Digests of the executables by platform. Only these and the signer decide what runs.
     #[serde(deserialize_with = "without_duplicates")]
     pub(crate) sha256: BTreeMap<String, Digest>,
-    #[serde(default, deserialize_with = "without_duplicates", skip_serializing_if = "BTreeMap::is_empty")]
+    #[serde(
+        default,
+        deserialize_with = "without_duplicates",
+        skip_serializing_if = "BTreeMap::is_empty"
+    )]
     pub(crate) sources: BTreeMap<String, Source>,
 }
 
@@ -60,8 +64,8 @@ impl Lock {
         }
     }
 
-    /// Changes a lock file. Programs that do this at the same time wait for each other, and readers see the old or the new
-    /// file. If `change` fails or changes nothing, the file is not written.
+    /// Changes a lock file. Programs that do this at the same time wait for each other, and readers
+    /// see the old or the new file. If `change` fails or changes nothing, the file is not written.
     pub(crate) fn update<T, E: From<Reason>>(
         path: &Path,
         change: impl FnOnce(&mut Self) -> Result<T, E>,
@@ -74,8 +78,11 @@ impl Lock {
         let mut new = old.clone();
         let result = change(&mut new)?;
         if new != old {
-            let text = serde_json::to_string_pretty(&new).map_err(|error| invalid(path, &error))? + "\n";
-            replace(path, text.as_bytes(), 0o644).and_then(|()| folder.sync_all()).map_err(failed)?;
+            let text =
+                serde_json::to_string_pretty(&new).map_err(|error| invalid(path, &error))? + "\n";
+            replace(path, text.as_bytes(), 0o644)
+                .and_then(|()| folder.sync_all())
+                .map_err(failed)?;
         }
         Ok(result)
     }
@@ -95,7 +102,9 @@ impl Lock {
 
 impl From<Lock> for LockFile {
     fn from(lock: Lock) -> Self {
-        Self { providers: lock.providers.into_iter().map(|(id, entry)| (id, entry.into())).collect() }
+        Self {
+            providers: lock.providers.into_iter().map(|(id, entry)| (id, entry.into())).collect(),
+        }
     }
 }
 

@@ -12,8 +12,8 @@ use crate::lock::Lock;
 
 /// The installed providers by their IDs.
 ///
-/// Files with unknown properties, duplicate keys or anything after the end are rejected. This is a view for reading: it
-/// omits the sources, keys and trust roots that a file can have.
+/// Files with unknown properties, duplicate keys or anything after the end are rejected. This is a
+/// view for reading: it omits the sources, keys and trust roots that a file can have.
 #[derive(Debug, Clone, Default, PartialEq, Eq, Serialize, Deserialize)]
 #[serde(from = "Lock")]
 pub struct LockFile {
@@ -25,7 +25,8 @@ pub struct LockFile {
 #[serde(deny_unknown_fields)]
 pub struct LockedProvider {
     pub version: String,
-    /// Major version of the provider protocol, so that a host for another one need not start the provider to find out.
+    /// Major version of the provider protocol, so that a host for another one need not start the
+    /// provider to find out.
     pub protocol: u32,
     pub signer: Signer,
     /// Digests of the executables by platform, such as `linux/amd64`.
@@ -35,7 +36,8 @@ pub struct LockedProvider {
 
 /// The person or workflow that has to have signed a provider. Both values are compared exactly.
 ///
-/// In a [`LockedProvider`] that is signed with a key pair, `identity` is the fingerprint of the key, and `issuer` is empty.
+/// In a [`LockedProvider`] that is signed with a key pair, `identity` is the fingerprint of the
+/// key, and `issuer` is empty.
 #[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize)]
 #[serde(deny_unknown_fields)]
 pub struct Signer {
@@ -95,8 +97,13 @@ impl TryFrom<String> for Digest {
     type Error = &'static str;
 
     fn try_from(text: String) -> Result<Self, Self::Error> {
-        let is_valid = text.len() == 64 && text.bytes().all(|byte| matches!(byte, b'a'..=b'f' | b'0'..=b'9'));
-        if is_valid { Ok(Self(text)) } else { Err("not a SHA-256 digest in lowercase hexadecimal digits") }
+        let is_valid =
+            text.len() == 64 && text.bytes().all(|byte| matches!(byte, b'a'..=b'f' | b'0'..=b'9'));
+        if is_valid {
+            Ok(Self(text))
+        } else {
+            Err("not a SHA-256 digest in lowercase hexadecimal digits")
+        }
     }
 }
 

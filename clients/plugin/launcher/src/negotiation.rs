@@ -16,7 +16,10 @@ pub(crate) fn check_protocol(description: &DescribeResponse) -> Result<(), Reaso
     Err(Reason::WrongProtocol { offered: format!("{major}.{minor}"), required: PROTOCOL_VERSION })
 }
 
-pub(crate) fn check_operations(description: &DescribeResponse, needed: &[&Method]) -> Result<(), Reason> {
+pub(crate) fn check_operations(
+    description: &DescribeResponse,
+    needed: &[&Method],
+) -> Result<(), Reason> {
     for &&Method { operation, version: (required, _), .. } in needed {
         let offered = description.operations.iter().find(|offered| offered.name == operation);
         let offered = offered.map(|offered| offered.version.unwrap_or_default().major);
@@ -27,10 +30,15 @@ pub(crate) fn check_operations(description: &DescribeResponse, needed: &[&Method
     Ok(())
 }
 
-pub(crate) fn check_release(description: &DescribeResponse, provider: &str, version: &str) -> Result<(), Reason> {
+pub(crate) fn check_release(
+    description: &DescribeResponse,
+    provider: &str,
+    version: &str,
+) -> Result<(), Reason> {
     if description.provider_id == provider && description.provider_version == version {
         return Ok(());
     }
-    let offered = printable(&format!("`{}` {}", description.provider_id, description.provider_version));
+    let offered =
+        printable(&format!("`{}` {}", description.provider_id, description.provider_version));
     Err(Reason::WrongRelease { offered, required: format!("`{provider}` {version}") })
 }

@@ -31,7 +31,8 @@ pub struct LogLine {
 impl LogLine {
     /// `default` is the level of plain text that names none.
     fn parse(line: &str, default: LogLevel) -> Self {
-        let LogEntry { level, message, module, fields } = LogEntry::parse_with_default(line, default);
+        let LogEntry { level, message, module, fields } =
+            LogEntry::parse_with_default(line, default);
         let mut text = if module.is_empty() { message } else { format!("{module}: {message}") };
         for (name, value) in fields {
             let separator = if value.contains(char::is_whitespace) { "\"" } else { "" };
@@ -41,7 +42,8 @@ impl LogLine {
     }
 }
 
-/// Makes text of a provider safe to print: on one line, without escape sequences and without what looks like a secret.
+/// Makes text of a provider safe to print: on one line, without escape sequences and without what
+/// looks like a secret.
 pub(crate) fn printable(text: &str) -> String {
     redact(&text.replace(char::is_control, " "))
 }
@@ -81,7 +83,8 @@ impl Output {
         std::iter::from_fn(|| lines.try_recv().ok()).take(MAX_WAITING).collect()
     }
 
-    /// Waits for what an ended process has left in its pipes. A process that outlives it can keep them open.
+    /// Waits for what an ended process has left in its pipes. A process that outlives it can keep
+    /// them open.
     pub(crate) async fn ended(&self, limit: Duration) {
         let _ = timeout(limit, self.streams.closed()).await;
     }
@@ -107,7 +110,14 @@ pub(crate) struct Lines {
 
 impl Lines {
     pub(crate) fn new(sink: Sink) -> Self {
-        Self { sink, line: Vec::new(), second: Instant::now(), accepted: 0, dropped: 0, panic_length: 0 }
+        Self {
+            sink,
+            line: Vec::new(),
+            second: Instant::now(),
+            accepted: 0,
+            dropped: 0,
+            panic_length: 0,
+        }
     }
 
     /// Reads a stream to its end.
@@ -208,7 +218,10 @@ mod tests {
     #[test]
     fn lines_are_printable_and_have_no_secrets() {
         let line = r#"{"@level":"warn","@message":"\u001b[2Jsigned in","@module":"aws","password":"two words"}"#;
-        let expected = LogLine { level: LogLevel::Warn, text: "aws:  [2Jsigned in password=[redacted]".to_owned() };
+        let expected = LogLine {
+            level: LogLevel::Warn,
+            text: "aws:  [2Jsigned in password=[redacted]".to_owned(),
+        };
         assert_eq!(LogLine::parse(line, LogLevel::Debug), expected);
     }
 

@@ -15,19 +15,25 @@ pub(crate) fn normalize(platform: &str) -> String {
 /// Reads a platform that a person has typed.
 pub(crate) fn parse(text: &str) -> Result<String, String> {
     let platform = normalize(&text.to_ascii_lowercase());
-    let is_word = |word: &str| !word.is_empty() && word.bytes().all(|byte| byte.is_ascii_alphanumeric());
+    let is_word =
+        |word: &str| !word.is_empty() && word.bytes().all(|byte| byte.is_ascii_alphanumeric());
     match platform.split_once('/') {
         Some((system, architecture)) if is_word(system) && is_word(architecture) => Ok(platform),
-        _ => Err(format!("`{text}` is not a platform; write it like `linux/amd64` or `darwin/arm64`")),
+        _ => Err(format!(
+            "`{text}` is not a platform; write it like `linux/amd64` or `darwin/arm64`"
+        )),
     }
 }
 
-/// Whether the name of a file says that it is for a platform, as `aws_1.4.0_Linux_x86_64.tar.gz` does.
+/// Whether the name of a file says that it is for a platform, as `aws_1.4.0_Linux_x86_64.tar.gz`
+/// does.
 pub(crate) fn is_named_for(name: &str, platform: &str) -> bool {
     let name = name.to_ascii_lowercase().replace("x86_64", "amd64").replace("x86-64", "amd64");
-    let words: Vec<&str> = name.split(|letter: char| !letter.is_ascii_alphanumeric()).map(usual_word).collect();
+    let words: Vec<&str> =
+        name.split(|letter: char| !letter.is_ascii_alphanumeric()).map(usual_word).collect();
     let (system, architecture) = platform.split_once('/').unwrap_or_default();
-    let is_universal = system == "darwin" && (words.contains(&"all") || words.contains(&"universal"));
+    let is_universal =
+        system == "darwin" && (words.contains(&"all") || words.contains(&"universal"));
     words.contains(&system) && (words.contains(&architecture) || is_universal)
 }
 
@@ -65,7 +71,8 @@ mod tests {
             ("aws_1.4.0_windows_amd64.zip", ""),
         ] {
             let all = ["linux/amd64", "linux/arm64", "darwin/amd64", "darwin/arm64"];
-            let found: Vec<_> = all.into_iter().filter(|platform| is_named_for(name, platform)).collect();
+            let found: Vec<_> =
+                all.into_iter().filter(|platform| is_named_for(name, platform)).collect();
             assert_eq!(found.join(" "), platforms, "{name}");
         }
     }

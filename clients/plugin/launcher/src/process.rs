@@ -23,7 +23,8 @@ use crate::temporary::PrivateFolder;
 /// Only a faulty provider makes anyone wait this long, so the limit allows for a very busy machine.
 pub(crate) const PATIENCE: Duration = Duration::from_secs(10);
 
-/// Sends SIGTERM to the group `$0` when the input ends, and SIGKILL after about [`GRACE`]. Then removes the folder `$1`.
+/// Sends SIGTERM to the group `$0` when the input ends, and SIGKILL after about [`GRACE`]. Then
+/// removes the folder `$1`.
 const GUARD: &str = r#"
     read -r line
     kill -s TERM -- "-$0"
@@ -38,8 +39,9 @@ const GUARD: &str = r#"
 
 /// A running process in a session and a group of its own. Dropping it kills the group.
 ///
-/// The session has no terminal. So signals of the terminal reach only this program, and a prompt on `/dev/tty` fails at
-/// once. In a background group of this program's session, the prompt would stop the whole group.
+/// The session has no terminal. So signals of the terminal reach only this program, and a prompt on
+/// `/dev/tty` fails at once. In a background group of this program's session, the prompt would stop
+/// the whole group.
 #[derive(Debug)]
 pub(crate) struct Process {
     group: Arc<Group>,
@@ -54,11 +56,12 @@ pub(crate) struct Started {
 }
 
 impl Process {
-    /// `sockets` is removed when the group has ended, and no earlier: programs such as OpenTofu inherit its path, and
-    /// create the sockets of their own plugins there.
+    /// `sockets` is removed when the group has ended, and no earlier: programs such as OpenTofu
+    /// inherit its path, and create the sockets of their own plugins there.
     pub(crate) async fn start(command: Command, sockets: PrivateFolder) -> io::Result<Started> {
         let (reply, started) = oneshot::channel();
-        // Linux signals the process when the thread that has started it ends, so this thread also waits for it.
+        // Linux signals the process when the thread that has started it ends, so this thread also
+        // waits for it.
         thread::Builder::new().spawn(move || match start(command, sockets) {
             Ok((started, wait)) => {
                 // If the caller has given up, the process is dropped and thereby killed.
@@ -99,7 +102,8 @@ impl Process {
         self.group.members()
     }
 
-    /// The bytes that the process has written to files, pipes and sockets, on systems that count them.
+    /// The bytes that the process has written to files, pipes and sockets, on systems that count
+    /// them.
     pub(crate) fn written_bytes(&self) -> Option<u64> {
         let counters = std::fs::read_to_string(format!("/proc/{}/io", self.group.id())).ok()?;
         counters.lines().find_map(|line| line.strip_prefix("wchar: "))?.parse().ok()
@@ -142,9 +146,11 @@ fn start(mut command: Command, sockets: PrivateFolder) -> io::Result<(Started, i
     Ok((Started { process, stdout, stderr }, wait))
 }
 
-/// Starts a shell that ends the group when its input ends, which is when this program has ended, even by SIGKILL.
+/// Starts a shell that ends the group when its input ends, which is when this program has ended,
+/// even by SIGKILL.
 ///
-/// SIGTERM comes first, because only the provider knows which of its processes in other groups have to end with it.
+/// SIGTERM comes first, because only the provider knows which of its processes in other groups have
+/// to end with it.
 fn start_guard(group: Pid, sockets: &Path) -> io::Result<Child> {
     let mut shell = Command::new("/bin/sh");
     shell.args(["-c", GUARD, &group.to_string()]).arg(sockets).process_group(0);
@@ -156,6 +162,8 @@ fn spawn(command: Command) -> io::Result<Box<dyn ChildWrapper>> {
     command.wrap(ProcessSession);
     // For systems without a shell, and for the moment before the guard runs.
     #[cfg(target_os = "linux")]
-    command.wrap(process_wrap::std::PropagateThreadDeath::new(nix::sys::signal::Signal::SIGTERM as i32)?);
+    command.wrap(process_wrap::std::PropagateThreadDeath::new(
+        nix::sys::signal::Signal::SIGTERM as i32,
+    )?);
     command.spawn()
 }

@@ -1,7 +1,8 @@
 //! Copies of executables that do not change between verification and start.
 //!
-//! A file can be replaced at any time, even after its digest was checked. So the file is copied first, and the digest is
-//! that of the copy. On Linux the copy is in memory, and the kernel refuses to change it.
+//! A file can be replaced at any time, even after its digest was checked. So the file is copied
+//! first, and the digest is that of the copy. On Linux the copy is in memory, and the kernel
+//! refuses to change it.
 
 use std::fs::{File, Metadata, OpenOptions};
 use std::io::{self, Read, Seek};
@@ -30,7 +31,8 @@ pub(crate) struct Program {
     guard: CopyGuard,
 }
 
-/// Keeps a copy in a folder from being removed. Without `/proc`, a provider needs that path to start itself again.
+/// Keeps a copy in a folder from being removed. Without `/proc`, a provider needs that path to
+/// start itself again.
 #[derive(Debug, Clone)]
 pub(crate) struct CopyGuard {
     _folder: Option<Arc<PrivateFolder>>,
@@ -63,12 +65,21 @@ impl Program {
         in_folder(&mut source)
     }
 
-    /// Rejects scripts, whose interpreter would not be verified. The C library passes every unknown format to the shell.
+    /// Rejects scripts, whose interpreter would not be verified. The C library passes every unknown
+    /// format to the shell.
     pub(crate) fn check_format(&self) -> io::Result<()> {
         let mut magic = [0; 4];
         self.file.read_exact_at(&mut magic, 0)?;
-        let is_native = if cfg!(target_os = "linux") { magic == *b"\x7fELF" } else { !magic.starts_with(b"#!") };
-        if is_native { Ok(()) } else { Err(io::Error::other("it is not a native program for this system")) }
+        let is_native = if cfg!(target_os = "linux") {
+            magic == *b"\x7fELF"
+        } else {
+            !magic.starts_with(b"#!")
+        };
+        if is_native {
+            Ok(())
+        } else {
+            Err(io::Error::other("it is not a native program for this system"))
+        }
     }
 
     /// Whoever starts the program keeps this for as long as it runs.
@@ -99,16 +110,20 @@ mod memory {
         // `MFD_EXEC`, which older kernels do not know and newer ones may require.
         let executable = MFdFlags::from_bits_retain(0x10);
         let flags = MFdFlags::MFD_CLOEXEC | MFdFlags::MFD_ALLOW_SEALING;
-        let memory = memfd_create(c"provider", flags | executable).or_else(|error| match error {
-            Errno::EINVAL => memfd_create(c"provider", flags),
-            error => Err(error),
-        })?;
+        let memory =
+            memfd_create(c"provider", flags | executable).or_else(|error| match error {
+                Errno::EINVAL => memfd_create(c"provider", flags),
+                error => Err(error),
+            })?;
         Ok(memory.into())
     }
 
     pub(super) fn fill(mut file: File, source: impl Read) -> io::Result<Program> {
         copy_content(source, &mut file)?;
-        let seals = SealFlag::F_SEAL_SEAL | SealFlag::F_SEAL_SHRINK | SealFlag::F_SEAL_GROW | SealFlag::F_SEAL_WRITE;
+        let seals = SealFlag::F_SEAL_SEAL
+            | SealFlag::F_SEAL_SHRINK
+            | SealFlag::F_SEAL_GROW
+            | SealFlag::F_SEAL_WRITE;
         fcntl(&file, FcntlArg::F_ADD_SEALS(seals))?;
         Program::new(format!("/proc/self/fd/{}", file.as_raw_fd()).into(), file, None)
     }
@@ -117,7 +132,10 @@ mod memory {
 fn in_folder(source: impl Read) -> io::Result<Program> {
     let folder = PrivateFolder::new()?;
     let path = folder.path().join("provider");
-    copy_content(source, &mut OpenOptions::new().write(true).create_new(true).mode(0o500).open(&path)?)?;
+    copy_content(
+        source,
+        &mut OpenOptions::new().write(true).create_new(true).mode(0o500).open(&path)?,
+    )?;
     let file = File::open(&path)?;
     Program::new(path, file, Some(folder))
 }
@@ -127,7 +145,11 @@ fn copy_content(source: impl Read, target: &mut File) -> io::Result<()> {
 }
 
 pub(crate) fn check_size(size: u64) -> io::Result<()> {
-    if size > MAX_SIZE { Err(io::Error::other(format!("it has {size} bytes, more than 2 GiB"))) } else { Ok(()) }
+    if size > MAX_SIZE {
+        Err(io::Error::other(format!("it has {size} bytes, more than 2 GiB")))
+    } else {
+        Ok(())
+    }
 }
 
 /// Opens an executable that a person has named.
@@ -137,10 +159,11 @@ pub(crate) fn open_named(path: &Path) -> io::Result<File> {
 
 /// Opens an installed executable, if only this user and the administrator can have changed it.
 pub(crate) fn open_installed(path: &Path) -> io::Result<File> {
-    let (file, metadata) = open(path, OFlag::O_NOFOLLOW).map_err(|error| match error.raw_os_error() {
-        Some(code) if code == Errno::ELOOP as i32 => io::Error::other("it is a symbolic link"),
-        _ => error,
-    })?;
+    let (file, metadata) =
+        open(path, OFlag::O_NOFOLLOW).map_err(|error| match error.raw_os_error() {
+            Some(code) if code == Errno::ELOOP as i32 => io::Error::other("it is a symbolic link"),
+            _ => error,
+        })?;
     if ![0, geteuid().as_raw()].contains(&metadata.uid()) {
         return Err(io::Error::other("it belongs to another user"));
     }
@@ -155,7 +178,11 @@ fn open(path: &Path, flags: OFlag) -> io::Result<(File, Metadata)> {
     let flags = flags | OFlag::O_NONBLOCK;
     let file = OpenOptions::new().read(true).custom_flags(flags.bits()).open(path)?;
     let metadata = file.metadata()?;
-    if metadata.is_file() { Ok((file, metadata)) } else { Err(io::Error::other("it is not a regular file")) }
+    if metadata.is_file() {
+        Ok((file, metadata))
+    } else {
+        Err(io::Error::other("it is not a regular file"))
+    }
 }
 
 #[cfg(test)]
@@ -168,13 +195,17 @@ mod tests {
         let original = folder.path().join("original");
         std::fs::write(&original, "first").unwrap();
         let source = File::open(&original).unwrap();
-        let copies = [Place::Memory, Place::Folder].map(|place| Program::copy(&source, place).unwrap());
+        let copies =
+            [Place::Memory, Place::Folder].map(|place| Program::copy(&source, place).unwrap());
         std::fs::write(&original, "second").unwrap();
         for mut copy in copies {
             let mut content = String::new();
             copy.file.rewind().unwrap();
             copy.file.read_to_string(&mut content).unwrap();
-            assert_eq!((content.as_str(), copy.digest), ("first", sha256_reader(&b"first"[..]).unwrap()));
+            assert_eq!(
+                (content.as_str(), copy.digest),
+                ("first", sha256_reader(&b"first"[..]).unwrap())
+            );
         }
     }
 

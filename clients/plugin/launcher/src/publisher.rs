@@ -5,7 +5,9 @@ use std::io::Seek;
 use std::path::Path;
 
 use serde::{Deserialize, Serialize};
-use sigstore_verify::crypto::{ArtifactHasher, KeyAlgorithm, hash_reader, sha256, verify_signature_prehashed};
+use sigstore_verify::crypto::{
+    ArtifactHasher, KeyAlgorithm, hash_reader, sha256, verify_signature_prehashed,
+};
 use sigstore_verify::types::{DerPublicKey, HashAlgorithm};
 
 use crate::error::{ProviderError, Reason};
@@ -51,7 +53,8 @@ impl PublicKey {
     /// Reads a file in the PEM format, such as the `cosign.pub` of `cosign generate-key-pair`.
     pub fn read(path: &Path) -> Result<Self, ProviderError> {
         let text = read_small_file(path).map_err(|error| error.to_string());
-        text.and_then(|text| Self::parse(&text)).map_err(|problem| Reason::file(path, problem).into())
+        text.and_then(|text| Self::parse(&text))
+            .map_err(|problem| Reason::file(path, problem).into())
     }
 
     /// The SHA-256 digest of the key in its DER encoding, in hexadecimal digits.
@@ -63,10 +66,19 @@ impl PublicKey {
     pub(crate) fn verify(&self, signature: &Signature, signed: &Program) -> Result<(), String> {
         // Cosign 2 always signs a SHA-256 digest, and Cosign 3 the one that suits the key.
         let suited = self.algorithm.default_signing_scheme().hash_algorithm();
-        let hashes = [HashAlgorithm::Sha2256].into_iter().chain(suited.filter(|hash| *hash != HashAlgorithm::Sha2256));
+        let hashes = [HashAlgorithm::Sha2256]
+            .into_iter()
+            .chain(suited.filter(|hash| *hash != HashAlgorithm::Sha2256));
         for hash in hashes {
             let Ok(scheme) = self.algorithm.resolve_signing_scheme(hash) else { continue };
-            if verify_signature_prehashed(&self.der, &digest(signed, hash)?, &signature.bytes, scheme).is_ok() {
+            if verify_signature_prehashed(
+                &self.der,
+                &digest(signed, hash)?,
+                &signature.bytes,
+                scheme,
+            )
+            .is_ok()
+            {
                 return Ok(());
             }
         }
@@ -81,7 +93,8 @@ impl PublicKey {
         if text.contains("BEGIN PGP") {
             return Err("it is a key of GnuPG, whose signatures are not supported".to_owned());
         }
-        let der = DerPublicKey::from_pem(text).map_err(|_| "expected a public key in the PEM format of Cosign")?;
+        let der = DerPublicKey::from_pem(text)
+            .map_err(|_| "expected a public key in the PEM format of Cosign")?;
         Self::new(der)
     }
 
@@ -99,7 +112,9 @@ fn digest(signed: &Program, hash: HashAlgorithm) -> Result<Vec<u8>, String> {
         return Ok(signed.digest.as_slice().to_vec());
     }
     let mut hasher = ArtifactHasher::new(hash).map_err(|error| error.to_string())?;
-    let read = (&signed.file).rewind().and_then(|()| hash_reader(&signed.file, std::slice::from_mut(&mut hasher)));
+    let read = (&signed.file)
+        .rewind()
+        .and_then(|()| hash_reader(&signed.file, std::slice::from_mut(&mut hasher)));
     read.map_err(|error| error.to_string())?;
     Ok(hasher.finalize().as_bytes().to_vec())
 }
@@ -144,7 +159,8 @@ mod tests {
     use super::*;
     use crate::program::Place;
 
-    /// Both have signed the text `blob` with the same P-384 key: Cosign 2 with SHA-256, and Cosign 3 with SHA-384.
+    /// Both have signed the text `blob` with the same P-384 key: Cosign 2 with SHA-256, and Cosign
+    /// 3 with SHA-384.
     #[test]
     fn each_cosign_chooses_its_own_hash() {
         let key = PublicKey::parse(include_str!("../tests/cosign/p384.pub")).unwrap();

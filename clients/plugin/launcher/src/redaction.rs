@@ -1,6 +1,7 @@
 //! Removal of text that looks like a secret.
 //!
-//! This is a second line of defence: providers must not log secrets. It guesses, so it is only for free text.
+//! This is a second line of defence: providers must not log secrets. It guesses, so it is only for
+//! free text.
 
 use std::sync::LazyLock;
 
@@ -10,13 +11,16 @@ use regex::{Captures, Regex};
 const REPLACEMENT: &str = "[redacted]";
 
 /// What follows the colon in permissions such as `secrets:read`.
-const ACTIONS: [&str; 9] = ["*", "admin", "create", "delete", "get", "list", "read", "update", "write"];
+const ACTIONS: [&str; 9] =
+    ["*", "admin", "create", "delete", "get", "list", "read", "update", "write"];
 
 /// A name with a word such as `password`, and the sign that assigns its value.
 ///
-/// The word must end where a word of the name ends: `clientSecretId` has one, but `secretsmanager` has none.
+/// The word must end where a word of the name ends: `clientSecretId` has one, but `secretsmanager`
+/// has none.
 static NAME: LazyLock<Regex> = LazyLock::new(|| {
-    // These patterns avoid `\w`: it has all letters of Unicode, which each command would have to compile.
+    // These patterns avoid `\w`: it has all letters of Unicode, which each command would have to
+    // compile.
     let words = SECRET_WORDS.join("|").replace('_', "[_.-]?");
     let name = format!("[[:word:].-]*(?i:(?:{words})s?)(?:[A-Z0-9_.-][[:word:][:^ascii:].-]*)?");
     expression(&format!(r#"(?P<name>{name})(?P<sign>["']?\s*[:=]\s*)"#))
@@ -36,9 +40,11 @@ static UNNAMED: LazyLock<Regex> = LazyLock::new(|| {
     expression(&patterns.join("|"))
 });
 
-/// Replaces values that belong to names such as `password`, passwords in URLs, and well-known kinds of tokens.
+/// Replaces values that belong to names such as `password`, passwords in URLs, and well-known kinds
+/// of tokens.
 ///
-/// Amazon Resource Names, hosts with their ports, and names of permissions stay, even if they contain such a name.
+/// Amazon Resource Names, hosts with their ports, and names of permissions stay, even if they
+/// contain such a name.
 pub fn redact(text: &str) -> String {
     let replacement = |found: &Captures<'_>| {
         let before = ["login", "bearer"].into_iter().find_map(|name| found.name(name));
@@ -79,16 +85,19 @@ impl Guess<'_> {
         if self.value.is_empty() || self.value.trim_start_matches(['"', '\'']).starts_with("arn:") {
             return false;
         }
-        // `=` and the keys of JSON always assign. A colon also joins the parts of names, and ends them in sentences.
+        // `=` and the keys of JSON always assign. A colon also joins the parts of names, and ends
+        // them in sentences.
         let Some(space) = self.sign.strip_prefix(':') else { return true };
         let is_part_of_name = self.before.ends_with([':', '/', '@']);
         let last_label = self.name.rsplit('.').next().unwrap_or_default();
-        let is_host = self.name.matches('.').count() >= 2 && !counterpart_secret_names::is_secret_name(last_label);
+        let is_host = self.name.matches('.').count() >= 2
+            && !counterpart_secret_names::is_secret_name(last_label);
         !(is_part_of_name || is_host || space.is_empty() && (self.is_port() || self.is_action()))
     }
 
     fn is_port(&self) -> bool {
-        let port = self.value.split(['/', ':', ')', '`']).next().unwrap_or_default().trim_end_matches('.');
+        let port =
+            self.value.split(['/', ':', ')', '`']).next().unwrap_or_default().trim_end_matches('.');
         // Go prints a structure as `{Password:1234}`.
         port.parse::<u16>().is_ok() && !self.name.to_ascii_lowercase().contains("pass")
     }
@@ -110,18 +119,30 @@ mod tests {
     fn secrets_are_replaced() {
         for (text, expected) in [
             ("DB_PASSWORD=hunter2 port=5", "DB_PASSWORD=[redacted] port=5"),
-            ("PGPASSWORD=8443 secret_key_base: abc", "PGPASSWORD=[redacted] secret_key_base: [redacted]"),
-            ("{User:app Password:1234 AccessKeyId:abc }", "{User:app Password:[redacted] AccessKeyId:[redacted] }"),
+            (
+                "PGPASSWORD=8443 secret_key_base: abc",
+                "PGPASSWORD=[redacted] secret_key_base: [redacted]",
+            ),
+            (
+                "{User:app Password:1234 AccessKeyId:abc }",
+                "{User:app Password:[redacted] AccessKeyId:[redacted] }",
+            ),
             ("spring.datasource.password: abc", "spring.datasource.password: [redacted]"),
             (r#"{"apiKey": "two words", "a": 1}"#, r#"{"apiKey": [redacted], "a": 1}"#),
             ("Authorization: Bearer abc.def", "Authorization: [redacted]"),
             ("sent bearer abcdefgh12", "sent bearer [redacted]"),
             ("postgres://app:hunter2@db/shop", "postgres://app:[redacted]@db/shop"),
             ("https://access-token:abc@git.example", "https://access-token:[redacted]@git.example"),
-            ("https://token.example:8443/x?token=abc", "https://token.example:8443/x?token=[redacted]"),
+            (
+                "https://token.example:8443/x?token=abc",
+                "https://token.example:8443/x?token=[redacted]",
+            ),
             ("key AKIAIOSFODNN7EXAMPLE", "key [redacted]"),
             ("got eyJhbGci.eyJzdWIi.c2ln", "got [redacted]"),
-            ("passphrase=a access-key=b key=c", "passphrase=[redacted] access-key=[redacted] key=c"),
+            (
+                "passphrase=a access-key=b key=c",
+                "passphrase=[redacted] access-key=[redacted] key=c",
+            ),
             ("ältere_password_für_db=abc", "ältere_password_für_db=[redacted]"),
             ("token='cut off", "token=[redacted]"),
         ] {

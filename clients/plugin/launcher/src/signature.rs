@@ -1,19 +1,23 @@
-//! The files that `cosign sign-blob` writes: Sigstore bundles, the older bundles of Cosign 2, and bare signatures.
+//! The files that `cosign sign-blob` writes: Sigstore bundles, the older bundles of Cosign 2, and
+//! bare signatures.
 
 use base64::Engine;
 use base64::prelude::BASE64_STANDARD;
 use serde::Deserialize;
 use serde_json::{Value, json};
-use sigstore_verify::types::{Bundle, DerCertificate, MediaType, Sha256Hash, SignatureBytes, SignatureContent};
+use sigstore_verify::types::{
+    Bundle, DerCertificate, MediaType, Sha256Hash, SignatureBytes, SignatureContent,
+};
 
 /// An attestation can state anything about a file, even that it is dangerous.
 const ATTESTATION: &str = "the bundle contains an attestation, not a signature of the file";
 const NOT_LOGGED: &str = "the bundle does not prove that the signature was logged";
 const KEY_PAIR: &str = "it was made with a key pair; name the public key with `--key`";
-const BARE: &str = "a bare signature can only be verified with `--key`; without a key pair, the release needs a bundle, \
-                    because a `.sig` and a `.pem` file do not prove when the signature was made";
-pub(crate) const UNKNOWN_FORM: &str =
-    "it is neither a bundle nor a signature of Cosign; signatures of GnuPG, minisign and SSH are not supported";
+const BARE: &str = "a bare signature can only be verified with `--key`; without a key pair, the \
+                    release needs a bundle, because a `.sig` and a `.pem` file do not prove when \
+                    the signature was made";
+pub(crate) const UNKNOWN_FORM: &str = "it is neither a bundle nor a signature of Cosign; \
+                                       signatures of GnuPG, minisign and SSH are not supported";
 
 pub(crate) struct Signature {
     pub(crate) bytes: SignatureBytes,
@@ -49,7 +53,8 @@ impl Signature {
         let entries = &bundle.verification_material.tlog_entries;
         let keyless = if bundle.signing_certificate().is_none() {
             Err(KEY_PAIR)
-        } else if entries.is_empty() || entries.iter().any(|entry| entry.inclusion_proof.is_none()) {
+        } else if entries.is_empty() || entries.iter().any(|entry| entry.inclusion_proof.is_none())
+        {
             Err(NOT_LOGGED)
         } else {
             Ok(bundle)
@@ -69,7 +74,8 @@ struct OldBundle {
     rekor_bundle: Option<Promise>,
 }
 
-/// The log's signed statement that it has accepted an entry. The old format has no place for a proof of inclusion.
+/// The log's signed statement that it has accepted an entry. The old format has no place for a
+/// proof of inclusion.
 #[derive(Deserialize)]
 #[serde(rename_all = "PascalCase")]
 struct Promise {
@@ -90,21 +96,30 @@ struct LogEntry {
 impl OldBundle {
     fn convert(self) -> Result<Signature, String> {
         // `cosign attest-blob` puts its whole envelope in the place of the signature.
-        if serde_json::from_slice::<serde_json::Map<_, _>>(self.base64_signature.as_bytes()).is_ok() {
+        if serde_json::from_slice::<serde_json::Map<_, _>>(self.base64_signature.as_bytes()).is_ok()
+        {
             return Err(ATTESTATION.to_owned());
         }
-        let pem = BASE64_STANDARD.decode(&self.cert).ok().and_then(|pem| String::from_utf8(pem).ok());
-        let keyless = match (DerCertificate::from_pem(&pem.unwrap_or(self.cert)), self.rekor_bundle) {
+        let pem =
+            BASE64_STANDARD.decode(&self.cert).ok().and_then(|pem| String::from_utf8(pem).ok());
+        let keyless = match (DerCertificate::from_pem(&pem.unwrap_or(self.cert)), self.rekor_bundle)
+        {
             (Err(_), _) => Err(KEY_PAIR),
             (Ok(_), None) => Err(NOT_LOGGED),
-            (Ok(certificate), Some(promise)) => Ok(to_bundle(&self.base64_signature, &certificate, &promise)?),
+            (Ok(certificate), Some(promise)) => {
+                Ok(to_bundle(&self.base64_signature, &certificate, &promise)?)
+            }
         };
         Ok(Signature { bytes: self.base64_signature, keyless })
     }
 }
 
 /// Version 0.1 of Sigstore's bundle has the same content as the old format.
-fn to_bundle(signature: &SignatureBytes, certificate: &DerCertificate, promise: &Promise) -> Result<Bundle, String> {
+fn to_bundle(
+    signature: &SignatureBytes,
+    certificate: &DerCertificate,
+    promise: &Promise,
+) -> Result<Bundle, String> {
     let LogEntry { body, integrated_time, log_index, log_id } = &promise.payload;
     let log_id = Sha256Hash::from_hex(log_id).map_err(|error| format!("`logID`: {error}"))?;
     let bundle = json!({

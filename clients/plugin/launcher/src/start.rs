@@ -13,7 +13,8 @@ use counterpart_plugin_protocol::health::HealthCheckRequest;
 use counterpart_plugin_protocol::health::health_check_response::ServingStatus;
 use counterpart_plugin_protocol::health::health_client::HealthClient;
 use counterpart_plugin_protocol::{
-    Address, HEALTH_SERVICE, Handshake, Identity, MAX_ERROR_SIZE, MAX_HANDSHAKE_LENGTH, PROTOCOL_VERSION, environment,
+    Address, HEALTH_SERVICE, Handshake, Identity, MAX_ERROR_SIZE, MAX_HANDSHAKE_LENGTH,
+    PROTOCOL_VERSION, environment,
 };
 use hyper_util::rt::TokioIo;
 use plugin::client::Client;
@@ -38,27 +39,46 @@ use crate::program::Program;
 use crate::release::{TOKENS_FILE_VARIABLE, TOKENS_VARIABLE};
 use crate::temporary::PrivateFolder;
 
-/// The address of the host's shared state, which can contain a password. Providers get their states from the host.
+/// The address of the host's shared state, which can contain a password. Providers get their states
+/// from the host.
 const STATE_VARIABLE: &str = "COUNTERPART_STATE";
 
 /// Starts a verified program.
-pub(crate) async fn start(provider: &str, program: &Program, limit: Duration) -> Result<Connection, ProviderError> {
-    let failed = |reason| ProviderError { provider: Some(provider.to_owned()), reason, log: Vec::new() };
+pub(crate) async fn start(
+    provider: &str,
+    program: &Program,
+    limit: Duration,
+) -> Result<Connection, ProviderError> {
+    let failed =
+        |reason| ProviderError { provider: Some(provider.to_owned()), reason, log: Vec::new() };
     program.check_format().map_err(|error| failed(Reason::NotStarted(error)))?;
-    let identity = Identity::generate().map_err(|error| failed(Reason::Connection(error.to_string())))?;
+    let identity =
+        Identity::generate().map_err(|error| failed(Reason::Connection(error.to_string())))?;
     let sockets = PrivateFolder::for_socket().map_err(failed)?;
     let command = command(provider, program, sockets.path(), &identity);
-    let started = Process::start(command, sockets).await.map_err(|error| failed(Reason::NotStarted(error)))?;
+    let started = Process::start(command, sockets)
+        .await
+        .map_err(|error| failed(Reason::NotStarted(error)))?;
     let Started { process, stdout, stderr } = started;
     let (output, sink) = Output::new();
-    let streams = ChildStdout::from_std(stdout).and_then(|stdout| Ok((stdout, ChildStderr::from_std(stderr)?)));
+    let streams = ChildStdout::from_std(stdout)
+        .and_then(|stdout| Ok((stdout, ChildStderr::from_std(stderr)?)));
     let (stdout, stderr) = streams.map_err(|error| failed(Reason::NotStarted(error)))?;
     tokio::spawn(Lines::new(sink.clone()).read(stderr));
     let steps = Steps { end: Instant::now() + limit, limit };
     match connect(&identity, stdout, sink, steps).await {
         Ok((channel, client, description)) => {
             let (provider, helpers) = (provider.to_owned(), process.members());
-            Ok(Connection { provider, client, description, channel, process, helpers, output, _copy: program.guard() })
+            Ok(Connection {
+                provider,
+                client,
+                description,
+                channel,
+                process,
+                helpers,
+                output,
+                _copy: program.guard(),
+            })
         }
         Err(mut reason) => {
             // A crash explains more than the broken connection that it causes.
@@ -99,8 +119,14 @@ struct Steps {
 }
 
 impl Steps {
-    async fn take<T>(self, step: &'static str, work: impl Future<Output = Result<T, Reason>>) -> Result<T, Reason> {
-        timeout_at(self.end, work).await.unwrap_or(Err(Reason::TimedOut { step, limit: self.limit }))
+    async fn take<T>(
+        self,
+        step: &'static str,
+        work: impl Future<Output = Result<T, Reason>>,
+    ) -> Result<T, Reason> {
+        timeout_at(self.end, work)
+            .await
+            .unwrap_or(Err(Reason::TimedOut { step, limit: self.limit }))
     }
 }
 
@@ -114,24 +140,35 @@ async fn connect(
     let handshake = steps.take("print its handshake", read_handshake(&mut stdout, &sink)).await?;
     tokio::spawn(Lines::new(sink.clone()).read(stdout));
     if handshake.protocol_version != PROTOCOL_VERSION {
-        return Err(Reason::WrongInterface { offered: handshake.protocol_version, required: PROTOCOL_VERSION });
+        return Err(Reason::WrongInterface {
+            offered: handshake.protocol_version,
+            required: PROTOCOL_VERSION,
+        });
     }
     let certificate = handshake.certificate.as_ref().ok_or(Reason::NoCertificate)?;
-    let tls = identity.client_config(certificate).map_err(|error| Reason::Connection(error.to_string()))?;
-    let channel = steps.take("accept a connection", Box::pin(open_channel(&handshake.address, tls))).await?;
+    let tls = identity
+        .client_config(certificate)
+        .map_err(|error| Reason::Connection(error.to_string()))?;
+    let channel =
+        steps.take("accept a connection", Box::pin(open_channel(&handshake.address, tls))).await?;
     steps.take("report its health", check_health(channel.clone())).await?;
     tokio::spawn(read_redirected_output(channel.clone(), sink));
     let client = Client::new(channel.clone(), V1_0_0);
     // The limit of the start comes first, and has the better message.
-    let description = steps.take("describe itself", describe(client.with_timeout(steps.limit * 2))).await?;
+    let description =
+        steps.take("describe itself", describe(client.with_timeout(steps.limit * 2))).await?;
     Ok((channel, client, description))
 }
 
-async fn read_handshake(stdout: &mut BufReader<ChildStdout>, sink: &Sink) -> Result<Handshake, Reason> {
+async fn read_handshake(
+    stdout: &mut BufReader<ChildStdout>,
+    sink: &Sink,
+) -> Result<Handshake, Reason> {
     let mut line = Vec::new();
     let read = stdout.take(MAX_HANDSHAKE_LENGTH as u64 + 1).read_until(b'\n', &mut line).await;
     if line.is_empty() {
-        let problem = read.err().map_or("it printed no handshake".to_owned(), |error| error.to_string());
+        let problem =
+            read.err().map_or("it printed no handshake".to_owned(), |error| error.to_string());
         return Err(Reason::Connection(problem));
     }
     Handshake::parse(&String::from_utf8_lossy(&line)).map_err(|problem| {
@@ -153,20 +190,29 @@ async fn open_channel(address: &Address, tls: ClientConfig) -> Result<Channel, R
     })
 }
 
-/// Opens a channel over one connection. It is never opened again, so that no request can reach another process.
-async fn encrypted<S>(stream: io::Result<S>, tls: ClientConfig) -> Result<Channel, Box<dyn Error + Send + Sync>>
+/// Opens a channel over one connection. It is never opened again, so that no request can reach
+/// another process.
+async fn encrypted<S>(
+    stream: io::Result<S>,
+    tls: ClientConfig,
+) -> Result<Channel, Box<dyn Error + Send + Sync>>
 where
     S: AsyncRead + AsyncWrite + Unpin + Send + 'static,
 {
-    let stream = TlsConnector::from(Arc::new(tls)).connect("localhost".try_into()?, stream?).await?;
+    let stream =
+        TlsConnector::from(Arc::new(tls)).connect("localhost".try_into()?, stream?).await?;
     let mut stream = Some(TokioIo::new(stream));
     let connector = tower::service_fn(move |_: Uri| {
-        let stream = stream.take().ok_or_else(|| io::Error::other("the provider has closed the connection"));
+        let stream =
+            stream.take().ok_or_else(|| io::Error::other("the provider has closed the connection"));
         async move { stream }
     });
     // These windows make the provider wait while the host is slow to read its events.
     let endpoint = plugin::counterpart_grpc::standard::endpoint("http://localhost")?;
-    Ok(endpoint.http2_max_header_list_size(MAX_ERROR_SIZE).connect_with_connector(connector).await?)
+    Ok(endpoint
+        .http2_max_header_list_size(MAX_ERROR_SIZE)
+        .connect_with_connector(connector)
+        .await?)
 }
 
 async fn check_health(channel: Channel) -> Result<(), Reason> {
@@ -175,7 +221,9 @@ async fn check_health(channel: Channel) -> Result<(), Reason> {
     let status = response.map_err(|status| match status.source() {
         // Only statuses of this side have a source.
         Some(_) => Reason::Connection(printable(&with_causes(&status))),
-        None if status.code() == Code::Unimplemented => Reason::Unhealthy("it has no health service".to_owned()),
+        None if status.code() == Code::Unimplemented => {
+            Reason::Unhealthy("it has no health service".to_owned())
+        }
         None => Reason::Unhealthy(printable(status.message())),
     })?;
     match status.into_inner().status() {
@@ -198,7 +246,8 @@ async fn describe(client: Client) -> Result<DescribeResponse, Reason> {
     Ok(description)
 }
 
-/// Providers in Go send what they print after the handshake over this stream. They block if it is not read.
+/// Providers in Go send what they print after the handshake over this stream. They block if it is
+/// not read.
 async fn read_redirected_output(channel: Channel, sink: Sink) {
     let mut lines = Lines::new(sink);
     if let Ok(response) = GrpcStdioClient::new(channel).stream_stdio(()).await {

@@ -1,6 +1,7 @@
 //! The installed releases: `.counterpart/providers/ID/DIGEST/` next to the lock file.
 //!
-//! Such a folder holds the files as they were published, so that each start can verify the whole chain again.
+//! Such a folder holds the files as they were published, so that each start can verify the whole
+//! chain again.
 
 use std::fs::{self, DirBuilder, File};
 use std::io::{self, Seek};
@@ -31,7 +32,12 @@ impl Store {
     }
 
     /// Copies the executable or the archive.
-    pub(crate) fn read_file(&self, id: &ProviderId, digest: &Digest, place: Place) -> Result<Part, Reason> {
+    pub(crate) fn read_file(
+        &self,
+        id: &ProviderId,
+        digest: &Digest,
+        place: Place,
+    ) -> Result<Part, Reason> {
         read(self.folder(id, digest).join(FILE), open_installed, place)
     }
 
@@ -47,7 +53,12 @@ impl Store {
     }
 
     /// Stores the release of the executable with this digest.
-    pub(crate) fn write(&self, id: &ProviderId, digest: &Digest, release: &Release) -> Result<(), Reason> {
+    pub(crate) fn write(
+        &self,
+        id: &ProviderId,
+        digest: &Digest,
+        release: &Release,
+    ) -> Result<(), Reason> {
         let folder = self.folder(id, digest);
         let write = |name, part: &Part, mode| {
             (&part.copy.file).rewind()?;
@@ -70,17 +81,23 @@ impl Store {
         removed(fs::remove_dir_all(&folder)).map_err(|error| Reason::file(&folder, error))
     }
 
-    /// Deletes the releases that the lock file does not name, and returns them. Folders with other names are not ours.
+    /// Deletes the releases that the lock file does not name, and returns them. Folders with other
+    /// names are not ours.
     pub(crate) fn prune(&self, lock: &Lock) -> Result<Vec<(ProviderId, Digest)>, Reason> {
         let mut deleted = Vec::new();
         for id in folders::<ProviderId>(&self.providers())? {
             let provider = self.providers().join(id.as_str());
             let is_locked = |digest: &Digest| {
-                lock.providers.get(&id).is_some_and(|entry| entry.sha256.values().any(|locked| locked == digest))
+                lock.providers
+                    .get(&id)
+                    .is_some_and(|entry| entry.sha256.values().any(|locked| locked == digest))
             };
-            for digest in folders::<Digest>(&provider)?.into_iter().filter(|digest| !is_locked(digest)) {
+            for digest in
+                folders::<Digest>(&provider)?.into_iter().filter(|digest| !is_locked(digest))
+            {
                 let folder = self.folder(&id, &digest);
-                removed(fs::remove_dir_all(&folder)).map_err(|error| Reason::file(&folder, error))?;
+                removed(fs::remove_dir_all(&folder))
+                    .map_err(|error| Reason::file(&folder, error))?;
                 deleted.push((id.clone(), digest));
             }
             // Fails unless it is empty.
@@ -122,8 +139,10 @@ fn folders<T: TryFrom<String>>(parent: &Path) -> Result<Vec<T>, Reason> {
         Err(error) if error.kind() == io::ErrorKind::NotFound => Vec::new(),
         entries => entries.map_err(|error| Reason::file(parent, error))?,
     };
-    let folders = entries.into_iter().filter(|entry| entry.file_type().is_ok_and(|kind| kind.is_dir()));
-    let mut names: Vec<String> = folders.filter_map(|entry| entry.file_name().into_string().ok()).collect();
+    let folders =
+        entries.into_iter().filter(|entry| entry.file_type().is_ok_and(|kind| kind.is_dir()));
+    let mut names: Vec<String> =
+        folders.filter_map(|entry| entry.file_name().into_string().ok()).collect();
     names.sort();
     Ok(names.into_iter().filter_map(|name| T::try_from(name).ok()).collect())
 }

@@ -11,7 +11,8 @@ use tempfile::TempDir;
 
 use crate::error::Reason;
 
-/// Beginning of the names. Old folders with such names are deleted, so it must not be one that a person would choose.
+/// Beginning of the names. Old folders with such names are deleted, so it must not be one that a
+/// person would choose.
 const PREFIX: &str = ".counterpart-socket-";
 
 /// A folder that is removed when it is dropped.
@@ -32,7 +33,9 @@ impl PrivateFolder {
         let folder = Self::new().map_err(|error| failed(error.to_string()))?;
         // go-plugin names its sockets `plugin` with up to ten digits.
         if folder.path().as_os_str().len() + "/plugin0123456789".len() > MAX_SOCKET_PATH {
-            return Err(failed("the path is too long for sockets; set `TMPDIR` to a shorter one".to_owned()));
+            return Err(failed(
+                "the path is too long for sockets; set `TMPDIR` to a shorter one".to_owned(),
+            ));
         }
         Ok(folder)
     }
@@ -44,7 +47,8 @@ impl PrivateFolder {
     fn new_in(parent: &Path) -> io::Result<Self> {
         remove_abandoned(parent);
         let permissions = Permissions::from_mode(0o700);
-        let folder = tempfile::Builder::new().prefix(PREFIX).permissions(permissions).tempdir_in(parent)?;
+        let folder =
+            tempfile::Builder::new().prefix(PREFIX).permissions(permissions).tempdir_in(parent)?;
         let lock = File::open(folder.path())?;
         // On a file system without locks, the folder is safe for an hour.
         let _ = lock.try_lock();
@@ -55,8 +59,14 @@ impl PrivateFolder {
 /// Removes folders of programs that were killed.
 fn remove_abandoned(parent: &Path) {
     let entries = fs::read_dir(parent).into_iter().flatten().flatten();
-    for entry in entries.filter(|entry| entry.file_name().as_encoded_bytes().starts_with(PREFIX.as_bytes())) {
-        let changed = entry.metadata().ok().filter(fs::Metadata::is_dir).and_then(|folder| folder.modified().ok());
+    for entry in
+        entries.filter(|entry| entry.file_name().as_encoded_bytes().starts_with(PREFIX.as_bytes()))
+    {
+        let changed = entry
+            .metadata()
+            .ok()
+            .filter(fs::Metadata::is_dir)
+            .and_then(|folder| folder.modified().ok());
         let age = changed.and_then(|time| SystemTime::now().duration_since(time).ok());
         if age.is_some_and(|age| age > Duration::from_hours(1)) && !is_in_use(&entry.path()) {
             // Fails for folders of other users.
@@ -66,7 +76,8 @@ fn remove_abandoned(parent: &Path) {
 }
 
 fn is_in_use(folder: &Path) -> bool {
-    File::open(folder).is_ok_and(|folder| matches!(folder.try_lock(), Err(fs::TryLockError::WouldBlock)))
+    File::open(folder)
+        .is_ok_and(|folder| matches!(folder.try_lock(), Err(fs::TryLockError::WouldBlock)))
 }
 
 #[cfg(test)]
@@ -80,7 +91,10 @@ mod tests {
         let abandoned = parent.path().join(format!("{PREFIX}killed"));
         fs::create_dir(&abandoned).unwrap();
         for folder in [used.path(), &abandoned] {
-            File::open(folder).unwrap().set_modified(SystemTime::now() - Duration::from_hours(2)).unwrap();
+            File::open(folder)
+                .unwrap()
+                .set_modified(SystemTime::now() - Duration::from_hours(2))
+                .unwrap();
         }
         PrivateFolder::new_in(parent.path()).unwrap();
         assert_eq!((used.path().exists(), abandoned.exists()), (true, false));

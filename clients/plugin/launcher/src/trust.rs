@@ -47,13 +47,22 @@ impl TrustRoot {
     }
 
     /// Checks that the file with this digest was signed by `signer`.
-    pub(crate) fn verify(&self, signature: &Signature, digest: Sha256Hash, signer: &Signer) -> Result<(), String> {
+    pub(crate) fn verify(
+        &self,
+        signature: &Signature,
+        digest: Sha256Hash,
+        signer: &Signer,
+    ) -> Result<(), String> {
         let policy = VerificationPolicy::new(signer.identity.as_str(), signer.issuer.as_str());
         self.apply(signature, digest, &policy).map(|_| ())
     }
 
     /// Returns who has signed the file with this digest. This is not a decision to trust them.
-    pub(crate) fn signer(&self, signature: &Signature, digest: Sha256Hash) -> Result<Signer, String> {
+    pub(crate) fn signer(
+        &self,
+        signature: &Signature,
+        digest: Sha256Hash,
+    ) -> Result<Signer, String> {
         let verified = self.apply(signature, digest, &VerificationPolicy::any_identity())?;
         let (Some(identity), Some(issuer)) = (verified.identity(), verified.issuer()) else {
             return Err("the certificate does not name its holder".to_owned());
@@ -67,7 +76,8 @@ impl TrustRoot {
         digest: Sha256Hash,
         policy: &VerificationPolicy,
     ) -> Result<VerificationResult, String> {
-        let result = self.verifier.verify(Artifact::from_digest(digest), signature.keyless()?, policy);
+        let result =
+            self.verifier.verify(Artifact::from_digest(digest), signature.keyless()?, policy);
         result.map_err(|error| error.to_string())
     }
 }
@@ -121,9 +131,11 @@ mod tests {
         });
         check(&old.to_string());
         let mut backdated = old;
-        backdated["rekorBundle"]["Payload"]["integratedTime"] = json!(entry.integrated_time.unwrap().as_second() - 1);
+        backdated["rekorBundle"]["Payload"]["integratedTime"] =
+            json!(entry.integrated_time.unwrap().as_second() - 1);
         let backdated = Signature::parse(&backdated.to_string()).unwrap();
-        let problem = TrustRoot::sigstore().signer(&backdated, sha256(include_bytes!("../tests/cosign/blob.txt")));
+        let problem = TrustRoot::sigstore()
+            .signer(&backdated, sha256(include_bytes!("../tests/cosign/blob.txt")));
         assert!(problem.unwrap_err().contains("SET verification failed"));
     }
 }

@@ -3,7 +3,9 @@
 use std::collections::BTreeMap;
 use std::path::Path;
 
-use control_plane::{ChangeOutcome, ControlError, ControlPlane, Proposal, ResourceKey, SavedPlan, Scope};
+use control_plane::{
+    ChangeOutcome, ControlError, ControlPlane, Proposal, ResourceKey, SavedPlan, Scope,
+};
 use counterpart_clients::console::{Agreement, Failure, print};
 use counterpart_clients::journal::{JournalError, SubjectLock};
 use serde_json::{Value, json};
@@ -31,7 +33,11 @@ pub(super) async fn plan(
     out.map_or(Ok(()), |path| SavedPlan::new(&proposal).save(path).map_err(failure))
 }
 
-pub(super) async fn apply(control: &ControlPlane, flags: &ApplyFlags, output: Output) -> Result<(), Failure> {
+pub(super) async fn apply(
+    control: &ControlPlane,
+    flags: &ApplyFlags,
+    output: Output,
+) -> Result<(), Failure> {
     let saved = flags.saved.as_deref().map(SavedPlan::read).transpose().map_err(failure)?;
     let scope = match &saved {
         Some(saved) => saved.scope().clone().with_risks(flags.planning.risks),
@@ -60,7 +66,13 @@ pub(super) async fn apply(control: &ControlPlane, flags: &ApplyFlags, output: Ou
         "changes were not made",
     )?;
     // A change that has succeeded tells the state of its resource as well as an inspection does.
-    fail_if_unknown(proposal.unknown.iter().filter(|key| outcomes.get(key) != Some(&ChangeOutcome::Succeeded)).count())
+    fail_if_unknown(
+        proposal
+            .unknown
+            .iter()
+            .filter(|key| outcomes.get(key) != Some(&ChangeOutcome::Succeeded))
+            .count(),
+    )
 }
 
 /// Abandons the work if the lock is lost. That is as safe as a kill: the next holder continues it.
@@ -82,8 +94,9 @@ fn get_agreement(proposal: &Proposal, flags: &ApplyFlags, output: Output) -> Res
     }
     if let Some(names) = proposal.take_overs().filter(|_| !flags.take_over) {
         return Err(Failure::usage(format!(
-            "nothing was changed, because resources exist that this state does not know, and another state may manage and \
-             protect them: {names}; use that state (`--state`, `state import`), or if there is none, pass `--take-over`"
+            "nothing was changed, because resources exist that this state does not know, and \
+             another state may manage and protect them: {names}; use that state (`--state`, \
+             `state import`), or if there is none, pass `--take-over`"
         )));
     }
     let (mut questions, warnings) = (proposal.questions(), proposal.warnings());
@@ -103,14 +116,21 @@ fn get_agreement(proposal: &Proposal, flags: &ApplyFlags, output: Output) -> Res
     if questions.is_empty() {
         questions.push("Make these changes?".to_owned());
     }
-    if flags.yes.confirm(&questions.join("\n"))? { Ok(()) } else { Err(Failure::work("nothing was changed")) }
+    if flags.yes.confirm(&questions.join("\n"))? {
+        Ok(())
+    } else {
+        Err(Failure::work("nothing was changed"))
+    }
 }
 
 /// A first run looks the same as one with a mistyped state.
 async fn note_new_state(control: &ControlPlane) -> Result<(), Failure> {
     match control.require_state().await {
         Err(ControlError::Refused(_)) => {
-            inform(&format!("note: the state at `{}` does not know this application yet", control.location().await));
+            inform(&format!(
+                "note: the state at `{}` does not know this application yet",
+                control.location().await
+            ));
             Ok(())
         }
         result => result.map_err(failure),
@@ -118,7 +138,10 @@ async fn note_new_state(control: &ControlPlane) -> Result<(), Failure> {
 }
 
 fn with_keys(outcomes: &BTreeMap<ResourceKey, ChangeOutcome>) -> Value {
-    outcomes.iter().map(|(resource, outcome)| json!({ "resource": resource, "result": outcome })).collect()
+    outcomes
+        .iter()
+        .map(|(resource, outcome)| json!({ "resource": resource, "result": outcome }))
+        .collect()
 }
 
 fn fail_if(count: usize, all: usize, what: &str) -> Result<(), Failure> {

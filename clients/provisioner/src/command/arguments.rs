@@ -11,8 +11,9 @@ use counterpart_clients::journal::Location;
 
 /// Plans and applies the resources of an application through provisioners
 ///
-/// The exit code is 0 for success, 1 if the work has failed or the state of a resource is unknown, 2 if the command line
-/// or a file is wrong, or a confirmation is needed, and 3 if `drift --exit-code` finds drift.
+/// The exit code is 0 for success, 1 if the work has failed or the state of a resource is unknown,
+/// 2 if the command line or a file is wrong, or a confirmation is needed, and 3 if
+/// `drift --exit-code` finds drift.
 #[derive(Debug, Parser)]
 #[command(name = "counterpart-control", version, max_term_width = 110)]
 pub(super) struct CommandLine {
@@ -90,7 +91,8 @@ pub(super) enum StateCommand {
     Import {
         /// The file, or `-` for standard input
         file: PathBuf,
-        /// Overwrite the records that the state has for the application, after saving them in `.counterpart`
+        /// Overwrite the records that the state has for the application, after saving them in
+        /// `.counterpart`
         #[arg(long)]
         replace: bool,
         #[command(flatten)]
@@ -110,14 +112,16 @@ pub(super) enum StateCommand {
 
 #[derive(Debug, Args)]
 pub(super) struct ApplyFlags {
-    /// A file of `plan --out`; it is applied without a question, or refused if anything has changed since
+    /// A file of `plan --out`; it is applied without a question, or refused if anything has changed
+    /// since
     #[arg(value_name = "PLAN", conflicts_with_all = ["environment", "refresh"])]
     pub(super) saved: Option<PathBuf>,
     #[command(flatten)]
     pub(super) planning: PlanningFlags,
     #[command(flatten)]
     pub(super) yes: YesFlag,
-    /// Accept a plan that looks like a rename: it removes a resource and creates an empty one of the same type
+    /// Accept a plan that looks like a rename: it removes a resource and creates an empty one of
+    /// the same type
     #[arg(long)]
     pub(super) allow_delete: bool,
     /// Manage resources that exist already, although the state does not know them
@@ -155,21 +159,45 @@ pub(super) struct FileFlags {
     )]
     pub(super) application: PathBuf,
     /// The catalogue: the known types and their provisioners
-    #[arg(long, global = true, env = "COUNTERPART_CATALOGUE", default_value = "catalogue.yaml", value_name = "FILE")]
+    #[arg(
+        long,
+        global = true,
+        env = "COUNTERPART_CATALOGUE",
+        default_value = "catalogue.yaml",
+        value_name = "FILE"
+    )]
     pub(super) catalogue: PathBuf,
-    /// The record of what was applied: a file, or a `postgres://` URL for a team; `apply` creates it [default: `state` in
-    /// the application file, or .counterpart/control.db]
-    #[arg(long, global = true, env = "COUNTERPART_STATE", hide_env_values = true, value_name = "FILE|URL")]
+    /// The record of what was applied: a file, or a `postgres://` URL for a team; `apply` creates
+    /// it [default: `state` in the application file, or .counterpart/control.db]
+    #[arg(
+        long,
+        global = true,
+        env = "COUNTERPART_STATE",
+        hide_env_values = true,
+        value_name = "FILE|URL"
+    )]
     state: Option<OsString>,
 }
 
 #[derive(Debug, Args)]
 pub(super) struct PollingFlags {
     /// The time between two requests for the progress of an operation
-    #[arg(long, global = true, env = "COUNTERPART_POLL_INTERVAL", default_value = "10s", value_name = "TIME")]
+    #[arg(
+        long,
+        global = true,
+        env = "COUNTERPART_POLL_INTERVAL",
+        default_value = "10s",
+        value_name = "TIME"
+    )]
     poll_interval: humantime::Duration,
     /// The longest time that an operation may take
-    #[arg(long, global = true, env = "COUNTERPART_OPERATION_LIMIT", default_value = "30m", value_name = "TIME")]
+    #[arg(
+        long,
+        global = true,
+        env = "COUNTERPART_OPERATION_LIMIT",
+        default_value = "30m",
+        value_name = "TIME"
+    )]
     operation_limit: humantime::Duration,
     /// Keep polling if a provisioner does not respond properly, instead of giving up its operation
     #[arg(long, global = true)]
@@ -179,7 +207,9 @@ pub(super) struct PollingFlags {
 impl FileFlags {
     pub(super) fn state(&self, files: &Files) -> Result<Location, Failure> {
         let Some(state) = &self.state else {
-            return Ok(files.state().unwrap_or_else(|| Location::File(".counterpart/control.db".into())));
+            return Ok(files
+                .state()
+                .unwrap_or_else(|| Location::File(".counterpart/control.db".into())));
         };
         let Some(text) = state.to_str() else { return Ok(Location::File(state.into())) };
         text.parse().map_err(|reason| Failure::usage(format!("`--state` is invalid: {reason}")))
@@ -201,7 +231,8 @@ impl PlanningFlags {
 
 impl From<PollingFlags> for Polling {
     fn from(flags: PollingFlags) -> Self {
-        let (interval, limit): (Duration, Duration) = (flags.poll_interval.into(), flags.operation_limit.into());
+        let (interval, limit): (Duration, Duration) =
+            (flags.poll_interval.into(), flags.operation_limit.into());
         let on_failure = if flags.keep_polling { OnFailure::Continue } else { OnFailure::Fail };
         Self { interval, limit, on_failure }
     }

@@ -8,7 +8,9 @@ use std::io::Write;
 use std::process::ExitCode;
 
 use clap::Parser;
-use control_plane::{ControlError, ControlPlane, Files, Inspected, Inspection, Options, Scope, mask_secrets};
+use control_plane::{
+    ControlError, ControlPlane, Files, Inspected, Inspection, Options, Scope, mask_secrets,
+};
 use counterpart_clients::console::{Failure, JsonFlag, Progress, print};
 use counterpart_clients::journal::LockWait;
 use serde::Serialize;
@@ -28,39 +30,51 @@ pub(crate) fn run() -> Result<ExitCode, Failure> {
         Failure::usage(message.trim_start_matches("error: ").trim_end())
     });
     let runtime = tokio::runtime::Builder::new_current_thread().enable_all().build()?;
-    arguments.and_then(|arguments| runtime.block_on(execute(arguments))).map_err(|failure| match failure {
-        Failure::Work(message) => Failure::Work(hide_passwords(&message)),
-        Failure::Usage(message) => Failure::Usage(hide_passwords(&message)),
+    arguments.and_then(|arguments| runtime.block_on(execute(arguments))).map_err(|failure| {
+        match failure {
+            Failure::Work(message) => Failure::Work(hide_passwords(&message)),
+            Failure::Usage(message) => Failure::Usage(hide_passwords(&message)),
+        }
     })
 }
 
 /// Errors repeat an argument that is in the wrong place, and it may be the address of the state.
 fn hide_passwords(message: &str) -> String {
     let arguments = std::env::args_os().map(|argument| argument.to_string_lossy().into_owned());
-    arguments.filter(|argument| has_password(argument)).fold(message.to_owned(), |message, argument| {
-        let value =
-            argument.strip_prefix("--").and_then(|flag| flag.split_once('=')).map_or(&*argument, |(_, value)| value);
-        message.replace(value, "(an address with a password)")
-    })
+    arguments.filter(|argument| has_password(argument)).fold(
+        message.to_owned(),
+        |message, argument| {
+            let value = argument
+                .strip_prefix("--")
+                .and_then(|flag| flag.split_once('='))
+                .map_or(&*argument, |(_, value)| value);
+            message.replace(value, "(an address with a password)")
+        },
+    )
 }
 
 /// Whether an argument looks like an address with a password, even a mistyped one.
 fn has_password(argument: &str) -> bool {
-    argument.contains("password=") || argument.rsplit_once('@').is_some_and(|(user, _)| user.matches(':').count() > 1)
+    argument.contains("password=")
+        || argument.rsplit_once('@').is_some_and(|(user, _)| user.matches(':').count() > 1)
 }
 
 async fn execute(arguments: CommandLine) -> Result<ExitCode, Failure> {
     let CommandLine { files, polling, json, lock, command } = arguments;
-    let read = Files::read(&files.application, &files.catalogue).map_err(|error| Failure::usage(error.to_string()))?;
+    let read = Files::read(&files.application, &files.catalogue)
+        .map_err(|error| Failure::usage(error.to_string()))?;
     read.warnings().iter().for_each(|warning| inform(warning));
     let location = files.state(&read)?;
-    let options = Options { polling: polling.into(), progress: Progress::new(json), ..Options::default() };
+    let options =
+        Options { polling: polling.into(), progress: Progress::new(json), ..Options::default() };
     let unknown_effects = read.unknown_effects();
     let control = ControlPlane::new(read, &location, options).await?;
     control.set_lock_wait(LockWait::new(lock, inform)).await;
     let output = Output(json);
     let result = match command {
-        Command::Plan { planning, out } => apply::plan(&control, &planning.scope(), out.as_deref(), output).await,
+        Command::Plan { planning, out } => {
+            apply::plan(&control, &planning.scope(), out.as_deref(), output).await
+        }
         Command::Apply(flags) => apply::apply(&control, &flags, output).await,
         Command::Drift { environment, exit_code } => {
             let inspected = drift(&control, &environment.scope(), output).await?;
@@ -71,32 +85,49 @@ async fn execute(arguments: CommandLine) -> Result<ExitCode, Failure> {
         }
         Command::Status(flag) => {
             control.require_state().await.map_err(failure)?;
-            output.show(&control.records_in(&flag.scope()).await.map_err(failure)?, |records| text::status(records))
+            output.show(&control.records_in(&flag.scope()).await.map_err(failure)?, |records| {
+                text::status(records)
+            })
         }
         Command::History { limit } => {
             control.require_state().await.map_err(failure)?;
-            let history = text::History { entries: control.history(limit).await?, authors: control.authors().await? };
+            let history = text::History {
+                entries: control.history(limit).await?,
+                authors: control.authors().await?,
+            };
             output.show(&history, text::history)
         }
-        Command::Import { resource, known_as } => state::import(&control, &resource, known_as.as_deref(), output).await,
+        Command::Import { resource, known_as } => {
+            state::import(&control, &resource, known_as.as_deref(), output).await
+        }
         Command::Forget { resource, yes } => state::forget(&control, &resource, yes, output).await,
         Command::State(command) => state::run(&control, command, unknown_effects, output).await,
     };
     result.map(|()| ExitCode::SUCCESS)
 }
 
-async fn drift(control: &ControlPlane, scope: &Scope, output: Output) -> Result<Vec<Inspected>, Failure> {
+async fn drift(
+    control: &ControlPlane,
+    scope: &Scope,
+    output: Output,
+) -> Result<Vec<Inspected>, Failure> {
     control.require_state().await.map_err(failure)?;
     let inspected = control.inspect_in(scope).await.map_err(failure)?;
     let records = control.records_in(scope).await.map_err(failure)?;
     let tools = records.iter().filter(|record| record.key.environment.is_none()).count();
     output.show(&inspected, |inspected| text::drift(inspected, tools))?;
-    fail_if_unknown(inspected.iter().filter(|found| matches!(found.inspection, Inspection::Unknown(_))).count())?;
+    fail_if_unknown(
+        inspected.iter().filter(|found| matches!(found.inspection, Inspection::Unknown(_))).count(),
+    )?;
     Ok(inspected)
 }
 
 fn fail_if_unknown(count: usize) -> Result<(), Failure> {
-    if count == 0 { Ok(()) } else { Err(Failure::work(format!("the state of {count} resources is unknown"))) }
+    if count == 0 {
+        Ok(())
+    } else {
+        Err(Failure::work(format!("the state of {count} resources is unknown")))
+    }
 }
 
 fn failure(error: ControlError) -> Failure {

@@ -24,22 +24,32 @@ pub(super) async fn import(
 ) -> Result<(), Failure> {
     let _lock = control.lock().await?;
     let record = control.import(name, known_as).await.map_err(failure)?;
-    output.show(&record, |record| format!("imported {}; `apply` updates it and gets its outputs\n", record.key))
+    output.show(&record, |record| {
+        format!("imported {}; `apply` updates it and gets its outputs\n", record.key)
+    })
 }
 
-pub(super) async fn forget(control: &ControlPlane, name: &str, yes: YesFlag, output: Output) -> Result<(), Failure> {
+pub(super) async fn forget(
+    control: &ControlPlane,
+    name: &str,
+    yes: YesFlag,
+    output: Output,
+) -> Result<(), Failure> {
     control.require_state().await.map_err(failure)?;
     let _lock = control.lock().await?;
     let records = control.records_named(name).await.map_err(failure)?;
     let is_protected = records.iter().any(|record| record.protection == Protection::Protected);
     let lost = if is_protected { "its record and its protection are" } else { "its record is" };
-    if !yes.confirm(&format!("The resource and its data stay, but {lost} deleted. Forget `{name}`?"))? {
+    if !yes
+        .confirm(&format!("The resource and its data stay, but {lost} deleted. Forget `{name}`?"))?
+    {
         return Err(Failure::work("nothing was changed"));
     }
     control.forget(&records).await.map_err(failure)?;
     output.show(&records, |records| {
-        let lines =
-            records.iter().map(|it| format!("forgot {}; the provisioner keeps it as {}\n", it.key, it.known_as));
+        let lines = records
+            .iter()
+            .map(|it| format!("forgot {}; the provisioner keeps it as {}\n", it.key, it.known_as));
         lines.collect::<Vec<_>>().concat()
     })
 }
@@ -53,21 +63,30 @@ pub(super) async fn run(
     match command {
         StateCommand::Export { file } => {
             let export = control.export_state().await.map_err(failure)?;
-            let Some(file) = file.filter(|file| file != Path::new("-")) else { return Ok(export.write(io::stdout())?) };
+            let Some(file) = file.filter(|file| file != Path::new("-")) else {
+                return Ok(export.write(io::stdout())?);
+            };
             let name = file.display().to_string();
-            export.save(&file).map_err(|error| Failure::usage(format!("`{name}` cannot be created: {error}")))?;
-            output.show(&json!({ "file": name }), |_| format!("exported the state to {name}; it can contain secrets\n"))
+            export
+                .save(&file)
+                .map_err(|error| Failure::usage(format!("`{name}` cannot be created: {error}")))?;
+            output.show(&json!({ "file": name }), |_| {
+                format!("exported the state to {name}; it can contain secrets\n")
+            })
         }
         StateCommand::Import { file, replace, flags } => {
-            let document =
-                read(&file).map_err(|error| Failure::usage(format!("`{}` cannot be read: {error}", file.display())))?;
+            let document = read(&file).map_err(|error| {
+                Failure::usage(format!("`{}` cannot be read: {error}", file.display()))
+            })?;
             if replace {
                 replace_state(control, &document, flags, unknown_effects).await?;
             } else {
                 control.import_state(&document, Existing::Refuse).await.map_err(failure)?;
             }
             let (count, location) = (control.records().await?.len(), control.location().await);
-            output.show(&json!({ "resources": count }), |_| format!("imported {count} resources into {location}\n"))
+            output.show(&json!({ "resources": count }), |_| {
+                format!("imported {count} resources into {location}\n")
+            })
         }
         StateCommand::Versions => {
             control.require_state().await.map_err(failure)?;
@@ -92,13 +111,23 @@ async fn replace_state(
     control.replace_state(&replacement).await.map_err(failure)
 }
 
-async fn roll_back(control: &ControlPlane, number: i64, yes: YesFlag, output: Output) -> Result<(), Failure> {
+async fn roll_back(
+    control: &ControlPlane,
+    number: i64,
+    yes: YesFlag,
+    output: Output,
+) -> Result<(), Failure> {
     control.require_state().await.map_err(failure)?;
     let _lock = control.lock().await?;
     let rollback = control.prepare_rollback(number).await.map_err(failure)?;
     rollback.setback().warnings().iter().for_each(|warning| inform(warning));
-    rollback.forgotten().iter().for_each(|key| inform(&format!("warning: version {number} does not know `{key}`")));
-    if !yes.confirm(&format!("The resources stay as they are. Replace their records by those of version {number}?"))? {
+    rollback
+        .forgotten()
+        .iter()
+        .for_each(|key| inform(&format!("warning: version {number} does not know `{key}`")));
+    if !yes.confirm(&format!(
+        "The resources stay as they are. Replace their records by those of version {number}?"
+    ))? {
         return Err(Failure::work("nothing was changed"));
     }
     control.roll_back(&rollback).await?;

@@ -39,7 +39,9 @@ pub(crate) struct Lifecycle {
 
 impl Lifecycle {
     pub(super) fn is_empty(&self) -> bool {
-        self.moves.names().is_empty() && self.protections.declared.is_empty() && self.protections.everywhere.is_empty()
+        self.moves.names().is_empty()
+            && self.protections.declared.is_empty()
+            && self.protections.everywhere.is_empty()
     }
 }
 
@@ -78,7 +80,10 @@ impl Application {
     /// Reads the file. Without a catalogue, settings and outputs are not checked.
     ///
     /// The catalogue learns which settings are secrets from variables and files.
-    pub(super) fn read(document: &mut Document, catalogue: Option<&mut Catalogue>) -> Option<(Self, Lifecycle)> {
+    pub(super) fn read(
+        document: &mut Document,
+        catalogue: Option<&mut Catalogue>,
+    ) -> Option<(Self, Lifecycle)> {
         let file: ApplicationFile = document.decode()?;
         let (mut found, mut protections) = (Found::new(), Protections::default());
         for (index, entry) in file.resources.into_iter().enumerate() {
@@ -90,7 +95,11 @@ impl Application {
             warn_of_look_alikes(document, &at, &entry.settings);
             if entry.protected == Some(true) {
                 let is_limited = entry.environments.as_ref().is_some_and(|own| !own.is_empty());
-                let ids = if is_limited { &mut protections.somewhere } else { &mut protections.everywhere };
+                let ids = if is_limited {
+                    &mut protections.somewhere
+                } else {
+                    &mut protections.everywhere
+                };
                 ids.insert(entry.id.clone());
             }
             for environment in environments(document, &at, &entry, &file.environments) {
@@ -100,10 +109,12 @@ impl Application {
                     document.report(&format!("{at}/id"), format!("`{key}` is a duplicate"));
                 }
                 if let Some(is_protected) = entry.protected {
-                    let protection = if is_protected { Protection::Protected } else { Protection::Lifted };
+                    let protection =
+                        if is_protected { Protection::Protected } else { Protection::Lifted };
                     protections.declared.insert(key.clone(), protection);
                 }
-                let resource = Resource { key, settings: entry.settings.clone(), uses: BTreeSet::new() };
+                let resource =
+                    Resource { key, settings: entry.settings.clone(), uses: BTreeSet::new() };
                 found.insert(name, (resource, at.clone()));
             }
         }
@@ -114,15 +125,16 @@ impl Application {
                 resource.uses = uses;
             }
         }
-        let unknown_effects = file.unknown_effects.and_then(|text| text.parse().ok()).unwrap_or_default();
+        let unknown_effects =
+            file.unknown_effects.and_then(|text| text.parse().ok()).unwrap_or_default();
         let lifecycle = Lifecycle {
             environments: file.environments,
             moves: Moves::new(file.moved),
             protections,
             unknown_effects,
-            state: file
-                .state
-                .and_then(|text| text.parse::<Location>().map_err(|reason| document.report("/state", reason)).ok()),
+            state: file.state.and_then(|text| {
+                text.parse::<Location>().map_err(|reason| document.report("/state", reason)).ok()
+            }),
             unavailable: unavailable(document, &found),
         };
         if let Some(catalogue) = catalogue {
@@ -132,15 +144,29 @@ impl Application {
     }
 }
 
-fn check_settings(document: &mut Document, at: &str, catalogue: &Catalogue, pair: &Pair, settings: &Settings) {
+fn check_settings(
+    document: &mut Document,
+    at: &str,
+    catalogue: &Catalogue,
+    pair: &Pair,
+    settings: &Settings,
+) {
     if json_bytes(settings) > MAX_SETTINGS_BYTES {
-        let message =
-            format!("the settings are larger than {} MiB, and do not fit into a request", MAX_SETTINGS_BYTES >> 20);
+        let message = format!(
+            "the settings are larger than {} MiB, and do not fit into a request",
+            MAX_SETTINGS_BYTES >> 20
+        );
         document.report(&format!("{at}/settings"), message);
     }
     match catalogue.types.get(pair) {
-        Some(known) => document.check(&format!("{at}/settings"), &known.settings, &Value::Object(settings.clone())),
-        None => document.report(&format!("{at}/type"), format!("the catalogue has no type `{pair}`")),
+        Some(known) => document.check(
+            &format!("{at}/settings"),
+            &known.settings,
+            &Value::Object(settings.clone()),
+        ),
+        None => {
+            document.report(&format!("{at}/type"), format!("the catalogue has no type `{pair}`"))
+        }
     }
 }
 
@@ -158,15 +184,20 @@ fn warn_of_look_alikes(document: &mut Document, at: &str, settings: &Settings) {
 }
 
 fn unavailable(document: &Document, found: &Found) -> BTreeMap<ResourceKey, Vec<String>> {
-    let errors = found.values().map(|(resource, at)| (resource.key.clone(), document.unavailable(at)));
+    let errors =
+        found.values().map(|(resource, at)| (resource.key.clone(), document.unavailable(at)));
     errors.filter(|(_, errors)| !errors.is_empty()).collect()
 }
 
-/// The record of a resource that is about to move still has a former name, and may have the secret in clear.
+/// The record of a resource that is about to move still has a former name, and may have the secret
+/// in clear.
 fn mark_externals(document: &Document, found: &Found, moves: &Moves, catalogue: &mut Catalogue) {
     for (Resource { key, settings, .. }, at) in found.values() {
         let Some(known) = catalogue.types.get_mut(&key.pair) else { continue };
-        for name in settings.keys().filter(|name| document.has_external(&join(&format!("{at}/settings"), name))) {
+        for name in settings
+            .keys()
+            .filter(|name| document.has_external(&join(&format!("{at}/settings"), name)))
+        {
             for key in moves.former_names(key).into_iter().chain([key.clone()]) {
                 known.sensitive.external.entry(key).or_default().insert(name.clone());
             }
@@ -175,7 +206,12 @@ fn mark_externals(document: &Document, found: &Found, moves: &Moves, catalogue: 
 }
 
 /// The environments of a resource. Tools are in none.
-fn environments(document: &mut Document, at: &str, entry: &ResourceEntry, all: &[String]) -> Vec<Option<String>> {
+fn environments(
+    document: &mut Document,
+    at: &str,
+    entry: &ResourceEntry,
+    all: &[String],
+) -> Vec<Option<String>> {
     let at = format!("{at}/environments");
     let own = entry.environments.as_deref();
     if entry.kind == Kind::Tool {
@@ -184,8 +220,13 @@ fn environments(document: &mut Document, at: &str, entry: &ResourceEntry, all: &
         }
         return vec![None];
     }
-    for (index, name) in own.unwrap_or_default().iter().enumerate().filter(|(_, name)| !all.contains(name)) {
-        document.report(&format!("{at}/{index}"), format!("the application has no environment `{name}`"));
+    for (index, name) in
+        own.unwrap_or_default().iter().enumerate().filter(|(_, name)| !all.contains(name))
+    {
+        document.report(
+            &format!("{at}/{index}"),
+            format!("the application has no environment `{name}`"),
+        );
     }
     own.unwrap_or(all).iter().cloned().map(Some).collect()
 }
@@ -205,9 +246,14 @@ fn references_of(
             Vec::new()
         });
         for reference in references {
-            let place = |environment: &Option<String>| found.get(&(environment.clone(), reference.id.to_owned()));
+            let place = |environment: &Option<String>| {
+                found.get(&(environment.clone(), reference.id.to_owned()))
+            };
             let Some((target, _)) = place(&name.0).or_else(|| place(&None)) else {
-                document.report(pointer, format!("`{}` refers to no resource in the environment", reference.id));
+                document.report(
+                    pointer,
+                    format!("`{}` refers to no resource in the environment", reference.id),
+                );
                 continue;
             };
             let known = catalogue.and_then(|catalogue| catalogue.types.get(&target.key.pair));
@@ -233,7 +279,8 @@ fn sort(document: &mut Document, found: Found) -> Vec<Resource> {
             open.into_iter().partition(|(resource, _)| resource.uses.is_subset(&placed));
         if ready.is_empty() {
             for (resource, at) in &waiting {
-                document.report(at, format!("the references of `{}` lead to a cycle", resource.key));
+                document
+                    .report(at, format!("the references of `{}` lead to a cycle", resource.key));
             }
             return sorted;
         }

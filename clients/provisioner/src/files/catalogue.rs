@@ -67,7 +67,9 @@ impl Catalogue {
         for (index, entry) in file.types.into_iter().enumerate() {
             let at = format!("/types/{index}");
             let mut compile = |name: &str, schema: &Value| {
-                validator(schema).map_err(|error| document.report(&format!("{at}/{name}"), error)).ok()
+                validator(schema)
+                    .map_err(|error| document.report(&format!("{at}/{name}"), error))
+                    .ok()
             };
             let outputs = Value::Object(entry.outputs);
             let compiled = (compile("settings", &entry.settings), compile("outputs", &outputs));
@@ -75,7 +77,9 @@ impl Catalogue {
             let pair = Pair { kind: entry.kind, resource_type: entry.resource_type };
             let provisioner = base_url(document, &format!("{at}/provisioner"), &entry.provisioner);
             let known = ResourceType {
-                token: entry.token.map(|text| Token::read(document, &format!("{at}/token"), text, &provisioner)),
+                token: entry
+                    .token
+                    .map(|text| Token::read(document, &format!("{at}/token"), text, &provisioner)),
                 provisioner,
                 settings,
                 sensitive: SensitiveSettings::new(&entry.settings),
@@ -94,8 +98,11 @@ impl Catalogue {
     /// A type without a token gets that of another type with the same base URL.
     fn share_tokens(&mut self) {
         let address = |known: &ResourceType| known.provisioner.trim_end_matches('/').to_owned();
-        let tokens: BTreeMap<_, _> =
-            self.types.values().filter_map(|known| Some((address(known), known.token.clone()?))).collect();
+        let tokens: BTreeMap<_, _> = self
+            .types
+            .values()
+            .filter_map(|known| Some((address(known), known.token.clone()?)))
+            .collect();
         for known in self.types.values_mut().filter(|known| known.token.is_none()) {
             known.token = tokens.get(&address(known)).cloned();
         }
@@ -108,21 +115,27 @@ fn base_url(document: &mut Document, at: &str, address: &str) -> String {
     let (authority, path) = rest.split_at(rest.find('/').unwrap_or(rest.len()));
     let host = authority.rsplit('@').next().unwrap_or_default();
     if host != authority {
-        document.warn(at, "the user name and password in this URL are not sent; `token` authenticates");
+        document
+            .warn(at, "the user name and password in this URL are not sent; `token` authenticates");
     }
     // A password with a slash looks like a port and a path.
     let port = host.rsplit(']').next().and_then(|host| host.split_once(':')).map(|(_, port)| port);
-    let is_unclear = port.is_some_and(|port| path.contains('@') || !port.is_empty() && port.parse::<u16>().is_err());
+    let is_unclear = port
+        .is_some_and(|port| path.contains('@') || !port.is_empty() && port.parse::<u16>().is_err());
     if is_unclear || host.contains(['?', '#']) || path.contains(['?', '#']) {
-        document.report(at, "expected a URL with only a host, a port and a path; write `@` in a path as `%40`");
+        document.report(
+            at,
+            "expected a URL with only a host, a port and a path; write `@` in a path as `%40`",
+        );
     }
     format!("{scheme}://{host}{path}")
 }
 
 fn output_names(schema: &Value) -> BTreeMap<String, Sensitivity> {
     let properties = schema["properties"].as_object().into_iter().flatten();
-    let sensitivity =
-        |schema: &Value| if schema["x-sensitive"] == true { Sensitivity::Sensitive } else { Sensitivity::Public };
+    let sensitivity = |schema: &Value| {
+        if schema["x-sensitive"] == true { Sensitivity::Sensitive } else { Sensitivity::Public }
+    };
     properties.map(|(name, schema)| (name.clone(), sensitivity(schema))).collect()
 }
 
@@ -131,20 +144,31 @@ impl ResourceType {
         self.output_names.contains_key(name)
     }
 
-    /// Checks the outputs of a provisioner. The error contains no values, since they may be secrets.
+    /// Checks the outputs of a provisioner. The error contains no values, since they may be
+    /// secrets.
     pub(crate) fn check_outputs(&self, outputs: &Settings) -> Result<(), String> {
-        let sensitive = self.output_names.iter().filter(|(_, sensitivity)| **sensitivity == Sensitivity::Sensitive);
+        let sensitive = self
+            .output_names
+            .iter()
+            .filter(|(_, sensitivity)| **sensitivity == Sensitivity::Sensitive);
         for (name, _) in sensitive {
-            if outputs.get(name).is_some_and(|value| !value.as_str().is_some_and(is_reference_to_secret)) {
-                return Err(format!("the sensitive output `{name}` is no https URL without user name and password"));
+            if outputs
+                .get(name)
+                .is_some_and(|value| !value.as_str().is_some_and(is_reference_to_secret))
+            {
+                return Err(format!(
+                    "the sensitive output `{name}` is no https URL without user name and password"
+                ));
             }
         }
-        first_violation(&self.outputs, outputs).map_or(Ok(()), |error| Err(format!("the output {error}")))
+        first_violation(&self.outputs, outputs)
+            .map_or(Ok(()), |error| Err(format!("the output {error}")))
     }
 
     /// Checks settings whose references have been replaced. Their values may be secrets, too.
     pub(crate) fn check_settings(&self, settings: &Settings) -> Result<(), String> {
-        first_violation(&self.settings, settings).map_or(Ok(()), |error| Err(format!("the setting {error}")))
+        first_violation(&self.settings, settings)
+            .map_or(Ok(()), |error| Err(format!("the setting {error}")))
     }
 }
 
@@ -152,7 +176,9 @@ fn first_violation(validator: &Validator, members: &Settings) -> Option<String> 
     let value = Value::Object(members.clone());
     let error = validator.iter_errors(&value).next()?;
     let name = match error.kind() {
-        ValidationErrorKind::Required { property } => property.as_str().unwrap_or_default().to_owned(),
+        ValidationErrorKind::Required { property } => {
+            property.as_str().unwrap_or_default().to_owned()
+        }
         _ => error.instance_path().to_string().trim_start_matches('/').to_owned(),
     };
     Some(format!("`{name}` violates `{}` in the catalogue", error.kind().keyword()))

@@ -1,4 +1,5 @@
-//! A YAML file that is checked against JSON schemas. All problems are collected with their positions.
+//! A YAML file that is checked against JSON schemas. All problems are collected with their
+//! positions.
 
 use std::fmt;
 use std::io::{self, Read};
@@ -38,7 +39,8 @@ pub(super) struct Document {
 }
 
 impl Document {
-    /// Reads a file. Its schema is one of this program, and `is_secret_place` tells where `!env` and `!file` are allowed.
+    /// Reads a file. Its schema is one of this program, and `is_secret_place` tells where `!env`
+    /// and `!file` are allowed.
     pub(super) fn open(path: &Path, schema: &str, is_secret_place: fn(&[&str]) -> bool) -> Self {
         let mut document = Self {
             name: path.display().to_string(),
@@ -49,12 +51,16 @@ impl Document {
         };
         let mut tagged = Vec::new();
         match read_text(path) {
-            Ok(text) => document.root = read_with_aliases_and_tags(&text, &mut tagged, &mut document.problems),
+            Ok(text) => {
+                document.root =
+                    read_with_aliases_and_tags(&text, &mut tagged, &mut document.problems)
+            }
             Err(error) => document.report("", format!("the file cannot be read: {error}")),
         }
         document.json = document.written();
         if let Some(root) = &document.root {
-            let (externals, problems) = read_externals(root, tagged, &path.with_file_name(""), is_secret_place);
+            let (externals, problems) =
+                read_externals(root, tagged, &path.with_file_name(""), is_secret_place);
             document.externals = externals;
             document.problems.extend(problems);
         }
@@ -65,7 +71,9 @@ impl Document {
         }
         if document.problems.is_empty() {
             let json = document.json.clone();
-            match serde_json::from_str(schema).map_err(|error| error.to_string()).and_then(|schema| validator(&schema))
+            match serde_json::from_str(schema)
+                .map_err(|error| error.to_string())
+                .and_then(|schema| validator(&schema))
             {
                 Ok(validator) => document.check("", &validator, &json),
                 Err(error) => document.report("", error),
@@ -79,7 +87,9 @@ impl Document {
         if !self.problems.is_empty() {
             return None;
         }
-        serde_json::from_value(self.json.clone()).map_err(|error| self.report("", error.to_string())).ok()
+        serde_json::from_value(self.json.clone())
+            .map_err(|error| self.report("", error.to_string()))
+            .ok()
     }
 
     pub(super) fn report(&mut self, pointer: &str, message: impl Into<String>) {
@@ -110,11 +120,19 @@ impl Document {
 
     /// The errors for the variables and files at or below a pointer that are not available.
     pub(super) fn unavailable(&self, pointer: &str) -> Vec<String> {
-        let reasons = self.externals_at(pointer).filter_map(|(at, value)| Some((at, value.as_ref().err()?)));
-        reasons.map(|(at, reason)| format!("{}:{}", self.name, Problem::error(self.locate(at), reason))).collect()
+        let reasons =
+            self.externals_at(pointer).filter_map(|(at, value)| Some((at, value.as_ref().err()?)));
+        reasons
+            .map(|(at, reason)| {
+                format!("{}:{}", self.name, Problem::error(self.locate(at), reason))
+            })
+            .collect()
     }
 
-    fn externals_at(&self, pointer: &str) -> impl Iterator<Item = (&String, &Result<String, String>)> {
+    fn externals_at(
+        &self,
+        pointer: &str,
+    ) -> impl Iterator<Item = (&String, &Result<String, String>)> {
         // `0` is the character after `/`.
         let inside = self.externals.range(format!("{pointer}/")..format!("{pointer}0"));
         self.externals.get_key_value(pointer).into_iter().chain(inside)
@@ -124,17 +142,23 @@ impl Document {
         self.root.as_ref().map_or(Position { line: 1, column: 1 }, |root| root.locate(pointer))
     }
 
-    /// Validates the value at a pointer. References and secrets whose values are not known are not checked.
+    /// Validates the value at a pointer. References and secrets whose values are not known are not
+    /// checked.
     pub(super) fn check(&mut self, pointer: &str, validator: &Validator, value: &Value) {
         for error in validator.iter_errors(value) {
             let at = format!("{pointer}{}", error.instance_path());
             match error.kind() {
                 ValidationErrorKind::AdditionalProperties { unexpected }
                 | ValidationErrorKind::UnevaluatedProperties { unexpected } => {
-                    unexpected.iter().for_each(|name| self.report(&join(&at, name), format!("unknown key `{name}`")));
+                    unexpected.iter().for_each(|name| {
+                        self.report(&join(&at, name), format!("unknown key `{name}`"))
+                    });
                 }
                 ValidationErrorKind::Required { property } => {
-                    self.report(&at, format!("`{}` is missing", property.as_str().unwrap_or_default()));
+                    self.report(
+                        &at,
+                        format!("`{}` is missing", property.as_str().unwrap_or_default()),
+                    );
                 }
                 _ if depends_on_text(&error)
                     && (has_reference(error.instance()) || !self.unavailable(&at).is_empty()) => {}
@@ -157,20 +181,26 @@ impl Document {
 
 fn read_text(path: &Path) -> io::Result<String> {
     let mut bytes = Vec::new();
-    if std::fs::File::open(path)?.take(MAX_FILE_BYTES + 1).read_to_end(&mut bytes)? as u64 > MAX_FILE_BYTES {
+    if std::fs::File::open(path)?.take(MAX_FILE_BYTES + 1).read_to_end(&mut bytes)? as u64
+        > MAX_FILE_BYTES
+    {
         return Err(io::Error::other(format!("it is larger than {} MiB", MAX_FILE_BYTES >> 20)));
     }
-    let text = String::from_utf8(bytes).map_err(|_| io::Error::other("it is not encoded in UTF-8"))?;
+    let text =
+        String::from_utf8(bytes).map_err(|_| io::Error::other("it is not encoded in UTF-8"))?;
     Ok(text.strip_prefix('\u{feff}').map(str::to_owned).unwrap_or(text))
 }
 
 fn depends_on_text(error: &ValidationError<'_>) -> bool {
-    let is_about_members = matches!(error.kind().keyword(), "anyOf" | "oneOf" | "not" | "contains" | "const" | "enum");
+    let is_about_members =
+        matches!(error.kind().keyword(), "anyOf" | "oneOf" | "not" | "contains" | "const" | "enum");
     error.instance().is_string() || is_about_members
 }
 
 /// Compiles a schema. It cannot refer to other files.
 pub(super) fn validator(schema: &Value) -> Result<Validator, String> {
     let options = jsonschema::options().should_validate_formats(true).offline();
-    options.build(schema).map_err(|error| format!("invalid JSON schema: {}", printable(&error.to_string(), 300)))
+    options
+        .build(schema)
+        .map_err(|error| format!("invalid JSON schema: {}", printable(&error.to_string(), 300)))
 }

@@ -7,18 +7,25 @@ use counterpart_yaml::{External, Node, Position, Problem, Tagged, Value};
 
 use crate::reference::join;
 
-/// The values by their JSON pointers, or why they are not available. Only commands that need such a value fail.
+/// The values by their JSON pointers, or why they are not available. Only commands that need such a
+/// value fail.
 pub(super) type Externals = BTreeMap<String, Result<String, String>>;
 
-/// Reads the tagged values of a file in `folder`. `is_place` tells by the tokens of a pointer whether one is allowed there.
+/// Reads the tagged values of a file in `folder`. `is_place` tells by the tokens of a pointer
+/// whether one is allowed there.
 pub(super) fn read_externals(
     root: &Node,
     tagged: Vec<Tagged>,
     folder: &Path,
     is_place: fn(&[&str]) -> bool,
 ) -> (Externals, Vec<Problem>) {
-    let mut search =
-        Search { sources: BTreeMap::new(), folder, is_place, found: Externals::new(), problems: Vec::new() };
+    let mut search = Search {
+        sources: BTreeMap::new(),
+        folder,
+        is_place,
+        found: Externals::new(),
+        problems: Vec::new(),
+    };
     for scalar in tagged {
         let at = scalar.at;
         match External::new(scalar) {
@@ -46,7 +53,10 @@ impl Search<'_> {
             // Anchors count where their aliases are.
             _ if pointer.starts_with("/x-") => {}
             Value::List(items) => {
-                items.iter().enumerate().for_each(|(index, item)| self.visit(item, &format!("{pointer}/{index}")));
+                items
+                    .iter()
+                    .enumerate()
+                    .for_each(|(index, item)| self.visit(item, &format!("{pointer}/{index}")));
             }
             Value::Map(entries) => {
                 for entry in entries {
@@ -64,14 +74,16 @@ impl Search<'_> {
         let Some(source) = self.sources.get(&at) else { return };
         let tokens: Vec<&str> = pointer.split('/').skip(1).collect();
         if (self.is_place)(&tokens) {
-            self.found.insert(pointer.to_owned(), source.read(self.folder).and_then(refuse_references));
+            self.found
+                .insert(pointer.to_owned(), source.read(self.folder).and_then(refuse_references));
         } else {
             self.refuse(at);
         }
     }
 
     fn refuse(&mut self, at: Position) {
-        let message = "`!env` and `!file` are only allowed as values in the `settings` of a resource, and as a `token`";
+        let message = "`!env` and `!file` are only allowed as values in the `settings` of a \
+                       resource, and as a `token`";
         self.problems.push(Problem::error(at, message));
     }
 }

@@ -45,14 +45,17 @@ impl Files {
             Document::open(application, include_str!("application.schema.json"), |at| {
                 matches!(at, ["resources", _, "settings", _, ..])
             }),
-            Document::open(catalogue, include_str!("catalogue.schema.json"), |at| matches!(at, ["types", _, "token"])),
+            Document::open(catalogue, include_str!("catalogue.schema.json"), |at| {
+                matches!(at, ["types", _, "token"])
+            }),
         ];
         let [application, catalogue] = &mut documents;
         let mut types = Catalogue::read(catalogue);
         let read = Application::read(application, types.as_mut());
         let digest = digest(&json!([application.written(), catalogue.written()]));
         let has_errors = documents.iter().any(Document::has_errors);
-        let problems: Vec<String> = documents.into_iter().flat_map(Document::into_problems).collect();
+        let problems: Vec<String> =
+            documents.into_iter().flat_map(Document::into_problems).collect();
         match (read, types) {
             (Some((application, lifecycle)), Some(catalogue)) if !has_errors => {
                 Ok(Self { application, catalogue, lifecycle, digest, folder, warnings: problems })
@@ -95,9 +98,12 @@ impl Files {
 ///
 /// # Errors
 ///
-/// All problems in both files, with file, line and column. An [`Application`] has no place for `moved` and `protected`, so
-/// files with them need [`Files::read`].
-pub fn read_files(application: &Path, catalogue: &Path) -> Result<(Application, Catalogue), InvalidFiles> {
+/// All problems in both files, with file, line and column. An [`Application`] has no place for
+/// `moved` and `protected`, so files with them need [`Files::read`].
+pub fn read_files(
+    application: &Path,
+    catalogue: &Path,
+) -> Result<(Application, Catalogue), InvalidFiles> {
     let files = Files::read(application, catalogue)?;
     if !files.lifecycle.is_empty() {
         let name = application.display();
@@ -106,5 +112,9 @@ pub fn read_files(application: &Path, catalogue: &Path) -> Result<(Application, 
         )]));
     }
     let unavailable: Vec<String> = files.lifecycle.unavailable.into_values().flatten().collect();
-    if unavailable.is_empty() { Ok((files.application, files.catalogue)) } else { Err(InvalidFiles(unavailable)) }
+    if unavailable.is_empty() {
+        Ok((files.application, files.catalogue))
+    } else {
+        Err(InvalidFiles(unavailable))
+    }
 }

@@ -1,4 +1,5 @@
-//! Finds the settings that a JSON schema marks with `x-sensitive`, or that come from `!env` and `!file`.
+//! Finds the settings that a JSON schema marks with `x-sensitive`, or that come from `!env` and
+//! `!file`.
 
 use std::collections::{BTreeMap, BTreeSet};
 
@@ -24,19 +25,27 @@ impl SensitiveSettings {
             return Self { includes_unlisted: true, ..Self::default() };
         };
         let mut found = Self::default();
-        for part in expand(vec![search.root()], |part| [guesses(&search, part), search.neighbours(part)].concat()) {
+        for part in expand(vec![search.root()], |part| {
+            [guesses(&search, part), search.neighbours(part)].concat()
+        }) {
             let is_all = search.is_marked(&part);
             let has_mark = |schema: &Value| has_mark(&search, search.children(&part, [schema]));
-            let marked = properties(part.schema).filter(|(_, property)| is_all || has_mark(property));
+            let marked =
+                properties(part.schema).filter(|(_, property)| is_all || has_mark(property));
             found.marked.extend(marked.map(|(name, _)| name.clone()));
             let others = ["additionalProperties", "patternProperties", "unevaluatedProperties"];
-            found.includes_unlisted |= is_all || others.iter().any(|keyword| has_mark(&part.schema[keyword]));
+            found.includes_unlisted |=
+                is_all || others.iter().any(|keyword| has_mark(&part.schema[keyword]));
         }
         // Fewer parts count here, so that a setting which a release has hidden stays hidden.
         let listing = expand(vec![search.root()], |part| {
             [guesses(&search, part), search.children(part, composed_schemas(part.schema))].concat()
         });
-        found.listed = listing.iter().flat_map(|part| properties(part.schema)).map(|(name, _)| name.clone()).collect();
+        found.listed = listing
+            .iter()
+            .flat_map(|part| properties(part.schema))
+            .map(|(name, _)| name.clone())
+            .collect();
         found
     }
 
@@ -58,21 +67,30 @@ fn has_mark<'s>(search: &'s Search<'s>, parts: Vec<Part<'s>>) -> bool {
     let inside = expand(parts, |part| {
         let members = part.schema.as_object().into_iter().flat_map(serde_json::Map::values);
         let items = part.schema.as_array().into_iter().flatten();
-        [guesses(search, part), search.children(part, members.chain(items)), search.neighbours(part)].concat()
+        [
+            guesses(search, part),
+            search.children(part, members.chain(items)),
+            search.neighbours(part),
+        ]
+        .concat()
     });
     inside.iter().any(|part| search.is_marked(part))
 }
 
 /// What `$ref` names as a pointer from the root; if it is none, all definitions.
 ///
-/// Releases have hidden settings by this guess, and states have only their digests, so it counts next to the exact target.
+/// Releases have hidden settings by this guess, and states have only their digests, so it counts
+/// next to the exact target.
 fn guesses<'s>(search: &Search<'s>, part: &Part<'_>) -> Vec<Part<'s>> {
     let Some(reference) = part.schema["$ref"].as_str() else { return Vec::new() };
     let root = search.root();
-    if let Some(target) = reference.strip_prefix('#').and_then(|pointer| root.schema.pointer(pointer)) {
+    if let Some(target) =
+        reference.strip_prefix('#').and_then(|pointer| root.schema.pointer(pointer))
+    {
         return search.children(&root, [target]);
     }
-    let definitions = ["$defs", "definitions"].iter().filter_map(|keyword| root.schema[keyword].as_object());
+    let definitions =
+        ["$defs", "definitions"].iter().filter_map(|keyword| root.schema[keyword].as_object());
     search.children(&root, definitions.flat_map(serde_json::Map::values))
 }
 

@@ -16,17 +16,26 @@ impl Token {
     /// # Errors
     ///
     /// The problem with its position, for the commands that call this provisioner.
-    pub(super) fn read(document: &mut Document, at: &str, text: String, address: &str) -> Result<Self, String> {
+    pub(super) fn read(
+        document: &mut Document,
+        at: &str,
+        text: String,
+        address: &str,
+    ) -> Result<Self, String> {
         if !document.has_external(at) {
             document.report(
                 at,
-                "a token does not belong in the catalogue; write `!env NAME` or `!file PATH` without quotes",
+                "a token does not belong in the catalogue; write `!env NAME` or `!file PATH` \
+                 without quotes",
             );
         } else if !text.bytes().all(|byte| byte.is_ascii_graphic()) {
             document.report(at, "the token must be one word of printable ASCII characters");
         }
         if is_exposed(address) {
-            document.warn(at, "the token is sent without encryption to another machine; use an `https` URL");
+            document.warn(
+                at,
+                "the token is sent without encryption to another machine; use an `https` URL",
+            );
         }
         document.unavailable(at).pop().map_or(Ok(Self(text)), Err)
     }
@@ -54,7 +63,9 @@ fn is_exposed(address: &str) -> bool {
         host.eq_ignore_ascii_case("localhost")
             || host.trim_matches(['[', ']']).parse::<IpAddr>().is_ok_and(|ip| ip.is_loopback())
     };
-    address.parse::<Uri>().is_ok_and(|uri| uri.scheme_str() == Some("http") && !uri.host().is_some_and(is_loopback))
+    address
+        .parse::<Uri>()
+        .is_ok_and(|uri| uri.scheme_str() == Some("http") && !uri.host().is_some_and(is_loopback))
 }
 
 #[cfg(test)]
@@ -63,10 +74,14 @@ mod tests {
 
     #[test]
     fn only_plain_http_beyond_loopback_exposes_a_token() {
-        for address in ["http://example.com", "http://192.0.2.1:80/a", "http://localhost.example.com"] {
+        for address in
+            ["http://example.com", "http://192.0.2.1:80/a", "http://localhost.example.com"]
+        {
             assert!(is_exposed(address), "{address}");
         }
-        for address in ["https://example.com", "http://localhost:1", "http://127.0.0.2", "http://[::1]:8080/"] {
+        for address in
+            ["https://example.com", "http://localhost:1", "http://127.0.0.2", "http://[::1]:8080/"]
+        {
             assert!(!is_exposed(address), "{address}");
         }
     }

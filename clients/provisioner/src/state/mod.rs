@@ -1,8 +1,8 @@
 //! What is known about the resources of an application, in a database that survives every crash.
 //!
-//! A resource is `running` from before its request is sent until its result is written. A process that is killed in between
-//! leaves it like this. The next one continues the operation, if the provisioner had accepted one, and otherwise applies
-//! the change again.
+//! A resource is `running` from before its request is sent until its result is written. A process
+//! that is killed in between leaves it like this. The next one continues the operation, if the
+//! provisioner had accepted one, and otherwise applies the change again.
 
 mod record;
 mod tables;
@@ -13,7 +13,8 @@ pub use self::record::{Progress, Record};
 use std::collections::BTreeMap;
 
 use counterpart_clients::journal::{
-    Author, Entry, EntryId, JournalError, Location, LockWait, Store, SubjectLock, Transaction, Value,
+    Author, Entry, EntryId, JournalError, Location, LockWait, Store, SubjectLock, Transaction,
+    Value,
 };
 use provisioner::types::{Action, ApplicationId, OperationId};
 
@@ -52,7 +53,11 @@ impl Amendment {
     pub(crate) fn between(stored: &Records, wanted: &Records) -> Self {
         Self {
             deleted: stored.keys().filter(|key| !wanted.contains_key(key)).cloned().collect(),
-            written: wanted.values().filter(|record| stored.get(&record.key) != Some(record)).cloned().collect(),
+            written: wanted
+                .values()
+                .filter(|record| stored.get(&record.key) != Some(record))
+                .cloned()
+                .collect(),
             ..Self::default()
         }
     }
@@ -66,16 +71,25 @@ impl Amendment {
 #[derive(Debug)]
 pub(crate) struct State {
     location: Location,
-    /// `None` until something is written, so that reading a mistyped location leaves nothing behind.
+    /// `None` until something is written, so that reading a mistyped location leaves nothing
+    /// behind.
     store: Option<Store>,
     application: String,
     pub(crate) lock_wait: Option<LockWait>,
 }
 
 impl State {
-    pub(crate) async fn find(location: &Location, application: ApplicationId) -> Result<Self, JournalError> {
+    pub(crate) async fn find(
+        location: &Location,
+        application: ApplicationId,
+    ) -> Result<Self, JournalError> {
         let store = Store::find(location, &PROGRAM).await?;
-        Ok(Self { location: location.clone(), store, application: application.get().to_string(), lock_wait: None })
+        Ok(Self {
+            location: location.clone(),
+            store,
+            application: application.get().to_string(),
+            lock_wait: None,
+        })
     }
 
     pub(crate) fn location(&self) -> &Location {
@@ -119,16 +133,23 @@ impl State {
         const SQL: &str = "SELECT * FROM resource WHERE application = $1";
         let Some(store) = &mut self.store else { return Ok(Records::new()) };
         let rows = store.query(SQL, &[self.application.as_str().into()]).await?;
-        rows.iter().map(|row| Record::from_row(row).map(|record| (record.key.clone(), record))).collect()
+        rows.iter()
+            .map(|row| Record::from_row(row).map(|record| (record.key.clone(), record)))
+            .collect()
     }
 
     /// The resources of the other applications in the same store.
-    pub(crate) async fn neighbours(&mut self) -> Result<BTreeMap<String, Vec<ResourceKey>>, JournalError> {
+    pub(crate) async fn neighbours(
+        &mut self,
+    ) -> Result<BTreeMap<String, Vec<ResourceKey>>, JournalError> {
         const SQL: &str = "SELECT * FROM resource WHERE application <> $1";
         let mut neighbours: BTreeMap<String, Vec<ResourceKey>> = BTreeMap::new();
         let Some(store) = &mut self.store else { return Ok(neighbours) };
         for row in store.query(SQL, &[self.application.as_str().into()]).await? {
-            neighbours.entry(row.text("application")?.to_owned()).or_default().push(Record::from_row(&row)?.key);
+            neighbours
+                .entry(row.text("application")?.to_owned())
+                .or_default()
+                .push(Record::from_row(&row)?.key);
         }
         Ok(neighbours)
     }
@@ -165,7 +186,11 @@ impl State {
     }
 
     /// Records the operation that continues the changes.
-    pub(crate) async fn accept(&mut self, records: &mut [Record], id: OperationId) -> Result<(), JournalError> {
+    pub(crate) async fn accept(
+        &mut self,
+        records: &mut [Record],
+        id: OperationId,
+    ) -> Result<(), JournalError> {
         let mut writer = self.writer().await?;
         for record in records {
             record.operation = Some(id);
@@ -212,10 +237,12 @@ impl State {
     }
 
     async fn writer(&mut self) -> Result<Writer<'_>, JournalError> {
-        let (application, is_file) = (self.application.clone(), matches!(self.location, Location::File(_)));
+        let (application, is_file) =
+            (self.application.clone(), matches!(self.location, Location::File(_)));
         let mut transaction = self.create().await?.change().await?;
         if is_file {
-            // A replaced row may have a setting that was not marked as sensitive when it was written.
+            // A replaced row may have a setting that was not marked as sensitive when it was
+            // written.
             transaction.query("PRAGMA secure_delete = ON", &[]).await?;
         }
         Ok(Writer { transaction, application })
@@ -233,16 +260,17 @@ impl Writer<'_> {
     }
 
     async fn write(&mut self, record: &Record) -> Result<(), JournalError> {
-        const SQL: &str =
-            "INSERT INTO resource VALUES ($1, $2, $3, $4, $5, $6, $7, $8, $9, $10, $11, $12, $13, $14, $15, $16, $17)";
+        const SQL: &str = "INSERT INTO resource VALUES ($1, $2, $3, $4, $5, $6, $7, $8, $9, $10, \
+                           $11, $12, $13, $14, $15, $16, $17)";
         self.delete(&record.key).await?;
-        let values: Vec<Value> = self.primary_key(&record.key).into_iter().chain(record.values()).collect();
+        let values: Vec<Value> =
+            self.primary_key(&record.key).into_iter().chain(record.values()).collect();
         self.transaction.query(SQL, &values).await.map(drop)
     }
 
     async fn delete(&mut self, key: &ResourceKey) -> Result<(), JournalError> {
-        const SQL: &str =
-            "DELETE FROM resource WHERE application = $1 AND environment = $2 AND kind = $3 AND type = $4 AND id = $5";
+        const SQL: &str = "DELETE FROM resource WHERE application = $1 AND environment = $2 AND \
+                           kind = $3 AND type = $4 AND id = $5";
         let key = self.primary_key(key);
         self.transaction.query(SQL, &key).await.map(drop)
     }
@@ -250,7 +278,13 @@ impl Writer<'_> {
     /// No environment has an empty name, so that stands for tools.
     fn primary_key(&self, key: &ResourceKey) -> [Value; 5] {
         let environment = key.environment.as_deref().unwrap_or_default();
-        [self.application.as_str(), environment, key.pair.kind.as_str(), &key.pair.resource_type, &key.id]
-            .map(Value::from)
+        [
+            self.application.as_str(),
+            environment,
+            key.pair.kind.as_str(),
+            &key.pair.resource_type,
+            &key.id,
+        ]
+        .map(Value::from)
     }
 }

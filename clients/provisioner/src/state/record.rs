@@ -21,7 +21,8 @@ const IMPORTED: &str = "imported";
 pub struct Record {
     #[serde(flatten)]
     pub key: ResourceKey,
-    /// The name in requests. Provisioners find the data by it, so it stays the same when the resource is moved.
+    /// The name in requests. Provisioners find the data by it, so it stays the same when the
+    /// resource is moved.
     pub known_as: ResourceKey,
     /// The last change.
     pub action: Action,
@@ -119,7 +120,8 @@ impl Record {
 
     pub(super) fn from_row(row: &Row) -> Result<Self, JournalError> {
         let key = ResourceKey {
-            environment: Some(row.text("environment")?.to_owned()).filter(|environment| !environment.is_empty()),
+            environment: Some(row.text("environment")?.to_owned())
+                .filter(|environment| !environment.is_empty()),
             id: row.text("id")?.to_owned(),
             pair: Pair {
                 kind: row.text("kind")?.parse().map_err(damaged("kind"))?,
@@ -154,8 +156,10 @@ impl Record {
 
 /// A column with JSON. It is null in rows that are older than the column.
 fn parse<T: DeserializeOwned + Default>(row: &Row, column: &str) -> Result<T, JournalError> {
-    row.optional_text(column)?
-        .map_or_else(|| Ok(T::default()), |text| serde_json::from_str(text).map_err(damaged(column)))
+    row.optional_text(column)?.map_or_else(
+        || Ok(T::default()),
+        |text| serde_json::from_str(text).map_err(damaged(column)),
+    )
 }
 
 /// The message of the parser is dropped, since it could quote a secret.

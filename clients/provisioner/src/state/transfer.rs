@@ -13,31 +13,48 @@ impl State {
     }
 
     /// Checks an export of this application, and returns it with its records.
-    pub(crate) fn parse_export(&self, document: &[u8]) -> Result<(Export, Vec<Record>), ControlError> {
+    pub(crate) fn parse_export(
+        &self,
+        document: &[u8],
+    ) -> Result<(Export, Vec<Record>), ControlError> {
         let export = Export::parse(document, &PROGRAM).map_err(refusal)?;
         if !export.subjects().eq([self.application.as_str()]) {
             let reason = format!("it is not the state of the application `{}`", self.application);
             return Err(refusal(ImportError::Invalid(reason)));
         }
-        // The store accepts any text in a column, and a damaged record would make every command fail.
+        // The store accepts any text in a column, and a damaged record would make every command
+        // fail.
         let rows = export.rows(&self.application, &RESOURCE).map_err(refusal)?;
         let records = rows.iter().map(Record::from_row).collect::<Result<Vec<Record>, _>>();
-        let damaged = |_| refusal(ImportError::Invalid("the record of a resource is damaged".to_owned()));
+        let damaged =
+            |_| refusal(ImportError::Invalid("the record of a resource is damaged".to_owned()));
         Ok((export, records.map_err(damaged)?))
     }
 
-    pub(crate) async fn import(&mut self, export: &Export, existing: Existing) -> Result<(), ControlError> {
+    pub(crate) async fn import(
+        &mut self,
+        export: &Export,
+        existing: Existing,
+    ) -> Result<(), ControlError> {
         self.create().await?.import(export, existing, "succeeded").await.map_err(refusal)
     }
 
-    pub(crate) async fn setback_of_import(&mut self, export: &Export) -> Result<Setback, ControlError> {
+    pub(crate) async fn setback_of_import(
+        &mut self,
+        export: &Export,
+    ) -> Result<Setback, ControlError> {
         let application = self.application.clone();
         self.create().await?.setback_of_import(export, &application).await.map_err(refusal)
     }
 
-    pub(crate) async fn setback_of_rollback(&mut self, number: i64) -> Result<Setback, JournalError> {
+    pub(crate) async fn setback_of_rollback(
+        &mut self,
+        number: i64,
+    ) -> Result<Setback, JournalError> {
         let version = self.versions().await?.into_iter().find(|version| version.number == number);
-        let (Some(store), Some(version)) = (&mut self.store, version) else { return Ok(Setback::default()) };
+        let (Some(store), Some(version)) = (&mut self.store, version) else {
+            return Ok(Setback::default());
+        };
         store.setback_of_rollback(&self.application, &version).await
     }
 
@@ -53,10 +70,16 @@ impl State {
     }
 
     /// Returns nothing if there is no such version.
-    pub(crate) async fn records_of_version(&mut self, number: i64) -> Result<Option<Records>, JournalError> {
+    pub(crate) async fn records_of_version(
+        &mut self,
+        number: i64,
+    ) -> Result<Option<Records>, JournalError> {
         let Some(store) = &mut self.store else { return Ok(None) };
-        let Some(rows) = store.version_rows(&self.application, number, &RESOURCE).await? else { return Ok(None) };
-        let records = rows.iter().map(|row| Record::from_row(row).map(|record| (record.key.clone(), record)));
+        let Some(rows) = store.version_rows(&self.application, number, &RESOURCE).await? else {
+            return Ok(None);
+        };
+        let records =
+            rows.iter().map(|row| Record::from_row(row).map(|record| (record.key.clone(), record)));
         records.collect::<Result<_, _>>().map(Some)
     }
 }
@@ -64,7 +87,9 @@ impl State {
 fn refusal(error: ImportError) -> ControlError {
     match error {
         ImportError::Store(error) => error.into(),
-        ImportError::Exists(_) => ControlError::Refused(format!("{error}; `--replace` overwrites it")),
+        ImportError::Exists(_) => {
+            ControlError::Refused(format!("{error}; `--replace` overwrites it"))
+        }
         error => ControlError::Refused(error.to_string()),
     }
 }

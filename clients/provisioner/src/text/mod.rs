@@ -8,7 +8,9 @@ pub(crate) use self::plan::{plan, renames};
 use std::collections::BTreeMap;
 use std::time::SystemTime;
 
-use control_plane::{ChangeOutcome, DAMAGE, Inspected, Inspection, Progress, Protection, Record, ResourceKey};
+use control_plane::{
+    ChangeOutcome, DAMAGE, Inspected, Inspection, Progress, Protection, Record, ResourceKey,
+};
 use counterpart_clients::console::printable;
 use counterpart_clients::journal::{Author, Entry, EntryId, Version};
 use serde::{Serialize, Serializer};
@@ -24,7 +26,11 @@ pub(crate) struct History {
 pub(crate) struct Versions(pub(crate) Vec<Version>);
 
 pub(crate) fn resumed(outcomes: &BTreeMap<ResourceKey, ChangeOutcome>) -> String {
-    if outcomes.is_empty() { String::new() } else { format!("left by an earlier run:\n{}\n", self::outcomes(outcomes)) }
+    if outcomes.is_empty() {
+        String::new()
+    } else {
+        format!("left by an earlier run:\n{}\n", self::outcomes(outcomes))
+    }
 }
 
 pub(crate) fn outcomes(outcomes: &BTreeMap<ResourceKey, ChangeOutcome>) -> String {
@@ -44,10 +50,15 @@ pub(crate) fn drift(inspected: &[Inspected], tools: usize) -> String {
     for Inspected { record, inspection, drift } in inspected {
         let (count, sentence) = match inspection {
             Inspection::Unknown(reason) => (&mut unknown, format!("is unknown: {reason}")),
-            Inspection::Absent if record.should_exist() => (&mut drifted, "does not exist any more".to_owned()),
+            Inspection::Absent if record.should_exist() => {
+                (&mut drifted, "does not exist any more".to_owned())
+            }
             Inspection::Present(_) if !drift.is_empty() => (&mut drifted, "was changed".to_owned()),
             _ if record.progress == Progress::Applied => continue,
-            _ => (&mut unfinished, "has a change that was not completed; `history` tells why".to_owned()),
+            _ => (
+                &mut unfinished,
+                "has a change that was not completed; `history` tells why".to_owned(),
+            ),
         };
         *count += 1;
         text.push_str(&format!("{} ({}) {sentence}\n", record.key, record.key.pair));
@@ -82,29 +93,47 @@ pub(crate) fn status(records: &[Record]) -> String {
             Progress::Running => "a change is running, or was interrupted; `apply` continues it",
             Progress::Failed => "the last change failed",
         };
-        let protection = if record.protection == Protection::Protected { ", protected" } else { "" };
+        let protection =
+            if record.protection == Protection::Protected { ", protected" } else { "" };
         let name = full_name(&record.key, &record.known_as);
         text.push_str(&format!("{name}: {progress}{protection}\n"));
         for (name, output) in &record.outputs {
-            text.push_str(&format!("    {}: {}\n", values::name(name), printable(&output.to_string(), usize::MAX)));
+            text.push_str(&format!(
+                "    {}: {}\n",
+                values::name(name),
+                printable(&output.to_string(), usize::MAX)
+            ));
         }
     }
     text + &format!("{} resources\n", records.len())
 }
 
 fn full_name(key: &ResourceKey, known_as: &ResourceKey) -> String {
-    if key == known_as { format!("{key} ({})", key.pair) } else { format!("{key} ({}, known as {known_as})", key.pair) }
+    if key == known_as {
+        format!("{key} ({})", key.pair)
+    } else {
+        format!("{key} ({}, known as {known_as})", key.pair)
+    }
 }
 
 pub(crate) fn history(history: &History) -> String {
     let mut text = String::new();
     for entry in &history.entries {
-        let (outcome, detail) =
-            entry.end.as_ref().map_or(("running", ""), |end| (end.outcome.as_str(), end.detail.as_str()));
+        let (outcome, detail) = entry
+            .end
+            .as_ref()
+            .map_or(("running", ""), |end| (end.outcome.as_str(), end.detail.as_str()));
         let separator = if detail.is_empty() { "" } else { ": " };
         let at = time(entry.begun_at);
-        let by = history.authors.get(&entry.id).map(|author| format!(" (by {author})")).unwrap_or_default();
-        text.push_str(&format!("{at} {} {}: {outcome}{separator}{detail}{by}\n", entry.action, entry.detail));
+        let by = history
+            .authors
+            .get(&entry.id)
+            .map(|author| format!(" (by {author})"))
+            .unwrap_or_default();
+        text.push_str(&format!(
+            "{at} {} {}: {outcome}{separator}{detail}{by}\n",
+            entry.action, entry.detail
+        ));
     }
     text
 }

@@ -2,7 +2,9 @@
 
 use std::collections::BTreeMap;
 
-use control_plane::{Difference, Effect, Move, PlannedChange, Presence, Proposal, ProtectionChange, Reason, Rename};
+use control_plane::{
+    Difference, Effect, Move, PlannedChange, Presence, Proposal, ProtectionChange, Reason, Rename,
+};
 use provisioner::types::Action;
 
 use super::{full_name, values};
@@ -20,7 +22,10 @@ pub(crate) fn plan(proposal: &Proposal) -> String {
     let mut summaries: BTreeMap<&str, usize> = BTreeMap::new();
     changes.iter().for_each(|change| *summaries.entry(&change.summary).or_default() += 1);
     for change in changes {
-        text.push_str(&planned_change(change, summaries.get(&*change.summary).copied().unwrap_or_default()));
+        text.push_str(&planned_change(
+            change,
+            summaries.get(&*change.summary).copied().unwrap_or_default(),
+        ));
     }
     for note in notes(proposal) {
         text.push_str(&format!("note: {note}\n"));
@@ -40,11 +45,15 @@ pub(crate) fn renames(renames: &[Rename]) -> Option<String> {
     {
         parts.push(format!("from-environment: {from}, to-environment: {to}"));
     }
-    let others = if renames.len() > 1 { format!(" (and {} more like it)", renames.len() - 1) } else { String::new() };
+    let others = if renames.len() > 1 {
+        format!(" (and {} more like it)", renames.len() - 1)
+    } else {
+        String::new()
+    };
     Some(format!(
-        "this looks like a rename: `{removed}` would be removed with all its data, and `{created}` would be empty{others}. \
-         To keep the data, add `{{{}}}` to the list `moved` of the application file; to delete it, pass `--allow-delete` to \
-         `apply`",
+        "this looks like a rename: `{removed}` would be removed with all its data, and \
+         `{created}` would be empty{others}. To keep the data, add `{{{}}}` to the list `moved` \
+         of the application file; to delete it, pass `--allow-delete` to `apply`",
         parts.join(", ")
     ))
 }
@@ -53,20 +62,27 @@ fn notes(proposal: &Proposal) -> Vec<String> {
     let mut notes = proposal.plan.notes.clone();
     for other in &proposal.similar_applications {
         notes.push(format!(
-            "the state has such resources for the application `{other}`; was the `id` changed by mistake?"
+            "the state has such resources for the application `{other}`; was the `id` changed by \
+             mistake?"
         ));
     }
     notes.extend(renames(&proposal.renames));
     if proposal.has_errors() && proposal.plan.changes.iter().any(|change| change.deletes_data) {
-        notes.push("nothing is removed while a change is not possible or a resource is unknown".to_owned());
+        notes.push(
+            "nothing is removed while a change is not possible or a resource is unknown".to_owned(),
+        );
     }
     notes
 }
 
 fn total(proposal: &Proposal) -> String {
-    let count = |action| proposal.plan.changes.iter().filter(|change| change.action == action).count();
-    let [created, updated, removed] = [Action::Created, Action::Updated, Action::Removed].map(count);
-    let is_empty = proposal.plan.changes.is_empty() && proposal.moves.is_empty() && proposal.protections.is_empty();
+    let count =
+        |action| proposal.plan.changes.iter().filter(|change| change.action == action).count();
+    let [created, updated, removed] =
+        [Action::Created, Action::Updated, Action::Removed].map(count);
+    let is_empty = proposal.plan.changes.is_empty()
+        && proposal.moves.is_empty()
+        && proposal.protections.is_empty();
     if is_empty && proposal.unknown.is_empty() && proposal.unchecked.is_empty() {
         return "everything is as the application declares it".to_owned();
     }
@@ -87,14 +103,20 @@ fn planned_change(change: &PlannedChange, sharers: usize) -> String {
     let mut lines = vec![headline(change)];
     lines.extend(change.damage.iter().map(|damage| format!("drift: {damage}")));
     for difference in &change.differences {
-        let note = if change.unresolved.contains(&difference.setting) { " (known during apply)" } else { "" };
+        let note = if change.unresolved.contains(&difference.setting) {
+            " (known during apply)"
+        } else {
+            ""
+        };
         lines.push(format!("{}{note}", self::difference(difference)));
     }
     // The summary of many changes is rarely more than their number.
     let is_telling = sharers == 1
         || change.description.is_empty()
         || change.effect != Effect::KeepData && change.action != Action::Removed;
-    let texts = [Some(&change.description), Some(&change.summary).filter(|_| is_telling)].into_iter().flatten();
+    let texts = [Some(&change.description), Some(&change.summary).filter(|_| is_telling)]
+        .into_iter()
+        .flatten();
     let texts = texts.filter(|text| !text.is_empty() && change.objection.as_ref() != Some(text));
     lines.extend(texts.map(|text| format!("provisioner: {text}")));
     lines.extend(change.objection.iter().map(|objection| format!("not possible: {objection}")));
@@ -108,18 +130,26 @@ fn headline(change: &PlannedChange) -> String {
         Action::Removed => "- remove",
     };
     let reason = match (change.reason, change.presence) {
-        (Reason::Unwanted, Presence::Vanished) => ", and delete all its data; the provisioner does not find it",
+        (Reason::Unwanted, Presence::Vanished) => {
+            ", and delete all its data; the provisioner does not find it"
+        }
         (Reason::Unwanted, _) => ", and delete all its data",
-        (Reason::Missing, _) | (_, Presence::Vanished) => ", which does not exist any more; it will be empty",
+        (Reason::Missing, _) | (_, Presence::Vanished) => {
+            ", which does not exist any more; it will be empty"
+        }
         (_, Presence::Unrecorded) => ", which exists already and is taken over",
         (_, Presence::Imported) => ", which was imported",
         (Reason::Unfinished, _) => ", whose last change was not completed",
-        (Reason::Different, _) if change.differences.is_empty() && change.damage.is_none() => ", to renew its outputs",
+        (Reason::Different, _) if change.differences.is_empty() && change.damage.is_none() => {
+            ", to renew its outputs"
+        }
         (Reason::New | Reason::Different, _) => "",
     };
     let loss = match change.effect {
         Effect::Unknown => ", which may delete data: its effect is unknown",
-        _ if change.deletes_data && change.action != Action::Removed => ", which may delete its data",
+        _ if change.deletes_data && change.action != Action::Removed => {
+            ", which may delete its data"
+        }
         _ if change.creates_missing => ", whose missing parts will be empty",
         _ => "",
     };
@@ -133,6 +163,8 @@ fn difference(difference: &Difference) -> String {
         (Some(from), None) => format!("{} → (not set)", values::value(from)),
         (None, to) => to.as_ref().map(values::value).unwrap_or_default(),
     };
-    let drift = drifted_from.as_ref().map(|applied| format!(" (drift: {} was applied)", values::value(applied)));
+    let drift = drifted_from
+        .as_ref()
+        .map(|applied| format!(" (drift: {} was applied)", values::value(applied)));
     format!("{}: {change}{}", values::name(setting), drift.unwrap_or_default())
 }

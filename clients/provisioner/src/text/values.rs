@@ -32,7 +32,9 @@ pub(super) fn change(from: &Value, to: &Value) -> String {
     let after = ends.take_while(|(from, to)| from == to).count();
     let (before, after) = (before.saturating_sub(CONTEXT), after.saturating_sub(CONTEXT));
     let gap = |omitted: usize| if omitted > 0 { "…" } else { "" };
-    let part = |text: &[char]| format!("{}{}{}", gap(before), shorten(&text[before..text.len() - after]), gap(after));
+    let part = |text: &[char]| {
+        format!("{}{}{}", gap(before), shorten(&text[before..text.len() - after]), gap(after))
+    };
     format!("{} → {}", part(&from), part(&to))
 }
 

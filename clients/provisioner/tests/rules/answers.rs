@@ -23,7 +23,9 @@ fn with(request: &Request, change: impl Fn(&mut Value)) -> Value {
 async fn c_10_any_other_status_fails_the_call() {
     for status in [201, 204, 302, 400, 404, 500, 503] {
         let scene = Scene::new(DATABASE);
-        scene.respond(on_apply(move |request| reply(status, &outcome("succeeded", &results(request)))));
+        scene.respond(on_apply(move |request| {
+            reply(status, &outcome("succeeded", &results(request)))
+        }));
         let reason = scene.failure().await;
         assert!(reason.starts_with("the call failed: "), "{status}: {reason}");
         assert_eq!(scene.requests_to("/apply").len(), 1, "{status}: the request was repeated");
@@ -45,7 +47,10 @@ async fn c_11_a_malformed_response_fails_the_call() {
         let scene = Scene::new(DATABASE);
         scene.respond(on_apply(move |request| Some((200, malform(good(request)).into_bytes()))));
         let reason = scene.failure().await;
-        assert!(reason.starts_with("the call failed") || reason.contains("instead of an outcome"), "{index}: {reason}");
+        assert!(
+            reason.starts_with("the call failed") || reason.contains("instead of an outcome"),
+            "{index}: {reason}"
+        );
     }
 }
 
@@ -78,13 +83,18 @@ async fn c_12_a_failure_of_another_change_does_not_concern_this_one() {
 
 #[tokio::test(start_paused = true)]
 async fn c_13_a_change_without_result_has_failed() {
-    assert_eq!(failure(|_| outcome("succeeded", &json!([]))).await, "the provisioner returned no result for it");
+    assert_eq!(
+        failure(|_| outcome("succeeded", &json!([]))).await,
+        "the provisioner returned no result for it"
+    );
     assert_eq!(failure(|_| outcome("failed", &json!([]))).await, "overall");
 }
 
 #[tokio::test(start_paused = true)]
 async fn c_14_a_change_with_two_results_has_failed() {
-    let reason = failure(|request| outcome("succeeded", &json!([results(request)[0], results(request)[0]]))).await;
+    let reason =
+        failure(|request| outcome("succeeded", &json!([results(request)[0], results(request)[0]])))
+            .await;
     assert_eq!(reason, "the provisioner returned several results for it");
 }
 
@@ -102,14 +112,18 @@ async fn c_15_a_stray_result_is_ignored_and_reported() {
 #[tokio::test(start_paused = true)]
 async fn c_16_a_result_for_another_environment_is_no_result() {
     for environment in [json!("production"), json!(null), json!("TEST")] {
-        let reason = failure(move |request| with(request, |result| result["environment"] = environment.clone())).await;
+        let reason = failure(move |request| {
+            with(request, |result| result["environment"] = environment.clone())
+        })
+        .await;
         assert_eq!(reason, "the provisioner returned no result for it");
     }
 }
 
 #[tokio::test(start_paused = true)]
 async fn c_17_outputs_that_do_not_fit_the_catalogue_fail_the_change() {
-    let wrong = failure(|request| with(request, |result| result["outputs"]["port"] = json!("5432"))).await;
+    let wrong =
+        failure(|request| with(request, |result| result["outputs"]["port"] = json!("5432"))).await;
     assert_eq!(wrong, "the output `port` violates `type` in the catalogue");
     let missing = failure(|request| with(request, |result| result["outputs"] = json!(null))).await;
     assert_eq!(missing, "the output `url` violates `required` in the catalogue");
@@ -117,7 +131,12 @@ async fn c_17_outputs_that_do_not_fit_the_catalogue_fail_the_change() {
 
 #[tokio::test(start_paused = true)]
 async fn c_18_a_secret_among_the_outputs_fails_the_change_and_is_not_recorded() {
-    for secret in ["hunter2", "http://vault.test/hunter2", "https://user:hunter2@vault.test/db", "https:/hunter2"] {
+    for secret in [
+        "hunter2",
+        "http://vault.test/hunter2",
+        "https://user:hunter2@vault.test/db",
+        "https:/hunter2",
+    ] {
         let scene = Scene::new(DATABASE);
         // SQLite deletes its log when the last connection closes, which happens in the background.
         let open = scene.control().await;
@@ -126,7 +145,10 @@ async fn c_18_a_secret_among_the_outputs_fails_the_change_and_is_not_recorded() 
             reply(200, &with(request, |result| result["outputs"]["password"] = json!(secret)))
         }));
         let reason = scene.failure().await;
-        assert_eq!(reason, "the sensitive output `password` is no https URL without user name and password");
+        assert_eq!(
+            reason,
+            "the sensitive output `password` is no https URL without user name and password"
+        );
         scene.plan().await;
         assert!(!scene.printed().contains("hunter2"));
         for file in std::fs::read_dir(scene.file("")).unwrap() {

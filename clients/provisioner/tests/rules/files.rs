@@ -6,7 +6,9 @@ use provisioner::types::Kind;
 use crate::scene::{DATABASE, Scene};
 
 fn problems(scene: &Scene) -> String {
-    let error = read_files(&scene.file("application.yaml"), &scene.file("catalogue.yaml")).unwrap_err().to_string();
+    let error = read_files(&scene.file("application.yaml"), &scene.file("catalogue.yaml"))
+        .unwrap_err()
+        .to_string();
     error.replace(&format!("{}/", scene.file("").display().to_string().trim_end_matches('/')), "")
 }
 
@@ -47,7 +49,8 @@ fn files_with_another_structure_are_explained() {
 #[test]
 fn schemas_of_the_catalogue_are_checked() {
     let scene = Scene::new(DATABASE);
-    let catalogue = "types:
+    let catalogue =
+        "types:
 - {kind: tool, type: a, provisioner: 'http://a', settings: {type: text}}
 - {kind: tool, type: b, provisioner: 'http://b', settings: {$ref: 'https://elsewhere.test/schema.json'}}
 - {kind: tool, type: c, provisioner: 'http://c', settings: true}
@@ -60,9 +63,10 @@ fn schemas_of_the_catalogue_are_checked() {
 /// Editors offer the kinds of the file schemas.
 #[test]
 fn the_schemas_of_the_files_know_all_kinds() {
-    for schema in
-        [include_str!("../../src/files/application.schema.json"), include_str!("../../src/files/catalogue.schema.json")]
-    {
+    for schema in [
+        include_str!("../../src/files/application.schema.json"),
+        include_str!("../../src/files/catalogue.schema.json"),
+    ] {
         assert!(schema.contains(&format!("\"enum\": [\"{}\"]", Kind::NAMES.join("\", \""))));
     }
 }

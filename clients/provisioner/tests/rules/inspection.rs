@@ -6,12 +6,14 @@ use serde_json::{Value, json};
 
 use crate::scene::{DATABASE, Request, Scene, reply};
 
-/// Two databases that were applied, and a provisioner that responds to `inspect` with this function.
+/// Two databases that were applied, and a provisioner that responds to `inspect` with this
+/// function.
 async fn applied(respond: impl Fn(&Request) -> (u16, Value) + Send + Sync + 'static) -> Scene {
     let scene = Scene::new(&format!("{DATABASE}\n{}", DATABASE.replace("id: db", "id: other")));
     scene.apply().await;
     scene.respond(move |request| {
-        let (status, body) = if request.path == "/inspect" { respond(request) } else { return None };
+        let (status, body) =
+            if request.path == "/inspect" { respond(request) } else { return None };
         reply(status, &body)
     });
     scene
@@ -32,7 +34,8 @@ async fn c_40_any_other_status_is_a_failed_inspection() {
         let plan = scene.plan().await;
         assert_eq!(plan.changes, []);
         let [note] = plan.notes.as_slice() else { panic!("{:?}", plan.notes) };
-        let expected = "managed-resource/postgres: the state of 2 resources is unknown, so the plan relies on the record: the call failed";
+        let expected = "managed-resource/postgres: the state of 2 resources is unknown, so the \
+                        plan relies on the record: the call failed";
         assert!(note.starts_with(expected), "{note}");
     }
 }
@@ -47,7 +50,11 @@ async fn c_41_without_inspection_the_plan_relies_on_the_record() {
             summary(&plan),
             [("test/db".to_owned(), Action::Updated), ("test/other".to_owned(), Action::Removed)]
         );
-        assert!(plan.notes[0].ends_with("the provisioner does not implement inspection"), "{:?}", plan.notes);
+        assert!(
+            plan.notes[0].ends_with("the provisioner does not implement inspection"),
+            "{:?}",
+            plan.notes
+        );
     }
 }
 
@@ -79,9 +86,14 @@ async fn c_42_only_the_faulty_result_is_unknown() {
 
 #[tokio::test(start_paused = true)]
 async fn c_42_a_response_without_results_makes_all_unknown() {
-    for body in [json!([]), json!({"results": {}}), json!({"results": [], "more": 1}), json!(null)] {
-        let inspected = applied(move |_| (200, body.clone())).await.control().await.inspect().await.unwrap();
-        assert!(inspected.iter().all(|found| matches!(found.inspection, Inspection::Unknown(_))), "{inspected:?}");
+    for body in [json!([]), json!({"results": {}}), json!({"results": [], "more": 1}), json!(null)]
+    {
+        let inspected =
+            applied(move |_| (200, body.clone())).await.control().await.inspect().await.unwrap();
+        assert!(
+            inspected.iter().all(|found| matches!(found.inspection, Inspection::Unknown(_))),
+            "{inspected:?}"
+        );
     }
 }
 
@@ -96,7 +108,9 @@ async fn c_43_a_setting_that_is_left_out_is_no_drift() {
     ];
     for (spec, changes) in specs {
         let shown = spec.to_string();
-        let scene = applied(move |_| (200, json!({"results": [present("db", &spec), present("other", &json!({}))]})));
+        let scene = applied(move |_| {
+            (200, json!({"results": [present("db", &spec), present("other", &json!({}))]}))
+        });
         assert_eq!(scene.await.plan().await.changes.len(), changes, "{shown}");
     }
 }
@@ -109,9 +123,13 @@ async fn drift_is_repaired_by_the_next_apply() {
     });
     let scene = scene.await;
     let plan = scene.plan().await;
-    assert_eq!(summary(&plan), [("test/db".to_owned(), Action::Updated), ("test/other".to_owned(), Action::Created)]);
+    assert_eq!(
+        summary(&plan),
+        [("test/db".to_owned(), Action::Updated), ("test/other".to_owned(), Action::Created)]
+    );
     let [difference] = plan.changes[0].differences.as_slice() else { panic!("{plan:?}") };
-    let values = [&difference.from, &difference.to, &difference.drifted_from].map(|value| value.clone().unwrap());
+    let values = [&difference.from, &difference.to, &difference.drifted_from]
+        .map(|value| value.clone().unwrap());
     assert_eq!(values, [json!(5), json!(1), json!(1)]);
     scene.forget_requests();
     assert!(scene.apply().await.values().all(control_plane::ChangeOutcome::is_success));

@@ -1,6 +1,8 @@
-//! The rules that a control plane has to follow, against a provisioner that responds as each test wants.
+//! The rules that a control plane has to follow, against a provisioner that responds as each test
+//! wants.
 //!
-//! A test that begins with `c_10` checks the rule C-10. The clock is virtual, so that 30 minutes pass at once.
+//! A test that begins with `c_10` checks the rule C-10. The clock is virtual, so that 30 minutes
+//! pass at once.
 
 #![expect(clippy::unwrap_used, clippy::panic, reason = "a test fails by a panic")]
 

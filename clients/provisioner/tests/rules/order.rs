@@ -51,7 +51,8 @@ async fn a_failure_blocks_only_what_depends_on_it() {
             }
             result
         };
-        let results: Value = request.body["changes"].as_array().unwrap().iter().map(judge).collect();
+        let results: Value =
+            request.body["changes"].as_array().unwrap().iter().map(judge).collect();
         reply(200, &outcome("failed", &results))
     }));
     let outcomes = scene.apply().await;
@@ -108,7 +109,9 @@ async fn settings_are_checked_again_when_their_references_are_known() {
 #[tokio::test(start_paused = true)]
 async fn a_change_that_the_provisioner_cannot_make_is_not_sent() {
     let scene = Scene::new(DATABASE);
-    scene.respond(|request| if request.path == "/plan" { reply(200, &outcome("failed", &json!([]))) } else { None });
+    scene.respond(|request| {
+        if request.path == "/plan" { reply(200, &outcome("failed", &json!([]))) } else { None }
+    });
     assert_eq!(scene.failure().await, "overall");
     assert!(batches(&scene).is_empty());
 }

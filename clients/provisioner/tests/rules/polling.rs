@@ -3,7 +3,10 @@
 use control_plane::{ChangeOutcome, OnFailure};
 use serde_json::json;
 
-use crate::scene::{DATABASE, OPERATION, Scene, finished, on_apply, on_poll, outcome, reply, result, running, seconds};
+use crate::scene::{
+    DATABASE, OPERATION, Scene, finished, on_apply, on_poll, outcome, reply, result, running,
+    seconds,
+};
 
 /// The times of the polls since the operation was accepted, in seconds.
 fn polls(scene: &Scene) -> Vec<u64> {
@@ -14,7 +17,11 @@ fn polls(scene: &Scene) -> Vec<u64> {
 
 #[tokio::test(start_paused = true)]
 async fn c_20_an_accepted_operation_has_an_id_and_nothing_else() {
-    for body in [json!({}), json!({"operationId": "4821"}), json!({"operationId": OPERATION, "state": "queued"})] {
+    for body in [
+        json!({}),
+        json!({"operationId": "4821"}),
+        json!({"operationId": OPERATION, "state": "queued"}),
+    ] {
         let scene = Scene::new(DATABASE);
         scene.respond(on_apply(move |_| reply(202, &body)));
         let reason = scene.failure().await;
@@ -63,15 +70,21 @@ async fn c_24_an_unknown_operation_has_failed_at_once() {
     let mut scene = Scene::new(DATABASE);
     scene.polling.on_failure = OnFailure::Continue;
     scene.respond(on_poll(|_| Some((404, Vec::new()))));
-    assert_eq!(scene.failure().await, "the provisioner does not know the operation that it has accepted");
+    assert_eq!(
+        scene.failure().await,
+        "the provisioner does not know the operation that it has accepted"
+    );
     assert_eq!(polls(&scene), [10]);
 }
 
 #[tokio::test(start_paused = true)]
 async fn c_25_results_of_a_running_operation_are_ignored_and_reported() {
     let scene = Scene::new(DATABASE);
-    let early = outcome("in_progress", &json!([result(&json!({"id": "db", "environment": "test"}))]));
-    scene.respond(on_poll(move |count| reply(200, &if count < 2 { early.clone() } else { finished() })));
+    let early =
+        outcome("in_progress", &json!([result(&json!({"id": "db", "environment": "test"}))]));
+    scene.respond(on_poll(move |count| {
+        reply(200, &if count < 2 { early.clone() } else { finished() })
+    }));
     assert_eq!(scene.apply().await["test/db"], ChangeOutcome::Succeeded);
     assert_eq!(polls(&scene), [10, 20]);
     assert!(scene.printed().contains("overall (early results are ignored)"), "{}", scene.printed());
@@ -92,7 +105,9 @@ async fn c_26_any_other_response_to_a_poll_fails_the_operation() {
 async fn c_26_polling_can_go_on_after_a_failure() {
     let mut scene = Scene::new(DATABASE);
     scene.polling.on_failure = OnFailure::Continue;
-    scene.respond(on_poll(|count| if count < 4 { reply(503, &json!({})) } else { reply(200, &finished()) }));
+    scene.respond(on_poll(|count| {
+        if count < 4 { reply(503, &json!({})) } else { reply(200, &finished()) }
+    }));
     assert_eq!(scene.apply().await["test/db"], ChangeOutcome::Succeeded);
     assert_eq!(polls(&scene), [10, 20, 30, 40]);
 }

@@ -17,7 +17,11 @@ fn fail(scene: &Scene, path: &'static str, id: &'static str) {
 }
 
 fn changes_sent_to(scene: &Scene, path: &str) -> Vec<Value> {
-    scene.requests_to(path).iter().flat_map(|request| request.body["changes"].as_array().unwrap().clone()).collect()
+    scene
+        .requests_to(path)
+        .iter()
+        .flat_map(|request| request.body["changes"].as_array().unwrap().clone())
+        .collect()
 }
 
 fn is_removal(change: &Value) -> bool {
@@ -34,8 +38,9 @@ async fn a_resource_stays_if_its_successor_is_not_created() {
         let reason = "nothing is removed, because the change of `test/new` was not made";
         assert_eq!(scene.apply().await["test/db"], ChangeOutcome::Blocked(reason.to_owned()));
         let history = scene.control().await.history(2).await.unwrap().into_iter();
-        let mut history: Vec<_> =
-            history.map(|entry| format!("{} {}", entry.action, entry.end.unwrap().outcome)).collect();
+        let mut history: Vec<_> = history
+            .map(|entry| format!("{} {}", entry.action, entry.end.unwrap().outcome))
+            .collect();
         history.sort();
         assert_eq!(history, [expected, "removed blocked"]);
     }
@@ -56,18 +61,23 @@ async fn random_edits_remove_exactly_when_nothing_else_fails() {
         let mut declared = String::new();
         for (id, kind) in RESOURCES {
             if random.bool() {
-                declared += &format!("- {{id: {id}, {kind}, settings: {{size: {}}}}}\n", random.u8(..2));
+                declared +=
+                    &format!("- {{id: {id}, {kind}, settings: {{size: {}}}}}\n", random.u8(..2));
             }
         }
         scene.declare(&declared);
-        let (path, (id, _)) = (random.choice(["/plan", "/apply"]).unwrap(), random.choice(RESOURCES).unwrap());
+        let (path, (id, _)) =
+            (random.choice(["/plan", "/apply"]).unwrap(), random.choice(RESOURCES).unwrap());
         fail(&scene, path, id);
         scene.forget_requests();
         scene.apply().await;
 
         let (planned, sent) = (changes_sent_to(&scene, "/plan"), changes_sent_to(&scene, "/apply"));
-        let [wanted, removed] = [&planned, &sent].map(|changes| changes.iter().filter(|it| is_removal(it)).count());
-        let has_error = planned.iter().any(|change| change["id"] == id && (path == "/plan" || !is_removal(change)));
+        let [wanted, removed] =
+            [&planned, &sent].map(|changes| changes.iter().filter(|it| is_removal(it)).count());
+        let has_error = planned
+            .iter()
+            .any(|change| change["id"] == id && (path == "/plan" || !is_removal(change)));
         assert_eq!(removed, if has_error { 0 } else { wanted }, "step {step}: {planned:?}");
         assert!(sent.is_sorted_by_key(is_removal), "step {step}: {sent:?}");
         held_back += wanted - removed;

@@ -33,7 +33,8 @@ fn changes(scene: &Scene, path: &str) -> Vec<Value> {
 
 #[tokio::test(start_paused = true)]
 async fn c_01_requests_are_valid_and_ids_unique() {
-    let many: Vec<String> = (0..250).map(|id| DATABASE.replace("id: db", &format!("id: db-{id}"))).collect();
+    let many: Vec<String> =
+        (0..250).map(|id| DATABASE.replace("id: db", &format!("id: db-{id}"))).collect();
     let scene = Scene::new(&many.join("\n"));
     assert_eq!(scene.apply().await.len(), 250);
     scene.plan().await;
@@ -52,8 +53,10 @@ async fn c_02_a_request_concerns_one_application_and_one_pair() {
     let scene = live().await;
     for request in scene.requests() {
         assert_eq!(request.body["applicationId"], APPLICATION);
-        let resources = request.body["resources"].as_array().into_iter().flatten().chain([&request.body]);
-        let types: BTreeSet<&str> = resources.filter_map(|body| body["resourceType"].as_str()).collect();
+        let resources =
+            request.body["resources"].as_array().into_iter().flatten().chain([&request.body]);
+        let types: BTreeSet<&str> =
+            resources.filter_map(|body| body["resourceType"].as_str()).collect();
         let host = request.host.trim_end_matches(".test");
         assert_eq!(types, BTreeSet::from([host]), "{request:?}");
     }
@@ -97,13 +100,17 @@ async fn c_05_inspect_precedes_plan() {
 #[tokio::test(start_paused = true)]
 async fn c_06_inspect_contains_no_setting_with_a_reference() {
     let scene = live().await;
-    let inspected: Vec<Value> = scene.requests_to("/inspect").into_iter().map(|request| request.body).collect();
+    let inspected: Vec<Value> =
+        scene.requests_to("/inspect").into_iter().map(|request| request.body).collect();
     let resources = inspected.iter().flat_map(|body| body["resources"].as_array().unwrap());
     let mut specs: Vec<(&str, &Value)> =
         resources.map(|found| (found["id"].as_str().unwrap(), &found["spec"])).collect();
     specs.sort_by_key(|(id, _)| *id);
     specs.dedup();
-    assert_eq!(specs, [("copy", &json!({})), ("db", &json!({"size": 1})), ("shop", &json!({"replicas": 2}))]);
+    assert_eq!(
+        specs,
+        [("copy", &json!({})), ("db", &json!({"size": 1})), ("shop", &json!({"replicas": 2}))]
+    );
 }
 
 #[tokio::test]
@@ -112,11 +119,17 @@ async fn c_07_paths_follow_the_base_address_without_a_version() {
     let scene = Scene::new(DATABASE);
     let catalogue = std::fs::read_to_string(scene.file("catalogue.yaml")).unwrap();
     let address = format!("http://{}/platform/postgres/", origin.address());
-    std::fs::write(scene.file("catalogue.yaml"), catalogue.replace("http://postgres.test", &address)).unwrap();
+    std::fs::write(
+        scene.file("catalogue.yaml"),
+        catalogue.replace("http://postgres.test", &address),
+    )
+    .unwrap();
     let files = read_files(&scene.file("application.yaml"), &scene.file("catalogue.yaml")).unwrap();
-    let control = ControlPlane::open(files, &scene.file("state.db"), Options::default()).await.unwrap();
+    let control =
+        ControlPlane::open(files, &scene.file("state.db"), Options::default()).await.unwrap();
     let plan = control.plan().await.unwrap();
     assert!(plan.changes[0].objection.is_some());
-    let paths: Vec<String> = origin.requests().iter().map(|request| request.path().to_owned()).collect();
+    let paths: Vec<String> =
+        origin.requests().iter().map(|request| request.path().to_owned()).collect();
     assert_eq!(paths, ["/platform/postgres/inspect", "/platform/postgres/plan"]);
 }

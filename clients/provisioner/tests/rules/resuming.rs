@@ -5,7 +5,8 @@ use serde_json::json;
 
 use crate::scene::{DATABASE, OPERATION, Scene, finished, on_poll, reply};
 
-/// Applies until a request to this path was sent, which gets no response, and then drops everything.
+/// Applies until a request to this path was sent, which gets no response, and then drops
+/// everything.
 async fn kill_at(scene: &Scene, path: &'static str) {
     let reached = scene.hang_once(path);
     tokio::select! {
@@ -21,7 +22,10 @@ async fn an_accepted_operation_is_polled_and_not_applied_again() {
     kill_at(&scene, "/operations/").await;
     let records = scene.control().await.records().await.unwrap();
     let record = records.values().next().unwrap();
-    assert_eq!((record.progress, record.operation.unwrap().get().to_string().as_str()), (Progress::Running, OPERATION));
+    assert_eq!(
+        (record.progress, record.operation.unwrap().get().to_string().as_str()),
+        (Progress::Running, OPERATION)
+    );
 
     let polls = scene.requests_to("/operations/").len();
     assert_eq!(scene.apply().await, [].into(), "everything was done already");
@@ -36,13 +40,22 @@ async fn a_change_without_a_known_outcome_is_applied_again() {
     let scene = Scene::new(DATABASE);
     kill_at(&scene, "/apply").await;
     assert_eq!(scene.apply().await["test/db"], ChangeOutcome::Succeeded);
-    let actions: Vec<_> =
-        scene.requests_to("/apply").iter().map(|sent| sent.body["changes"][0]["action"].clone()).collect();
+    let actions: Vec<_> = scene
+        .requests_to("/apply")
+        .iter()
+        .map(|sent| sent.body["changes"][0]["action"].clone())
+        .collect();
     assert_eq!(actions, [json!("created"), json!("created")]);
     let history = scene.control().await.history(10).await.unwrap();
-    let outcomes: Vec<_> =
-        history.iter().map(|entry| entry.end.as_ref().unwrap()).map(|end| (&*end.outcome, &*end.detail)).collect();
-    assert_eq!(outcomes, [("succeeded", ""), ("failed", "the control plane ended before the response")]);
+    let outcomes: Vec<_> = history
+        .iter()
+        .map(|entry| entry.end.as_ref().unwrap())
+        .map(|end| (&*end.outcome, &*end.detail))
+        .collect();
+    assert_eq!(
+        outcomes,
+        [("succeeded", ""), ("failed", "the control plane ended before the response")]
+    );
 }
 
 #[tokio::test(start_paused = true)]

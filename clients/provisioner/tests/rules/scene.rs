@@ -19,7 +19,8 @@ pub(crate) const APPLICATION: &str = "9b1e6f0a-3c58-4d27-8f41-6a0d2be7c913";
 pub(crate) const OPERATION: &str = "d41f7c06-52b9-4e8a-a6d3-0c97e15b8f24";
 
 /// The catalogue of all tests.
-const CATALOGUE: &str = "
+const CATALOGUE: &str =
+    "
 types:
 - kind: managed-resource
   type: postgres
@@ -40,7 +41,8 @@ types:
 ";
 
 /// A database for each environment.
-pub(crate) const DATABASE: &str = "- {id: db, kind: managed-resource, type: postgres, settings: {size: 1}}";
+pub(crate) const DATABASE: &str =
+    "- {id: db, kind: managed-resource, type: postgres, settings: {size: 1}}";
 
 #[derive(Debug, Clone)]
 pub(crate) struct Request {
@@ -96,7 +98,8 @@ impl Scene {
             requests: Arc::default(),
             hanging: Arc::default(),
         };
-        let (folder, polling, printed) = (tempfile::tempdir().unwrap(), Polling::default(), Printed::default());
+        let (folder, polling, printed) =
+            (tempfile::tempdir().unwrap(), Polling::default(), Printed::default());
         let scene = Self { folder, provisioner, polling, printed };
         std::fs::write(scene.file("catalogue.yaml"), CATALOGUE).unwrap();
         scene.declare(resources);
@@ -115,7 +118,10 @@ impl Scene {
     }
 
     /// Has the provisioner follow another script from now on.
-    pub(crate) fn respond(&self, script: impl Fn(&Request) -> Option<Reply> + Send + Sync + 'static) {
+    pub(crate) fn respond(
+        &self,
+        script: impl Fn(&Request) -> Option<Reply> + Send + Sync + 'static,
+    ) {
         *self.provisioner.script.lock().unwrap() = Arc::new(script);
     }
 
@@ -134,7 +140,8 @@ impl Scene {
         };
         let progress = Progress::plain(self.printed.clone());
         let options = Options { polling: self.polling, progress, connect: Box::new(connect) };
-        let files = read_files(&self.file("application.yaml"), &self.file("catalogue.yaml")).unwrap();
+        let files =
+            read_files(&self.file("application.yaml"), &self.file("catalogue.yaml")).unwrap();
         ControlPlane::open(files, &self.file("state.db"), options).await.unwrap()
     }
 
@@ -190,7 +197,8 @@ impl Transport for Provisioner {
                 at: Instant::now(),
             };
             self.requests.lock().unwrap().push(request.clone());
-            let hanging = self.hanging.lock().unwrap().take_if(|(path, _)| request.path.starts_with(*path));
+            let hanging =
+                self.hanging.lock().unwrap().take_if(|(path, _)| request.path.starts_with(*path));
             if let Some((_, arrived)) = hanging {
                 arrived.send(()).unwrap();
                 std::future::pending::<()>().await;
@@ -244,7 +252,8 @@ pub(crate) fn on_apply(
     move |request| if request.path == "/apply" { respond(request) } else { None }
 }
 
-/// Accepts `apply` as an operation, and responds to its polls with this function. It receives their number.
+/// Accepts `apply` as an operation, and responds to its polls with this function. It receives their
+/// number.
 pub(crate) fn on_poll(
     respond: impl Fn(usize) -> Option<Reply> + Send + Sync + 'static,
 ) -> impl Fn(&Request) -> Option<Reply> + Send + Sync + 'static {

@@ -15,7 +15,8 @@ pub struct YesFlag {
 impl YesFlag {
     /// Asks a question on the terminal. Everything except `y` and `yes` means no.
     ///
-    /// On Unix, what was typed before the question is discarded: it cannot be an agreement to what has just been shown.
+    /// On Unix, what was typed before the question is discarded: it cannot be an agreement to what
+    /// has just been shown.
     ///
     /// # Errors
     ///
@@ -59,11 +60,20 @@ mod tests {
 
     #[test]
     fn only_an_explicit_yes_confirms() {
-        for (answer, expected) in
-            [("y\n", true), (" YES \n", true), ("\n", false), ("", false), ("no\n", false), ("yep\n", false)]
-        {
+        for (answer, expected) in [
+            ("y\n", true),
+            (" YES \n", true),
+            ("\n", false),
+            ("", false),
+            ("no\n", false),
+            ("yep\n", false),
+        ] {
             let mut shown = Vec::new();
-            assert_eq!(ask("Remove it?", &mut answer.as_bytes(), &mut shown), Ok(expected), "{answer:?}");
+            assert_eq!(
+                ask("Remove it?", &mut answer.as_bytes(), &mut shown),
+                Ok(expected),
+                "{answer:?}"
+            );
             assert_eq!(shown, b"Remove it? [y/N] ");
         }
     }

@@ -5,7 +5,8 @@ use std::fmt;
 use std::io::{ErrorKind, Write};
 use std::process::ExitCode;
 
-/// Why a program ends without success. Every [`Error`] converts into [`Failure::Work`], together with its causes.
+/// Why a program ends without success. Every [`Error`] converts into [`Failure::Work`], together
+/// with its causes.
 #[derive(Debug, Clone, PartialEq, Eq)]
 pub enum Failure {
     /// The work failed. Exit code 1.

@@ -1,8 +1,8 @@
 //! Output, questions and exit codes of command-line programs.
 //!
-//! Results go to standard output with [`print()`], everything else to standard error: [`Progress`] shows a line for each
-//! item that the program works on, and [`exit_code`] reports the error at the end of `main`.
-//! [`Safeguards`] decides which changes need a question.
+//! Results go to standard output with [`print()`], everything else to standard error: [`Progress`]
+//! shows a line for each item that the program works on, and [`exit_code`] reports the error at the
+//! end of `main`. [`Safeguards`] decides which changes need a question.
 //!
 //! ```no_run
 //! use std::process::ExitCode;

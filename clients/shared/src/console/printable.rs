@@ -1,7 +1,8 @@
 //! Text from others, made safe for a terminal.
 
-/// Returns at most `limit` characters of a text on one line. Control characters are removed, which turns escape sequences
-/// into harmless text, and so are characters that reverse the direction of writing.
+/// Returns at most `limit` characters of a text on one line. Control characters are removed, which
+/// turns escape sequences into harmless text, and so are characters that reverse the direction of
+/// writing.
 pub fn printable(text: &str, limit: usize) -> String {
     let mut characters = text.chars().filter_map(|character| match character {
         '\n' | '\t' | '\u{2028}' | '\u{2029}' => Some(' '),

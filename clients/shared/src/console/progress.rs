@@ -1,4 +1,5 @@
-//! Progress on standard error: lines that change on a terminal, and lines that follow each other elsewhere.
+//! Progress on standard error: lines that change on a terminal, and lines that follow each other
+//! elsewhere.
 
 use std::fmt;
 use std::io::Write;
@@ -32,7 +33,8 @@ impl Progress {
         if flag.json {
             return Self::silent();
         }
-        // Bars are also hidden on a terminal if `TERM` is `dumb` or missing, and then they drop each printed line.
+        // Bars are also hidden on a terminal if `TERM` is `dumb` or missing, and then they drop
+        // each printed line.
         let bars = MultiProgress::new();
         if bars.is_hidden() { Self::plain(std::io::stderr()) } else { Self(Target::Terminal(bars)) }
     }

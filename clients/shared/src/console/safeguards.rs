@@ -14,7 +14,8 @@ pub enum Risk {
     Suspected,
     /// The change is stated to delete data.
     Loss,
-    /// A resource that the state knows was not found, and would be forgotten or created again without its data.
+    /// A resource that the state knows was not found, and would be forgotten or created again
+    /// without its data.
     Missing,
 }
 
@@ -28,7 +29,8 @@ pub enum Agreement {
     Required,
 }
 
-/// The setting that decides what a script does with an unknown effect on data that is not protected.
+/// The setting that decides what a script does with an unknown effect on data that is not
+/// protected.
 #[derive(Debug, Clone, Copy, Default, PartialEq, Eq)]
 pub enum UnknownEffects {
     #[default]
@@ -42,7 +44,8 @@ pub struct RiskFlags {
     /// Accept changes whose effect is unknown, even if they may delete protected data
     #[arg(long)]
     pub allow_unknown_effect: bool,
-    /// Accept that resources which are not found are created again without their data, even if they are protected
+    /// Accept that resources which are not found are created again without their data, even if they
+    /// are protected
     #[arg(long)]
     pub allow_missing: bool,
 }
@@ -64,7 +67,8 @@ pub struct Safeguards {
     pub flags: RiskFlags,
 }
 
-/// Protection refuses a change with this risk. It is printed as the reason, with the flag that helps if there is one.
+/// Protection refuses a change with this risk. It is printed as the reason, with the flag that
+/// helps if there is one.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
 pub struct Refusal(pub Risk);
 
@@ -115,12 +119,12 @@ impl fmt::Display for Refusal {
     fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
         f.write_str(match self.0 {
             Risk::Unknown | Risk::Suspected => {
-                "it is protected, and the change may delete data; if you have checked that it does not, pass \
-                 `--allow-unknown-effect`"
+                "it is protected, and the change may delete data; if you have checked that it does \
+                 not, pass `--allow-unknown-effect`"
             }
             Risk::Missing => {
-                "it is protected, and was not found; check the account and the server, and if its data is gone for \
-                 good, pass `--allow-missing`"
+                "it is protected, and was not found; check the account and the server, and if its \
+                 data is gone for good, pass `--allow-missing`"
             }
             Risk::Loss => "it is protected",
         })
@@ -141,7 +145,12 @@ mod tests {
         for (is_protected, unknown_effects, flags, expected) in [
             (false, warn, none, [Some(OnTerminal), Some(Required), Some(Required), Some(Required)]),
             (false, stop, none, [Some(Required), Some(Required), Some(Required), Some(Required)]),
-            (false, stop, unknown, [Some(OnTerminal), Some(Required), Some(Required), Some(Required)]),
+            (
+                false,
+                stop,
+                unknown,
+                [Some(OnTerminal), Some(Required), Some(Required), Some(Required)],
+            ),
             (true, warn, none, [None, None, None, None]),
             (true, stop, unknown, [Some(OnTerminal), Some(Required), None, None]),
             (true, warn, missing, [None, None, None, Some(OnTerminal)]),

@@ -23,5 +23,6 @@ pub struct ImportFlags {
 }
 
 fn parse_duration(text: &str) -> Result<Duration, &'static str> {
-    humantime::parse_duration(text).map_err(|_| "expected a duration with a unit, such as `90s` or `10m`")
+    humantime::parse_duration(text)
+        .map_err(|_| "expected a duration with a unit, such as `90s` or `10m`")
 }

@@ -10,12 +10,14 @@ use serde::Serialize;
 use crate::console::printable;
 use crate::journal::{EntryId, JournalError, Migration, Program, Row, Store};
 
-/// `user@machine`, or the value of the variable `COUNTERPART_AUTHOR`. Each process states it, so it proves nothing.
+/// `user@machine`, or the value of the variable `COUNTERPART_AUTHOR`. Each process states it, so it
+/// proves nothing.
 #[derive(Debug, Clone, PartialEq, Eq, Serialize)]
 pub struct Author(String);
 
 impl Author {
-    /// A program that records the authors of its entries has this among its [migrations](Program::migrations).
+    /// A program that records the authors of its entries has this among its
+    /// [migrations](Program::migrations).
     pub const MIGRATION: Migration = Migration { sqlite: ADD_COLUMN, postgres: ADD_COLUMN };
 
     /// The name, which is safe for a terminal.
@@ -25,7 +27,8 @@ impl Author {
 
     pub(crate) fn of_this_process() -> &'static Self {
         static AUTHOR: LazyLock<Author> = LazyLock::new(|| {
-            let name = variable("COUNTERPART_AUTHOR").unwrap_or_else(|| format!("{}@{}", user(), machine()));
+            let name = variable("COUNTERPART_AUTHOR")
+                .unwrap_or_else(|| format!("{}@{}", user(), machine()));
             Author(printable(&name, MAX_LENGTH))
         });
         &AUTHOR
@@ -45,12 +48,18 @@ impl fmt::Display for Author {
 
 impl Store {
     /// Who began the entries of a subject. Entries from before [`Author::MIGRATION`] are absent.
-    pub async fn authors(&mut self, subject: &str) -> Result<BTreeMap<EntryId, Author>, JournalError> {
-        const SQL: &str = "SELECT id, author FROM journal WHERE subject = $1 AND author IS NOT NULL";
+    pub async fn authors(
+        &mut self,
+        subject: &str,
+    ) -> Result<BTreeMap<EntryId, Author>, JournalError> {
+        const SQL: &str =
+            "SELECT id, author FROM journal WHERE subject = $1 AND author IS NOT NULL";
         if !self.program().records_authors() {
             return Ok(BTreeMap::new());
         }
-        let author = |row: &Row| Ok((EntryId(row.integer("id")?), Author(printable(row.text("author")?, MAX_LENGTH))));
+        let author = |row: &Row| {
+            Ok((EntryId(row.integer("id")?), Author(printable(row.text("author")?, MAX_LENGTH))))
+        };
         self.query(SQL, &[subject.into()]).await?.iter().map(author).collect()
     }
 }
@@ -73,7 +82,8 @@ fn user() -> String {
 }
 
 fn machine() -> String {
-    let name = fs::read_to_string("/proc/sys/kernel/hostname").ok().and_then(|name| non_empty(&name));
+    let name =
+        fs::read_to_string("/proc/sys/kernel/hostname").ok().and_then(|name| non_empty(&name));
     name.or_else(|| variable("COMPUTERNAME"))
         .or_else(|| output_of("uname", "-n"))
         .unwrap_or_else(|| "unknown".to_owned())

@@ -57,8 +57,11 @@ pub(crate) async fn begin(
     action: &str,
     detail: &str,
 ) -> Result<EntryId, JournalError> {
-    const SQL: &str = "INSERT INTO journal (subject, action, detail, begun_at) VALUES ($1, $2, $3, $4) RETURNING id";
-    let rows = executor.query(SQL, &[subject.into(), action.into(), storable(detail), now().into()]).await?;
+    const SQL: &str = "INSERT INTO journal (subject, action, detail, begun_at) VALUES ($1, $2, \
+                       $3, $4) RETURNING id";
+    let rows = executor
+        .query(SQL, &[subject.into(), action.into(), storable(detail), now().into()])
+        .await?;
     rows.first().unwrap_or(&Row::default()).integer("id").map(EntryId)
 }
 
@@ -68,19 +71,34 @@ pub(crate) async fn finish(
     outcome: &str,
     detail: &str,
 ) -> Result<(), JournalError> {
-    const SQL: &str =
-        "UPDATE journal SET outcome = $1, outcome_detail = $2, ended_at = $3 WHERE id = $4 AND outcome IS NULL";
-    executor.query(SQL, &[outcome.into(), storable(detail), now().into(), entry.0.into()]).await.map(drop)
+    const SQL: &str = "UPDATE journal SET outcome = $1, outcome_detail = $2, ended_at = $3 WHERE \
+                       id = $4 AND outcome IS NULL";
+    executor
+        .query(SQL, &[outcome.into(), storable(detail), now().into(), entry.0.into()])
+        .await
+        .map(drop)
 }
 
-pub(crate) async fn unfinished(executor: Executor<'_>, subject: &str) -> Result<Vec<Entry>, JournalError> {
+pub(crate) async fn unfinished(
+    executor: Executor<'_>,
+    subject: &str,
+) -> Result<Vec<Entry>, JournalError> {
     const SQL: &str = "SELECT * FROM journal WHERE subject = $1 AND outcome IS NULL ORDER BY id";
     executor.query(SQL, &[subject.into()]).await?.iter().map(entry).collect()
 }
 
-pub(crate) async fn history(executor: Executor<'_>, subject: &str, limit: u32) -> Result<Vec<Entry>, JournalError> {
+pub(crate) async fn history(
+    executor: Executor<'_>,
+    subject: &str,
+    limit: u32,
+) -> Result<Vec<Entry>, JournalError> {
     const SQL: &str = "SELECT * FROM journal WHERE subject = $1 ORDER BY id DESC LIMIT $2";
-    executor.query(SQL, &[subject.into(), i64::from(limit).into()]).await?.iter().map(entry).collect()
+    executor
+        .query(SQL, &[subject.into(), i64::from(limit).into()])
+        .await?
+        .iter()
+        .map(entry)
+        .collect()
 }
 
 /// Details quote other programs, and PostgreSQL cannot store the character U+0000.

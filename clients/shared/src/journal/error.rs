@@ -27,7 +27,8 @@ impl JournalError {
         matches!(self, Self::Busy(_) | Self::Open(OpenError::Lock(LockError::Held { .. })))
     }
 
-    /// Whether another process has locked the subject after this one, so that the state may have a newer result.
+    /// Whether another process has locked the subject after this one, so that the state may have a
+    /// newer result.
     pub fn is_taken_over(&self) -> bool {
         matches!(self, Self::Open(OpenError::Lock(LockError::TakenOver { .. })))
     }
@@ -41,7 +42,9 @@ impl JournalError {
             {
                 false
             }
-            Self::Statement(error) => matches!(OpenError::from_sqlx(Path::new(""), error), OpenError::Corrupt(..)),
+            Self::Statement(error) => {
+                matches!(OpenError::from_sqlx(Path::new(""), error), OpenError::Corrupt(..))
+            }
             Self::Busy(_) => false,
         }
     }
@@ -69,10 +72,15 @@ impl fmt::Display for JournalError {
     fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
         match self {
             Self::Busy(subject) => {
-                write!(f, "another process is working on `{subject}`; try again when it has finished")
+                write!(
+                    f,
+                    "another process is working on `{subject}`; try again when it has finished"
+                )
             }
             Self::Open(error) => error.fmt(f),
-            Self::Statement(error) => write!(f, "the state cannot be read or written: {}", explain(error)),
+            Self::Statement(error) => {
+                write!(f, "the state cannot be read or written: {}", explain(error))
+            }
         }
     }
 }

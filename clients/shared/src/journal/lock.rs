@@ -1,4 +1,5 @@
-//! Locks across processes. The operating system or the server releases them when a process ends, even after a kill.
+//! Locks across processes. The operating system or the server releases them when a process ends,
+//! even after a kill.
 
 use std::fs;
 use std::sync::{Arc, Weak};
@@ -17,14 +18,17 @@ pub struct SubjectLock {
 }
 
 impl SubjectLock {
-    /// Ends when another process has taken over, or when a server was out of reach for a minute. The work should then stop.
+    /// Ends when another process has taken over, or when a server was out of reach for a minute.
+    /// The work should then stop.
     ///
-    /// After a shorter break of the connection, the lock takes itself again. The lock of a file is never lost.
+    /// After a shorter break of the connection, the lock takes itself again. The lock of a file is
+    /// never lost.
     pub fn lost(&self) -> impl Future<Output = JournalError> + Send + use<> {
         let loss = self.server.as_ref().map(|lock| lock.loss.clone());
         async move {
             if let Some(mut loss) = loss {
-                let error = loss.wait_for(Option::is_some).await.ok().and_then(|error| (*error).clone());
+                let error =
+                    loss.wait_for(Option::is_some).await.ok().and_then(|error| (*error).clone());
                 if let Some(error) = error {
                     return JournalError::from(error);
                 }
@@ -55,21 +59,26 @@ impl Journal {
     ///
     /// [`JournalError::Busy`] if another process has locked it.
     pub async fn lock(&mut self, subject: &str) -> Result<SubjectLock, JournalError> {
-        const SQL: &str = "INSERT INTO subject (name) VALUES (?) ON CONFLICT DO UPDATE SET name = name RETURNING id";
+        const SQL: &str = "INSERT INTO subject (name) VALUES (?) ON CONFLICT DO UPDATE SET name = \
+                           name RETURNING id";
         let number = match self.subject_number(subject).await? {
             Some(number) => number,
             None => sqlx::query_scalar(SQL).bind(subject).fetch_one(&mut self.connection).await?,
         };
         let lock = self.lock_file(number)?.ok_or_else(|| JournalError::Busy(subject.to_owned()))?;
         // The name only improves a message, so a full disk does not matter here.
-        let _ = fs::write(with_suffix(&self.path, &lock_suffix(number)), Author::of_this_process().as_str());
+        let _ = fs::write(
+            with_suffix(&self.path, &lock_suffix(number)),
+            Author::of_this_process().as_str(),
+        );
         Ok(SubjectLock { subject: subject.into(), _file: Some(lock), server: None })
     }
 
     /// Who has last locked a subject.
     pub(crate) async fn holder(&mut self, subject: &str) -> Result<Option<Author>, JournalError> {
         let Some(number) = self.subject_number(subject).await? else { return Ok(None) };
-        let name = fs::read_to_string(with_suffix(&self.path, &lock_suffix(number))).unwrap_or_default();
+        let name =
+            fs::read_to_string(with_suffix(&self.path, &lock_suffix(number))).unwrap_or_default();
         Ok(Author::from_stored(&name))
     }
 

@@ -1,10 +1,11 @@
 //! A journal for programs that must not lose or repeat work, even if they are killed.
 //!
-//! A program locks its subject, writes an entry before it begins something, and finishes the entry afterwards. Entries that
-//! are still [unfinished](Journal::unfinished) when it starts tell what the previous process may have done.
+//! A program locks its subject, writes an entry before it begins something, and finishes the entry
+//! afterwards. Entries that are still [unfinished](Journal::unfinished) when it starts tell what
+//! the previous process may have done.
 //!
-//! The program keeps its own tables in the same database. In a [`Change`] they are written together with the end of an
-//! entry, so that one is never without the other:
+//! The program keeps its own tables in the same database. In a [`Change`] they are written together
+//! with the end of an entry, so that one is never without the other:
 //!
 //! ```
 //! use counterpart_clients::journal::{Journal, JournalError};
@@ -31,7 +32,8 @@
 //! # runtime.block_on(deploy(&folder.path().join("stacks.db"))).unwrap();
 //! ```
 //!
-//! A [`Store`] is the same journal either in a file or on a PostgreSQL server, which a team can share.
+//! A [`Store`] is the same journal either in a file or on a PostgreSQL server, which a team can
+//! share.
 
 mod author;
 mod entry;
@@ -47,7 +49,8 @@ pub use self::error::JournalError;
 pub use self::lock::SubjectLock;
 pub use self::sql::{Row, Value};
 pub use self::store::{
-    Existing, Export, ImportError, Location, LockWait, Migration, Program, Setback, Store, Table, Transaction, Version,
+    Existing, Export, ImportError, Location, LockWait, Migration, Program, Setback, Store, Table,
+    Transaction, Version,
 };
 
 use std::path::PathBuf;
@@ -64,13 +67,19 @@ pub struct Journal {
 }
 
 impl Journal {
-    /// Starts a transaction. No other process can write until it ends, so do not wait for anything else meanwhile.
+    /// Starts a transaction. No other process can write until it ends, so do not wait for anything
+    /// else meanwhile.
     pub async fn change(&mut self) -> Result<Change<'_>, JournalError> {
         Ok(Change(self.connection.begin_with("BEGIN IMMEDIATE").await?))
     }
 
     /// Writes an entry before its work begins.
-    pub async fn begin(&mut self, subject: &str, action: &str, detail: &str) -> Result<EntryId, JournalError> {
+    pub async fn begin(
+        &mut self,
+        subject: &str,
+        action: &str,
+        detail: &str,
+    ) -> Result<EntryId, JournalError> {
         let mut change = self.change().await?;
         let entry = change.begin(subject, action, detail).await?;
         change.commit().await?;
@@ -78,7 +87,12 @@ impl Journal {
     }
 
     /// Writes the end of an entry. The first end counts: finishing it again has no effect.
-    pub async fn finish(&mut self, entry: EntryId, outcome: &str, detail: &str) -> Result<(), JournalError> {
+    pub async fn finish(
+        &mut self,
+        entry: EntryId,
+        outcome: &str,
+        detail: &str,
+    ) -> Result<(), JournalError> {
         let mut change = self.change().await?;
         change.finish(entry, outcome, detail).await?;
         change.commit().await
@@ -106,11 +120,21 @@ pub struct Change<'j>(sqlx::Transaction<'j, Sqlite>);
 
 impl Change<'_> {
     /// See [`Journal::begin`].
-    pub async fn begin(&mut self, subject: &str, action: &str, detail: &str) -> Result<EntryId, JournalError> {
+    pub async fn begin(
+        &mut self,
+        subject: &str,
+        action: &str,
+        detail: &str,
+    ) -> Result<EntryId, JournalError> {
         entry::begin(Executor::Sqlite(&mut self.0), subject, action, detail).await
     }
     /// See [`Journal::finish`].
-    pub async fn finish(&mut self, entry: EntryId, outcome: &str, detail: &str) -> Result<(), JournalError> {
+    pub async fn finish(
+        &mut self,
+        entry: EntryId,
+        outcome: &str,
+        detail: &str,
+    ) -> Result<(), JournalError> {
         entry::finish(Executor::Sqlite(&mut self.0), entry, outcome, detail).await
     }
     /// For statements on the program's own tables.

@@ -14,10 +14,11 @@ use crate::journal::{Journal, JournalError, entry};
 const SMALLEST_PAGE: u64 = 512;
 
 impl Journal {
-    /// Opens a journal, and creates the file and its folder if they are missing. Only their owner can read them.
+    /// Opens a journal, and creates the file and its folder if they are missing. Only their owner
+    /// can read them.
     ///
-    /// `tables` are the scripts that create the program's own tables. Each runs once for a database, in this order. Later
-    /// versions of the program change tables by adding scripts.
+    /// `tables` are the scripts that create the program's own tables. Each runs once for a
+    /// database, in this order. Later versions of the program change tables by adding scripts.
     pub async fn open(path: &Path, tables: &[&'static str]) -> Result<Self, JournalError> {
         let path = &follow_link(path)?;
         create_folder(path).map_err(|error| OpenError::from_io(path, &error))?;
@@ -31,25 +32,30 @@ impl Journal {
         Ok(Self { path: path.to_owned(), connection })
     }
 
-    /// Closes the file and merges the write-ahead log, so that a single file remains. Nothing is lost without it.
+    /// Closes the file and merges the write-ahead log, so that a single file remains. Nothing is
+    /// lost without it.
     pub async fn close(self) -> Result<(), JournalError> {
         Ok(self.connection.close().await?)
     }
 }
 
-/// Lock files are named after the database, so all its names must lead to the same ones. A link to a missing file, as on a
-/// share that is not mounted, must not be replaced by an empty state.
+/// Lock files are named after the database, so all its names must lead to the same ones. A link to
+/// a missing file, as on a share that is not mounted, must not be replaced by an empty state.
 fn follow_link(path: &Path) -> Result<PathBuf, OpenError> {
     if !path.is_symlink() {
         return Ok(path.to_owned());
     }
-    let broken = |error| OpenError::Unreadable(path.to_owned(), format!("the link cannot be followed: {error}"));
+    let broken = |error| {
+        OpenError::Unreadable(path.to_owned(), format!("the link cannot be followed: {error}"))
+    };
     fs::canonicalize(path).map_err(broken)
 }
 
-/// SQLite takes a file of zero bytes or one byte for a new database, and the program would forget everything without a word.
+/// SQLite takes a file of zero bytes or one byte for a new database, and the program would forget
+/// everything without a word.
 fn check_length(path: &Path) -> Result<(), OpenError> {
-    let reason = match fs::metadata(path).ok().filter(fs::Metadata::is_file).map(|file| file.len()) {
+    let reason = match fs::metadata(path).ok().filter(fs::Metadata::is_file).map(|file| file.len())
+    {
         Some(0) => "it is empty, and can be deleted if nothing was ever applied",
         Some(1..SMALLEST_PAGE) => "it ends early",
         _ => return Ok(()),
@@ -79,5 +85,7 @@ fn create_folder(path: &Path) -> io::Result<()> {
     builder.recursive(true);
     #[cfg(unix)]
     std::os::unix::fs::DirBuilderExt::mode(&mut builder, 0o700);
-    path.parent().filter(|folder| !folder.as_os_str().is_empty()).map_or(Ok(()), |folder| builder.create(folder))
+    path.parent()
+        .filter(|folder| !folder.as_os_str().is_empty())
+        .map_or(Ok(()), |folder| builder.create(folder))
 }

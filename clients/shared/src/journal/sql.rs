@@ -1,6 +1,7 @@
 //! Statements that run on SQLite and on PostgreSQL.
 //!
-//! Both accept `$1` for parameters, `ON CONFLICT` and `RETURNING`. Columns are texts, 64-bit integers or bytes.
+//! Both accept `$1` for parameters, `ON CONFLICT` and `RETURNING`. Columns are texts, 64-bit
+//! integers or bytes.
 
 use std::collections::BTreeMap;
 
@@ -69,11 +70,19 @@ impl Row {
     }
 
     pub fn integer(&self, column: &str) -> Result<i64, JournalError> {
-        if let Some(Value::Integer(number)) = self.0.get(column) { Ok(*number) } else { Err(unexpected(column)) }
+        if let Some(Value::Integer(number)) = self.0.get(column) {
+            Ok(*number)
+        } else {
+            Err(unexpected(column))
+        }
     }
 
     pub fn bytes(&self, column: &str) -> Result<&[u8], JournalError> {
-        if let Some(Value::Bytes(bytes)) = self.0.get(column) { Ok(bytes) } else { Err(unexpected(column)) }
+        if let Some(Value::Bytes(bytes)) = self.0.get(column) {
+            Ok(bytes)
+        } else {
+            Err(unexpected(column))
+        }
     }
 }
 
@@ -95,7 +104,11 @@ pub(crate) enum Executor<'c> {
 
 impl Executor<'_> {
     /// `sql` must not contain input.
-    pub(crate) async fn query(self, sql: &str, parameters: &[Value]) -> Result<Vec<Row>, JournalError> {
+    pub(crate) async fn query(
+        self,
+        sql: &str,
+        parameters: &[Value],
+    ) -> Result<Vec<Row>, JournalError> {
         let sql = AssertSqlSafe(sql.to_owned());
         let rows: Result<Vec<Row>, sqlx::Error> = match self {
             Self::Sqlite(connection) => {
@@ -103,7 +116,8 @@ impl Executor<'_> {
                 query.fetch_all(connection).await?.iter().map(read_row).collect()
             }
             Self::Postgres(connection) => {
-                // A pooler may give the next transaction another session, which lacks the prepared statement.
+                // A pooler may give the next transaction another session, which lacks the prepared
+                // statement.
                 let query = parameters.iter().fold(sqlx::query(sql).persistent(false), bind);
                 query.fetch_all(connection).await?.iter().map(read_row).collect()
             }
@@ -112,7 +126,10 @@ impl Executor<'_> {
     }
 }
 
-fn bind<'q, D: Database>(query: Query<'q, D, D::Arguments>, value: &'q Value) -> Query<'q, D, D::Arguments>
+fn bind<'q, D: Database>(
+    query: Query<'q, D, D::Arguments>,
+    value: &'q Value,
+) -> Query<'q, D, D::Arguments>
 where
     i64: Encode<'q, D> + Type<D>,
     Option<&'q str>: Encode<'q, D> + Type<D>,
@@ -135,7 +152,8 @@ where
 {
     let value = |index: usize| {
         let text = row.try_get::<Option<String>, _>(index).map(Value::from);
-        text.or_else(|_| row.try_get(index).map(Value::Integer)).or_else(|_| row.try_get(index).map(Value::Bytes))
+        text.or_else(|_| row.try_get(index).map(Value::Integer))
+            .or_else(|_| row.try_get(index).map(Value::Bytes))
     };
     row.columns().iter().map(|column| Ok((column.name(), value(column.ordinal())?))).collect()
 }

@@ -39,7 +39,8 @@ async fn entries_are_unfinished_until_their_end_is_written() {
 
     let mut journal = folder.open().await;
     let unfinished = journal.unfinished("shop").await.unwrap();
-    let unfinished: Vec<_> = unfinished.iter().map(|entry| (entry.id, &*entry.action, &*entry.detail)).collect();
+    let unfinished: Vec<_> =
+        unfinished.iter().map(|entry| (entry.id, &*entry.action, &*entry.detail)).collect();
     assert_eq!(unfinished, [(second, "remove", "users")]);
     let history = journal.history("shop", 10).await.unwrap();
     assert_eq!(history.iter().map(|entry| entry.id).collect::<Vec<_>>(), [second, first]);
@@ -87,7 +88,8 @@ async fn only_the_owner_can_read_the_files() {
     let folder = Folder::new();
     let mut journal = folder.open().await;
     let _lock = journal.lock("shop").await.unwrap();
-    let files: Vec<_> = fs::read_dir(folder.file().parent().unwrap()).unwrap().map(Result::unwrap).collect();
+    let files: Vec<_> =
+        fs::read_dir(folder.file().parent().unwrap()).unwrap().map(Result::unwrap).collect();
     assert!(files.len() >= 4, "{files:?}");
     for file in files {
         assert_eq!(file.metadata().unwrap().permissions().mode() & 0o777, 0o600, "{file:?}");
@@ -106,8 +108,8 @@ async fn files_of_others_and_of_newer_versions_are_left_unchanged() {
     let text = folder.0.path().join("notes.txt");
     fs::write(
         &text,
-        "not a database, but a text that is longer than the header of a database file is, by some margin; \
-                      it has more than one hundred bytes",
+        "not a database, but a text that is longer than the header of a database file is, by some \
+         margin; it has more than one hundred bytes",
     )
     .unwrap();
     let foreign = Journal::open(&text, TABLES).await.unwrap_err();

@@ -1,21 +1,28 @@
 //! The same rules on both engines, and moves between them.
 
 use counterpart_clients::journal::{
-    Existing, Export, ImportError, JournalError, Location, Migration, Program, Store, Table, Version,
+    Existing, Export, ImportError, JournalError, Location, Migration, Program, Store, Table,
+    Version,
 };
 use counterpart_test_support::postgres::Postgres;
 use counterpart_test_support::wait::eventually_blocking;
 use tempfile::TempDir;
 
 pub(crate) const NOTES: Migration = Migration {
-    sqlite: "CREATE TABLE note (owner TEXT PRIMARY KEY, body BLOB NOT NULL, tag TEXT, entry INTEGER NOT NULL) STRICT",
-    postgres: "CREATE TABLE note (owner text PRIMARY KEY, body bytea NOT NULL, tag text, entry bigint NOT NULL)",
+    sqlite: "CREATE TABLE note (owner TEXT PRIMARY KEY, body BLOB NOT NULL, tag TEXT, entry \
+             INTEGER NOT NULL) STRICT",
+    postgres: "CREATE TABLE note (owner text PRIMARY KEY, body bytea NOT NULL, tag text, entry \
+               bigint NOT NULL)",
 };
 
 pub(crate) const PROGRAM: Program = Program {
     schema: "notes",
     migrations: &[NOTES, Version::MIGRATION],
-    tables: &[Table { name: "note", columns: &["owner", "body", "tag", "entry"], entry_column: Some("entry") }],
+    tables: &[Table {
+        name: "note",
+        columns: &["owner", "body", "tag", "entry"],
+        entry_column: Some("entry"),
+    }],
 };
 
 pub(crate) fn file(folder: &TempDir) -> Location {
@@ -37,8 +44,8 @@ pub(crate) async fn open(location: &Location) -> Store {
 }
 
 pub(crate) async fn write(store: &mut Store, owner: &str, body: &[u8]) -> Result<(), JournalError> {
-    const SQL: &str = "INSERT INTO note VALUES ($1, $2, $3, $4) \
-                       ON CONFLICT (owner) DO UPDATE SET body = excluded.body, entry = excluded.entry";
+    const SQL: &str = "INSERT INTO note VALUES ($1, $2, $3, $4) ON CONFLICT (owner) DO UPDATE SET \
+                       body = excluded.body, entry = excluded.entry";
     let mut change = store.change().await?;
     let entry = change.begin(owner, "write", &format!("{body:?}\0")).await?;
     change.query(SQL, &[owner.into(), body.to_vec().into(), None.into(), entry.0.into()]).await?;
@@ -48,7 +55,8 @@ pub(crate) async fn write(store: &mut Store, owner: &str, body: &[u8]) -> Result
 
 /// The body of a note, and the detail of the entry to which it refers.
 pub(crate) async fn read(store: &mut Store, owner: &str) -> (Vec<u8>, String) {
-    const SQL: &str = "SELECT body, tag, detail FROM note JOIN journal ON journal.id = entry WHERE owner = $1";
+    const SQL: &str =
+        "SELECT body, tag, detail FROM note JOIN journal ON journal.id = entry WHERE owner = $1";
     let row = store.query(SQL, &[owner.into()]).await.unwrap().remove(0);
     assert_eq!(row.optional_text("tag").unwrap(), None);
     (row.bytes("body").unwrap().to_vec(), row.text("detail").unwrap().to_owned())
@@ -62,7 +70,8 @@ pub(crate) async fn export(store: &mut Store, subject: &str) -> Export {
 
 async fn check_two_processes(location: &Location) {
     assert!(Store::find(location, &PROGRAM).await.unwrap().is_none());
-    let (mut first, mut second) = (open(location).await, Store::find(location, &PROGRAM).await.unwrap().unwrap());
+    let (mut first, mut second) =
+        (open(location).await, Store::find(location, &PROGRAM).await.unwrap().unwrap());
     let lock = first.lock("shop").await.unwrap();
     assert!(matches!(second.lock("shop").await, Err(JournalError::Busy(_))));
     assert!(second.is_locked("shop").await.unwrap() && !second.is_locked("blog").await.unwrap());
@@ -93,12 +102,18 @@ async fn a_holder_survives_a_crash_of_the_server() {
     let _lock = holder.lock("shop").await.unwrap();
     postgres.crash();
     let refused = write(&mut holder, "shop", &[1]).await.unwrap_err().to_string();
-    assert!(refused.contains("postgres://team@127.0.0.1") && !refused.contains("hunter2"), "{refused}");
+    assert!(
+        refused.contains("postgres://team@127.0.0.1") && !refused.contains("hunter2"),
+        "{refused}"
+    );
     postgres.restart();
     write(&mut holder, "shop", &[2]).await.unwrap();
     assert_eq!(read(&mut other, "shop").await.0, [2]);
     eventually_blocking("the lock is taken again", || {
-        postgres.query(&postgres.url(), "SELECT count(*) FROM pg_locks WHERE locktype = 'advisory'").unwrap() == "1"
+        postgres
+            .query(&postgres.url(), "SELECT count(*) FROM pg_locks WHERE locktype = 'advisory'")
+            .unwrap()
+            == "1"
     });
 }
 
@@ -116,11 +131,15 @@ async fn a_state_moves_to_a_server_and_back() {
     write(&mut shared, "shop", &[2]).await.unwrap();
 
     let newer = export(&mut shared, "shop").await;
-    assert!(matches!(local.import(&newer, Existing::Refuse, "done").await, Err(ImportError::Exists(_))));
+    assert!(matches!(
+        local.import(&newer, Existing::Refuse, "done").await,
+        Err(ImportError::Exists(_))
+    ));
     assert_eq!(read(&mut local, "shop").await.0, [1]);
     local.import(&newer, Existing::Replace, "done").await.unwrap();
     assert_eq!(read(&mut local, "shop").await, read(&mut shared, "shop").await);
-    let actions: Vec<String> = local.history("shop", 9).await.unwrap().into_iter().map(|entry| entry.action).collect();
+    let actions: Vec<String> =
+        local.history("shop", 9).await.unwrap().into_iter().map(|entry| entry.action).collect();
     assert_eq!(actions, ["state import", "write", "state import", "write"]);
     assert_eq!(read(&mut shared, "blog").await.0, [9]);
 }
@@ -133,14 +152,20 @@ async fn a_damaged_export_changes_nothing() {
     let mut document = Vec::new();
     export(&mut store, "shop").await.write(&mut document).unwrap();
     let document = String::from_utf8(document).unwrap();
-    assert!(Export::parse(format!("\u{feff}{}", document.replace('\n', "\r\n")).as_bytes(), &PROGRAM).is_ok());
+    assert!(
+        Export::parse(format!("\u{feff}{}", document.replace('\n', "\r\n")).as_bytes(), &PROGRAM)
+            .is_ok()
+    );
 
     for (damaged, expected) in [
         (document[..90].to_owned(), "it ends early"),
         (document.replace("\"notes\"", "\"other\""), "another program"),
         (document.replace("\"version\": 2", "\"version\": 3"), "a newer version"),
         (document.replace("\"tag\"", "\"tag) --\""), "a row of the table `note` is damaged"),
-        (document.replace("\"owner\": \"shop\"", "\"owner\": \"blog\""), "a row of the table `note` is damaged"),
+        (
+            document.replace("\"owner\": \"shop\"", "\"owner\": \"blog\""),
+            "a row of the table `note` is damaged",
+        ),
     ] {
         let error = match Export::parse(damaged.as_bytes(), &PROGRAM) {
             Ok(export) => store.import(&export, Existing::Replace, "done").await.unwrap_err(),
@@ -186,7 +211,8 @@ async fn settings_of_the_server_weaken_neither_commits_nor_locks() {
     let _lock = open(&location).await.lock("shop").await.unwrap();
     let mut second = open(&location).await;
     let mut change = second.change().await.unwrap();
-    let rows = change.query("SELECT current_setting('synchronous_commit') AS value", &[]).await.unwrap();
+    let rows =
+        change.query("SELECT current_setting('synchronous_commit') AS value", &[]).await.unwrap();
     assert_eq!(rows[0].text("value").unwrap(), "on");
     drop(change);
 
@@ -196,8 +222,12 @@ async fn settings_of_the_server_weaken_neither_commits_nor_locks() {
 
 #[test]
 fn a_mistyped_url_is_not_a_file() {
-    let others = ["team:hunter2@db/state", "host=db password=hunter2", "Host=db;Password=hunter2", "", " "];
-    for text in ["postgre://team:hunter2@db/state", "postgres:/team:hunter2@db/state"].into_iter().chain(others) {
+    let others =
+        ["team:hunter2@db/state", "host=db password=hunter2", "Host=db;Password=hunter2", "", " "];
+    for text in ["postgre://team:hunter2@db/state", "postgres:/team:hunter2@db/state"]
+        .into_iter()
+        .chain(others)
+    {
         assert!(!text.parse::<Location>().unwrap_err().contains("hunter2"));
     }
     assert!("/home/ada@example.com/state.db".parse::<Location>().is_ok());
@@ -218,7 +248,8 @@ async fn check_versions(location: &Location) {
         keep(&mut store, "shop").await;
         write(&mut store, "shop", &[byte]).await.unwrap();
     }
-    let numbers: Vec<i64> = store.versions("shop").await.unwrap().iter().map(|version| version.number).collect();
+    let numbers: Vec<i64> =
+        store.versions("shop").await.unwrap().iter().map(|version| version.number).collect();
     assert_eq!(numbers, (3..=22).rev().collect::<Vec<_>>());
     let rows = store.version_rows("shop", 3, &PROGRAM.tables[0]).await.unwrap().unwrap();
     assert_eq!(rows[0].bytes("body").unwrap(), [2]);

@@ -7,7 +7,9 @@ use std::process::{Command, Stdio};
 use std::sync::{Arc, Mutex};
 
 use counterpart_clients::console::{ImportFlags, LockFlag, UnknownEffects, YesFlag};
-use counterpart_clients::journal::{Author, Existing, Location, LockWait, Program, Setback, Store, Version};
+use counterpart_clients::journal::{
+    Author, Existing, Location, LockWait, Program, Setback, Store, Version,
+};
 use counterpart_test_support::components::component;
 use counterpart_test_support::ports::reserve_address;
 use counterpart_test_support::postgres::Postgres;
@@ -17,7 +19,8 @@ use counterpart_test_support::wait::{PATIENCE, eventually_blocking};
 use crate::store::{NOTES, PROGRAM, export, file, open, read, server, write};
 
 /// A later release of the same program.
-const WITH_AUTHORS: Program = Program { migrations: &[NOTES, Version::MIGRATION, Author::MIGRATION], ..PROGRAM };
+const WITH_AUTHORS: Program =
+    Program { migrations: &[NOTES, Version::MIGRATION, Author::MIGRATION], ..PROGRAM };
 
 /// The sessions that hold a lock.
 const HOLDERS: &str = "FROM pg_locks WHERE locktype = 'advisory' AND granted";
@@ -43,7 +46,8 @@ async fn all_members_of_the_owning_role_can_use_and_migrate_the_state() {
     // As earlier releases have created it.
     as_admin(&postgres, "REASSIGN OWNED BY team TO ada; ALTER DATABASE state OWNER TO team");
     let error = Store::open(&bob, &WITH_AUTHORS).await.unwrap_err().to_string();
-    let (_, repair) = error.split_once("it belongs to ada; to share it, run as that role: ").expect(&error);
+    let (_, repair) =
+        error.split_once("it belongs to ada; to share it, run as that role: ").expect(&error);
     postgres.query(&postgres.url_for("ada", "hunter2", "state"), repair).unwrap();
     write(&mut Store::open(&bob, &WITH_AUTHORS).await.unwrap(), "shop", &[3]).await.unwrap();
 }
@@ -57,7 +61,9 @@ async fn a_lock_takes_itself_again_until_another_process_has_had_it() {
     let first = holder();
     as_admin(&postgres, &format!("SELECT pg_terminate_backend({first})"));
     // This blocks the runtime, as a question on the terminal does.
-    eventually_blocking("another session holds the lock", || ![first.as_str(), ""].contains(&holder().as_str()));
+    eventually_blocking("another session holds the lock", || {
+        ![first.as_str(), ""].contains(&holder().as_str())
+    });
     write(&mut store, "shop", &[1]).await.unwrap();
     assert!(!lock.is_lost());
 
@@ -74,7 +80,8 @@ async fn a_lock_takes_itself_again_until_another_process_has_had_it() {
 async fn a_lock_outlives_the_limit_of_a_pooler_for_idle_transactions() {
     let Some(program) = component("COUNTERPART_PGBOUNCER") else { return };
     let Some((postgres, _)) = server() else { return };
-    let (folder, direct, pooled) = (tempfile::tempdir().unwrap(), postgres.address(), reserve_address());
+    let (folder, direct, pooled) =
+        (tempfile::tempdir().unwrap(), postgres.address(), reserve_address());
     let settings = format!(
         "[databases]\nstate = host={} port={} user=team password=hunter2\n[pgbouncer]\nlisten_addr = {}\nlisten_port = {}\n\
          unix_socket_dir =\nauth_type = any\npool_mode = transaction\nidle_transaction_timeout = 2\n",
@@ -87,7 +94,9 @@ async fn a_lock_outlives_the_limit_of_a_pooler_for_idle_transactions() {
     fs::set_permissions(&folder, PermissionsExt::from_mode(0o755)).unwrap();
     let mut command = Command::new(program);
     // It refuses to run as root.
-    command.args((folder.path().metadata().unwrap().uid() == 0).then_some("--user=nobody")).arg("pgbouncer.ini");
+    command
+        .args((folder.path().metadata().unwrap().uid() == 0).then_some("--user=nobody"))
+        .arg("pgbouncer.ini");
     let mut bouncer = programs::Program::start(command.current_dir(&folder).stderr(Stdio::piped()));
     let mut log = BufReader::new(bouncer.stderr.take().unwrap()).lines().map_while(Result::ok);
     assert!(log.any(|line| line.contains(&format!("listening on {pooled}"))));
@@ -113,7 +122,10 @@ async fn check_waiting(location: &Location) {
 
     second.set_lock_wait(LockWait::new(LockFlag::default(), |_| {}));
     let error = second.lock("shop").await.unwrap_err();
-    assert!(error.is_busy() && error.to_string().contains(&format!("on `shop`, run by {user}")), "{error}");
+    assert!(
+        error.is_busy() && error.to_string().contains(&format!("on `shop`, run by {user}")),
+        "{error}"
+    );
 
     let (lock, notes) = (Mutex::new(Some(lock)), Arc::new(Mutex::new(String::new())));
     let written = Arc::clone(&notes);
@@ -151,11 +163,16 @@ async fn an_import_names_the_changes_that_it_discards_and_their_authors() {
     let authors: Vec<Author> = store.authors("shop").await.unwrap().into_values().collect();
     let warnings = store.setback_of_import(&old, "shop").await.unwrap().warnings();
     assert_eq!((authors.len(), warnings.len()), (1, 2), "{warnings:?}");
-    assert!(warnings[1].ends_with(&format!("write [2]\u{fffd}, by {}", authors[0])), "{warnings:?}");
+    assert!(
+        warnings[1].ends_with(&format!("write [2]\u{fffd}, by {}", authors[0])),
+        "{warnings:?}"
+    );
 
     let elsewhere = tempfile::tempdir().unwrap();
     let mut copy = Store::open(&file(&elsewhere), &WITH_AUTHORS).await.unwrap();
-    copy.import(&store.export(&["shop".to_owned()]).await.unwrap(), Existing::Refuse, "done").await.unwrap();
+    copy.import(&store.export(&["shop".to_owned()]).await.unwrap(), Existing::Refuse, "done")
+        .await
+        .unwrap();
     assert_eq!(copy.authors("shop").await.unwrap().len(), 2, "the second write, and the import");
     store.import(&old, Existing::Replace, "done").await.unwrap();
     assert_eq!(read(&mut store, "shop").await.0, [1]);
@@ -168,5 +185,8 @@ fn yes_does_not_end_a_protection() {
     let yes = ImportFlags { yes: YesFlag { yes: true }, end_protection: false };
     let refusal = setback.confirm(yes, UnknownEffects::Warn).unwrap_err().to_string();
     assert!(refusal.contains("`prod/db`") && refusal.contains("`--end-protection`"), "{refusal}");
-    assert_eq!(setback.confirm(ImportFlags { end_protection: true, ..yes }, UnknownEffects::Warn), Ok(()));
+    assert_eq!(
+        setback.confirm(ImportFlags { end_protection: true, ..yes }, UnknownEffects::Warn),
+        Ok(())
+    );
 }

@@ -49,8 +49,8 @@ pub enum InterfaceName {
 }
 
 impl InterfaceName {
-    /// The interface of new crates. It never changes, since scripts generate into new folders. A `counterpart.toml` that
-    /// names none keeps [`Interface::default`].
+    /// The interface of new crates. It never changes, since scripts generate into new folders. A
+    /// `counterpart.toml` that names none keeps [`Interface::default`].
     pub fn for_new_crate(language: Language) -> Self {
         if language == Language::Proto { Self::V1 } else { Self::V2 }
     }

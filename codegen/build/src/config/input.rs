@@ -24,35 +24,56 @@ pub struct Contract {
 }
 
 impl Contract {
-    /// The arguments, and else the options that are saved in `folder`. `None` if neither names a document.
+    /// The arguments, and else the options that are saved in `folder`. `None` if neither names a
+    /// document.
     pub fn new(arguments: Inputs<'_>, saved: &Config, folder: &Path) -> Option<Self> {
-        let choose = |given: &[PathBuf], saved| if given.is_empty() { saved } else { given.to_vec() };
-        let mut documents = choose(arguments.documents, saved.document.in_folder(folder)).into_iter();
+        let choose =
+            |given: &[PathBuf], saved| if given.is_empty() { saved } else { given.to_vec() };
+        let mut documents =
+            choose(arguments.documents, saved.document.in_folder(folder)).into_iter();
         let includes = choose(arguments.include, saved.include.includes_in_folder(folder));
         let overlays = choose(arguments.overlay, saved.overlay.in_folder(folder));
-        let extern_schemas =
-            saved.extern_schemas.iter().map(|(file, module)| (folder.join(file), module.clone())).collect();
-        Some(Self { first: documents.next()?, others: documents.collect(), includes, overlays, extern_schemas })
+        let extern_schemas = saved
+            .extern_schemas
+            .iter()
+            .map(|(file, module)| (folder.join(file), module.clone()))
+            .collect();
+        Some(Self {
+            first: documents.next()?,
+            others: documents.collect(),
+            includes,
+            overlays,
+            extern_schemas,
+        })
     }
 
     pub fn build(&self) -> Build {
         let build = self.others.iter().fold(Build::new(&self.first), Build::input);
         let build = self.overlays.iter().fold(build, Build::overlay);
-        let build = self.extern_schemas.iter().fold(build, |build, (file, module)| build.extern_schemas(file, module));
+        let build = self
+            .extern_schemas
+            .iter()
+            .fold(build, |build, (file, module)| build.extern_schemas(file, module));
         self.includes.iter().fold(build, Build::include)
     }
 }
 
-/// The build of `check` and `publish`. Without a document, it is the contract of the crate in the current folder.
+/// The build of `check` and `publish`. Without a document, it is the contract of the crate in the
+/// current folder.
 pub fn for_inspection(arguments: Inputs<'_>) -> Result<Build, String> {
     let here = Path::new("");
     let saved = if arguments.documents.is_empty() { Config::read(here)? } else { None };
     let is_saved = saved.is_some();
     let saved = saved.unwrap_or_default();
-    let contract = Contract::new(arguments, &saved, here)
-        .ok_or_else(|| format!("name a document, or run this in a folder with a `{}`", config::FILE))?;
+    let contract = Contract::new(arguments, &saved, here).ok_or_else(|| {
+        format!("name a document, or run this in a folder with a `{}`", config::FILE)
+    })?;
     let build = own_types::apply(contract.build(), &saved)?;
-    let interface = if is_saved { saved.interface() } else { InterfaceName::for_new_crate(build.language()?).into() };
+    let interface = if is_saved {
+        saved.interface()
+    } else {
+        InterfaceName::for_new_crate(build.language()?).into()
+    };
     let build = saved.pages.iter().cloned().fold(build, Build::pages);
     let has_pagers = matches!(saved.client, None | Some(ClientInterface::Counterpart));
     let build = if has_pagers { build.suggest_pages() } else { build };
@@ -64,8 +85,12 @@ pub fn for_inspection(arguments: Inputs<'_>) -> Result<Build, String> {
 pub fn with_options(build: Build, options: &Config) -> Result<Build, String> {
     let build = if options.sdk { build.sdk() } else { build };
     let build = if options.only == Some(Side::Types) { build.only_types() } else { build };
-    let build = options.package.iter().fold(build, |build, (key, value)| build.package_key(key, value.to_string()));
-    let build = own_types::apply(build, options)?.sides(options.sides()).interface(options.interface());
+    let build = options
+        .package
+        .iter()
+        .fold(build, |build, (key, value)| build.package_key(key, value.to_string()));
+    let build =
+        own_types::apply(build, options)?.sides(options.sides()).interface(options.interface());
     let build = options.enums.map(Enums::from).into_iter().fold(build, Build::enums);
     let build = if options.tolerant { build.tolerant() } else { build };
     let build = options.kubernetes_version.into_iter().fold(build, Build::kubernetes_version);
@@ -75,29 +100,40 @@ pub fn with_options(build: Build, options: &Config) -> Result<Build, String> {
     let build = options.pages.iter().cloned().fold(build, Build::pages);
     let build = options.prost.iter().cloned().fold(build, Build::prost);
     let packages = options.extern_package.iter();
-    let build = packages.fold(build, |build, (package, module)| build.extern_package(package, module));
     let build =
-        options.dependencies.iter().fold(build, |build, (name, value)| build.dependency(name, value.to_string()));
+        packages.fold(build, |build, (package, module)| build.extern_package(package, module));
+    let build = options
+        .dependencies
+        .iter()
+        .fold(build, |build, (name, value)| build.dependency(name, value.to_string()));
     #[cfg(feature = "progenitor")]
     let build = options.progenitor.iter().cloned().fold(build, Build::progenitor_options);
     match options.client {
         None | Some(ClientInterface::Counterpart) => Ok(build),
-        Some(ClientInterface::Progenitor | ClientInterface::ProgenitorBuilder) => for_progenitor(build, options),
+        Some(ClientInterface::Progenitor | ClientInterface::ProgenitorBuilder) => {
+            for_progenitor(build, options)
+        }
     }
 }
 
 #[cfg(feature = "progenitor")]
 fn for_progenitor(build: Build, options: &Config) -> Result<Build, String> {
     let is_builder = options.client == Some(ClientInterface::ProgenitorBuilder);
-    let style = if is_builder { crate::InterfaceStyle::Builder } else { crate::InterfaceStyle::Positional };
+    let style =
+        if is_builder { crate::InterfaceStyle::Builder } else { crate::InterfaceStyle::Positional };
     // These clients are not closed either, so the library's default is no choice here.
     if options.enums.is_some() {
-        return Err("`--enums` has no effect on clients with the interface of progenitor; remove it".to_owned());
+        return Err(
+            "`--enums` has no effect on clients with the interface of progenitor; remove it"
+                .to_owned(),
+        );
     }
     Ok(build.progenitor(style))
 }
 
 #[cfg(not(feature = "progenitor"))]
 fn for_progenitor(_: Build, _: &Config) -> Result<Build, String> {
-    Err("clients with the interface of progenitor need the feature `progenitor` of `counterpart-build`".to_owned())
+    Err("clients with the interface of progenitor need the feature `progenitor` of \
+         `counterpart-build`"
+        .to_owned())
 }

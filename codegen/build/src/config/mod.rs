@@ -1,6 +1,8 @@
-//! `counterpart.toml`: the choices of the first `counterpart generate`, kept in the crate's folder for later runs.
+//! `counterpart.toml`: the choices of the first `counterpart generate`, kept in the crate's folder
+//! for later runs.
 //!
-//! The command `counterpart` uses this module. It is no part of the library's API, and can change in any release.
+//! The command `counterpart` uses this module. It is no part of the library's API, and can change
+//! in any release.
 
 mod choices;
 mod input;
@@ -28,7 +30,8 @@ use crate::{Include, Interface, KubernetesVersion, PageRule, Prost, Sides};
 
 pub const FILE: &str = "counterpart.toml";
 
-/// Content of the file. Paths are relative to it. A field is public if the command has a flag for it.
+/// Content of the file. Paths are relative to it. A field is public if the command has a flag for
+/// it.
 #[derive(Debug, Default, Clone, Serialize, Deserialize)]
 #[serde(deny_unknown_fields, rename_all = "kebab-case")]
 pub struct Config {
@@ -102,9 +105,14 @@ impl Paths {
     /// Like [`relative_to`](Self::relative_to), for include folders, which can have a prefix.
     pub fn includes_relative_to(folder: &Path, includes: &[PathBuf]) -> Result<Self, String> {
         let text = |include: Include| {
-            relative(include.folder(), folder).map(|path| include.argument_for(Path::new(&path)).display().to_string())
+            relative(include.folder(), folder)
+                .map(|path| include.argument_for(Path::new(&path)).display().to_string())
         };
-        includes.iter().map(|include| text(Include::new(include))).collect::<Result<_, _>>().map(Self)
+        includes
+            .iter()
+            .map(|include| text(Include::new(include)))
+            .collect::<Result<_, _>>()
+            .map(Self)
     }
 
     /// Like [`in_folder`](Self::in_folder), for include folders.
@@ -124,7 +132,9 @@ impl TryFrom<toml::Value> for Paths {
     fn try_from(value: toml::Value) -> Result<Self, Self::Error> {
         match value {
             toml::Value::String(path) => Ok(Self(vec![path])),
-            list => list.try_into().map(Self).map_err(|_| "expected a string, or a list of strings"),
+            list => {
+                list.try_into().map(Self).map_err(|_| "expected a string, or a list of strings")
+            }
         }
     }
 }
@@ -137,19 +147,25 @@ impl From<Paths> for toml::Value {
 
 impl Config {
     fn parse(text: &str) -> Result<Self, String> {
-        let has_single_brackets = |table: toml::Table| table.get("pages").is_some_and(toml::Value::is_table);
+        let has_single_brackets =
+            |table: toml::Table| table.get("pages").is_some_and(toml::Value::is_table);
         if toml::from_str(text).is_ok_and(has_single_brackets) {
-            return Err("`pages` is a list of rules; begin each rule with `[[pages]]` instead of `[pages]`".to_owned());
+            return Err(
+                "`pages` is a list of rules; begin each rule with `[[pages]]` instead of `[pages]`"
+                    .to_owned(),
+            );
         }
         let config: Self = toml::from_str(text).map_err(|error| error.to_string())?;
         // An option that is added at the end of the file becomes a key of its last table.
         let is_dependency = |value: &toml::Value| {
-            value.is_table() || value.as_str().is_some_and(|version| semver::VersionReq::parse(version).is_ok())
+            value.is_table()
+                || value.as_str().is_some_and(|version| semver::VersionReq::parse(version).is_ok())
         };
-        if let Some((key, _)) = config.dependencies.iter().find(|(_, value)| !is_dependency(value)) {
+        if let Some((key, _)) = config.dependencies.iter().find(|(_, value)| !is_dependency(value))
+        {
             return Err(format!(
-                "`{key}` in `[dependencies]` has neither a version nor a table; if it is an option, move it above the \
-                 first table"
+                "`{key}` in `[dependencies]` has neither a version nor a table; if it is an \
+                 option, move it above the first table"
             ));
         }
         Ok(config)
@@ -159,7 +175,9 @@ impl Config {
     pub fn read(folder: &Path) -> Result<Option<Self>, String> {
         let path = folder.join(FILE);
         match std::fs::read_to_string(&path) {
-            Ok(text) => Self::parse(&text).map(Some).map_err(|error| format!("{}: {error}", path.display())),
+            Ok(text) => {
+                Self::parse(&text).map(Some).map_err(|error| format!("{}: {error}", path.display()))
+            }
             Err(error) if error.kind() == std::io::ErrorKind::NotFound => Ok(None),
             Err(error) => Err(format!("{}: {error}", path.display())),
         }

@@ -65,16 +65,21 @@ impl Table {
 }
 
 pub(crate) fn apply(mut build: Build, options: &Config) -> Result<Build, String> {
-    let wrong = |table: &str, name: &str, problem: &str| format!("{}: `{name}` in `[{table}]` {problem}", config::FILE);
+    let wrong = |table: &str, name: &str, problem: &str| {
+        format!("{}: `{name}` in `[{table}]` {problem}", config::FILE)
+    };
     for (format, Choice(table)) in &options.formats {
         let ty = table.rust_type().filter(|_| table.derive.0.is_empty());
-        let ty = ty.ok_or_else(|| wrong("formats", format, "needs a `type`, and cannot have `derive`"))?;
+        let ty =
+            ty.ok_or_else(|| wrong("formats", format, "needs a `type`, and cannot have `derive`"))?;
         build = build.format_type(format, ty);
     }
     for (schema, Choice(table)) in &options.schemas {
         match table.rust_type() {
             Some(ty) => build = build.schema_type(schema, ty),
-            None if table.via.is_some() => return Err(wrong("schemas", schema, "has `via`, but no `type`")),
+            None if table.via.is_some() => {
+                return Err(wrong("schemas", schema, "has `via`, but no `type`"));
+            }
             None => {}
         }
         build = table.derive.0.iter().fold(build, |build, path| build.schema_derive(schema, path));

@@ -9,7 +9,11 @@ pub fn for_crate(build: Build, package: Package) -> Result<Build, String> {
     // Generated files name the input, and are the same wherever the command runs.
     let name = |input: &PathBuf| {
         // `.` and `..` have no name.
-        let named = if input.file_name().is_some() { input.clone() } else { input.canonicalize().unwrap_or_default() };
+        let named = if input.file_name().is_some() {
+            input.clone()
+        } else {
+            input.canonicalize().unwrap_or_default()
+        };
         named.file_name().unwrap_or_default().to_string_lossy().into_owned()
     };
     let shown = match (build.language()?, build.inputs().as_slice()) {
@@ -18,7 +22,11 @@ pub fn for_crate(build: Build, package: Package) -> Result<Build, String> {
         (_, [input]) => name(input),
         _ => "*.yaml".to_owned(),
     };
-    Ok(build.name(&package.name).layout(Layout::Crate(package)).command("counterpart generate").shown(shown))
+    Ok(build
+        .name(&package.name)
+        .layout(Layout::Crate(package))
+        .command("counterpart generate")
+        .shown(shown))
 }
 
 /// Names that cargo or the compiler would confuse with another crate.
@@ -30,7 +38,8 @@ pub fn package_name(folder: &Path) -> String {
     let name = absolute.file_name().unwrap_or_default().to_string_lossy().to_lowercase();
     let name = name.replace(|c: char| !c.is_ascii_alphanumeric() && c != '_', "-");
     let name = name.trim_matches('-');
-    if name.is_empty() || RESERVED.contains(&name) || name.starts_with(|c: char| c.is_ascii_digit()) {
+    if name.is_empty() || RESERVED.contains(&name) || name.starts_with(|c: char| c.is_ascii_digit())
+    {
         return format!("api-{name}").trim_end_matches('-').to_owned();
     }
     name.to_owned()

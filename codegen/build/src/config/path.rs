@@ -8,16 +8,26 @@ use std::path::{Component, Path, PathBuf};
 /// Generated files contain only relative paths, so that they mean the same on every machine.
 pub fn relative(path: &Path, folder: &Path) -> Result<String, String> {
     let fault = |error: io::Error| format!("{}: {error}", path.display());
-    // The last name is kept even if it is a symbolic link: a document's references start at the link.
-    let parent = path.parent().filter(|parent| !parent.as_os_str().is_empty()).unwrap_or(Path::new("."));
+    // The last name is kept even if it is a symbolic link: a document's references start at the
+    // link.
+    let parent =
+        path.parent().filter(|parent| !parent.as_os_str().is_empty()).unwrap_or(Path::new("."));
     let path = match path.file_name() {
         Some(name) => resolve(parent).map_err(fault)?.join(name),
         None => resolve(path).map_err(fault)?,
     };
     let folder = resolve(folder).map_err(fault)?;
-    let shared = path.components().zip(folder.components()).take_while(|(left, right)| left == right).count();
+    let shared = path
+        .components()
+        .zip(folder.components())
+        .take_while(|(left, right)| left == right)
+        .count();
     if shared == 0 {
-        return Err(format!("`{}` and `{}` are on different drives", path.display(), folder.display()));
+        return Err(format!(
+            "`{}` and `{}` are on different drives",
+            path.display(),
+            folder.display()
+        ));
     }
     let up = folder.components().skip(shared).map(|_| "..".into());
     let down = path.components().skip(shared).map(|name| name.as_os_str().to_string_lossy());
@@ -28,9 +38,12 @@ pub fn relative(path: &Path, folder: &Path) -> Result<String, String> {
 /// The absolute path without `.`, `..` and, as far as the path exists, symbolic links.
 fn resolve(path: &Path) -> io::Result<PathBuf> {
     let absolute = std::path::absolute(path)?;
-    let existing = absolute.ancestors().find_map(|folder| Some((folder, folder.canonicalize().ok()?)));
+    let existing =
+        absolute.ancestors().find_map(|folder| Some((folder, folder.canonicalize().ok()?)));
     let (start, rest) = match &existing {
-        Some((folder, resolved)) => (resolved.clone(), absolute.strip_prefix(folder).unwrap_or(&absolute)),
+        Some((folder, resolved)) => {
+            (resolved.clone(), absolute.strip_prefix(folder).unwrap_or(&absolute))
+        }
         None => (PathBuf::new(), absolute.as_path()),
     };
     Ok(rest.components().fold(start, |mut resolved, part| {
@@ -57,7 +70,11 @@ mod tests {
             ("openapi.yaml", "my-api", "../openapi.yaml"),
         ];
         for (path, folder, expected) in cases {
-            assert_eq!(relative(Path::new(path), Path::new(folder)).as_deref(), Ok(expected), "{path} from {folder}");
+            assert_eq!(
+                relative(Path::new(path), Path::new(folder)).as_deref(),
+                Ok(expected),
+                "{path} from {folder}"
+            );
         }
     }
 }

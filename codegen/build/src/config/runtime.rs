@@ -35,7 +35,10 @@ impl FromStr for RuntimeSource {
         if requirement.matches(&own) {
             Ok(Self::Version(requirement))
         } else {
-            Err(format!("generated code needs the version of this command, {own}, which `{text}` does not allow"))
+            Err(format!(
+                "generated code needs the version of this command, {own}, which `{text}` does not \
+                 allow"
+            ))
         }
     }
 }
@@ -90,13 +93,16 @@ impl RuntimeSource {
                 Ok(Runtime::Version(requirement.to_string().trim_start_matches('^').to_owned()))
             }
             Self::Git { url, revision } => Ok(Runtime::Git { url, revision }),
-            Self::Folder(path) => relative(&runtime_folder(&path, language)?, folder).map(Runtime::Path),
+            Self::Folder(path) => {
+                relative(&runtime_folder(&path, language)?, folder).map(Runtime::Path)
+            }
         }
     }
 }
 
-/// The folder of `counterpart`, from which the generator finds `counterpart-grpc` or `counterpart-kube` by adding their
-/// suffix. `path` can also be the folder of that crate, or a symbolic link.
+/// The folder of `counterpart`, from which the generator finds `counterpart-grpc` or
+/// `counterpart-kube` by adding their suffix. `path` can also be the folder of that crate, or a
+/// symbolic link.
 fn runtime_folder(path: &Path, language: Language) -> Result<PathBuf, String> {
     let suffix = match language {
         Language::Proto => "-grpc",
@@ -105,13 +111,20 @@ fn runtime_folder(path: &Path, language: Language) -> Result<PathBuf, String> {
     };
     let needed = format!("counterpart{suffix}");
     let leads_to_it = |folder: &PathBuf| {
-        let sibling = || folder.with_file_name(format!("{}{suffix}", folder.file_name().unwrap_or_default().display()));
+        let sibling = || {
+            folder.with_file_name(format!(
+                "{}{suffix}",
+                folder.file_name().unwrap_or_default().display()
+            ))
+        };
         is_runtime(folder) && (suffix.is_empty() || is_crate(&sibling(), &needed))
     };
     let real = path.canonicalize().unwrap_or_default();
-    let without_suffix = real.to_str().and_then(|real| real.strip_suffix(suffix)).unwrap_or_default().into();
+    let without_suffix =
+        real.to_str().and_then(|real| real.strip_suffix(suffix)).unwrap_or_default().into();
     [path.to_owned(), real, without_suffix].into_iter().find(leads_to_it).ok_or_else(|| {
-        let next_to_it = if suffix.is_empty() { String::new() } else { format!(" with `{needed}` next to it") };
+        let next_to_it =
+            if suffix.is_empty() { String::new() } else { format!(" with `{needed}` next to it") };
         format!("`{}` is not the folder of the crate `counterpart`{next_to_it}", path.display())
     })
 }

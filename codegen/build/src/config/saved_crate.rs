@@ -2,11 +2,14 @@
 
 use std::path::{Path, PathBuf};
 
-use super::{ClientInterface, Config, Contract, FILE, Inputs, for_crate, package_name, relative, with_options};
+use super::{
+    ClientInterface, Config, Contract, FILE, Inputs, for_crate, package_name, relative,
+    with_options,
+};
 use crate::{Build, Membership, Package, Runtime};
 
-/// The packages of the runtime, with what their folders add to that of `counterpart`. That one is last, because the user
-/// can add it to a crate for protos.
+/// The packages of the runtime, with what their folders add to that of `counterpart`. That one is
+/// last, because the user can add it to a crate for protos.
 const RUNTIMES: [(&str, &str); 4] = [
     ("counterpart-grpc", "-grpc"),
     ("counterpart-kube", "-kube"),
@@ -19,7 +22,8 @@ const RUNTIMES: [(&str, &str); 4] = [
 pub struct SavedCrate {
     /// The folder relative to the current one, so that messages are short.
     pub folder: PathBuf,
-    /// The folder below the root of the workspace, with `/` between names. It is empty for the root itself.
+    /// The folder below the root of the workspace, with `/` between names. It is empty for the root
+    /// itself.
     pub(crate) place: String,
     /// The name of the package, unless the file has one.
     default_name: String,
@@ -27,7 +31,8 @@ pub struct SavedCrate {
 
 impl SavedCrate {
     pub(super) fn new(absolute: &Path, place: String) -> Self {
-        let folder = relative(absolute, Path::new(".")).map_or_else(|_| absolute.to_owned(), PathBuf::from);
+        let folder =
+            relative(absolute, Path::new(".")).map_or_else(|_| absolute.to_owned(), PathBuf::from);
         Self { folder, place, default_name: package_name(absolute) }
     }
 
@@ -43,23 +48,29 @@ impl SavedCrate {
             None => present_runtime(folder, &saved)?,
         };
         let name = saved.name.as_ref().unwrap_or(&self.default_name).clone();
-        for_crate(with_options(build, &saved)?, Package { name, runtime, membership: Membership::Plain })
+        for_crate(
+            with_options(build, &saved)?,
+            Package { name, runtime, membership: Membership::Plain },
+        )
     }
 }
 
 /// The source of the runtime in the crate's manifest.
 ///
-/// The default of `counterpart generate` is the source that the command was installed from. The library has no such
-/// source, and it differs between the members of a team, so every run would change the manifest.
+/// The default of `counterpart generate` is the source that the command was installed from. The
+/// library has no such source, and it differs between the members of a team, so every run would
+/// change the manifest.
 fn present_runtime(folder: &Path, saved: &Config) -> Result<Runtime, String> {
     let manifest = std::fs::read_to_string(folder.join("Cargo.toml")).unwrap_or_default();
     match runtime_in(&manifest) {
         Some(runtime) => Ok(runtime),
         // A client of progenitor does not depend on the runtime.
-        None if saved.client.is_some_and(|client| client != ClientInterface::Counterpart) => Ok(own_version()),
+        None if saved.client.is_some_and(|client| client != ClientInterface::Counterpart) => {
+            Ok(own_version())
+        }
         None => Err(format!(
-            "neither `{FILE}` nor `Cargo.toml` names the source of the runtime; set `runtime`, or run \
-             `counterpart generate` in that folder once"
+            "neither `{FILE}` nor `Cargo.toml` names the source of the runtime; set `runtime`, or \
+             run `counterpart generate` in that folder once"
         )),
     }
 }
@@ -67,15 +78,19 @@ fn present_runtime(folder: &Path, saved: &Config) -> Result<Runtime, String> {
 fn runtime_in(manifest: &str) -> Option<Runtime> {
     let manifest: toml::Table = manifest.parse().ok()?;
     let dependencies = manifest.get("dependencies")?;
-    let (suffix, entry) = RUNTIMES.iter().find_map(|(name, suffix)| Some((*suffix, dependencies.get(*name)?)))?;
+    let (suffix, entry) =
+        RUNTIMES.iter().find_map(|(name, suffix)| Some((*suffix, dependencies.get(*name)?)))?;
     let text = |key: &str| entry.get(key).and_then(toml::Value::as_str).map(str::to_owned);
     // A crate that can be published has a version next to its folder or repository.
-    let folder = text("path").and_then(|path| path.strip_suffix(suffix).map(str::to_owned)).map(Runtime::Path);
+    let folder = text("path")
+        .and_then(|path| path.strip_suffix(suffix).map(str::to_owned))
+        .map(Runtime::Path);
     let repository = text("git").map(|url| Runtime::Git { url, revision: text("rev") });
     folder.or(repository).or_else(|| text("version").map(|_| own_version()))
 }
 
-/// Generated code needs the runtime of its generator, so the version in a manifest rises with an update.
+/// Generated code needs the runtime of its generator, so the version in a manifest rises with an
+/// update.
 fn own_version() -> Runtime {
     Runtime::Version(env!("CARGO_PKG_VERSION").to_owned())
 }
@@ -87,11 +102,17 @@ mod tests {
     #[test]
     fn the_source_of_the_runtime_is_read_from_a_generated_manifest() {
         let folder = Some(Runtime::Path("../runtime".to_owned()));
-        let git = Some(Runtime::Git { url: "https://git.example/a".to_owned(), revision: Some("3f2a".to_owned()) });
+        let git = Some(Runtime::Git {
+            url: "https://git.example/a".to_owned(),
+            revision: Some("3f2a".to_owned()),
+        });
         let cases = [
             ("counterpart = { version = '0.1.0' }", Some(own_version())),
             ("counterpart = { version = '0.1', path = '../runtime' }", folder.clone()),
-            ("counterpart-kube-any-version = { path = '../runtime-kube/any-version' }", folder.clone()),
+            (
+                "counterpart-kube-any-version = { path = '../runtime-kube/any-version' }",
+                folder.clone(),
+            ),
             ("counterpart-grpc = { path = '../runtime-grpc' }", folder),
             ("counterpart-kube = { git = 'https://git.example/a', rev = '3f2a' }", git),
             ("serde = '1'", None),

@@ -22,7 +22,8 @@ struct Metadata {
     exclude: Vec<PathBuf>,
 }
 
-/// The generated crates of the workspace around a folder, in the order of their paths. It is an error if there is none.
+/// The generated crates of the workspace around a folder, in the order of their paths. It is an
+/// error if there is none.
 pub fn saved_crates(start: &Path) -> Result<Vec<SavedCrate>, String> {
     let start = start.canonicalize().map_err(|error| format!("`{}`: {error}", start.display()))?;
     let (root, metadata) = workspace_root(&start)?;
@@ -32,17 +33,24 @@ pub fn saved_crates(start: &Path) -> Result<Vec<SavedCrate>, String> {
     let mut found = BTreeSet::new();
     let mut waiting = vec![root.to_owned()];
     while let Some(folder) = waiting.pop() {
-        let below = subfolders(&folder).map_err(|error| format!("`{}`: {error}", folder.display()))?;
-        waiting.extend(below.into_iter().filter(|folder| !skipped.contains(folder) && is_searched(folder)));
+        let below =
+            subfolders(&folder).map_err(|error| format!("`{}`: {error}", folder.display()))?;
+        waiting.extend(
+            below.into_iter().filter(|folder| !skipped.contains(folder) && is_searched(folder)),
+        );
         if folder.join(FILE).is_file() {
             found.insert(folder);
         } else if let Some(file) = misnamed_file(&folder) {
-            return Err(format!("`{}` is not read under this name; rename it to `{FILE}`", file.display()));
+            return Err(format!(
+                "`{}` is not read under this name; rename it to `{FILE}`",
+                file.display()
+            ));
         }
     }
     if found.is_empty() {
         return Err(format!(
-            "the workspace `{}` has no `{FILE}`; create a crate with `counterpart generate DOCUMENT --output FOLDER`",
+            "the workspace `{}` has no `{FILE}`; create a crate with `counterpart generate \
+             DOCUMENT --output FOLDER`",
             root.display()
         ));
     }
@@ -61,7 +69,8 @@ fn workspace_root(start: &Path) -> Result<(&Path, Metadata), String> {
             let text = fs::read_to_string(&path).map_err(|error| fault(&error))?;
             let manifest = text.parse::<toml::Table>().map_err(|error| fault(&error))?;
             if let Some(workspace) = manifest.get("workspace") {
-                let table = workspace.get("metadata").and_then(|metadata| metadata.get("counterpart"));
+                let table =
+                    workspace.get("metadata").and_then(|metadata| metadata.get("counterpart"));
                 let metadata = table.map(|table| table.clone().try_into::<Metadata>()).transpose();
                 return Ok((folder, metadata.map_err(|error| fault(&error))?.unwrap_or_default()));
             }
@@ -86,7 +95,8 @@ fn subfolders(folder: &Path) -> io::Result<Vec<PathBuf>> {
     Ok(found)
 }
 
-/// A name such as `Counterpart.toml` works on macOS and Windows, so its crate must not be skipped silently elsewhere.
+/// A name such as `Counterpart.toml` works on macOS and Windows, so its crate must not be skipped
+/// silently elsewhere.
 fn misnamed_file(folder: &Path) -> Option<PathBuf> {
     let entries = fs::read_dir(folder).ok()?.flatten();
     let similar = entries.filter(|entry| entry.file_name().eq_ignore_ascii_case(FILE));
@@ -103,7 +113,8 @@ fn is_boundary(folder: &Path) -> bool {
     BOUNDARIES.iter().any(|name| folder.join(name).exists())
 }
 
-/// Nothing is ignored without git, outside of a repository, or if the repository ignores the whole workspace.
+/// Nothing is ignored without git, outside of a repository, or if the repository ignores the whole
+/// workspace.
 fn ignored_by_git(root: &Path) -> BTreeSet<PathBuf> {
     let git = |arguments: &[&str]| {
         let output = Command::new("git").args(arguments).current_dir(root).output().ok()?;
@@ -112,6 +123,10 @@ fn ignored_by_git(root: &Path) -> BTreeSet<PathBuf> {
     if git(&["check-ignore", "--quiet", "."]).is_some() {
         return BTreeSet::new();
     }
-    let listed = git(&["ls-files", "-z", "--others", "--ignored", "--exclude-standard", "--directory"]);
-    String::from_utf8_lossy(&listed.unwrap_or_default()).split_terminator('\0').map(|path| root.join(path)).collect()
+    let listed =
+        git(&["ls-files", "-z", "--others", "--ignored", "--exclude-standard", "--directory"]);
+    String::from_utf8_lossy(&listed.unwrap_or_default())
+        .split_terminator('\0')
+        .map(|path| root.join(path))
+        .collect()
 }

@@ -38,12 +38,17 @@ impl Declared {
         let (name, product) = (build.contract_name(), &generation.product);
         if product.has_errors() {
             let text = render::text(&product.diagnostics, &product.sources, Style::Plain);
-            return Err(UsageError(format!("the contract `{name}` has errors\n{}", text.trim_end())));
+            return Err(UsageError(format!(
+                "the contract `{name}` has errors\n{}",
+                text.trim_end()
+            )));
         }
         Ok(match &product.contract {
-            Some(contract) => {
-                Some(Self { name, recorded_name: contract.name.wire.clone(), operations: http_operations(contract) })
-            }
+            Some(contract) => Some(Self {
+                name,
+                recorded_name: contract.name.wire.clone(),
+                operations: http_operations(contract),
+            }),
             None => generation.grpc_contract().map(|contract| Self {
                 name,
                 recorded_name: String::new(),
@@ -54,7 +59,8 @@ impl Declared {
 }
 
 impl Operation {
-    /// Finds the declaration of a recorded error. A status without a code can also fall under a range, or `default`.
+    /// Finds the declaration of a recorded error. A status without a code can also fall under a
+    /// range, or `default`.
     pub(super) fn declared_error(&self, recorded: &str) -> Option<&str> {
         let find = |name: &str| self.errors.iter().map(String::as_str).find(|error| *error == name);
         find(recorded).or_else(|| {
@@ -88,19 +94,24 @@ fn http_error(contract: &Contract, error: &ErrorCase) -> String {
 }
 
 fn grpc_operations(contract: &rpc::Contract) -> Vec<Operation> {
-    let operation =
-        |service: &str, method: &str, errors| Operation { name: format!("{service}/{method}"), service: 0, errors };
+    let operation = |service: &str, method: &str, errors| Operation {
+        name: format!("{service}/{method}"),
+        service: 0,
+        errors,
+    };
     let mut operations = Vec::new();
     for service in &contract.standard_services {
         for method in &service.methods {
-            let errors = method.errors.iter().flatten().filter_map(|index| contract.errors.get(*index));
+            let errors =
+                method.errors.iter().flatten().filter_map(|index| contract.errors.get(*index));
             let names: Vec<String> = errors.map(|error| error.name.clone()).collect();
             operations.push(operation(&service.name.wire, &method.name.wire, names));
         }
     }
     for service in &contract.services {
         for method in &service.methods {
-            let names: Vec<String> = service.codes(method).map(|code| code.name.wire.clone()).collect();
+            let names: Vec<String> =
+                service.codes(method).map(|code| code.name.wire.clone()).collect();
             operations.push(operation(&service.name.wire, &method.name.wire, names));
         }
     }
@@ -115,7 +126,8 @@ mod tests {
     fn a_status_falls_under_its_most_exact_declaration() {
         let errors = ["404", "409 taken", "4XX", "default"].map(str::to_owned).to_vec();
         let operation = Operation { name: "Buy".to_owned(), service: 0, errors };
-        let found = ["404", "409 taken", "410", "500", "409 other"].map(|sent| operation.declared_error(sent));
+        let found = ["404", "409 taken", "410", "500", "409 other"]
+            .map(|sent| operation.declared_error(sent));
         assert_eq!(found, [Some("404"), Some("409 taken"), Some("4XX"), Some("default"), None]);
     }
 }

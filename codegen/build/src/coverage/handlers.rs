@@ -1,13 +1,23 @@
 //! Distinguishes real handlers from test doubles, by the names of their types.
 
-/// Crates and modules that contain test doubles. `rust_out` is the crate of an example in documentation.
-const HOMES_OF_DOUBLES: [&str; 8] =
-    ["tests", "test_support", "test_utils", "mocks", "fakes", "stubs", "counterpart_mock", "rust_out"];
+/// Crates and modules that contain test doubles. `rust_out` is the crate of an example in
+/// documentation.
+const HOMES_OF_DOUBLES: [&str; 8] = [
+    "tests",
+    "test_support",
+    "test_utils",
+    "mocks",
+    "fakes",
+    "stubs",
+    "counterpart_mock",
+    "rust_out",
+];
 
 /// Since edition 2024, each example in documentation is a module with this prefix.
 const DOCTEST: &str = "__doctest_";
 
-/// The first words in the names of test doubles. `Test` is absent, because `TestResults` can be a real service.
+/// The first words in the names of test doubles. `Test` is absent, because `TestResults` can be a
+/// real service.
 const PREFIXES_OF_DOUBLES: [&str; 3] = ["mock", "fake", "stub"];
 
 /// The paths of the handlers that count. Without any, all but test doubles do.
@@ -32,22 +42,34 @@ impl Handlers {
 
     /// The given paths that contain none of these handlers.
     pub(super) fn unmatched(&self, handlers: &[&String]) -> Vec<&String> {
-        self.0.iter().filter(|path| !handlers.iter().any(|handler| is_selected(handler, path))).collect()
+        self.0
+            .iter()
+            .filter(|path| !handlers.iter().any(|handler| is_selected(handler, path)))
+            .collect()
     }
 
-    /// Returns true if a handler that counts may still be a double, such as `shop::TestShop`, and the user has not decided.
+    /// Returns true if a handler that counts may still be a double, such as `shop::TestShop`, and
+    /// the user has not decided.
     pub(super) fn is_doubtful(&self, handler: &str) -> bool {
-        let is_hint = |word: &str| matches!(word, "test" | "testing") || PREFIXES_OF_DOUBLES.contains(&word);
-        self.0.is_empty() && words(handler).split(' ').any(|word| is_hint(word.trim_end_matches('s')))
+        let is_hint =
+            |word: &str| matches!(word, "test" | "testing") || PREFIXES_OF_DOUBLES.contains(&word);
+        self.0.is_empty()
+            && words(handler).split(' ').any(|word| is_hint(word.trim_end_matches('s')))
     }
 }
 
-/// The path of the handlers of a service: `shop::Orders` for the first one of `Router<shop::Orders<Memory>, Tokens>`.
+/// The path of the handlers of a service: `shop::Orders` for the first one of
+/// `Router<shop::Orders<Memory>, Tokens>`.
 ///
 /// Its own type arguments are dropped, since real handlers often run on a double of their database.
 pub(super) fn handler_type(server: &str, service: usize) -> &str {
     let arguments = type_arguments(server);
-    let mut handler = arguments.get(service).or(arguments.first()).copied().unwrap_or(server).trim_start_matches('&');
+    let mut handler = arguments
+        .get(service)
+        .or(arguments.first())
+        .copied()
+        .unwrap_or(server)
+        .trim_start_matches('&');
     // `Arc` and `Box` only point to the handlers.
     while handler.starts_with("alloc::")
         && let Some(inner) = type_arguments(handler).first().copied()
@@ -58,7 +80,9 @@ pub(super) fn handler_type(server: &str, service: usize) -> &str {
 }
 
 fn type_arguments(name: &str) -> Vec<&str> {
-    let Some(list) = name.split_once('<').and_then(|(_, list)| list.strip_suffix('>')) else { return Vec::new() };
+    let Some(list) = name.split_once('<').and_then(|(_, list)| list.strip_suffix('>')) else {
+        return Vec::new();
+    };
     let (mut depth, mut previous) = (0, ' ');
     let is_separator = |character: char| {
         match character {
@@ -76,8 +100,13 @@ fn type_arguments(name: &str) -> Vec<&str> {
 fn is_double(handler: &str, test_crate: &str) -> bool {
     let is_of_test = !test_crate.is_empty() && is_within(handler, test_crate);
     let (modules, name) = handler.rsplit_once("::").unwrap_or(("", handler));
-    let has_home = modules.split("::").any(|module| HOMES_OF_DOUBLES.contains(&module) || module.starts_with(DOCTEST));
-    let has_prefix = words(name).split_whitespace().next().is_some_and(|word| PREFIXES_OF_DOUBLES.contains(&word));
+    let has_home = modules
+        .split("::")
+        .any(|module| HOMES_OF_DOUBLES.contains(&module) || module.starts_with(DOCTEST));
+    let has_prefix = words(name)
+        .split_whitespace()
+        .next()
+        .is_some_and(|word| PREFIXES_OF_DOUBLES.contains(&word));
     is_of_test || has_home || has_prefix
 }
 
@@ -110,9 +139,16 @@ mod tests {
 
     #[test]
     fn each_service_has_its_own_handlers() {
-        let server = "api::Router<a::A<fn(u8, u8) -> u8, (b::B, c::C)>, alloc::sync::Arc<d::D<tests::Fake>>, &e::E>";
-        assert_eq!([0, 1, 2].map(|service| handler_type(server, service)), ["a::A", "d::D", "e::E"]);
-        assert_eq!(handler_type("counterpart_mock::MockHandler", 0), "counterpart_mock::MockHandler");
+        let server = "api::Router<a::A<fn(u8, u8) -> u8, (b::B, c::C)>, \
+                      alloc::sync::Arc<d::D<tests::Fake>>, &e::E>";
+        assert_eq!(
+            [0, 1, 2].map(|service| handler_type(server, service)),
+            ["a::A", "d::D", "e::E"]
+        );
+        assert_eq!(
+            handler_type("counterpart_mock::MockHandler", 0),
+            "counterpart_mock::MockHandler"
+        );
     }
 
     #[test]
@@ -132,11 +168,26 @@ mod tests {
     #[test]
     fn a_word_elsewhere_only_raises_a_doubt() {
         let handlers = Handlers::default();
-        for real in ["calls_api::Shop", "latest_news::App", "contest::App", "stubborn::Stubborn", "shop::Hammock", ""] {
+        for real in [
+            "calls_api::Shop",
+            "latest_news::App",
+            "contest::App",
+            "stubborn::Stubborn",
+            "shop::Hammock",
+            "",
+        ] {
             assert!(handlers.counts(real, "calls") && !handlers.is_doubtful(real), "{real}");
         }
-        for doubtful in ["test_results_service::App", "mock_exams::App", "lab::TestResults", "payroll::PayStubs"] {
-            assert!(handlers.counts(doubtful, "calls") && handlers.is_doubtful(doubtful), "{doubtful}");
+        for doubtful in [
+            "test_results_service::App",
+            "mock_exams::App",
+            "lab::TestResults",
+            "payroll::PayStubs",
+        ] {
+            assert!(
+                handlers.counts(doubtful, "calls") && handlers.is_doubtful(doubtful),
+                "{doubtful}"
+            );
         }
         assert!(!Handlers(vec!["lab".to_owned()]).is_doubtful("lab::TestResults"));
     }
@@ -145,6 +196,9 @@ mod tests {
     fn given_paths_replace_the_rule() {
         let handlers = Handlers(vec!["mock-server".to_owned(), "calls::Real".to_owned()]);
         let counted = ["mock_server::App", "calls::Real", "calls::Really", "shop::Shop"];
-        assert_eq!(counted.map(|handler| handlers.counts(handler, "calls")), [true, true, false, false]);
+        assert_eq!(
+            counted.map(|handler| handlers.counts(handler, "calls")),
+            [true, true, false, false]
+        );
     }
 }

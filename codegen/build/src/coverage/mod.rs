@@ -1,7 +1,7 @@
 //! Finds the declared errors that no test has provoked. `counterpart coverage` calls this.
 //!
-//! Servers with debug assertions record their errors in the folder that the environment variable [`VARIABLE`] names.
-//! [`Coverage`] compares these records with the contracts:
+//! Servers with debug assertions record their errors in the folder that the environment variable
+//! [`VARIABLE`] names. [`Coverage`] compares these records with the contracts:
 //!
 //! ```no_run
 //! use counterpart_build::Build;
@@ -41,8 +41,8 @@ pub struct Coverage {
 }
 
 impl Coverage {
-    /// Reads a contract, with the name and the options from which its server was generated. A build without a server is
-    /// skipped.
+    /// Reads a contract, with the name and the options from which its server was generated. A build
+    /// without a server is skipped.
     ///
     /// # Errors
     ///
@@ -52,27 +52,28 @@ impl Coverage {
         let name = &contract.recorded_name;
         if !name.is_empty() && self.contracts.iter().any(|other| other.recorded_name == *name) {
             return Err(UsageError(format!(
-                "two contracts have the name `{name}`, so their errors cannot be told apart; call `.name(\"NAME\")` in \
-                 the build script of one, and pass it as `NAME=DOCUMENT`"
+                "two contracts have the name `{name}`, so their errors cannot be told apart; call \
+                 `.name(\"NAME\")` in the build script of one, and pass it as `NAME=DOCUMENT`"
             )));
         }
         self.contracts.push(contract);
         Ok(self)
     }
 
-    /// Counts the handlers in this crate, module or type, such as `my_service::Calculator`. Once a path is given, handlers
-    /// outside the given paths do not count.
+    /// Counts the handlers in this crate, module or type, such as `my_service::Calculator`. Once a
+    /// path is given, handlers outside the given paths do not count.
     ///
-    /// By default all handlers count except test doubles: types of integration tests, those in a module such as `tests` or
-    /// `mocks`, and those whose name begins with the word `Mock`, `Fake` or `Stub`. The report lists them.
+    /// By default all handlers count except test doubles: types of integration tests, those in a
+    /// module such as `tests` or `mocks`, and those whose name begins with the word `Mock`, `Fake`
+    /// or `Stub`. The report lists them.
     #[must_use]
     pub fn handlers(mut self, path: impl Into<String>) -> Self {
         self.handlers.add(path.into());
         self
     }
 
-    /// Excuses errors that cannot be provoked. The pattern has the form of the report, `shop Buy 409 sold_out`, and `*`
-    /// stands for any text.
+    /// Excuses errors that cannot be provoked. The pattern has the form of the report,
+    /// `shop Buy 409 sold_out`, and `*` stands for any text.
     #[must_use]
     pub fn exempt(mut self, pattern: impl Into<String>) -> Self {
         self.exemptions.push(pattern.into());
@@ -91,19 +92,26 @@ impl Coverage {
     /// The folder cannot be read, or no server has run.
     pub fn report(&self, folder: &Path) -> Result<Report, UsageError> {
         let records = read_records(folder)?;
-        let contracts = self.contracts.iter().map(|contract| self.compare(contract, &records)).collect();
-        let mut report = Report { contracts, notes: Vec::new(), has_handler_paths: self.handlers.has_paths() };
+        let contracts =
+            self.contracts.iter().map(|contract| self.compare(contract, &records)).collect();
+        let mut report =
+            Report { contracts, notes: Vec::new(), has_handler_paths: self.handlers.has_paths() };
         report.notes = self.doubts(&report.contracts);
         if !report.is_complete() {
             if report.contracts.iter().any(|contract| !contract.ignored.is_empty()) {
                 report.notes.extend(self.advice_on_ignored(&report.contracts));
             }
             report.notes.extend(self.other_contracts(&records).iter().map(|name| {
-                format!("a server of the contract `{name}` has run; to check it, pass it as `{name}=DOCUMENT`")
+                format!(
+                    "a server of the contract `{name}` has run; to check it, pass it as \
+                     `{name}=DOCUMENT`"
+                )
             }));
         }
         let unused = self.unused_exemptions(&report);
-        report.notes.extend(unused.iter().map(|pattern| format!("the exemption `{pattern}` excuses nothing")));
+        report.notes.extend(
+            unused.iter().map(|pattern| format!("the exemption `{pattern}` excuses nothing")),
+        );
         Ok(report)
     }
 
@@ -112,7 +120,8 @@ impl Coverage {
         let (mut counted, mut ignored) = (BTreeSet::new(), BTreeSet::new());
         for operation in &contract.operations {
             let mut sent = BTreeSet::new();
-            let of_operation = records.get(&contract.recorded_name).and_then(|own| own.get(&operation.name));
+            let of_operation =
+                records.get(&contract.recorded_name).and_then(|own| own.get(&operation.name));
             for record in of_operation.into_iter().flatten() {
                 let handler = handlers::handler_type(&record.server, operation.service);
                 if self.handlers.counts(handler, &record.test_crate) {
@@ -128,23 +137,35 @@ impl Coverage {
     }
 
     fn advice_on_ignored(&self, contracts: &[ContractReport]) -> Vec<String> {
-        let counted: Vec<&String> = contracts.iter().flat_map(|contract| &contract.counted).collect();
+        let counted: Vec<&String> =
+            contracts.iter().flat_map(|contract| &contract.counted).collect();
         let unmatched = self.handlers.unmatched(&counted);
         if unmatched.is_empty() {
-            return vec!["if an ignored type is no test double, name all real handlers with `--handlers`".to_owned()];
+            return vec![
+                "if an ignored type is no test double, name all real handlers with `--handlers`"
+                    .to_owned(),
+            ];
         }
-        unmatched.iter().map(|path| format!("`--handlers {path}` matches no handler that has sent an error")).collect()
+        unmatched
+            .iter()
+            .map(|path| format!("`--handlers {path}` matches no handler that has sent an error"))
+            .collect()
     }
 
     fn doubts(&self, contracts: &[ContractReport]) -> Vec<String> {
-        let counted: BTreeSet<&String> = contracts.iter().flat_map(|contract| &contract.counted).collect();
+        let counted: BTreeSet<&String> =
+            contracts.iter().flat_map(|contract| &contract.counted).collect();
         let doubtful = counted.into_iter().filter(|handler| self.handlers.is_doubtful(handler));
         let advice = "if it is a test double, name the real handlers with `--handlers`";
         doubtful.map(|handler| format!("the errors of `{handler}` count; {advice}")).collect()
     }
 
     fn pairs(&self, contract: &str, operation: &Operation, mut sent: BTreeSet<&str>) -> Vec<Pair> {
-        let new_pair = |error: &str, state| Pair { operation: operation.name.clone(), error: error.to_owned(), state };
+        let new_pair = |error: &str, state| Pair {
+            operation: operation.name.clone(),
+            error: error.to_owned(),
+            state,
+        };
         let mut pairs = Vec::new();
         for error in &operation.errors {
             let mut pair = new_pair(error, State::Missing);
@@ -162,17 +183,24 @@ impl Coverage {
 
     /// The likely reason why a whole contract is missing is that its server has another name.
     fn other_contracts<'r>(&self, records: &'r Records) -> Vec<&'r str> {
-        let is_checked = |name: &str| self.contracts.iter().any(|contract| contract.recorded_name == name);
-        let counts =
-            |record: &Record| self.handlers.counts(handlers::handler_type(&record.server, 0), &record.test_crate);
+        let is_checked =
+            |name: &str| self.contracts.iter().any(|contract| contract.recorded_name == name);
+        let counts = |record: &Record| {
+            self.handlers.counts(handlers::handler_type(&record.server, 0), &record.test_crate)
+        };
         let others = records.iter().filter(|(name, _)| !name.is_empty() && !is_checked(name));
-        others.filter(|(_, own)| own.values().flatten().any(counts)).map(|(name, _)| name.as_str()).collect()
+        others
+            .filter(|(_, own)| own.values().flatten().any(counts))
+            .map(|(name, _)| name.as_str())
+            .collect()
     }
 
     fn unused_exemptions(&self, report: &Report) -> Vec<&str> {
         let exempt = report.lines(State::Exempt);
         let patterns = self.exemptions.iter().map(String::as_str);
-        patterns.filter(|pattern| !exempt.iter().any(|line| wildcard::is_match(pattern, line))).collect()
+        patterns
+            .filter(|pattern| !exempt.iter().any(|line| wildcard::is_match(pattern, line)))
+            .collect()
     }
 }
 
@@ -190,9 +218,10 @@ fn read_records(folder: &Path) -> Result<Records, UsageError> {
     files.retain(|file| file.extension().is_some_and(|extension| extension == EXTENSION));
     if files.is_empty() {
         return Err(UsageError(format!(
-            "there are no records, because no generated server has handled a request while `{VARIABLE}` named their \
-             folder; run `counterpart coverage -- cargo test`, without `--release`, and pass the variable on to \
-             servers that tests start with an empty environment"
+            "there are no records, because no generated server has handled a request while \
+             `{VARIABLE}` named their folder; run `counterpart coverage -- cargo test`, without \
+             `--release`, and pass the variable on to servers that tests start with an empty \
+             environment"
         )));
     }
     let mut records = Records::new();

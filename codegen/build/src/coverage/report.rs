@@ -5,13 +5,15 @@ use std::fmt;
 
 use counterpart_diagnostic::render::escape;
 
-/// The state of every error. It displays as the missing errors and the ignored handlers, with a summary of each contract.
+/// The state of every error. It displays as the missing errors and the ignored handlers, with a
+/// summary of each contract.
 #[derive(Debug, Clone, PartialEq, Eq)]
 #[non_exhaustive]
 pub struct Report {
     /// The contracts, in the order in which they were added.
     pub contracts: Vec<ContractReport>,
-    /// Possible reasons for missing errors, handlers that may be test doubles, and exemptions without effect.
+    /// Possible reasons for missing errors, handlers that may be test doubles, and exemptions
+    /// without effect.
     pub notes: Vec<String>,
     /// The user has chosen the handlers, so an ignored one need not be a test double.
     pub(super) has_handler_paths: bool,
@@ -27,7 +29,8 @@ pub struct ContractReport {
     pub pairs: Vec<Pair>,
     /// The types of the handlers whose errors count.
     pub counted: BTreeSet<String>,
-    /// The types of the handlers that have sent errors, but are taken for test doubles or are outside the given paths.
+    /// The types of the handlers that have sent errors, but are taken for test doubles or are
+    /// outside the given paths.
     pub ignored: BTreeSet<String>,
 }
 
@@ -37,7 +40,8 @@ pub struct ContractReport {
 pub struct Pair {
     /// The id of the operation, or a method with its service: `shop.v1.Orders/Place`.
     pub operation: String,
-    /// For HTTP, this is `404`, `4XX`, `default`, or a status with its code. For gRPC, it is the name of the error.
+    /// For HTTP, this is `404`, `4XX`, `default`, or a status with its code. For gRPC, it is the
+    /// name of the error.
     pub error: String,
     /// The result of the tests.
     pub state: State,
@@ -75,7 +79,11 @@ impl ContractReport {
     }
 
     fn lines(&self, state: State) -> Vec<String> {
-        self.pairs.iter().filter(|pair| pair.state == state).map(|pair| pair.line(&self.name)).collect()
+        self.pairs
+            .iter()
+            .filter(|pair| pair.state == state)
+            .map(|pair| pair.line(&self.name))
+            .collect()
     }
 }
 
@@ -99,7 +107,11 @@ impl fmt::Display for Report {
                 [State::Provoked, State::Missing, State::Exempt].map(|state| contract.count(state));
             let declared = provoked + missing + exempt;
             let excused = if exempt > 0 { format!(", {exempt} exempt") } else { String::new() };
-            writeln!(f, "{}: {provoked} of {declared} declared errors provoked{excused}", escape(&contract.name))?;
+            writeln!(
+                f,
+                "{}: {provoked} of {declared} declared errors provoked{excused}",
+                escape(&contract.name)
+            )?;
         }
         Ok(())
     }

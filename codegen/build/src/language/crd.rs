@@ -22,13 +22,20 @@ pub(super) struct Definitions(Model);
 
 /// Whether a file has a definition, or a file directly in a folder does.
 pub(super) fn has_definitions(input: &Path) -> bool {
-    definitions_in(input).unwrap_or_else(|_| vec![input.to_owned()]).iter().any(|file| holds_definitions(file))
+    definitions_in(input)
+        .unwrap_or_else(|_| vec![input.to_owned()])
+        .iter()
+        .any(|file| holds_definitions(file))
 }
 
 impl Stages for Definitions {
     type Contract = Model;
 
-    fn load(build: &Build, generation: &mut Generation, progress: &mut dyn FnMut(Stage)) -> Option<Self> {
+    fn load(
+        build: &Build,
+        generation: &mut Generation,
+        progress: &mut dyn FnMut(Stage),
+    ) -> Option<Self> {
         let product = &mut generation.product;
         let mut files = Vec::new();
         for input in &build.inputs {
@@ -38,12 +45,15 @@ impl Stages for Definitions {
             }
         }
         // The order of the arguments has no effect on generated code and published versions.
-        files.sort_by_cached_key(|file| (file.file_name().map(ToOwned::to_owned), file.canonicalize().ok()));
+        files.sort_by_cached_key(|file| {
+            (file.file_name().map(ToOwned::to_owned), file.canonicalize().ok())
+        });
         generation.folders = build.inputs.iter().filter(|input| input.is_dir()).cloned().collect();
 
         progress(Stage::Lower);
         let model = lower(build, &files, build.version.clone(), product)?;
-        generation.copy = copy(&files).map_err(|diagnostic| product.diagnostics.push(*diagnostic)).ok()?;
+        generation.copy =
+            copy(&files).map_err(|diagnostic| product.diagnostics.push(*diagnostic)).ok()?;
         generation.version_place = (model.version().text != UNVERSIONED).then(|| model.place());
         generation.summary = Some(count(model.kinds(), "kind"));
         generation.publisher = Some(Publisher::Snapshot {
@@ -82,12 +92,22 @@ impl Stages for Definitions {
 
     fn emit(&mut self, build: &Build, options: &Options, product: &mut Product) {
         let version = build.kubernetes_version.unwrap_or_default();
-        product.files =
-            counterpart_crd::emit_for_version(&self.0, options, build.interface, version, &mut product.diagnostics);
+        product.files = counterpart_crd::emit_for_version(
+            &self.0,
+            options,
+            build.interface,
+            version,
+            &mut product.diagnostics,
+        );
     }
 }
 
-fn lower(build: &Build, files: &[PathBuf], version: Option<String>, product: &mut Product) -> Option<Model> {
+fn lower(
+    build: &Build,
+    files: &[PathBuf],
+    version: Option<String>,
+    product: &mut Product,
+) -> Option<Model> {
     product.documents.extend_from_slice(files);
     let settings = Settings { name: build.contract_name(), version };
     counterpart_crd::load(files, &settings, &mut product.sources, &mut product.diagnostics)
@@ -112,7 +132,13 @@ fn unreadable(path: &Path, error: &std::io::Error) -> Diagnostic {
 }
 
 fn without_version(model: &Model) -> Diagnostic {
-    Diagnostic::error(codes::proto::NO_VERSION, "the definitions have no version, so they cannot be published")
-        .at(model.place(), "no label `app.kubernetes.io/version`")
-        .help("add `app.kubernetes.io/version: 1.0.0` to `metadata.labels`, or publish with `--version 1.0.0`")
+    Diagnostic::error(
+        codes::proto::NO_VERSION,
+        "the definitions have no version, so they cannot be published",
+    )
+    .at(model.place(), "no label `app.kubernetes.io/version`")
+    .help(
+        "add `app.kubernetes.io/version: 1.0.0` to `metadata.labels`, or publish with `--version \
+         1.0.0`",
+    )
 }

@@ -26,15 +26,17 @@ const UNVERSIONED: &str = "0.0.0";
 pub enum Language {
     /// An OpenAPI document, in YAML or JSON.
     OpenApi,
-    /// Protocol Buffers: `.proto` files, or a descriptor set that ends with `.binpb`, `.pb`, `.desc` or `.protoset`.
+    /// Protocol Buffers: `.proto` files, or a descriptor set that ends with `.binpb`, `.pb`,
+    /// `.desc` or `.protoset`.
     Proto,
     /// Kubernetes CustomResourceDefinitions, in YAML or JSON.
     Crd,
 }
 
 impl Language {
-    /// A file that is nothing else counts as an OpenAPI document, whose reader explains what it lacks. In a folder,
-    /// definitions win: they have to be directly in it, while protos can be anywhere below.
+    /// A file that is nothing else counts as an OpenAPI document, whose reader explains what it
+    /// lacks. In a folder, definitions win: they have to be directly in it, while protos can be
+    /// anywhere below.
     pub(crate) fn of(input: &Path) -> Result<Self, UsageError> {
         let shown = input.display();
         if input.to_string_lossy().ends_with(".counterpart.toml") {
@@ -43,7 +45,9 @@ impl Language {
             )));
         }
         if input.starts_with("http:") || input.starts_with("https:") {
-            return Err(UsageError(format!("`{shown}` is a URL; download the document, and name its file")));
+            return Err(UsageError(format!(
+                "`{shown}` is a URL; download the document, and name its file"
+            )));
         }
         if input.is_file() {
             return Ok(match input {
@@ -60,8 +64,8 @@ impl Language {
             _ if crd::has_definitions(input) => Ok(Self::Crd),
             _ if counterpart_proto::has_protos(input) => Ok(Self::Proto),
             _ => Err(UsageError(format!(
-                "`{shown}` is a folder without protos or CustomResourceDefinitions; the latter must be directly in it, \
-                 and for OpenAPI, name the root document"
+                "`{shown}` is a folder without protos or CustomResourceDefinitions; the latter \
+                 must be directly in it, and for OpenAPI, name the root document"
             ))),
         }
     }

@@ -23,7 +23,8 @@ use crate::usage::UsageError;
 
 pub(super) struct OpenApi {
     model: Model,
-    /// The document as one JSON text. It takes a while for large contracts, and is only made if it is needed.
+    /// The document as one JSON text. It takes a while for large contracts, and is only made if it
+    /// is needed.
     expanded: Option<String>,
     /// The number of operations outside the selection.
     unselected: usize,
@@ -65,7 +66,11 @@ enum Subject {
 impl Stages for OpenApi {
     type Contract = Model;
 
-    fn load(build: &Build, generation: &mut Generation, progress: &mut dyn FnMut(Stage)) -> Option<Self> {
+    fn load(
+        build: &Build,
+        generation: &mut Generation,
+        progress: &mut dyn FnMut(Stage),
+    ) -> Option<Self> {
         load(build, Subject::Present, generation, progress)
     }
 
@@ -90,7 +95,8 @@ impl Stages for OpenApi {
     }
 
     fn judge(old: &Model, new: &Model) -> Report {
-        let [old, new] = [old, new].map(|Model { contract, remainder }| Document { contract, remainder });
+        let [old, new] =
+            [old, new].map(|Model { contract, remainder }| Document { contract, remainder });
         judge::judge(old, new)
     }
 
@@ -119,7 +125,9 @@ impl Stages for OpenApi {
         #[cfg(feature = "progenitor")]
         if build.is_for_progenitor() {
             let expanded = self.expanded.as_deref();
-            self.refusal = crate::progenitor::emit(build, &self.model.contract, expanded, options, product).err();
+            self.refusal =
+                crate::progenitor::emit(build, &self.model.contract, expanded, options, product)
+                    .err();
             return;
         }
         let mut settings = build.settings();
@@ -127,11 +135,14 @@ impl Stages for OpenApi {
             Ok(shared) => settings.shared = shared,
             Err(message) => self.refusal = Some(UsageError(message)),
         }
-        product.files = counterpart_emit::emit_with_settings(&self.model.contract, options, &settings);
+        product.files =
+            counterpart_emit::emit_with_settings(&self.model.contract, options, &settings);
         if build.only_types {
             shared_types::remove_default_features(&mut product.files);
         }
-        product.files.extend(self.expanded.take().map(|text| File { path: "openapi.json".to_owned(), text }));
+        product.files.extend(
+            self.expanded.take().map(|text| File { path: "openapi.json".to_owned(), text }),
+        );
         product.page = Some(counterpart_emit::page(&self.model.contract));
     }
 
@@ -151,17 +162,27 @@ fn load(
     let product = &mut generation.product;
     let loaded = lower(build, build.first_input(), subject, product, progress);
     let operations = loaded.as_ref().map_or(0, |loaded| loaded.model.contract.operations.len());
-    let selected = product.declared.saturating_sub(loaded.as_ref().map_or(0, |loaded| loaded.unselected));
+    let selected =
+        product.declared.saturating_sub(loaded.as_ref().map_or(0, |loaded| loaded.unselected));
     let kind = if build.selection.is_empty() { "" } else { "selected " };
-    let webhooks = loaded.as_ref().filter(|loaded| loaded.selected_webhooks > 0).map_or_else(String::new, |loaded| {
-        format!(" and {} of {} webhooks", loaded.model.contract.webhooks.operations.len(), loaded.selected_webhooks)
-    });
-    generation.summary = Some(format!("{operations} of {selected} {kind}operations{webhooks} are supported"));
+    let webhooks = loaded.as_ref().filter(|loaded| loaded.selected_webhooks > 0).map_or_else(
+        String::new,
+        |loaded| {
+            format!(
+                " and {} of {} webhooks",
+                loaded.model.contract.webhooks.operations.len(),
+                loaded.selected_webhooks
+            )
+        },
+    );
+    generation.summary =
+        Some(format!("{operations} of {selected} {kind}operations{webhooks} are supported"));
     if build.only_types {
         let types = loaded.as_ref().map(|loaded| loaded.model.contract.types.len());
         generation.summary = types.map(|types| super::count(types, "type"));
     }
-    generation.unknown_selections = loaded.iter().flat_map(|loaded| loaded.unknown_selections.clone()).collect();
+    generation.unknown_selections =
+        loaded.iter().flat_map(|loaded| loaded.unknown_selections.clone()).collect();
     generation.version_place = loaded.as_ref().map(|loaded| loaded.model.contract.origin.span);
     generation.publisher = Some(Publisher::Document(build.first_input().to_owned()));
     loaded
@@ -174,12 +195,21 @@ fn lower(
     product: &mut Product,
     progress: &mut dyn FnMut(Stage),
 ) -> Option<OpenApi> {
-    let workspace =
-        Workspace::load_with_overlays(path, &build.overlays, &Disk, &mut product.sources, &mut product.diagnostics)?;
+    let workspace = Workspace::load_with_overlays(
+        path,
+        &build.overlays,
+        &Disk,
+        &mut product.sources,
+        &mut product.diagnostics,
+    )?;
     product.documents.extend(workspace.files().map(Path::to_owned));
     progress(Stage::Lower);
     let is_bare = build.only_types && workspace.root().get("openapi").is_none();
-    let version = if is_bare { Version::V3_1 } else { Version::of(workspace.root(), &mut product.diagnostics)? };
+    let version = if is_bare {
+        Version::V3_1
+    } else {
+        Version::of(workspace.root(), &mut product.diagnostics)?
+    };
     let resolver = Resolver::new(&workspace, version);
     let version = build.version.clone().filter(|_| subject != Subject::Published);
     let settings = counterpart_openapi::Settings { name: build.contract_name(), version };
@@ -193,16 +223,18 @@ fn lower(
     if subject == Subject::Present && build.sides != Sides::Server {
         options.pages.clone_from(&build.pages);
     }
-    let (lowered, diagnostics) = counterpart_openapi::lower_with_options(&resolver, &settings, &options);
+    let (lowered, diagnostics) =
+        counterpart_openapi::lower_with_options(&resolver, &settings, &options);
     product.diagnostics.extend(diagnostics);
     product.declared = declared(&resolver);
     let lowered = lowered?;
     // A crate contains its document, and progenitor reads one.
-    let expands =
-        subject == Subject::Present && (matches!(build.layout, Layout::Crate(_)) || build.is_for_progenitor());
+    let expands = subject == Subject::Present
+        && (matches!(build.layout, Layout::Crate(_)) || build.is_for_progenitor());
     let expanded = (expands && !build.only_types).then(|| counterpart_openapi::expand(&lowered));
     let is_judged = build.is_judged || subject == Subject::Compared;
-    let remainder = if is_judged { counterpart_openapi::remainder(&lowered) } else { Remainder::default() };
+    let remainder =
+        if is_judged { counterpart_openapi::remainder(&lowered) } else { Remainder::default() };
     let (unselected, unknown_selections) = (lowered.unselected.len(), lowered.unknown_selections);
     let selected_webhooks = lowered.selected_webhooks;
     let model = Model { contract: lowered.contract, remainder };
@@ -217,10 +249,11 @@ fn lower(
     })
 }
 
-/// The number of operations in a document, before any is skipped. The resolver reports a broken reference only once, so
-/// this must be called after lowering.
+/// The number of operations in a document, before any is skipped. The resolver reports a broken
+/// reference only once, so this must be called after lowering.
 fn declared(resolver: &Resolver<'_>) -> usize {
-    let methods = |item: Node<'_>| Method::KEYS.iter().filter(|method| item.get(method).is_some()).count();
+    let methods =
+        |item: Node<'_>| Method::KEYS.iter().filter(|method| item.get(method).is_some()).count();
     let paths = resolver.workspace().root().get("paths").into_iter().flat_map(Node::members);
     let counts = paths.filter(|path| !path.name.starts_with("x-")).map(|path| {
         match resolver.follow(path.value, Position::PathItem, &mut Diagnostics::default()) {

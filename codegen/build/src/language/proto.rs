@@ -45,12 +45,15 @@ impl Protos {
             },
         });
         let files = std::mem::take(&mut input.files).into_iter();
-        generation.copy =
-            files.map(|file| ContractFile { path: file.name, bytes: file.bytes, role: file.role }).collect();
+        generation.copy = files
+            .map(|file| ContractFile { path: file.name, bytes: file.bytes, role: file.role })
+            .collect();
 
         progress(Stage::Lower);
-        let model = lower(build, input, build.version.as_deref().unwrap_or(UNVERSIONED), purpose, product)?;
-        let of_project = || build.project.as_ref().map(|project| project.version_place(&mut product.sources));
+        let model =
+            lower(build, input, build.version.as_deref().unwrap_or(UNVERSIONED), purpose, product)?;
+        let of_project =
+            || build.project.as_ref().map(|project| project.version_place(&mut product.sources));
         generation.version_place = model.contract().version_span.or_else(of_project);
         generation.summary = Some(summary(model.contract()));
         Some(Self(model))
@@ -60,7 +63,11 @@ impl Protos {
 impl Stages for Protos {
     type Contract = Model;
 
-    fn load(build: &Build, generation: &mut Generation, progress: &mut dyn FnMut(Stage)) -> Option<Self> {
+    fn load(
+        build: &Build,
+        generation: &mut Generation,
+        progress: &mut dyn FnMut(Stage),
+    ) -> Option<Self> {
         Self::read(build, Purpose::Generation, generation, progress)
     }
 
@@ -74,10 +81,13 @@ impl Stages for Protos {
 
     fn load_published(build: &Build, folder: &Path, product: &mut Product) -> Option<Model> {
         let root = vec![folder.to_owned()];
-        let files = if let Some(ProjectKind::Proto { document }) = build.project.as_ref().map(|project| &project.kind) {
+        let files = if let Some(ProjectKind::Proto { document }) =
+            build.project.as_ref().map(|project| &project.kind)
+        {
             Search::new(vec![folder.join(document)], root)
         } else {
-            let Manifest { entries, declarations } = Manifest::read(folder, &mut product.diagnostics)?;
+            let Manifest { entries, declarations } =
+                Manifest::read(folder, &mut product.diagnostics)?;
             Search::new(entries, root).with_declarations(declarations)
         };
         let input = search(&files, product);
@@ -102,7 +112,9 @@ impl Stages for Protos {
         product.files = rpc::emit_with_interface(input, build.interface, &mut product.diagnostics);
         if let Layout::Crate(_) = options.layout {
             let document = openapi::document(&self.0, Forms::Canonical, &options.header());
-            product.files.extend(document.map(|text| File { path: "openapi.json".to_owned(), text }));
+            product
+                .files
+                .extend(document.map(|text| File { path: "openapi.json".to_owned(), text }));
         }
         product.page = Some(rpc::page(contract));
     }
@@ -123,19 +135,26 @@ fn search(search: &Search, product: &mut Product) -> Input {
     input
 }
 
-fn lower(build: &Build, input: Input, version: &str, purpose: Purpose, product: &mut Product) -> Option<Model> {
+fn lower(
+    build: &Build,
+    input: Input,
+    version: &str,
+    purpose: Purpose,
+    product: &mut Product,
+) -> Option<Model> {
     if product.has_errors() {
         return None;
     }
     let documents = input.documents.with_prost(build.prost.settings());
-    let documents =
-        build.extern_paths().fold(documents, |all, (package, module)| all.with_extern_package(package, module));
+    let documents = build
+        .extern_paths()
+        .fold(documents, |all, (package, module)| all.with_extern_package(package, module));
     let request = Request { name: &build.contract_name(), version, roots: &input.roots, documents };
     Model::load(&request, purpose, &mut product.sources, &mut product.diagnostics)
 }
 
-/// A path names the folder of `counterpart`. That of `counterpart-grpc` is next to it, in a checkout and in the output of
-/// `cargo vendor`.
+/// A path names the folder of `counterpart`. That of `counterpart-grpc` is next to it, in a
+/// checkout and in the output of `cargo vendor`.
 fn with_grpc_runtime(options: &Options) -> Options {
     let mut options = options.clone();
     if let Layout::Crate(package) = &mut options.layout
@@ -153,20 +172,33 @@ fn summary(contract: &Contract) -> String {
     if services == 0 {
         return format!("{messages}, and no service");
     }
-    format!("{} with {}, and {messages}", count(services, "service"), count(contract.method_count(), "method"))
+    format!(
+        "{} with {}, and {messages}",
+        count(services, "service"),
+        count(contract.method_count(), "method")
+    )
 }
 
 fn project_without_version(project: &Project, product: &mut Product) -> Diagnostic {
-    Diagnostic::error(codes::proto::NO_VERSION, format!("the contract `{}` has no version", project.name))
-        .at(project.version_place(&mut product.sources), "`version` is missing")
-        .help("write `version = \"1.0.0\"`")
+    Diagnostic::error(
+        codes::proto::NO_VERSION,
+        format!("the contract `{}` has no version", project.name),
+    )
+    .at(project.version_place(&mut product.sources), "`version` is missing")
+    .help("write `version = \"1.0.0\"`")
 }
 
 /// Names the file of declarations that exists, or the one to create.
 fn without_version(input: &Input) -> Diagnostic {
-    let first = |role| input.files.iter().filter(|file| file.role == role).find_map(|file| file.path.as_deref());
-    let to_create = first(Role::Entry).unwrap_or(Path::new("api")).with_extension("counterpart.toml");
+    let first = |role| {
+        input.files.iter().filter(|file| file.role == role).find_map(|file| file.path.as_deref())
+    };
+    let to_create =
+        first(Role::Entry).unwrap_or(Path::new("api")).with_extension("counterpart.toml");
     let file = first(Role::Declarations).unwrap_or(&to_create).display();
-    Diagnostic::error(codes::proto::NO_VERSION, "the protos have no version, so they cannot be published")
-        .help(format!("write `version = \"1.0.0\"` in the first line of `{file}`"))
+    Diagnostic::error(
+        codes::proto::NO_VERSION,
+        "the protos have no version, so they cannot be published",
+    )
+    .help(format!("write `version = \"1.0.0\"` in the first line of `{file}`"))
 }

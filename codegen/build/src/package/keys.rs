@@ -28,12 +28,14 @@ const KEYS: [(&str, Kind); 14] = [
     ("version", Kind::Version),
 ];
 
-/// Checks a key with its value in TOML. Cargo would report the same mistakes, but in a file that the user must not edit.
+/// Checks a key with its value in TOML. Cargo would report the same mistakes, but in a file that
+/// the user must not edit.
 pub(super) fn check(key: &str, written: &str) -> Result<(), String> {
     let Some((_, kind)) = KEYS.iter().find(|(known, _)| *known == key) else {
         let known = KEYS.map(|(known, _)| known).join("`, `");
         return Err(format!(
-            "`{key}` cannot be set in `[package]`, which takes `{known}`; if it is an option, move it above the first table"
+            "`{key}` cannot be set in `[package]`, which takes `{known}`; if it is an option, \
+             move it above the first table"
         ));
     };
     match written.parse::<Value>() {
@@ -51,7 +53,9 @@ impl Kind {
         match self {
             Self::Text => value.is_str(),
             Self::Texts => value.as_array().is_some_and(|items| items.iter().all(Value::is_str)),
-            Self::Version => value.as_str().is_some_and(|text| semver::Version::parse(text).is_ok()),
+            Self::Version => {
+                value.as_str().is_some_and(|text| semver::Version::parse(text).is_ok())
+            }
             Self::Registries => value.is_bool() || Self::Texts.allows(value),
             Self::Table => value.is_table(),
         }

@@ -13,14 +13,16 @@ use crate::manifest_text::ManifestText;
 use crate::product::Generation;
 use crate::usage::UsageError;
 
-/// Files of the crate's owner that its users need. Cargo adds the README and the `license-file` by itself.
+/// Files of the crate's owner that its users need. Cargo adds the README and the `license-file` by
+/// itself.
 const OWN_FILES: [&str; 3] = ["CHANGELOG.md", "LICENSE*", "examples"];
 
-const RUNTIMES: [&str; 4] = ["counterpart", "counterpart-grpc", "counterpart-kube", "counterpart-kube-any-version"];
+const RUNTIMES: [&str; 4] =
+    ["counterpart", "counterpart-grpc", "counterpart-kube", "counterpart-kube-any-version"];
 
 impl Build {
-    /// Sets a key of `[package]` in a generated crate, such as `version` or `license`. `value` is TOML, as in
-    /// `Cargo.toml`: `"MIT"` with the quotes, or `["pets", "api"]`.
+    /// Sets a key of `[package]` in a generated crate, such as `version` or `license`. `value` is
+    /// TOML, as in `Cargo.toml`: `"MIT"` with the quotes, or `["pets", "api"]`.
     ///
     /// The crate can be published if it is an [SDK](Self::sdk), or if `publish` allows it.
     #[must_use]
@@ -31,8 +33,9 @@ impl Build {
 }
 
 impl Generation {
-    /// A sentence for each thing to do or to know before the crate is published. It is empty unless the build is an
-    /// [SDK](Build::sdk) or has [keys of `[package]`](Build::package_key), and allows publishing.
+    /// A sentence for each thing to do or to know before the crate is published. It is empty unless
+    /// the build is an [SDK](Build::sdk) or has [keys of `[package]`](Build::package_key), and
+    /// allows publishing.
     pub fn publishing_notes(&self) -> &[String] {
         &self.publishing_notes
     }
@@ -40,20 +43,26 @@ impl Generation {
 
 pub(crate) fn check_keys(build: &Build) -> Result<(), UsageError> {
     if build.layout == Layout::Modules && !build.package.is_empty() {
-        return Err(UsageError("`[package]` has no effect on modules, which are a part of your crate".to_owned()));
+        return Err(UsageError(
+            "`[package]` has no effect on modules, which are a part of your crate".to_owned(),
+        ));
     }
-    let errors: Vec<String> = build.package.iter().filter_map(|(key, value)| keys::check(key, value).err()).collect();
+    let errors: Vec<String> =
+        build.package.iter().filter_map(|(key, value)| keys::check(key, value).err()).collect();
     if errors.is_empty() { Ok(()) } else { Err(UsageError(errors.join("\n"))) }
 }
 
-/// Completes the manifest of an SDK, or of a crate with keys of `[package]`. Other manifests stay as they are.
+/// Completes the manifest of an SDK, or of a crate with keys of `[package]`. Other manifests stay
+/// as they are.
 pub(crate) fn complete_manifest(build: &Build, generation: &mut Generation) {
     if !build.is_sdk && build.package.is_empty() {
         return;
     }
     let product = &mut generation.product;
     let include = packaged_paths(&product.files);
-    let Some(file) = product.files.iter_mut().find(|file| file.path == "Cargo.toml") else { return };
+    let Some(file) = product.files.iter_mut().find(|file| file.path == "Cargo.toml") else {
+        return;
+    };
     let mut manifest = ManifestText::new(&file.text);
     if let Some(contract) = product.contract.as_ref().filter(|_| build.is_sdk) {
         crate::sdk::set_defaults(build, contract, &mut manifest);
@@ -79,8 +88,8 @@ fn can_be_published(manifest: &toml::Table) -> bool {
     }
 }
 
-/// The value of `include`. Without it, the package would have the whole folder: the options with their local paths,
-/// overlays, and the document, which may be large or confidential.
+/// The value of `include`. Without it, the package would have the whole folder: the options with
+/// their local paths, overlays, and the document, which may be large or confidential.
 fn packaged_paths(generated: &[File]) -> Vec<String> {
     let outermost = generated.iter().filter_map(|file| file.path.split('/').next());
     let needed = outermost.filter(|name| !matches!(*name, "Cargo.toml" | "openapi.json"));
@@ -89,11 +98,14 @@ fn packaged_paths(generated: &[File]) -> Vec<String> {
     names.into_iter().map(|name| format!("/{name}")).collect()
 }
 
-/// A package takes its dependencies from the registry, so cargo refuses one that has only a folder or a git repository.
+/// A package takes its dependencies from the registry, so cargo refuses one that has only a folder
+/// or a git repository.
 fn add_runtime_version(manifest: &mut ManifestText) {
     for line in manifest.lines_mut("dependencies") {
         let Some((name, source)) = line.split_once(" = { ") else { continue };
-        if RUNTIMES.contains(&name) && (source.starts_with("path = ") || source.starts_with("git = ")) {
+        if RUNTIMES.contains(&name)
+            && (source.starts_with("path = ") || source.starts_with("git = "))
+        {
             *line = format!("{name} = {{ version = \"{}\", {source}", env!("CARGO_PKG_VERSION"));
         }
     }

@@ -24,13 +24,15 @@ fn crates_io_notes(package: &Value) -> Vec<String> {
     if package.get("license").or(package.get("license-file")).is_none() {
         notes.push("crates.io requires `license` or `license-file` in `[package]`".to_owned());
     }
-    for key in ["keywords", "categories"].into_iter().filter(|key| list(package, key).len() > MAX_TERMS) {
+    for key in
+        ["keywords", "categories"].into_iter().filter(|key| list(package, key).len() > MAX_TERMS)
+    {
         notes.push(format!("crates.io allows at most {MAX_TERMS} `{key}` in `[package]`"));
     }
     for keyword in list(package, "keywords").into_iter().filter(|keyword| !is_keyword(keyword)) {
         notes.push(format!(
-            "crates.io refuses the keyword {keyword:?}: use at most {MAX_KEYWORD_LENGTH} ASCII letters, digits, `-`, `_` \
-             or `+`, and begin with a letter or a digit"
+            "crates.io refuses the keyword {keyword:?}: use at most {MAX_KEYWORD_LENGTH} ASCII \
+             letters, digits, `-`, `_` or `+`, and begin with a letter or a digit"
         ));
     }
     notes
@@ -39,14 +41,17 @@ fn crates_io_notes(package: &Value) -> Vec<String> {
 fn is_keyword(text: &str) -> bool {
     text.len() <= MAX_KEYWORD_LENGTH
         && text.starts_with(|first: char| first.is_ascii_alphanumeric())
-        && text.chars().all(|character| character.is_ascii_alphanumeric() || "-_+".contains(character))
+        && text
+            .chars()
+            .all(|character| character.is_ascii_alphanumeric() || "-_+".contains(character))
 }
 
 fn dependency_note(name: &str, dependency: &Value) -> Option<String> {
     let source = ["path", "git"].into_iter().find(|key| dependency.get(*key).is_some())?;
     Some(if dependency.get("version").is_some() {
         format!(
-            "to publish this crate, the registry must have `{name}`; the package shows its `{source}` in `Cargo.toml.orig`"
+            "to publish this crate, the registry must have `{name}`; the package shows its \
+             `{source}` in `Cargo.toml.orig`"
         )
     } else {
         format!("to publish this crate, give `{name}` a `version` in `[dependencies]`")
@@ -55,5 +60,11 @@ fn dependency_note(name: &str, dependency: &Value) -> Option<String> {
 
 /// The strings of a list. It is empty for a missing key, and for other values.
 fn list<'v>(package: &'v Value, key: &str) -> Vec<&'v str> {
-    package.get(key).and_then(Value::as_array).into_iter().flatten().filter_map(Value::as_str).collect()
+    package
+        .get(key)
+        .and_then(Value::as_array)
+        .into_iter()
+        .flatten()
+        .filter_map(Value::as_str)
+        .collect()
 }

@@ -26,16 +26,22 @@ pub(super) fn all(build: &Build, contract: &str, options: &Options, output: &Out
     let Layout::Crate(package) = &options.layout else {
         let others = modules(output).map(|module| (module.name, &module.code.text));
         let texts = [("mod", &output.client.text)].into_iter().chain(others);
-        return texts.map(|(name, text)| file(&format!("{name}.rs"), format!("// {header}\n\n{text}"))).collect();
+        return texts
+            .map(|(name, text)| file(&format!("{name}.rs"), format!("// {header}\n\n{text}")))
+            .collect();
     };
     let features = modules(output).map(|module| feature(build, &module)).collect();
     // The user's entries replace ours, for example to choose the features of reqwest.
-    let mut ours: Vec<_> = dependencies(output).filter(|one| !build.dependencies.contains_key(one.name)).collect();
+    let mut ours: Vec<_> =
+        dependencies(output).filter(|one| !build.dependencies.contains_key(one.name)).collect();
     ours.sort_by_key(|one| one.name);
-    let dependencies = ours.iter().map(|one| format!("{} = {}", one.name, one.requirement)).collect();
-    let mut manifest =
-        ManifestText::new(&Manifest { package, header: &header, contract, features, dependencies }.text());
-    // progenitor implements `JsonSchema` for an enumeration of numbers with a name that is a keyword since 2024.
+    let dependencies =
+        ours.iter().map(|one| format!("{} = {}", one.name, one.requirement)).collect();
+    let mut manifest = ManifestText::new(
+        &Manifest { package, header: &header, contract, features, dependencies }.text(),
+    );
+    // progenitor implements `JsonSchema` for an enumeration of numbers with a name that is a
+    // keyword since 2024.
     if output.client.text.contains("::schemars::gen::") {
         manifest.set("package", "edition", "2021");
     }
@@ -45,7 +51,8 @@ pub(super) fn all(build: &Build, contract: &str, options: &Options, output: &Out
     let mut others = Vec::new();
     for Module { name, feature, code } in modules(output) {
         library += &format!("#[cfg(feature = \"{feature}\")]\npub mod {name};\n");
-        let text = format!("{top}#![allow(unused, reason = \"made by progenitor\")]\n\n{}", code.text);
+        let text =
+            format!("{top}#![allow(unused, reason = \"made by progenitor\")]\n\n{}", code.text);
         others.push(file(&format!("src/{name}.rs"), text));
     }
     if super::has_extra(build) {
@@ -54,21 +61,30 @@ pub(super) fn all(build: &Build, contract: &str, options: &Options, output: &Out
         // Handwritten code can have tests.
         manifest.set("lib", "test", true);
     }
-    [file("Cargo.toml", manifest.text()), file("src/lib.rs", library)].into_iter().chain(others).collect()
+    [file("Cargo.toml", manifest.text()), file("src/lib.rs", library)]
+        .into_iter()
+        .chain(others)
+        .collect()
 }
 
 /// The crates that all of the output needs.
 pub(super) fn dependencies(output: &Output) -> impl Iterator<Item = &Dependency> {
-    output.client.dependencies.iter().chain(modules(output).flat_map(|module| module.code.dependencies))
+    output
+        .client
+        .dependencies
+        .iter()
+        .chain(modules(output).flat_map(|module| module.code.dependencies))
 }
 
 fn modules(output: &Output) -> impl Iterator<Item = Module<'_>> {
     // A module `httpmock` would be ambiguous with the crate wherever everything is imported.
     let all = [("cli", "cli", &output.cli), ("mock", "httpmock", &output.httpmock)];
-    all.into_iter().filter_map(|(name, feature, code)| Some(Module { name, feature, code: code.as_ref()? }))
+    all.into_iter()
+        .filter_map(|(name, feature, code)| Some(Module { name, feature, code: code.as_ref()? }))
 }
 
-/// The line of `[features]` for a module. It cannot name a dependency that the user has made mandatory.
+/// The line of `[features]` for a module. It cannot name a dependency that the user has made
+/// mandatory.
 fn feature(build: &Build, module: &Module<'_>) -> String {
     let is_optional = |value: &String| {
         let value = value.parse::<toml::Value>().ok();

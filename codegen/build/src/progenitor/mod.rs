@@ -9,7 +9,9 @@ use std::sync::Arc;
 use counterpart_diagnostic::codes;
 use counterpart_emit::{Layout, Options};
 use counterpart_model::Contract;
-use counterpart_progenitor::{GenerationSettings, InterfaceStyle, Output, ProgenitorOptions, Request};
+use counterpart_progenitor::{
+    GenerationSettings, InterfaceStyle, Output, ProgenitorOptions, Request,
+};
 
 use crate::build::{Build, Client};
 use crate::product::Product;
@@ -33,8 +35,9 @@ impl fmt::Debug for Choices {
 }
 
 impl Build {
-    /// Like [`progenitor`](Self::progenitor), with any of progenitor's settings. They are passed as a function, because
-    /// they contain token streams, which cannot be sent to another thread as a `Build` can.
+    /// Like [`progenitor`](Self::progenitor), with any of progenitor's settings. They are passed as
+    /// a function, because they contain token streams, which cannot be sent to another thread as a
+    /// `Build` can.
     ///
     /// ```no_run
     /// use counterpart_build::{Build, GenerationSettings, InterfaceStyle, TagStyle};
@@ -60,10 +63,11 @@ impl Build {
         self
     }
 
-    /// Sets the table `[progenitor]` of `counterpart.toml`, for a client with [progenitor's interface](Self::progenitor).
+    /// Sets the table `[progenitor]` of `counterpart.toml`, for a client with [progenitor's
+    /// interface](Self::progenitor).
     ///
-    /// As modules, `cli.rs` and `mock.rs` are written next to `mod.rs`, which does not declare them: include each in the
-    /// crate that needs it.
+    /// As modules, `cli.rs` and `mock.rs` are written next to `mod.rs`, which does not declare
+    /// them: include each in the crate that needs it.
     ///
     /// ```no_run
     /// use counterpart_build::{Build, InterfaceStyle, ProgenitorOptions};
@@ -83,15 +87,17 @@ pub(crate) fn check_options(build: &Build) -> Result<(), UsageError> {
     let Some(options) = &build.progenitor.options else { return Ok(()) };
     match build.layout {
         _ if !build.is_for_progenitor() => Err(UsageError(
-            "`[progenitor]` has no effect without `client = \"progenitor\"` or `client = \"progenitor-builder\"`"
+            "`[progenitor]` has no effect without `client = \"progenitor\"` or `client = \
+             \"progenitor-builder\"`"
                 .to_owned(),
         )),
         Layout::Modules if options.has_extra() => {
             Err(without_effect("extra", &"modules, which are a part of your crate"))
         }
-        Layout::Crate(_) if options.has_client_path() => {
-            Err(without_effect("client-path", &"a generated crate, which has the client at its root"))
-        }
+        Layout::Crate(_) if options.has_client_path() => Err(without_effect(
+            "client-path",
+            &"a generated crate, which has the client at its root",
+        )),
         _ => Ok(()),
     }
 }
@@ -109,8 +115,11 @@ pub(crate) fn emit(
     }
     let output = request(build, contract, expanded).generate().map_err(UsageError)?;
     if output.is_exact {
-        // This client is made from the document, so it has the bodies and header parameters that the model lacks.
-        product.diagnostics.remove_codes(&[codes::operation::BODY_IGNORED, codes::operation::PARAMETER_RESERVED]);
+        // This client is made from the document, so it has the bodies and header parameters that
+        // the model lacks.
+        product
+            .diagnostics
+            .remove_codes(&[codes::operation::BODY_IGNORED, codes::operation::PARAMETER_RESERVED]);
     }
     if build.layout != Layout::Modules && !output.client.omitted.has_errors() {
         check_crates(build, &output)?;
@@ -123,7 +132,8 @@ pub(crate) fn emit(
 fn request<'a>(build: &Build, contract: &'a Contract, expanded: Option<&'a str>) -> Request<'a> {
     let is_builder = build.client == Client::ProgenitorBuilder;
     let style = if is_builder { InterfaceStyle::Builder } else { InterfaceStyle::Positional };
-    let request = Request::new(contract, expanded, style).options(build.progenitor.options.clone().unwrap_or_default());
+    let request = Request::new(contract, expanded, style)
+        .options(build.progenitor.options.clone().unwrap_or_default());
     let mut settings = build.progenitor.settings.as_ref().map(|make| make());
     for derive in build.own.derives.iter().filter(|derive| !DERIVED.contains(&derive.as_str())) {
         settings.get_or_insert_default().with_derive(derive);
@@ -135,22 +145,26 @@ fn has_extra(build: &Build) -> bool {
     build.progenitor.options.as_ref().is_some_and(ProgenitorOptions::has_extra)
 }
 
-/// Checks that a generated crate can reach the paths in the options. Closures and the like are left to the compiler.
+/// Checks that a generated crate can reach the paths in the options. Closures and the like are left
+/// to the compiler.
 fn check_crates(build: &Build, output: &Output) -> Result<(), UsageError> {
-    let mut known: Vec<String> = files::dependencies(output).map(|one| one.name.replace('-', "_")).collect();
+    let mut known: Vec<String> =
+        files::dependencies(output).map(|one| one.name.replace('-', "_")).collect();
     known.extend(build.dependencies.keys().map(|name| name.replace('-', "_")));
     known.extend(["std", "core", "crate", "types"].map(str::to_owned));
     let options = build.progenitor.options.iter().flat_map(ProgenitorOptions::rust_paths);
     for path in options.chain(build.own.derives.iter().map(String::as_str)) {
-        let is_reachable = path.starts_with("crate::types::") || path.starts_with("crate::extra::") && has_extra(build);
+        let is_reachable = path.starts_with("crate::types::")
+            || path.starts_with("crate::extra::") && has_extra(build);
         if path.starts_with("crate::") && !is_reachable {
             return Err(UsageError(format!(
-                "`{path}` is not in the generated crate; set `extra = true` in `[progenitor]`, define it in \
-                 `src/extra.rs`, and begin its path with `crate::extra`"
+                "`{path}` is not in the generated crate; set `extra = true` in `[progenitor]`, \
+                 define it in `src/extra.rs`, and begin its path with `crate::extra`"
             )));
         }
         let crates = rust_path::crates_of(path, Kind::Type).unwrap_or_default();
-        if let Some(name) = crates.into_iter().find(|name| !known.iter().any(|known| known == name)) {
+        if let Some(name) = crates.into_iter().find(|name| !known.iter().any(|known| known == name))
+        {
             return Err(crate::own_types::missing_dependency(path, name));
         }
     }

@@ -25,7 +25,8 @@ fn share(path: &str, answer: &str) -> String {
     )
 }
 
-/// Whether clients and handlers of the first version may stay as they are, and every note about changes.
+/// Whether clients and handlers of the first version may stay as they are, and every note about
+/// changes.
 fn holds(name: &str, before: &str, after: &str) -> (bool, bool, Vec<String>) {
     let published = vec![written(name, "1.0.0", before)];
     let document = written(name, "1.1.0", after);
@@ -34,12 +35,17 @@ fn holds(name: &str, before: &str, after: &str) -> (bool, bool, Vec<String>) {
     let version = &product.files.iter().find(|file| file.path == "version.rs").unwrap().text;
     let holds = |name: &str| version.contains(&format!("impl {name} for V1_0_0 "));
     let notes = version.lines().filter_map(|line| line.trim().strip_prefix("note = \""));
-    (holds("Current"), holds("Files"), notes.map(|note| note.trim_end_matches(['"', ',']).to_owned()).collect())
+    (
+        holds("Current"),
+        holds("Files"),
+        notes.map(|note| note.trim_end_matches(['"', ',']).to_owned()).collect(),
+    )
 }
 
 #[test]
 fn a_changed_client_operation_concerns_only_clients() {
-    let found = holds("changed", &share("/files/{id}#share", "204"), &share("/files/{id}#share", "200"));
+    let found =
+        holds("changed", &share("/files/{id}#share", "204"), &share("/files/{id}#share", "200"));
     let notes = ["shareFile: response 200 was added", "shareFile: response 204 was removed"];
     assert_eq!(found, (false, true, notes.map(str::to_owned).to_vec()));
 }
@@ -49,7 +55,8 @@ fn an_operation_that_moves_from_the_server_to_clients_concerns_both() {
     let found = holds("moved", &share("/links/{id}", "204"), &share("/files/{id}#share", "204"));
     let (clients, handlers, notes) = found;
     assert_eq!((clients, handlers), (false, false));
-    let told =
-        notes.iter().filter(|note| note.contains("shareFile: handler changed from its own to the one of `putFile`"));
+    let told = notes.iter().filter(|note| {
+        note.contains("shareFile: handler changed from its own to the one of `putFile`")
+    });
     assert_eq!(told.count(), 2, "{notes:?}");
 }

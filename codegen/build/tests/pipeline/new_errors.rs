@@ -7,7 +7,8 @@ use std::path::Path;
 
 use counterpart_build::{Settings, generate};
 
-/// `ERROR` stands for one more response of the first operation. The second has prepared responses, a scheme and patterns.
+/// `ERROR` stands for one more response of the first operation. The second has prepared responses,
+/// a scheme and patterns.
 const DOCUMENT: &str = "
 openapi: 3.1.0
 info: { title: Shop, version: 1.0.0 }
@@ -47,14 +48,18 @@ fn generated(error: &str) -> BTreeMap<String, String> {
     std::fs::create_dir_all(&folder).unwrap();
     let document = folder.join("openapi.yaml");
     std::fs::write(&document, DOCUMENT.replace("ERROR", error)).unwrap();
-    let product = generate(&Settings { name: "shop".to_owned(), ..Settings::new(document) }, &mut |_| ());
+    let product =
+        generate(&Settings { name: "shop".to_owned(), ..Settings::new(document) }, &mut |_| ());
     assert!(!product.has_errors(), "{:?}", product.diagnostics);
     product.files.into_iter().map(|file| (file.path, file.text)).collect()
 }
 
 fn response(status: u16, properties: &str) -> String {
     let schema = format!("{{ type: object, required: [code], properties: {{ {properties} }} }}");
-    format!("'{status}': {{ description: New., content: {{ application/json: {{ schema: {schema} }} }} }}")
+    format!(
+        "'{status}': {{ description: New., content: {{ application/json: {{ schema: {schema} }} \
+         }} }}"
+    )
 }
 
 /// The declarations of a file that mention a name.

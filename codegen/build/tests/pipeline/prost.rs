@@ -34,43 +34,81 @@ fn generate(build: &Build) -> Result<String, String> {
 fn the_table_has_the_names_of_the_methods() {
     let table = "bytes = '.'\nbtree-map = ['.a', 'b']\nenable-type-names = true\nextern-path = { '.a' = '::a' }\n\
                  [type-attribute]\n'.a.B' = ['#[b]', '#[c]']\n'.' = '#[a]'";
-    let built = Prost::new().bytes(".").btree_map(".a").btree_map("b").enable_type_names().extern_path(".a", "::a");
-    let built = built.type_attribute(".", "#[a]").type_attribute(".a.B", "#[b]").type_attribute(".a.B", "#[c]");
+    let built = Prost::new()
+        .bytes(".")
+        .btree_map(".a")
+        .btree_map("b")
+        .enable_type_names()
+        .extern_path(".a", "::a");
+    let built = built
+        .type_attribute(".", "#[a]")
+        .type_attribute(".a.B", "#[b]")
+        .type_attribute(".a.B", "#[c]");
     assert_eq!(toml::from_str::<Prost>(table).unwrap(), built);
     assert_eq!(toml::from_str::<Prost>(&toml::to_string(&built).unwrap()).unwrap(), built);
-    assert!(toml::from_str::<Prost>("btree_map = '.'").unwrap_err().message().contains("`btree-map`"));
+    assert!(
+        toml::from_str::<Prost>("btree_map = '.'").unwrap_err().message().contains("`btree-map`")
+    );
 }
 
 #[test]
 fn each_mistake_is_explained() {
     let cases = [
-        (Prost::new().bytes(".shop.v1.Money"), "`.shop.v1.Money` in `prost.bytes` matches no generated field"),
+        (
+            Prost::new().bytes(".shop.v1.Money"),
+            "`.shop.v1.Money` in `prost.bytes` matches no generated field",
+        ),
         (Prost::new().bytes("shop.v1"), "did you mean `.shop.v1`?"),
         (Prost::new().bytes(".Order"), "did you mean `.shop.v1.Order`?"),
         (Prost::new().btree_map("Order.photo"), "matches no generated map"),
         (Prost::new().enum_attribute("Order", "#[a]"), "matches no generated enum or `oneof`"),
-        (Prost::new().field_attribute(".shop.v1.Order.payment.cart", "#[a]"), "mean `.shop.v1.Order.payment.card`?"),
-        (Prost::new().type_attribute(".", "derive(Ord)"), "`derive(Ord)` for `.` is not a Rust attribute"),
+        (
+            Prost::new().field_attribute(".shop.v1.Order.payment.cart", "#[a]"),
+            "mean `.shop.v1.Order.payment.card`?",
+        ),
+        (
+            Prost::new().type_attribute(".", "derive(Ord)"),
+            "`derive(Ord)` for `.` is not a Rust attribute",
+        ),
         (Prost::new().field_attribute(".", "#[a("), "is not a Rust attribute"),
         (Prost::new().message_attribute(".", "#[a] struct B;"), "is not a Rust attribute"),
         (Prost::new().type_name_domain(".", "a\"b"), "is not a domain"),
-        (Prost::new().extern_path(".shop.v1.Mony", "::a::B"), "`prost.extern-path shop.v1.Mony` has no effect"),
+        (
+            Prost::new().extern_path(".shop.v1.Mony", "::a::B"),
+            "`prost.extern-path shop.v1.Mony` has no effect",
+        ),
         (Prost::new().extern_path(".shop.v1.Money", "Money"), "`Money` is not the absolute path"),
-        (Prost::new().extern_path(".shop", "::a").extern_path("shop", "::b"), "`shop` has two extern paths"),
+        (
+            Prost::new().extern_path(".shop", "::a").extern_path("shop", "::b"),
+            "`shop` has two extern paths",
+        ),
     ];
     for (prost, expected) in cases {
         let error = generate(&shop("mistakes").prost(prost)).unwrap_err();
         assert!(error.contains(expected), "{expected}: {error}");
     }
-    assert!(generate(&shop("mistakes").derive("PartialOrd")).unwrap_err().contains("`[prost.message-attribute]`"));
+    assert!(
+        generate(&shop("mistakes").derive("PartialOrd"))
+            .unwrap_err()
+            .contains("`[prost.message-attribute]`")
+    );
 }
 
 #[test]
 fn messages_and_services_agree_on_extern_types() {
-    let prost =
-        Prost::new().extern_path(".google.protobuf", "::pbjson_types").extern_path(".shop.v1.Order.Line", "::a::Row");
-    let code = generate(&shop("extern").extern_package("shop.v1.Money", "::a::r#type::Money").prost(prost)).unwrap();
-    let fields = ["<::a::r#type::Money>", "<::a::r#type::money::Unit>", "<::a::Row>", "<::pbjson_types::Timestamp>"];
+    let prost = Prost::new()
+        .extern_path(".google.protobuf", "::pbjson_types")
+        .extern_path(".shop.v1.Order.Line", "::a::Row");
+    let code = generate(
+        &shop("extern").extern_package("shop.v1.Money", "::a::r#type::Money").prost(prost),
+    )
+    .unwrap();
+    let fields = [
+        "<::a::r#type::Money>",
+        "<::a::r#type::money::Unit>",
+        "<::a::Row>",
+        "<::pbjson_types::Timestamp>",
+    ];
     for expected in fields.into_iter().chain(["Response<::pbjson_types::Empty>"]) {
         assert!(code.contains(expected), "{expected}: {code}");
     }
@@ -97,7 +135,10 @@ fn extern_paths_keep_their_spelling() {
 fn programs_can_implement_name_unless_they_ask_for_it() {
     assert!(!generate(&shop("names")).unwrap().contains("::Name for"));
     let code = generate(&shop("names").prost(Prost::new().enable_type_names())).unwrap();
-    assert!(code.contains("impl ::prost::Name for Order") && code.contains("\"/shop.v1.Order\""), "{code}");
+    assert!(
+        code.contains("impl ::prost::Name for Order") && code.contains("\"/shop.v1.Order\""),
+        "{code}"
+    );
 }
 
 #[test]
@@ -111,5 +152,8 @@ fn types_that_derive_serde_do_not_also_get_proto_json() {
     let serde = "#[derive(serde::Serialize)]";
     assert_eq!(lacking(Prost::new().type_attribute(".", "#[derive(PartialOrd)]")), [""; 0]);
     assert_eq!(lacking(Prost::new().type_attribute(".shop.v1.Order.Line", serde)), ["Order.Line"]);
-    assert_eq!(lacking(Prost::new().message_attribute(".shop.v1.Money", serde)), ["Money", "Money.Unit"]);
+    assert_eq!(
+        lacking(Prost::new().message_attribute(".shop.v1.Money", serde)),
+        ["Money", "Money.Unit"]
+    );
 }

@@ -5,7 +5,8 @@
 use std::path::{Path, PathBuf};
 
 use counterpart_build::{
-    Product, Project, Publication, Settings, generate, generate_proto, projects, publish, published_versions,
+    Product, Project, Publication, Settings, generate, generate_proto, projects, publish,
+    published_versions,
 };
 
 const MANIFEST: &str = "name = \"shop\"\nversion = \"1.0.0\"\ndocument = \"shop.proto\"\n";
@@ -58,7 +59,8 @@ fn published_protos_never_change() {
     assert_eq!(std::fs::read_to_string(target.join("shop.proto")).unwrap(), SHOP);
     assert_eq!(publish_protos(&folder, SHOP), (vec![], Publication::Unchanged(target.clone())));
 
-    let rejected = |code: &str| (vec![format!("{code} shop/contract.toml:2:1")], Publication::Rejected);
+    let rejected =
+        |code: &str| (vec![format!("{code} shop/contract.toml:2:1")], Publication::Rejected);
     assert_eq!(publish_protos(&folder, &format!("// A comment.\n{SHOP}")), rejected("CP3002"));
     assert!(SHOP.contains("string article = 1;"));
     let changed = SHOP.replace("string article = 1;", "uint32 article = 1;");
@@ -67,7 +69,10 @@ fn published_protos_never_change() {
 
     std::fs::write(target.join("shop.proto"), "syntax = \"proto3\";\n").unwrap();
     let place = "shop/published/1.0.0/shop.proto:1:1";
-    assert_eq!(publish_protos(&folder, SHOP).0, [format!("CP3003 {place}"), format!("CP5004 {place}")]);
+    assert_eq!(
+        publish_protos(&folder, SHOP).0,
+        [format!("CP3003 {place}"), format!("CP5004 {place}")]
+    );
 }
 
 const PETS: &str = "openapi: 3.1.0
@@ -96,7 +101,10 @@ fn a_document_of_several_files_is_published_with_all_of_them() {
     let (document, pet) = (folder.join("api/pets.yaml"), folder.join("common/pet.yaml"));
     write(&document, PETS);
     write(&pet, "{ type: string, maxLength: 40 }\n");
-    assert!(generated(&document).files.iter().all(|file| file.path != "version.rs"), "nothing is published yet");
+    assert!(
+        generated(&document).files.iter().all(|file| file.path != "version.rs"),
+        "nothing is published yet"
+    );
 
     let version = folder.join("api/published/pets/1.0.0");
     assert_eq!(publish_document(&document), (vec![], Publication::New(version.clone())));
@@ -111,8 +119,17 @@ fn a_document_of_several_files_is_published_with_all_of_them() {
     assert!(!product.has_errors(), "{:?}", found(&product));
     let changes = product.changes.unwrap();
     assert_eq!(changes.since, "1.0.0");
-    assert!(changes.notes.iter().any(|note| note.contains("listPets") && note.contains("50")), "{:?}", changes.notes);
-    assert!(product.files.iter().any(|file| file.path == "version.rs" && file.text.contains("pub struct V1_0_0;")));
+    assert!(
+        changes.notes.iter().any(|note| note.contains("listPets") && note.contains("50")),
+        "{:?}",
+        changes.notes
+    );
+    assert!(
+        product
+            .files
+            .iter()
+            .any(|file| file.path == "version.rs" && file.text.contains("pub struct V1_0_0;"))
+    );
 }
 
 #[test]
@@ -121,6 +138,9 @@ fn a_version_cannot_lead_out_of_its_folder() {
     let text = PETS.replace("$ref: '../common/pet.yaml'", "type: string");
     write(&document, &text.replace("version: 1.0.0", "version: ../../1.0.0"));
     let (diagnostics, publication) = publish_document(&document);
-    assert!(diagnostics.iter().all(|found| found.starts_with("CP3005 ")) && !diagnostics.is_empty(), "{diagnostics:?}");
+    assert!(
+        diagnostics.iter().all(|found| found.starts_with("CP3005 ")) && !diagnostics.is_empty(),
+        "{diagnostics:?}"
+    );
     assert_eq!(publication, Publication::Rejected);
 }

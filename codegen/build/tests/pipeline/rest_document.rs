@@ -14,7 +14,11 @@ fn the_rules_of_a_variable_with_several_segments_are_described() {
     std::fs::create_dir_all(&folder).unwrap();
     std::fs::write(folder.join("shelves.proto"), SHELVES).unwrap();
     let imports = Path::new(env!("CARGO_MANIFEST_DIR")).join("../../tests/toolkit/protos");
-    let text = Build::new(folder.join("shelves.proto")).include(&folder).include(&imports).rest_document().unwrap();
+    let text = Build::new(folder.join("shelves.proto"))
+        .include(&folder)
+        .include(&imports)
+        .rest_document()
+        .unwrap();
     let expected = r"A segment of the field `name`.\n\nThe server checks the whole field:\n\n- `` string.max_len 20 ``";
     assert!(text.contains(expected) && !text.contains("maxLength"), "{text}");
 }

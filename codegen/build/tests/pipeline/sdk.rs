@@ -33,8 +33,9 @@ fn file(build: &Build, path: &str) -> String {
 
 #[test]
 fn the_example_reads_with_the_server_and_the_credentials_of_the_document() {
-    let parameter =
-        |name: &str, ty: &str| format!("{{ name: {name}, in: path, required: true, schema: {{ type: {ty} }} }}");
+    let parameter = |name: &str, ty: &str| {
+        format!("{{ name: {name}, in: path, required: true, schema: {{ type: {ty} }} }}")
+    };
     let parameters = [parameter("id", "integer"), parameter("owner", "string")].join(", ");
     let lines: [&str; 7] = [
         INFO,
@@ -43,9 +44,13 @@ fn the_example_reads_with_the_server_and_the_credentials_of_the_document() {
         "security: [{}, { login: [] }]",
         "paths:",
         &format!(
-            "  /all: {{ delete: {{ operationId: purge, {DONE} }}, get: {{ operationId: old, deprecated: true, {DONE} }} }}"
+            "  /all: {{ delete: {{ operationId: purge, {DONE} }}, get: {{ operationId: old, \
+             deprecated: true, {DONE} }} }}"
         ),
-        &format!("  /{{owner}}/{{id}}: {{ get: {{ operationId: getFile, parameters: [{parameters}], {DONE} }} }}"),
+        &format!(
+            "  /{{owner}}/{{id}}: {{ get: {{ operationId: getFile, parameters: [{parameters}], \
+             {DONE} }} }}"
+        ),
     ];
     let readme = file(&build("my-files", &lines).sdk(), "README.md");
     let expected = r#"```rust,no_run
@@ -67,7 +72,8 @@ async fn main() -> Result<(), Box<dyn std::error::Error>> {
 fn the_reader_supplies_what_the_document_lacks() {
     let body = "requestBody: { required: true, content: { application/json: { schema: { type: string } } } }";
     let paths = format!(
-        "paths: {{ /files: {{ post: {{ operationId: add, security: [{{ apiKey: [] }}], {body}, {DONE} }} }} }}"
+        "paths: {{ /files: {{ post: {{ operationId: add, security: [{{ apiKey: [] }}], {body}, \
+         {DONE} }} }} }}"
     );
     let build = build("box", &[INFO, "servers: [{ url: /api/v1 }]", SCHEMES, &paths]).sdk();
     let readme = file(&build, "README.md");
@@ -105,6 +111,9 @@ fn options_are_refused_in_any_order() {
     assert!(error(build().interface(Interface::V2).sdk()).contains("needs the interface `v3`"));
     assert!(error(build().sdk().interface(Interface::V2)).contains("needs the interface `v3`"));
     assert!(error(build().sdk().layout(Layout::Modules)).contains("a whole crate, not modules"));
-    assert!(error(build().layout(Layout::Modules).package_key("publish", "true")).contains("no effect on modules"));
+    assert!(
+        error(build().layout(Layout::Modules).package_key("publish", "true"))
+            .contains("no effect on modules")
+    );
     assert!(error(build().package_key("license", "MIT")).contains("must be a string, not `MIT`"));
 }

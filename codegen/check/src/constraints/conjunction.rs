@@ -7,7 +7,8 @@ use super::{Constraint, JsonTypes, Keyword, Limit, ValueFormat, patterns};
 /// Ranges of up to this many integers are tested value by value.
 const MOST_INTEGERS: i128 = 256;
 
-/// Longer lengths are not compared with patterns, since an automaton needs states for each character.
+/// Longer lengths are not compared with patterns, since an automaton needs states for each
+/// character.
 const LONGEST_COUNTED: u64 = 300;
 
 /// Constraints that all hold for the values of a schema. Without any, every value is valid.
@@ -56,8 +57,12 @@ impl Constraints {
     /// Returns true if certainly no value is valid.
     pub fn is_contradictory(&self) -> bool {
         let (types, all) = (self.types(), self.with_consequences());
-        let excludes_all = |one: &Constraint| one.subject().includes(types) && all.iter().any(|it| one.contradicts(it));
-        types == JsonTypes::NONE || all.iter().any(excludes_all) || self.values().is_some_and(|all| all.is_empty())
+        let excludes_all = |one: &Constraint| {
+            one.subject().includes(types) && all.iter().any(|it| one.contradicts(it))
+        };
+        types == JsonTypes::NONE
+            || all.iter().any(excludes_all)
+            || self.values().is_some_and(|all| all.is_empty())
     }
 
     /// The least and the greatest integer that the limits allow, within those of `i128`.
@@ -65,8 +70,12 @@ impl Constraints {
         let (mut least, mut greatest) = (i128::MIN, i128::MAX);
         for constraint in self.with_consequences() {
             match constraint {
-                Constraint::Minimum(limit) => least = least.max(limit.least_integer().unwrap_or(least)),
-                Constraint::Maximum(limit) => greatest = greatest.min(limit.greatest_integer().unwrap_or(greatest)),
+                Constraint::Minimum(limit) => {
+                    least = least.max(limit.least_integer().unwrap_or(least))
+                }
+                Constraint::Maximum(limit) => {
+                    greatest = greatest.min(limit.greatest_integer().unwrap_or(greatest))
+                }
                 _ => {}
             }
         }
@@ -83,7 +92,9 @@ impl Constraints {
 
     /// A list that has all valid values, if they are few.
     pub(crate) fn values(&self) -> Option<Vec<Literal>> {
-        let listed = self.iter().find_map(|one| if let Constraint::Enum(listed) = one { Some(listed) } else { None });
+        let listed = self
+            .iter()
+            .find_map(|one| if let Constraint::Enum(listed) = one { Some(listed) } else { None });
         let mut values = match (listed, self.types()) {
             (Some(listed), _) => listed.values.clone(),
             (None, JsonTypes::NULL) => vec![Literal::Null],
@@ -103,20 +114,27 @@ impl Constraints {
     /// The cases of [`implies`](Self::implies) that no single constraint decides.
     fn imply_together(&self, other: &Constraint) -> bool {
         match other {
-            Constraint::MinLength(0) | Constraint::MinItems(0) | Constraint::MinProperties(0) => true,
+            Constraint::MinLength(0) | Constraint::MinItems(0) | Constraint::MinProperties(0) => {
+                true
+            }
             Constraint::Type(types) => types.includes(self.types()),
             Constraint::Format(format @ ValueFormat::Int32) => {
-                self.has_no_fractions() && format.limits().iter().flatten().all(|limit| self.implies(limit))
+                self.has_no_fractions()
+                    && format.limits().iter().flatten().all(|limit| self.implies(limit))
             }
             Constraint::MinLength(_) | Constraint::MaxLength(_) => {
                 let own = self.patterns();
-                !own.is_empty() && length_pattern(other).is_some_and(|length| patterns::includes(&length, &own))
+                !own.is_empty()
+                    && length_pattern(other).is_some_and(|length| patterns::includes(&length, &own))
             }
             Constraint::Pattern(pattern) => {
                 let own = self.patterns();
-                let lengths: Vec<String> = self.with_consequences().iter().filter_map(length_pattern).collect();
-                let with_lengths: Vec<&str> = own.iter().copied().chain(lengths.iter().map(String::as_str)).collect();
-                // Lengths multiply the states, so they can make a search too large that succeeds without them.
+                let lengths: Vec<String> =
+                    self.with_consequences().iter().filter_map(length_pattern).collect();
+                let with_lengths: Vec<&str> =
+                    own.iter().copied().chain(lengths.iter().map(String::as_str)).collect();
+                // Lengths multiply the states, so they can make a search too large that succeeds
+                // without them.
                 patterns::includes(pattern.as_str(), &own)
                     || !lengths.is_empty() && patterns::includes(pattern.as_str(), &with_lengths)
             }
@@ -124,7 +142,8 @@ impl Constraints {
         }
     }
 
-    /// The constraints, the limits of their formats, and for integers the limits in their strictest form.
+    /// The constraints, the limits of their formats, and for integers the limits in their strictest
+    /// form.
     fn with_consequences(&self) -> Vec<Constraint> {
         let mut all = self.0.clone();
         let has_no_fractions = self.has_no_fractions();
@@ -133,10 +152,14 @@ impl Constraints {
             match constraint {
                 Constraint::Format(format) => all.extend(format.limits().into_iter().flatten()),
                 Constraint::Minimum(limit) if has_no_fractions => {
-                    all.extend(limit.least_integer().map(Limit::inclusive).map(Constraint::Minimum));
+                    all.extend(
+                        limit.least_integer().map(Limit::inclusive).map(Constraint::Minimum),
+                    );
                 }
                 Constraint::Maximum(limit) if has_no_fractions => {
-                    all.extend(limit.greatest_integer().map(Limit::inclusive).map(Constraint::Maximum));
+                    all.extend(
+                        limit.greatest_integer().map(Limit::inclusive).map(Constraint::Maximum),
+                    );
                 }
                 _ => {}
             }
@@ -149,7 +172,9 @@ impl Constraints {
     }
 
     fn patterns(&self) -> Vec<&str> {
-        let patterns = self.iter().filter_map(|one| if let Constraint::Pattern(it) = one { Some(it) } else { None });
+        let patterns = self
+            .iter()
+            .filter_map(|one| if let Constraint::Pattern(it) = one { Some(it) } else { None });
         patterns.map(|pattern| pattern.as_str()).collect()
     }
 }

@@ -8,7 +8,8 @@ use counterpart_model::{Format, Literal};
 
 use super::{Expression, JsonTypes, Keyword};
 
-/// A keyword with its value. As in JSON Schema, a keyword for one type accepts every value of another type.
+/// A keyword with its value. As in JSON Schema, a keyword for one type accepts every value of
+/// another type.
 #[derive(Debug, Clone, PartialEq)]
 #[non_exhaustive]
 pub enum Constraint {
@@ -54,7 +55,8 @@ pub struct Listed {
     keys: HashSet<Key>,
 }
 
-/// A value in a form that does not depend on its spelling, except for the numbers in arrays and objects.
+/// A value in a form that does not depend on its spelling, except for the numbers in arrays and
+/// objects.
 #[derive(Debug, PartialEq, Eq, Hash)]
 enum Key {
     Number(Decimal),
@@ -100,7 +102,9 @@ impl Constraint {
             | Self::Maximum(_)
             | Self::MultipleOf(_)
             | Self::Format(ValueFormat::Int32 | ValueFormat::Float) => JsonTypes::NUMBER,
-            Self::MinLength(_) | Self::MaxLength(_) | Self::Pattern(_) | Self::Format(_) => JsonTypes::STRING,
+            Self::MinLength(_) | Self::MaxLength(_) | Self::Pattern(_) | Self::Format(_) => {
+                JsonTypes::STRING
+            }
             Self::MinItems(_) | Self::MaxItems(_) | Self::UniqueItems => JsonTypes::ARRAY,
             Self::MinProperties(_) | Self::MaxProperties(_) => JsonTypes::OBJECT,
         }
@@ -130,8 +134,12 @@ impl Constraint {
             Self::Minimum(limit) => Limit::inclusive(number(value)?).is_above(limit),
             Self::Maximum(limit) => Limit::inclusive(number(value)?).is_below(limit),
             Self::MultipleOf(step) => number(value)?.is_multiple(step),
-            Self::MinLength(limit) | Self::MinItems(limit) | Self::MinProperties(limit) => size(value)? >= *limit,
-            Self::MaxLength(limit) | Self::MaxItems(limit) | Self::MaxProperties(limit) => size(value)? <= *limit,
+            Self::MinLength(limit) | Self::MinItems(limit) | Self::MinProperties(limit) => {
+                size(value)? >= *limit
+            }
+            Self::MaxLength(limit) | Self::MaxItems(limit) | Self::MaxProperties(limit) => {
+                size(value)? <= *limit
+            }
             Self::Pattern(expression) => expression.is_match(value.as_str()?)?,
             Self::Format(ValueFormat::Int32) => i32::try_from(number(value)?.to_integer()?).is_ok(),
             Self::Format(ValueFormat::OpenApi(format)) => format.is_match(value.as_str()?),
@@ -140,7 +148,8 @@ impl Constraint {
         })
     }
 
-    /// Returns true if `other` certainly accepts each value that this constraint accepts. Patterns only need to be equal.
+    /// Returns true if `other` certainly accepts each value that this constraint accepts. Patterns
+    /// only need to be equal.
     pub(super) fn entails(&self, other: &Self) -> bool {
         match (self, other) {
             (Self::Minimum(own), Self::Minimum(other)) => own.is_above(other),
@@ -236,7 +245,8 @@ impl ValueFormat {
     pub(super) fn limits(&self) -> Option<[Constraint; 2]> {
         let (shortest, longest) = match self {
             Self::Int32 => {
-                let [least, greatest] = [i32::MIN, i32::MAX].map(|end| Limit::inclusive(i128::from(end)));
+                let [least, greatest] =
+                    [i32::MIN, i32::MAX].map(|end| Limit::inclusive(i128::from(end)));
                 return Some([Constraint::Minimum(least), Constraint::Maximum(greatest)]);
             }
             Self::OpenApi(Format::Date) => (10, 10),
@@ -260,7 +270,10 @@ impl ValueFormat {
     fn is_part_of(&self, other: &Self) -> bool {
         match (self, other) {
             (Self::OpenApi(own), Self::OpenApi(other)) => {
-                matches!((own, other), (Format::Uri, Format::UriReference) | (Format::Iri, Format::IriReference))
+                matches!(
+                    (own, other),
+                    (Format::Uri, Format::UriReference) | (Format::Iri, Format::IriReference)
+                )
             }
             (Self::Kubernetes(own), Self::Kubernetes(other)) => matches!(
                 (own.as_str(), other.as_str()),

@@ -1,8 +1,9 @@
-//! Decides whether a keyword of a schema became narrower or wider, for OpenAPI documents and CustomResourceDefinitions.
+//! Decides whether a keyword of a schema became narrower or wider, for OpenAPI documents and
+//! CustomResourceDefinitions.
 //!
-//! Each language converts the keywords of a schema to [`Constraints`], and turns the [`Relation`] that [`compare`] returns
-//! into its own rules and sentences. A keyword is judged by the values that the whole schema allows: `maxLength: 5` refuses
-//! nothing where `enum: [a, b]` was.
+//! Each language converts the keywords of a schema to [`Constraints`], and turns the [`Relation`]
+//! that [`compare`] returns into its own rules and sentences. A keyword is judged by the values
+//! that the whole schema allows: `maxLength: 5` refuses nothing where `enum: [a, b]` was.
 //!
 //! ```
 //! use counterpart_check::constraints::{Constraint, Constraints, Keyword, Relation, compare};
@@ -117,8 +118,8 @@ impl Relation {
         matches!(self, Self::Wider | Self::Unknown)
     }
 
-    /// The parties that the change cannot break: the sender of the values if none is lost, and their receiver if none is
-    /// gained.
+    /// The parties that the change cannot break: the sender of the values if none is lost, and
+    /// their receiver if none is gained.
     pub const fn spares(self, sender: Breaks, receiver: Breaks) -> Breaks {
         match self {
             Self::Same => sender.and(receiver),
@@ -138,11 +139,14 @@ pub fn compare(keyword: Keyword, old: &Constraints, new: &Constraints) -> Relati
     Relation::wider_if(keeps_old_values).and(Relation::narrower_if(adds_no_values))
 }
 
-/// Like [`compare`], as if the schemas had no other keywords. A format of both versions still limits the length, which
-/// linters often make authors state.
+/// Like [`compare`], as if the schemas had no other keywords. A format of both versions still
+/// limits the length, which linters often make authors state.
 pub(crate) fn compare_alone(keyword: Keyword, old: &Constraints, new: &Constraints) -> Relation {
     let is_length = matches!(keyword, Keyword::MinLength | Keyword::MaxLength);
-    let is_shared = |format: &&Constraint| is_length && new.of(Keyword::Format).any(|other| other == *format);
-    let alone = |all: &Constraints| all.of(keyword).chain(old.of(Keyword::Format).filter(is_shared)).cloned().collect();
+    let is_shared =
+        |format: &&Constraint| is_length && new.of(Keyword::Format).any(|other| other == *format);
+    let alone = |all: &Constraints| {
+        all.of(keyword).chain(old.of(Keyword::Format).filter(is_shared)).cloned().collect()
+    };
     compare(keyword, &alone(old), &alone(new))
 }

@@ -1,7 +1,7 @@
 //! Decides whether one regular expression matches every string that others match.
 //!
-//! Their automata read all possible strings together, until a string is found that all but the first one match, or no new
-//! combination of states is left.
+//! Their automata read all possible strings together, until a string is found that all but the
+//! first one match, or no new combination of states is left.
 
 use std::collections::{HashSet, VecDeque};
 use std::sync::OnceLock;
@@ -15,7 +15,8 @@ use regex_automata::util::start;
 /// Maximum number of combinations of states.
 const MOST_STATES: usize = 10_000;
 
-/// A regular expression in the syntax of the crate `regex`. It is compiled when it first has to match a string.
+/// A regular expression in the syntax of the crate `regex`. It is compiled when it first has to
+/// match a string.
 #[derive(Debug)]
 pub struct Expression {
     text: String,
@@ -45,7 +46,8 @@ impl Expression {
     }
 }
 
-/// Nested repetitions multiply, so a short expression can need any amount of memory. The limit is that of `regex`.
+/// Nested repetitions multiply, so a short expression can need any amount of memory. The limit is
+/// that of `regex`.
 fn within_size_limit() -> thompson::Config {
     thompson::Config::new().nfa_size_limit(Some(10 << 20))
 }
@@ -58,12 +60,20 @@ pub(super) fn includes(wide: &str, narrow: &[&str]) -> bool {
 /// Returns `None` if the expressions are too large.
 fn search(wide: &str, narrow: &[&str]) -> Option<bool> {
     let mut wide = Automaton::new(wide)?;
-    let mut narrow: Vec<Automaton> = narrow.iter().copied().map(Automaton::new).collect::<Option<_>>()?;
+    let mut narrow: Vec<Automaton> =
+        narrow.iter().copied().map(Automaton::new).collect::<Option<_>>()?;
     let mut classes = HashSet::new();
-    let class = |byte| narrow.iter().chain([&wide]).map(|one| one.dfa.byte_classes().get(byte)).collect::<Vec<u8>>();
+    let class = |byte| {
+        narrow
+            .iter()
+            .chain([&wide])
+            .map(|one| one.dfa.byte_classes().get(byte))
+            .collect::<Vec<u8>>()
+    };
     let bytes: Vec<u8> = (0..=u8::MAX).filter(|byte| classes.insert(class(*byte))).collect();
 
-    let first = (wide.start()?, narrow.iter_mut().map(Automaton::start).collect::<Option<Vec<State>>>()?);
+    let first =
+        (wide.start()?, narrow.iter_mut().map(Automaton::start).collect::<Option<Vec<State>>>()?);
     // Breadth first, since most differences show in short strings.
     let (mut seen, mut waiting) = (HashSet::from([first.clone()]), VecDeque::from([first]));
     while let Some((in_wide, in_narrow)) = waiting.pop_front() {
@@ -75,7 +85,10 @@ fn search(wide: &str, narrow: &[&str]) -> Option<bool> {
             return Some(false);
         }
         for byte in &bytes {
-            let steps = narrow.iter_mut().zip(&in_narrow).map(|(automaton, state)| automaton.next(*state, *byte));
+            let steps = narrow
+                .iter_mut()
+                .zip(&in_narrow)
+                .map(|(automaton, state)| automaton.next(*state, *byte));
             let next = (wide.next(in_wide, *byte)?, steps.collect::<Option<Vec<State>>>()?);
             let is_dead = |state: &State| matches!(state, State::Reading(id) if id.is_dead());
             let is_decided = next.0 == State::Matched || next.1.iter().any(is_dead);
@@ -104,9 +117,11 @@ struct Automaton {
 
 impl Automaton {
     fn new(pattern: &str) -> Option<Self> {
-        // Clearing a full cache would invalidate the states that the search holds, so it has to be an error.
+        // Clearing a full cache would invalidate the states that the search holds, so it has to be
+        // an error.
         let config = DFA::config().match_kind(MatchKind::All).minimum_cache_clear_count(Some(0));
-        let dfa = DFA::builder().configure(config).thompson(within_size_limit()).build(pattern).ok()?;
+        let dfa =
+            DFA::builder().configure(config).thompson(within_size_limit()).build(pattern).ok()?;
         Some(Self { cache: dfa.create_cache(), dfa })
     }
 
@@ -116,7 +131,8 @@ impl Automaton {
 
     fn next(&mut self, state: State, byte: u8) -> Option<State> {
         let State::Reading(id) = state else { return Some(state) };
-        let next = self.dfa.next_state(&mut self.cache, id, byte).ok().filter(|next| !next.is_quit())?;
+        let next =
+            self.dfa.next_state(&mut self.cache, id, byte).ok().filter(|next| !next.is_quit())?;
         Some(if next.is_match() { State::Matched } else { State::Reading(next) })
     }
 

@@ -45,7 +45,9 @@ impl JsonTypes {
             Literal::Null => Self::NULL,
             Literal::Boolean(_) => Self::BOOLEAN,
             Literal::Integer(_) => Self::INTEGER,
-            Literal::Number(text) if Decimal::try_parse(text).is_some_and(|exact| !exact.is_integer()) => {
+            Literal::Number(text)
+                if Decimal::try_parse(text).is_some_and(|exact| !exact.is_integer()) =>
+            {
                 Self::FRACTION
             }
             Literal::Number(_) => Self::NUMBER,

@@ -1,10 +1,11 @@
 //! Finds the nodes of a graph that mean the same.
 //!
-//! Nodes with the same facts and the same kinds of parts begin in one class. A class is then split as long as parts of
-//! its nodes are of different classes. Schemas that contain themselves need no special treatment in this way.
+//! Nodes with the same facts and the same kinds of parts begin in one class. A class is then split
+//! as long as parts of its nodes are of different classes. Schemas that contain themselves need no
+//! special treatment in this way.
 //!
-//! Each round only looks at the holders of nodes that moved in the round before, so a long chain of schemas takes linear
-//! time.
+//! Each round only looks at the holders of nodes that moved in the round before, so a long chain of
+//! schemas takes linear time.
 
 use std::collections::{BTreeMap, HashMap};
 use std::hash::Hash;
@@ -30,7 +31,10 @@ impl Classes {
         if graph.nodes().iter().all(|node| node.remarks.is_empty()) {
             return self.clone();
         }
-        Self::refined(graph, self.of_nodes.iter().zip(graph.nodes()).map(|(class, node)| (class, &node.remarks)))
+        Self::refined(
+            graph,
+            self.of_nodes.iter().zip(graph.nodes()).map(|(class, node)| (class, &node.remarks)),
+        )
     }
 
     /// The number of a node's class.
@@ -61,7 +65,8 @@ impl Classes {
         classes
     }
 
-    /// Sorts nodes whose parts have moved into new classes, and returns those that moved themselves.
+    /// Sorts nodes whose parts have moved into new classes, and returns those that moved
+    /// themselves.
     fn split(&mut self, graph: &Graph, nodes: &[NodeId]) -> Vec<NodeId> {
         let mut groups: BTreeMap<usize, BTreeMap<Vec<usize>, Vec<NodeId>>> = BTreeMap::new();
         for node in nodes.iter().filter(|node| self.sizes[self.of(**node)] > 1) {
@@ -71,7 +76,8 @@ impl Classes {
         let mut moved = Vec::new();
         for (class, groups) in groups {
             let mut groups: Vec<Vec<NodeId>> = groups.into_values().collect();
-            // Nodes whose parts did not move keep the number. If there are none, the largest group does.
+            // Nodes whose parts did not move keep the number. If there are none, the largest group
+            // does.
             if groups.iter().map(Vec::len).sum::<usize>() == self.sizes[class] {
                 groups.sort_by_key(Vec::len);
                 groups.pop();

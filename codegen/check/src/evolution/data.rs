@@ -1,4 +1,5 @@
-//! The content of facts in typed form. Facts are compared as texts and make the sentences; verdicts read this instead.
+//! The content of facts in typed form. Facts are compared as texts and make the sentences; verdicts
+//! read this instead.
 
 use std::collections::BTreeSet;
 

@@ -13,11 +13,13 @@ use crate::verdict::Breaks;
 
 /// One difference between two contracts.
 ///
-/// Its text is the sentence that the compiler, diagnostics and the command line show: `CreateBundle, PatchBundle:
-/// request property `Bundle.slug`: maximum length changed from 60 to 40`.
+/// Its text is the sentence that the compiler, diagnostics and the command line show:
+/// `CreateBundle, PatchBundle: request property `Bundle.slug`: maximum length changed from 60 to
+/// 40`.
 #[derive(Debug, Clone, PartialEq, Eq)]
 pub struct Change {
-    /// The operations that it reaches, in the order of the contract. None: it concerns responses outside any operation.
+    /// The operations that it reaches, in the order of the contract. None: it concerns responses
+    /// outside any operation.
     pub affected: Vec<Affected>,
     sentence: Sentence,
     /// False if the change certainly breaks neither callers nor their Rust code.
@@ -29,14 +31,17 @@ pub struct Change {
 pub struct Affected {
     /// The operation, by its name in the contract.
     pub operation: String,
-    /// The tag, or the service of gRPC, whose trait has a method for it; `None`: there is one in clients only.
+    /// The tag, or the service of gRPC, whose trait has a method for it; `None`: there is one in
+    /// clients only.
     pub service: Option<String>,
     ways: BTreeSet<Way>,
 }
 
-/// Compares two contracts of gRPC, where a method belongs to its service: `Get` of `Shop` is not `Get` of `Stock`.
+/// Compares two contracts of gRPC, where a method belongs to its service: `Get` of `Shop` is not
+/// `Get` of `Stock`.
 ///
-/// Methods whose name occurs in several services, in either version, are called by their path: `shop.v1.Stock/Get`.
+/// Methods whose name occurs in several services, in either version, are called by their path:
+/// `shop.v1.Stock/Get`.
 pub(super) fn diff_by_service(graph: &Graph, old: &Meaning<'_>, new: &Meaning<'_>) -> Vec<Change> {
     let mut services: BTreeMap<&str, BTreeSet<Option<&str>>> = BTreeMap::new();
     for method in old.operations.iter().chain(&new.operations) {
@@ -54,28 +59,46 @@ pub(super) fn diff_by_service(graph: &Graph, old: &Meaning<'_>, new: &Meaning<'_
 }
 
 fn renamed<'c>(meaning: &Meaning<'c>, names: &'c [String]) -> Meaning<'c> {
-    let operations = meaning.operations.iter().zip(names).map(|(operation, name)| Operation { name, ..*operation });
-    Meaning { operations: operations.collect(), outside: meaning.outside, components: meaning.components.clone() }
+    let operations = meaning
+        .operations
+        .iter()
+        .zip(names)
+        .map(|(operation, name)| Operation { name, ..*operation });
+    Meaning {
+        operations: operations.collect(),
+        outside: meaning.outside,
+        components: meaning.components.clone(),
+    }
 }
 
 /// Pairs the operations of two versions, as indices into [`Meaning::operations`].
 ///
-/// Operations of HTTP correspond if they have the same method and path. The others, and methods of gRPC, correspond if
-/// they have the same name.
-pub(super) fn pair_operations(graph: &Graph, old: &Meaning<'_>, new: &Meaning<'_>) -> Pairing<usize> {
+/// Operations of HTTP correspond if they have the same method and path. The others, and methods of
+/// gRPC, correspond if they have the same name.
+pub(super) fn pair_operations(
+    graph: &Graph,
+    old: &Meaning<'_>,
+    new: &Meaning<'_>,
+) -> Pairing<usize> {
     let [old, new] = [old, new].map(|meaning| meaning.operations.iter().enumerate().collect());
     let mut pairing: Pairing<(usize, &Operation<'_>)> = Pairing::new(old, new);
     let is_webhook = |operation: &Operation<'_>| graph.node(operation.node).has(Topic::Webhook);
     let route = |operation: &Operation<'_>| {
         let fact = |topic: Topic| graph.node(operation.node).facts.get(&topic);
-        Some((is_webhook(operation), fact(Topic::Method)?, fact(Topic::Path)?, fact(Topic::FixedQuery)))
+        Some((
+            is_webhook(operation),
+            fact(Topic::Method)?,
+            fact(Topic::Path)?,
+            fact(Topic::FixedQuery),
+        ))
     };
     // Several operations can share a route.
     pairing.by(|(_, operation)| Some((route(operation)?, operation.name)));
     pairing.by(|(_, operation)| route(operation));
     pairing.by(|(_, operation)| Some((is_webhook(operation), operation.name)));
     let indices = |operations: Vec<(usize, _)>| operations.into_iter().map(|(at, _)| at).collect();
-    let mut pairs: Vec<[usize; 2]> = pairing.pairs.iter().map(|pair| pair.map(|(at, _)| at)).collect();
+    let mut pairs: Vec<[usize; 2]> =
+        pairing.pairs.iter().map(|pair| pair.map(|(at, _)| at)).collect();
     pairs.sort_by_key(|[_, new]| *new);
     Pairing { pairs, gone: indices(pairing.gone), come: indices(pairing.come) }
 }
@@ -86,7 +109,8 @@ pub(super) fn diff(graph: &Graph, old: &Meaning<'_>, new: &Meaning<'_>) -> Vec<C
     let mut comparison = Comparison::new(graph, common);
     let (mut changes, mut judge) = (Changes::default(), Judge::default());
     let pairing = pair_operations(graph, old, new);
-    let partners: BTreeMap<usize, usize> = pairing.pairs.iter().map(|[old, new]| (*new, *old)).collect();
+    let partners: BTreeMap<usize, usize> =
+        pairing.pairs.iter().map(|[old, new]| (*new, *old)).collect();
     for (at, operation) in new.operations.iter().enumerate() {
         let node = graph.node(operation.node);
         let (is_http, is_webhook) = (node.has(Topic::Method), node.has(Topic::Webhook));
@@ -104,7 +128,9 @@ pub(super) fn diff(graph: &Graph, old: &Meaning<'_>, new: &Meaning<'_>) -> Vec<C
         changes.add_notes(&comparison.reached(&site), &reached, |flow, note| {
             let parties = Breaks::CALLERS.and(Breaks::RUST_NAMES);
             !is_http
-                || judge.ruling(&comparison, note, flow, node).is_some_and(|ruling| ruling.breaks.intersects(parties))
+                || judge
+                    .ruling(&comparison, note, flow, node)
+                    .is_some_and(|ruling| ruling.breaks.intersects(parties))
         });
     }
     for operation in pairing.gone.iter().filter_map(|at| old.operations.get(*at)) {
@@ -180,11 +206,12 @@ impl Change {
         self.concerns_clients
     }
 
-    /// The change as one trait sees it: only the operations of this tag are named. `None` where it reaches none of
-    /// them.
+    /// The change as one trait sees it: only the operations of this tag are named. `None` where it
+    /// reaches none of them.
     #[must_use]
     pub fn of_service(&self, service: &str) -> Option<Self> {
-        let own = self.affected.iter().filter(|affected| affected.service.as_deref() == Some(service));
+        let own =
+            self.affected.iter().filter(|affected| affected.service.as_deref() == Some(service));
         let affected: Vec<Affected> = own.cloned().collect();
         (!affected.is_empty()).then(|| Self { affected, sentence: self.sentence.clone(), ..*self })
     }
@@ -206,14 +233,16 @@ const NAMED: usize = 3;
 
 impl fmt::Display for Change {
     fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
-        let names: Vec<&str> = self.affected.iter().take(NAMED).map(|affected| affected.operation.as_str()).collect();
+        let names: Vec<&str> =
+            self.affected.iter().take(NAMED).map(|affected| affected.operation.as_str()).collect();
         match self.affected.len().saturating_sub(NAMED) {
             0 if names.is_empty() => f.write_str("outside any operation: ")?,
             0 => write!(f, "{}: ", names.join(", "))?,
             more => write!(f, "{} and {more} more: ", names.join(", "))?,
         }
         if self.sentence.is_in_schema {
-            let ways: BTreeSet<Way> = self.affected.iter().flat_map(|affected| affected.ways.iter().copied()).collect();
+            let ways: BTreeSet<Way> =
+                self.affected.iter().flat_map(|affected| affected.ways.iter().copied()).collect();
             f.write_str(match (ways.contains(&Way::Request), ways.contains(&Way::Response)) {
                 (true, true) => "request and response ",
                 (true, false) => "request ",

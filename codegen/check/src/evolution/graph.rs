@@ -1,7 +1,8 @@
 //! A graph that contains the meaning of two contracts.
 //!
-//! A node has facts (`maximum length` is `60`) and parts (the property `slug`), both with names from the document. The
-//! position of a schema and the name of a component are not compared, so they cannot make a difference.
+//! A node has facts (`maximum length` is `60`) and parts (the property `slug`), both with names
+//! from the document. The position of a schema and the name of a component are not compared, so
+//! they cannot make a difference.
 
 use std::borrow::Borrow;
 use std::collections::{BTreeMap, BTreeSet};
@@ -28,11 +29,14 @@ pub(super) struct Node {
     /// The component that it is. Differences inside are described by this name; it is not compared.
     pub name: Option<Component>,
     pub facts: Facts,
-    /// Facts without an effect on requests and responses, such as names in Rust. Only a graph for verdicts has them.
+    /// Facts without an effect on requests and responses, such as names in Rust. Only a graph for
+    /// verdicts has them.
     pub remarks: Facts,
-    /// Most parts are one node; the variants of a union are several, without names to tell them apart.
+    /// Most parts are one node; the variants of a union are several, without names to tell them
+    /// apart.
     pub parts: BTreeMap<Part, Vec<NodeId>>,
-    /// The words for the node in a sentence, if its [`Part`] has a normalized name. They are not compared.
+    /// The words for the node in a sentence, if its [`Part`] has a normalized name. They are not
+    /// compared.
     pub label: Option<String>,
     /// Not compared.
     pub origin: Option<Span>,
@@ -95,7 +99,9 @@ pub(super) enum Component {
 impl Component {
     pub(super) fn name(&self) -> &str {
         match self {
-            Self::Schema(name) | Self::Problem(name) | Self::Message(name) | Self::Enum(name) => name,
+            Self::Schema(name) | Self::Problem(name) | Self::Message(name) | Self::Enum(name) => {
+                name
+            }
         }
     }
 }
@@ -103,8 +109,8 @@ impl Component {
 /// The value of a fact decides in which words a difference is told.
 #[derive(Debug, Clone, PartialEq, Eq, Hash)]
 pub(super) enum Fact {
-    /// "maximum length changed from 60 to 40", "pattern `^a` was added". Most facts have one value. Where `allOf`
-    /// brings two limits of a kind together, both are kept.
+    /// "maximum length changed from 60 to 40", "pattern `^a` was added". Most facts have one value.
+    /// Where `allOf` brings two limits of a kind together, both are kept.
     Values(BTreeSet<String>),
     /// "is now required"
     State,
@@ -112,8 +118,8 @@ pub(super) enum Fact {
     Allowed(BTreeSet<String>),
     /// Only the order of elements that both contracts have counts.
     Order(Vec<String>),
-    /// Usually comes and goes with something else, and is then not worth a sentence: there is a response to an invalid
-    /// parameter as soon as there is a parameter.
+    /// Usually comes and goes with something else, and is then not worth a sentence: there is a
+    /// response to an invalid parameter as soon as there is a parameter.
     Dependent(String),
     /// A value with several spellings.
     Spelled(Spelled),
@@ -142,7 +148,9 @@ impl Fact {
     /// The values as a sentence shows them.
     pub(super) fn texts(&self) -> Vec<&str> {
         match self {
-            Self::Values(values) | Self::Allowed(values) => values.iter().map(String::as_str).collect(),
+            Self::Values(values) | Self::Allowed(values) => {
+                values.iter().map(String::as_str).collect()
+            }
             Self::Order(values) => values.iter().map(String::as_str).collect(),
             Self::Dependent(text) | Self::Spelled(Spelled { text, .. }) => vec![text],
             Self::State => Vec::new(),
@@ -179,10 +187,11 @@ pub(super) enum Part {
     Variant(String),
     /// Variants of which exactly one accepts a value: their order has no meaning.
     OneOf,
-    /// Variants of which the first that accepts a value is used. Their order only has a meaning among variants of the
-    /// same JSON type, which is the name here.
+    /// Variants of which the first that accepts a value is used. Their order only has a meaning
+    /// among variants of the same JSON type, which is the name here.
     AnyOf(&'static str),
-    /// Keywords that are checked apart from the type: "condition `not`". Differences inside are not told apart.
+    /// Keywords that are checked apart from the type: "condition `not`". Differences inside are not
+    /// told apart.
     Condition(&'static str),
     /// The XML form of a schema. Whatever is added or removed there follows from the schema.
     Xml,
@@ -205,7 +214,11 @@ impl Node {
     }
 
     /// Adds values of a fact to those that it has.
-    pub(super) fn values(&mut self, topic: impl Into<Topic>, values: impl IntoIterator<Item = String>) {
+    pub(super) fn values(
+        &mut self,
+        topic: impl Into<Topic>,
+        values: impl IntoIterator<Item = String>,
+    ) {
         let mut values = values.into_iter().peekable();
         if values.peek().is_some()
             && let Fact::Values(known) =
@@ -246,7 +259,8 @@ impl Node {
         self.parts.get(part)?.first().copied()
     }
 
-    /// Returns true if a keyword of the schema depends on the properties or items that its other keywords evaluate.
+    /// Returns true if a keyword of the schema depends on the properties or items that its other
+    /// keywords evaluate.
     pub(super) fn has_unevaluated(&self) -> bool {
         let keywords = ["unevaluatedProperties", "unevaluatedItems"];
         keywords.into_iter().any(|keyword| self.parts.contains_key(&Part::Condition(keyword)))

@@ -25,8 +25,8 @@ pub(super) struct Note {
 pub(super) struct Sentence {
     /// "property `Bundle.slug`: maximum length changed from 60 to 40"
     pub text: String,
-    /// Set if the text is about a component, which requests and responses may share. It then lacks the word "request"
-    /// or "response".
+    /// Set if the text is about a component, which requests and responses may share. It then lacks
+    /// the word "request" or "response".
     pub is_in_schema: bool,
 }
 
@@ -87,9 +87,11 @@ pub(super) struct Flow {
     pub is_read_only: bool,
     /// True inside a property that is `writeOnly` in both versions.
     pub is_write_only: bool,
-    /// True inside a variant of a `oneOf` whose variants can overlap. Accepting more values there can reject others.
+    /// True inside a variant of a `oneOf` whose variants can overlap. Accepting more values there
+    /// can reject others.
     pub is_ambiguous: bool,
-    /// What is proven about a schema around the value. A variant can lose values that another variant still accepts.
+    /// What is proven about a schema around the value. A variant can lose values that another
+    /// variant still accepts.
     pub relation: Relation,
 }
 
@@ -125,7 +127,11 @@ impl Flow {
 impl Location {
     /// The beginning of a component.
     pub(super) fn component(component: &Component, old: &Node) -> Self {
-        let start = if let Role::Definition { id, .. } = old.role { Some(Start::Definition(id)) } else { None };
+        let start = if let Role::Definition { id, .. } = old.role {
+            Some(Start::Definition(id))
+        } else {
+            None
+        };
         Self { place: Place::component(component), start, ..Self::default() }
     }
 
@@ -149,8 +155,10 @@ impl Location {
             Role::Protocol => next.flow.zone = Zone::Protocol,
             _ => {}
         }
-        let is_read_only = |node: &Node| node.has(Topic::ReadOnly) || node.has(Topic::RequiredInResponses);
-        let is_write_only = |node: &Node| node.has(Topic::WriteOnly) || node.has(Topic::RequiredInRequests);
+        let is_read_only =
+            |node: &Node| node.has(Topic::ReadOnly) || node.has(Topic::RequiredInResponses);
+        let is_write_only =
+            |node: &Node| node.has(Topic::WriteOnly) || node.has(Topic::RequiredInRequests);
         next.flow.is_read_only |= is_read_only(old) && is_read_only(new);
         next.flow.is_write_only |= is_write_only(old) && is_write_only(new);
         next
@@ -159,13 +167,18 @@ impl Location {
     pub(super) fn sentence(&self, difference: &str) -> Sentence {
         let words = self.place.to_string();
         // "is now required" and "was added" continue the place, everything else follows a colon.
-        let continues = ["is ", "was ", "now has ", "no longer has "].iter().any(|verb| difference.starts_with(verb));
+        let continues = ["is ", "was ", "now has ", "no longer has "]
+            .iter()
+            .any(|verb| difference.starts_with(verb));
         let joint = match (words.is_empty(), continues) {
             (true, _) => "",
             (false, true) => " ",
             (false, false) => ": ",
         };
-        Sentence { text: format!("{words}{joint}{difference}"), is_in_schema: self.place.is_in_schema() }
+        Sentence {
+            text: format!("{words}{joint}{difference}"),
+            is_in_schema: self.place.is_in_schema(),
+        }
     }
 }
 

@@ -1,6 +1,7 @@
 //! Comparison of contracts that have only types, such as CustomResourceDefinitions.
 //!
-//! Their reader lists what has a meaning in an [`Outline`], and gets the same sentences as for other contracts.
+//! Their reader lists what has a meaning in an [`Outline`], and gets the same sentences as for
+//! other contracts.
 
 use std::collections::{BTreeMap, BTreeSet};
 
@@ -12,7 +13,8 @@ use super::{Change, diff};
 /// The meaning of a part of a contract.
 #[derive(Debug, Clone, Default)]
 pub struct Outline {
-    /// Values by the words that name them: "maximum length". Parts whose "type" differs are not compared further.
+    /// Values by the words that name them: "maximum length". Parts whose "type" differs are not
+    /// compared further.
     pub facts: Vec<(&'static str, String)>,
     /// Words that continue "is now": "required".
     pub states: Vec<&'static str>,
@@ -34,20 +36,27 @@ pub enum Step {
     Condition(&'static str),
 }
 
-/// Compares outlines of the same name. A missing one counts as empty. Each sentence begins with the name.
+/// Compares outlines of the same name. A missing one counts as empty. Each sentence begins with the
+/// name.
 pub fn changes(old: &BTreeMap<&str, Outline>, new: &BTreeMap<&str, Outline>) -> Vec<Change> {
     let names: BTreeSet<&str> = old.keys().chain(new.keys()).copied().collect();
     let (mut graph, empty) = (Graph::default(), Outline::default());
     let roots = |name| [old, new].map(|side| add(side.get(name).unwrap_or(&empty), &mut graph));
     let roots: Vec<[NodeId; 2]> = names.iter().copied().map(roots).collect();
     let mut comparison = Comparison::new(&graph, BTreeSet::new());
-    let sites = names.into_iter().zip(roots).map(|(name, [old, new])| (name, comparison.operation(old, new)));
+    let sites = names
+        .into_iter()
+        .zip(roots)
+        .map(|(name, [old, new])| (name, comparison.operation(old, new)));
     sites.flat_map(|(name, site)| diff::of_subject(name, site)).collect()
 }
 
 /// An outline gets no verdicts, but two of its topics shape the sentences.
 fn topic(words: &'static str) -> Topic {
-    [Topic::TYPE, Topic::Required].into_iter().find(|topic| topic.to_string() == words).unwrap_or(words.into())
+    [Topic::TYPE, Topic::Required]
+        .into_iter()
+        .find(|topic| topic.to_string() == words)
+        .unwrap_or(words.into())
 }
 
 fn add(outline: &Outline, graph: &mut Graph) -> NodeId {

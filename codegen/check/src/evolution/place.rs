@@ -1,4 +1,5 @@
-//! Places as an API owner names them: "request property `Bundle.slug`", "response 200, header `Age`".
+//! Places as an API owner names them: "request property `Bundle.slug`", "response 200, header
+//! `Age`".
 
 use super::graph::{Component, Node, Part};
 
@@ -25,13 +26,18 @@ impl Place {
             Component::Message(_) => "message",
             Component::Enum(_) => "enum",
             Component::Problem(code) => {
-                return Self { sections: vec![format!("problem `{code}`")], is_in_problem: true, ..Self::default() };
+                return Self {
+                    sections: vec![format!("problem `{code}`")],
+                    is_in_problem: true,
+                    ..Self::default()
+                };
             }
         };
         Self { path: component.name().to_owned(), noun, is_component: true, ..Self::default() }
     }
 
-    /// Is true for places in a schema or message, which need "request" or "response" in front of them.
+    /// Is true for places in a schema or message, which need "request" or "response" in front of
+    /// them.
     pub(super) fn is_in_schema(&self) -> bool {
         self.is_component
     }
@@ -56,7 +62,9 @@ impl Place {
     pub(super) fn step(&self, part: &Part) -> Self {
         let mut next = self.clone();
         match part {
-            Part::Request(words) | Part::Response(words) | Part::Section(words) => next.section(words.clone()),
+            Part::Request(words) | Part::Response(words) | Part::Section(words) => {
+                next.section(words.clone())
+            }
             Part::Media(name) => next.section(format!("media type `{name}`")),
             Part::Property(name) => next.member("property", name),
             Part::Field(name) => next.member("field", name),
@@ -101,7 +109,8 @@ impl Place {
 
 impl std::fmt::Display for Place {
     fn fmt(&self, f: &mut std::fmt::Formatter<'_>) -> std::fmt::Result {
-        let words: Vec<String> = self.sections.iter().cloned().chain(self.path_in_words()).collect();
+        let words: Vec<String> =
+            self.sections.iter().cloned().chain(self.path_in_words()).collect();
         f.write_str(&words.join(", "))
     }
 }

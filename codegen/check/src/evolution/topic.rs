@@ -1,6 +1,7 @@
 //! The names of facts.
 //!
-//! Verdicts depend on a [`Topic`], and never on its words. The words are a part of the ids that users store.
+//! Verdicts depend on a [`Topic`], and never on its words. The words are a part of the ids that
+//! users store.
 
 use std::borrow::Cow;
 use std::fmt;

@@ -14,8 +14,9 @@ pub trait Versioned {
     /// The names of its services, one per generated trait.
     fn services(&self) -> Vec<&str>;
 
-    /// Compares it with an earlier version. What carries no meaning makes no difference: texts, the order of
-    /// properties, where a schema is written down, names of components and of generated code.
+    /// Compares it with an earlier version. What carries no meaning makes no difference: texts, the
+    /// order of properties, where a schema is written down, names of components and of generated
+    /// code.
     fn changes_since(&self, earlier: &Self) -> Vec<Change>;
 }
 
@@ -31,7 +32,8 @@ impl Versioned for Contract {
     fn changes_since(&self, earlier: &Self) -> Vec<Change> {
         let schemes = meaning::Schemes::new([earlier, self]);
         let mut graph = Graph::default();
-        let [old, new] = [earlier, self].map(|contract| meaning::add(contract, &schemes, &mut graph));
+        let [old, new] =
+            [earlier, self].map(|contract| meaning::add(contract, &schemes, &mut graph));
         diff::diff(&graph, &old, &new)
     }
 }
@@ -43,7 +45,12 @@ impl Versioned for rpc::Contract {
 
     fn services(&self) -> Vec<&str> {
         let standard = self.standard_services.iter().map(|service| &service.name);
-        self.services.iter().map(|service| &service.name).chain(standard).map(|name| name.wire.as_str()).collect()
+        self.services
+            .iter()
+            .map(|service| &service.name)
+            .chain(standard)
+            .map(|name| name.wire.as_str())
+            .collect()
     }
 
     fn changes_since(&self, earlier: &Self) -> Vec<Change> {
@@ -58,8 +65,8 @@ impl Versioned for rpc::Contract {
 pub struct ServiceEvolution {
     /// The tag of the trait; `None`: the client, which sees the whole contract.
     pub service: Option<String>,
-    /// Earlier versions that mean the same for it, oldest first. For the client, also those since which no change
-    /// breaks callers or Rust code.
+    /// Earlier versions that mean the same for it, oldest first. For the client, also those since
+    /// which no change breaks callers or Rust code.
     pub accepted: Vec<Version>,
     /// Every difference from the newest version that does not.
     pub changes: Vec<Change>,
@@ -83,10 +90,12 @@ pub fn sentences(changes: &[Change]) -> Vec<String> {
     changes.iter().take(TOLD).map(ToString::to_string).chain(rest).collect()
 }
 
-/// Compares the contract with its published versions, the oldest first: for each trait, and then for the client.
+/// Compares the contract with its published versions, the oldest first: for each trait, and then
+/// for the client.
 #[must_use]
 pub fn evolution<C: Versioned>(current: &C, published: &[C]) -> Vec<ServiceEvolution> {
-    let earlier = published.iter().filter(|earlier| earlier.version().text != current.version().text);
+    let earlier =
+        published.iter().filter(|earlier| earlier.version().text != current.version().text);
     let earlier: Vec<(&Version, Vec<Change>)> =
         earlier.map(|earlier| (earlier.version(), current.changes_since(earlier))).collect();
     let services = current.services().into_iter().map(Some).chain([None]);
@@ -100,7 +109,8 @@ fn of_service(service: Option<&str>, earlier: &[(&Version, Vec<Change>)]) -> Ser
     };
     let mut accepted = Vec::new();
     let mut changes = Vec::new();
-    // From the newest back: a version before one that differs is not accepted, even where a change was taken back.
+    // From the newest back: a version before one that differs is not accepted, even where a change
+    // was taken back.
     for (version, differences) in earlier.iter().rev() {
         let differences: Vec<Change> = own(differences);
         if differences.iter().any(|change| service.is_some() || change.concerns_clients()) {
@@ -113,9 +123,14 @@ fn of_service(service: Option<&str>, earlier: &[(&Version, Vec<Change>)]) -> Ser
     ServiceEvolution { service: service.map(str::to_owned), accepted, changes }
 }
 
-/// Reports a contract that differs from the published version with the same number. `place` is where the version is.
+/// Reports a contract that differs from the published version with the same number. `place` is
+/// where the version is.
 #[must_use]
-pub fn check_version<C: Versioned>(current: &C, published: &[C], place: Span) -> Option<Diagnostic> {
+pub fn check_version<C: Versioned>(
+    current: &C,
+    published: &[C],
+    place: Span,
+) -> Option<Diagnostic> {
     let version = &current.version().text;
     let same = published.iter().find(|published| published.version().text == *version)?;
     let changes = current.changes_since(same);
@@ -123,5 +138,6 @@ pub fn check_version<C: Versioned>(current: &C, published: &[C], place: Span) ->
     let diagnostic = Diagnostic::error(codes::evolution::VERSION_REUSED, message)
         .at(place, "this version is already published")
         .help("raise the version");
-    (!changes.is_empty()).then(|| sentences(&changes).into_iter().fold(diagnostic, Diagnostic::note))
+    (!changes.is_empty())
+        .then(|| sentences(&changes).into_iter().fold(diagnostic, Diagnostic::note))
 }

@@ -7,7 +7,8 @@ use super::topic::Topic;
 use crate::constraints::Keyword;
 
 /// The order of variants changed.
-pub(super) const VARIANTS_MOVED: &str = "order of the variants changed, and the first one that accepts a value is used";
+pub(super) const VARIANTS_MOVED: &str =
+    "order of the variants changed, and the first one that accepts a value is used";
 
 /// A value is cut behind this many characters, a list of values behind this many values.
 const LONGEST: usize = 80;
@@ -49,7 +50,9 @@ pub(super) fn differences(old: &Facts, new: &Facts) -> Vec<Difference> {
     let mut all = Vec::new();
     for topic in topics {
         match (old.get(topic), new.get(topic)) {
-            (Some(before), Some(after)) if before != after => all.extend(changes(topic, before, after)),
+            (Some(before), Some(after)) if before != after => {
+                all.extend(changes(topic, before, after))
+            }
             (None, Some(after)) => all.extend(whole(topic, after, Verb::Added)),
             (Some(before), None) => all.extend(whole(topic, before, Verb::Removed)),
             _ => {}
@@ -63,7 +66,9 @@ pub(super) fn dependent(old: &Facts, new: &Facts) -> Vec<Difference> {
     let only = |facts: &Facts, others: &Facts, verb: Verb| -> Vec<Difference> {
         let facts = facts.iter().filter(|(topic, _)| !others.contains_key(*topic));
         let facts = facts.filter_map(|(topic, fact)| match fact {
-            Fact::Dependent(value) => Some(one_sided(topic, verb, &[value], format!("{topic} was {verb}: {value}"))),
+            Fact::Dependent(value) => {
+                Some(one_sided(topic, verb, &[value], format!("{topic} was {verb}: {value}")))
+            }
             _ => None,
         });
         let mut facts: Vec<Difference> = facts.collect();
@@ -88,9 +93,10 @@ pub(super) fn changes(topic: &Topic, before: &Fact, after: &Fact) -> Vec<Differe
                 changed(format!("order of {topic} changed to {}", after.join(", ")))
             }
         }
-        (Fact::Values(before) | Fact::Allowed(before), Fact::Values(after) | Fact::Allowed(after))
-            if before.len() > 1 || after.len() > 1 =>
-        {
+        (
+            Fact::Values(before) | Fact::Allowed(before),
+            Fact::Values(after) | Fact::Allowed(after),
+        ) if before.len() > 1 || after.len() > 1 => {
             let come = listed(topic, &only_in(after, before), Verb::Added);
             come.into_iter().chain(listed(topic, &only_in(before, after), Verb::Removed)).collect()
         }
@@ -98,7 +104,9 @@ pub(super) fn changes(topic: &Topic, before: &Fact, after: &Fact) -> Vec<Differe
             changed(format!("{topic} changed from {before} to {after}"))
         }
         _ => match (before.texts().as_slice(), after.texts().as_slice()) {
-            ([before], [after]) => changed(format!("{topic} changed from {} to {}", cut(before), cut(after))),
+            ([before], [after]) => {
+                changed(format!("{topic} changed from {} to {}", cut(before), cut(after)))
+            }
             _ => changed(format!("{topic} changed")),
         },
     }
@@ -114,7 +122,9 @@ fn whole(topic: &Topic, fact: &Fact, verb: Verb) -> Option<Difference> {
         }
         Fact::Values(_) | Fact::Spelled(_) => listed(topic, &values, verb),
         Fact::State => Some(one_sided(topic, verb, &[], format!("is {time} {topic}"))),
-        Fact::Allowed(_) => Some(one_sided(topic, verb, &values, format!("is {time} limited to {}", list(&values)))),
+        Fact::Allowed(_) => {
+            Some(one_sided(topic, verb, &values, format!("is {time} limited to {}", list(&values))))
+        }
         Fact::Order(_) | Fact::Dependent(_) => None,
     }
 }
@@ -125,11 +135,13 @@ fn listed(topic: &Topic, values: &[&str], verb: Verb) -> Option<Difference> {
         _ if *topic == Topic::ENUM => (format!("{topic}s"), "were"),
         _ => (topic.to_string(), "were"),
     };
-    (!values.is_empty()).then(|| one_sided(topic, verb, values, format!("{noun} {} {were} {verb}", list(values))))
+    (!values.is_empty())
+        .then(|| one_sided(topic, verb, values, format!("{noun} {} {were} {verb}", list(values))))
 }
 
 fn one_sided(topic: &Topic, verb: Verb, values: &[&str], text: String) -> Difference {
-    let (old, new) = if verb == Verb::Added { (Vec::new(), owned(values)) } else { (owned(values), Vec::new()) };
+    let (old, new) =
+        if verb == Verb::Added { (Vec::new(), owned(values)) } else { (owned(values), Vec::new()) };
     Difference { topic: topic.clone(), verb, old, new, text }
 }
 

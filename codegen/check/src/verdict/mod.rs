@@ -1,4 +1,5 @@
-//! Verdicts on the changes between two versions of a contract: whom each one breaks, and the version step that it needs.
+//! Verdicts on the changes between two versions of a contract: whom each one breaks, and the
+//! version step that it needs.
 //!
 //! Each language of contracts has its [`Rule`]s, and fills a [`Report`] with [`Change`]s.
 //!
@@ -61,7 +62,8 @@ impl Rule {
     }
 }
 
-/// Defines a static [`Rule`] for each line `NAME = "id", breaks, "description"[, Step];`, and the list `RULES` of all.
+/// Defines a static [`Rule`] for each line `NAME = "id", breaks, "description"[, Step];`, and the
+/// list `RULES` of all.
 #[macro_export]
 macro_rules! rules {
     ($($name:ident = $id:literal, $breaks:expr, $description:literal $(, $step:ident)?;)*) => {
@@ -78,16 +80,19 @@ macro_rules! rules {
 #[non_exhaustive]
 pub struct Change {
     pub rule: &'static Rule,
-    /// The changed part, without line numbers or file names: `POST /pets, query parameter limit`, `schema Pet.name`.
+    /// The changed part, without line numbers or file names: `POST /pets, query parameter limit`,
+    /// `schema Pet.name`.
     pub place: String,
-    /// The old and new value, or the value that was added or removed. It distinguishes this change from later ones by
-    /// the same rule at the same place.
+    /// The old and new value, or the value that was added or removed. It distinguishes this change
+    /// from later ones by the same rule at the same place.
     pub values: Option<String>,
     /// The operations, methods or kinds that the change reaches.
     pub operations: Vec<String>,
-    /// The parts of the API that the change reaches. It is empty for a change of the contract as a whole.
+    /// The parts of the API that the change reaches. It is empty for a change of the contract as a
+    /// whole.
     pub scopes: Vec<Scope>,
-    /// The place and the change in words, without the operations. Backticks enclose text of the contract.
+    /// The place and the change in words, without the operations. Backticks enclose text of the
+    /// contract.
     pub sentence: String,
     pub position: Option<Position>,
     pub breaks: Breaks,
@@ -139,19 +144,22 @@ impl Change {
         Self { breaks, step: Step::needed_for(breaks), ..self }
     }
 
-    /// Sets the other rules under which a release may have reported the same change, for [`has_id`](Self::has_id).
+    /// Sets the other rules under which a release may have reported the same change, for
+    /// [`has_id`](Self::has_id).
     #[must_use]
     pub fn formerly(self, former_rules: &'static [&'static Rule]) -> Self {
         Self { former_rules, ..self }
     }
 
-    /// Returns true for the [`id`](Self::id) of the change, and for one that an earlier release gave it.
+    /// Returns true for the [`id`](Self::id) of the change, and for one that an earlier release
+    /// gave it.
     pub fn has_id(&self, id: &str) -> bool {
         let mut rules = self.former_rules.iter().chain([&self.rule]);
         rules.any(|rule| id.starts_with(rule.id) && self.id_with(rule) == id)
     }
 
-    /// The rule and a hash of the place and the values: `request-max-length-decreased:3f1c09a2b7de`.
+    /// The rule and a hash of the place and the values:
+    /// `request-max-length-decreased:3f1c09a2b7de`.
     ///
     /// It stays the same when other parts of the contract change or move.
     pub fn id(&self) -> String {
@@ -160,21 +168,27 @@ impl Change {
 
     fn id_with(&self, rule: &Rule) -> String {
         // FNV-1a. Users store ids, and the hashers of std may change between releases.
-        let bytes = self.place.bytes().chain([0xFF]).chain(self.values.iter().flat_map(|values| values.bytes()));
-        let hash =
-            bytes.fold(0xCBF2_9CE4_8422_2325_u64, |hash, byte| (hash ^ u64::from(byte)).wrapping_mul(0x100_0000_01B3));
+        let bytes = self
+            .place
+            .bytes()
+            .chain([0xFF])
+            .chain(self.values.iter().flat_map(|values| values.bytes()));
+        let hash = bytes.fold(0xCBF2_9CE4_8422_2325_u64, |hash, byte| {
+            (hash ^ u64::from(byte)).wrapping_mul(0x100_0000_01B3)
+        });
         format!("{}:{:012x}", rule.id, (hash ^ (hash >> 48)) & 0xFFFF_FFFF_FFFF)
     }
 }
 
-/// A part of an API, with the properties by which a policy can exempt it. They are those of the old version, if it has the
-/// part.
+/// A part of an API, with the properties by which a policy can exempt it. They are those of the old
+/// version, if it has the part.
 #[derive(Debug, Clone, Default, PartialEq, Eq)]
 pub struct Scope {
-    /// The path of an operation (`/pets/{id}`), of a method (`/shop.v1.Shop/Buy`), or of a property of a custom resource
-    /// (`spec.size`).
+    /// The path of an operation (`/pets/{id}`), of a method (`/shop.v1.Shop/Buy`), or of a property
+    /// of a custom resource (`spec.size`).
     pub path: Option<String>,
-    /// The package of protos (`shop.v1`), or the group and version of a custom resource (`example.com/v1`).
+    /// The package of protos (`shop.v1`), or the group and version of a custom resource
+    /// (`example.com/v1`).
     pub package: Option<String>,
     /// `x-sunset` of an operation, as it is written.
     pub sunset: Option<String>,
@@ -250,14 +264,18 @@ impl Breaks {
         self.0 & other.0 != 0
     }
 
-    /// Returns true if deployed callers can fail, which includes a change of the binary or the JSON format.
+    /// Returns true if deployed callers can fail, which includes a change of the binary or the JSON
+    /// format.
     pub const fn hurts_callers(self) -> bool {
         self.intersects(Self::CALLERS.and(Self::BINARY).and(Self::JSON))
     }
 
     /// The names of the parties, the most serious first.
     pub fn names(self) -> impl Iterator<Item = &'static str> {
-        Self::NAMED.into_iter().filter(move |(party, _)| self.intersects(*party)).map(|(_, name)| name)
+        Self::NAMED
+            .into_iter()
+            .filter(move |(party, _)| self.intersects(*party))
+            .map(|(_, name)| name)
     }
 }
 
@@ -288,13 +306,15 @@ impl fmt::Display for Step {
 /// The place where a request became narrower, for the search for a value that is no longer valid.
 #[derive(Debug, Clone, PartialEq, Eq)]
 pub struct Narrowing {
-    /// Operations that the change reaches, as indices into `Contract::operations` of the old and the new version.
+    /// Operations that the change reaches, as indices into `Contract::operations` of the old and
+    /// the new version.
     pub operations: Vec<[usize; 2]>,
     pub start: Start,
-    /// From `start` to the schema that changed. It ends with the property if that was added, removed or became required.
-    /// Unions, `null` and references need no segment.
+    /// From `start` to the schema that changed. It ends with the property if that was added,
+    /// removed or became required. Unions, `null` and references need no segment.
     pub path: Vec<Segment>,
-    /// The keyword that changed: `maxLength`, `enum`, `type`, `required`, `additionalProperties`, `oneOf`.
+    /// The keyword that changed: `maxLength`, `enum`, `type`, `required`, `additionalProperties`,
+    /// `oneOf`.
     pub keyword: &'static str,
     /// The JSON text of the value that `enum` lost, or of the tag of a removed variant.
     pub value: Option<String>,

@@ -10,13 +10,18 @@ fn applies(entry: &Entry, version: &str) -> bool {
 }
 
 pub(super) fn add_to_plan(plan: Plan, file: &Accepted, version: &str) -> Plan {
-    file.entries.iter().filter(|entry| applies(entry, version)).fold(plan, |plan, entry| plan.accept(&entry.id))
+    file.entries
+        .iter()
+        .filter(|entry| applies(entry, version))
+        .fold(plan, |plan, entry| plan.accept(&entry.id))
 }
 
 /// A warning that names the entries which have accepted nothing.
 pub(super) fn stale_entries(report: &Report, file: &Accepted, version: &str) -> Option<Check> {
-    let stale = file.entries.iter().filter(|entry| !applies(entry, version) || report.is_stale(&entry.id));
-    let lines: Vec<String> = stale.map(|entry| format!("- {}:{}: {}", file.file, entry.line, entry.id)).collect();
+    let stale =
+        file.entries.iter().filter(|entry| !applies(entry, version) || report.is_stale(&entry.id));
+    let lines: Vec<String> =
+        stale.map(|entry| format!("- {}:{}: {}", file.file, entry.line, entry.id)).collect();
     (!lines.is_empty()).then(|| Check {
         id: "accept".to_owned(),
         rule: String::new(),
@@ -32,6 +37,7 @@ pub(super) fn stale_entries(report: &Report, file: &Accepted, version: &str) -> 
 
 /// An entry for each difference that is not accepted yet.
 pub(super) fn entries(report: &Report) -> String {
-    let entry = |one: &Difference| accepted::entry(&format!("{}: {}", one.operation, one.message), &one.id);
+    let entry =
+        |one: &Difference| accepted::entry(&format!("{}: {}", one.operation, one.message), &one.id);
     report.differences().iter().map(entry).collect()
 }

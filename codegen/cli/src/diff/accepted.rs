@@ -5,8 +5,9 @@
 //! request-max-length-decreased:3f1c09a2b7de@1.4.0  no stored name is longer
 //! ```
 //!
-//! An id covers the rule, the place and the old and new value, so an entry accepts no other change. `@VERSION` also ties
-//! it to the old version, in case the very same change is taken back and made again.
+//! An id covers the rule, the place and the old and new value, so an entry accepts no other change.
+//! `@VERSION` also ties it to the old version, in case the very same change is taken back and made
+//! again.
 //! A line that begins with `exempt` is an [`Exemption`].
 
 use std::path::Path;
@@ -38,9 +39,11 @@ impl Accepted {
         Self::read_with(path, |exemption| exemption)
     }
 
-    /// Reads the file for a command that would ignore exemptions, and so refuses them, whether or not they are valid.
+    /// Reads the file for a command that would ignore exemptions, and so refuses them, whether or
+    /// not they are valid.
     pub(crate) fn read_ids(path: &Path) -> Result<Self, String> {
-        let refusal = "`exempt` only works with `diff`; list the ids that `--format accepted` prints, or use `--skip`";
+        let refusal = "`exempt` only works with `diff`; list the ids that `--format accepted` \
+                       prints, or use `--skip`";
         Self::read_with(path, |_| Err(refusal.to_owned()))
     }
 
@@ -49,7 +52,8 @@ impl Accepted {
         admit: impl Fn(Result<Exemption, String>) -> Result<Exemption, String>,
     ) -> Result<Self, String> {
         let file = path.display().to_string();
-        let bytes = std::fs::read(path).map_err(|error| format!("`{file}` cannot be read: {error}"))?;
+        let bytes =
+            std::fs::read(path).map_err(|error| format!("`{file}` cannot be read: {error}"))?;
         let text = decode(&bytes).replace("\r\n", "\n").replace(['\u{feff}', '\u{200b}'], "");
         let lines = (1..).zip(text.split(['\n', '\r']).map(str::trim));
         let (mut entries, mut exemptions) = (Vec::new(), Vec::new());
@@ -61,8 +65,9 @@ impl Accepted {
             }
             entries.push(Entry::parse(line, text).ok_or_else(|| {
                 located(format!(
-                    "expected the id of a change, such as `request-max-length-decreased:3f1c09a2b7de`, an exemption such \
-                     as `exempt rule=operation-removed`, or a comment that begins with `#`, found `{text}`"
+                    "expected the id of a change, such as \
+                     `request-max-length-decreased:3f1c09a2b7de`, an exemption such as `exempt \
+                     rule=operation-removed`, or a comment that begins with `#`, found `{text}`"
                 ))
             })?);
         }
@@ -74,29 +79,48 @@ impl Entry {
     /// Also reads an id that was copied from a report, with `id:` or backticks.
     fn parse(line: usize, text: &str) -> Option<Self> {
         let text = text.trim_start_matches("- ").trim_start_matches("id: ").trim_start();
-        let (key, reason) =
-            text.split_at(text.find(|found: char| found.is_whitespace() || found == '#').unwrap_or(text.len()));
+        let (key, reason) = text.split_at(
+            text.find(|found: char| found.is_whitespace() || found == '#').unwrap_or(text.len()),
+        );
         let key = key.trim_matches(['`', ':', ',']);
-        let (id, old_version) = key.split_once('@').map_or((key, None), |(id, version)| (id, Some(version.to_owned())));
+        let (id, old_version) =
+            key.split_once('@').map_or((key, None), |(id, version)| (id, Some(version.to_owned())));
         let (rule, hash) = id.split_once(':')?;
-        let is_id = !rule.is_empty() && hash.len() == HASH_LENGTH && hash.bytes().all(|byte| byte.is_ascii_hexdigit());
+        let is_id = !rule.is_empty()
+            && hash.len() == HASH_LENGTH
+            && hash.bytes().all(|byte| byte.is_ascii_hexdigit());
         let reason = reason.trim_start().trim_start_matches('#').trim().to_owned();
         is_id.then(|| Self { line, id: id.to_ascii_lowercase(), old_version, reason })
     }
 
     pub(super) fn accepts(&self, change: &Change, old_version: Option<&str>) -> bool {
-        change.has_id(&self.id) && self.old_version.as_deref().is_none_or(|version| Some(version) == old_version)
+        change.has_id(&self.id)
+            && self.old_version.as_deref().is_none_or(|version| Some(version) == old_version)
     }
 }
 
-/// An entry for each change that fails the command, below a comment that describes it. An exempt change has only the comment.
+/// An entry for each change that fails the command, below a comment that describes it. An exempt
+/// change has only the comment.
 pub(super) fn entries(findings: &Findings<'_>) -> String {
-    let is_word = |version: &&str| version.chars().all(|found| found.is_alphanumeric() || ".-_+".contains(found));
-    let version = findings.step.old.as_deref().filter(is_word).map(|version| format!("@{version}")).unwrap_or_default();
+    let is_word = |version: &&str| {
+        version.chars().all(|found| found.is_alphanumeric() || ".-_+".contains(found))
+    };
+    let version = findings
+        .step
+        .old
+        .as_deref()
+        .filter(is_word)
+        .map(|version| format!("@{version}"))
+        .unwrap_or_default();
     let failing = findings.changes.iter().filter(|finding| finding.fails());
-    let entries = failing.map(|finding| entry(&finding.with_operations(), &format!("{}{version}", finding.id)));
+    let entries = failing
+        .map(|finding| entry(&finding.with_operations(), &format!("{}{version}", finding.id)));
     let exempt = findings.changes.iter().filter_map(|finding| {
-        Some(format!("# exempt by {}: {}\n", escape(&finding.exemptions()?), escape(&finding.with_operations())))
+        Some(format!(
+            "# exempt by {}: {}\n",
+            escape(&finding.exemptions()?),
+            escape(&finding.with_operations())
+        ))
     });
     entries.chain(exempt).collect()
 }
@@ -105,7 +129,8 @@ pub(crate) fn entry(comment: &str, key: &str) -> String {
     format!("# {}\n{key}\n", escape(comment))
 }
 
-/// Windows PowerShell writes UTF-16 for `>`. Other encodings are read as UTF-8, which keeps their ASCII text.
+/// Windows PowerShell writes UTF-16 for `>`. Other encodings are read as UTF-8, which keeps their
+/// ASCII text.
 pub(crate) fn decode(bytes: &[u8]) -> String {
     let unit: fn([u8; 2]) -> u16 = match bytes {
         [0xFF, 0xFE, ..] => u16::from_le_bytes,

@@ -21,14 +21,20 @@ impl Example<'_> {
             return "the object".to_owned();
         }
         let part = match &self.found.part {
-            Part::Parameter(place, name) => format!("the {} parameter `{name}`", place_name(*place)),
+            Part::Parameter(place, name) => {
+                format!("the {} parameter `{name}`", place_name(*place))
+            }
             Part::Body(_) if self.found.value.is_none() => "a body".to_owned(),
             Part::Body(media_type) if media_type == "application/json" => "the body".to_owned(),
             Part::Body(media_type) => format!("the `{media_type}` body"),
             Part::Multipart(name) => format!("the part `{name}`"),
         };
         let with = if self.found.value.is_some() { "with" } else { "without" };
-        format!("`{} {}` {with} {part}", self.found.operation.method.as_str(), self.found.operation.path.text)
+        format!(
+            "`{} {}` {with} {part}",
+            self.found.operation.method.as_str(),
+            self.found.operation.path.text
+        )
     }
 
     pub(super) fn value(&self) -> Option<String> {
@@ -38,13 +44,16 @@ impl Example<'_> {
     /// `` `/name` must have at most 3 characters, not 4 ``
     pub(super) fn violation(&self) -> String {
         let violation = &self.found.violation;
-        if violation.pointer.is_empty() { format!("it {}", violation.message) } else { violation.to_string() }
+        if violation.pointer.is_empty() {
+            format!("it {}", violation.message)
+        } else {
+            violation.to_string()
+        }
     }
 
     pub(super) fn to_json(&self) -> Value {
         let witness::Example { operation, part, value, violation, .. } = &self.found;
-        let mut all =
-            json!({ "operation": operation.names.wire, "pointer": violation.pointer, "violation": violation.message });
+        let mut all = json!({ "operation": operation.names.wire, "pointer": violation.pointer, "violation": violation.message });
         if self.language != Language::Crd {
             all["method"] = operation.method.as_str().into();
             all["path"] = operation.path.text.as_str().into();
@@ -80,12 +89,15 @@ fn shortened(value: &Value) -> String {
             format!("{} ({} characters)", Value::from(start), text.chars().count())
         }
         Value::Array(items) => match items.as_slice() {
-            [first, ..] if items.len() > SHOWN_ITEMS => format!("[{}, …] ({} items)", shortened(first), items.len()),
+            [first, ..] if items.len() > SHOWN_ITEMS => {
+                format!("[{}, …] ({} items)", shortened(first), items.len())
+            }
             _ => format!("[{}]", items.iter().map(shortened).collect::<Vec<_>>().join(", ")),
         },
         Value::Object(members) => {
-            let members =
-                members.iter().map(|(name, value)| format!("{}: {}", Value::from(name.as_str()), shortened(value)));
+            let members = members.iter().map(|(name, value)| {
+                format!("{}: {}", Value::from(name.as_str()), shortened(value))
+            });
             format!("{{{}}}", members.collect::<Vec<_>>().join(", "))
         }
         other => other.to_string(),

@@ -6,7 +6,8 @@
 //! exempt sunset
 //! ```
 //!
-//! The reason needs a `#`. Otherwise a mistyped condition would be read as the reason, and the line would exempt more.
+//! The reason needs a `#`. Otherwise a mistyped condition would be read as the reason, and the line
+//! would exempt more.
 
 use std::time::{SystemTime, UNIX_EPOCH};
 
@@ -44,9 +45,17 @@ impl Exemption {
         let (conditions, reason) = rest.split_once(" #").unwrap_or((rest.as_str(), ""));
         let exemption = Self { line, reason: reason.trim().to_owned(), ..Self::default() };
         if conditions.trim().is_empty() {
-            return Some(Err("`exempt` needs a condition: `rule=`, `path=`, `package=` or `sunset`".to_owned()));
+            return Some(Err(
+                "`exempt` needs a condition: `rule=`, `path=`, `package=` or `sunset`".to_owned(),
+            ));
         }
-        Some(conditions.replace(" =", "=").replace("= ", "=").split_whitespace().try_fold(exemption, Self::with))
+        Some(
+            conditions
+                .replace(" =", "=")
+                .replace("= ", "=")
+                .split_whitespace()
+                .try_fold(exemption, Self::with),
+        )
     }
 
     fn with(mut self, condition: &str) -> Result<Self, String> {
@@ -62,8 +71,8 @@ impl Exemption {
             "package" if !pattern.is_empty() => (&mut self.package, pattern.to_owned()),
             _ => {
                 return Err(format!(
-                    "expected `rule=ID`, `path=PATTERN`, `package=PATTERN`, `sunset`, or a reason that begins with `#`, \
-                     found `{condition}`"
+                    "expected `rule=ID`, `path=PATTERN`, `package=PATTERN`, `sunset`, or a reason \
+                     that begins with `#`, found `{condition}`"
                 ));
             }
         };
@@ -73,13 +82,18 @@ impl Exemption {
         Ok(self)
     }
 
-    /// The conditions on a path or a package that no part of either version meets, such as `path=internal/*`.
+    /// The conditions on a path or a package that no part of either version meets, such as
+    /// `path=internal/*`.
     pub(super) fn unmatched_conditions(&self, report: &Report) -> Vec<String> {
-        // A change can be at a place that no version declares, such as the `metadata` of a custom resource.
-        let scopes = || report.scopes.iter().chain(report.changes.iter().flat_map(|change| &change.scopes));
+        // A change can be at a place that no version declares, such as the `metadata` of a custom
+        // resource.
+        let scopes =
+            || report.scopes.iter().chain(report.changes.iter().flat_map(|change| &change.scopes));
         let mut conditions = Vec::new();
         if let Some(pattern) = &self.path
-            && !scopes().filter_map(|scope| scope.path.as_deref()).any(|path| wildcard::is_match(pattern, path))
+            && !scopes()
+                .filter_map(|scope| scope.path.as_deref())
+                .any(|path| wildcard::is_match(pattern, path))
         {
             conditions.push(format!("path={pattern}"));
         }
@@ -97,7 +111,8 @@ impl Exemption {
         let holds = |pattern: Option<&str>, text: Option<&str>| {
             pattern.is_none_or(|pattern| text.is_some_and(|text| wildcard::is_match(pattern, text)))
         };
-        let is_past_sunset = scope.sunset.as_deref().and_then(Moment::parse).is_some_and(|sunset| sunset <= now);
+        let is_past_sunset =
+            scope.sunset.as_deref().and_then(Moment::parse).is_some_and(|sunset| sunset <= now);
         holds(self.rule.as_deref(), Some(change.rule.id))
             && holds(self.path.as_deref(), scope.path.as_deref())
             && holds(self.package.as_deref(), scope.package.as_deref())
@@ -105,11 +120,17 @@ impl Exemption {
     }
 }
 
-/// The lines that together exempt everything that a change reaches. `None` if a part of it is not exempt.
-pub(super) fn covering<'e>(all: &'e [Exemption], change: &Change, now: Moment) -> Option<Vec<&'e Exemption>> {
+/// The lines that together exempt everything that a change reaches. `None` if a part of it is not
+/// exempt.
+pub(super) fn covering<'e>(
+    all: &'e [Exemption],
+    change: &Change,
+    now: Moment,
+) -> Option<Vec<&'e Exemption>> {
     let whole = Scope::default();
     let scopes = change.scopes.iter().chain(change.scopes.is_empty().then_some(&whole));
-    let lines = scopes.map(|scope| all.iter().find(|exemption| exemption.covers(change, scope, now)));
+    let lines =
+        scopes.map(|scope| all.iter().find(|exemption| exemption.covers(change, scope, now)));
     let mut lines = lines.collect::<Option<Vec<_>>>()?;
     lines.sort_by_key(|exemption| exemption.line);
     lines.dedup_by_key(|exemption| exemption.line);
@@ -118,7 +139,13 @@ pub(super) fn covering<'e>(all: &'e [Exemption], change: &Change, now: Moment) -
 
 impl Moment {
     pub(super) fn now() -> Self {
-        Self(SystemTime::now().duration_since(UNIX_EPOCH).unwrap_or_default().as_secs().cast_signed())
+        Self(
+            SystemTime::now()
+                .duration_since(UNIX_EPOCH)
+                .unwrap_or_default()
+                .as_secs()
+                .cast_signed(),
+        )
     }
 
     /// Reads a date or a time of RFC 3339. A day begins in UTC.
@@ -135,7 +162,9 @@ fn known_rule(written: &str) -> Result<String, String> {
     if ids.iter().any(|id| wildcard::is_match(&pattern, id)) {
         return Ok(pattern);
     }
-    let help = nearest_name(&pattern, ids)
-        .map_or_else(|| "`counterpart diff --rules` lists all".to_owned(), |id| format!("did you mean `{id}`?"));
+    let help = nearest_name(&pattern, ids).map_or_else(
+        || "`counterpart diff --rules` lists all".to_owned(),
+        |id| format!("did you mean `{id}`?"),
+    );
     Err(format!("there is no rule `{written}`; {help}"))
 }

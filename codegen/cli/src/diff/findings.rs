@@ -58,7 +58,11 @@ pub(super) struct Location {
 
 impl<'a> Findings<'a> {
     /// `shown` replaces temporary paths in a text.
-    pub(crate) fn new(verdict: &'a Verdict, sources: &Sources, shown: &dyn Fn(&str) -> String) -> Self {
+    pub(crate) fn new(
+        verdict: &'a Verdict,
+        sources: &Sources,
+        shown: &dyn Fn(&str) -> String,
+    ) -> Self {
         let locate = |Position { side, span }| {
             let source = sources.get(span.source);
             let at = source.position(span.start);
@@ -75,31 +79,45 @@ impl<'a> Findings<'a> {
             is_serious: change.breaks.hurts_callers(),
         });
         let gaps = verdict.report.not_compared.iter();
-        let gaps = gaps.map(|gap| Gap { sentence: shown(&gap.sentence), location: gap.position.map(locate) });
-        let mut findings =
-            Self { changes: changes.collect(), gaps: gaps.collect(), unused: Vec::new(), step: &verdict.step };
+        let gaps = gaps
+            .map(|gap| Gap { sentence: shown(&gap.sentence), location: gap.position.map(locate) });
+        let mut findings = Self {
+            changes: changes.collect(),
+            gaps: gaps.collect(),
+            unused: Vec::new(),
+            step: &verdict.step,
+        };
         findings.sort();
         findings
     }
 
     /// Makes changes that break these parties fail the command too.
     pub(super) fn fail_on(&mut self, parties: Breaks) {
-        self.changes.iter_mut().for_each(|finding| finding.is_serious |= finding.change.breaks.intersects(parties));
+        self.changes
+            .iter_mut()
+            .for_each(|finding| finding.is_serious |= finding.change.breaks.intersects(parties));
         self.sort();
     }
 
     pub(super) fn search_examples(&mut self, diff: &'a Diff) {
-        let Some((old, new)) = diff.old.contract.as_ref().zip(diff.new.contract.as_ref()) else { return };
+        let Some((old, new)) = diff.old.contract.as_ref().zip(diff.new.contract.as_ref()) else {
+            return;
+        };
         let mut search = Search::new(old, new);
         for finding in &mut self.changes {
-            let found = finding.change.narrowing.as_ref().and_then(|narrowing| search.example(narrowing));
+            let found =
+                finding.change.narrowing.as_ref().and_then(|narrowing| search.example(narrowing));
             finding.example = found.map(|found| Example { found, language: diff.language });
         }
     }
 
     pub(super) fn accept(&mut self, accepted: &Accepted) {
         for entry in &accepted.entries {
-            match self.changes.iter_mut().find(|finding| entry.accepts(finding.change, self.step.old.as_deref())) {
+            match self
+                .changes
+                .iter_mut()
+                .find(|finding| entry.accepts(finding.change, self.step.old.as_deref()))
+            {
                 Some(finding) => finding.accepted = Some(entry.reason.clone()),
                 None => self.unused.push(UnusedEntry {
                     file: accepted.file.clone(),
@@ -114,18 +132,29 @@ impl<'a> Findings<'a> {
     /// Applies the exemptions to the changes that still fail.
     pub(super) fn exempt(&mut self, accepted: &Accepted, now: Moment) {
         for finding in self.changes.iter_mut().filter(|finding| finding.fails()) {
-            let Some(lines) = exemption::covering(&accepted.exemptions, finding.change, now) else { continue };
-            let reasons = lines.iter().map(|one| one.reason.as_str()).filter(|reason| !reason.is_empty());
+            let Some(lines) = exemption::covering(&accepted.exemptions, finding.change, now) else {
+                continue;
+            };
+            let reasons =
+                lines.iter().map(|one| one.reason.as_str()).filter(|reason| !reason.is_empty());
             finding.accepted = Some(reasons.collect::<Vec<_>>().join("; "));
-            finding.exempt_by = lines.iter().map(|one| format!("{}:{}", accepted.file, one.line)).collect();
+            finding.exempt_by =
+                lines.iter().map(|one| format!("{}:{}", accepted.file, one.line)).collect();
         }
         self.sort();
     }
 
     /// The values of `x-sunset` that are no dates, among the changes that fail.
     pub(super) fn unreadable_sunsets(&self) -> BTreeSet<&str> {
-        let scopes = self.changes.iter().filter(|finding| finding.fails()).flat_map(|finding| &finding.change.scopes);
-        scopes.filter_map(|scope| scope.sunset.as_deref()).filter(|sunset| Moment::parse(sunset).is_none()).collect()
+        let scopes = self
+            .changes
+            .iter()
+            .filter(|finding| finding.fails())
+            .flat_map(|finding| &finding.change.scopes);
+        scopes
+            .filter_map(|scope| scope.sunset.as_deref())
+            .filter(|sunset| Moment::parse(sunset).is_none())
+            .collect()
     }
 
     /// `5 changes: 2 break callers (1 accepted), 1 breaks only others, 2 are compatible`
@@ -138,11 +167,17 @@ impl<'a> Findings<'a> {
             });
             let excused = excused.collect::<Vec<_>>().join(", ");
             let accepted = if excused.is_empty() { excused } else { format!(" ({excused})") };
-            Some(members().count()).filter(|count| *count > 0).map(|count| counted(count, one, many) + &accepted)
+            Some(members().count())
+                .filter(|count| *count > 0)
+                .map(|count| counted(count, one, many) + &accepted)
         };
         let parts = [
             part(Group::Callers, "breaks callers", "break callers"),
-            part(Group::Others, "breaks only implementations or code", "break only implementations or code"),
+            part(
+                Group::Others,
+                "breaks only implementations or code",
+                "break only implementations or code",
+            ),
             part(Group::Compatible, "is compatible", "are compatible"),
         ];
         let mut text = match self.changes.len() {
@@ -154,14 +189,17 @@ impl<'a> Findings<'a> {
             ),
         };
         if !self.gaps.is_empty() {
-            text += &format!("; {} not compared", counted(self.gaps.len(), "part was", "parts were"));
+            text +=
+                &format!("; {} not compared", counted(self.gaps.len(), "part was", "parts were"));
         }
         text
     }
 
     fn sort(&mut self) {
         self.changes.sort_by_key(|finding| {
-            let worst = Breaks::NAMED.iter().position(|(party, _)| finding.change.breaks.intersects(*party));
+            let worst = Breaks::NAMED
+                .iter()
+                .position(|(party, _)| finding.change.breaks.intersects(*party));
             (
                 !finding.fails(),
                 finding.exempt_by.is_empty(),
@@ -187,7 +225,11 @@ impl Finding<'_> {
 
     /// `accepted` or `exempt`, if the file of accepted changes covers the change.
     pub(super) fn excuse(&self) -> Option<&'static str> {
-        self.accepted.is_some().then_some(if self.exempt_by.is_empty() { "accepted" } else { "exempt" })
+        self.accepted.is_some().then_some(if self.exempt_by.is_empty() {
+            "accepted"
+        } else {
+            "exempt"
+        })
     }
 
     /// `accepted.txt:2, accepted.txt:5`
@@ -211,7 +253,8 @@ impl Finding<'_> {
     /// `listPets, getPet, addPet and 2 more`
     pub(super) fn operations(&self) -> Option<String> {
         let all = &self.change.operations;
-        let named = all.iter().take(NAMED_OPERATIONS).map(String::as_str).collect::<Vec<_>>().join(", ");
+        let named =
+            all.iter().take(NAMED_OPERATIONS).map(String::as_str).collect::<Vec<_>>().join(", ");
         match all.len().saturating_sub(NAMED_OPERATIONS) {
             _ if all.is_empty() => None,
             0 => Some(named),
@@ -221,7 +264,10 @@ impl Finding<'_> {
 
     /// `listPets: SENTENCE`
     pub(crate) fn with_operations(&self) -> String {
-        self.operations().map_or_else(|| self.sentence.clone(), |operations| format!("{operations}: {}", self.sentence))
+        self.operations().map_or_else(
+            || self.sentence.clone(),
+            |operations| format!("{operations}: {}", self.sentence),
+        )
     }
 }
 
@@ -249,6 +295,10 @@ impl fmt::Display for Location {
 
 impl fmt::Display for UnusedEntry {
     fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
-        write!(f, "`{}:{}` accepts `{}`, which matches no change; remove the line", self.file, self.line, self.id)
+        write!(
+            f,
+            "`{}:{}` accepts `{}`, which matches no change; remove the line",
+            self.file, self.line, self.id
+        )
     }
 }

@@ -1,7 +1,8 @@
 //! Copies the files of a contract from a git revision to a temporary folder.
 //!
-//! Only the plumbing commands `rev-parse`, `ls-tree` and `cat-file` are used, so no hook or filter runs, and neither the
-//! index nor the working tree changes. Only the name of the revision can begin an argument of git, and it is checked first.
+//! Only the plumbing commands `rev-parse`, `ls-tree` and `cat-file` are used, so no hook or filter
+//! runs, and neither the index nor the working tree changes. Only the name of the revision can
+//! begin an argument of git, and it is checked first.
 
 use std::io;
 use std::path::{Component, Path, PathBuf};
@@ -12,10 +13,12 @@ use counterpart_document::load::{Disk, Files, MAX_BYTES, Workspace};
 use super::tree::{Folder, Object, Tree, git};
 use crate::temporary::temporary_folder;
 
-/// Files by which the reader of protos recognises folders to pass over. They are copied with the protos.
+/// Files by which the reader of protos recognises folders to pass over. They are copied with the
+/// protos.
 const MARKERS: [&str; 4] = ["CACHEDIR.TAG", "published.toml", "Cargo.toml", "contract.toml"];
 
-/// A revision, and a folder with copies of the files that a contract needs. The folder is removed on drop.
+/// A revision, and a folder with copies of the files that a contract needs. The folder is removed
+/// on drop.
 pub(super) struct Export {
     revision: String,
     tree: Tree,
@@ -34,12 +37,18 @@ enum Links {
 impl Export {
     pub(super) fn new(revision: &str) -> Result<Self, String> {
         let top = git(&["rev-parse", "--show-toplevel"]).map_err(|error| {
-            format!("no file has this name, and `{revision}` cannot be read as a git revision: {error}")
+            format!(
+                "no file has this name, and `{revision}` cannot be read as a git revision: {error}"
+            )
         })?;
-        let top = Path::new(top.trim_end_matches(['\r', '\n'])).canonicalize().map_err(|error| error.to_string())?;
+        let top = Path::new(top.trim_end_matches(['\r', '\n']))
+            .canonicalize()
+            .map_err(|error| error.to_string())?;
         let id = tree_of(revision).ok_or_else(|| unknown_revision(revision))?;
-        let tree = Tree::open(id, &top).map_err(|error| format!("git cannot be started: {error}"))?;
-        let folder = temporary_folder().map_err(|error| format!("a temporary folder cannot be created: {error}"))?;
+        let tree =
+            Tree::open(id, &top).map_err(|error| format!("git cannot be started: {error}"))?;
+        let folder = temporary_folder()
+            .map_err(|error| format!("a temporary folder cannot be created: {error}"))?;
         let export = Self { revision: revision.to_owned(), tree, top, folder };
         // The search for the imports of protos ends at the top of a repository.
         std::fs::create_dir(export.folder.join(".git")).map_err(|error| export.failure(&error))?;
@@ -49,12 +58,13 @@ impl Export {
     /// Copies a contract with the files that it refers to, and returns its path in the copy.
     pub(super) fn contract(&self, typed: &Path, includes: &[PathBuf]) -> Result<PathBuf, String> {
         let path = self.locate(typed, includes).map_err(|error| self.failure(&error))?;
-        let path = path.ok_or_else(|| format!("`{}` is outside the git repository", typed.display()))?;
+        let path =
+            path.ok_or_else(|| format!("`{}` is outside the git repository", typed.display()))?;
         match self.copy_contract(&path) {
             Ok(true) => Ok(self.folder.join(path)),
             Ok(false) => Err(format!(
-                "`{}` does not exist in the revision `{}`; if it is new, there is nothing to compare, and if it was moved, \
-                 name its old path",
+                "`{}` does not exist in the revision `{}`; if it is new, there is nothing to \
+                 compare, and if it was moved, name its old path",
                 path.display(),
                 self.revision
             )),
@@ -62,14 +72,17 @@ impl Export {
         }
     }
 
-    /// The copy of an include folder. One that is not in the revision, such as downloaded protos, is used as it is.
+    /// The copy of an include folder. One that is not in the revision, such as downloaded protos,
+    /// is used as it is.
     pub(super) fn include(&self, typed: &Path) -> Result<PathBuf, String> {
         let Some(path) = self.in_repository(typed) else { return Ok(typed.to_owned()) };
         match self.copy(&path).map_err(|error| self.failure(&error))? {
             Object::Folder(_) => Ok(self.folder.join(path)),
             // Git does not follow a link into a submodule.
             Object::File(_) | Object::Missing => match typed.canonicalize() {
-                Ok(target) if target.starts_with(&self.top) && target != self.top.join(path) => self.include(&target),
+                Ok(target) if target.starts_with(&self.top) && target != self.top.join(path) => {
+                    self.include(&target)
+                }
                 _ => Ok(typed.to_owned()),
             },
         }
@@ -79,17 +92,20 @@ impl Export {
     pub(super) fn shown(&self, text: &str) -> String {
         // Paths below the current folder can be relative.
         let current = Path::new(".").canonicalize().unwrap_or_default();
-        let spellings = [self.folder.as_path(), self.folder.strip_prefix(current).unwrap_or(&self.folder)];
+        let spellings =
+            [self.folder.as_path(), self.folder.strip_prefix(current).unwrap_or(&self.folder)];
         let prefix = format!("{}:", self.revision);
-        let replace = |text: String, form: &Path| text.replace(&form.join("").display().to_string(), &prefix);
+        let replace =
+            |text: String, form: &Path| text.replace(&form.join("").display().to_string(), &prefix);
         spellings.into_iter().fold(text.to_owned(), replace)
     }
 
-    /// The path in the repository. Like every other argument, it is relative to the current folder or to an include
-    /// folder. If it is in neither, it is relative to the top, as for git.
+    /// The path in the repository. Like every other argument, it is relative to the current folder
+    /// or to an include folder. If it is in neither, it is relative to the top, as for git.
     fn locate(&self, typed: &Path, includes: &[PathBuf]) -> io::Result<Option<PathBuf>> {
         let in_folders = includes.iter().filter_map(|include| Include::new(include).locate(typed));
-        let from_top = (!typed.starts_with(".") && !typed.starts_with("..")).then(|| self.top.join(typed));
+        let from_top =
+            (!typed.starts_with(".") && !typed.starts_with("..")).then(|| self.top.join(typed));
         for candidate in std::iter::once(typed.to_owned()).chain(in_folders).chain(from_top) {
             if let Some(path) = self.in_repository(&candidate)
                 && (candidate.exists() || !matches!(self.tree.object(&path)?, Object::Missing))
@@ -108,7 +124,8 @@ impl Export {
                 Component::ParentDir => drop(absolute.pop()),
                 other => absolute.push(other),
             }
-            // A link above the repository leads into it. One inside it may have had another target in the revision.
+            // A link above the repository leads into it. One inside it may have had another target
+            // in the revision.
             if !absolute.starts_with(&self.top) {
                 absolute = absolute.canonicalize().unwrap_or(absolute);
             }
@@ -123,9 +140,13 @@ impl Export {
             Object::Missing => return Ok(false),
             // CustomResourceDefinitions are directly in their folder.
             Object::Folder(folder) => {
-                let documents =
-                    folder.list(&[])?.into_iter().filter(|entry| entry.has_extension(&["yaml", "yml", "json"]));
-                documents.into_iter().try_for_each(|entry| self.copy(&path.join(entry.path)).map(drop))?;
+                let documents = folder
+                    .list(&[])?
+                    .into_iter()
+                    .filter(|entry| entry.has_extension(&["yaml", "yml", "json"]));
+                documents
+                    .into_iter()
+                    .try_for_each(|entry| self.copy(&path.join(entry.path)).map(drop))?;
             }
             Object::File(_) => {}
         }
@@ -137,7 +158,8 @@ impl Export {
         Ok(true)
     }
 
-    /// Copies each file that the reader of documents opens. Problems are reported when it reads the copy.
+    /// Copies each file that the reader of documents opens. Problems are reported when it reads the
+    /// copy.
     fn copy_references(&self, document: &Path) {
         let read = |file: &Path| {
             let path = file.strip_prefix(&self.folder).map_err(|_| io::ErrorKind::NotFound)?;
@@ -148,7 +170,13 @@ impl Export {
     }
 
     /// Copies all protos below a folder, since an import can be in any folder above its importer.
-    fn copy_protos(&self, contract: &Path, folder: &Folder, below: &Path, links: Links) -> io::Result<()> {
+    fn copy_protos(
+        &self,
+        contract: &Path,
+        folder: &Folder,
+        below: &Path,
+        links: Links,
+    ) -> io::Result<()> {
         for entry in folder.list(&["-r"])? {
             let path = below.join(&entry.path);
             let is_marker = MARKERS.iter().any(|marker| path.ends_with(marker));
@@ -159,7 +187,8 @@ impl Export {
                         self.copy_protos(contract, &submodule, &path, links)?;
                     }
                     Err(error) if path.starts_with(contract) => return Err(error),
-                    // If the contract imports a file of this submodule, the reader of protos reports it as missing.
+                    // If the contract imports a file of this submodule, the reader of protos
+                    // reports it as missing.
                     _ => {}
                 }
             } else if entry.has_extension(&["proto"]) || entry.path.ends_with(".counterpart.toml") || is_marker {
@@ -218,8 +247,12 @@ fn unknown_revision(revision: &str) -> String {
     let remote = format!("origin/{revision}");
     let advice = if tree_of(&remote).is_some() {
         format!("did you mean `{remote}`?")
-    } else if git(&["rev-parse", "--is-shallow-repository"]).is_ok_and(|output| output.trim() == "true") {
-        "this is a shallow clone: fetch the revision first, or set `fetch-depth: 0` for `actions/checkout`".to_owned()
+    } else if git(&["rev-parse", "--is-shallow-repository"])
+        .is_ok_and(|output| output.trim() == "true")
+    {
+        "this is a shallow clone: fetch the revision first, or set `fetch-depth: 0` for \
+         `actions/checkout`"
+            .to_owned()
     } else {
         "check its name, or fetch it first".to_owned()
     };

@@ -10,8 +10,13 @@ use super::findings::{Finding, Findings, Location};
 
 pub(super) fn report(findings: &Findings<'_>) -> String {
     let gaps = findings.gaps.iter();
-    let gaps = gaps.map(|gap| json!({ "message": gap.sentence, "position": gap.location.as_ref().map(position) }));
-    let unused = findings.unused.iter().map(|entry| json!({ "id": entry.id, "file": entry.file, "line": entry.line }));
+    let gaps = gaps.map(
+        |gap| json!({ "message": gap.sentence, "position": gap.location.as_ref().map(position) }),
+    );
+    let unused = findings
+        .unused
+        .iter()
+        .map(|entry| json!({ "id": entry.id, "file": entry.file, "line": entry.line }));
     let step = findings.step;
     let report = json!({
         "changes": findings.changes.iter().map(change).collect::<Value>(),
@@ -51,11 +56,15 @@ pub(crate) fn change(finding: &Finding<'_>) -> Value {
 pub(crate) fn to_text(value: &Value) -> String {
     let mut text = String::new();
     for found in value.to_string().chars() {
-        let is_plain = matches!(found, ' '..='~') || escape(found.encode_utf8(&mut [0; 4])).len() == found.len_utf8();
+        let is_plain = matches!(found, ' '..='~')
+            || escape(found.encode_utf8(&mut [0; 4])).len() == found.len_utf8();
         if is_plain {
             text.push(found);
         } else {
-            found.encode_utf16(&mut [0; 2]).iter().for_each(|unit| text += &format!("\\u{unit:04x}"));
+            found
+                .encode_utf16(&mut [0; 2])
+                .iter()
+                .for_each(|unit| text += &format!("\\u{unit:04x}"));
         }
     }
     text

@@ -1,14 +1,14 @@
 //! The report for a comment on a pull request.
 //!
-//! Text of a contract is only written in code spans. Backslashes would stop markup, but not the mentions, references to
-//! issues and links that GitHub finds in the rendered text.
+//! Text of a contract is only written in code spans. Backslashes would stop markup, but not the
+//! mentions, references to issues and links that GitHub finds in the rendered text.
 
 use counterpart_diagnostic::render::escape;
 
 use super::findings::{Finding, Findings, Group, counted};
 
-/// GitHub rejects comments of more than 65,536 characters. The rest is left for the end of the report and for text that a
-/// workflow adds.
+/// GitHub rejects comments of more than 65,536 characters. The rest is left for the end of the
+/// report and for text that a workflow adds.
 const MAX_BYTES: usize = 60_000;
 
 /// Longer sentences and values are cut off, so that a single one cannot fill the comment.
@@ -17,11 +17,14 @@ const MAX_CHARACTERS: usize = 500;
 pub(super) fn report(findings: &Findings<'_>) -> String {
     let changes = findings.changes.iter().map(|finding| (section(finding), change(finding)));
     let gaps = findings.gaps.iter().map(|gap| {
-        let location = gap.location.as_ref().map(|location| format!(" ({})", code(&location.to_string())));
+        let location =
+            gap.location.as_ref().map(|location| format!(" ({})", code(&location.to_string())));
         ("Not compared", format!("- {}{}\n", sentence(&gap.sentence), location.unwrap_or_default()))
     });
-    let unused =
-        findings.unused.iter().map(|entry| ("Unused entries", format!("- {}\n", sentence(&entry.to_string()))));
+    let unused = findings
+        .unused
+        .iter()
+        .map(|entry| ("Unused entries", format!("- {}\n", sentence(&entry.to_string()))));
     let mut items = changes.chain(gaps).chain(unused);
 
     let mut text = format!("## API changes\n\n{}\n", findings.summary());
@@ -52,15 +55,20 @@ fn section(finding: &Finding<'_>) -> &'static str {
 
 fn change(finding: &Finding<'_>) -> String {
     let operations = finding.operations().map(|operations| format!("in {}", code(&operations)));
-    let location = finding.location.as_ref().map(|location| format!("at {}", code(&location.to_string())));
+    let location =
+        finding.location.as_ref().map(|location| format!("at {}", code(&location.to_string())));
     let place: Vec<String> = operations.into_iter().chain(location).collect();
     let details = [
         (!place.is_empty()).then(|| place.join(" ")),
         finding.example.as_ref().map(|example| {
-            let value = example.value().map(|value| format!(" {}", code(&value))).unwrap_or_default();
+            let value =
+                example.value().map(|value| format!(" {}", code(&value))).unwrap_or_default();
             format!("was valid: {}{value}", sentence(&example.request()))
         }),
-        finding.example.as_ref().map(|example| format!("but now: {}", sentence(&example.violation()))),
+        finding
+            .example
+            .as_ref()
+            .map(|example| format!("but now: {}", sentence(&example.violation()))),
         finding.exemptions().map(|lines| format!("exempt by: {}", code(&lines))),
         finding
             .accepted
@@ -73,8 +81,9 @@ fn change(finding: &Finding<'_>) -> String {
     details.into_iter().flatten().fold(first, |text, detail| text + "  - " + &detail + "\n")
 }
 
-/// Keeps the code spans of a sentence, and makes one of each other word that could have a meaning for GitHub. A name in
-/// the contract can itself contain a backtick; the whole sentence is then one span, so that no character is lost.
+/// Keeps the code spans of a sentence, and makes one of each other word that could have a meaning
+/// for GitHub. A name in the contract can itself contain a backtick; the whole sentence is then one
+/// span, so that no character is lost.
 pub(super) fn sentence(text: &str) -> String {
     let text = shortened(text);
     if !can_be_split(&text) {
@@ -94,14 +103,16 @@ pub(super) fn sentence(text: &str) -> String {
             continue;
         }
         for word in part.split_inclusive(' ') {
-            let (core, end) = word.split_at(word.trim_end_matches([' ', ',', '.', ';', ':', ')']).len());
+            let (core, end) =
+                word.split_at(word.trim_end_matches([' ', ',', '.', ';', ':', ')']).len());
             if is_plain(core.trim_start_matches('(')) { add("", word) } else { add(core, end) }
         }
     }
     written + &code(&pending)
 }
 
-/// Returns true if all backticks of a sentence enclose names, and Markdown would keep the spaces between them.
+/// Returns true if all backticks of a sentence enclose names, and Markdown would keep the spaces
+/// between them.
 fn can_be_split(sentence: &str) -> bool {
     let parts: Vec<&str> = sentence.split('`').collect();
     let is_regular = |(at, part): (usize, &&str)| {
@@ -109,17 +120,21 @@ fn can_be_split(sentence: &str) -> bool {
             return !part.is_empty();
         }
         let (is_first, is_last) = (at == 0, at + 1 == parts.len());
-        let follows_name = part.starts_with([' ', ',', '.', ';', ':', ')']) || (is_last && part.is_empty());
-        // Values are JSON, so an open quotation mark means that the next backtick is a part of a string.
+        let follows_name =
+            part.starts_with([' ', ',', '.', ';', ':', ')']) || (is_last && part.is_empty());
+        // Values are JSON, so an open quotation mark means that the next backtick is a part of a
+        // string.
         let is_outside_string = part.matches('"').count().is_multiple_of(2);
-        let precedes_name = (part.ends_with([' ', '(']) && is_outside_string) || (is_first && part.is_empty());
+        let precedes_name =
+            (part.ends_with([' ', '(']) && is_outside_string) || (is_first && part.is_empty());
         (is_first || follows_name) && (is_last || precedes_name) && !part.contains("  ")
     };
     parts.len() % 2 == 1 && parts.iter().enumerate().all(is_regular)
 }
 
 fn is_plain(word: &str) -> bool {
-    word.chars().all(char::is_alphabetic) || word.chars().all(|found| found.is_ascii_digit() || found == '.')
+    word.chars().all(char::is_alphabetic)
+        || word.chars().all(|found| found.is_ascii_digit() || found == '.')
 }
 
 /// A code span, whose fence is longer than any run of backticks in it.
@@ -128,7 +143,9 @@ fn code(text: &str) -> String {
     match text.split(|found| found != '`').map(str::len).max().unwrap_or(0) {
         _ if text.is_empty() => text,
         // Markdown removes one space from each end if both have one.
-        0 if text.starts_with(' ') && text.ends_with(' ') && !text.trim().is_empty() => format!("` {text} `"),
+        0 if text.starts_with(' ') && text.ends_with(' ') && !text.trim().is_empty() => {
+            format!("` {text} `")
+        }
         0 => format!("`{text}`"),
         longest => format!("{fence} {text} {fence}", fence = "`".repeat(longest + 1)),
     }
@@ -147,8 +164,14 @@ mod tests {
     #[test]
     fn text_of_a_contract_has_no_meaning_as_markup() {
         let cases = [
-            ("property `a_b`: length changed from 9 to 3.5", "property `a_b`: length changed from 9 to 3.5"),
-            ("value `a` @team #1 <img src=x> `b` was added", "value `a` `@team` `#1` `<img` `src=x>` `b` was added"),
+            (
+                "property `a_b`: length changed from 9 to 3.5",
+                "property `a_b`: length changed from 9 to 3.5",
+            ),
+            (
+                "value `a` @team #1 <img src=x> `b` was added",
+                "value `a` `@team` `#1` `<img` `src=x>` `b` was added",
+            ),
             (
                 "[x](https://example.com) www.example.com, :tada:",
                 "`[x](https://example.com`) `www.example.com`, `:tada`:",

@@ -51,14 +51,16 @@ Exit codes:
 #[derive(Debug, Args)]
 #[command(after_help = HELP)]
 pub(crate) struct Diff {
-    /// The old version: a file or folder, or `REVISION:PATH` in the git repository of the current folder.
+    /// The old version: a file or folder, or `REVISION:PATH` in the git repository of the current
+    /// folder.
     #[arg(required_unless_present = "rules")]
     old: Option<PathBuf>,
-    /// The new version: an OpenAPI document; a `.proto` file, a folder of them or a descriptor set; or a file or folder
-    /// with CustomResourceDefinitions. Can also be `REVISION:PATH`.
+    /// The new version: an OpenAPI document; a `.proto` file, a folder of them or a descriptor set;
+    /// or a file or folder with CustomResourceDefinitions. Can also be `REVISION:PATH`.
     #[arg(required_unless_present = "rules")]
     new: Option<PathBuf>,
-    /// Folder in which the imports of protos are looked up. Can be repeated. For a revision, it is taken from there.
+    /// Folder in which the imports of protos are looked up. Can be repeated. For a revision, it is
+    /// taken from there.
     #[arg(short = 'I', long, value_name = "FOLDER", aliases = ["proto_path", "proto-path"])]
     include: Vec<PathBuf>,
     /// Like `-I`, for the old version, where it replaces `-I`.
@@ -122,8 +124,10 @@ pub(crate) fn run(arguments: &Diff) -> Result<ExitStatus, String> {
         return Ok(ExitStatus::Success);
     };
     let accepted = arguments.accept.as_deref().map(Accepted::read).transpose()?;
-    let old_includes = if arguments.old_include.is_empty() { &arguments.include } else { &arguments.old_include };
-    let (new, old) = (Version::open(new, old, &arguments.include)?, Version::open(old, new, old_includes)?);
+    let old_includes =
+        if arguments.old_include.is_empty() { &arguments.include } else { &arguments.old_include };
+    let (new, old) =
+        (Version::open(new, old, &arguments.include)?, Version::open(old, new, old_includes)?);
     let shown = |text: &str| new.shown(&old.shown(text));
     let diff = compare(&old, &new, &arguments.overlay).map_err(|error| shown(&error))?;
 
@@ -133,13 +137,16 @@ pub(crate) fn run(arguments: &Diff) -> Result<ExitStatus, String> {
         let faulty = if diff.new.faults.has_errors() { "new" } else { "old" };
         return Err(format!("the {faulty} version has errors, so nothing was compared"));
     };
-    // A reference that was broken before must not block every later change, nor the one that repairs it.
+    // A reference that was broken before must not block every later change, nor the one that
+    // repairs it.
     if diff.new.faults.len() > diff.old.faults.len() {
         return Err("the new version has broken references, so nothing was compared".to_owned());
     }
 
     let mut findings = Findings::new(verdict, &diff.sources, &shown);
-    findings.fail_on(arguments.fail_on.iter().fold(Breaks::NOTHING, |all, party| all.and((*party).into())));
+    findings.fail_on(
+        arguments.fail_on.iter().fold(Breaks::NOTHING, |all, party| all.and((*party).into())),
+    );
     findings.search_examples(&diff);
     if let Some(accepted) = &accepted {
         findings.accept(accepted);
@@ -148,7 +155,8 @@ pub(crate) fn run(arguments: &Diff) -> Result<ExitStatus, String> {
         if accepted.exemptions.iter().any(|exemption| exemption.needs_sunset) {
             for sunset in findings.unreadable_sunsets().into_iter().map(render::escape) {
                 anstream::eprintln!(
-                    "warning: `x-sunset: {sunset}` exempts nothing, since it is no date such as 2030-01-31"
+                    "warning: `x-sunset: {sunset}` exempts nothing, since it is no date such as \
+                     2030-01-31"
                 );
             }
         }
@@ -160,14 +168,19 @@ pub(crate) fn run(arguments: &Diff) -> Result<ExitStatus, String> {
         Format::Accepted => accepted::entries(&findings),
     };
     anstream::print!("{report}");
-    Ok(if findings.changes.iter().any(Finding::fails) { ExitStatus::Failure } else { ExitStatus::Success })
+    Ok(if findings.changes.iter().any(Finding::fails) {
+        ExitStatus::Failure
+    } else {
+        ExitStatus::Success
+    })
 }
 
 fn warn_about_unmatched_conditions(accepted: &Accepted, report: &Report) {
     for exemption in &accepted.exemptions {
         for condition in exemption.unmatched_conditions(report) {
             anstream::eprintln!(
-                "warning: {}:{}: `{}` matches nothing in either version; write one whole name, with `*` for any text",
+                "warning: {}:{}: `{}` matches nothing in either version; write one whole name, \
+                 with `*` for any text",
                 accepted.file,
                 exemption.line,
                 render::escape(&condition)
@@ -180,10 +193,15 @@ fn date(text: &str) -> Result<Moment, &'static str> {
     Moment::parse(text).ok_or("expected a date such as 2030-01-31")
 }
 
-fn compare(old: &Version, new: &Version, overlays: &[PathBuf]) -> Result<counterpart_build::Diff, String> {
+fn compare(
+    old: &Version,
+    new: &Version,
+    overlays: &[PathBuf],
+) -> Result<counterpart_build::Diff, String> {
     let [old, new] = [old.build(new), new.build(old)];
     let interface = InterfaceName::for_new_crate(new.language()?).into();
-    let [old, new] = [old, new].map(|build| overlays.iter().fold(build.interface(interface), Build::overlay));
+    let [old, new] =
+        [old, new].map(|build| overlays.iter().fold(build.interface(interface), Build::overlay));
     Ok(new.diff(&old)?)
 }
 

@@ -14,13 +14,22 @@ const LANGUAGES: [(Language, &str); 3] =
 pub(super) fn list(format: Format) -> Result<String, String> {
     let sections = |heading: &str, line: fn(&Rule) -> String| {
         let section = |(language, _): (Language, _)| {
-            format!("{heading}{language}\n\n{}", language.rules().into_iter().map(line).collect::<String>())
+            format!(
+                "{heading}{language}\n\n{}",
+                language.rules().into_iter().map(line).collect::<String>()
+            )
         };
         LANGUAGES.map(section).join("\n")
     };
     match format {
         Format::Text => Ok(sections("Rules for ", |rule| {
-            format!("{} ({}; {})\n  {}\n", rule.id, verdict(rule.breaks), rule.step, rule.description)
+            format!(
+                "{} ({}; {})\n  {}\n",
+                rule.id,
+                verdict(rule.breaks),
+                rule.step,
+                rule.description
+            )
         })),
         Format::Markdown => Ok(sections("## ", |rule| {
             format!(
@@ -32,12 +41,14 @@ pub(super) fn list(format: Format) -> Result<String, String> {
             )
         })),
         Format::Json => {
-            let rules = LANGUAGES
-                .iter()
-                .flat_map(|(language, name)| language.rules().into_iter().map(|rule| to_json(rule, name)));
+            let rules = LANGUAGES.iter().flat_map(|(language, name)| {
+                language.rules().into_iter().map(|rule| to_json(rule, name))
+            });
             Ok(format!("{}\n", json!({ "rules": rules.collect::<Value>() })))
         }
-        Format::Accepted => Err("`--format accepted` has no effect on `--rules`; remove it".to_owned()),
+        Format::Accepted => {
+            Err("`--format accepted` has no effect on `--rules`; remove it".to_owned())
+        }
     }
 }
 

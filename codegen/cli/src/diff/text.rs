@@ -16,7 +16,8 @@ pub(super) fn report(findings: &Findings<'_>) -> String {
         let location = gap.location.as_ref().map(|location| detail("-->", &location.to_string()));
         blocks.push(heading(CYAN, "not compared", &gap.sentence) + &location.unwrap_or_default());
     }
-    blocks.extend(findings.unused.iter().map(|entry| heading(YELLOW, "warning", &entry.to_string())));
+    blocks
+        .extend(findings.unused.iter().map(|entry| heading(YELLOW, "warning", &entry.to_string())));
     blocks.push(format!("{}\n{}\n", findings.summary(), escape(&findings.step.to_string())));
     blocks.join("\n")
 }
@@ -38,7 +39,8 @@ fn change(finding: &Finding<'_>) -> String {
         ("id:", Some(finding.id.clone())),
     ];
     let details = details.into_iter().filter_map(|(label, text)| Some(detail(label, &text?)));
-    heading(colour, &(finding.verdict() + &accepted), &finding.sentence) + &details.collect::<String>()
+    heading(colour, &(finding.verdict() + &accepted), &finding.sentence)
+        + &details.collect::<String>()
 }
 
 fn request(example: &Example<'_>) -> String {

@@ -1,4 +1,5 @@
-//! Reads the files of a git revision, including those of its submodules at the commits that it records.
+//! Reads the files of a git revision, including those of its submodules at the commits that it
+//! records.
 
 use std::cell::{OnceCell, RefCell};
 use std::io::{self, BufRead, BufReader, Read, Write};
@@ -55,7 +56,8 @@ impl Tree {
         &self.root
     }
 
-    /// Follows links. A path in a submodule that cannot be read is an error, and not a missing file.
+    /// Follows links. A path in a submodule that cannot be read is an error, and not a missing
+    /// file.
     pub(super) fn object(&self, path: &Path) -> io::Result<Object> {
         if path == Path::new("") {
             return Ok(Object::Folder(self.root.clone()));
@@ -69,8 +71,8 @@ impl Tree {
             let Ok(inside) = path.strip_prefix(&submodule.path) else { continue };
             let Some(tree) = &submodule.tree else {
                 return Err(io::Error::other(format!(
-                    "the submodule `{}` is not checked out, or lacks the recorded commit; run `git submodule update --init`, \
-                     and `git fetch` in the submodule",
+                    "the submodule `{}` is not checked out, or lacks the recorded commit; run \
+                     `git submodule update --init`, and `git fetch` in the submodule",
                     submodule.path.display()
                 )));
             };
@@ -84,7 +86,8 @@ impl Tree {
             return Ok(submodules);
         }
         let entries = self.root.list(&["-r"])?.into_iter().filter(Entry::is_submodule);
-        let submodules = entries.map(|entry| Submodule { tree: self.open_submodule(&entry), path: entry.path.into() });
+        let submodules = entries
+            .map(|entry| Submodule { tree: self.open_submodule(&entry), path: entry.path.into() });
         Ok(self.submodules.get_or_init(|| submodules.collect()))
     }
 
@@ -101,7 +104,10 @@ impl Folder {
     /// The entries that `git ls-tree` lists with these options.
     pub(super) fn list(&self, options: &[&str]) -> io::Result<Vec<Entry>> {
         let arguments = [&["ls-tree", "-z", "--full-tree"], options, &[self.id.as_str()]].concat();
-        Ok(git_in(self.repository.as_deref(), &arguments)?.split('\0').filter_map(Entry::parse).collect())
+        Ok(git_in(self.repository.as_deref(), &arguments)?
+            .split('\0')
+            .filter_map(Entry::parse)
+            .collect())
     }
 }
 
@@ -127,7 +133,8 @@ impl Entry {
     }
 }
 
-/// `TREE:PATH`. `None` for a path with `..`, which would lead out of the copy, or a line break, which would end a request.
+/// `TREE:PATH`. `None` for a path with `..`, which would lead out of the copy, or a line break,
+/// which would end a request.
 fn object_name(tree: &str, path: &Path) -> Option<String> {
     let names = path.components().map(|part| match part {
         Component::Normal(name) => name.to_str().filter(|name| !name.contains(['\n', '\r'])),
@@ -143,9 +150,12 @@ pub(super) fn git(arguments: &[&str]) -> io::Result<String> {
 
 fn git_in(repository: Option<&Path>, arguments: &[&str]) -> io::Result<String> {
     let output = command(repository).args(arguments).stdin(Stdio::null()).output();
-    let output = output.map_err(|error| io::Error::other(format!("git cannot be started: {error}")))?;
+    let output =
+        output.map_err(|error| io::Error::other(format!("git cannot be started: {error}")))?;
     if !output.status.success() {
-        return Err(io::Error::other(String::from_utf8_lossy(&output.stderr).trim().trim_start_matches("fatal: ")));
+        return Err(io::Error::other(
+            String::from_utf8_lossy(&output.stderr).trim().trim_start_matches("fatal: "),
+        ));
     }
     Ok(String::from_utf8_lossy(&output.stdout).into_owned())
 }
@@ -166,7 +176,10 @@ struct Objects {
 impl Objects {
     fn start(repository: Option<&Path>) -> io::Result<Self> {
         let mut command = command(repository);
-        command.args(["cat-file", "--batch", "--follow-symlinks"]).stdin(Stdio::piped()).stdout(Stdio::piped());
+        command
+            .args(["cat-file", "--batch", "--follow-symlinks"])
+            .stdin(Stdio::piped())
+            .stdout(Stdio::piped());
         let mut child = command.spawn()?;
         let output = BufReader::new(child.stdout.take().expect("the output is piped"));
         Ok(Self { repository: repository.map(Path::to_owned), child, output })
@@ -176,7 +189,8 @@ impl Objects {
         writeln!(self.child.stdin.as_mut().expect("the input is piped"), "{name}")?;
         let mut header = String::new();
         self.output.read_line(&mut header)?;
-        // `ID TYPE SIZE`; `REASON SIZE` for a link that leads nowhere; `NAME missing` or `ID submodule` without content.
+        // `ID TYPE SIZE`; `REASON SIZE` for a link that leads nowhere; `NAME missing` or
+        // `ID submodule` without content.
         let words: Vec<&str> = header.split_whitespace().collect();
         let last = words.last().ok_or_else(|| io::Error::other("git ended early"))?;
         let Ok(size) = last.parse::<u64>() else { return Ok(Object::Missing) };
@@ -185,7 +199,9 @@ impl Objects {
         self.output.read_exact(&mut [0])?;
         Ok(match words.as_slice() {
             [_, "blob", _] => Object::File(content),
-            [id, "tree", _] => Object::Folder(Folder { repository: self.repository.clone(), id: (*id).to_owned() }),
+            [id, "tree", _] => {
+                Object::Folder(Folder { repository: self.repository.clone(), id: (*id).to_owned() })
+            }
             _ => Object::Missing,
         })
     }

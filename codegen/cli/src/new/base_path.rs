@@ -16,7 +16,9 @@ fn path_of(server: &Server) -> Option<String> {
 fn encoded(segment: &str) -> String {
     let encode = |(at, byte): (usize, u8)| {
         // axum refuses segments that begin with `:`.
-        let is_kept = byte.is_ascii_alphanumeric() || b"-._~%!$&'()+,;=@".contains(&byte) || byte == b':' && at > 0;
+        let is_kept = byte.is_ascii_alphanumeric()
+            || b"-._~%!$&'()+,;=@".contains(&byte)
+            || byte == b':' && at > 0;
         if is_kept { char::from(byte).to_string() } else { format!("%{byte:02X}") }
     };
     segment.bytes().enumerate().map(encode).collect()
@@ -45,7 +47,8 @@ mod tests {
             ("api.example/", ""),
             ("/", ""),
         ] {
-            let server = Server { url: url.to_owned(), variables: Vec::new(), docs: Docs::default() };
+            let server =
+                Server { url: url.to_owned(), variables: Vec::new(), docs: Docs::default() };
             assert_eq!(path_of(&server).unwrap_or_default(), path, "{url}");
         }
     }

@@ -22,7 +22,9 @@ impl ContractCopy {
             Self::of_document(&generation.product().documents)
         } else if inputs.iter().all(|input| input.is_dir()) {
             // Every proto in the folder is an entry file, so the others need a folder of their own.
-            let folder = |file: &ContractFile| if belongs_to_import(file, protos) { "imports" } else { "contract" };
+            let folder = |file: &ContractFile| {
+                if belongs_to_import(file, protos) { "imports" } else { "contract" }
+            };
             Ok(Self::of_protos(protos, folder, vec!["../contract".to_owned()]))
         } else {
             let entries = protos.iter().filter(|file| file.role == Role::Entry);
@@ -39,21 +41,33 @@ impl ContractCopy {
         let root = documents.first().map_or("", |document| &document.path);
         Ok(Self {
             config: config(Paths(vec![format!("../contract/{root}")]), Paths::default()),
-            files: documents.into_iter().map(|file| (format!("contract/{}", file.path), file.text.into())).collect(),
+            files: documents
+                .into_iter()
+                .map(|file| (format!("contract/{}", file.path), file.text.into()))
+                .collect(),
         })
     }
 
-    fn of_protos(protos: &[ContractFile], folder: impl Fn(&ContractFile) -> &'static str, inputs: Vec<String>) -> Self {
+    fn of_protos(
+        protos: &[ContractFile],
+        folder: impl Fn(&ContractFile) -> &'static str,
+        inputs: Vec<String>,
+    ) -> Self {
         let folders: BTreeSet<&str> = protos.iter().map(&folder).collect();
         let include = Paths(folders.iter().map(|folder| format!("../{folder}")).collect());
         Self {
-            files: protos.iter().map(|file| (format!("{}/{}", folder(file), file.path), file.bytes.clone())).collect(),
+            files: protos
+                .iter()
+                .map(|file| (format!("{}/{}", folder(file), file.path), file.bytes.clone()))
+                .collect(),
             config: config(Paths(inputs), include),
         }
     }
 
     pub(super) fn check_free(&self, project: &Path) -> io::Result<()> {
-        self.files.iter().try_for_each(|(path, bytes)| super::check_free(&project.join(path), bytes))
+        self.files
+            .iter()
+            .try_for_each(|(path, bytes)| super::check_free(&project.join(path), bytes))
     }
 
     pub(super) fn write(&self, project: &Path) -> io::Result<()> {

@@ -5,7 +5,8 @@ use counterpart_model::rpc::{Contract, Input, Output, StandardMethod, StandardSe
 
 use super::{DOCKERFILE, DOCKERIGNORE, Service, handlers};
 
-/// Files that differ only in names. They are those of a service `my-service` for a contract with the service `Shop`.
+/// Files that differ only in names. They are those of a service `my-service` for a contract with
+/// the service `Shop`.
 const TEMPLATES: [(&str, &str); 10] = [
     (".dockerignore", DOCKERIGNORE),
     (".gitignore", "/target\n"),
@@ -21,56 +22,82 @@ const TEMPLATES: [(&str, &str); 10] = [
 
 /// The parts of the templates that depend on the contract.
 const NAMES: &str = "\"shop.v1.Shop\"";
-const ROUTE: &str = ".add_service(my_service_api::shop::service(app.clone()).mask_backend_statuses())";
+const ROUTE: &str =
+    ".add_service(my_service_api::shop::service(app.clone()).mask_backend_statuses())";
 const PORT: &str = "ENV ADDRESS=0.0.0.0:8080\nEXPOSE 8080";
 const CLIENT: &str = "my_service_api::shop::Client";
 const CALL: &str = "get_order(my_service_api::types::GetOrderRequest::default())";
 
-/// Every new server has these services, so they need no handlers even if the contract includes them.
-const PROVIDED: [&str; 3] =
-    ["grpc.health.v1.Health", "grpc.reflection.v1.ServerReflection", "grpc.reflection.v1alpha.ServerReflection"];
+/// Every new server has these services, so they need no handlers even if the contract includes
+/// them.
+const PROVIDED: [&str; 3] = [
+    "grpc.health.v1.Health",
+    "grpc.reflection.v1.ServerReflection",
+    "grpc.reflection.v1alpha.ServerReflection",
+];
 
 pub(super) const NEXT: &str = "cargo run     serves http://127.0.0.1:50051\n  \
     cargo test    calls it without a socket\n\
     Fill in the handlers in `src/handlers/`.";
 
 /// The files that belong to the service's author from now on.
-pub(super) fn code(project: &Service, contract: &Contract, generated: &[File]) -> Result<Vec<File>, String> {
+pub(super) fn code(
+    project: &Service,
+    contract: &Contract,
+    generated: &[File],
+) -> Result<Vec<File>, String> {
     let services = served(contract)?;
     let api = project.library();
-    let names: Vec<String> = services.iter().map(|service| format!("{:?}", service.name.wire)).collect();
+    let names: Vec<String> =
+        services.iter().map(|service| format!("{:?}", service.name.wire)).collect();
     let route = |service: &&StandardService| {
-        format!(".add_service({api}::{}::service(app.clone()).mask_backend_statuses())", service.name.rust)
+        format!(
+            ".add_service({api}::{}::service(app.clone()).mask_backend_statuses())",
+            service.name.rust
+        )
     };
     let routes: Vec<String> = services.iter().map(route).collect();
-    let call = services
-        .iter()
-        .find_map(|service| Some((service, service.methods.iter().find_map(|method| call(method, &api))?)));
+    let call = services.iter().find_map(|service| {
+        Some((service, service.methods.iter().find_map(|method| call(method, &api))?))
+    });
     let mut parts = vec![(NAMES, names.join(", ")), (ROUTE, routes.join("\n            "))];
     parts.push((PORT, PORT.replace("8080", "50051")));
     if let Some((service, call)) = &call {
-        parts.extend([(CLIENT, format!("{api}::{}::Client", service.name.rust)), (CALL, call.clone())]);
+        parts.extend([
+            (CLIENT, format!("{api}::{}::Client", service.name.rust)),
+            (CALL, call.clone()),
+        ]);
     }
-    let fitting = TEMPLATES.iter().filter(|(_, template)| call.is_some() || !template.contains(CALL));
-    let templates = fitting.map(|(path, text)| File { path: (*path).to_owned(), text: project.fill_in(text, &parts) });
+    let fitting =
+        TEMPLATES.iter().filter(|(_, template)| call.is_some() || !template.contains(CALL));
+    let templates = fitting
+        .map(|(path, text)| File { path: (*path).to_owned(), text: project.fill_in(text, &parts) });
     Ok(templates.chain(handlers::grpc_handler_files(&services, generated, &api)).collect())
 }
 
 fn served(contract: &Contract) -> Result<Vec<&StandardService>, String> {
     if let Some(service) = contract.services.first() {
         return Err(format!(
-            "`{}` has the option `counterpart.v1.service`, for which there is no template; use `counterpart generate`",
+            "`{}` has the option `counterpart.v1.service`, for which there is no template; use \
+             `counterpart generate`",
             service.name.wire
         ));
     }
     let is_own = |service: &&StandardService| !PROVIDED.contains(&service.name.wire.as_str());
-    let services: Vec<&StandardService> = contract.standard_services.iter().filter(is_own).collect();
-    if services.is_empty() { Err("the entry files have no service to implement".to_owned()) } else { Ok(services) }
+    let services: Vec<&StandardService> =
+        contract.standard_services.iter().filter(is_own).collect();
+    if services.is_empty() {
+        Err("the entry files have no service to implement".to_owned())
+    } else {
+        Ok(services)
+    }
 }
 
 /// A call with an empty request, if the method is simple enough for a first test.
 fn call(method: &StandardMethod, api: &str) -> Option<String> {
-    let (Input::One(message), Output::One(_), false) = (&method.input, &method.output, method.deprecated) else {
+    let (Input::One(message), Output::One(_), false) =
+        (&method.input, &method.output, method.deprecated)
+    else {
         return None;
     };
     let request = match message.wire.strip_prefix("google.protobuf.") {

@@ -8,16 +8,21 @@ use counterpart_build::write::File;
 use counterpart_model::rpc::StandardService;
 use syn::visit::Visit;
 use syn::{
-    AngleBracketedGenericArguments, Field, FnArg, GenericArgument, Item, ItemImpl, ItemTrait, Meta, Pat, Path,
-    PathArguments, ReturnType, TraitItem, TraitItemFn, Type, TypeParamBound, UseTree, parse_quote,
+    AngleBracketedGenericArguments, Field, FnArg, GenericArgument, Item, ItemImpl, ItemTrait, Meta,
+    Pat, Path, PathArguments, ReturnType, TraitItem, TraitItemFn, Type, TypeParamBound, UseTree,
+    parse_quote,
 };
 
 /// `src/handlers.rs`, and a file for each service if the generated crate has one too.
 pub(super) fn handler_files(generated: &[File], api: &str) -> Vec<File> {
-    let mut files: Vec<File> = generated.iter().filter_map(|file| handler_file(file, api)).collect();
+    let mut files: Vec<File> =
+        generated.iter().filter_map(|file| handler_file(file, api)).collect();
     files.sort_by(|one, other| one.path.cmp(&other.path));
-    let services = files.iter().filter_map(|file| file.path.strip_prefix("src/handlers/")?.strip_suffix(".rs"));
-    let services = services.fold(String::new(), |list, service| list + &format!("mod {service};\n"));
+    let services = files
+        .iter()
+        .filter_map(|file| file.path.strip_prefix("src/handlers/")?.strip_suffix(".rs"));
+    let services =
+        services.fold(String::new(), |list, service| list + &format!("mod {service};\n"));
     match files.iter_mut().find(|file| file.path == "src/handlers.rs") {
         Some(root) => root.text = root.text.replacen("\n\n", &format!("\n\n{services}\n"), 1),
         None => files.push(File {
@@ -29,31 +34,52 @@ pub(super) fn handler_files(generated: &[File], api: &str) -> Vec<File> {
 }
 
 /// `src/handlers.rs`, and a file for each service of gRPC.
-pub(super) fn grpc_handler_files(services: &[&StandardService], generated: &[File], api: &str) -> Vec<File> {
-    let modules = services.iter().fold(String::new(), |list, service| list + &format!("mod {};\n", service.name.rust));
-    let root = File { path: "src/handlers.rs".to_owned(), text: format!("//! Handlers of the methods.\n\n{modules}") };
-    services.iter().map(|service| grpc_handler_file(service, generated, api)).chain([root]).collect()
+pub(super) fn grpc_handler_files(
+    services: &[&StandardService],
+    generated: &[File],
+    api: &str,
+) -> Vec<File> {
+    let modules = services
+        .iter()
+        .fold(String::new(), |list, service| list + &format!("mod {};\n", service.name.rust));
+    let root = File {
+        path: "src/handlers.rs".to_owned(),
+        text: format!("//! Handlers of the methods.\n\n{modules}"),
+    };
+    services
+        .iter()
+        .map(|service| grpc_handler_file(service, generated, api))
+        .chain([root])
+        .collect()
 }
 
 fn grpc_handler_file(service: &StandardService, generated: &[File], api: &str) -> File {
     let module = &service.name.rust;
     let stem = module.trim_start_matches("r#");
     let server = generated.iter().find(|file| file.path == format!("src/{stem}/server.rs"));
-    let items = syn::parse_file(&server.expect("each service has a server").text).expect("it is valid Rust").items;
+    let items = syn::parse_file(&server.expect("each service has a server").text)
+        .expect("it is valid Rust")
+        .items;
     let declared = items.iter().filter_map(|item| match item {
         Item::Trait(item) if item.ident == "Handlers" => Some(&item.items),
         _ => None,
     });
     let methods = declared.flatten().filter_map(|item| match item {
-        TraitItem::Fn(method) => Some(handler(method, &parse_quote!(Err(grpc::Failure::Unimplemented)))),
+        TraitItem::Fn(method) => {
+            Some(handler(method, &parse_quote!(Err(grpc::Failure::Unimplemented))))
+        }
         _ => None,
     });
     let handlers = [parse_quote!(impl Handlers for App { #(#methods)* })];
     let used = FirstNames::of(&handlers).0;
     let errors = service.methods.iter().map(|method| method.error_type.clone());
-    let shared: BTreeSet<String> =
-        ["grpc", "types"].map(str::to_owned).into_iter().filter(|name| used.contains(name)).collect();
-    let mut imports = import(&format!("{api}::{module}"), &errors.chain(["Handlers".to_owned()]).collect());
+    let shared: BTreeSet<String> = ["grpc", "types"]
+        .map(str::to_owned)
+        .into_iter()
+        .filter(|name| used.contains(name))
+        .collect();
+    let mut imports =
+        import(&format!("{api}::{module}"), &errors.chain(["Handlers".to_owned()]).collect());
     if !shared.is_empty() {
         imports += &import(api, &shared);
     }
@@ -82,7 +108,9 @@ pub(super) fn router(generated: &[File], api: &str) -> Option<String> {
         }}"
     );
     let is_handler = |field: &&Field| match &field.ty {
-        Type::Path(ty) => router.generics.type_params().any(|parameter| ty.path.is_ident(&parameter.ident)),
+        Type::Path(ty) => {
+            router.generics.type_params().any(|parameter| ty.path.is_ident(&parameter.ident))
+        }
         _ => false,
     };
     let path = format!("{api}::server::{}", router.ident);
@@ -92,7 +120,11 @@ pub(super) fn router(generated: &[File], api: &str) -> Option<String> {
         return Some(format!("{path}::shared(self{cursor_keys})"));
     }
     let fields = router.fields.iter().filter_map(|field| {
-        Some(format!("{}: {}", field.ident.as_ref()?, if is_handler(&field) { "self" } else { &cursor_keys }))
+        Some(format!(
+            "{}: {}",
+            field.ident.as_ref()?,
+            if is_handler(&field) { "self" } else { &cursor_keys }
+        ))
     });
     Some(format!("{path} {{ {} }}", fields.collect::<Vec<_>>().join(", ")))
 }
@@ -103,13 +135,18 @@ fn handler_file(generated: &File, api: &str) -> Option<File> {
     let (root, service) = module.split_once('/').unwrap_or((module, ""));
     let (path, subject) = match (root, service) {
         ("server", "") => ("src/handlers.rs".to_owned(), "Handlers of the operations.".to_owned()),
-        ("server", service) => (format!("src/handlers/{service}.rs"), format!("Handlers of the service `{service}`.")),
+        ("server", service) => {
+            (format!("src/handlers/{service}.rs"), format!("Handlers of the service `{service}`."))
+        }
         ("gate", _) => ("src/handlers/gate.rs".to_owned(), "Checks of permissions.".to_owned()),
         _ => return None,
     };
     let items = syn::parse_file(&generated.text).expect("generated code is valid Rust").items;
-    let traits = items.iter().filter_map(|item| if let Item::Trait(item) = item { Some(item) } else { None });
-    let handlers = traits.map(|item| implementation(root, item)).filter(|handlers| !handlers.items.is_empty());
+    let traits = items
+        .iter()
+        .filter_map(|item| if let Item::Trait(item) = item { Some(item) } else { None });
+    let handlers =
+        traits.map(|item| implementation(root, item)).filter(|handlers| !handlers.items.is_empty());
     let handlers: Vec<Item> = handlers.map(Item::Impl).collect();
     if handlers.is_empty() {
         return None;
@@ -117,7 +154,9 @@ fn handler_file(generated: &File, api: &str) -> Option<File> {
     let used = FirstNames::of(&handlers);
     let mut imports = imports(&items, &used, api);
     let is_declared = |name: &&String| {
-        ["struct", "enum"].iter().any(|keyword| generated.text.contains(&format!("pub {keyword} {name} ")))
+        ["struct", "enum"]
+            .iter()
+            .any(|keyword| generated.text.contains(&format!("pub {keyword} {name} ")))
     };
     let declared: BTreeSet<String> = used.0.iter().filter(is_declared).cloned().collect();
     if !declared.is_empty() {
@@ -173,7 +212,9 @@ fn imports(generated: &[Item], used: &FirstNames, api: &str) -> BTreeMap<String,
 /// Whether generated code implements the method itself.
 fn is_hidden(method: &TraitItemFn) -> bool {
     // documentation is `#[doc = "..."]`
-    method.attrs.iter().any(|attribute| attribute.path().is_ident("doc") && matches!(attribute.meta, Meta::List(_)))
+    method.attrs.iter().any(|attribute| {
+        attribute.path().is_ident("doc") && matches!(attribute.meta, Meta::List(_))
+    })
 }
 
 /// The method of an implementation. It is an `async fn` where the trait returns a future.
@@ -204,8 +245,9 @@ fn future_output(output: &ReturnType) -> Option<Type> {
     else {
         return None;
     };
-    args.iter()
-        .find_map(|argument| if let GenericArgument::AssocType(ty) = argument { Some(ty.ty.clone()) } else { None })
+    args.iter().find_map(|argument| {
+        if let GenericArgument::AssocType(ty) = argument { Some(ty.ty.clone()) } else { None }
+    })
 }
 
 /// The first name of each path.
@@ -236,12 +278,18 @@ fn collect(tree: &UseTree, path: String, found: &mut BTreeMap<String, BTreeSet<S
         }
         UseTree::Name(name) => found.entry(path).or_default().extend([name.ident.to_string()]),
         UseTree::Glob(_) => found.entry(path).or_default().extend(["*".to_owned()]),
-        UseTree::Group(group) => group.items.iter().for_each(|tree| collect(tree, path.clone(), found)),
+        UseTree::Group(group) => {
+            group.items.iter().for_each(|tree| collect(tree, path.clone(), found))
+        }
         UseTree::Rename(_) => {}
     }
 }
 
 fn import(path: &str, names: &BTreeSet<String>) -> String {
     let list = names.iter().map(String::as_str).collect::<Vec<_>>().join(", ");
-    if names.len() == 1 { format!("use {path}::{list};\n") } else { format!("use {path}::{{{list}}};\n") }
+    if names.len() == 1 {
+        format!("use {path}::{list};\n")
+    } else {
+        format!("use {path}::{{{list}}};\n")
+    }
 }

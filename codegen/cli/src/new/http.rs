@@ -12,14 +12,16 @@ const CALL: &str = "list_entries(&ListEntriesRequest::default())";
 /// The router in templates.
 const ROUTER: &str = "my_service_api::server::Router { my_service_api: self }";
 
-/// The operations in the router of templates, and their URL in the example. Both are for documents without a base path.
+/// The operations in the router of templates, and their URL in the example. Both are for documents
+/// without a base path.
 const MOUNT: &str = "axum::Router::from(self.into_service())";
 const URL: &str = "\"http://127.0.0.1:8080\"";
 
 /// The same URL in the README.
 const SERVES: &str = "serves http://127.0.0.1:8080";
 
-/// Files that differ only in names. They are those of a service `my-service` for the example document.
+/// Files that differ only in names. They are those of a service `my-service` for the example
+/// document.
 const TEMPLATES: [(&str, &str); 11] = [
     (".dockerignore", DOCKERIGNORE),
     (".gitignore", "/target\n"),
@@ -47,14 +49,20 @@ pub(super) fn next_steps(product: &Product) -> String {
 pub(super) fn code(project: &Service, product: &Product) -> Result<Vec<File>, String> {
     let api = project.library();
     let call = product.contract.as_ref().and_then(call::example_call);
-    let router = handlers::router(&product.files, &api).ok_or("the document has no operations to serve")?;
+    let router =
+        handlers::router(&product.files, &api).ok_or("the document has no operations to serve")?;
     let mut parts = vec![(ROUTER, router), (CALL, call.clone().unwrap_or_default())];
     if let Some(path) = product.contract.as_ref().and_then(base_path) {
-        parts.push((MOUNT, format!("axum::Router::new().nest_service(\"{path}\", self.into_service())")));
+        parts.push((
+            MOUNT,
+            format!("axum::Router::new().nest_service(\"{path}\", self.into_service())"),
+        ));
         parts.push((URL, format!("\"http://127.0.0.1:8080{path}\"")));
         parts.push((SERVES, format!("{SERVES}{path}")));
     }
-    let fitting = TEMPLATES.iter().filter(|(_, template)| call.is_some() || !template.contains(CALL));
-    let templates = fitting.map(|(path, text)| File { path: (*path).to_owned(), text: project.fill_in(text, &parts) });
+    let fitting =
+        TEMPLATES.iter().filter(|(_, template)| call.is_some() || !template.contains(CALL));
+    let templates = fitting
+        .map(|(path, text)| File { path: (*path).to_owned(), text: project.fill_in(text, &parts) });
     Ok(templates.chain(handlers::handler_files(&product.files, &api)).collect())
 }

@@ -1,4 +1,5 @@
-//! `counterpart new`: creates a service for an OpenAPI document or for protos, as a workspace that compiles and runs.
+//! `counterpart new`: creates a service for an OpenAPI document or for protos, as a workspace that
+//! compiles and runs.
 
 mod base_path;
 mod call;
@@ -11,7 +12,9 @@ pub(crate) mod template;
 
 use std::path::Path;
 
-use counterpart_build::config::{self, Config, Contract, Inputs, InterfaceName, RuntimeSource, for_crate};
+use counterpart_build::config::{
+    self, Config, Contract, Inputs, InterfaceName, RuntimeSource, for_crate,
+};
 use counterpart_build::write::{File, write};
 use counterpart_build::{Build, Language, Membership, Package};
 
@@ -42,7 +45,9 @@ pub(crate) fn run(arguments: &New) -> Result<ExitStatus, String> {
 
 /// The project is new, so a folder that it depends on is always outside it.
 fn warn_of_local_runtime(arguments: &New) {
-    if let RuntimeSource::Folder(folder) = arguments.runtime.clone().unwrap_or_else(RuntimeSource::of_this_command) {
+    if let RuntimeSource::Folder(folder) =
+        arguments.runtime.clone().unwrap_or_else(RuntimeSource::of_this_command)
+    {
         anstream::eprintln!(
             "warning: the project depends on the folder `{}`, so it does not build on other machines\n  \
              help: create it with `--runtime URL#COMMIT`, or install this command with `cargo install --git URL`",
@@ -59,14 +64,15 @@ fn create_service(arguments: &New) -> Result<ExitStatus, String> {
     let given = Contract::new(input, &Config::default(), folder).map(|contract| contract.build());
     let language = given.as_ref().map_or(Ok(Language::OpenApi), Build::language)?;
     if language == Language::Crd {
-        return Err(
-            "CustomResourceDefinitions describe no service; use `counterpart generate` for their types".to_owned()
-        );
+        return Err("CustomResourceDefinitions describe no service; use `counterpart generate` \
+                    for their types"
+            .to_owned());
     }
     let service = Service::new(arguments, name, language)?;
     let build = given.map_or_else(|| example(folder).map_err(fault), Ok)?;
     // The service has its own history. Only the present version of the contract is copied.
-    let build = build.interface(InterfaceName::for_new_crate(language).into()).published(Vec::new());
+    let build =
+        build.interface(InterfaceName::for_new_crate(language).into()).published(Vec::new());
     let build = for_crate(build, service.api.clone())?;
     let generation = report::with_progress(&build)?;
     report::print(&generation, arguments.format);
@@ -79,7 +85,8 @@ fn create_service(arguments: &New) -> Result<ExitStatus, String> {
         Some(contract) => (grpc::code(&service, contract, &product.files)?, grpc::NEXT.to_owned()),
         None => (http::code(&service, product)?, http::next_steps(product)),
     };
-    let contract = ContractCopy::new(&generation, &build.inputs()).map_err(|error| format!("the document: {error}"))?;
+    let contract = ContractCopy::new(&generation, &build.inputs())
+        .map_err(|error| format!("the document: {error}"))?;
     files.push(service.config_file(&contract.config, language));
     files.extend(below("api", &product.files));
     contract.check_free(folder).map_err(fault)?;
@@ -126,7 +133,11 @@ impl Service {
                 runtime: runtime.dependency(&api, language)?,
                 membership: Membership::Plain,
             },
-            runtime: arguments.runtime.clone().map(|runtime| runtime.relative_to(&api)).transpose()?,
+            runtime: arguments
+                .runtime
+                .clone()
+                .map(|runtime| runtime.relative_to(&api))
+                .transpose()?,
             name,
         })
     }
@@ -136,13 +147,17 @@ impl Service {
         self.api.name.replace('-', "_")
     }
 
-    /// Gives a template the names of this service, and replaces the `parts` of it that depend on the contract.
+    /// Gives a template the names of this service, and replaces the `parts` of it that depend on
+    /// the contract.
     fn fill_in(&self, template: &str, parts: &[(&str, String)]) -> String {
         // Names first, because the replacements can contain `my_service` too.
-        let named =
-            |text: &str| text.replace("my_service", &self.name.replace('-', "_")).replace("my-service", &self.name);
-        let text =
-            parts.iter().fold(named(template), |text, (part, replacement)| text.replace(&named(part), replacement));
+        let named = |text: &str| {
+            text.replace("my_service", &self.name.replace('-', "_"))
+                .replace("my-service", &self.name)
+        };
+        let text = parts.iter().fold(named(template), |text, (part, replacement)| {
+            text.replace(&named(part), replacement)
+        });
         text.replace(INSTALLATION, &self.installation)
     }
 
@@ -163,5 +178,7 @@ fn format(folder: &Path) {
 
 /// Files with the folder that contains them in front of their paths.
 fn below(folder: &str, files: &[File]) -> impl Iterator<Item = File> {
-    files.iter().map(move |file| File { path: format!("{folder}/{}", file.path), text: file.text.clone() })
+    files
+        .iter()
+        .map(move |file| File { path: format!("{folder}/{}", file.path), text: file.text.clone() })
 }

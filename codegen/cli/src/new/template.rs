@@ -1,9 +1,10 @@
 //! `counterpart new --template`: projects that are written from text alone.
 //!
-//! Their crates need not be known here. In the manifest of a template, `{ folder = "server/x" }` is the crate in that
-//! folder of this repository; it is replaced with the source that this command was installed from. `my-project` is the
-//! name of the project in all files. A crate named `quickstart` links to the files of the template `provider`, so
-//! that name is replaced too. If a project has a folder `crds`, the crate `api` is generated from it.
+//! Their crates need not be known here. In the manifest of a template, `{ folder = "server/x" }` is
+//! the crate in that folder of this repository; it is replaced with the source that this command
+//! was installed from. `my-project` is the name of the project in all files. A crate named
+//! `quickstart` links to the files of the template `provider`, so that name is replaced too. If a
+//! project has a folder `crds`, the crate `api` is generated from it.
 
 use std::io;
 use std::path::Path;
@@ -43,14 +44,26 @@ const ALL: &[Template] = &[
             ("Containerfile", include_str!("../../templates/provider/Containerfile")),
             ("README.md", include_str!("../../templates/provider/README.md")),
             ("chart/Chart.yaml", include_str!("../../templates/provider/chart/Chart.yaml")),
-            ("chart/templates/_parts.tpl", include_str!("../../templates/provider/chart/templates/_parts.tpl")),
-            ("chart/templates/configmap.yaml", include_str!("../../templates/provider/chart/templates/configmap.yaml")),
+            (
+                "chart/templates/_parts.tpl",
+                include_str!("../../templates/provider/chart/templates/_parts.tpl"),
+            ),
+            (
+                "chart/templates/configmap.yaml",
+                include_str!("../../templates/provider/chart/templates/configmap.yaml"),
+            ),
             (
                 "chart/templates/deployment.yaml",
                 include_str!("../../templates/provider/chart/templates/deployment.yaml"),
             ),
-            ("chart/templates/service.yaml", include_str!("../../templates/provider/chart/templates/service.yaml")),
-            ("chart/values.schema.json", include_str!("../../templates/provider/chart/values.schema.json")),
+            (
+                "chart/templates/service.yaml",
+                include_str!("../../templates/provider/chart/templates/service.yaml"),
+            ),
+            (
+                "chart/values.schema.json",
+                include_str!("../../templates/provider/chart/values.schema.json"),
+            ),
             ("chart/values.yaml", include_str!("../../templates/provider/chart/values.yaml")),
             ("crds/greetings.yaml", include_str!("../../templates/provider/crds/greetings.yaml")),
             ("manifest.yaml", include_str!("../../templates/provider/manifest.yaml")),
@@ -96,7 +109,10 @@ const ALL: &[Template] = &[
             ("conformance.yaml", include_str!("../../templates/provisioner/conformance.yaml")),
             ("src/main.rs", include_str!("../../templates/provisioner/src/main.rs")),
             ("src/resource.rs", include_str!("../../templates/provisioner/src/resource.rs")),
-            ("tests/conformance.rs", include_str!("../../templates/provisioner/tests/conformance.rs")),
+            (
+                "tests/conformance.rs",
+                include_str!("../../templates/provisioner/tests/conformance.rs"),
+            ),
         ],
         links: &[],
         next: "cargo test    runs the conformance kit on the example in `src/resource.rs`, which you replace\n  \
@@ -107,7 +123,8 @@ const ALL: &[Template] = &[
 /// Parses the value of `--template`.
 pub(crate) fn parser() -> impl TypedValueParser<Value = &'static Template> {
     let names = ALL.iter().map(|template| PossibleValue::new(template.name).help(template.about));
-    PossibleValuesParser::new(names).try_map(|name| ALL.iter().find(|own| own.name == name).ok_or("unknown template"))
+    PossibleValuesParser::new(names)
+        .try_map(|name| ALL.iter().find(|own| own.name == name).ok_or("unknown template"))
 }
 
 impl Template {
@@ -116,16 +133,23 @@ impl Template {
         let name = new_package(folder)?;
         let has_kinds = self.files.iter().any(|(path, _)| path.starts_with("crds/"));
         if has_kinds && (name.contains('_') || name.len() > 63) {
-            return Err(format!("`{name}` cannot name a Kubernetes object; use up to 63 letters, digits and `-`"));
+            return Err(format!(
+                "`{name}` cannot name a Kubernetes object; use up to 63 letters, digits and `-`"
+            ));
         }
         let source = arguments.runtime.clone().unwrap_or_else(RuntimeSource::of_this_command);
         let text = |text: &str| {
-            let text = text.replace("quickstart::", "my_project::").replace("quickstart", "my-project");
+            let text =
+                text.replace("quickstart::", "my_project::").replace("quickstart", "my-project");
             let text = text.replace("Quickstart", "my-project");
-            let text = text.replace("my-project", &name).replace("my_project", &name.replace('-', "_"));
+            let text =
+                text.replace("my-project", &name).replace("my_project", &name.replace('-', "_"));
             source.fill_in(&text, folder)
         };
-        let files = self.files.iter().map(|(path, file)| Ok(File { path: (*path).to_owned(), text: text(file)? }));
+        let files = self
+            .files
+            .iter()
+            .map(|(path, file)| Ok(File { path: (*path).to_owned(), text: text(file)? }));
         let files = files.collect::<Result<Vec<_>, String>>()?;
         self.write(folder, files).map_err(|error| format!("`{}`: {error}", folder.display()))?;
         if has_kinds && generate::run(&kinds(arguments, &name))? == ExitStatus::Failure {

@@ -29,7 +29,11 @@ pub(crate) fn folder(name: &str) -> PathBuf {
 }
 
 pub(crate) fn counterpart(folder: &Path, arguments: &[&str]) -> Output {
-    Command::new(env!("CARGO_BIN_EXE_counterpart")).args(arguments).current_dir(folder).output().unwrap()
+    Command::new(env!("CARGO_BIN_EXE_counterpart"))
+        .args(arguments)
+        .current_dir(folder)
+        .output()
+        .unwrap()
 }
 
 fn code(output: &Output) -> Option<i32> {
@@ -37,25 +41,40 @@ fn code(output: &Output) -> Option<i32> {
 }
 
 pub(crate) fn text(output: &Output) -> String {
-    format!("{}{}", String::from_utf8_lossy(&output.stdout), String::from_utf8_lossy(&output.stderr))
+    format!(
+        "{}{}",
+        String::from_utf8_lossy(&output.stdout),
+        String::from_utf8_lossy(&output.stderr)
+    )
 }
 
 #[test]
 fn later_runs_need_no_arguments() {
     let folder = folder("generate");
-    let output = counterpart(&folder, &["generate", "openapi.yaml", "--output", "my-api", "--only", "client"]);
+    let output = counterpart(
+        &folder,
+        &["generate", "openapi.yaml", "--output", "my-api", "--only", "client"],
+    );
     assert_eq!(code(&output), Some(0), "{}", text(&output));
     let kept = std::fs::read_to_string(folder.join("my-api/counterpart.toml")).unwrap();
-    assert!(kept.contains("document = \"../openapi.yaml\"") && kept.contains("only = \"client\""), "{kept}");
+    assert!(
+        kept.contains("document = \"../openapi.yaml\"") && kept.contains("only = \"client\""),
+        "{kept}"
+    );
     assert!(!folder.join("my-api/src/server.rs").exists());
 
     let output = counterpart(&folder.join("my-api"), &["generate", "--check"]);
     assert_eq!(code(&output), Some(0), "{}", text(&output));
 
-    std::fs::write(folder.join("openapi.yaml"), DOCUMENT.replace("maxLength: 40", "maxLength: 41")).unwrap();
+    std::fs::write(folder.join("openapi.yaml"), DOCUMENT.replace("maxLength: 40", "maxLength: 41"))
+        .unwrap();
     let output = counterpart(&folder.join("my-api"), &["generate", "--check"]);
     assert_eq!(code(&output), Some(1));
-    assert!(text(&output).contains("stale ") && text(&output).contains("to update it"), "{}", text(&output));
+    assert!(
+        text(&output).contains("stale ") && text(&output).contains("to update it"),
+        "{}",
+        text(&output)
+    );
     let output = counterpart(&folder.join("my-api"), &["generate", "--dry-run"]);
     assert_eq!(code(&output), Some(0));
     let output = counterpart(&folder.join("my-api"), &["generate"]);
@@ -70,8 +89,11 @@ fn the_runtime_is_a_relative_path_in_a_checkout_and_otherwise_as_chosen() {
     let program = folder.join("checkout/target/counterpart");
     std::fs::create_dir_all(folder.join("checkout/target")).unwrap();
     std::fs::hard_link(env!("CARGO_BIN_EXE_counterpart"), &program).unwrap();
-    std::os::unix::fs::symlink(counterpart_test_support::root().join("codegen"), folder.join("checkout/codegen"))
-        .unwrap();
+    std::os::unix::fs::symlink(
+        counterpart_test_support::root().join("codegen"),
+        folder.join("checkout/codegen"),
+    )
+    .unwrap();
     let manifest = |runtime: &[&str]| {
         let mut command = Command::new(&program);
         command.args(["generate", "openapi.yaml", "--output", "my-api"]).args(runtime);
@@ -82,13 +104,19 @@ fn the_runtime_is_a_relative_path_in_a_checkout_and_otherwise_as_chosen() {
     };
     let dependency = manifest(&[]);
     let path = dependency.split('"').nth(1).unwrap();
-    assert!(path.starts_with("../") && folder.join("my-api").join(path).join("Cargo.toml").is_file(), "{dependency}");
+    assert!(
+        path.starts_with("../") && folder.join("my-api").join(path).join("Cargo.toml").is_file(),
+        "{dependency}"
+    );
     let version = env!("CARGO_PKG_VERSION");
     assert!(manifest(&["--runtime", version]).contains(&format!("version = \"{version}\"")));
     let git = manifest(&["--runtime", "https://git.example/counterpart#3f2a"]);
     assert!(git.contains("git = \"https://git.example/counterpart\", rev = \"3f2a\""), "{git}");
     for wrong in ["nowhere", "99"] {
-        let output = counterpart(&folder, &["generate", "openapi.yaml", "--output", "my-api", "--runtime", wrong]);
+        let output = counterpart(
+            &folder,
+            &["generate", "openapi.yaml", "--output", "my-api", "--runtime", wrong],
+        );
         assert_eq!(code(&output), Some(2), "{wrong}");
     }
 }
@@ -97,14 +125,22 @@ fn the_runtime_is_a_relative_path_in_a_checkout_and_otherwise_as_chosen() {
 #[test]
 fn a_workspace_accepts_a_crate_that_is_generated_inside_it() {
     let folder = folder("workspace");
-    assert_eq!(code(&counterpart(&folder, &["generate", "openapi.yaml", "--output", "my-api"])), Some(0));
-    std::fs::write(folder.join("Cargo.toml"), "[workspace]\nresolver = \"3\"\nmembers = [\"app\"]\n").unwrap();
+    assert_eq!(
+        code(&counterpart(&folder, &["generate", "openapi.yaml", "--output", "my-api"])),
+        Some(0)
+    );
+    std::fs::write(
+        folder.join("Cargo.toml"),
+        "[workspace]\nresolver = \"3\"\nmembers = [\"app\"]\n",
+    )
+    .unwrap();
     std::fs::create_dir_all(folder.join("app/src")).unwrap();
     std::fs::write(folder.join("app/src/main.rs"), "fn main() {}\n").unwrap();
     let manifest = "[package]\nname = \"app\"\nedition = \"2024\"\n[dependencies]\nmy-api = { path = \"../my-api\" }\n";
     std::fs::write(folder.join("app/Cargo.toml"), manifest).unwrap();
     let mut cargo = Command::new(std::env::var_os("CARGO").unwrap_or_else(|| "cargo".into()));
-    let output = cargo.args(["metadata", "--no-deps", "--offline"]).current_dir(&folder).output().unwrap();
+    let output =
+        cargo.args(["metadata", "--no-deps", "--offline"]).current_dir(&folder).output().unwrap();
     assert!(output.status.success() && text(&output).contains("my-api"), "{}", text(&output));
 }
 
@@ -131,8 +167,12 @@ fn changes_since_the_published_version_are_listed() {
     assert!(listed.contains("changes since version 1.0.0:\n  listPets: "), "{listed}");
     let json = counterpart(&folder, &["check", "openapi.yaml", "--format", "json"]);
     let lines = String::from_utf8(json.stdout).unwrap();
-    let changes: Vec<serde_json::Value> = lines.lines().map(|line| serde_json::from_str(line).unwrap()).collect();
-    assert!(changes.iter().any(|change| change["since"] == "1.0.0" && change["change"].is_string()), "{lines}");
+    let changes: Vec<serde_json::Value> =
+        lines.lines().map(|line| serde_json::from_str(line).unwrap()).collect();
+    assert!(
+        changes.iter().any(|change| change["since"] == "1.0.0" && change["change"].is_string()),
+        "{lines}"
+    );
 }
 
 #[test]
@@ -156,7 +196,10 @@ fn a_panic_of_progenitor_is_not_printed() {
     // Both values become the variant `Asc`.
     let document = DOCUMENT.replace("3.1.0", "3.0.3").replace("maxLength: 40", "enum: [ASC, asc]");
     std::fs::write(folder.join("openapi.yaml"), document).unwrap();
-    let output = counterpart(&folder, &["generate", "openapi.yaml", "--output", "my-api", "--client", "progenitor"]);
+    let output = counterpart(
+        &folder,
+        &["generate", "openapi.yaml", "--output", "my-api", "--client", "progenitor"],
+    );
     assert_eq!(code(&output), Some(0), "{}", text(&output));
     assert!(!text(&output).contains("panicked"), "{}", text(&output));
 }
@@ -164,21 +207,29 @@ fn a_panic_of_progenitor_is_not_printed() {
 #[test]
 fn a_document_with_errors_writes_nothing() {
     let folder = folder("errors");
-    std::fs::write(folder.join("openapi.yaml"), DOCUMENT.replace("openapi: 3.1.0", "swagger: '1.2'")).unwrap();
+    std::fs::write(
+        folder.join("openapi.yaml"),
+        DOCUMENT.replace("openapi: 3.1.0", "swagger: '1.2'"),
+    )
+    .unwrap();
     let output = counterpart(&folder, &["generate", "openapi.yaml", "--output", "my-api"]);
     assert_eq!(code(&output), Some(1));
     assert!(text(&output).contains("CP0001"), "{}", text(&output));
     assert!(!folder.join("my-api").exists());
     let output = counterpart(&folder, &["check", "openapi.yaml", "--format", "json"]);
     assert_eq!(code(&output), Some(1));
-    let line = String::from_utf8_lossy(&output.stdout).lines().next().unwrap_or_default().to_owned();
+    let line =
+        String::from_utf8_lossy(&output.stdout).lines().next().unwrap_or_default().to_owned();
     assert!(line.starts_with('{') && line.contains("\"CP0001\""), "{line}");
 }
 
 #[test]
 fn wrong_usage_has_its_own_exit_code() {
     let folder = folder("wrong-use");
-    assert_eq!(code(&counterpart(&folder, &["generate", "nowhere.yaml", "--output", "x"])), Some(2));
+    assert_eq!(
+        code(&counterpart(&folder, &["generate", "nowhere.yaml", "--output", "x"])),
+        Some(2)
+    );
     assert_eq!(code(&counterpart(&folder, &["generate"])), Some(2));
     assert_eq!(code(&counterpart(&folder, &["check", "nowhere.yaml"])), Some(2));
     assert_eq!(code(&counterpart(&folder, &["generate", "--no-such-flag"])), Some(2));
@@ -192,7 +243,8 @@ fn unreadable_and_unwritable_files_are_reported() {
     let output = counterpart(&folder, &["generate", "openapi.yaml", "--output", "file/my-api"]);
     assert_eq!(code(&output), Some(2), "{}", text(&output));
     std::fs::create_dir_all(folder.join("kept")).unwrap();
-    std::fs::write(folder.join("kept/counterpart.toml"), "documnt = \"../openapi.yaml\"\n").unwrap();
+    std::fs::write(folder.join("kept/counterpart.toml"), "documnt = \"../openapi.yaml\"\n")
+        .unwrap();
     let output = counterpart(&folder.join("kept"), &["generate"]);
     assert_eq!(code(&output), Some(2));
     assert!(text(&output).contains("documnt"), "{}", text(&output));
@@ -213,7 +265,8 @@ fn only_errors_of_the_document_change_the_exit_code() {
     assert!(text(&output).contains("CP1540"), "{}", text(&output));
     assert_eq!(code(&output), Some(0), "a skipped operation");
     // A broken reference is an error of the document, although the rest is written.
-    std::fs::write(folder.join("openapi.yaml"), DOCUMENT.replace("schemas/Pet'", "schemas/Pat'")).unwrap();
+    std::fs::write(folder.join("openapi.yaml"), DOCUMENT.replace("schemas/Pet'", "schemas/Pat'"))
+        .unwrap();
     let output = counterpart(&folder, &["generate", "openapi.yaml", "--output", "my-api"]);
     assert!(text(&output).contains("CP1001"), "{}", text(&output));
     assert_eq!(code(&output), Some(1), "a broken reference");
@@ -243,10 +296,19 @@ fn a_new_service_has_a_copy_of_its_contract_and_handlers_for_it() {
     let output = counterpart(&service, &["generate", "--check", "--output", "api"]);
     assert_eq!(code(&output), Some(0), "{}", text(&output));
     // no name of the template is left
-    for path in
-        ["Cargo.toml", "README.md", ".github/workflows/ci.yml", "src/lib.rs", "src/main.rs", "examples/client.rs"]
-    {
-        assert!(!read(path).contains("service-api") && !read(path).contains("my_service"), "{path}: {}", read(path));
+    for path in [
+        "Cargo.toml",
+        "README.md",
+        ".github/workflows/ci.yml",
+        "src/lib.rs",
+        "src/main.rs",
+        "examples/client.rs",
+    ] {
+        assert!(
+            !read(path).contains("service-api") && !read(path).contains("my_service"),
+            "{path}: {}",
+            read(path)
+        );
     }
 }
 
@@ -283,11 +345,18 @@ fn a_service_is_only_created_from_a_valid_document_in_a_new_folder() {
     let output = counterpart(&folder, &["new", "pets", "--from", "broken.yaml"]);
     assert_eq!(code(&output), Some(1));
     assert!(text(&output).ends_with("nothing was written\n"), "{}", text(&output));
-    std::fs::write(folder.join("empty.yaml"), "{ openapi: 3.1.0, info: { title: None, version: 1.0.0 }, paths: {} }")
-        .unwrap();
+    std::fs::write(
+        folder.join("empty.yaml"),
+        "{ openapi: 3.1.0, info: { title: None, version: 1.0.0 }, paths: {} }",
+    )
+    .unwrap();
     let output = counterpart(&folder, &["new", "pets", "--from", "empty.yaml"]);
     assert_eq!(code(&output), Some(2));
-    assert!(text(&output).ends_with("error: the document has no operations to serve\n"), "{}", text(&output));
+    assert!(
+        text(&output).ends_with("error: the document has no operations to serve\n"),
+        "{}",
+        text(&output)
+    );
     assert!(!folder.join("pets").exists());
 }
 
@@ -313,9 +382,14 @@ fn tolerance_is_saved_and_opens_enumerations_unless_they_are_stated() {
     std::fs::write(folder.join("openapi.yaml"), document).unwrap();
     let generate = |arguments: &str| {
         let arguments: Vec<&str> = arguments.split(' ').collect();
-        let output = counterpart(&folder, &[&["generate", "openapi.yaml", "--output"], &*arguments].concat());
+        let output = counterpart(
+            &folder,
+            &[&["generate", "openapi.yaml", "--output"], &*arguments].concat(),
+        );
         assert_eq!(code(&output), Some(0), "{}", text(&output));
-        let has = |file, part| std::fs::read_to_string(folder.join(arguments[0]).join(file)).unwrap().contains(part);
+        let has = |file, part| {
+            std::fs::read_to_string(folder.join(arguments[0]).join(file)).unwrap().contains(part)
+        };
         let has_note = text(&output).contains("`--tolerant` applies to this run only");
         [has("src/client.rs", ".tolerant()"), has("src/types.rs", "Unrecognized"), has_note]
     };
@@ -330,7 +404,10 @@ fn tolerance_is_saved_and_opens_enumerations_unless_they_are_stated() {
 fn an_option_that_is_not_saved_gets_a_note() {
     let folder = folder("unsaved");
     let has_note = |interface: &str| {
-        let output = counterpart(&folder, &["generate", "openapi.yaml", "--output", "api", "--interface", interface]);
+        let output = counterpart(
+            &folder,
+            &["generate", "openapi.yaml", "--output", "api", "--interface", interface],
+        );
         text(&output).contains("`--interface` applies to this run only")
     };
     assert_eq!(["v1", "v1", "legacy"].map(has_note), [false, false, true]);
@@ -342,7 +419,10 @@ fn folders_in_printed_commands_are_quoted() {
     for (arguments, expected) in [
         (["new", "My Service", "--from", "openapi.yaml"], "cd 'My Service'\n"),
         (["new", "our plugins/cloud", "--template", "plugin"], "cd 'our plugins/cloud'\n"),
-        (["generate", "openapi.yaml", "--output", "our crates/api"], "cargo add --path 'our crates/api'`"),
+        (
+            ["generate", "openapi.yaml", "--output", "our crates/api"],
+            "cargo add --path 'our crates/api'`",
+        ),
     ] {
         let printed = text(&counterpart(&folder, &arguments));
         assert!(printed.contains(expected), "{printed}");

@@ -1,4 +1,5 @@
-//! `counterpart conform` with a server of another framework, and the document that this framework writes.
+//! `counterpart conform` with a server of another framework, and the document that this framework
+//! writes.
 
 #![expect(clippy::unwrap_used, reason = "a test fails by a panic")]
 
@@ -17,7 +18,9 @@ use serde_json::Value;
 
 fn conform(url: &str, document: &Path) -> Output {
     let mut command = Command::new(env!("CARGO_BIN_EXE_counterpart"));
-    command.args(["conform", "--all", "--format=json", "--timeout=120", "--time=600", url]).arg(document);
+    command
+        .args(["conform", "--all", "--format=json", "--timeout=120", "--time=600", url])
+        .arg(document);
     command.output().unwrap()
 }
 
@@ -25,7 +28,10 @@ fn conform(url: &str, document: &Path) -> Output {
 fn closed_port() -> (String, [TcpStream; 2]) {
     let listener = TcpListener::bind("127.0.0.1:0").unwrap();
     let address = listener.local_addr().unwrap();
-    (format!("http://{address}"), [TcpStream::connect(address).unwrap(), listener.accept().unwrap().0])
+    (
+        format!("http://{address}"),
+        [TcpStream::connect(address).unwrap(), listener.accept().unwrap().0],
+    )
 }
 
 /// The exit code, and the checks that have not passed.
@@ -41,8 +47,10 @@ fn findings(python: &Path, variant: &str) -> (Option<i32>, Vec<String>) {
     server.wait().unwrap();
     assert!(!output.stdout.is_empty(), "{output:?}");
     let report: Value = serde_json::from_slice(&output.stdout).unwrap();
-    let checks = report["checks"].as_array().unwrap().iter().filter(|check| check["result"] != "pass");
-    let line = |check: &Value| ["id", "message"].map(|name| check[name].as_str().unwrap()).join(": ");
+    let checks =
+        report["checks"].as_array().unwrap().iter().filter(|check| check["result"] != "pass");
+    let line =
+        |check: &Value| ["id", "message"].map(|name| check[name].as_str().unwrap()).join(": ");
     (output.status.code(), checks.map(line).collect())
 }
 
@@ -54,7 +62,8 @@ fn planted_faults_are_found_in_a_fastapi_server() {
         "POST /pets: invalid requests are accepted:\n- `/age` must be at least 0, not -1\n\
          - the body has the unknown property `unknownProperty`",
         "GET /pets: invalid requests are accepted:\n- the parameter `limit` must be at most 50, not 51",
-        "GET /pets/{id}: in the response with status 200, the body has the unknown property `owner`",
+        "GET /pets/{id}: in the response with status 200, the body has the unknown property \
+         `owner`",
         "DELETE /pets/{id}: status 202 is not declared; the document declares 204 and 422",
     ];
     assert_eq!(findings(&python, "--broken"), (Some(1), expected.map(str::to_owned).to_vec()));
@@ -65,7 +74,10 @@ fn a_missing_server_has_exit_code_2() {
     let (url, _connection) = closed_port();
     let output = conform(&url, Path::new("templates/service/openapi.yaml"));
     assert_eq!(output.status.code(), Some(2));
-    assert!(String::from_utf8_lossy(&output.stderr).contains(&format!("cannot connect to {url}")), "{output:?}");
+    assert!(
+        String::from_utf8_lossy(&output.stderr).contains(&format!("cannot connect to {url}")),
+        "{output:?}"
+    );
 }
 
 #[test]
@@ -86,10 +98,19 @@ fn a_misplaced_or_incomplete_url_is_explained() {
 fn an_unknown_operation_cannot_be_overwritten() {
     let (url, _connection) = closed_port();
     let mut command = Command::new(env!("CARGO_BIN_EXE_counterpart"));
-    command.args(["conform", "--all", "--overwrite=PUT /nothing", &url, "templates/service/openapi.yaml"]);
+    command.args([
+        "conform",
+        "--all",
+        "--overwrite=PUT /nothing",
+        &url,
+        "templates/service/openapi.yaml",
+    ]);
     let output = command.output().unwrap();
     assert_eq!(output.status.code(), Some(2));
-    assert!(String::from_utf8_lossy(&output.stderr).contains("no operation `PUT /nothing`"), "{output:?}");
+    assert!(
+        String::from_utf8_lossy(&output.stderr).contains("no operation `PUT /nothing`"),
+        "{output:?}"
+    );
 }
 
 #[test]
@@ -104,7 +125,10 @@ fn a_wrong_argument_is_explained_without_its_secret() {
     for (query, argument, expected) in cases {
         let url = format!("{url}{query}");
         let mut command = Command::new(env!("CARGO_BIN_EXE_counterpart"));
-        let output = command.args(["conform", argument, &url, "templates/service/openapi.yaml"]).output().unwrap();
+        let output = command
+            .args(["conform", argument, &url, "templates/service/openapi.yaml"])
+            .output()
+            .unwrap();
         let errors = String::from_utf8_lossy(&output.stderr);
         assert!(errors.contains(expected) && !errors.contains("hunter2"), "{errors}");
     }

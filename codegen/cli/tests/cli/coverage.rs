@@ -1,4 +1,5 @@
-//! Contracts, exemptions, output and exit codes of `coverage`. A shell script takes the place of tests with a server.
+//! Contracts, exemptions, output and exit codes of `coverage`. A shell script takes the place of
+//! tests with a server.
 
 #![expect(clippy::unwrap_used, reason = "a test fails by a panic")]
 
@@ -32,7 +33,11 @@ fn project(name: &str) -> PathBuf {
 
 fn coverage(folder: &Path, options: &str, script: Option<&str>, code: i32) -> Output {
     let mut command = Command::new(env!("CARGO_BIN_EXE_counterpart"));
-    command.arg("coverage").args(options.split_whitespace()).current_dir(folder).env_remove("COUNTERPART_COVERAGE");
+    command
+        .arg("coverage")
+        .args(options.split_whitespace())
+        .current_dir(folder)
+        .env_remove("COUNTERPART_COVERAGE");
     command.args(script.into_iter().flat_map(|script| ["--", "sh", "-c", script]));
     let output = command.output().unwrap();
     assert_eq!(output.status.code(), Some(code), "{options}: {}", text(&output));
@@ -48,10 +53,16 @@ fn a_missing_error_is_named_until_it_is_exempt() {
     let folder = project("missing");
     assert_eq!(report(&coverage(&folder, "shop.yaml", Some(TESTS), 1)), SHOP);
 
-    std::fs::write(folder.join("exempt.txt"), "# Only defects cause these.\nshop * 5XX\n\nshop Sell 404\n").unwrap();
+    std::fs::write(
+        folder.join("exempt.txt"),
+        "# Only defects cause these.\nshop * 5XX\n\nshop Sell 404\n",
+    )
+    .unwrap();
     let output = coverage(&folder, "shop.yaml --exempt exempt.txt", Some(TESTS), 0);
     assert_eq!(report(&output), "shop: 1 of 2 declared errors provoked, 1 exempt\n");
-    assert!(text(&output).ends_with("running\nnote: the exemption `shop Sell 404` excuses nothing\n"));
+    assert!(
+        text(&output).ends_with("running\nnote: the exemption `shop Sell 404` excuses nothing\n")
+    );
 }
 
 #[test]
@@ -64,8 +75,10 @@ fn json_has_the_records_of_all_processes() {
     }
     let output = coverage(&folder, "store=shop.yaml --records records --format json", None, 1);
     let errors = [("409", "missing"), ("5XX", "provoked"), ("400", "undeclared")];
-    let errors = errors.map(|(error, state)| json!({ "operation": "Buy", "error": error, "state": state }));
-    let store = json!({ "name": "store", "errors": errors, "counted": ["app::App"], "ignored": [] });
+    let errors =
+        errors.map(|(error, state)| json!({ "operation": "Buy", "error": error, "state": state }));
+    let store =
+        json!({ "name": "store", "errors": errors, "counted": ["app::App"], "ignored": [] });
     let expected = json!({ "complete": false, "contracts": [store] });
     assert_eq!(report(&output).parse::<Value>().unwrap(), expected);
 }
@@ -73,7 +86,8 @@ fn json_has_the_records_of_all_processes() {
 #[test]
 fn a_complete_report_names_ignored_and_doubtful_handlers() {
     let folder = project("doubles");
-    let records = "shop\tBuy\t409\tRouter<test_results::App>\t\nshop\tBuy\t500\tRouter<app::FakeApp>\t\n";
+    let records =
+        "shop\tBuy\t409\tRouter<test_results::App>\t\nshop\tBuy\t500\tRouter<app::FakeApp>\t\n";
     std::fs::write(folder.join("1.errors"), records).unwrap();
     std::fs::write(folder.join("exempt.txt"), "shop Buy 5XX").unwrap();
     let output = coverage(&folder, "shop.yaml --records . --exempt exempt.txt", None, 0);
@@ -86,10 +100,12 @@ fn a_complete_report_names_ignored_and_doubtful_handlers() {
 fn each_server_of_the_workspace_has_its_own_errors() {
     let folder = project("workspace");
     for options in ["--output shop", "--output store", "--output caller --only client"] {
-        let words: Vec<&str> = ["generate", "shop.yaml"].into_iter().chain(options.split(' ')).collect();
+        let words: Vec<&str> =
+            ["generate", "shop.yaml"].into_iter().chain(options.split(' ')).collect();
         assert!(counterpart(&folder, &words).status.success());
     }
-    let store = "missing: store Buy 409\nmissing: store Buy 5XX\nstore: 0 of 2 declared errors provoked\n";
+    let store =
+        "missing: store Buy 409\nmissing: store Buy 5XX\nstore: 0 of 2 declared errors provoked\n";
     assert_eq!(report(&coverage(&folder, "", Some(TESTS), 1)), format!("{SHOP}{store}"));
 }
 
@@ -120,7 +136,9 @@ fn exemptions_can_have_comments_and_come_from_windows() {
         std::fs::write(folder.join("exempt.txt"), bytes).unwrap();
         let printed = text(&coverage(&folder, "shop.yaml --exempt exempt.txt", Some(TESTS), 0));
         assert!(
-            printed.ends_with("running\nnote: the exemption `shop orders#create 404` excuses nothing\n"),
+            printed.ends_with(
+                "running\nnote: the exemption `shop orders#create 404` excuses nothing\n"
+            ),
             "{printed}"
         );
     }
@@ -128,7 +146,11 @@ fn exemptions_can_have_comments_and_come_from_windows() {
 
 #[test]
 fn a_misspelled_path_of_handlers_is_named() {
-    let printed = text(&coverage(&project("misspelled"), "shop.yaml --handlers app::Ap", Some(TESTS), 1));
+    let printed =
+        text(&coverage(&project("misspelled"), "shop.yaml --handlers app::Ap", Some(TESTS), 1));
     assert!(printed.contains("note: `--handlers app::Ap` matches no handler"), "{printed}");
-    assert!(printed.contains("outside `--handlers`: shop app::App") && !printed.contains("double"), "{printed}");
+    assert!(
+        printed.contains("outside `--handlers`: shop app::App") && !printed.contains("double"),
+        "{printed}"
+    );
 }

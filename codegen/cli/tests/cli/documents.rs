@@ -28,14 +28,22 @@ fn the_last_line_counts_lost_types_and_checks() {
     assert!(!run(&folder, "check openapi.yaml").contains("note:"));
     for (types, checks) in [(2, 2), (3, 7)] {
         let untyped = (0..types).map(|at| format!("t{at}: {{ type: date }}"));
-        let unchecked = (0..checks).map(|at| format!("c{at}: {{ type: string, pattern: '(a)\\1' }}"));
+        let unchecked =
+            (0..checks).map(|at| format!("c{at}: {{ type: string, pattern: '(a)\\1' }}"));
         add_schemas(
             &folder,
-            &format!("Lossy: {{ properties: {{ {} }} }}", untyped.chain(unchecked).collect::<Vec<_>>().join(", ")),
+            &format!(
+                "Lossy: {{ properties: {{ {} }} }}",
+                untyped.chain(unchecked).collect::<Vec<_>>().join(", ")
+            ),
         );
-        let expected = format!("note: {types} schemas became `Json`, and {checks} checks are not enforced;");
-        for line in ["check openapi.yaml", "generate openapi.yaml -o api", &format!("new s{types} --from openapi.yaml")]
-        {
+        let expected =
+            format!("note: {types} schemas became `Json`, and {checks} checks are not enforced;");
+        for line in [
+            "check openapi.yaml",
+            "generate openapi.yaml -o api",
+            &format!("new s{types} --from openapi.yaml"),
+        ] {
             let printed = run(&folder, line);
             assert!(printed.lines().last().unwrap().starts_with(&expected), "{printed}");
         }
@@ -78,8 +86,9 @@ fn the_content_of_a_file_counts_more_than_its_name() {
 #[test]
 fn invisible_characters_do_not_reach_generated_code() {
     let folder = folder("marks");
-    let document =
-        DOCUMENT.replace("title: Pets", r#"title: "\u202A[Pets]\u202C\e\0""#).replace("/pets", r#""/pets\u202A""#);
+    let document = DOCUMENT
+        .replace("title: Pets", r#"title: "\u202A[Pets]\u202C\e\0""#)
+        .replace("/pets", r#""/pets\u202A""#);
     fs::write(folder.join("a\u{202a}.yaml"), document).unwrap();
     run(&folder, "generate a\u{202a}.yaml -o api");
     for file in fs::read_dir(folder.join("api/src")).unwrap() {
@@ -93,13 +102,18 @@ fn invisible_characters_do_not_reach_generated_code() {
 fn new_crates_keep_all_of_any_of_and_older_ones_are_warned() {
     let folder = folder("any-of");
     let query = "      parameters: [{ name: q, in: query, schema: { type: [string, 'null'] } }]\n      responses:";
-    let contact = "    Contact: { anyOf: [{ properties: { mail: {} } }, { properties: { phone: {} } }] }\n";
-    fs::write(folder.join("openapi.yaml"), DOCUMENT.replace("      responses:", query) + contact).unwrap();
+    let contact =
+        "    Contact: { anyOf: [{ properties: { mail: {} } }, { properties: { phone: {} } }] }\n";
+    fs::write(folder.join("openapi.yaml"), DOCUMENT.replace("      responses:", query) + contact)
+        .unwrap();
     assert!(!run(&folder, "generate openapi.yaml -o new").contains("CP2902"));
     assert!(read(&folder, "new/counterpart.toml").contains("interface = \"v2\""));
     assert!(read(&folder, "new/src/types.rs").contains("pub enum Contact any_of or Several {"));
     assert!(read(&folder, "new/src/operations.rs").contains("pub q: Option<String> ="));
-    assert!(run(&folder, "generate openapi.yaml -o old --interface v1").contains("`Contact` drops properties"));
+    assert!(
+        run(&folder, "generate openapi.yaml -o old --interface v1")
+            .contains("`Contact` drops properties")
+    );
     assert!(read(&folder, "old/src/types.rs").contains("pub enum Contact any_of {"));
     assert!(read(&folder, "old/src/operations.rs").contains("pub q: Option<Option<String>> ="));
 }
@@ -107,8 +121,10 @@ fn new_crates_keep_all_of_any_of_and_older_ones_are_warned() {
 #[test]
 fn a_published_type_for_requests_keeps_its_name() {
     let operation = |path: &str, schema: &str| {
-        let content =
-            format!("content: {{ application/json: {{ schema: {{ $ref: '#/components/schemas/{schema}' }} }} }}");
+        let content = format!(
+            "content: {{ application/json: {{ schema: {{ $ref: '#/components/schemas/{schema}' }} \
+             }} }}"
+        );
         format!(
             "  /{path}: {{ put: {{ requestBody: {{ required: true, {content} }}, responses: {{ '200': {{ description: It., {content} }} }} }} }}\n"
         )
@@ -116,8 +132,10 @@ fn a_published_type_for_requests_keeps_its_name() {
     let document = |version: &str, has_other: bool| {
         let other = ["UserRequest"].into_iter().filter(|_| has_other);
         let paths: String = other.clone().map(|schema| operation("other", schema)).collect();
-        let schemas: String =
-            other.map(|schema| format!("    {schema}: {{ properties: {{ a: {{}} }} }}\n")).collect::<Vec<_>>().concat();
+        let schemas: String = other
+            .map(|schema| format!("    {schema}: {{ properties: {{ a: {{}} }} }}\n"))
+            .collect::<Vec<_>>()
+            .concat();
         format!(
             "openapi: 3.1.0\ninfo: {{ title: Users, version: {version} }}\npaths:\n{}{paths}components:\n  schemas:\n    \
              User: {{ properties: {{ password: {{ type: string, writeOnly: true }} }} }}\n{schemas}",
@@ -126,12 +144,16 @@ fn a_published_type_for_requests_keeps_its_name() {
     };
     for (is_added, name) in [(true, "UserRequest"), (false, "UserRequestBody")] {
         let folder = folder("request-names");
-        for (version, has_other) in [("1.0.0", !is_added), ("1.1.0", is_added), ("1.2.0", is_added)] {
+        for (version, has_other) in [("1.0.0", !is_added), ("1.1.0", is_added), ("1.2.0", is_added)]
+        {
             fs::write(folder.join("openapi.yaml"), document(version, has_other)).unwrap();
             run(&folder, "publish openapi.yaml");
             run(&folder, "generate openapi.yaml -o api");
             let types = read(&folder, "api/src/types.rs");
-            assert!(types.contains(&format!("pub struct {name}, open {{\n        pub password")), "{version}: {types}");
+            assert!(
+                types.contains(&format!("pub struct {name}, open {{\n        pub password")),
+                "{version}: {types}"
+            );
         }
     }
 }
@@ -139,19 +161,30 @@ fn a_published_type_for_requests_keeps_its_name() {
 #[test]
 fn a_dry_run_recommends_the_same_options() {
     let printed = run(&folder("dry-run"), "generate openapi.yaml -o api --dry-run --only client");
-    assert!(printed.contains("run `counterpart generate openapi.yaml -o api --only client` to"), "{printed}");
+    assert!(
+        printed.contains("run `counterpart generate openapi.yaml -o api --only client` to"),
+        "{printed}"
+    );
 }
 
 #[test]
 fn a_new_service_joins_a_workspace_that_lists_it() {
     let folder = folder("new-in-workspace");
-    fs::write(folder.join("Cargo.toml"), "[workspace]\nresolver = \"3\"\nmembers = [\"crates/*\"]\n").unwrap();
+    fs::write(
+        folder.join("Cargo.toml"),
+        "[workspace]\nresolver = \"3\"\nmembers = [\"crates/*\"]\n",
+    )
+    .unwrap();
     run(&folder, "new crates/pets --from openapi.yaml");
     run(&folder, "new apart --from openapi.yaml");
     for (project, name) in [(".", "pets-api"), ("apart", "apart-api")] {
-        let mut cargo = std::process::Command::new(std::env::var_os("CARGO").unwrap_or_else(|| "cargo".into()));
-        let output =
-            cargo.args(["metadata", "--no-deps", "--offline"]).current_dir(folder.join(project)).output().unwrap();
+        let mut cargo =
+            std::process::Command::new(std::env::var_os("CARGO").unwrap_or_else(|| "cargo".into()));
+        let output = cargo
+            .args(["metadata", "--no-deps", "--offline"])
+            .current_dir(folder.join(project))
+            .output()
+            .unwrap();
         assert!(output.status.success() && text(&output).contains(name), "{}", text(&output));
     }
 }
@@ -210,10 +243,15 @@ fn the_style_cookie_is_generated_only_with_v3() {
     let responses = "{ '204': { description: Done. } }";
     write_document(
         &folder,
-        &format!("paths: {{ /x: {{ get: {{ parameters: [{parameter}], responses: {responses} }} }} }}"),
+        &format!(
+            "paths: {{ /x: {{ get: {{ parameters: [{parameter}], responses: {responses} }} }} }}"
+        ),
     );
     let printed = text(&counterpart(&folder, &["check", "openapi.yaml"]));
-    assert!(printed.contains("`style: cookie` needs the interface `v3`") && printed.contains("0 of 1"), "{printed}");
+    assert!(
+        printed.contains("`style: cookie` needs the interface `v3`") && printed.contains("0 of 1"),
+        "{printed}"
+    );
     assert!(run(&folder, "generate openapi.yaml -o api --interface v3").contains("1 of 1"));
     assert!(read(&folder, "api/src/operations.rs").contains(r#"cookie("q").verbatim()"#));
 }
@@ -222,12 +260,16 @@ fn the_style_cookie_is_generated_only_with_v3() {
 fn messages_about_other_files_name_the_cause() {
     let folder = folder("other-files");
     write_document(&folder, "paths: { /x: { $ref: x.yaml }, /y: { $ref: '#/paths/~1x' } }");
-    fs::write(folder.join("x.yaml"), "get: { responses: { '204': { description: Done. } } }").unwrap();
+    fs::write(folder.join("x.yaml"), "get: { responses: { '204': { description: Done. } } }")
+        .unwrap();
     assert_eq!(run(&folder, "check openapi.yaml"), "2 of 2 operations are supported\n");
 
     for (target, help) in [
         ("$.paths['/x'].get", "overlays do not reach other files; change `x.yaml`"),
-        ("$.paths['/y'].get", "overlays do not follow references; select the value at `#/paths/~1x`"),
+        (
+            "$.paths['/y'].get",
+            "overlays do not follow references; select the value at `#/paths/~1x`",
+        ),
         ("$.paths['/z'].get", "correct the path"),
     ] {
         let overlay = format!("overlay: 1.0.0\nactions: [{{ target: {target:?}, remove: true }}]");
@@ -240,13 +282,19 @@ fn messages_about_other_files_name_the_cause() {
 #[test]
 fn a_reference_in_place_of_all_schemas_has_a_type_only_before_v3() {
     let folder = folder("schemas-reference");
-    let response = "{ description: It., content: { application/json: { schema: { $ref: ref.yaml } } } }";
+    let response =
+        "{ description: It., content: { application/json: { schema: { $ref: ref.yaml } } } }";
     let paths = format!("paths: {{ /x: {{ get: {{ responses: {{ '200': {response} }} }} }} }}");
     write_document(&folder, &(paths + "\ncomponents: { schemas: { $ref: index.yaml } }"));
-    fs::write(folder.join("ref.yaml"), "{ type: object, properties: { sha: { type: string } } }").unwrap();
+    fs::write(folder.join("ref.yaml"), "{ type: object, properties: { sha: { type: string } } }")
+        .unwrap();
     for (interface, has_alias, name) in [("v2", true, "Ref2"), ("v3", false, "Ref")] {
-        let printed = run(&folder, &format!("generate openapi.yaml -o {interface} --interface {interface}"));
-        assert!(printed.contains("`components.schemas` is a reference") && !printed.contains("CP1101"), "{printed}");
+        let printed =
+            run(&folder, &format!("generate openapi.yaml -o {interface} --interface {interface}"));
+        assert!(
+            printed.contains("`components.schemas` is a reference") && !printed.contains("CP1101"),
+            "{printed}"
+        );
         let types = read(&folder, &format!("{interface}/src/types.rs"));
         assert_eq!(types.contains("pub type Ref = Json;"), has_alias, "{types}");
         assert!(types.contains(&format!("pub struct {name},")), "{types}");
@@ -266,7 +314,8 @@ fn syntax_errors_name_the_cause() {
         ("", "help: begin with `overlay: 1.0.0`".to_owned()),
     ] {
         fs::write(folder.join("overlay.yaml"), overlay).unwrap();
-        let printed = text(&counterpart(&folder, &["check", "openapi.yaml", "--overlay", "overlay.yaml"]));
+        let printed =
+            text(&counterpart(&folder, &["check", "openapi.yaml", "--overlay", "overlay.yaml"]));
         assert!(printed.contains(&expected), "{printed}");
     }
 }

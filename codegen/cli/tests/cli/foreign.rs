@@ -46,17 +46,31 @@ fn names(code: &str, before: &str) -> Vec<String> {
 fn a_selection_has_only_its_operations_and_their_types() {
     for (selection, requests, types) in [
         ("--tag public", &["PetsListRequest"][..], &["Pet", "Owner"][..]),
-        ("--operation list_orders --operation pets/remove", &["PetsRemoveRequest", "ListOrdersRequest"], &["Order"]),
-        ("--tag public --operation listOrders", &["PetsListRequest", "ListOrdersRequest"], &["Pet", "Owner", "Order"]),
+        (
+            "--operation list_orders --operation pets/remove",
+            &["PetsRemoveRequest", "ListOrdersRequest"],
+            &["Order"],
+        ),
+        (
+            "--tag public --operation listOrders",
+            &["PetsListRequest", "ListOrdersRequest"],
+            &["Pet", "Owner", "Order"],
+        ),
     ] {
         let folder = shop("selection");
         run(&folder, "publish openapi.yaml");
         let printed = run(&folder, &format!("generate openapi.yaml -o api {selection}"));
-        assert!(printed.contains(&format!("{0} of {0} selected operations", requests.len())), "{printed}");
+        assert!(
+            printed.contains(&format!("{0} of {0} selected operations", requests.len())),
+            "{printed}"
+        );
         assert_eq!(printed.contains("format: phone"), types.contains(&"Order"), "{printed}");
         assert_eq!(names(&read(&folder, "api/src/operations.rs"), "pub struct "), requests);
         assert_eq!(names(&read(&folder, "api/src/types.rs"), "pub struct "), types);
-        assert_eq!(read(&folder, "api/openapi.json").matches("operationId").count(), requests.len());
+        assert_eq!(
+            read(&folder, "api/openapi.json").matches("operationId").count(),
+            requests.len()
+        );
         run(&folder.join("api"), "generate --check");
     }
 }
@@ -64,8 +78,10 @@ fn a_selection_has_only_its_operations_and_their_types() {
 #[test]
 fn a_name_that_selects_nothing_is_refused() {
     let folder = shop("unknown-selection");
-    let output =
-        counterpart(&folder, &["generate", "openapi.yaml", "-o", "api", "--tag", "animal", "--operation", "x"]);
+    let output = counterpart(
+        &folder,
+        &["generate", "openapi.yaml", "-o", "api", "--tag", "animal", "--operation", "x"],
+    );
     let expected = "error: no operation has the tag `animal`; did you mean `animals`?\nno operation has the name `x`\n";
     assert_eq!((output.status.code(), &*text(&output)), (Some(2), expected));
     assert!(!folder.join("api").exists());
@@ -82,17 +98,27 @@ fn idempotent_operations_are_named_by_id_or_method() {
     };
     assert!(generate("idempotent = ['pets/remove', 'list_*']").status.success());
     let client = read(&folder, "api/src/client.rs");
-    assert!(client.contains(r#"with_idempotent_requests(&["PetsRemoveRequest", "ListOrdersRequest"])"#), "{client}");
+    assert!(
+        client.contains(r#"with_idempotent_requests(&["PetsRemoveRequest", "ListOrdersRequest"])"#),
+        "{client}"
+    );
     for (lines, expected) in [
         (
             "idempotent = 'list_order'",
             "`list_order` in `idempotent` matches no generated operation; did you mean `list",
         ),
         ("idempotent = '*'\nonly = 'server'", "`idempotent` has no effect on servers"),
-        ("idempotent = '*'\nclient = 'progenitor'", "`idempotent` has no effect on clients with the interface of"),
+        (
+            "idempotent = '*'\nclient = 'progenitor'",
+            "`idempotent` has no effect on clients with the interface of",
+        ),
     ] {
         let output = generate(lines);
-        assert!(output.status.code() == Some(2) && text(&output).contains(expected), "{}", text(&output));
+        assert!(
+            output.status.code() == Some(2) && text(&output).contains(expected),
+            "{}",
+            text(&output)
+        );
     }
 }
 
@@ -108,12 +134,18 @@ fn overlays_change_the_code_and_not_the_document() {
     run(&folder, "generate openapi.yaml -o api --overlay fixes.yaml");
     assert!(read(&folder, "api/src/client.rs").contains("fn all_pets"));
     let types = read(&folder, "api/src/types.rs");
-    assert!(types.contains("pub name: Option<String>") && types.contains("pub tag: Option<Tag>"), "{types}");
+    assert!(
+        types.contains("pub name: Option<String>") && types.contains("pub tag: Option<Tag>"),
+        "{types}"
+    );
     assert_eq!(read(&folder, "openapi.yaml"), SHOP);
     run(&folder.join("api"), "generate --check");
     fs::remove_file(folder.join("fixes.yaml")).unwrap();
     let printed = text(&counterpart(&folder.join("api"), &["generate"]));
-    assert!(printed.contains("fixes.yaml` does not exist") && printed.contains("nothing was written"), "{printed}");
+    assert!(
+        printed.contains("fixes.yaml` does not exist") && printed.contains("nothing was written"),
+        "{printed}"
+    );
 }
 
 #[test]

@@ -26,7 +26,8 @@ impl Folder {
     fn check(&self, name: &str, document: &[u8]) -> Output {
         let path = self.0.join(name);
         std::fs::write(&path, document).unwrap();
-        let limits = format!("ulimit -v {MEMORY}; ulimit -t {CPU_SECONDS}; exec \"$0\" check \"$1\"");
+        let limits =
+            format!("ulimit -v {MEMORY}; ulimit -t {CPU_SECONDS}; exec \"$0\" check \"$1\"");
         let mut command = Command::new("sh");
         command.args(["-c", &limits, env!("CARGO_BIN_EXE_counterpart")]).arg(path).output().unwrap()
     }
@@ -72,23 +73,30 @@ const HEAD: &str = "openapi: 3.1.0\ninfo: { title: T, version: 1.0.0 }\n";
 fn circular_references_are_rejected() {
     let folder = Folder::new("circles");
     let operation = "paths:\n  /a:\n    get:\n      responses:\n        '200':\n          description: d\n          content: { application/json: { schema: { $ref: '#/components/schemas/A' } } }\n";
-    let own = format!("{HEAD}{operation}components: {{ schemas: {{ A: {{ $ref: '#/components/schemas/A' }} }} }}\n");
+    let own = format!(
+        "{HEAD}{operation}components: {{ schemas: {{ A: {{ $ref: '#/components/schemas/A' }} }} }}\n"
+    );
     folder.rejects("own.yaml", own.as_bytes());
     let schemas = "components:\n  schemas:\n    A: { $ref: '#/components/schemas/B' }\n    B: { $ref: '#/components/schemas/C' }\n    C: { $ref: '#/components/schemas/A' }\n";
     folder.rejects("three.yaml", format!("{HEAD}{operation}{schemas}").as_bytes());
     let parameter = "paths:\n  /a:\n    parameters: [{ $ref: '#/components/parameters/P' }]\n    get: { responses: { '200': { description: d } } }\ncomponents: { parameters: { P: { $ref: '#/components/parameters/P' } } }\n";
     folder.rejects("parameter.yaml", format!("{HEAD}{parameter}").as_bytes());
-    folder.rejects("file.yaml", format!("{HEAD}paths: {{ /a: {{ $ref: 'file.yaml#/paths/~1a' }} }}\n").as_bytes());
+    folder.rejects(
+        "file.yaml",
+        format!("{HEAD}paths: {{ /a: {{ $ref: 'file.yaml#/paths/~1a' }} }}\n").as_bytes(),
+    );
 }
 
 #[test]
 fn schemas_that_double_at_each_level_are_bounded() {
     let folder = Folder::new("growth");
     // Every schema refers twice to the next one: expanded naively, two to the power of forty.
-    let mut document = format!("{HEAD}paths: {{}}\ncomponents:\n  schemas:\n    S40: {{ type: string }}\n");
+    let mut document =
+        format!("{HEAD}paths: {{}}\ncomponents:\n  schemas:\n    S40: {{ type: string }}\n");
     for level in 0..40 {
         let next = format!("{{ $ref: '#/components/schemas/S{}' }}", level + 1);
-        document += &format!("    S{level}: {{ allOf: [{next}, {next}], oneOf: [{next}, {next}] }}\n");
+        document +=
+            &format!("    S{level}: {{ allOf: [{next}, {next}], oneOf: [{next}, {next}] }}\n");
     }
     let output = folder.check("double.yaml", document.as_bytes());
     let text = String::from_utf8_lossy(&output.stderr).into_owned();
@@ -111,7 +119,8 @@ fn random_bytes_are_rejected() {
     assert!(!escapes.contains('\u{1b}'), "a document wrote to the terminal: {escapes:?}");
 }
 
-/// Some of the document's beginnings. The loader's own tests try all of them, without a process for each.
+/// Some of the document's beginnings. The loader's own tests try all of them, without a process for
+/// each.
 fn cuts(document: &[u8], every: usize) -> impl Iterator<Item = &[u8]> {
     (0..document.len()).step_by(every).filter_map(|length| document.get(..length))
 }
@@ -119,7 +128,8 @@ fn cuts(document: &[u8], every: usize) -> impl Iterator<Item = &[u8]> {
 #[test]
 fn a_truncated_yaml_document_ends_cleanly() {
     let folder = Folder::new("truncated");
-    let path = Path::new(env!("CARGO_MANIFEST_DIR")).join("../../contracts/provisioner/openapi.yaml");
+    let path =
+        Path::new(env!("CARGO_MANIFEST_DIR")).join("../../contracts/provisioner/openapi.yaml");
     let document = std::fs::read(path).unwrap();
     for cut in cuts(&document, 101) {
         // A YAML document that ends between two properties is complete.
@@ -127,14 +137,19 @@ fn a_truncated_yaml_document_ends_cleanly() {
         let text = String::from_utf8_lossy(&output.stderr).into_owned();
         let (code, length) = (output.status.code(), cut.len());
         assert!(matches!(code, Some(0 | 1)), "{length}: {:?}\n{}", output.status, start(&text));
-        assert!(code == Some(0) || text.contains("CP"), "{length}: no diagnostic\n{}", start(&text));
+        assert!(
+            code == Some(0) || text.contains("CP"),
+            "{length}: no diagnostic\n{}",
+            start(&text)
+        );
     }
 }
 
 #[test]
 fn a_truncated_json_document_is_rejected() {
     let folder = Folder::new("truncated-json");
-    let path = Path::new(env!("CARGO_MANIFEST_DIR")).join("../../generated/provisioner/openapi.json");
+    let path =
+        Path::new(env!("CARGO_MANIFEST_DIR")).join("../../generated/provisioner/openapi.json");
     let document = std::fs::read(path).unwrap();
     let closing = document.trim_ascii_end().len();
     for cut in cuts(&document[..closing], 307) {
@@ -146,6 +161,7 @@ fn a_truncated_json_document_is_rejected() {
 #[test]
 fn a_reference_to_a_device_is_not_read() {
     // `/dev/zero` never ends.
-    let text = format!("{HEAD}paths: {{}}\ncomponents: {{ schemas: {{ A: {{ $ref: /dev/zero }} }} }}\n");
+    let text =
+        format!("{HEAD}paths: {{}}\ncomponents: {{ schemas: {{ A: {{ $ref: /dev/zero }} }} }}\n");
     Folder::new("device").rejects("device.yaml", text.as_bytes());
 }

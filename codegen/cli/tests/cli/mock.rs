@@ -24,7 +24,12 @@ fn file(name: &str, text: &str) -> PathBuf {
 
 fn mock(document: &Path, listen: &str) -> Command {
     let mut command = Command::new(env!("CARGO_BIN_EXE_counterpart"));
-    command.arg("mock").arg(document).args(["--listen", listen]).stdout(Stdio::piped()).stderr(Stdio::piped());
+    command
+        .arg("mock")
+        .arg(document)
+        .args(["--listen", listen])
+        .stdout(Stdio::piped())
+        .stderr(Stdio::piped());
     command
 }
 
@@ -35,11 +40,22 @@ fn it_serves_and_logs_until_it_is_interrupted() {
     let address = program.read_address().unwrap();
     assert!(address.starts_with("127.0.0.1:"), "{address}");
     let (mut connection, mut response) = (TcpStream::connect(&address).unwrap(), String::new());
-    connection.write_all(b"GET /pets HTTP/1.1\r\nHost: localhost\r\nConnection: close\r\n\r\n").unwrap();
+    connection
+        .write_all(b"GET /pets HTTP/1.1\r\nHost: localhost\r\nConnection: close\r\n\r\n")
+        .unwrap();
     connection.read_to_string(&mut response).unwrap();
-    assert!(response.starts_with("HTTP/1.1 200") && response.ends_with("\r\n\r\nRex"), "{response}");
+    assert!(
+        response.starts_with("HTTP/1.1 200") && response.ends_with("\r\n\r\nRex"),
+        "{response}"
+    );
 
-    assert!(Command::new("sh").args(["-c", &format!("kill -INT {}", program.id())]).status().unwrap().success());
+    assert!(
+        Command::new("sh")
+            .args(["-c", &format!("kill -INT {}", program.id())])
+            .status()
+            .unwrap()
+            .success()
+    );
     assert_eq!(program.wait().unwrap().code(), Some(0));
     let expected = format!(
         "Pets 1.0.0: 1 of 2 operations are mocked
@@ -53,10 +69,12 @@ documentation at http://{address}/docs
 
 #[test]
 fn conform_reads_a_document_and_its_overlay_like_the_mock() {
-    // NSwag writes inheritance as `allOf` of closed objects, which no value satisfies if it is read literally.
+    // NSwag writes inheritance as `allOf` of closed objects, which no value satisfies if it is read
+    // literally.
     let closed = |name: &str| {
         format!(
-            "{{ type: object, additionalProperties: false, required: [{name}], properties: {{ {name}: {{ type: string }} }} }}"
+            "{{ type: object, additionalProperties: false, required: [{name}], properties: {{ \
+             {name}: {{ type: string }} }} }}"
         )
     };
     let (pet, dog) = (closed("name"), closed("breed"));
@@ -82,7 +100,8 @@ actions:
             '200': { description: '', content: { application/json: { schema: { $ref: '#/components/schemas/Dog' } } } }
   - { target: $.pahts, remove: true }
 ";
-    let (document, overlay) = (file("mock-nswag.yaml", &document), file("mock-nswag-overlay.yaml", overlay));
+    let (document, overlay) =
+        (file("mock-nswag.yaml", &document), file("mock-nswag-overlay.yaml", overlay));
     let mut program = Program::start(mock(&document, "0").arg("--overlay").arg(&overlay));
     let url = format!("http://{}", program.read_address().unwrap());
     let mut conform = Command::new(env!("CARGO_BIN_EXE_counterpart"));
@@ -94,7 +113,10 @@ actions:
     program.end();
     let log = std::io::read_to_string(program.stderr.take().unwrap()).unwrap();
     for printed in [log, report.to_string()] {
-        assert!(printed.contains("`target` selects nothing") && printed.contains("overlay.yaml:10"), "{printed}");
+        assert!(
+            printed.contains("`target` selects nothing") && printed.contains("overlay.yaml:10"),
+            "{printed}"
+        );
     }
 }
 
@@ -103,14 +125,18 @@ fn it_accepts_the_port_flags_of_prism() {
     for flag in ["-p", "--port"] {
         let mut command = Command::new(env!("CARGO_BIN_EXE_counterpart"));
         let output = command.args(["mock", "missing.yaml", flag, "0"]).output().unwrap();
-        assert!(String::from_utf8(output.stderr).unwrap().contains("`missing.yaml` does not exist"), "{flag}");
+        assert!(
+            String::from_utf8(output.stderr).unwrap().contains("`missing.yaml` does not exist"),
+            "{flag}"
+        );
     }
 }
 
 #[test]
 fn it_names_the_reason_why_it_cannot_start() {
     let taken = TcpListener::bind("127.0.0.1:0").unwrap();
-    let (taken, valid) = (taken.local_addr().unwrap().to_string(), file("mock-refused.yaml", DOCUMENT));
+    let (taken, valid) =
+        (taken.local_addr().unwrap().to_string(), file("mock-refused.yaml", DOCUMENT));
     for (document, listen, expected) in [
         (&valid, taken.as_str(), "is already in use; choose another port with `--listen`"),
         (&valid, "somewhere", "expected an IP address and a port"),
@@ -133,7 +159,8 @@ fn a_proto_is_served_as_rest() {
     let address = program.read_address().unwrap();
     let get = |target: &str| {
         let (mut connection, mut response) = (TcpStream::connect(&address).unwrap(), String::new());
-        write!(connection, "GET {target} HTTP/1.1\r\nHost: localhost\r\nConnection: close\r\n\r\n").unwrap();
+        write!(connection, "GET {target} HTTP/1.1\r\nHost: localhost\r\nConnection: close\r\n\r\n")
+            .unwrap();
         connection.read_to_string(&mut response).unwrap();
         response
     };

@@ -31,7 +31,8 @@ components:
 fn project(name: &str, options: &str) -> PathBuf {
     let folder = folder(name);
     fs::write(folder.join("openapi.yaml"), DOCUMENT).unwrap();
-    fs::write(folder.join("counterpart.toml"), format!("document = 'openapi.yaml'\n{options}")).unwrap();
+    fs::write(folder.join("counterpart.toml"), format!("document = 'openapi.yaml'\n{options}"))
+        .unwrap();
     folder
 }
 
@@ -43,8 +44,11 @@ fn run(folder: &Path, command: &str, code: i32) -> String {
 
 #[test]
 fn the_diagnostic_about_rounding_names_the_setting_that_ends_it() {
-    assert!(run(&project("own-rounded", ""), "check", 0).contains("`[formats]` of `counterpart.toml`"));
-    let folder = project("own-exact", "formats.decimal = 'exact::Decimal'\ndependencies.exact = '1'");
+    assert!(
+        run(&project("own-rounded", ""), "check", 0).contains("`[formats]` of `counterpart.toml`")
+    );
+    let folder =
+        project("own-exact", "formats.decimal = 'exact::Decimal'\ndependencies.exact = '1'");
     for command in ["check", "generate"] {
         assert!(!run(&folder, command, 0).contains("decimal"));
     }
@@ -65,7 +69,10 @@ fn derives_reach_their_types_once() {
         ("db::Type, Ord", "enum OrderState"),
     ];
     for (derives, item) in expected {
-        assert!(types.contains(&format!("#[derive({derives})]\n    pub {item}")), "{item}\n{types}");
+        assert!(
+            types.contains(&format!("#[derive({derives})]\n    pub {item}")),
+            "{item}\n{types}"
+        );
     }
 }
 
@@ -78,9 +85,15 @@ fn wrong_choices_are_refused() {
         ),
         ("[dependencies]\ninterface = 'v2'", "move it above the first table"),
         ("format.decimal = 'f64'", "unknown field `format`"),
-        ("schemas.Order.derives = ['Eq']", "unknown field `derives`, expected one of `type`, `via`, `derive`"),
+        (
+            "schemas.Order.derives = ['Eq']",
+            "unknown field `derives`, expected one of `type`, `via`, `derive`",
+        ),
         ("formats.decimal = 7", "expected the path of a Rust type, or a table"),
-        ("formats.decimal = { type = 'f64', via = 'json' }", "unknown variant `json`, expected `serde`"),
+        (
+            "formats.decimal = { type = 'f64', via = 'json' }",
+            "unknown variant `json`, expected `serde`",
+        ),
         ("formats.decimal.derive = 'Eq'", "`decimal` in `[formats]` needs a `type`"),
         ("schemas.Order.via = 'serde'", "`Order` in `[schemas]` has `via`, but no `type`"),
         ("formats.decimal = 'a::B<'", "`a::B<` is not the path of a Rust type"),
@@ -95,8 +108,14 @@ fn wrong_choices_are_refused() {
         ("schemas.Order = { type = 'u8', derive = 'Eq' }", "`Order` is an alias of another type"),
         ("schemas.User = 'u8'", "different types in requests and responses"),
         ("schemas.Cat = 'u8'", "it is a variant of `Pet`"),
-        ("formats.date-time = 'String'", "the items of a stream of `watch` cannot have a type of yours"),
-        ("client = 'progenitor'\nschemas.Order = 'u8'", "`schemas` has no effect on clients with the interface of"),
+        (
+            "formats.date-time = 'String'",
+            "the items of a stream of `watch` cannot have a type of yours",
+        ),
+        (
+            "client = 'progenitor'\nschemas.Order = 'u8'",
+            "`schemas` has no effect on clients with the interface of",
+        ),
     ];
     for (options, message) in cases {
         let folder = project("own-wrong", options);

@@ -86,7 +86,8 @@ parameter = "page"
 fn project(name: &str, options: &str) -> PathBuf {
     let folder = folder(name);
     fs::write(folder.join("openapi.yaml"), DOCUMENT).unwrap();
-    fs::write(folder.join("counterpart.toml"), format!("document = 'openapi.yaml'\n{options}")).unwrap();
+    fs::write(folder.join("counterpart.toml"), format!("document = 'openapi.yaml'\n{options}"))
+        .unwrap();
     folder
 }
 
@@ -101,7 +102,8 @@ fn pagers(folder: &Path) -> Vec<String> {
     run(folder, &["generate"], 0);
     let files = fs::read_dir(folder.join("src/client")).unwrap().map(|entry| entry.unwrap().path());
     let code: String = files.map(|path| fs::read_to_string(path).unwrap()).collect();
-    let methods = code.split("pub fn ").filter_map(|rest| rest.split_once('(')?.0.strip_suffix("_pager"));
+    let methods =
+        code.split("pub fn ").filter_map(|rest| rest.split_once('(')?.0.strip_suffix("_pager"));
     let mut methods: Vec<String> = methods.map(str::to_owned).collect();
     methods.sort();
     methods
@@ -111,7 +113,10 @@ fn pagers(folder: &Path) -> Vec<String> {
 fn suggestions_have_no_effect_until_they_are_pasted() {
     let folder = project("pages-suggested", "");
     let printed = run(&folder, &["check"], 0);
-    assert!(printed.contains("note: 5 operations look paged") && printed.contains(SUGGESTED), "{printed}");
+    assert!(
+        printed.contains("note: 5 operations look paged") && printed.contains(SUGGESTED),
+        "{printed}"
+    );
     assert!(!run(&folder, &["check", "--format", "json"], 0).contains("pages"));
     assert_eq!(pagers(&folder), [""; 0]);
 
@@ -122,16 +127,21 @@ fn suggestions_have_no_effect_until_they_are_pasted() {
 
 #[test]
 fn a_cursor_that_has_to_be_switched_on_needs_a_rule_that_names_the_operation() {
-    let others = "{ name: use_page_token, in: query, schema: { type: boolean } }, { name: page_token,";
+    let others =
+        "{ name: use_page_token, in: query, schema: { type: boolean } }, { name: page_token,";
     let document = DOCUMENT.replace("{ name: page_token,", others);
     let rule = "style = 'cursor', parameter = 'page_token', next = '/next_page'";
 
     let folder = project("pages-switched", &format!("pages = [{{ {rule} }}]"));
     fs::write(folder.join("openapi.yaml"), &document).unwrap();
     let printed = run(&folder, &["generate"], 2);
-    assert!(printed.contains("`dropshot`, but its cursors depend on `use_page_token`"), "{printed}");
+    assert!(
+        printed.contains("`dropshot`, but its cursors depend on `use_page_token`"),
+        "{printed}"
+    );
 
-    let folder = project("pages-switched", &format!("pages = [{{ {rule}, operation = 'dropshot' }}]"));
+    let folder =
+        project("pages-switched", &format!("pages = [{{ {rule}, operation = 'dropshot' }}]"));
     fs::write(folder.join("openapi.yaml"), &document).unwrap();
     assert_eq!(pagers(&folder), ["dropshot"]);
 }
@@ -144,22 +154,32 @@ fn a_count_of_pages_needs_more_than_a_minimum_of_zero() {
     let document = DOCUMENT.replace("page_token, in: query, schema: { type: string }", unsigned);
     fs::write(folder.join("openapi.yaml"), document).unwrap();
     let printed = run(&folder, &["generate"], 2);
-    assert!(printed.contains("`dropshot`, but its pages may count from 0 or from 1; set `first`"), "{printed}");
+    assert!(
+        printed.contains("`dropshot`, but its pages may count from 0 or from 1; set `first`"),
+        "{printed}"
+    );
 }
 
 #[test]
 fn a_total_is_not_suggested_because_it_may_count_one_page() {
     let folder = project("pages-total", "");
-    let numbered = DOCUMENT.replace("x-dropshot-pagination", "x-other").replace("page_token", "page_number");
+    let numbered =
+        DOCUMENT.replace("x-dropshot-pagination", "x-other").replace("page_token", "page_number");
     fs::write(folder.join("openapi.yaml"), numbered.replace("next_page", "total_count")).unwrap();
     let printed = run(&folder, &["check"], 0);
-    assert!(printed.contains(r#"parameter = "page_number""#) && !printed.contains("/total_count"), "{printed}");
+    assert!(
+        printed.contains(r#"parameter = "page_number""#) && !printed.contains("/total_count"),
+        "{printed}"
+    );
 }
 
 #[test]
 fn nothing_is_suggested_without_a_client_that_has_pagers() {
     for options in ["only = 'server'", "client = 'progenitor'"] {
-        assert!(!run(&project("pages-unwanted", options), &["check"], 0).contains("[[pages]]"), "{options}");
+        assert!(
+            !run(&project("pages-unwanted", options), &["check"], 0).contains("[[pages]]"),
+            "{options}"
+        );
     }
 }
 
@@ -175,7 +195,11 @@ fn tags_and_names_limit_a_rule_and_names_vouch_for_an_operation() {
         ("style = 'link', operation = 'listNames'", &["list_names"]),
     ];
     for (rule, expected) in cases {
-        assert_eq!(pagers(&project("pages-limited", &format!("pages = [{{ {rule} }}]"))), expected, "{rule}");
+        assert_eq!(
+            pagers(&project("pages-limited", &format!("pages = [{{ {rule} }}]"))),
+            expected,
+            "{rule}"
+        );
     }
 }
 
@@ -184,14 +208,26 @@ fn a_rule_without_effect_is_an_error_that_gives_the_reason() {
     for (rule, expected) in [
         (
             "style = 'offset', parameter = 'pagetoken'",
-            "rule 1 of `[[pages]]`: no operation fits; the nearest is `dropshot`, but it has no query parameter \
-             `pagetoken`; did you mean `page_token`?",
+            "rule 1 of `[[pages]]`: no operation fits; the nearest is `dropshot`, but it has no \
+             query parameter `pagetoken`; did you mean `page_token`?",
         ),
-        ("style = 'cursor', parameter = 'page_token', next = '/items'", "has no string or number at `/items`"),
-        ("style = 'next-url', next = '/onward'", "`azure`, but its response has several arrays; name one in `items`"),
-        ("style = 'page-number', parameter = 'page', more = '/more'", "`listCats`, but its response has no boolean at"),
+        (
+            "style = 'cursor', parameter = 'page_token', next = '/items'",
+            "has no string or number at `/items`",
+        ),
+        (
+            "style = 'next-url', next = '/onward'",
+            "`azure`, but its response has several arrays; name one in `items`",
+        ),
+        (
+            "style = 'page-number', parameter = 'page', more = '/more'",
+            "`listCats`, but its response has no boolean at",
+        ),
         ("style = 'link'", "it documents no header `Link`"),
-        ("style = 'link', operation = ['listCats', 'feedCats']", "`feedCats` does not fit: its method is `POST`"),
+        (
+            "style = 'link', operation = ['listCats', 'feedCats']",
+            "`feedCats` does not fit: its method is `POST`",
+        ),
         ("style = 'link', tag = 'cat'", "no operation has the tag `cat`; did you mean `cats`?"),
         ("style = 'cursor', parameter = 'page'", "its style needs the key `next`"),
         ("style = 'link', first = 0", "`first` has no effect on its style"),
@@ -202,9 +238,14 @@ fn a_rule_without_effect_is_an_error_that_gives_the_reason() {
             "rule 2 of `[[pages]]`: earlier rules cover every operation that fits",
         ),
     ] {
-        let printed = run(&project("pages-wrong", &format!("pages = [{{ {rule} }}]")), &["generate"], 2);
+        let printed =
+            run(&project("pages-wrong", &format!("pages = [{{ {rule} }}]")), &["generate"], 2);
         assert!(printed.contains(expected), "{rule}: {printed}");
     }
-    let printed = run(&project("pages-wrong", "only = 'server'\npages = [{ style = 'link' }]"), &["check"], 2);
+    let printed = run(
+        &project("pages-wrong", "only = 'server'\npages = [{ style = 'link' }]"),
+        &["check"],
+        2,
+    );
     assert!(printed.contains("`[[pages]]` has no effect on servers"), "{printed}");
 }

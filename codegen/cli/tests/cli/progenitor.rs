@@ -1,4 +1,5 @@
-//! Clients with the interface of progenitor: selections, and the table `[progenitor]` of `counterpart.toml`.
+//! Clients with the interface of progenitor: selections, and the table `[progenitor]` of
+//! `counterpart.toml`.
 
 #![expect(clippy::unwrap_used, reason = "a test fails by a panic")]
 
@@ -27,7 +28,8 @@ components:
 fn project(name: &str, document: &str, options: &str) -> PathBuf {
     let folder = folder(name);
     fs::write(folder.join("openapi.yaml"), document).unwrap();
-    fs::write(folder.join("counterpart.toml"), format!("document = 'openapi.yaml'\n{options}")).unwrap();
+    fs::write(folder.join("counterpart.toml"), format!("document = 'openapi.yaml'\n{options}"))
+        .unwrap();
     folder
 }
 
@@ -50,12 +52,16 @@ fn a_selection_is_adapted_if_progenitor_would_define_a_name_twice() {
         let folder = project("progenitor-twice", &document, &options);
         generate(&folder, 0);
         let code = read(&folder, "src/lib.rs");
-        assert_eq!(code.matches("pub struct Order ").count() + code.matches("pub struct Order(").count(), definitions);
+        assert_eq!(
+            code.matches("pub struct Order ").count() + code.matches("pub struct Order(").count(),
+            definitions
+        );
         assert_eq!(code.matches("pub async fn ").count(), 1, "{code}");
     }
 }
 
-/// The documents of Kubernetes have such schemas. progenitor would fill `created` with a `Default` that `Time` lacks.
+/// The documents of Kubernetes have such schemas. progenitor would fill `created` with a `Default`
+/// that `Time` lacks.
 #[test]
 fn a_selection_is_adapted_if_progenitor_would_write_an_impossible_default() {
     let schemas = "    Time: { type: string, format: date-time }
@@ -66,7 +72,10 @@ fn a_selection_is_adapted_if_progenitor_would_write_an_impossible_default() {
     let folder = project("progenitor-default", &document, "client = 'progenitor'\ntag = 'orders'");
     generate(&folder, 0);
     let code = read(&folder, "src/lib.rs");
-    assert!(code.contains("pub created: ::std::option::Option<") && !code.contains("pub mod defaults"), "{code}");
+    assert!(
+        code.contains("pub created: ::std::option::Option<") && !code.contains("pub mod defaults"),
+        "{code}"
+    );
 }
 
 #[test]
@@ -81,18 +90,31 @@ fn a_crate_has_own_code_dependencies_and_metadata() {
     assert_eq!(manifest["package"]["license"].as_str(), Some("MIT"));
     assert_eq!(manifest["dependencies"]["reqwest"].as_str(), Some("0.13.2"));
     assert_eq!(manifest["features"]["cli"], toml::Value::from(vec!["dep:anyhow"]));
-    assert_eq!(manifest["features"]["httpmock"], toml::Value::from(vec!["dep:httpmock", "dep:regex"]));
+    assert_eq!(
+        manifest["features"]["httpmock"],
+        toml::Value::from(vec!["dep:httpmock", "dep:regex"])
+    );
     let code = read(&folder, "src/lib.rs");
-    for part in ["PartialEq", "schemars::JsonSchema", "crate::extra::sign", "money::Money", "pub mod extra;"] {
+    for part in [
+        "PartialEq",
+        "schemars::JsonSchema",
+        "crate::extra::sign",
+        "money::Money",
+        "pub mod extra;",
+    ] {
         assert!(code.contains(part), "{part}");
     }
     assert!(!code.contains(" serde::Serialize"), "progenitor derives it already");
-    assert!(read(&folder, "src/cli.rs").contains("GetOrder") && read(&folder, "src/mock.rs").contains("GetOrderWhen"));
+    assert!(
+        read(&folder, "src/cli.rs").contains("GetOrder")
+            && read(&folder, "src/mock.rs").contains("GetOrderWhen")
+    );
 
     fs::write(folder.join("src/extra.rs"), "// Mine.").unwrap();
     generate(&folder, 0);
     assert!(counterpart(&folder, &["generate", "--check"]).status.success());
-    fs::write(folder.join("counterpart.toml"), "document = 'openapi.yaml'\nclient = 'progenitor'").unwrap();
+    fs::write(folder.join("counterpart.toml"), "document = 'openapi.yaml'\nclient = 'progenitor'")
+        .unwrap();
     generate(&folder, 0);
     assert_eq!(read(&folder, "src/extra.rs"), "// Mine.");
     assert!(!folder.join("src/cli.rs").exists() && !folder.join("src/mock.rs").exists());
@@ -106,7 +128,10 @@ fn wrong_options_are_explained() {
         ("cli = true", "set `client = \"progenitor-builder\"`"),
         ("cli-bounds = ['Send']", "has no effect without `cli = true`"),
         ("client-path = 'sdk'", "`client-path` has no effect on a generated crate"),
-        ("inner-type = 'u8; fn a() {}'", "`inner-type` in `[progenitor]`: `u8; fn a() {}` is not a Rust type"),
+        (
+            "inner-type = 'u8; fn a() {}'",
+            "`inner-type` in `[progenitor]`: `u8; fn a() {}` is not a Rust type",
+        ),
         ("inner-type = 'state::State'", "the crate `state`, which is no dependency"),
         ("pre-hook = 'a b'", "`a b` is not the path of a function"),
         ("pre-hook = 'crate::extra::sign'", "set `extra = true`"),
@@ -117,11 +142,21 @@ fn wrong_options_are_explained() {
         ("patch.Order.attributes = ['must_use']", "`must_use` is not an attribute"),
         ("replace.order.type = 'u8'", "the client has no schema `order`; did you mean `Order`?"),
         ("replace.Sku = { type = 'u8', impls = ['Eq'] }", "unknown variant `Eq`"),
-        ("convert = [{ schema = { type = 'text' }, type = 'u8' }]", "the `schema` for `u8` is invalid"),
-        ("convert = [{ schema = { format = 'ip' }, type = 'std::net::IpAddr' }]", "no schema equals the `schema`"),
+        (
+            "convert = [{ schema = { type = 'text' }, type = 'u8' }]",
+            "the `schema` for `u8` is invalid",
+        ),
+        (
+            "convert = [{ schema = { format = 'ip' }, type = 'std::net::IpAddr' }]",
+            "no schema equals the `schema`",
+        ),
     ];
     for (option, message) in cases {
-        let folder = project("progenitor-wrong", DOCUMENT, &format!("client = 'progenitor'\n[progenitor]\n{option}"));
+        let folder = project(
+            "progenitor-wrong",
+            DOCUMENT,
+            &format!("client = 'progenitor'\n[progenitor]\n{option}"),
+        );
         let output = generate(&folder, 2);
         assert!(output.contains(message) && !output.contains("panicked"), "{option}: {output}");
         assert!(!folder.join("src").exists(), "{option}");
@@ -134,7 +169,11 @@ fn wrong_options_are_explained() {
 fn code_that_names_the_module_gen_of_schemars_gets_an_edition_that_allows_it() {
     for (sku, edition) in [("type: integer, enum: [1, 2]", "2021"), ("type: integer", "2024")] {
         let document = DOCUMENT.replace("type: string, maxLength: 8", sku);
-        let folder = project("progenitor-edition", &document, "client = 'progenitor-builder'\nprogenitor.cli = true");
+        let folder = project(
+            "progenitor-edition",
+            &document,
+            "client = 'progenitor-builder'\nprogenitor.cli = true",
+        );
         generate(&folder, 0);
         let manifest = read(&folder, "Cargo.toml");
         assert!(manifest.contains(&format!("edition = \"{edition}\"")), "{manifest}");

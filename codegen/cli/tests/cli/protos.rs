@@ -13,8 +13,7 @@ import "money/money.proto";
 service Orders { rpc Get(Order) returns (Order); }
 message Order { money.Money price = 1; }
 "#;
-const STOCK: &str =
-    "syntax = \"proto3\";\npackage shop.v1;\nservice Stock { rpc Get(Item) returns (Item); }\nmessage Item {}\n";
+const STOCK: &str = "syntax = \"proto3\";\npackage shop.v1;\nservice Stock { rpc Get(Item) returns (Item); }\nmessage Item {}\n";
 const MONEY: &str = "syntax = \"proto3\";\npackage money;\nmessage Money { int32 cents = 1; }\n";
 const BOTH: &str = "protos/shop/v1/orders.proto protos/shop/v1/stock.proto -I protos -I vendor";
 
@@ -26,7 +25,10 @@ impl Project {
         project.write("protos/shop/v1/orders.proto", ORDERS);
         project.write("protos/shop/v1/stock.proto", STOCK);
         project.write("vendor/money/money.proto", MONEY);
-        project.write("crds/greetings.yaml", include_str!("../../templates/provider/crds/greetings.yaml"));
+        project.write(
+            "crds/greetings.yaml",
+            include_str!("../../templates/provider/crds/greetings.yaml"),
+        );
         project
     }
 
@@ -43,7 +45,11 @@ impl Project {
     #[track_caller]
     fn run_in(&self, folder: &str, line: &str, code: i32, part: &str) {
         let output = counterpart(&self.0.join(folder), &line.split(' ').collect::<Vec<_>>());
-        assert!(output.status.code() == Some(code) && text(&output).contains(part), "{line}: {}", text(&output));
+        assert!(
+            output.status.code() == Some(code) && text(&output).contains(part),
+            "{line}: {}",
+            text(&output)
+        );
     }
 
     #[track_caller]
@@ -58,9 +64,17 @@ fn later_runs_tolerate_line_ends_and_point_out_other_inputs() {
     project.run(&format!("generate {BOTH} -o api"), 0, "files written");
     project.write("api/src/lib.rs", &project.read("api/src/lib.rs").replace('\n', "\r\n"));
     project.run("generate --check -o api", 0, "is up to date");
-    project.run("generate protos/shop/v1/stock.proto -o api", 0, "these inputs apply to this run only");
+    project.run(
+        "generate protos/shop/v1/stock.proto -o api",
+        0,
+        "these inputs apply to this run only",
+    );
     project.run("generate --check -o api", 1, "run `counterpart generate -o api`");
-    project.run("check protos/shop/v1/stock.proto protos/shop/v1/stock.counterpart.toml", 2, "name only their proto");
+    project.run(
+        "check protos/shop/v1/stock.proto protos/shop/v1/stock.counterpart.toml",
+        2,
+        "name only their proto",
+    );
 }
 
 #[test]
@@ -69,7 +83,11 @@ fn inputs_and_their_options_are_saved() {
     project.write("money/Cargo.toml", "");
     let line = format!("generate {BOTH} -o api --extern-package money=::my_money::types");
     project.run(&line, 2, "add `--dependency my-money=SOURCE`");
-    project.run(&format!("{line} --dependency my-money=money"), 0, "2 services with 2 methods, and 2 messages");
+    project.run(
+        &format!("{line} --dependency my-money=money"),
+        0,
+        "2 services with 2 methods, and 2 messages",
+    );
     let saved: toml::Table = project.read("api/counterpart.toml").parse().unwrap();
     let expected = toml::toml! {
         document = ["../protos/shop/v1/orders.proto", "../protos/shop/v1/stock.proto"]
@@ -83,9 +101,18 @@ fn inputs_and_their_options_are_saved() {
     assert!(project.read("api/Cargo.toml").contains("\nmy-money = { path = \"../money\" }\n"));
     project.run_in("api", "generate --check", 0, "is up to date");
     project.run_in("api", "check", 0, "2 services");
-    // As with protoc, a path can be relative to an include folder. The order of the files does not matter.
-    project.run("generate shop/v1/stock.proto shop/v1/orders.proto -o api --check", 0, "is up to date");
-    project.run("generate -o api -I protos -I vendor -I crds", 0, "`--include` applies to this run only");
+    // As with protoc, a path can be relative to an include folder. The order of the files does not
+    // matter.
+    project.run(
+        "generate shop/v1/stock.proto shop/v1/orders.proto -o api --check",
+        0,
+        "is up to date",
+    );
+    project.run(
+        "generate -o api -I protos -I vendor -I crds",
+        0,
+        "`--include` applies to this run only",
+    );
 
     project.run("generate shop/v1/orders.proto -o api", 0, "removed api/src/stock/");
     assert_eq!(fs::read_dir(project.0.join("api/src/stock")).into_iter().flatten().count(), 0);
@@ -94,12 +121,17 @@ fn inputs_and_their_options_are_saved() {
 #[test]
 fn include_folders_can_have_a_prefix() {
     let project = Project::new("protos-prefix");
-    let line = "generate example.com/mall/v1/orders.proto -I example.com/mall=protos/shop -I money=vendor/money -o api";
+    let line = "generate example.com/mall/v1/orders.proto -I example.com/mall=protos/shop -I \
+                money=vendor/money -o api";
     project.run(line, 0, "1 service with 1 method, and 2 messages");
     let saved = project.read("api/counterpart.toml");
     assert!(saved.contains("\"money=../vendor/money\""), "{saved}");
     project.run_in("api", "generate --check", 0, "is up to date");
-    project.run("check protos/shop/v1/orders.proto -I money=nowhere", 2, "the include folder `nowhere` does not exist");
+    project.run(
+        "check protos/shop/v1/orders.proto -I money=nowhere",
+        2,
+        "the include folder `nowhere` does not exist",
+    );
 
     project.write("a=b/money/money.proto", MONEY);
     project.run("generate protos/shop/v1/orders.proto -I a=b -o other", 0, "2 messages");
@@ -128,13 +160,19 @@ fn wrong_inputs_and_options_without_effect_are_refused() {
     fs::create_dir(project.0.join("empty")).unwrap();
     for (arguments, message) in [
         ("openapi.yaml -I protos", "`-I` has no effect on OpenAPI documents"),
-        ("crds --extern-package a=::b", "`--extern-package` has no effect on CustomResourceDefinitions"),
+        (
+            "crds --extern-package a=::b",
+            "`--extern-package` has no effect on CustomResourceDefinitions",
+        ),
         ("crds --only client", "`--only` has no effect on CustomResourceDefinitions"),
         ("vendor --enums open", "`--enums` has no effect on protos"),
         ("vendor --tolerant", "`--tolerant` has no effect on protos"),
         ("crds --tolerant", "`--tolerant` has no effect on CustomResourceDefinitions"),
         ("openapi.yaml --tolerant --only server", "`--tolerant` has no effect on servers"),
-        ("openapi.yaml --tolerant --client progenitor", "`--tolerant` has no effect on clients with the interface"),
+        (
+            "openapi.yaml --tolerant --client progenitor",
+            "`--tolerant` has no effect on clients with the interface",
+        ),
         ("vendor --client progenitor", "`--client` has no effect on protos"),
         ("vendor -I nowhere", "the include folder `nowhere` does not exist"),
         ("vendor --extern-package money=my_money", "`my_money` is not the absolute path"),
@@ -157,10 +195,22 @@ fn wrong_inputs_and_options_without_effect_are_refused() {
 #[test]
 fn a_published_version_needs_nothing_outside_its_folder() {
     let project = Project::new("protos-published");
-    project.run(&format!("publish {BOTH}"), 1, "in the first line of `protos/shop/v1/orders.counterpart.toml`");
+    project.run(
+        &format!("publish {BOTH}"),
+        1,
+        "in the first line of `protos/shop/v1/orders.counterpart.toml`",
+    );
     project.write("protos/shop/v1/orders.counterpart.toml", "version = \"1.0.0\"\n");
-    project.run(&format!("publish {BOTH}"), 0, "published as protos/shop/v1/published/orders/1.0.0");
-    project.run("publish shop/v1/stock.proto shop/v1/orders.proto -I protos -I vendor", 0, "already published");
+    project.run(
+        &format!("publish {BOTH}"),
+        0,
+        "published as protos/shop/v1/published/orders/1.0.0",
+    );
+    project.run(
+        "publish shop/v1/stock.proto shop/v1/orders.proto -I protos -I vendor",
+        0,
+        "already published",
+    );
     // The copies would define everything twice.
     project.run("check protos -I vendor", 0, "2 services");
 
@@ -168,9 +218,14 @@ fn a_published_version_needs_nothing_outside_its_folder() {
     project.run(&format!("check {BOTH}"), 1, "differs from its published version 1.0.0");
     project.write("protos/shop/v1/orders.counterpart.toml", "version = \"2.0.0\"\n");
     project.run(&format!("check {BOTH}"), 0, "`money.Money.cents`");
-    project.run("check protos/shop/v1/orders.proto -I protos -I vendor", 0, "`shop.v1.Stock` was removed");
+    project.run(
+        "check protos/shop/v1/orders.proto -I protos -I vendor",
+        0,
+        "`shop.v1.Stock` was removed",
+    );
 
-    fs::remove_file(project.0.join("protos/shop/v1/published/orders/1.0.0/money/money.proto")).unwrap();
+    fs::remove_file(project.0.join("protos/shop/v1/published/orders/1.0.0/money/money.proto"))
+        .unwrap();
     project.run(&format!("check {BOTH}"), 1, "CP3003");
 }
 
@@ -188,8 +243,15 @@ fn a_project_that_is_its_own_input_keeps_its_versions_inside() {
 fn definitions_without_a_version_get_one_when_they_are_published() {
     let project = Project::new("crds-version");
     project.run("publish crds/greetings.yaml", 1, "publish with `--version 1.0.0`");
-    project.run("publish crds/greetings.yaml --version 1.0.0", 0, "published as crds/published/greetings/1.0.0");
-    project.write("crds/greetings.yaml", &project.read("crds/greetings.yaml").replace("maxLength: 80", "maxLength: 8"));
+    project.run(
+        "publish crds/greetings.yaml --version 1.0.0",
+        0,
+        "published as crds/published/greetings/1.0.0",
+    );
+    project.write(
+        "crds/greetings.yaml",
+        &project.read("crds/greetings.yaml").replace("maxLength: 80", "maxLength: 8"),
+    );
     project.run("check crds/greetings.yaml", 0, "from `80` to `8`");
     project.run("publish crds/greetings.yaml --version 1.0.0", 1, "CP3001");
 }
@@ -202,7 +264,11 @@ fn the_spelling_and_the_order_of_definitions_have_no_effect() {
     project.run_in("crds", "generate . -o ../api", 0, "files written");
     project.run_in("api", "generate --check", 0, "is up to date");
     project.run("publish crds/other.yaml crds/greetings.yaml --version 1.0.0", 0, "published as");
-    project.run("publish crds/greetings.yaml crds/other.yaml --version 1.0.0", 0, "already published");
+    project.run(
+        "publish crds/greetings.yaml crds/other.yaml --version 1.0.0",
+        0,
+        "already published",
+    );
 }
 
 #[test]
@@ -220,7 +286,8 @@ fn a_document_and_a_proto_of_one_name_are_published_side_by_side() {
 #[test]
 fn names_that_cargo_or_prost_cannot_have_are_replaced_or_refused() {
     let project = Project::new("protos-names");
-    let proto = "syntax = 'proto2'; package p; service Bin {} service V1 { rpc Get(M) returns (M); }
+    let proto =
+        "syntax = 'proto2'; package p; service Bin {} service V1 { rpc Get(M) returns (M); }
         enum E { option allow_alias = true; STARTED = 1; RUNNING = 1; }
         message M { optional E e = 1 [default = RUNNING]; }";
     project.write("p.proto", proto);
@@ -231,15 +298,17 @@ fn names_that_cargo_or_prost_cannot_have_are_replaced_or_refused() {
     assert!(project.read("api/src/version.rs").contains("trait V1Service"));
     assert!(project.read("api/src/types/p.rs").contains("default = \"Started\""));
 
-    let errors =
-        "[errors]\nA = { status = 'ABORTED', reason = 'X' }\nB = { status = 'ABORTED', reason = 'X', domain = 'p.V1' }
+    let errors = "[errors]\nA = { status = 'ABORTED', reason = 'X' }\nB = { status = 'ABORTED', reason = 'X', domain = 'p.V1' }
         [methods.'p.V1/Get']\nerrors = ['A', 'B']";
     project.write("twins.proto", proto);
     project.write("twins.counterpart.toml", errors);
     project.run("check twins.proto", 1, "cannot tell `B` from `A`");
 
     let field = "message M { google.protobuf.FeatureSet features = 1; }";
-    project.write("new.proto", &format!("syntax = 'proto3'; import 'google/protobuf/descriptor.proto'; {field}"));
+    project.write(
+        "new.proto",
+        &format!("syntax = 'proto3'; import 'google/protobuf/descriptor.proto'; {field}"),
+    );
     project.run("check new.proto", 1, "has no type for `google.protobuf.FeatureSet`");
 }
 
@@ -252,17 +321,28 @@ fn every_source_of_the_runtime_leads_to_the_crate_of_the_language() {
     for (input, suffix) in [("vendor", "grpc"), ("crds", "kube")] {
         let dependency = |runtime: &str| {
             project.run(&format!("generate {input} -o {suffix} --runtime {runtime}"), 0, "");
-            let manifest: toml::Table = project.read(&format!("{suffix}/Cargo.toml")).parse().unwrap();
+            let manifest: toml::Table =
+                project.read(&format!("{suffix}/Cargo.toml")).parse().unwrap();
             manifest["dependencies"][format!("counterpart-{suffix}")].clone()
         };
         for runtime in ["codegen/runtime/", "link", &format!("codegen/runtime-{suffix}")] {
             let path = Path::new(suffix).join(dependency(runtime)["path"].as_str().unwrap());
             let found = project.0.join(path).canonicalize().unwrap();
-            assert_eq!(found, codegen.join(format!("runtime-{suffix}")).canonicalize().unwrap(), "{runtime}");
+            assert_eq!(
+                found,
+                codegen.join(format!("runtime-{suffix}")).canonicalize().unwrap(),
+                "{runtime}"
+            );
         }
-        assert_eq!(dependency(env!("CARGO_PKG_VERSION"))["version"].as_str(), Some(env!("CARGO_PKG_VERSION")));
+        assert_eq!(
+            dependency(env!("CARGO_PKG_VERSION"))["version"].as_str(),
+            Some(env!("CARGO_PKG_VERSION"))
+        );
         let git = dependency("https://git.example/a#3f2a");
-        assert_eq!([git["git"].as_str(), git["rev"].as_str()], [Some("https://git.example/a"), Some("3f2a")]);
+        assert_eq!(
+            [git["git"].as_str(), git["rev"].as_str()],
+            [Some("https://git.example/a"), Some("3f2a")]
+        );
     }
     project.write("alone/Cargo.toml", "[package]\nname = \"counterpart\"\n");
     project.run("generate vendor -o api --runtime alone", 2, "with `counterpart-grpc` next to it");
@@ -273,7 +353,12 @@ fn a_new_service_has_all_its_protos() {
     let project = Project::new("protos-new");
     project.write("protos/shop/v1/orders.counterpart.toml", "version = \"1.0.0\"\n");
     project.write("vendor/money/money.counterpart.toml", "version = \"7.0.0\"\n");
-    project.run("new of-files --from protos/shop/v1/orders.proto --from protos/shop/v1/stock.proto -I vendor", 0, "");
+    project.run(
+        "new of-files --from protos/shop/v1/orders.proto --from protos/shop/v1/stock.proto -I \
+         vendor",
+        0,
+        "",
+    );
     project.run("new of-folder --from protos -I vendor", 0, "");
     for folder in ["protos", "vendor"] {
         fs::remove_dir_all(project.0.join(folder)).unwrap();
@@ -281,7 +366,9 @@ fn a_new_service_has_all_its_protos() {
     for service in ["of-files", "of-folder"] {
         project.run_in(service, "generate -o api --check", 0, "is up to date");
         project.run_in(&format!("{service}/api"), "publish", 0, "1.0.0");
-        assert!(project.read(&format!("{service}/src/handlers/stock.rs")).contains("async fn get("));
+        assert!(
+            project.read(&format!("{service}/src/handlers/stock.rs")).contains("async fn get(")
+        );
     }
 }
 

@@ -26,18 +26,25 @@ impl Site {
     fn start(pages: &[[&str; 3]]) -> Self {
         let pages: Vec<[String; 3]> = pages.iter().map(|page| page.map(str::to_owned)).collect();
         let listener = TcpListener::bind("127.0.0.1:0").unwrap();
-        let site = Self { url: format!("http://{}", listener.local_addr().unwrap()), requests: Arc::default() };
+        let site = Self {
+            url: format!("http://{}", listener.local_addr().unwrap()),
+            requests: Arc::default(),
+        };
         let requests = site.requests.clone();
         std::thread::spawn(move || {
             for mut connection in listener.incoming().map_while(Result::ok) {
                 let lines = BufReader::new(&connection).lines().map_while(Result::ok);
                 let head = lines.take_while(|line| !line.is_empty()).collect::<Vec<_>>().join("\n");
-                let page = pages.iter().find(|[target, ..]| head.split(' ').nth(1) == Some(target.as_str()));
-                let (status, body) = page.map_or(("404 No", ""), |[_, status, body]| (status.as_str(), body.as_str()));
+                let page = pages
+                    .iter()
+                    .find(|[target, ..]| head.split(' ').nth(1) == Some(target.as_str()));
+                let (status, body) = page
+                    .map_or(("404 No", ""), |[_, status, body]| (status.as_str(), body.as_str()));
                 requests.lock().unwrap().push(head.to_lowercase());
                 let length = body.len();
-                let response =
-                    format!("HTTP/1.1 {status}\r\nConnection: close\r\nContent-Length: {length}\r\n\r\n{body}");
+                let response = format!(
+                    "HTTP/1.1 {status}\r\nConnection: close\r\nContent-Length: {length}\r\n\r\n{body}"
+                );
                 let _ = connection.write_all(response.as_bytes());
             }
         });
@@ -56,12 +63,17 @@ fn folder() -> &'static Path {
 /// Starts a mock, and returns its responses to `GET` with these targets.
 fn mocked<const N: usize>(arguments: &[&str], targets: [&str; N]) -> [String; N] {
     let mut command = Command::new(env!("CARGO_BIN_EXE_counterpart"));
-    command.args(["mock", "--listen", "0"]).args(arguments).stdout(Stdio::piped()).stderr(Stdio::piped());
+    command
+        .args(["mock", "--listen", "0"])
+        .args(arguments)
+        .stdout(Stdio::piped())
+        .stderr(Stdio::piped());
     let mut program = Program::start(&mut command);
     let address = program.read_address().unwrap();
     targets.map(|target| {
         let (mut connection, mut response) = (TcpStream::connect(&address).unwrap(), String::new());
-        write!(connection, "GET {target} HTTP/1.1\r\nHost: localhost\r\nConnection: close\r\n\r\n").unwrap();
+        write!(connection, "GET {target} HTTP/1.1\r\nHost: localhost\r\nConnection: close\r\n\r\n")
+            .unwrap();
         connection.read_to_string(&mut response).unwrap();
         response
     })
@@ -70,34 +82,51 @@ fn mocked<const N: usize>(arguments: &[&str], targets: [&str; N]) -> [String; N]
 #[test]
 fn references_and_servers_are_relative_to_the_url_after_redirects() {
     let operation = "{ parameters: [{ name: q, in: query, required: true, schema: {} }], responses: { 200: { $ref: ../ok.yaml } } }";
-    let document = format!("\u{feff}{HEAD}servers: [{{ url: v1 }}]\npaths: {{ /pets: {{ get: {operation} }} }}");
+    let document = format!(
+        "\u{feff}{HEAD}servers: [{{ url: v1 }}]\npaths: {{ /pets: {{ get: {operation} }} }}"
+    );
     let site = Site::start(&[
         ["/latest?key=1", "302 Found\r\nLocation: /all/api/", ""],
         ["/all/api/", "200 OK\r\nContent-Type: text/html", &document],
-        ["/all/ok.yaml", "200 OK", "{ description: '', content: { text/plain: { example: Rex } } }"],
+        [
+            "/all/ok.yaml",
+            "200 OK",
+            "{ description: '', content: { text/plain: { example: Rex } } }",
+        ],
     ]);
     let url = format!("{}/latest?key=1", site.url);
     let [response] = mocked(&[&url, "--no-checks", "--delay", "1"], ["/all/api/v1/pets"]);
-    assert!(response.starts_with("HTTP/1.1 200") && response.ends_with("\r\n\r\nRex"), "{response}");
+    assert!(
+        response.starts_with("HTTP/1.1 200") && response.ends_with("\r\n\r\nRex"),
+        "{response}"
+    );
 }
 
 #[cfg(unix)]
 #[test]
 fn a_remote_document_cannot_refer_to_a_local_file() {
     let local = "{ description: '', content: { text/plain: { example: from-disk } } }";
-    let (file, overlay) = (folder().join("remote-local.yaml"), folder().join("remote-overlay.yaml"));
+    let (file, overlay) =
+        (folder().join("remote-local.yaml"), folder().join("remote-overlay.yaml"));
     std::fs::write(&file, local).unwrap();
     let actions = "[{ target: $.paths, update: { /added: { get: { responses: { '204': { description: '' } } } } } }]";
     let info = "{ title: Fixes, version: 1.0.0 }";
-    std::fs::write(&overlay, format!("overlay: 1.0.0\ninfo: {info}\nactions: {actions}\nx-local: {local}\n")).unwrap();
+    std::fs::write(
+        &overlay,
+        format!("overlay: 1.0.0\ninfo: {info}\nactions: {actions}\nx-local: {local}\n"),
+    )
+    .unwrap();
     let [file, overlay] = [&file, &overlay].map(|path| path.to_str().unwrap());
-    let item = |target: &str| format!("{{ get: {{ responses: {{ 200: {{ $ref: '{target}' }} }} }} }}");
-    let [a, b, c] = [item(file), item(&format!("{overlay}#/x-local")), item(&format!("file://{file}"))];
+    let item =
+        |target: &str| format!("{{ get: {{ responses: {{ 200: {{ $ref: '{target}' }} }} }} }}");
+    let [a, b, c] =
+        [item(file), item(&format!("{overlay}#/x-local")), item(&format!("file://{file}"))];
     let document = format!("{HEAD}paths: {{ /a: {a}, /b: {b}, /c: {c} }}");
     // With this name, a file would be read from the disk, as a proto.
     let site = Site::start(&[["/api.proto", "200 OK", &document]]);
     let url = format!("{}/api.proto", site.url);
-    let [added, others @ ..] = mocked(&[&url, "--overlay", overlay], ["/added", "/a", "/b", "/c", "/openapi.json"]);
+    let [added, others @ ..] =
+        mocked(&[&url, "--overlay", overlay], ["/added", "/a", "/b", "/c", "/openapi.json"]);
     assert!(added.starts_with("HTTP/1.1 204"), "{added}");
     assert!(others.iter().all(|response| !response.contains("from-disk")), "{others:?}");
     assert!(site.has_seen("/remote-local.yaml") && site.has_seen("/remote-overlay.yaml"));
@@ -105,11 +134,15 @@ fn a_remote_document_cannot_refer_to_a_local_file() {
 
 #[test]
 fn credentials_are_only_sent_to_the_origin_of_the_server() {
-    let document = format!("{HEAD}paths: {{ /pets: {{ get: {{ responses: {{ 204: {{ description: '' }} }} }} }} }}");
-    let [api, other] = [(); 2].map(|()| Site::start(&[["/api.yaml", "200 OK", &document], ["/pets", "204 OK", ""]]));
+    let document = format!(
+        "{HEAD}paths: {{ /pets: {{ get: {{ responses: {{ 204: {{ description: '' }} }} }} }} }}"
+    );
+    let [api, other] = [(); 2]
+        .map(|()| Site::start(&[["/api.yaml", "200 OK", &document], ["/pets", "204 OK", ""]]));
     for site in [&api, &other] {
         let url = format!("{}/api.yaml", site.url);
-        let output = counterpart(folder(), &["conform", &api.url, &url, "--header", "X-Key: hidden"]);
+        let output =
+            counterpart(folder(), &["conform", &api.url, &url, "--header", "X-Key: hidden"]);
         assert!(text(&output).contains("with Pets 1.0.0"), "{}", text(&output));
     }
     let first = api.requests.lock().unwrap()[0].clone();
@@ -134,7 +167,10 @@ fn a_failed_download_names_its_reason_and_no_secret() {
         (at("/away"), elsewhere.as_str()),
         (at("/circle"), "redirects more than 5 times"),
         (at("/page"), "it is a web page, such as a login"),
-        (at("/locked?key=hidden"), "/locked` cannot be loaded: the server asks for a login (status 401)"),
+        (
+            at("/locked?key=hidden"),
+            "/locked` cannot be loaded: the server asks for a login (status 401)",
+        ),
         (at("/missing"), "responds with status 404"),
         (at("/large"), "larger than 32 MiB"),
         (at("/empty"), "the document is invalid"),
@@ -143,7 +179,9 @@ fn a_failed_download_names_its_reason_and_no_secret() {
         let output = counterpart(folder(), &["conform", &site.url, &url]);
         let printed = text(&output);
         assert!(
-            output.status.code() == Some(2) && printed.contains(expected) && !printed.contains("hidden"),
+            output.status.code() == Some(2)
+                && printed.contains(expected)
+                && !printed.contains("hidden"),
             "{printed}"
         );
     }

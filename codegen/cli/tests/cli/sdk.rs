@@ -46,7 +46,10 @@ fn an_sdk_is_a_tolerant_client_that_can_be_published() {
     assert_eq!(notes(&printed), ["crates.io requires `license` or `license-file` in `[package]`"]);
     let saved = read(&folder, "counterpart.toml");
     assert!(saved.contains("sdk = true\n") && saved.contains("interface = \"v3\"\n"), "{saved}");
-    assert!(read(&folder, "src/client.rs").contains(".tolerant()") && !folder.join("pets/src/server.rs").exists());
+    assert!(
+        read(&folder, "src/client.rs").contains(".tolerant()")
+            && !folder.join("pets/src/server.rs").exists()
+    );
 
     let expected = format!(
         "name = 'pets'\ndescription = 'Rust client of Pets'\nversion = '1.0.0'\nedition = '2024'\npublish = true\n\
@@ -101,8 +104,10 @@ fn a_handwritten_module_that_began_as_a_copy_of_a_generated_file_is_kept() {
 
 #[test]
 fn metadata_alone_does_not_make_a_crate_publishable() {
-    let package = "[package]\nversion.workspace = true\ndescription = \"a \\\"b\\\"\\n\\n[dependencies]\\n\"";
-    let folder = project("sdk-metadata", &format!("document = '../openapi.yaml'\n{GIT}\n{package}"));
+    let package =
+        "[package]\nversion.workspace = true\ndescription = \"a \\\"b\\\"\\n\\n[dependencies]\\n\"";
+    let folder =
+        project("sdk-metadata", &format!("document = '../openapi.yaml'\n{GIT}\n{package}"));
     assert_eq!(notes(&run(&folder, "generate -o pets", 0)), [""; 0]);
     let manifest = manifest(&folder);
     assert_eq!(manifest["package"]["description"].as_str(), Some("a \"b\"\n\n[dependencies]\n"));
@@ -113,15 +118,25 @@ fn metadata_alone_does_not_make_a_crate_publishable() {
 
 #[test]
 fn the_runtime_of_a_publishable_crate_has_a_version_in_every_language() {
-    let folder_source = format!("runtime = '{}'", counterpart_test_support::root().join("codegen/runtime").display());
-    let cases =
-        [("openapi.yaml", "counterpart"), ("pets.proto", "counterpart-grpc"), ("crds.yaml", "counterpart-kube")];
+    let folder_source = format!(
+        "runtime = '{}'",
+        counterpart_test_support::root().join("codegen/runtime").display()
+    );
+    let cases = [
+        ("openapi.yaml", "counterpart"),
+        ("pets.proto", "counterpart-grpc"),
+        ("crds.yaml", "counterpart-kube"),
+    ];
     for (document, runtime) in cases {
         for (source, key) in [(GIT, "git"), (folder_source.as_str(), "path")] {
-            let options = format!("document = '../{document}'\n{source}\n[package]\npublish = ['company']");
+            let options =
+                format!("document = '../{document}'\n{source}\n[package]\npublish = ['company']");
             let folder = project("sdk-runtime", &options);
             let printed = run(&folder, "generate -o pets", 0);
-            assert!(printed.contains(&format!("must have `{runtime}`; the package shows its `{key}`")), "{printed}");
+            assert!(
+                printed.contains(&format!("must have `{runtime}`; the package shows its `{key}`")),
+                "{printed}"
+            );
             assert!(!printed.contains("crates.io"), "{printed}");
 
             let manifest = manifest(&folder);
@@ -139,7 +154,8 @@ fn notes_name_what_crates_io_would_refuse() {
     let options = "document = '../openapi.yaml'\nsdk = true\nruntime = '0.1'\ndependencies.geo.path = '../geo'\n\
                    [package]\nlicense = 'MIT'\nkeywords = ['a', 'b', 'c', 'd', 'c++', 'pet shop']";
     let printed = run(&project("sdk-notes", options), "generate -o pets", 0);
-    let starts: Vec<&str> = notes(&printed).into_iter().filter_map(|note| note.split(':').next()).collect();
+    let starts: Vec<&str> =
+        notes(&printed).into_iter().filter_map(|note| note.split(':').next()).collect();
     let expected = [
         "crates.io allows at most 5 `keywords` in `[package]`",
         "crates.io refuses the keyword \"pet shop\"",
@@ -157,10 +173,26 @@ fn wrong_options_are_refused() {
         ("openapi.yaml --sdk --interface v1", "", "`--sdk` needs the interface `v3`"),
         ("openapi.yaml --sdk", "interface = 'v2'", "`--sdk` needs the interface `v3`"),
         ("openapi.yaml --sdk --client progenitor", "", "not that of progenitor"),
-        ("openapi.yaml", "package.licence = 'MIT'", "`licence` cannot be set in `[package]`, which takes `authors`,"),
-        ("openapi.yaml", "[package]\nsdk = true", "if it is an option, move it above the first table"),
-        ("openapi.yaml", "package.version = '1.0'", "`version` in `[package]` must be a semantic version"),
-        ("openapi.yaml", "package.keywords = 'pets'", "`keywords` in `[package]` must be a list of strings"),
+        (
+            "openapi.yaml",
+            "package.licence = 'MIT'",
+            "`licence` cannot be set in `[package]`, which takes `authors`,",
+        ),
+        (
+            "openapi.yaml",
+            "[package]\nsdk = true",
+            "if it is an option, move it above the first table",
+        ),
+        (
+            "openapi.yaml",
+            "package.version = '1.0'",
+            "`version` in `[package]` must be a semantic version",
+        ),
+        (
+            "openapi.yaml",
+            "package.keywords = 'pets'",
+            "`keywords` in `[package]` must be a list of strings",
+        ),
         ("openapi.yaml", "package.publish = 'yes'", "must be true, false or a list of registries"),
     ];
     for (arguments, options, message) in cases {

@@ -16,15 +16,23 @@ Money: { type: object, properties: { currency: { $ref: '#/Currency' } }, $defs: 
 Payment: { type: object, required: [kind], properties: { kind: { type: string } }, discriminator: { propertyName: kind } }
 ";
 const PRICE: &str = "Price: { $ref: 'common.yaml#/Money' }";
-const SHARING: &str = "extern-schemas.'../common.yaml' = '::common'\ndependencies.common.path = '../common'\n";
+const SHARING: &str =
+    "extern-schemas.'../common.yaml' = '::common'\ndependencies.common.path = '../common'\n";
 
-/// Returns the folder of the crate for a contract with these schemas. The crate `common` is next to it.
+/// Returns the folder of the crate for a contract with these schemas. The crate `common` is next to
+/// it.
 fn project(name: &str, schemas: &str, options: &str) -> PathBuf {
     let root = folder(name);
     let head = "openapi: 3.1.0\ninfo: { title: Shop, version: 1.0.0 }\npaths: {}";
-    write_if_changed(&root.join("openapi.yaml"), &format!("{head}\ncomponents: {{ schemas: {{ {schemas} }} }}\n"));
+    write_if_changed(
+        &root.join("openapi.yaml"),
+        &format!("{head}\ncomponents: {{ schemas: {{ {schemas} }} }}\n"),
+    );
     write_if_changed(&root.join("common.yaml"), COMMON);
-    write_if_changed(&root.join("api/counterpart.toml"), &format!("document = '../openapi.yaml'\n{options}"));
+    write_if_changed(
+        &root.join("api/counterpart.toml"),
+        &format!("document = '../openapi.yaml'\n{options}"),
+    );
     root.join("api")
 }
 
@@ -67,10 +75,13 @@ fn fingerprints_differ_for_the_types_that_an_option_changes() {
         let api = project("shared-fingerprints", PRICE, &format!("{options}\n{SHARING}"));
         run(api.parent().unwrap(), "generate common.yaml --output common --only types", 0);
         run(&api, "generate", 0);
-        let (declared, types) = (read(&api, "../common/src/fingerprints.rs"), read(&api, "src/types.rs"));
+        let (declared, types) =
+            (read(&api, "../common/src/fingerprints.rs"), read(&api, "src/types.rs"));
         let agrees = |name: &str| {
-            let (_, rest) = types.split_once(&format!("::common::fingerprints::{name} == ")).unwrap();
-            declared.contains(&format!("pub const {name}: u32 = {};", rest.split(',').next().unwrap()))
+            let (_, rest) =
+                types.split_once(&format!("::common::fingerprints::{name} == ")).unwrap();
+            declared
+                .contains(&format!("pub const {name}: u32 = {};", rest.split(',').next().unwrap()))
         };
         assert_eq!(["Money", "Currency"].map(agrees), expected, "{options}");
     }
@@ -89,10 +100,18 @@ fn what_cannot_be_shared_is_refused() {
         ),
         ("A: { type: string }", SHARING.to_owned(), "does not refer to"),
         (PRICE, format!("schemas.Money.derive = 'Ord'\n{SHARING}"), "`[schemas]` cannot change it"),
-        (PRICE, format!("client = 'progenitor'\n{SHARING}"), "`extern-schemas` has no effect on clients"),
+        (
+            PRICE,
+            format!("client = 'progenitor'\n{SHARING}"),
+            "`extern-schemas` has no effect on clients",
+        ),
         (PRICE, SHARING.replace("'::common'", "'common'"), "is not the absolute path of a crate"),
         (PRICE, SHARING.replace("'::common'", "'::common::types'"), "write `::common`"),
-        (PRICE, SHARING.replace("'::common'", "'::other'"), "`other` in `extern-schemas` is no dependency"),
+        (
+            PRICE,
+            SHARING.replace("'::common'", "'::other'"),
+            "`other` in `extern-schemas` is no dependency",
+        ),
         (PRICE, SHARING.replace("common.yaml", "missing.yaml"), "does not exist"),
         (
             PRICE,

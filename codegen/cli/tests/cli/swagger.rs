@@ -57,7 +57,8 @@ fn a_document_is_mocked_and_its_mock_conforms() {
     let mut command = Command::new(env!("CARGO_BIN_EXE_counterpart"));
     command.args(["mock", "--listen=0"]).arg(folder.join("swagger.yaml"));
     let mut mock = Program::start(command.stdout(Stdio::piped()).stderr(Stdio::null()));
-    let report = run(&folder, &format!("conform http://{}/v1 swagger.yaml", mock.read_address().unwrap()));
+    let report =
+        run(&folder, &format!("conform http://{}/v1 swagger.yaml", mock.read_address().unwrap()));
     assert!(report.contains("reached 1 of 1 operations, 2 of 2 statuses"), "{report}");
 }
 
@@ -103,7 +104,10 @@ paths:
     let folder = with_document("swagger-files", root);
     fs::write(folder.join("pets.yaml"), pets).unwrap();
     let generated = run(&folder, "generate swagger.yaml --output api --only client");
-    assert!(generated.contains("unknown type `int`") && generated.contains("pets.yaml:4:"), "{generated}");
+    assert!(
+        generated.contains("unknown type `int`") && generated.contains("pets.yaml:4:"),
+        "{generated}"
+    );
     let types = fs::read_to_string(folder.join("api/src/types.rs")).unwrap();
     assert!(types.contains("Dog(Dog) adds \"Dog\"") && types.contains("pub struct Dog"), "{types}");
 }
@@ -127,5 +131,8 @@ paths:
     let generated = run(&folder, "generate swagger.yaml --output api --client progenitor");
     assert!(!generated.contains("[CP"), "{generated}");
     let code = fs::read_to_string(folder.join("api/src/lib.rs")).unwrap();
-    assert!(code.contains("authorization: Option<&'a str>") && code.contains("body: &'a str"), "{code}");
+    assert!(
+        code.contains("authorization: Option<&'a str>") && code.contains("body: &'a str"),
+        "{code}"
+    );
 }

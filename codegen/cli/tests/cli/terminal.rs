@@ -8,7 +8,8 @@ use std::process::{Command, Output};
 
 use counterpart_diagnostic::codes;
 
-const BROKEN: &str = "openapi: 3.1.0\ninfo: { title: Pets, version: 1.0.0, title: Dogs }\npaths: {}\n";
+const BROKEN: &str =
+    "openapi: 3.1.0\ninfo: { title: Pets, version: 1.0.0, title: Dogs }\npaths: {}\n";
 
 fn document(name: &str) -> PathBuf {
     let folder = Path::new(env!("CARGO_TARGET_TMPDIR")).join("terminal");
@@ -32,9 +33,14 @@ fn every_code_has_a_page() {
         let output = counterpart(&["explain", code.id]);
         assert_eq!(output.status.code(), Some(0));
         let page = shown(&output);
-        assert!(page.starts_with(&format!("# {}: {}\n", code.id, code.title)) && page.lines().count() > 2, "{page}");
+        assert!(
+            page.starts_with(&format!("# {}: {}\n", code.id, code.title))
+                && page.lines().count() > 2,
+            "{page}"
+        );
     }
-    let listed: Vec<String> = shown(&counterpart(&["explain"])).lines().map(|line| line[..6].to_owned()).collect();
+    let listed: Vec<String> =
+        shown(&counterpart(&["explain"])).lines().map(|line| line[..6].to_owned()).collect();
     assert_eq!(listed, codes::all().map(|code| code.id).collect::<Vec<_>>());
     assert_eq!(counterpart(&["explain", "cp0001"]).status.code(), Some(0), "lower case");
 }
@@ -47,7 +53,8 @@ fn colours_are_only_for_terminals_unless_requested() {
         assert_eq!(output.status.code(), Some(1));
         String::from_utf8(output.stderr).unwrap()
     };
-    let (plain, never, always) = (check(&[]), check(&["--color", "never"]), check(&["--color", "always"]));
+    let (plain, never, always) =
+        (check(&[]), check(&["--color", "never"]), check(&["--color", "always"]));
     assert!(plain.contains("CP0016") && !plain.contains('\u{1b}'), "{plain}");
     assert_eq!(plain, never);
     assert!(always.contains("\u{1b}[") && always.contains("CP0016"), "{always:?}");
@@ -63,10 +70,13 @@ fn progress_is_not_written_into_files() {
 
 #[test]
 fn json_diagnostics_are_one_object_per_line() {
-    let output = counterpart(&["check", document("json.yaml").to_str().unwrap(), "--format", "json"]);
+    let output =
+        counterpart(&["check", document("json.yaml").to_str().unwrap(), "--format", "json"]);
     let lines = shown(&output);
-    let found: Vec<serde_json::Value> = lines.lines().map(|line| serde_json::from_str(line).unwrap()).collect();
-    let codes: BTreeSet<&str> = found.iter().filter_map(|diagnostic| diagnostic["code"].as_str()).collect();
+    let found: Vec<serde_json::Value> =
+        lines.lines().map(|line| serde_json::from_str(line).unwrap()).collect();
+    let codes: BTreeSet<&str> =
+        found.iter().filter_map(|diagnostic| diagnostic["code"].as_str()).collect();
     assert!(codes.contains("CP0016"), "{lines}");
 }
 
@@ -76,7 +86,9 @@ fn completions_include_every_command() {
         let output = counterpart(&["completions", shell]);
         assert_eq!(output.status.code(), Some(0), "{shell}");
         let script = shown(&output);
-        for word in ["generate", "check", "explain", "completions", "color", "only", "dry-run", "format"] {
+        for word in
+            ["generate", "check", "explain", "completions", "color", "only", "dry-run", "format"]
+        {
             assert!(script.contains(word), "{shell}: {word}");
         }
     }

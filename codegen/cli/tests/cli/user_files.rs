@@ -8,7 +8,8 @@ use std::path::{Path, PathBuf};
 
 use crate::command::{DOCUMENT, counterpart, folder, text};
 
-const JSON: &str = r#"{"openapi": "3.1.0", "info": {"title": "Mine", "version": "1.0.0"}, "paths": {}}"#;
+const JSON: &str =
+    r#"{"openapi": "3.1.0", "info": {"title": "Mine", "version": "1.0.0"}, "paths": {}}"#;
 const DEFINITION: &str = include_str!("../../templates/provider/crds/greetings.yaml");
 
 /// The arguments for each kind of crate.
@@ -66,7 +67,11 @@ fn a_crate_of_the_user_is_refused() {
 fn the_input_is_never_written() {
     let folder = folder("user-input");
     put(&folder.join("openapi.json"), JSON);
-    assert!(run(&folder, "generate openapi.json -o .").unwrap_err().contains("did not generate: `openapi.json`"));
+    assert!(
+        run(&folder, "generate openapi.json -o .")
+            .unwrap_err()
+            .contains("did not generate: `openapi.json`")
+    );
 
     run(&folder, "generate openapi.yaml -o api").unwrap();
     put(&folder.join("api/openapi.json"), JSON);
@@ -80,7 +85,8 @@ fn only_modules_of_the_crate_itself_are_removed() {
     let folder = folder("user-copies");
     run(&folder, "generate openapi.yaml -o api/inner").unwrap();
     run(&folder, "generate openapi.yaml -o api").unwrap();
-    let copies = ["api/src/server.rs.bak", "api/src/my_server.rs", "api/server.rs"].map(|name| folder.join(name));
+    let copies = ["api/src/server.rs.bak", "api/src/my_server.rs", "api/server.rs"]
+        .map(|name| folder.join(name));
     for copy in &copies {
         fs::copy(folder.join("api/src/server.rs"), copy).unwrap();
     }
@@ -94,7 +100,11 @@ fn only_modules_of_the_crate_itself_are_removed() {
 fn a_link_is_not_replaced() {
     let folder = folder("user-link");
     std::os::unix::fs::symlink("unmounted/Cargo.toml", folder.join("Cargo.toml")).unwrap();
-    assert!(run(&folder, "generate openapi.yaml -o .").unwrap_err().contains("did not generate: `Cargo.toml`"));
+    assert!(
+        run(&folder, "generate openapi.yaml -o .")
+            .unwrap_err()
+            .contains("did not generate: `Cargo.toml`")
+    );
 }
 
 #[test]
@@ -138,23 +148,32 @@ fn files_of_the_user_survive_any_sequence_of_runs() {
         put(&folder.join("api/counterpart.toml"), "");
         let mut own = BTreeMap::new();
         for step in 10..15 {
-            let (name, suffix) = (random.choice(NAMES).unwrap(), random.choice(["", "", ".new", ".bak"]).unwrap());
+            let (name, suffix) =
+                (random.choice(NAMES).unwrap(), random.choice(["", "", ".new", ".bak"]).unwrap());
             let path = folder.join(format!("api/{name}{suffix}"));
-            // Code becomes the user's when its header goes. A copy of the contract has none to lose.
+            // Code becomes the user's when its header goes. A copy of the contract has none to
+            // lose.
             if !path.exists() || name.starts_with("src/") {
                 let text = random.choice(TEXTS).unwrap();
                 put(&path, text);
                 own.insert(path, text);
             }
             write_contracts(&folder, step);
-            if let Err(error) = run(&folder, &format!("generate {} -o api", random.choice(KINDS).unwrap())) {
+            if let Err(error) =
+                run(&folder, &format!("generate {} -o api", random.choice(KINDS).unwrap()))
+            {
                 assert!(error.contains("did not generate"), "seed {seed}: {error}");
                 refused += 1;
             } else {
                 written += 1;
             }
             for (path, text) in &own {
-                assert_eq!(fs::read_to_string(path).ok().as_deref(), Some(*text), "seed {seed}: {}", path.display());
+                assert_eq!(
+                    fs::read_to_string(path).ok().as_deref(),
+                    Some(*text),
+                    "seed {seed}: {}",
+                    path.display()
+                );
             }
         }
     }

@@ -21,9 +21,15 @@ pub(crate) fn run(folder: &Path, arguments: &str, code: i32) -> String {
 /// A workspace with the crates `crates/pets` and `stock`, whose options name no runtime.
 fn workspace(name: &str) -> PathBuf {
     let root = folder(name);
-    write_if_changed(&root.join("Cargo.toml"), "[workspace]\nmetadata.counterpart.exclude = ['frozen/']\n");
+    write_if_changed(
+        &root.join("Cargo.toml"),
+        "[workspace]\nmetadata.counterpart.exclude = ['frozen/']\n",
+    );
     write_if_changed(&root.join("stock.proto"), PROTO);
-    write_if_changed(&root.join("crates/pets/counterpart.toml"), "document = '../../openapi.yaml'\n");
+    write_if_changed(
+        &root.join("crates/pets/counterpart.toml"),
+        "document = '../../openapi.yaml'\n",
+    );
     write_if_changed(&root.join("stock/counterpart.toml"), "document = '../stock.proto'\n");
     run(&root.join("crates/pets"), "generate --runtime https://git.example/counterpart#3f2a", 0);
     run(&root.join("stock"), "generate", 0);
@@ -34,17 +40,30 @@ fn workspace(name: &str) -> PathBuf {
 fn the_command_and_the_library_keep_the_files_of_single_runs() {
     let root = workspace("workspace-same");
     let files = generate_workspace(root.join("crates")).unwrap().files().unwrap();
-    assert!(files["crates/pets/Cargo.toml"].contains("rev = \"3f2a\"") && files.contains_key("stock/src/lib.rs"));
+    assert!(
+        files["crates/pets/Cargo.toml"].contains("rev = \"3f2a\"")
+            && files.contains_key("stock/src/lib.rs")
+    );
     let assert_unchanged = || {
-        files.iter().for_each(|(path, text)| assert_eq!(&fs::read_to_string(root.join(path)).unwrap(), text, "{path}"));
+        files.iter().for_each(|(path, text)| {
+            assert_eq!(&fs::read_to_string(root.join(path)).unwrap(), text, "{path}")
+        });
     };
     assert_unchanged();
 
     let types = root.join("crates/pets/src/types.rs");
     fs::remove_file(&types).unwrap();
-    assert!(run(&root, "generate --workspace --dry-run", 0).contains("missing crates/pets/src/types.rs"));
-    assert!(run(&root, "generate --workspace --check", 1).contains("1 of 2 crates failed: `crates/pets`"));
-    assert!(generate_workspace(&root).unwrap().check().unwrap_err().to_string().contains("types.rs"));
+    assert!(
+        run(&root, "generate --workspace --dry-run", 0)
+            .contains("missing crates/pets/src/types.rs")
+    );
+    assert!(
+        run(&root, "generate --workspace --check", 1)
+            .contains("1 of 2 crates failed: `crates/pets`")
+    );
+    assert!(
+        generate_workspace(&root).unwrap().check().unwrap_err().to_string().contains("types.rs")
+    );
     // From here, the folder that gives the crate its name is `..`.
     run(&root.join("crates/pets/src"), "generate --workspace", 0);
     assert_unchanged();
@@ -65,10 +84,20 @@ fn folders_that_are_not_the_users_sources_are_skipped() {
     write_if_changed(&root.join("vendor/api/.cargo-checksum.json"), "{}");
     #[cfg(unix)]
     std::os::unix::fs::symlink("..", root.join("crates/loop")).unwrap();
-    assert!(run(&root, "generate --workspace --check", 2).contains("1 of 3 crates failed: `ignored`"));
+    assert!(
+        run(&root, "generate --workspace --check", 2).contains("1 of 3 crates failed: `ignored`")
+    );
 
     write_if_changed(&root.join(".gitignore"), "ignored\n");
-    assert!(Command::new("git").args(["init", "--quiet"]).current_dir(&root).output().unwrap().status.success());
+    assert!(
+        Command::new("git")
+            .args(["init", "--quiet"])
+            .current_dir(&root)
+            .output()
+            .unwrap()
+            .status
+            .success()
+    );
     run(&root, "generate --workspace --check", 0);
 }
 
@@ -82,13 +111,22 @@ fn a_broken_crate_hides_no_other() {
     fs::remove_file(&library).unwrap();
     let output = counterpart(&root, &["generate", "--workspace", "--format", "json"]);
     assert_eq!(output.status.code(), Some(2));
-    assert!(text(&output).contains("2 of 3 crates failed: `bare`, `crates/pets`") && library.exists());
+    assert!(
+        text(&output).contains("2 of 3 crates failed: `bare`, `crates/pets`") && library.exists()
+    );
     let lines = String::from_utf8(output.stdout).unwrap();
-    assert!(lines.contains("9.0.0") && lines.lines().all(|line| line.parse::<serde_json::Value>().is_ok()), "{lines}");
+    assert!(
+        lines.contains("9.0.0")
+            && lines.lines().all(|line| line.parse::<serde_json::Value>().is_ok()),
+        "{lines}"
+    );
 
     fs::remove_file(&library).unwrap();
     let error = generate_workspace(&root).unwrap().write().unwrap_err().to_string();
-    assert!(error.contains("set `runtime`") && error.contains("`9.0.0` is not supported"), "{error}");
+    assert!(
+        error.contains("set `runtime`") && error.contains("`9.0.0` is not supported"),
+        "{error}"
+    );
     assert!(library.exists());
 }
 
@@ -99,7 +137,10 @@ fn wrong_usage_is_explained() {
     assert!(run(&root, "generate --workspace", 2).contains("has no `counterpart.toml`"));
     assert!(run(&root, "generate", 2).contains("`--workspace` generates all crates"));
     for arguments in ["openapi.yaml", "--output api", "--only client", "--tolerant"] {
-        assert!(run(&root, &format!("generate --workspace {arguments}"), 2).contains("cannot be used with"));
+        assert!(
+            run(&root, &format!("generate --workspace {arguments}"), 2)
+                .contains("cannot be used with")
+        );
     }
     write_if_changed(&root.join("Cargo.toml"), "[workspace.metadata.counterpart]\nexcluded = []\n");
     assert!(run(&root, "generate --workspace", 2).contains("unknown field `excluded`"));

@@ -100,21 +100,30 @@ pub struct Client {
 }
 
 impl Client {
-    /// Creates a client for the server at a URL. It adds the header fields, such as credentials, to each request, and
-    /// waits for each response up to the timeout.
-    pub fn new(url: &str, headers: Vec<(String, String)>, timeout: Duration) -> Result<Self, String> {
+    /// Creates a client for the server at a URL. It adds the header fields, such as credentials, to
+    /// each request, and waits for each response up to the timeout.
+    pub fn new(
+        url: &str,
+        headers: Vec<(String, String)>,
+        timeout: Duration,
+    ) -> Result<Self, String> {
         // The messages omit the URL, which may contain a key or a password.
         if !url.contains(":/") {
-            return Err("the URL must begin with http:// or https://, as in http://localhost:8080".to_owned());
+            return Err("the URL must begin with http:// or https://, as in http://localhost:8080"
+                .to_owned());
         }
         let base = Url::parse(url).map_err(|error| {
             format!("the address of the server is not a URL such as http://localhost:8080: {error}")
         })?;
-        if !matches!(base.scheme(), "http" | "https") || base.query().is_some() || base.fragment().is_some() {
+        if !matches!(base.scheme(), "http" | "https")
+            || base.query().is_some()
+            || base.fragment().is_some()
+        {
             return Err("the URL must begin with http:// or https://, and have no query".to_owned());
         }
         if !base.username().is_empty() || base.password().is_some() {
-            return Err("the URL must not contain a password; pass credentials as a header field".to_owned());
+            return Err("the URL must not contain a password; pass credentials as a header field"
+                .to_owned());
         }
         for (name, value) in &headers {
             if HeaderName::try_from(name).is_err() || HeaderValue::try_from(value).is_err() {
@@ -126,11 +135,21 @@ impl Client {
             .map_err(|error| format!("the HTTP client cannot be created: {}", innermost(&error)))?;
         // A server may repeat the token of `Bearer 123` without its scheme.
         let private = headers.iter().filter(|(name, _)| !is_public(name));
-        let values = private.flat_map(|(_, value)| [Some(value.as_str()), value.rsplit(' ').next()]);
-        let cookies = headers.iter().filter(|(name, _)| is_cookie(name)).flat_map(|(_, value)| value.split(';'));
+        let values =
+            private.flat_map(|(_, value)| [Some(value.as_str()), value.rsplit(' ').next()]);
+        let cookies = headers
+            .iter()
+            .filter(|(name, _)| is_cookie(name))
+            .flat_map(|(_, value)| value.split(';'));
         let cookies = cookies.filter_map(|cookie| Some(cookie.split_once('=')?.1.trim()));
         let secrets = values.flatten().chain(cookies).map(str::to_owned).collect();
-        Ok(Self { http, base: base.as_str().trim_end_matches('/').to_owned(), headers, timeout, secrets })
+        Ok(Self {
+            http,
+            base: base.as_str().trim_end_matches('/').to_owned(),
+            headers,
+            timeout,
+            secrets,
+        })
     }
 
     /// The address of the server, without a slash at its end.
@@ -145,13 +164,22 @@ impl Client {
 
     /// The value of a header field that is added to each request.
     pub(super) fn header(&self, name: &str) -> Option<&str> {
-        self.headers.iter().find(|(known, _)| known.eq_ignore_ascii_case(name)).map(|(_, value)| value.as_str())
+        self.headers
+            .iter()
+            .find(|(known, _)| known.eq_ignore_ascii_case(name))
+            .map(|(_, value)| value.as_str())
     }
 
-    /// The client's header fields for a request. Those of the request replace them, except that cookies add up.
-    fn added<'a>(&'a self, request: &'a Request, without: &'a [String]) -> impl Iterator<Item = &'a (String, String)> {
+    /// The client's header fields for a request. Those of the request replace them, except that
+    /// cookies add up.
+    fn added<'a>(
+        &'a self,
+        request: &'a Request,
+        without: &'a [String],
+    ) -> impl Iterator<Item = &'a (String, String)> {
         self.headers.iter().filter(move |(name, _)| {
-            let replaced = request.headers.iter().map(|(name, _)| name).filter(|name| !is_cookie(name));
+            let replaced =
+                request.headers.iter().map(|(name, _)| name).filter(|name| !is_cookie(name));
             !without.iter().chain(replaced).any(|other| other.eq_ignore_ascii_case(name))
         })
     }
@@ -159,7 +187,8 @@ impl Client {
     /// Hides a text in everything that [`curl`](Self::curl) and [`redact`](Self::redact) return.
     pub fn hide(&mut self, secret: &str) {
         let json = Value::from(secret).to_string();
-        let escaped = json.strip_prefix('"').and_then(|text| text.strip_suffix('"')).unwrap_or(secret);
+        let escaped =
+            json.strip_prefix('"').and_then(|text| text.strip_suffix('"')).unwrap_or(secret);
         self.secrets.extend([escaped, secret].map(str::to_owned));
     }
 
@@ -175,12 +204,20 @@ impl Client {
     }
 
     /// Sends a request without some of the client's header fields.
-    pub(super) fn send_without(&self, request: &Request, without: &[String]) -> Result<Response, SendError> {
-        let broken = |error: String| SendError::Broken(format!("the request cannot be sent: {error}"));
-        let method = Method::from_bytes(request.method.as_bytes()).map_err(|error| broken(error.to_string()))?;
+    pub(super) fn send_without(
+        &self,
+        request: &Request,
+        without: &[String],
+    ) -> Result<Response, SendError> {
+        let broken =
+            |error: String| SendError::Broken(format!("the request cannot be sent: {error}"));
+        let method = Method::from_bytes(request.method.as_bytes())
+            .map_err(|error| broken(error.to_string()))?;
         let mut builder = self.http.request(method, format!("{}{}", self.base, request.path));
-        let (cookies, others): (Vec<_>, Vec<_>) =
-            self.added(request, without).chain(&request.headers).partition(|(name, _)| is_cookie(name));
+        let (cookies, others): (Vec<_>, Vec<_>) = self
+            .added(request, without)
+            .chain(&request.headers)
+            .partition(|(name, _)| is_cookie(name));
         for (name, value) in others {
             builder = builder.header(name, value);
         }
@@ -192,27 +229,40 @@ impl Client {
         let response = builder.send().map_err(|error| self.describe(&error))?;
         let fields = response.headers().iter();
         let headers = fields
-            .map(|(name, value)| (name.as_str().to_owned(), String::from_utf8_lossy(value.as_bytes()).into_owned()))
+            .map(|(name, value)| {
+                (name.as_str().to_owned(), String::from_utf8_lossy(value.as_bytes()).into_owned())
+            })
             .collect();
         let status = response.status().as_u16();
         let body = self.read_body(response);
-        let body = body
-            .map_err(|error| SendError::Broken(format!("the response with status {status} is incomplete: {error}")))?;
+        let body = body.map_err(|error| {
+            SendError::Broken(format!("the response with status {status} is incomplete: {error}"))
+        })?;
         if body.len() as u64 > MAX_BODY {
-            return Err(SendError::Broken(format!("the response with status {status} is larger than 32 MiB")));
+            return Err(SendError::Broken(format!(
+                "the response with status {status} is larger than 32 MiB"
+            )));
         }
         Ok(Response { status, headers, body })
     }
 
-    /// A stream need not end. Events are not checked, so none are read, and lines only until the timeout.
+    /// A stream need not end. Events are not checked, so none are read, and lines only until the
+    /// timeout.
     fn read_body(&self, response: blocking::Response) -> std::io::Result<Vec<u8>> {
-        let media_type = response.headers().get(CONTENT_TYPE).and_then(|value| value.to_str().ok()).unwrap_or_default();
+        let media_type = response
+            .headers()
+            .get(CONTENT_TYPE)
+            .and_then(|value| value.to_str().ok())
+            .unwrap_or_default();
         let essence = media_type.split(';').next().unwrap_or_default().trim().to_ascii_lowercase();
         let mut body = Vec::new();
         if essence == "text/event-stream" {
             return Ok(body);
         }
-        if !["jsonl", "ndjson", "jsonlines", "json-seq"].iter().any(|suffix| essence.ends_with(suffix)) {
+        if !["jsonl", "ndjson", "jsonlines", "json-seq"]
+            .iter()
+            .any(|suffix| essence.ends_with(suffix))
+        {
             return response.take(MAX_BODY + 1).read_to_end(&mut body).map(|_| body);
         }
         let (since, mut lines) = (Instant::now(), BufReader::new(response.take(MAX_BODY + 1)));
@@ -231,16 +281,23 @@ impl Client {
 
     fn describe(&self, error: &reqwest::Error) -> SendError {
         if error.is_timeout() && !error.is_connect() {
-            return SendError::Broken(format!("there was no response within {} s", self.timeout.as_secs_f32()));
+            return SendError::Broken(format!(
+                "there was no response within {} s",
+                self.timeout.as_secs_f32()
+            ));
         }
         if error.is_connect() {
-            return SendError::Unreachable(format!("cannot connect to {}: {}", self.base, innermost(error)));
+            return SendError::Unreachable(format!(
+                "cannot connect to {}: {}",
+                self.base,
+                innermost(error)
+            ));
         }
         SendError::Broken(format!("the connection ended without a response: {}", innermost(error)))
     }
 
-    /// A command line that sends the same request again. Credentials are variables of the shell, such as
-    /// `$AUTHORIZATION`.
+    /// A command line that sends the same request again. Credentials are variables of the shell,
+    /// such as `$AUTHORIZATION`.
     pub fn curl(&self, request: &Request) -> String {
         self.curl_without(request, &[])
     }
@@ -262,19 +319,25 @@ impl Client {
         }
         line += &format!(" {}", quoted(&url));
         self.curl_fields(request, without).iter().for_each(|field| line += &format!(" -H {field}"));
-        let Some(body) = request.body.as_deref().map(|body| self.redact_bytes(body)) else { return line };
+        let Some(body) = request.body.as_deref().map(|body| self.redact_bytes(body)) else {
+            return line;
+        };
         let file = if body.len() > MAX_SHOWN_BODY { write_body(&body) } else { None };
         match (file, std::str::from_utf8(&body)) {
             (Some(path), _) => format!("{line} --data-binary @{}", quoted(&path.to_string_lossy())),
-            (None, Ok(text)) if shell::is_printable(text) => format!("{line} --data-raw {}", quoted(text)),
+            (None, Ok(text)) if shell::is_printable(text) => {
+                format!("{line} --data-raw {}", quoted(text))
+            }
             (None, _) => format!("{} | {line} --data-binary @-", shell::printf(&body)),
         }
     }
 
     /// The arguments of `-H`, as words for the shell.
     fn curl_fields(&self, request: &Request, without: &[String]) -> Vec<String> {
-        let (public, private): (Vec<_>, Vec<_>) = self.added(request, without).partition(|(name, _)| is_public(name));
-        let (cookies, others): (Vec<_>, Vec<_>) = request.headers.iter().partition(|(name, _)| is_cookie(name));
+        let (public, private): (Vec<_>, Vec<_>) =
+            self.added(request, without).partition(|(name, _)| is_public(name));
+        let (cookies, others): (Vec<_>, Vec<_>) =
+            request.headers.iter().partition(|(name, _)| is_cookie(name));
         let mut cookies: Vec<&str> = cookies.into_iter().map(|(_, value)| value.as_str()).collect();
         let mut words = Vec::new();
         for (name, _) in &private {
@@ -285,18 +348,27 @@ impl Client {
                 format!("{}\"${variable}\"", quoted(&format!("{name}: ")))
             };
             if is_cookie(name) && !cookies.is_empty() {
-                word += &quoted(&self.redact(&format!("; {}", std::mem::take(&mut cookies).join("; "))));
+                word += &quoted(
+                    &self.redact(&format!("; {}", std::mem::take(&mut cookies).join("; "))),
+                );
             }
             words.push(word);
         }
         let cookie = (!cookies.is_empty()).then(|| ("Cookie".to_owned(), cookies.join("; ")));
-        let shown: Vec<&(String, String)> = others.into_iter().chain(&cookie).chain(public).collect();
+        let shown: Vec<&(String, String)> =
+            others.into_iter().chain(&cookie).chain(public).collect();
         for (name, value) in &shown {
             // With a colon, curl would omit an empty field.
-            let field = if value.is_empty() { format!("{name};") } else { format!("{name}: {}", self.redact(value)) };
+            let field = if value.is_empty() {
+                format!("{name};")
+            } else {
+                format!("{name}: {}", self.redact(value))
+            };
             words.push(quoted(&field));
         }
-        if request.body.is_some() && !shown.iter().any(|(name, _)| name.eq_ignore_ascii_case("content-type")) {
+        if request.body.is_some()
+            && !shown.iter().any(|(name, _)| name.eq_ignore_ascii_case("content-type"))
+        {
             // This keeps curl from adding the media type of a form.
             words.push(quoted("Content-Type:"));
         }
@@ -304,7 +376,9 @@ impl Client {
     }
 
     fn redact_bytes(&self, body: &[u8]) -> Vec<u8> {
-        body.utf8_chunks().flat_map(|chunk| [self.redact(chunk.valid()).as_bytes(), chunk.invalid()].concat()).collect()
+        body.utf8_chunks()
+            .flat_map(|chunk| [self.redact(chunk.valid()).as_bytes(), chunk.invalid()].concat())
+            .collect()
     }
 }
 
@@ -312,15 +386,25 @@ impl Client {
 fn write_body(body: &[u8]) -> Option<PathBuf> {
     static NUMBER: AtomicU32 = AtomicU32::new(1);
     let number = NUMBER.fetch_add(1, Ordering::Relaxed);
-    let path = std::env::temp_dir().join(format!("counterpart-request-{}-{number}.json", std::process::id()));
+    let path = std::env::temp_dir()
+        .join(format!("counterpart-request-{}-{number}.json", std::process::id()));
     // An existing file is never overwritten.
     std::fs::File::create_new(&path).ok()?.write_all(body).ok()?;
     Some(path)
 }
 
-/// Whether a header field is known to hold no secret. Hiding its value would garble the same text elsewhere.
+/// Whether a header field is known to hold no secret. Hiding its value would garble the same text
+/// elsewhere.
 fn is_public(name: &str) -> bool {
-    let public = ["accept", "accept-encoding", "accept-language", "content-type", "host", "origin", "user-agent"];
+    let public = [
+        "accept",
+        "accept-encoding",
+        "accept-language",
+        "content-type",
+        "host",
+        "origin",
+        "user-agent",
+    ];
     public.iter().any(|known| name.eq_ignore_ascii_case(known))
 }
 
@@ -331,11 +415,17 @@ fn is_cookie(name: &str) -> bool {
 fn build(base: &Url, timeout: Duration) -> reqwest::Result<blocking::Client> {
     let once = retry::never().max_retries_per_request(0);
     let agent = concat!("counterpart-conform/", env!("CARGO_PKG_VERSION"));
-    let builder = blocking::Client::builder().redirect(redirect::Policy::none()).retry(once).user_agent(agent);
-    let builder = if base.host_str().is_some_and(is_loopback) { builder.no_proxy() } else { builder };
-    // Only `https` needs certificates. Reading those of the operating system takes time, and many containers have none.
+    let builder = blocking::Client::builder()
+        .redirect(redirect::Policy::none())
+        .retry(once)
+        .user_agent(agent);
+    let builder =
+        if base.host_str().is_some_and(is_loopback) { builder.no_proxy() } else { builder };
+    // Only `https` needs certificates. Reading those of the operating system takes time, and many
+    // containers have none.
     let builder = if base.scheme() == "https" { builder } else { builder.tls_certs_only([]) };
-    // Many servers close the connection after an invalid request, which must not be blamed on the next one.
+    // Many servers close the connection after an invalid request, which must not be blamed on the
+    // next one.
     builder.pool_max_idle_per_host(0).timeout(timeout).build()
 }
 

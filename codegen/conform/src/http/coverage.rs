@@ -59,7 +59,13 @@ impl Reach {
             _ => None,
         });
         let (statuses, codes) = (Tally::new(statuses.map(status_name)), Tally::new(codes));
-        Self { id: title(operation), has_succeeded: false, responses: BTreeMap::new(), statuses, codes }
+        Self {
+            id: title(operation),
+            has_succeeded: false,
+            responses: BTreeMap::new(),
+            statuses,
+            codes,
+        }
     }
 
     pub(super) fn record(&mut self, status: u16, declared: Option<Status>, code: Option<&str>) {
@@ -84,29 +90,43 @@ struct Total {
 impl Coverage {
     fn totals(&self) -> [Total; 3] {
         let total = |name, tally: fn(&Reach) -> &Tally| {
-            let reached: usize = self.operations.iter().map(|reach| tally(reach).reached.len()).sum();
+            let reached: usize =
+                self.operations.iter().map(|reach| tally(reach).reached.len()).sum();
             let missed: usize = self.operations.iter().map(|reach| tally(reach).missed.len()).sum();
             Total { name, reached, declared: reached + missed }
         };
         let reached = self.operations.iter().filter(|reach| reach.has_succeeded).count();
         let operations = Total { name: "operations", reached, declared: self.operations.len() };
-        [operations, total("statuses", |reach| &reach.statuses), total("codes", |reach| &reach.codes)]
+        [
+            operations,
+            total("statuses", |reach| &reach.statuses),
+            total("codes", |reach| &reach.codes),
+        ]
     }
 
     pub(super) fn text(&self) -> String {
         let totals = self.totals().into_iter().filter(|total| total.declared > 0);
-        let totals: Vec<String> =
-            totals.map(|Total { name, reached, declared }| format!("{reached} of {declared} {name}")).collect();
-        let mut text =
-            format!("reached {}\n", if totals.is_empty() { "nothing".to_owned() } else { totals.join(", ") });
+        let totals: Vec<String> = totals
+            .map(|Total { name, reached, declared }| format!("{reached} of {declared} {name}"))
+            .collect();
+        let mut text = format!(
+            "reached {}\n",
+            if totals.is_empty() { "nothing".to_owned() } else { totals.join(", ") }
+        );
         // The checks already name the operations that were not called.
-        let mut gaps: Vec<&Reach> = self.operations.iter().filter(|reach| !reach.responses.is_empty()).collect();
+        let mut gaps: Vec<&Reach> =
+            self.operations.iter().filter(|reach| !reach.responses.is_empty()).collect();
         gaps.retain(|reach| !reach.missed().is_empty());
         for reach in gaps.iter().take(LISTED) {
-            text += &format!("        {}: not reached: {}\n", escape(&reach.id), escape(&reach.missed()));
+            text += &format!(
+                "        {}: not reached: {}\n",
+                escape(&reach.id),
+                escape(&reach.missed())
+            );
         }
         if gaps.len() > LISTED {
-            text += &format!("        and {} more, which `--format json` lists\n", gaps.len() - LISTED);
+            text +=
+                &format!("        and {} more, which `--format json` lists\n", gaps.len() - LISTED);
         }
         text
     }
@@ -121,15 +141,18 @@ impl Coverage {
                 "codes": reach.codes.json(),
             })
         };
-        let total = |total: Total| (total.name, json!({ "reached": total.reached, "declared": total.declared }));
+        let total = |total: Total| {
+            (total.name, json!({ "reached": total.reached, "declared": total.declared }))
+        };
         let totals: Value = self.totals().into_iter().map(total).collect();
         json!({ "totals": totals, "operations": self.operations.iter().map(operation).collect::<Vec<_>>() })
     }
 
     /// Names and values for the `properties` of a JUnit test suite.
     pub(super) fn properties(&self) -> Vec<(String, String)> {
-        let total =
-            |total: Total| (format!("reached {}", total.name), format!("{} of {}", total.reached, total.declared));
+        let total = |total: Total| {
+            (format!("reached {}", total.name), format!("{} of {}", total.reached, total.declared))
+        };
         let mut properties = Vec::from(self.totals().map(total));
         for reach in &self.operations {
             let reached = listed(reach.statuses.reached.iter().chain(&reach.codes.reached));

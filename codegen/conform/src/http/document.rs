@@ -19,22 +19,26 @@ pub struct Document {
 }
 
 impl Document {
-    /// Reads a document, YAML or JSON, with the files that it refers to. The error explains what is wrong with them.
+    /// Reads a document, YAML or JSON, with the files that it refers to. The error explains what is
+    /// wrong with them.
     pub fn read(path: &Path) -> Result<Self, String> {
         Self::load(path, &Disk, |_| ()).map(|(document, ())| document)
     }
 
-    /// Like [`read`](Self::read), and also returns the examples and links for [`Plan::hints`](super::Plan::hints).
+    /// Like [`read`](Self::read), and also returns the examples and links for
+    /// [`Plan::hints`](super::Plan::hints).
     pub fn read_with_hints(path: &Path) -> Result<(Self, Hints), String> {
         Self::read_with_overlays(path, &[])
     }
 
-    /// Like [`read_with_hints`](Self::read_with_hints), and applies files in the format OpenAPI Overlay, in their order.
+    /// Like [`read_with_hints`](Self::read_with_hints), and applies files in the format OpenAPI
+    /// Overlay, in their order.
     pub fn read_with_overlays(path: &Path, overlays: &[PathBuf]) -> Result<(Self, Hints), String> {
         Self::read_with_includes(path, &[], overlays)
     }
 
-    /// Like [`read_with_overlays`](Self::read_with_overlays), with the include folders of protos, whose REST interface is read.
+    /// Like [`read_with_overlays`](Self::read_with_overlays), with the include folders of protos,
+    /// whose REST interface is read.
     pub fn read_with_includes(
         path: &Path,
         includes: &[PathBuf],
@@ -54,7 +58,8 @@ impl Document {
         Self::load("openapi.yaml".as_ref(), &files, |_| ()).map(|(document, ())| document)
     }
 
-    /// Like [`parse`](Self::parse), and also returns the examples and links for [`Plan::hints`](super::Plan::hints).
+    /// Like [`parse`](Self::parse), and also returns the examples and links for
+    /// [`Plan::hints`](super::Plan::hints).
     pub fn parse_with_hints(text: &str) -> Result<(Self, Hints), String> {
         Self::load("openapi.yaml".as_ref(), &|_: &Path| Ok(text.as_bytes().to_vec()), hints)
     }
@@ -78,7 +83,8 @@ fn hints(loaded: &LoadedDocument) -> Hints {
     let mut hints = Hints::collect(&loaded.resolver(), &loaded.contract);
     // Other warnings are for the author of the document, who runs `counterpart check`.
     let idle = loaded.diagnostics.iter().filter(|found| found.code == codes::load::OVERLAY_TARGET);
-    hints.warnings = idle.map(|found| render::text_of(found, &loaded.sources, render::Style::Plain)).collect();
+    hints.warnings =
+        idle.map(|found| render::text_of(found, &loaded.sources, render::Style::Plain)).collect();
     hints.texts = super::overlay::Texts::of(loaded);
     hints
 }

@@ -4,7 +4,8 @@ use std::rc::Rc;
 
 use counterpart_formats::json_pointer;
 use counterpart_model::{
-    Array, Content, Media, Operation, Origin, Parameter, ParameterStyle, Part, Place, Presence, Text, Type,
+    Array, Content, Media, Operation, Origin, Parameter, ParameterStyle, Part, Place, Presence,
+    Text, Type,
 };
 pub(super) use counterpart_values::json::step;
 pub(super) use counterpart_values::vary::Encoding;
@@ -43,11 +44,13 @@ pub(super) enum Carrier<'c> {
 }
 
 impl<'c> Layout<'c> {
-    /// A layout for each media type that can be written, JSON first. Empty if there is none for a required body.
+    /// A layout for each media type that can be written, JSON first. Empty if there is none for a
+    /// required body.
     pub(super) fn all(operation: &'c Operation) -> Vec<Rc<Self>> {
         let mut media: Vec<&Media> = operation.body.iter().flat_map(|body| &body.media).collect();
         media.sort_by_key(|media| !matches!(media.content, Content::Json(_)));
-        let mut layouts: Vec<Self> = media.into_iter().filter_map(|media| Self::with_body(operation, media)).collect();
+        let mut layouts: Vec<Self> =
+            media.into_iter().filter_map(|media| Self::with_body(operation, media)).collect();
         if layouts.is_empty() && !operation.body.as_ref().is_some_and(|body| body.required) {
             layouts.push(Self::without_body(operation));
         }
@@ -57,8 +60,11 @@ impl<'c> Layout<'c> {
     /// Returns true if a multipart body is required, although none of its parts is.
     pub(super) fn needs_any_part(&self) -> bool {
         let is_required = self.operation.body.as_ref().is_some_and(|body| body.required);
-        let is_multipart = self.media.is_some_and(|media| matches!(media.content, Content::Multipart(_)));
-        is_required && is_multipart && self.inputs.iter().all(|input| input.is_parameter() || !input.is_required)
+        let is_multipart =
+            self.media.is_some_and(|media| matches!(media.content, Content::Multipart(_)));
+        is_required
+            && is_multipart
+            && self.inputs.iter().all(|input| input.is_parameter() || !input.is_required)
     }
 
     fn without_body(operation: &'c Operation) -> Self {
@@ -70,8 +76,11 @@ impl<'c> Layout<'c> {
             carrier: Carrier::Parameter(parameter),
         };
         let inputs: Vec<Input<'c>> = operation.parameters.iter().map(input).collect();
-        let position = |name: &str| inputs.iter().position(|input| input.is_in(Place::Path) && input.name == name);
-        let path = item_paths(operation).iter().filter_map(|item| position(&item.parameter)).collect();
+        let position = |name: &str| {
+            inputs.iter().position(|input| input.is_in(Place::Path) && input.name == name)
+        };
+        let path =
+            item_paths(operation).iter().filter_map(|item| position(&item.parameter)).collect();
         Self { operation, media: None, inputs, path }
     }
 
@@ -98,7 +107,13 @@ impl<'c> Layout<'c> {
                 None => continue,
             };
             let carrier = Carrier::Part(part);
-            layout.inputs.push(Input { name: &part.name.wire, ty, is_required, origin: None, carrier });
+            layout.inputs.push(Input {
+                name: &part.name.wire,
+                ty,
+                is_required,
+                origin: None,
+                carrier,
+            });
         }
         Some(layout)
     }
@@ -114,7 +129,13 @@ fn content_type(content: &Content) -> Option<Type> {
 }
 
 fn array_of(items: Type) -> Type {
-    Type::Array(Box::new(Array { items, min_items: None, max_items: None, unique: false, unique_by: Vec::new() }))
+    Type::Array(Box::new(Array {
+        items,
+        min_items: None,
+        max_items: None,
+        unique: false,
+        unique_by: Vec::new(),
+    }))
 }
 
 impl Input<'_> {
@@ -128,7 +149,9 @@ impl Input<'_> {
 
     pub(super) fn encoding(&self) -> Encoding {
         let content = match self.carrier {
-            Carrier::Parameter(Parameter { style: ParameterStyle::Content(media), .. }) => &media.content,
+            Carrier::Parameter(Parameter { style: ParameterStyle::Content(media), .. }) => {
+                &media.content
+            }
             Carrier::Parameter(_) => return Encoding::Text,
             Carrier::Part(part) => &part.content,
             Carrier::Body(media) => &media.content,
@@ -140,7 +163,8 @@ impl Input<'_> {
         }
     }
 
-    /// The subject of a sentence about a part of the value: ``the parameter `limit` ``, `` `/name` `` or `the body`.
+    /// The subject of a sentence about a part of the value: ``the parameter `limit` ``,
+    /// `` `/name` `` or `the body`.
     pub(super) fn subject(&self, pointer: &str) -> String {
         let name = self.name;
         match (self.carrier, pointer) {
@@ -162,7 +186,8 @@ pub(super) struct Spot {
 impl Spot {
     pub(super) fn contains(&self, other: &Self) -> bool {
         let rest = other.pointer.strip_prefix(&self.pointer);
-        self.input == other.input && rest.is_some_and(|rest| rest.is_empty() || rest.starts_with('/'))
+        self.input == other.input
+            && rest.is_some_and(|rest| rest.is_empty() || rest.starts_with('/'))
     }
 }
 
@@ -187,7 +212,8 @@ impl<'c> Draft<'c> {
         self.values.get_mut(spot.input)?.as_mut()?.pointer_mut(&spot.pointer)
     }
 
-    /// Replaces a value, or adds an input or a property. Returns false if there is no object for the property.
+    /// Replaces a value, or adds an input or a property. Returns false if there is no object for
+    /// the property.
     pub(super) fn insert(&mut self, spot: &Spot, value: Value) -> bool {
         if let Some(old) = self.at_mut(spot) {
             *old = value;
@@ -204,9 +230,13 @@ impl<'c> Draft<'c> {
 
     /// The request without an input or a property.
     pub(super) fn without(&self, spot: &Spot) -> Option<Self> {
-        let Some((parent, name)) = spot.pointer.rsplit_once('/') else { return Some(self.with(spot.input, None)) };
+        let Some((parent, name)) = spot.pointer.rsplit_once('/') else {
+            return Some(self.with(spot.input, None));
+        };
         let mut draft = self.clone();
-        let members = draft.at_mut(&Spot { input: spot.input, pointer: parent.to_owned() })?.as_object_mut()?;
+        let members = draft
+            .at_mut(&Spot { input: spot.input, pointer: parent.to_owned() })?
+            .as_object_mut()?;
         members.remove(&json_pointer::unescape(name))?;
         Some(draft)
     }
@@ -226,20 +256,30 @@ impl<'c> Draft<'c> {
 
     /// The inputs that have a value.
     pub(super) fn present(&self) -> impl Iterator<Item = (&Input<'c>, &Value)> {
-        self.layout.inputs.iter().zip(&self.values).filter_map(|(input, value)| Some((input, value.as_ref()?)))
+        self.layout
+            .inputs
+            .iter()
+            .zip(&self.values)
+            .filter_map(|(input, value)| Some((input, value.as_ref()?)))
     }
 
     /// The values of the path parameters, from left to right.
     pub(super) fn ids(&self) -> Vec<String> {
         let text = |value: &Value| scalar(value).unwrap_or_else(|| value.to_string());
-        self.layout.path.iter().map(|input| self.value(*input).map(text).unwrap_or_default()).collect()
+        self.layout
+            .path
+            .iter()
+            .map(|input| self.value(*input).map(text).unwrap_or_default())
+            .collect()
     }
 
-    /// Returns true if the first path parameters allow these ids. An id from a response can break the schema of a
-    /// parameter, and operations with the same path can have different schemas.
+    /// Returns true if the first path parameters allow these ids. An id from a response can break
+    /// the schema of a parameter, and operations with the same path can have different schemas.
     pub(super) fn allows_ids(&self, validator: &Validator<'_>, ids: &[String]) -> bool {
         let inputs = self.layout.path.iter().filter_map(|at| self.layout.inputs.get(*at));
-        inputs.zip(ids).all(|(input, id)| fits_in_path(id) && is_valid_text(validator, &input.ty, id))
+        inputs
+            .zip(ids)
+            .all(|(input, id)| fits_in_path(id) && is_valid_text(validator, &input.ty, id))
     }
 
     /// Sets the first path parameters, even to ids that they do not [allow](Self::allows_ids).

@@ -30,7 +30,8 @@ pub struct Hints {
 pub(super) struct Link {
     pub(super) source: usize,
     pub(super) target: usize,
-    /// Names of parameters and of properties of the request body, each with a runtime expression or a constant.
+    /// Names of parameters and of properties of the request body, each with a runtime expression or
+    /// a constant.
     pub(super) values: Vec<(String, Value)>,
 }
 
@@ -40,25 +41,44 @@ impl Hints {
         for (source, operation) in contract.operations.iter().enumerate() {
             let parameters = operation.parameters.iter().map(|parameter| &parameter.origin);
             for origin in parameters.chain(operation.body.as_ref().map(|body| &body.origin)) {
-                let Some(node) = reader.node(origin).and_then(|node| reader.follow(node)) else { continue };
-                let media = node.get("content").into_iter().flat_map(Node::members).map(|media| media.value);
-                let examples = [node].into_iter().chain(media).flat_map(|holder| reader.examples(holder));
+                let Some(node) = reader.node(origin).and_then(|node| reader.follow(node)) else {
+                    continue;
+                };
+                let media = node
+                    .get("content")
+                    .into_iter()
+                    .flat_map(Node::members)
+                    .map(|media| media.value);
+                let examples =
+                    [node].into_iter().chain(media).flat_map(|holder| reader.examples(holder));
                 hints.examples.insert(origin.span, examples.collect());
             }
             hints.links.extend(reader.links(source, operation));
             let tags = reader.node(&operation.origin).and_then(|node| node.get("tags"));
-            hints
-                .tags
-                .push(tags.into_iter().flat_map(Node::items).filter_map(Node::as_str).map(str::to_owned).collect());
+            hints.tags.push(
+                tags.into_iter()
+                    .flat_map(Node::items)
+                    .filter_map(Node::as_str)
+                    .map(str::to_owned)
+                    .collect(),
+            );
         }
-        for (_, definition) in contract.types.iter().filter(|(_, definition)| definition.direction.request) {
+        for (_, definition) in
+            contract.types.iter().filter(|(_, definition)| definition.direction.request)
+        {
             let Shape::Object(object) = &definition.shape else { continue };
             for origin in object.members.iter().map(|member| &member.origin) {
-                let schemas = reader.node(origin).map(|node| reader.schemas(node)).unwrap_or_default();
-                if schemas.iter().any(|schema| schema.get("readOnly").and_then(Node::as_bool) == Some(true)) {
+                let schemas =
+                    reader.node(origin).map(|node| reader.schemas(node)).unwrap_or_default();
+                if schemas
+                    .iter()
+                    .any(|schema| schema.get("readOnly").and_then(Node::as_bool) == Some(true))
+                {
                     hints.read_only.insert(origin.span);
                 }
-                hints.examples.insert(origin.span, schemas.into_iter().flat_map(schema_examples).collect());
+                hints
+                    .examples
+                    .insert(origin.span, schemas.into_iter().flat_map(schema_examples).collect());
             }
         }
         hints
@@ -96,7 +116,10 @@ impl<'w> Reader<'_, 'w> {
     /// A schema, and the one to which it refers.
     fn schemas(&self, node: Node<'w>) -> Vec<Node<'w>> {
         let target = self.resolver.follow(node, Position::Schema, &mut Diagnostics::default());
-        [node].into_iter().chain(target.map(|target| target.node).filter(|target| *target != node)).collect()
+        [node]
+            .into_iter()
+            .chain(target.map(|target| target.node).filter(|target| *target != node))
+            .collect()
     }
 
     /// The examples of a parameter or a media type, and then those of its schema.
@@ -109,7 +132,10 @@ impl<'w> Reader<'_, 'w> {
     }
 
     fn links(&self, source: usize, operation: &Operation) -> Vec<Link> {
-        let responses = operation.responses.iter().filter_map(|response| self.follow(self.node(&response.origin)?));
+        let responses = operation
+            .responses
+            .iter()
+            .filter_map(|response| self.follow(self.node(&response.origin)?));
         let links = responses.filter_map(|response| response.get("links")).flat_map(Node::members);
         links.filter_map(|link| self.link(source, self.follow(link.value)?)).collect()
     }
@@ -119,13 +145,19 @@ impl<'w> Reader<'_, 'w> {
         let pointer = text("operationRef").and_then(|reference| reference.split_once('#'));
         let pointer = pointer.map(|(_, pointer)| super::wire::percent_decoded(pointer));
         let target = self.contract.operations.iter().position(|operation| {
-            text("operationId") == Some(&operation.names.wire) || pointer.as_ref() == Some(&operation.origin.pointer)
+            text("operationId") == Some(&operation.names.wire)
+                || pointer.as_ref() == Some(&operation.origin.pointer)
         })?;
-        let members =
-            ["parameters", "requestBody"].into_iter().filter_map(|name| link.get(name)).flat_map(Node::members);
+        let members = ["parameters", "requestBody"]
+            .into_iter()
+            .filter_map(|name| link.get(name))
+            .flat_map(Node::members);
         let values = members.map(|member| {
             let places = ["path.", "query.", "header.", "cookie."];
-            let name = places.iter().find_map(|place| member.name.strip_prefix(place)).unwrap_or(member.name);
+            let name = places
+                .iter()
+                .find_map(|place| member.name.strip_prefix(place))
+                .unwrap_or(member.name);
             (name.to_owned(), json(member.value))
         });
         Some(Link { source, target, values: values.collect() })
@@ -133,7 +165,11 @@ impl<'w> Reader<'_, 'w> {
 }
 
 fn schema_examples(schema: Node<'_>) -> Vec<Value> {
-    let listed = schema.get("examples").filter(|examples| examples.is_array()).into_iter().flat_map(Node::items);
+    let listed = schema
+        .get("examples")
+        .filter(|examples| examples.is_array())
+        .into_iter()
+        .flat_map(Node::items);
     schema.get("example").into_iter().chain(listed).map(json).collect()
 }
 

@@ -1,8 +1,9 @@
 //! The values of a resource that its path may have.
 //!
-//! A document rarely says which property a path parameter stands for. For `/repos/{owner}/{repo}` and the resource
-//! `{"id": 7, "name": "notes", "owner": {"login": "ann"}}`, the [keys](Key) are `owner/login` with `id`, and
-//! `owner/login` with `name`. The server has to show which one is right.
+//! A document rarely says which property a path parameter stands for. For `/repos/{owner}/{repo}`
+//! and the resource `{"id": 7, "name": "notes", "owner": {"login": "ann"}}`, the [keys](Key) are
+//! `owner/login` with `id`, and `owner/login` with `name`. The server has to show which one is
+//! right.
 
 use std::sync::LazyLock;
 
@@ -14,8 +15,11 @@ use super::wire::{fits_in_path, scalar};
 
 /// The stems of the properties that paths commonly have, the likeliest first.
 static IDENTIFIERS: LazyLock<[String; 13]> = LazyLock::new(|| {
-    ["slug", "login", "username", "name", "key", "code", "handle", "number", "index", "iid", "uuid", "sha", "id"]
-        .map(stem)
+    [
+        "slug", "login", "username", "name", "key", "code", "handle", "number", "index", "iid",
+        "uuid", "sha", "id",
+    ]
+    .map(stem)
 });
 
 /// The places of the values in a path, one for each parameter that the resource itself supplies.
@@ -36,19 +40,25 @@ pub(super) struct Mark {
 }
 
 impl Identity {
-    /// `leading` has the names of the parameters that the resource supplies before the last one. `sent` has the
-    /// properties of the request that has created the resource, for those that the response lacks.
+    /// `leading` has the names of the parameters that the resource supplies before the last one.
+    /// `sent` has the properties of the request that has created the resource, for those that the
+    /// response lacks.
     pub(super) fn new(path: &ItemPath, leading: &[String], object: &Value, sent: &Value) -> Self {
         let keys = key_names(path);
         // A secret in a path would appear in the report.
-        let shown = members(object).filter(|(name, _)| !is_secret(name) || keys.contains(&stem(name)));
+        let shown =
+            members(object).filter(|(name, _)| !is_secret(name) || keys.contains(&stem(name)));
         let mut all: Vec<(String, &Value)> =
             shown.chain(members(sent)).map(|(name, value)| (stem(name), value)).collect();
         // The `"code": 200` of an envelope is a status.
         let (code, is_number) = (stem("code"), |text: String| text.parse::<i64>().is_ok());
-        all.retain(|(name, value)| *name != code || keys.contains(name) || !scalar(value).is_some_and(is_number));
-        let mut parts: Vec<Vec<Mark>> = leading.iter().map(|name| leading_marks(&stem(name), &all)).collect();
-        let usual = IDENTIFIERS.iter().flat_map(|word| [word.clone(), format!("{}{word}", path.noun)]);
+        all.retain(|(name, value)| {
+            *name != code || keys.contains(name) || !scalar(value).is_some_and(is_number)
+        });
+        let mut parts: Vec<Vec<Mark>> =
+            leading.iter().map(|name| leading_marks(&stem(name), &all)).collect();
+        let usual =
+            IDENTIFIERS.iter().flat_map(|word| [word.clone(), format!("{}{word}", path.noun)]);
         // `{name}` may be `ruleName`, but `{id}` is not `ownerId`.
         let is_qualified = |name: &String| !is_id(&path.parameter) && name.ends_with(&path.key);
         let qualified = all.iter().map(|(name, _)| name.clone()).filter(is_qualified);
@@ -59,7 +69,9 @@ impl Identity {
     /// All keys for which the resource has values, the likeliest first.
     pub(super) fn keys(&self) -> Vec<Key> {
         self.parts.iter().fold(vec![Key::new()], |keys, marks| {
-            let extended = |key: Key| marks.iter().map(move |mark| [key.clone(), vec![mark.place.clone()]].concat());
+            let extended = |key: Key| {
+                marks.iter().map(move |mark| [key.clone(), vec![mark.place.clone()]].concat())
+            };
             keys.into_iter().flat_map(extended).collect()
         })
     }
@@ -77,22 +89,26 @@ impl Identity {
     /// Returns true if the two have different values in one place, and so are different resources.
     pub(super) fn contradicts(&self, other: &Self) -> bool {
         self.aliases().iter().any(|mark| {
-            find(other.aliases(), &mark.place).is_some_and(|theirs| !theirs.text.eq_ignore_ascii_case(&mark.text))
+            find(other.aliases(), &mark.place)
+                .is_some_and(|theirs| !theirs.text.eq_ignore_ascii_case(&mark.text))
         })
     }
 
-    /// Returns true if the resource that was `read` at `id` has that value, and only in places that this one has too.
-    /// `{"id": 7, "number": 7}` may have been found by its id, and so need not be the new `{"number": 7}`.
+    /// Returns true if the resource that was `read` at `id` has that value, and only in places that
+    /// this one has too. `{"id": 7, "number": 7}` may have been found by its id, and so need not be
+    /// the new `{"number": 7}`.
     pub(super) fn accounts_for(&self, read: &Self, id: &str) -> bool {
-        let mut holders = read.aliases().iter().filter(|mark| mark.text.eq_ignore_ascii_case(id)).peekable();
+        let mut holders =
+            read.aliases().iter().filter(|mark| mark.text.eq_ignore_ascii_case(id)).peekable();
         holders.peek().is_some() && holders.all(|mark| find(self.aliases(), &mark.place).is_some())
     }
 
-    /// Returns true if the resource that was `read` at `id` shows signs of being another one. If both have that id,
-    /// other differences do not count, since a server may normalise a name.
+    /// Returns true if the resource that was `read` at `id` shows signs of being another one. If
+    /// both have that id, other differences do not count, since a server may normalise a name.
     pub(super) fn is_refuted_by(&self, read: &Self, id: &str) -> bool {
         let holders: Vec<&Mark> = read.aliases().iter().filter(|mark| mark.text == id).collect();
-        let shared: Vec<&&Mark> = holders.iter().filter(|mark| self.aliases().contains(mark)).collect();
+        let shared: Vec<&&Mark> =
+            holders.iter().filter(|mark| self.aliases().contains(mark)).collect();
         let has_same_id = shared.iter().any(|mark| mark.place.ends_with("id"));
         !has_same_id && (self.contradicts(read) || (shared.is_empty() && !holders.is_empty()))
     }
@@ -102,10 +118,13 @@ pub(super) fn find<'m>(marks: &'m [Mark], place: &str) -> Option<&'m Mark> {
     marks.iter().find(|mark| mark.place == place)
 }
 
-/// The stems of the properties that hold the last parameter of a path: `petid` and `id` for `/pets/{petId}`.
+/// The stems of the properties that hold the last parameter of a path: `petid` and `id` for
+/// `/pets/{petId}`.
 pub(super) fn key_names(path: &ItemPath) -> Vec<String> {
     let mut names = vec![path.key.clone()];
-    names.extend(path.key.strip_prefix(&path.noun).filter(|rest| !rest.is_empty()).map(str::to_owned));
+    names.extend(
+        path.key.strip_prefix(&path.noun).filter(|rest| !rest.is_empty()).map(str::to_owned),
+    );
     if is_id(&path.parameter) || path.key == path.noun {
         names.extend(["id".to_owned(), format!("{}id", path.noun)]);
     }
@@ -114,7 +133,8 @@ pub(super) fn key_names(path: &ItemPath) -> Vec<String> {
 
 /// The value of the property that the name of a path's last parameter suggests.
 pub(super) fn id_in(object: &Value, path: &ItemPath) -> Option<String> {
-    let members: Vec<(String, &Value)> = members(object).map(|(name, value)| (stem(name), value)).collect();
+    let members: Vec<(String, &Value)> =
+        members(object).map(|(name, value)| (stem(name), value)).collect();
     let find = |wanted: &String| scalar(members.iter().find(|(name, _)| name == wanted)?.1);
     key_names(path).iter().find_map(find).filter(|id| !id.is_empty())
 }
@@ -125,17 +145,25 @@ fn members(object: &Value) -> impl Iterator<Item = (&String, &Value)> {
 
 /// The values for a parameter such as `owner`: that property, `ownerName`, or `login` within it.
 fn leading_marks(parameter: &str, all: &[(String, &Value)]) -> Vec<Mark> {
-    let objects = all.iter().filter(|(name, _)| name == parameter).flat_map(|(_, object)| members(object));
+    let objects =
+        all.iter().filter(|(name, _)| name == parameter).flat_map(|(_, object)| members(object));
     let inner = objects.filter(|(name, _)| !is_secret(name));
     let inner = inner.map(|(name, value)| (format!("{parameter}/{}", stem(name)), value));
-    let qualified = IDENTIFIERS.iter().flat_map(|word| [format!("{parameter}/{word}"), format!("{parameter}{word}")]);
-    marks([parameter.to_owned()].into_iter().chain(qualified), &all.iter().cloned().chain(inner).collect::<Vec<_>>())
+    let qualified = IDENTIFIERS
+        .iter()
+        .flat_map(|word| [format!("{parameter}/{word}"), format!("{parameter}{word}")]);
+    marks(
+        [parameter.to_owned()].into_iter().chain(qualified),
+        &all.iter().cloned().chain(inner).collect::<Vec<_>>(),
+    )
 }
 
 fn marks(places: impl Iterator<Item = String>, all: &[(String, &Value)]) -> Vec<Mark> {
     let mut marks: Vec<Mark> = Vec::new();
     for place in places {
-        let value = all.iter().find(|(name, value)| *name == place && (value.is_string() || value.is_number()));
+        let value = all
+            .iter()
+            .find(|(name, value)| *name == place && (value.is_string() || value.is_number()));
         let text = value.and_then(|(_, value)| scalar(value)).filter(|text| fits_in_path(text));
         if let Some(text) = text.filter(|_| find(&marks, &place).is_none()) {
             marks.push(Mark { place, text });

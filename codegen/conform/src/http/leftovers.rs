@@ -26,16 +26,24 @@ impl Leftovers {
         };
         for (reason, resources) in &self.0 {
             text += &format!("        {}:\n", escape(reason));
-            resources.iter().take(LISTED).for_each(|resource| text += &format!("        - {}\n", escape(resource)));
+            resources
+                .iter()
+                .take(LISTED)
+                .for_each(|resource| text += &format!("        - {}\n", escape(resource)));
             if resources.len() > LISTED {
-                text += &format!("        and {} more, which `--format json` lists\n", resources.len() - LISTED);
+                text += &format!(
+                    "        and {} more, which `--format json` lists\n",
+                    resources.len() - LISTED
+                );
             }
         }
         text
     }
 
     pub(super) fn json(&self) -> Value {
-        self.entries().map(|(resource, reason)| json!({ "resource": resource, "reason": reason })).collect()
+        self.entries()
+            .map(|(resource, reason)| json!({ "resource": resource, "reason": reason }))
+            .collect()
     }
 
     /// Names and values for the `properties` of a JUnit test suite.
@@ -44,6 +52,8 @@ impl Leftovers {
     }
 
     fn entries(&self) -> impl Iterator<Item = (&String, &String)> {
-        self.0.iter().flat_map(|(reason, resources)| resources.iter().map(move |resource| (resource, reason)))
+        self.0.iter().flat_map(|(reason, resources)| {
+            resources.iter().map(move |resource| (resource, reason))
+        })
     }
 }

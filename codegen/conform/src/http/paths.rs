@@ -28,12 +28,14 @@ impl ItemPath {
         self.template.strip_suffix("/{}").unwrap_or(&self.template)
     }
 
-    /// Returns true if a name may refer to such a resource: `petId`, `parentPetIds` or `pet`. It must be a stem.
+    /// Returns true if a name may refer to such a resource: `petId`, `parentPetIds` or `pet`. It
+    /// must be a stem.
     pub(super) fn is_referred_by(&self, name: &str) -> bool {
         let Self { noun, key, .. } = self;
         let is_specific = || !["id", "nam", "kei", "slug", "cod", "uuid"].contains(&key.as_str());
-        let is_qualified =
-            |key: &str| !noun.is_empty() && name.strip_suffix(key).is_some_and(|rest| rest.ends_with(noun));
+        let is_qualified = |key: &str| {
+            !noun.is_empty() && name.strip_suffix(key).is_some_and(|rest| rest.ends_with(noun))
+        };
         name == noun || is_qualified("id") || is_qualified(key) || (name == key && is_specific())
     }
 
@@ -42,14 +44,20 @@ impl ItemPath {
         operation.method == Method::Post && template(operation) == self.collection()
     }
 
-    /// Whether an operation responds with such a resource. `POST /teams/{}/users` may respond with a membership, whose
-    /// id is also that of an unrelated user.
+    /// Whether an operation responds with such a resource. `POST /teams/{}/users` may respond with
+    /// a membership, whose id is also that of an unrelated user.
     pub(super) fn is_returned_by(&self, contract: &Contract, operation: &Operation) -> bool {
-        let is_reader = |other: &Operation| other.method == Method::Get && template(other) == self.template;
-        let peers = contract.operations.iter().filter(|other| is_reader(other) || self.is_created_by(other));
+        let is_reader =
+            |other: &Operation| other.method == Method::Get && template(other) == self.template;
+        let peers = contract
+            .operations
+            .iter()
+            .filter(|other| is_reader(other) || self.is_created_by(other));
         let known: Vec<&Type> = peers.filter_map(json_response).collect();
         let is_same = |ty: &Type| matches!(ty, Type::Named(_)) && known.contains(&ty);
-        self.is_created_by(operation) || known.is_empty() || json_response(operation).is_some_and(is_same)
+        self.is_created_by(operation)
+            || known.is_empty()
+            || json_response(operation).is_some_and(is_same)
     }
 }
 
@@ -60,7 +68,8 @@ pub(super) fn partial_templates(contract: &Contract) -> HashSet<String> {
         for ItemPath { template, noun, key, .. } in paths {
             // `/buckets/{bucket}/{key}` has a bucket, even if no operation addresses it.
             let is_resource = matches!(key.strip_prefix(&noun).unwrap_or(&key), "" | "id");
-            let is_continued = own.strip_prefix(&template).is_some_and(|rest| rest.starts_with("/{}"));
+            let is_continued =
+                own.strip_prefix(&template).is_some_and(|rest| rest.starts_with("/{}"));
             if is_continued && !is_resource { &mut partial } else { &mut whole }.insert(template);
         }
     }
@@ -95,7 +104,13 @@ fn walk(operation: &Operation) -> (String, Vec<ItemPath>) {
                 PathPart::Parameter(name) => {
                     template += "{}";
                     let (template, noun, depth) = (template.clone(), noun.clone(), items.len() + 1);
-                    items.push(ItemPath { template, noun, parameter: name.clone(), key: stem(name), depth });
+                    items.push(ItemPath {
+                        template,
+                        noun,
+                        parameter: name.clone(),
+                        key: stem(name),
+                        depth,
+                    });
                 }
             }
         }
@@ -114,7 +129,8 @@ pub(super) fn match_path(template: &str, path: &str) -> Option<Vec<String>> {
         let mut literals = wanted.split("{}");
         let mut rest = found.strip_prefix(literals.next()?)?;
         for literal in literals {
-            let (value, after) = if literal.is_empty() { (rest, "") } else { rest.split_once(literal)? };
+            let (value, after) =
+                if literal.is_empty() { (rest, "") } else { rest.split_once(literal)? };
             values.push(percent_decoded(value));
             rest = after;
         }

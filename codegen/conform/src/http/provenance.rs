@@ -1,7 +1,8 @@
 //! Where the texts in requests come from.
 //!
-//! A text is *borrowed* if the document supplies it or a response has shown it: existing data may have it as its name.
-//! It is *unique* if the run has made it up, and it is too random to be such a name by chance.
+//! A text is *borrowed* if the document supplies it or a response has shown it: existing data may
+//! have it as its name. It is *unique* if the run has made it up, and it is too random to be such a
+//! name by chance.
 
 use std::collections::HashSet;
 
@@ -35,23 +36,31 @@ impl Provenance {
     pub(super) fn new(contract: &Contract, hints: &Hints) -> Self {
         let mut supplied = HashSet::new();
         for example in hints.all_examples() {
-            visit_scalars("", example, &mut |_, value| supplied.extend(scalar(value).as_deref().map(folded)));
+            visit_scalars("", example, &mut |_, value| {
+                supplied.extend(scalar(value).as_deref().map(folded))
+            });
         }
         let parameters = contract.operations.iter().flat_map(|operation| &operation.parameters);
         let members = contract.types.iter().flat_map(|(_, definition)| match &definition.shape {
             Shape::Object(object) => object.members.as_slice(),
             _ => &[],
         });
-        let presences = parameters.map(|parameter| &parameter.presence).chain(members.map(|member| &member.presence));
+        let presences = parameters
+            .map(|parameter| &parameter.presence)
+            .chain(members.map(|member| &member.presence));
         supplied.extend(presences.filter_map(default_text).map(folded));
         Self { supplied, ..Self::default() }
     }
 
     pub(super) fn note_response(&mut self, body: &Value) {
         visit_scalars("", body, &mut |name, value| {
-            let text = scalar(value).filter(|text| text.len() <= LONGEST_SHOWN && (value.is_string() || is_id(name)));
+            let text = scalar(value)
+                .filter(|text| text.len() <= LONGEST_SHOWN && (value.is_string() || is_id(name)));
             let Some(text) = text.as_deref().map(folded) else { return };
-            if self.shown.len() < MAX_SHOWN && !self.written.contains(&text) && !self.own_ids.contains(&text) {
+            if self.shown.len() < MAX_SHOWN
+                && !self.written.contains(&text)
+                && !self.own_ids.contains(&text)
+            {
                 self.shown.insert(text);
             }
         });
@@ -59,7 +68,9 @@ impl Provenance {
 
     /// A response that repeats this value does not show existing data.
     pub(super) fn note_written(&mut self, value: &Value) {
-        visit_scalars("", value, &mut |_, value| self.written.extend(scalar(value).as_deref().map(folded)));
+        visit_scalars("", value, &mut |_, value| {
+            self.written.extend(scalar(value).as_deref().map(folded))
+        });
     }
 
     /// The server has a resource with this name.
@@ -115,13 +126,14 @@ pub(super) fn default_text(presence: &Presence) -> Option<&str> {
     if let Presence::Defaulted(literal) = presence { literal.as_str() } else { None }
 }
 
-/// Whether a made-up text has enough characters to differ from the names that people choose: not `a`, `null` or `000000`.
+/// Whether a made-up text has enough characters to differ from the names that people choose: not
+/// `a`, `null` or `000000`.
 pub(super) fn is_varied(text: &str) -> bool {
     text.chars().count() >= 6 && text.chars().collect::<HashSet<_>>().len() >= 5
 }
 
-/// Whether an id is too long to be that of an existing resource by chance. Limits such as 2147483647, and the UUID of
-/// zeros, are popular ids of special resources.
+/// Whether an id is too long to be that of an existing resource by chance. Limits such as
+/// 2147483647, and the UUID of zeros, are popular ids of special resources.
 pub(super) fn is_unguessable(id: &str) -> bool {
     let is_limit = id.parse::<i128>().is_ok_and(|number| {
         let number = number.unsigned_abs();
@@ -139,7 +151,9 @@ fn folded(text: &str) -> String {
 /// Calls `visit` with each string and number, and the name of the closest property.
 fn visit_scalars(name: &str, value: &Value, visit: &mut dyn FnMut(&str, &Value)) {
     match value {
-        Value::Object(members) => members.iter().for_each(|(name, value)| visit_scalars(name, value, visit)),
+        Value::Object(members) => {
+            members.iter().for_each(|(name, value)| visit_scalars(name, value, visit))
+        }
         Value::Array(items) => items.iter().for_each(|item| visit_scalars(name, item, visit)),
         Value::String(_) | Value::Number(_) => visit(name, value),
         Value::Null | Value::Bool(_) => {}

@@ -87,12 +87,13 @@ pub struct Check {
 /// The form of a report.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, Default)]
 pub enum Format {
-    /// A few lines for each check, as soon as it ends. [`check_server`](super::check_server) prints them for each cause
-    /// instead, the worst first.
+    /// A few lines for each check, as soon as it ends. [`check_server`](super::check_server) prints
+    /// them for each cause instead, the worst first.
     #[default]
     Text,
     /// One JSON object at the end: `{"checks": [{"id", "level", "result", "message", "curl"}]}`.
-    /// [`check_server`](super::check_server) adds the properties `causes`, `accepted`, `coverage` and `leftovers`.
+    /// [`check_server`](super::check_server) adds the properties `causes`, `accepted`, `coverage`
+    /// and `leftovers`.
     Json,
     /// An XML document at the end, for CI systems.
     Junit,
@@ -126,7 +127,14 @@ pub struct Report {
 impl Report {
     /// An empty report.
     pub fn new(format: Format) -> Self {
-        Self { format, checks: Vec::new(), results: None, coverage: None, leftovers: None, progress: 0 }
+        Self {
+            format,
+            checks: Vec::new(),
+            results: None,
+            coverage: None,
+            leftovers: None,
+            progress: 0,
+        }
     }
 
     /// The checks so far.
@@ -140,7 +148,8 @@ impl Report {
         if stream.is_terminal() {
             let line: String = escape(activity).chars().take(100).collect();
             // A failure to show progress is not an error.
-            let _ = write!(stream, "\r{line:width$}\r", width = self.progress).and_then(|()| stream.flush());
+            let _ = write!(stream, "\r{line:width$}\r", width = self.progress)
+                .and_then(|()| stream.flush());
             self.progress = line.chars().count();
         }
     }
@@ -154,19 +163,21 @@ impl Report {
         self.checks.push(check);
     }
 
-    /// The differences that [`check_server`](super::check_server) has found, except the accepted ones.
+    /// The differences that [`check_server`](super::check_server) has found, except the accepted
+    /// ones.
     pub fn differences(&self) -> Vec<Difference> {
         self.results.as_ref().map(Results::differences).unwrap_or_default()
     }
 
-    /// Returns true if an id that was passed to [`Plan::accept`](super::Plan::accept) matches no difference.
-    /// The ids of operations that got no request are not stale.
+    /// Returns true if an id that was passed to [`Plan::accept`](super::Plan::accept) matches no
+    /// difference. The ids of operations that got no request are not stale.
     pub fn is_stale(&self, id: &str) -> bool {
         self.results.as_ref().is_some_and(|results| results.is_stale(id))
     }
 
-    /// The text that a list of the [`differences`](Self::differences) lacks: the reason for which the whole run has
-    /// failed, and the resources that it has left behind. It is empty if there are neither.
+    /// The text that a list of the [`differences`](Self::differences) lacks: the reason for which
+    /// the whole run has failed, and the resources that it has left behind. It is empty if there
+    /// are neither.
     pub fn remarks(&self) -> String {
         let failures = self.checks.iter().filter(|check| check.id == "run");
         let failures: String = failures.map(|check| without_colours(&text(check, &[]))).collect();
@@ -196,16 +207,21 @@ impl Report {
         self.checks.iter().filter(|check| check.outcome == outcome).count()
     }
 
-    /// Prints the rest of the report, and returns the exit code: 0 if no check failed, 1 if one did, and 2 if a check
-    /// could not be made.
+    /// Prints the rest of the report, and returns the exit code: 0 if no check failed, 1 if one
+    /// did, and 2 if a check could not be made.
     pub fn finish(&mut self, name: &str) -> u8 {
         self.progress("");
         match self.format {
             Format::Text => {
-                let coverage = self.coverage.as_ref().map(|coverage| format!("\n{}", coverage.text()));
+                let coverage =
+                    self.coverage.as_ref().map(|coverage| format!("\n{}", coverage.text()));
                 let leftovers = self.leftovers.as_ref().map(Leftovers::text).unwrap_or_default();
                 let causes = self.results.as_ref().map(Results::summary).unwrap_or_default();
-                print(&format!("{}{leftovers}\n{}{causes}\n", coverage.unwrap_or_default(), self.summary()));
+                print(&format!(
+                    "{}{leftovers}\n{}{causes}\n",
+                    coverage.unwrap_or_default(),
+                    self.summary()
+                ));
             }
             Format::Json => print(&self.json()),
             Format::Junit => print(&self.junit(name)),
@@ -248,8 +264,12 @@ impl Report {
         let mut report = serde_json::Map::new();
         report.insert("checks".to_owned(), self.checks.iter().map(check).collect());
         report.extend(self.results.iter().flat_map(Results::json));
-        report.extend(self.coverage.as_ref().map(|coverage| ("coverage".to_owned(), coverage.json())));
-        report.extend(self.leftovers.as_ref().map(|leftovers| ("leftovers".to_owned(), leftovers.json())));
+        report.extend(
+            self.coverage.as_ref().map(|coverage| ("coverage".to_owned(), coverage.json())),
+        );
+        report.extend(
+            self.leftovers.as_ref().map(|leftovers| ("leftovers".to_owned(), leftovers.json())),
+        );
         format!("{:#}\n", serde_json::Value::Object(report))
     }
 
@@ -265,17 +285,28 @@ impl Report {
         );
         if let Some(coverage) = &self.coverage {
             xml += "<properties>\n";
-            for (name, value) in
-                coverage.properties().into_iter().chain(self.leftovers.iter().flat_map(Leftovers::properties))
+            for (name, value) in coverage
+                .properties()
+                .into_iter()
+                .chain(self.leftovers.iter().flat_map(Leftovers::properties))
             {
-                xml += &format!("<property name=\"{}\" value=\"{}\"/>\n", xml_text(&name), xml_text(&value));
+                xml += &format!(
+                    "<property name=\"{}\" value=\"{}\"/>\n",
+                    xml_text(&name),
+                    xml_text(&value)
+                );
             }
             xml += "</properties>\n";
         }
         for check in &self.checks {
             let title = format!("{} {}", check.id, check.rule);
-            xml += &format!("<testcase classname=\"{}\" name=\"{}\">", xml_text(name), xml_text(title.trim_end()));
-            let (message, curl) = (xml_text(&check.message), xml_text(check.curl.as_deref().unwrap_or_default()));
+            xml += &format!(
+                "<testcase classname=\"{}\" name=\"{}\">",
+                xml_text(name),
+                xml_text(title.trim_end())
+            );
+            let (message, curl) =
+                (xml_text(&check.message), xml_text(check.curl.as_deref().unwrap_or_default()));
             xml += &match check.outcome {
                 Outcome::Pass => String::new(),
                 Outcome::Fail => format!("<failure message=\"{message}\">{curl}</failure>"),
@@ -289,14 +320,19 @@ impl Report {
     }
 }
 
-/// A check for people. The words of the server are escaped, because they could control the terminal.
+/// A check for people. The words of the server are escaped, because they could control the
+/// terminal.
 fn text(check: &Check, last_lines: &[String]) -> String {
     let mut text = format!("{} {}", check.outcome.coloured(), escape(&check.id));
     if !check.rule.is_empty() {
         text += &format!("  {}", escape(&check.rule));
     }
     text.push('\n');
-    let lines = check.message.lines().chain(check.curl.as_deref()).chain(last_lines.iter().map(String::as_str));
+    let lines = check
+        .message
+        .lines()
+        .chain(check.curl.as_deref())
+        .chain(last_lines.iter().map(String::as_str));
     for line in lines.filter(|line| !line.is_empty()).map(escape) {
         // GitHub Actions takes such a line for a command, even if it is indented.
         let is_command = line.trim_start().starts_with("::");
@@ -307,7 +343,8 @@ fn text(check: &Check, last_lines: &[String]) -> String {
 
 /// Prints to the standard output. A reader that stops early, as `head` does, is not an error.
 fn print(text: &str) {
-    let text = if std::io::stdout().is_terminal() { text.to_owned() } else { without_colours(text) };
+    let text =
+        if std::io::stdout().is_terminal() { text.to_owned() } else { without_colours(text) };
     let _ = std::io::stdout().write_all(text.as_bytes());
 }
 

@@ -1,4 +1,5 @@
-//! The resources and values that responses have shown, for the paths, queries and bodies of later requests.
+//! The resources and values that responses have shown, for the paths, queries and bodies of later
+//! requests.
 
 use std::collections::{HashMap, HashSet};
 
@@ -9,7 +10,9 @@ use super::client::Response;
 use super::hints::Link;
 use super::identity::{Identity, Key, Mark, find, id_in};
 use super::names::{is_id, is_secret, stem};
-use super::paths::{ItemPath, item_paths, json_response, match_path, partial_templates, serial_number, template};
+use super::paths::{
+    ItemPath, item_paths, json_response, match_path, partial_templates, serial_number, template,
+};
 use super::success::Success;
 use super::wire::{percent_encoded, scalar};
 
@@ -23,7 +26,10 @@ pub(super) struct Address {
 impl Address {
     /// The resource to which the first of these ids lead.
     pub(super) fn new(path: &ItemPath, ids: &[String]) -> Self {
-        Self { template: path.template.clone(), ids: ids.iter().take(path.depth).cloned().collect() }
+        Self {
+            template: path.template.clone(),
+            ids: ids.iter().take(path.depth).cloned().collect(),
+        }
     }
 
     /// The resource with an id, below the parents to which the first of these ids lead.
@@ -65,11 +71,13 @@ pub(super) struct Candidate {
 pub(super) struct Resources {
     /// The kinds of resources in the contract.
     pub(super) paths: Vec<ItemPath>,
-    /// The names of the parameters before the last that a resource supplies itself, by its template: `owner`.
+    /// The names of the parameters before the last that a resource supplies itself, by its
+    /// template: `owner`.
     leading: HashMap<String, Vec<String>>,
     /// The kind of resource that each path lists or creates, by its text.
     collected: HashMap<String, ItemPath>,
-    /// The keys at which the server has shown the resources of a template. Several had the same values so far.
+    /// The keys at which the server has shown the resources of a template. Several had the same
+    /// values so far.
     keys: HashMap<String, Vec<Key>>,
     /// The identifying values of the resources.
     aliases: HashMap<Address, Vec<Mark>>,
@@ -107,7 +115,10 @@ impl Resources {
                 }
             }
         }
-        contract.operations.iter().for_each(|operation| resources.add_collection(contract, operation));
+        contract
+            .operations
+            .iter()
+            .for_each(|operation| resources.add_collection(contract, operation));
         resources
     }
 
@@ -115,19 +126,28 @@ impl Resources {
         let (own, text) = (template(operation), &operation.path.text);
         let noun = stem(own.rsplit('/').next().unwrap_or_default());
         let width = |path: &ItemPath| self.leading(path).len() + 1;
-        let is_below = |path: &&ItemPath| path.template.strip_prefix(&own) == Some(&"/{}".repeat(width(path)));
-        let is_named = |path: &&ItemPath| path.depth == width(path) && !noun.is_empty() && path.noun == noun;
+        let is_below =
+            |path: &&ItemPath| path.template.strip_prefix(&own) == Some(&"/{}".repeat(width(path)));
+        let is_named =
+            |path: &&ItemPath| path.depth == width(path) && !noun.is_empty() && path.noun == noun;
         let below = self.paths.iter().find(is_below);
         let is_direct = below.is_some();
         // `/org/{}/repos` may be an old spelling that has no operations on the resource itself.
-        let is_addressed = |path: &&ItemPath| contract.operations.iter().any(|other| template(other) == path.template);
+        let is_addressed = |path: &&ItemPath| {
+            contract.operations.iter().any(|other| template(other) == path.template)
+        };
         let named = || self.paths.iter().filter(is_named).min_by_key(|path| !is_addressed(path));
         let Some(path) = below.or_else(named).cloned() else { return };
-        if operation.method == Method::Post && (is_direct || path.is_returned_by(contract, operation)) {
+        if operation.method == Method::Post
+            && (is_direct || path.is_returned_by(contract, operation))
+        {
             // `/pets/{}/notes` creates the resources at `/notes/{}`, unless `/notes` does.
             // So does `/user/repos` for `/repos/{}/{}`.
-            let is_nested = own.ends_with('s') && (own.rsplit('/').nth(1) == Some("{}") || width(&path) > 1);
-            if is_direct || (is_nested && !contract.operations.iter().any(|other| path.is_created_by(other))) {
+            let is_nested =
+                own.ends_with('s') && (own.rsplit('/').nth(1) == Some("{}") || width(&path) > 1);
+            if is_direct
+                || (is_nested && !contract.operations.iter().any(|other| path.is_created_by(other)))
+            {
                 self.collections.insert(text.clone());
             }
             self.added.insert(text.clone(), path.clone());
@@ -144,13 +164,29 @@ impl Resources {
         Identity::new(path, self.leading(path), object, sent)
     }
 
-    /// The address that the names of an object's properties suggest, below the resources with the ids `parents`.
-    pub(super) fn guessed(&self, path: &ItemPath, object: &Value, parents: &[String]) -> Option<Address> {
-        Some(Address::below(path, parents, id_in(object, path).filter(|_| self.leading(path).is_empty())?))
+    /// The address that the names of an object's properties suggest, below the resources with the
+    /// ids `parents`.
+    pub(super) fn guessed(
+        &self,
+        path: &ItemPath,
+        object: &Value,
+        parents: &[String],
+    ) -> Option<Address> {
+        Some(Address::below(
+            path,
+            parents,
+            id_in(object, path).filter(|_| self.leading(path).is_empty())?,
+        ))
     }
 
-    /// The addresses for the keys that the server has shown, or else for all keys, the likeliest first.
-    pub(super) fn candidates(&self, path: &ItemPath, identity: &Identity, parents: &[String]) -> Vec<Candidate> {
+    /// The addresses for the keys that the server has shown, or else for all keys, the likeliest
+    /// first.
+    pub(super) fn candidates(
+        &self,
+        path: &ItemPath,
+        identity: &Identity,
+        parents: &[String],
+    ) -> Vec<Candidate> {
         let candidate = |key: Key| {
             let own = identity.ids(&key)?;
             let ids = [parents.get(..path.depth.checked_sub(own.len())?)?, &own].concat();
@@ -165,7 +201,8 @@ impl Resources {
     }
 
     pub(super) fn is_addressed_by_name(&self, path: &ItemPath) -> bool {
-        let mut places = self.keys.get(&path.template).into_iter().flatten().filter_map(|key| key.last());
+        let mut places =
+            self.keys.get(&path.template).into_iter().flatten().filter_map(|key| key.last());
         self.has_key(path) && places.all(|place| !place.ends_with("id"))
     }
 
@@ -185,14 +222,22 @@ impl Resources {
 
     /// Takes the new values from the response to an update, which need not have all of them.
     pub(super) fn update_aliases(&mut self, address: &Address, identity: &Identity) {
-        for mark in self.aliases.get_mut(address).into_iter().flatten().filter(|mark| !mark.place.ends_with("id")) {
+        for mark in self
+            .aliases
+            .get_mut(address)
+            .into_iter()
+            .flatten()
+            .filter(|mark| !mark.place.ends_with("id"))
+        {
             find(identity.aliases(), &mark.place).into_iter().for_each(|new| mark.clone_from(new));
         }
     }
 
-    /// The value for a reference to a resource. `teamId` needs its id, even if its path has the name.
+    /// The value for a reference to a resource. `teamId` needs its id, even if its path has the
+    /// name.
     pub(super) fn id_for<'r>(&'r self, name: &str, address: &'r Address) -> Option<&'r str> {
-        let is_in_path = |mark: &Mark| mark.place.ends_with("id") && address.ids.last() == Some(&mark.text);
+        let is_in_path =
+            |mark: &Mark| mark.place.ends_with("id") && address.ids.last() == Some(&mark.text);
         let aliases = self.aliases(address);
         let id = find(aliases, "id").filter(|_| !aliases.iter().any(is_in_path) && is_id(name));
         id.map(|mark| &mark.text).or(address.ids.last()).map(String::as_str)
@@ -212,7 +257,11 @@ impl Resources {
         self.addresses.iter().filter(move |address| self.state(address) == Some(state))
     }
 
-    pub(super) fn at<'r>(&'r self, path: &'r ItemPath, state: State) -> impl Iterator<Item = &'r Address> {
+    pub(super) fn at<'r>(
+        &'r self,
+        path: &'r ItemPath,
+        state: State,
+    ) -> impl Iterator<Item = &'r Address> {
         let addresses = self.by_template.get(&path.template).into_iter().flatten();
         addresses.filter(move |address| self.state(address) == Some(state))
     }
@@ -223,7 +272,10 @@ impl Resources {
 
     pub(super) fn seen(&self, name: &str) -> Option<&str> {
         let name = stem(name);
-        let cursors = [format!("next{name}"), if name == "cursor" { "next".to_owned() } else { String::new() }];
+        let cursors = [
+            format!("next{name}"),
+            if name == "cursor" { "next".to_owned() } else { String::new() },
+        ];
         cursors.iter().chain([&name]).find_map(|name| self.seen.get(name)).map(String::as_str)
     }
 
@@ -237,18 +289,30 @@ impl Resources {
         self.linked.get(&(operation.names.wire.clone(), name.to_owned())).map(String::as_str)
     }
 
-    /// The kinds of resources to which a parameter or property may refer: `/pets/{}` for `petId`, `parentPetIds` or `pet`.
-    pub(super) fn referred_by<'r>(&'r self, name: &str) -> impl Iterator<Item = &'r ItemPath> + use<'r> {
+    /// The kinds of resources to which a parameter or property may refer: `/pets/{}` for `petId`,
+    /// `parentPetIds` or `pet`.
+    pub(super) fn referred_by<'r>(
+        &'r self,
+        name: &str,
+    ) -> impl Iterator<Item = &'r ItemPath> + use<'r> {
         let name = stem(name);
         self.paths.iter().filter(move |path| path.is_referred_by(&name))
     }
 
-    /// The other kinds of resources next to a path that its parameter may mean: `/repos/{}/tags/{}` for
-    /// `/repos/{}/releases/tags/{tag}`.
-    pub(super) fn namesakes<'r>(&'r self, path: &'r ItemPath) -> impl Iterator<Item = &'r ItemPath> {
-        let parent = |path: &'r ItemPath| path.collection().rsplit_once("{}").map(|(parent, _)| parent);
-        let is_next = move |other: &&'r ItemPath| other.template != path.template && parent(other) == parent(path);
-        self.referred_by(&path.parameter).filter(move |other| other.depth == path.depth).filter(is_next)
+    /// The other kinds of resources next to a path that its parameter may mean: `/repos/{}/tags/{}`
+    /// for `/repos/{}/releases/tags/{tag}`.
+    pub(super) fn namesakes<'r>(
+        &'r self,
+        path: &'r ItemPath,
+    ) -> impl Iterator<Item = &'r ItemPath> {
+        let parent =
+            |path: &'r ItemPath| path.collection().rsplit_once("{}").map(|(parent, _)| parent);
+        let is_next = move |other: &&'r ItemPath| {
+            other.template != path.template && parent(other) == parent(path)
+        };
+        self.referred_by(&path.parameter)
+            .filter(move |other| other.depth == path.depth)
+            .filter(is_next)
     }
 
     /// The kind of resource that an operation lists or creates, according to its path.
@@ -261,21 +325,32 @@ impl Resources {
         self.added.get(&operation.path.text)
     }
 
-    /// The kind of resource at the top whose `GET` has the same schema as the response of an operation.
-    pub(super) fn returned_by(&self, contract: &Contract, operation: &Operation) -> Option<&ItemPath> {
+    /// The kind of resource at the top whose `GET` has the same schema as the response of an
+    /// operation.
+    pub(super) fn returned_by(
+        &self,
+        contract: &Contract,
+        operation: &Operation,
+    ) -> Option<&ItemPath> {
         let ty = json_response(operation).filter(|ty| matches!(ty, Type::Named(_)))?;
-        let readers =
-            contract.operations.iter().filter(|one| one.method == Method::Get && json_response(one) == Some(ty));
+        let readers = contract
+            .operations
+            .iter()
+            .filter(|one| one.method == Method::Get && json_response(one) == Some(ty));
         let is_top = |path: &&ItemPath| path.depth == self.leading(path).len() + 1;
-        readers.map(template).find_map(|read| self.paths.iter().filter(is_top).find(|path| path.template == read))
+        readers
+            .map(template)
+            .find_map(|read| self.paths.iter().filter(is_top).find(|path| path.template == read))
     }
 
     /// Whether an operation adds a resource, rather than changing one.
     pub(super) fn is_creator(&self, operation: &Operation) -> bool {
-        (operation.method == Method::Post && declares_created(operation)) || self.adds_to_collection(operation)
+        (operation.method == Method::Post && declares_created(operation))
+            || self.adds_to_collection(operation)
     }
 
-    /// Whether an operation adds a resource that has a path. Some frameworks declare 201 for every `POST`.
+    /// Whether an operation adds a resource that has a path. Some frameworks declare 201 for every
+    /// `POST`.
     pub(super) fn adds_to_collection(&self, operation: &Operation) -> bool {
         operation.method == Method::Post && self.collections.contains(&operation.path.text)
     }
@@ -296,20 +371,25 @@ impl Resources {
     /// Marks a renamed resource as gone, and gives its other identifying values to the new address.
     pub(super) fn move_to(&mut self, from: &Address, to: &Address) {
         let mut aliases = self.aliases(from).to_vec();
-        aliases.retain(|mark| from.ids.last() == to.ids.last() || from.ids.last() != Some(&mark.text));
+        aliases
+            .retain(|mark| from.ids.last() == to.ids.last() || from.ids.last() != Some(&mark.text));
         self.aliases.insert(to.clone(), aliases);
         self.set(from.clone(), State::Gone);
     }
 
     /// Marks a resource, and those below it, as gone.
     pub(super) fn remove(&mut self, address: &Address) {
-        self.states.iter_mut().filter(|(other, _)| address.contains(other)).for_each(|(_, state)| *state = State::Gone);
+        self.states
+            .iter_mut()
+            .filter(|(other, _)| address.contains(other))
+            .for_each(|(_, state)| *state = State::Gone);
     }
 
     /// Takes note of the existing and the deleted resources that a successful response shows.
     pub(super) fn learn(&mut self, success: &Success<'_, '_>, links: &[(&Link, &Operation)]) {
         let (operation, ids) = (success.draft.layout.operation, success.draft.ids());
-        let target = item_paths(operation).pop().filter(|path| path.template == template(operation));
+        let target =
+            item_paths(operation).pop().filter(|path| path.template == template(operation));
         self.note_values("", &success.body);
         match (operation.method, target.map(|path| Address::new(&path, &ids))) {
             (Method::Get, None) => self.learn_listed(success),
@@ -327,14 +407,21 @@ impl Resources {
                     self.linked.entry((target.names.wire.clone(), name.clone())).or_insert(value);
                 }
             }
-            success.linked_address(link, target).into_iter().for_each(|address| self.add_found(address));
+            success
+                .linked_address(link, target)
+                .into_iter()
+                .for_each(|address| self.add_found(address));
         }
     }
 
     fn note_values(&mut self, name: &str, value: &Value) {
         match value {
-            Value::Object(members) => members.iter().for_each(|(name, value)| self.note_values(name, value)),
-            Value::Array(items) => items.iter().take(1).for_each(|item| self.note_values(name, item)),
+            Value::Object(members) => {
+                members.iter().for_each(|(name, value)| self.note_values(name, value))
+            }
+            Value::Array(items) => {
+                items.iter().take(1).for_each(|item| self.note_values(name, item))
+            }
             // These values would appear in the command lines of the report.
             _ if name.is_empty() || is_secret(name) => {}
             _ => {
@@ -351,10 +438,18 @@ impl Resources {
         for item in success.listed() {
             let identity = self.identity(&path, item, &Value::Null);
             let guess = self.guessed(&path, item, &parents).filter(|_| !self.has_key(&path));
-            let likeliest = || Some(self.candidates(&path, &identity, &parents).into_iter().next()?.address);
-            let plain =
-                || Some(Address::below(&path, &parents, scalar(item).filter(|_| self.leading(&path).is_empty())?));
-            if let Some(address) = guess.or_else(likeliest).or_else(plain).filter(|one| self.state(one).is_none()) {
+            let likeliest =
+                || Some(self.candidates(&path, &identity, &parents).into_iter().next()?.address);
+            let plain = || {
+                Some(Address::below(
+                    &path,
+                    &parents,
+                    scalar(item).filter(|_| self.leading(&path).is_empty())?,
+                ))
+            };
+            if let Some(address) =
+                guess.or_else(likeliest).or_else(plain).filter(|one| self.state(one).is_none())
+            {
                 self.set_aliases(&address, &identity);
                 self.set(address, State::Found);
             }
@@ -362,21 +457,32 @@ impl Resources {
     }
 
     /// The resource with which a `POST` responds, according to a link.
-    pub(super) fn linked_by(&self, success: &Success<'_, '_>, links: &[(&Link, &Operation)]) -> Option<Address> {
+    pub(super) fn linked_by(
+        &self,
+        success: &Success<'_, '_>,
+        links: &[(&Link, &Operation)],
+    ) -> Option<Address> {
         // A link may also lead to a resource that the new one refers to, such as its owner.
-        let is_new = |link: &Link, address: &Address| match self.added_by(success.draft.layout.operation) {
+        let is_new = |link: &Link, address: &Address| match self
+            .added_by(success.draft.layout.operation)
+        {
             Some(path) => path.template == address.template,
             None => link.values.iter().any(|(_, expression)| expression == "$response.body#/id"),
         };
         let mut links = links.iter();
-        links.find_map(|(link, target)| success.linked_address(link, target).filter(|address| is_new(link, address)))
+        links.find_map(|(link, target)| {
+            success.linked_address(link, target).filter(|address| is_new(link, address))
+        })
     }
 
-    /// Whether a resource has a lower number than the first one that the run has created next to it.
+    /// Whether a resource has a lower number than the first one that the run has created next to
+    /// it.
     pub(super) fn precedes_run(&self, address: &Address) -> bool {
         let Some((id, parents)) = address.ids.split_last() else { return false };
-        let mut created = self.addresses.iter().filter(|other| self.state(other) != Some(State::Found));
-        let first = created.find(|other| other.template == address.template && other.ids.starts_with(parents));
+        let mut created =
+            self.addresses.iter().filter(|other| self.state(other) != Some(State::Found));
+        let first = created
+            .find(|other| other.template == address.template && other.ids.starts_with(parents));
         let first = first.and_then(|first| serial_number(first.ids.last()?));
         serial_number(id).zip(first).is_some_and(|(id, first)| id < first)
     }

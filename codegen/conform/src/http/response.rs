@@ -1,7 +1,8 @@
 //! Compares a response with those that the contract declares for an operation.
 
 use counterpart_model::{
-    Content, Contract, ErrorKind, HeaderField, Kind, Media, MemberSource, Method, Operation, Presence, Problem, Status,
+    Content, Contract, ErrorKind, HeaderField, Kind, Media, MemberSource, Method, Operation,
+    Presence, Problem, Status,
 };
 use serde_json::Value;
 
@@ -16,7 +17,8 @@ pub struct Mismatch {
     pub cause: String,
     /// A sentence without its full stop.
     pub message: String,
-    /// Whether the contract forbids the response. Otherwise it only says nothing about a part of it.
+    /// Whether the contract forbids the response. Otherwise it only says nothing about a part of
+    /// it.
     pub is_forbidden: bool,
 }
 
@@ -50,7 +52,8 @@ pub fn check_response(
 ) -> Result<(), Mismatch> {
     let mut first = None;
     for candidate in candidates(contract, operation, response)? {
-        match check_headers(&candidate, response).and_then(|()| check_body(validator, operation, &candidate, response))
+        match check_headers(&candidate, response)
+            .and_then(|()| check_body(validator, operation, &candidate, response))
         {
             Ok(()) => return Ok(()),
             Err(mismatch) => first = first.or(Some(mismatch)),
@@ -69,7 +72,8 @@ pub(super) struct Comparison<'c> {
     pub(super) mismatches: Vec<Mismatch>,
 }
 
-/// Like [`check_response`], but also checks the values of header fields and of text bodies, and goes on after a mismatch.
+/// Like [`check_response`], but also checks the values of header fields and of text bodies, and
+/// goes on after a mismatch.
 pub(super) fn compare<'c>(
     contract: &'c Contract,
     validator: &Validator<'_>,
@@ -81,14 +85,28 @@ pub(super) fn compare<'c>(
         Err(mismatch) => return Comparison { mismatches: vec![mismatch], ..Comparison::default() },
     };
     let has_code = |problem: &&Problem| {
-        response.json().is_some_and(|body| body.get(&problem.discriminator).is_some_and(|code| *code == *problem.code))
+        response.json().is_some_and(|body| {
+            body.get(&problem.discriminator).is_some_and(|code| *code == *problem.code)
+        })
     };
     let comparisons = candidates.iter().map(|candidate| {
         let body = check_body(validator, operation, candidate, response);
         let body = body.and_then(|()| check_text(validator, operation, candidate, response));
-        let values = candidate.headers.iter().filter_map(|field| check_header_value(validator, field, response).err());
-        let mismatches = check_headers(candidate, response).err().into_iter().chain(values).chain(body.err()).collect();
-        let problem = if let Body::Problem(problem) = candidate.body { Some(problem).filter(has_code) } else { None };
+        let values = candidate
+            .headers
+            .iter()
+            .filter_map(|field| check_header_value(validator, field, response).err());
+        let mismatches = check_headers(candidate, response)
+            .err()
+            .into_iter()
+            .chain(values)
+            .chain(body.err())
+            .collect();
+        let problem = if let Body::Problem(problem) = candidate.body {
+            Some(problem).filter(has_code)
+        } else {
+            None
+        };
         Comparison { status: Some(candidate.status), problem, mismatches }
     });
     // The error with the response's code explains a mismatch best.
@@ -97,12 +115,18 @@ pub(super) fn compare<'c>(
 }
 
 /// Returns true if the contract has a body for the status and the media type of a response.
-pub(super) fn declares_media_type(contract: &Contract, operation: &Operation, response: &Response) -> bool {
+pub(super) fn declares_media_type(
+    contract: &Contract,
+    operation: &Operation,
+    response: &Response,
+) -> bool {
     let found = response.header("content-type").unwrap_or_default();
-    candidates(contract, operation, response).unwrap_or_default().iter().any(|declared| match declared.body {
-        Body::None => false,
-        Body::Media(media) => media.iter().any(|media| is_in_range(found, &media.media_type)),
-        Body::Problem(problem) => is_in_range(found, &problem.media_type),
+    candidates(contract, operation, response).unwrap_or_default().iter().any(|declared| {
+        match declared.body {
+            Body::None => false,
+            Body::Media(media) => media.iter().any(|media| is_in_range(found, &media.media_type)),
+            Body::Problem(problem) => is_in_range(found, &problem.media_type),
+        }
     })
 }
 
@@ -116,8 +140,13 @@ fn candidates<'c>(
     let status = response.status;
     let range = Status::Range(u8::try_from(status / 100).unwrap_or_default());
     let is_declared = |wanted: &Status| declared.iter().any(|one| one.status == *wanted);
-    let Some(closest) = [Status::Exact(status), range, Status::Default].into_iter().find(is_declared) else {
-        let message = format!("status {status} is not declared; the document declares {}", statuses(&declared));
+    let Some(closest) =
+        [Status::Exact(status), range, Status::Default].into_iter().find(is_declared)
+    else {
+        let message = format!(
+            "status {status} is not declared; the document declares {}",
+            statuses(&declared)
+        );
         return Err(Mismatch::new(format!("status {status}"), message));
     };
     declared.retain(|one| one.status == closest);
@@ -136,7 +165,11 @@ pub(super) fn status_name(status: Status) -> String {
 fn declared<'c>(contract: &'c Contract, operation: &'c Operation) -> Vec<Declared<'c>> {
     let body = |media: &'c [Media]| if media.is_empty() { Body::None } else { Body::Media(media) };
     let responses = operation.responses.iter();
-    let responses = responses.map(|one| Declared { status: one.status, headers: &one.headers, body: body(&one.media) });
+    let responses = responses.map(|one| Declared {
+        status: one.status,
+        headers: &one.headers,
+        body: body(&one.media),
+    });
     let errors = operation.errors.iter().filter_map(|case| {
         let (headers, body) = match &case.kind {
             ErrorKind::Coded(id) => {
@@ -170,23 +203,35 @@ fn statuses(declared: &[Declared<'_>]) -> String {
 fn check_headers(declared: &Declared<'_>, response: &Response) -> Result<(), Mismatch> {
     let status = response.status;
     let missing = declared.headers.iter().find(|field| {
-        field.presence == Presence::Required && response.header(&field.name.wire.to_lowercase()).is_none()
+        field.presence == Presence::Required
+            && response.header(&field.name.wire.to_lowercase()).is_none()
     });
     if let Some(field) = missing {
-        let message = format!("the response with status {status} lacks the header field `{}`", field.name.wire);
+        let message = format!(
+            "the response with status {status} lacks the header field `{}`",
+            field.name.wire
+        );
         return Err(Mismatch::new(format!("header {status} {}", field.name.wire), message));
     }
     Ok(())
 }
 
-fn check_header_value(validator: &Validator<'_>, field: &HeaderField, response: &Response) -> Result<(), Mismatch> {
+fn check_header_value(
+    validator: &Validator<'_>,
+    field: &HeaderField,
+    response: &Response,
+) -> Result<(), Mismatch> {
     let (name, status) = (&field.name.wire, response.status);
     let Some(text) = response.header(&name.to_lowercase()) else { return Ok(()) };
-    if matches!(field.kind, Kind::Object(..) | Kind::Either(_)) || is_valid_text(validator, &field.ty, text) {
+    if matches!(field.kind, Kind::Object(..) | Kind::Either(_))
+        || is_valid_text(validator, &field.ty, text)
+    {
         return Ok(());
     }
     // The value is not shown, because it may be a session cookie.
-    let message = format!("in the response with status {status}, the header field `{name}` does not match its schema");
+    let message = format!(
+        "in the response with status {status}, the header field `{name}` does not match its schema"
+    );
     Err(Mismatch::new(format!("header value {status} {name}"), message))
 }
 
@@ -196,7 +241,9 @@ fn check_text(
     declared: &Declared<'_>,
     response: &Response,
 ) -> Result<(), Mismatch> {
-    let (Body::Media(media), true) = (&declared.body, has_body(operation, response)) else { return Ok(()) };
+    let (Body::Media(media), true) = (&declared.body, has_body(operation, response)) else {
+        return Ok(());
+    };
     let media_type = response.header("content-type").unwrap_or_default();
     let found = media.iter().find(|media| is_in_range(media_type, &media.media_type));
     let Some(Media { content: Content::Text(ty), .. }) = found else { return Ok(()) };
@@ -204,7 +251,10 @@ fn check_text(
     if is_valid_text(validator, ty, &text) || is_valid_text(validator, ty, text.trim_end()) {
         return Ok(());
     }
-    let message = format!("in the response with status {}, the text does not match its schema", response.status);
+    let message = format!(
+        "in the response with status {}, the text does not match its schema",
+        response.status
+    );
     Err(Mismatch::new(format!("body {} ", response.status), message))
 }
 
@@ -226,12 +276,19 @@ fn check_body(
     let checked = match &declared.body {
         Body::None if response.body.is_empty() => return Ok(()),
         Body::None => {
-            let message = format!("the response with status {status} has a body, and the document declares none");
-            return Err(Mismatch { is_forbidden: false, ..Mismatch::new(format!("no body {status}"), message) });
+            let message = format!(
+                "the response with status {status} has a body, and the document declares none"
+            );
+            return Err(Mismatch {
+                is_forbidden: false,
+                ..Mismatch::new(format!("no body {status}"), message)
+            });
         }
         Body::Media(media) => {
-            let Some(found) = media.iter().find(|media| is_in_range(media_type, &media.media_type)) else {
-                let known: Vec<&str> = media.iter().map(|media| media.media_type.as_str()).collect();
+            let Some(found) = media.iter().find(|media| is_in_range(media_type, &media.media_type))
+            else {
+                let known: Vec<&str> =
+                    media.iter().map(|media| media.media_type.as_str()).collect();
                 return Err(other_media_type(status, media_type, &known.join(" and ")));
             };
             check_content(validator, &found.content, &response.body)
@@ -239,22 +296,32 @@ fn check_body(
         Body::Problem(problem) if !is_in_range(media_type, &problem.media_type) => {
             return Err(other_media_type(status, media_type, &problem.media_type));
         }
-        Body::Problem(problem) => parse(&response.body).and_then(|value| check_problem(validator, problem, &value)),
+        Body::Problem(problem) => {
+            parse(&response.body).and_then(|value| check_problem(validator, problem, &value))
+        }
     };
     checked.map_err(|violation| {
         let place = violation.pointer.replace(|c: char| c.is_ascii_digit(), "");
-        Mismatch::new(format!("body {status} {place}"), format!("in the response with status {status}, {violation}"))
+        Mismatch::new(
+            format!("body {status} {place}"),
+            format!("in the response with status {status}, {violation}"),
+        )
     })
 }
 
 fn other_media_type(status: u16, found: &str, known: &str) -> Mismatch {
-    let found = if found.is_empty() { "no Content-Type".to_owned() } else { format!("the media type `{found}`") };
-    let message = format!("the response with status {status} has {found}; the document declares `{known}`");
+    let found = if found.is_empty() {
+        "no Content-Type".to_owned()
+    } else {
+        format!("the media type `{found}`")
+    };
+    let message =
+        format!("the response with status {status} has {found}; the document declares `{known}`");
     Mismatch::new(format!("media type {status}"), message)
 }
 
-/// Whether a media type is covered by one of the document, which may be a range such as `image/*`. Parameters such as
-/// `charset` make no difference.
+/// Whether a media type is covered by one of the document, which may be a range such as `image/*`.
+/// Parameters such as `charset` make no difference.
 pub(super) fn is_in_range(found: &str, declared: &str) -> bool {
     let (found, declared) = (essence(found), essence(declared));
     match declared.strip_suffix('*') {
@@ -270,22 +337,33 @@ pub(super) fn essence(media_type: &str) -> String {
 }
 
 fn parse(body: &[u8]) -> Result<Value, Violation> {
-    serde_json::from_slice(body).map_err(|error| Violation::new(format!("is not valid JSON: {error}")))
+    serde_json::from_slice(body)
+        .map_err(|error| Violation::new(format!("is not valid JSON: {error}")))
 }
 
-fn check_content(validator: &Validator<'_>, content: &Content, body: &[u8]) -> Result<(), Violation> {
+fn check_content(
+    validator: &Validator<'_>,
+    content: &Content,
+    body: &[u8],
+) -> Result<(), Violation> {
     match content {
         Content::Json(ty) => {
             let mut value = parse(body)?;
             let Err(violation) = validator.check(ty, &value) else { return Ok(()) };
-            let is_only_large = shrink_large_integers(&mut value) && validator.check(ty, &value).is_ok();
+            let is_only_large =
+                shrink_large_integers(&mut value) && validator.check(ty, &value).is_ok();
             if is_only_large { Ok(()) } else { Err(violation) }
         }
         Content::JsonLines(ty) => {
-            let lines = body.split(|byte| *byte == b'\n').map(<[u8]>::trim_ascii).filter(|line| !line.is_empty());
+            let lines = body
+                .split(|byte| *byte == b'\n')
+                .map(<[u8]>::trim_ascii)
+                .filter(|line| !line.is_empty());
             lines.map(parse).try_for_each(|value| validator.check(ty, &value?))
         }
-        Content::Text(_) if std::str::from_utf8(body).is_err() => Err(Violation::new("is not UTF-8")),
+        Content::Text(_) if std::str::from_utf8(body).is_err() => {
+            Err(Violation::new("is not UTF-8"))
+        }
         // Text can be a number or an enumeration, whose conversion is not checked here.
         Content::Text(_)
         | Content::Form { .. }
@@ -297,15 +375,18 @@ fn check_content(validator: &Validator<'_>, content: &Content, body: &[u8]) -> R
     }
 }
 
-/// Replaces integers beyond 64 bits, and returns true if there were any. The model limits each integer to 64 bits, but
-/// `type: integer` does not, and a server may add up the large values that it was sent.
+/// Replaces integers beyond 64 bits, and returns true if there were any. The model limits each
+/// integer to 64 bits, but `type: integer` does not, and a server may add up the large values that
+/// it was sent.
 fn shrink_large_integers(value: &mut Value) -> bool {
     let any = |found: bool, part: &mut Value| shrink_large_integers(part) || found;
     match value {
         Value::Array(items) => items.iter_mut().fold(false, any),
         Value::Object(members) => members.values_mut().fold(false, any),
         Value::Number(number) if !number.is_i64() => {
-            let Some(large) = number.as_f64().filter(|number| number.abs() > 9e18) else { return false };
+            let Some(large) = number.as_f64().filter(|number| number.abs() > 9e18) else {
+                return false;
+            };
             *value = if large > 0.0 { i64::MAX } else { i64::MIN }.into();
             true
         }
@@ -314,18 +395,29 @@ fn shrink_large_integers(value: &mut Value) -> bool {
 }
 
 /// Checks an error with a code. Fixed values other than the code may be missing.
-fn check_problem(validator: &Validator<'_>, problem: &Problem, value: &Value) -> Result<(), Violation> {
+fn check_problem(
+    validator: &Validator<'_>,
+    problem: &Problem,
+    value: &Value,
+) -> Result<(), Violation> {
     let Some(members) = value.as_object() else { return Err(Violation::new("must be an object")) };
     if members.get(&problem.discriminator).and_then(Value::as_str) != Some(&problem.code) {
-        return Err(Violation::new(format!("must be \"{}\"", problem.code)).below(&problem.discriminator));
+        return Err(
+            Violation::new(format!("must be \"{}\"", problem.code)).below(&problem.discriminator)
+        );
     }
     for member in &problem.members {
         match (&member.source, members.get(&member.wire)) {
             (MemberSource::Field(field), None) if validator.requires(field) => {
-                return Err(Violation::new(format!("lacks the required property `{}`", member.wire)));
+                return Err(Violation::new(format!(
+                    "lacks the required property `{}`",
+                    member.wire
+                )));
             }
             (MemberSource::Field(field), Some(value)) => {
-                validator.check(&field.ty, value).map_err(|violation| violation.below(&member.wire))?;
+                validator
+                    .check(&field.ty, value)
+                    .map_err(|violation| violation.below(&member.wire))?;
             }
             (MemberSource::Pinned(literal), Some(value)) => {
                 let ty = counterpart_model::Type::Literal(literal.clone());
@@ -337,7 +429,8 @@ fn check_problem(validator: &Validator<'_>, problem: &Problem, value: &Value) ->
             (MemberSource::Instance, _) | (_, None) => {}
         }
     }
-    let unknown = members.keys().find(|name| !problem.members.iter().any(|member| member.wire == **name));
+    let unknown =
+        members.keys().find(|name| !problem.members.iter().any(|member| member.wire == **name));
     match unknown.filter(|_| problem.closed) {
         Some(name) => Err(Violation::new(format!("has the unknown property `{name}`"))),
         None => Ok(()),

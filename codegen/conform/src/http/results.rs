@@ -14,14 +14,16 @@ const LISTED_CASES: usize = 12;
 /// Maximum number of further operations that the text names for one cause.
 const LISTED_OPERATIONS: usize = 8;
 
-/// A difference between the server and the document, from [`Report::differences`](super::Report::differences).
+/// A difference between the server and the document, from
+/// [`Report::differences`](super::Report::differences).
 #[derive(Debug, Clone, PartialEq, Eq)]
 #[non_exhaustive]
 pub struct Difference {
     /// For [`Plan::accept`](super::Plan::accept), such as `response-status:3f1c09a2b7de`.
     ///
     /// It covers the operation and the rule or place, and does not depend on the seed.
-    /// An operation's server errors with one status have the same id, which changes if no request to it succeeds.
+    /// An operation's server errors with one status have the same id, which changes if no request
+    /// to it succeeds.
     pub id: String,
     /// For example `GET /pets`.
     pub operation: String,
@@ -61,9 +63,13 @@ impl Results {
                     check.message.clone_from(&entry.first.cause);
                 }
             }
-            let mut lines: Vec<String> = others.iter().take(LISTED_OPERATIONS).map(|id| format!("also {id}")).collect();
+            let mut lines: Vec<String> =
+                others.iter().take(LISTED_OPERATIONS).map(|id| format!("also {id}")).collect();
             if others.len() > LISTED_OPERATIONS {
-                lines.push(format!("and {} more, which `--format json` lists", others.len() - LISTED_OPERATIONS));
+                lines.push(format!(
+                    "and {} more, which `--format json` lists",
+                    others.len() - LISTED_OPERATIONS
+                ));
             }
             (check, lines)
         };
@@ -109,8 +115,12 @@ impl Results {
                 "differences": listed(differences(entry.all.iter().copied())),
             })
         };
-        let causes: Value = self.by_cause().iter().filter(|entry| entry.is_complaint()).map(cause).collect();
-        [("causes".to_owned(), causes), ("accepted".to_owned(), listed(differences(&self.accepted)))]
+        let causes: Value =
+            self.by_cause().iter().filter(|entry| entry.is_complaint()).map(cause).collect();
+        [
+            ("causes".to_owned(), causes),
+            ("accepted".to_owned(), listed(differences(&self.accepted))),
+        ]
     }
 
     fn by_cause(&self) -> Vec<Entry<'_>> {
@@ -118,14 +128,20 @@ impl Results {
         // The cases below a heading stay together if the same operations have them.
         let lists = grouped(causes, |entry| {
             let Symptom { check, kind, case, cause, .. } = entry.first;
-            (check.outcome.as_str(), *kind, if case.is_some() { &check.message } else { cause }, entry.operations())
+            (
+                check.outcome.as_str(),
+                *kind,
+                if case.is_some() { &check.message } else { cause },
+                entry.operations(),
+            )
         });
         let mut merged: Vec<Entry<'_>> = lists
             .into_iter()
             .filter_map(|list| Entry::new(list.into_iter().flat_map(|entry| entry.all).collect()))
             .collect();
         merged.sort_by_cached_key(|entry| {
-            let order = [Outcome::Error, Outcome::Fail, Outcome::Warn, Outcome::Skip, Outcome::Pass];
+            let order =
+                [Outcome::Error, Outcome::Fail, Outcome::Warn, Outcome::Skip, Outcome::Pass];
             let weight = order.iter().position(|outcome| *outcome == entry.first.check.outcome);
             (weight, entry.first.kind, Reverse(entry.operations().len()))
         });
@@ -164,7 +180,11 @@ impl<'r> Entry<'r> {
 /// One for each id.
 fn differences<'r>(symptoms: impl IntoIterator<Item = &'r Symptom>) -> Vec<Difference> {
     let difference = |Entry { first, .. }: Entry<'r>| {
-        Some(Difference { id: first.id.clone()?, operation: first.check.id.clone(), message: first.sentence() })
+        Some(Difference {
+            id: first.id.clone()?,
+            operation: first.check.id.clone(),
+            message: first.sentence(),
+        })
     };
     entries(symptoms, |one| &one.id).into_iter().filter_map(difference).collect()
 }
@@ -177,7 +197,10 @@ fn entries<'r, K: Eq + Hash>(
 }
 
 /// Groups and their items keep the order in which they first occur.
-fn grouped<T, K: Eq + Hash>(items: impl IntoIterator<Item = T>, key: impl Fn(&T) -> K) -> Vec<Vec<T>> {
+fn grouped<T, K: Eq + Hash>(
+    items: impl IntoIterator<Item = T>,
+    key: impl Fn(&T) -> K,
+) -> Vec<Vec<T>> {
     let (mut indices, mut groups) = (HashMap::new(), Vec::<Vec<T>>::new());
     for item in items {
         let index = *indices.entry(key(&item)).or_insert(groups.len());

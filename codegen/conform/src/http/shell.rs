@@ -1,4 +1,5 @@
-//! Writes words for a POSIX shell. They consist of printable characters, so that each form of a report can show them.
+//! Writes words for a POSIX shell. They consist of printable characters, so that each form of a
+//! report can show them.
 
 use counterpart_diagnostic::render::escape;
 

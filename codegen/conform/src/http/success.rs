@@ -30,16 +30,24 @@ pub(super) struct Success<'s, 'c> {
 impl Success<'_, '_> {
     /// The items of the arrays in the body.
     pub(super) fn listed(&self) -> impl Iterator<Item = &Value> {
-        let lists = [&self.body].into_iter().chain(self.body.as_object().into_iter().flat_map(|body| body.values()));
+        let lists = [&self.body]
+            .into_iter()
+            .chain(self.body.as_object().into_iter().flat_map(|body| body.values()));
         lists.filter_map(Value::as_array).flat_map(|items| items.iter().take(MAX_LISTED))
     }
 
-    /// The name and the value of the property that has the id of the resource in the body, which may be wrapped.
+    /// The name and the value of the property that has the id of the resource in the body, which
+    /// may be wrapped.
     pub(super) fn id(&self) -> Option<(&String, &Value)> {
         let members = self.body.as_object()?;
-        let wrapped = members.iter().filter(|(name, _)| members.len() == 1 || ENVELOPES.contains(&name.as_str()));
-        let mut all = members.iter().chain(wrapped.filter_map(|(_, inner)| inner.as_object()).flatten());
-        all.find(|(name, id)| ["id", "uuid"].contains(&stem(name).as_str()) && (id.is_string() || id.is_number()))
+        let wrapped = members
+            .iter()
+            .filter(|(name, _)| members.len() == 1 || ENVELOPES.contains(&name.as_str()));
+        let mut all =
+            members.iter().chain(wrapped.filter_map(|(_, inner)| inner.as_object()).flatten());
+        all.find(|(name, id)| {
+            ["id", "uuid"].contains(&stem(name).as_str()) && (id.is_string() || id.is_number())
+        })
     }
 
     /// The named values of the request outside its path, as an object.
@@ -49,7 +57,11 @@ impl Success<'_, '_> {
 
     pub(super) fn linked_address(&self, link: &Link, target: &Operation) -> Option<Address> {
         let (paths, own) = (item_paths(target), self.draft.ids());
-        let id = |(at, path): (usize, &ItemPath)| match link.values.iter().find(|(name, _)| *name == path.parameter) {
+        let id = |(at, path): (usize, &ItemPath)| match link
+            .values
+            .iter()
+            .find(|(name, _)| *name == path.parameter)
+        {
             Some((_, expression)) => self.evaluate(expression),
             None => own.get(at).cloned(),
         };
@@ -79,22 +91,34 @@ impl Success<'_, '_> {
             return self.response.header(&name.to_lowercase()).map(str::to_owned);
         }
         if let Some(pointer) = expression.strip_prefix("$request.body") {
-            let (_, body) = self.draft.present().find(|(input, _)| matches!(input.carrier, Carrier::Body(_)))?;
+            let (_, body) = self
+                .draft
+                .present()
+                .find(|(input, _)| matches!(input.carrier, Carrier::Body(_)))?;
             return scalar(body.pointer(pointer.trim_start_matches('#'))?);
         }
         let (place, name) = expression.strip_prefix("$request.")?.split_once('.')?;
         let places = [("path", Place::Path), ("query", Place::Query), ("header", Place::Header)];
         let (_, place) = places.into_iter().find(|(known, _)| *known == place)?;
         let mut inputs = self.draft.present();
-        scalar(inputs.find(|(input, _)| input.is_in(place) && input.name.eq_ignore_ascii_case(name))?.1)
+        scalar(
+            inputs
+                .find(|(input, _)| input.is_in(place) && input.name.eq_ignore_ascii_case(name))?
+                .1,
+        )
     }
 }
 
 /// The resource in a body, which may be wrapped: `{"pet": {"id": 7}}`.
 pub(super) fn resource_in<'v>(body: &'v Value, path: &ItemPath) -> &'v Value {
     let Some(members) = body.as_object() else { return body };
-    let is_wrapper = |name: &str| members.len() == 1 || ENVELOPES.contains(&name) || stem(name) == path.noun;
-    let mut wrapped = members.iter().filter(|(name, value)| value.is_object() && is_wrapper(name)).map(|(_, one)| one);
-    let with_id = [body].into_iter().chain(wrapped.clone()).find(|object| id_in(object, path).is_some());
+    let is_wrapper =
+        |name: &str| members.len() == 1 || ENVELOPES.contains(&name) || stem(name) == path.noun;
+    let mut wrapped = members
+        .iter()
+        .filter(|(name, value)| value.is_object() && is_wrapper(name))
+        .map(|(_, one)| one);
+    let with_id =
+        [body].into_iter().chain(wrapped.clone()).find(|object| id_in(object, path).is_some());
     with_id.or_else(|| wrapped.next()).unwrap_or(body)
 }

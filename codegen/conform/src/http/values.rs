@@ -1,9 +1,11 @@
-//! Builds valid values that a server is likely to accept: plausible ones, with the ids of existing resources.
+//! Builds valid values that a server is likely to accept: plausible ones, with the ids of existing
+//! resources.
 
 use std::rc::Rc;
 
 use counterpart_model::{
-    Array, Format, Literal, Map, Member, Method, OneWay, Operation, Origin, Place, Shape, Text, Type, UnionVariant,
+    Array, Format, Literal, Map, Member, Method, OneWay, Operation, Origin, Place, Shape, Text,
+    Type, UnionVariant,
 };
 use counterpart_values::build::{Place as Part, Policy, walk};
 use counterpart_values::json::{constant, literal};
@@ -98,7 +100,11 @@ impl<'c> Builder<'_, 'c> {
 
     fn example(&mut self, name: &str, ty: &Type, origin: &Origin) -> Option<Value> {
         let is_wanted = self.recipe.uses_examples && self.reference(name, ty).is_none();
-        let example = self.hints.examples(origin).iter().find(|example| is_wanted && self.is_valid(ty, example))?;
+        let example = self
+            .hints
+            .examples(origin)
+            .iter()
+            .find(|example| is_wanted && self.is_valid(ty, example))?;
         self.opaque += usize::from(is_opaque(name) || example.is_object() || example.is_array());
         Some(example.clone())
     }
@@ -120,15 +126,24 @@ impl<'c> Builder<'_, 'c> {
     /// A new value without regard to the server's data.
     pub(super) fn invented(&mut self, name: &str, ty: &Type) -> Option<Value> {
         let number = self.sampler.random().below(100_000_000);
-        let is_late = has_word(name, &["end", "ends", "until", "to", "before", "due", "expires", "out", "max"]);
+        let is_late = has_word(
+            name,
+            &["end", "ends", "until", "to", "before", "due", "expires", "out", "max"],
+        );
         let day = if is_late { "2036-02-03" } else { "2036-01-31" };
         let is_plain = |text: &Text| text.format.is_none() && text.patterns.is_empty();
         let plausible = match ty {
             Type::Text(Text { format: Some(Format::Date), .. }) => json!(day),
-            Type::Text(Text { format: Some(Format::DateTime), .. }) => json!(format!("{day}T12:30:00Z")),
+            Type::Text(Text { format: Some(Format::DateTime), .. }) => {
+                json!(format!("{day}T12:30:00Z"))
+            }
             Type::Text(text) if !is_plain(text) => return self.patterned(ty),
-            Type::Text(_) if has_word(name, &["email"]) => json!(format!("user{number:08}@example.com")),
-            Type::Text(_) if has_word(name, &["url", "uri"]) => json!(format!("https://example.com/{number:08}")),
+            Type::Text(_) if has_word(name, &["email"]) => {
+                json!(format!("user{number:08}@example.com"))
+            }
+            Type::Text(_) if has_word(name, &["url", "uri"]) => {
+                json!(format!("https://example.com/{number:08}"))
+            }
             Type::Text(_) if has_word(name, &["password"]) => json!(format!("Pass-{number:08}")),
             Type::Text(_) => json!(format!("text{number:08}")),
             // A small number is likely to be the id of an existing resource.
@@ -140,10 +155,14 @@ impl<'c> Builder<'_, 'c> {
         Some(plausible).filter(|value| self.is_valid(ty, value)).or_else(|| self.sampler.value(ty))
     }
 
-    /// A string for a pattern or a format. Long ones of visible characters are least likely to be refused or taken.
+    /// A string for a pattern or a format. Long ones of visible characters are least likely to be
+    /// refused or taken.
     fn patterned(&mut self, ty: &Type) -> Option<Value> {
-        let rank =
-            |value: &Value| value.as_str().map(|text| (text.chars().all(|c| c.is_ascii_graphic()), text.len().min(12)));
+        let rank = |value: &Value| {
+            value
+                .as_str()
+                .map(|text| (text.chars().all(|c| c.is_ascii_graphic()), text.len().min(12)))
+        };
         (0..4).filter_map(|_| self.sampler.value(ty)).max_by_key(rank)
     }
 
@@ -158,20 +177,28 @@ impl<'c> Builder<'_, 'c> {
         typed(self.sampler.validator(), ty, text)
     }
 
-    /// The user's value, or one from an earlier response, for a parameter or property that refers to the server's data.
+    /// The user's value, or one from an earlier response, for a parameter or property that refers
+    /// to the server's data.
     pub(super) fn reference(&self, name: &str, ty: &Type) -> Option<Value> {
         let (resources, operation) = (self.resources, self.operation);
         let collection = resources.collected_by(operation);
-        let is_key = collection.is_some_and(|path| key_names(path).contains(&stem(name))) || stem(name) == "id";
-        let is_in_path = operation.parameters.iter().any(|one| one.place == Place::Path && one.name.wire == name);
-        let valid =
-            |text: &str| typed(self.sampler.validator(), ty, text).filter(|_| !is_in_path || fits_in_path(text));
+        let is_key = collection.is_some_and(|path| key_names(path).contains(&stem(name)))
+            || stem(name) == "id";
+        let is_in_path = operation
+            .parameters
+            .iter()
+            .any(|one| one.place == Place::Path && one.name.wire == name);
+        let valid = |text: &str| {
+            typed(self.sampler.validator(), ty, text).filter(|_| !is_in_path || fits_in_path(text))
+        };
         if name.is_empty() || (is_key && !is_in_path && resources.is_creator(operation)) {
             return None;
         }
-        let given = self.named(name, ty).or_else(|| resources.linked(operation, name).and_then(valid));
+        let given =
+            self.named(name, ty).or_else(|| resources.linked(operation, name).and_then(valid));
         // Every other attempt has a new path, at which a `PUT` can create something.
-        // It also has new names, since the `username` of a new organization need not refer to a user.
+        // It also has new names, since the `username` of a new organization need not refer to a
+        // user.
         let may_be_new = is_in_path || (resources.is_creator(operation) && is_name(name));
         if given.is_some() || (may_be_new && self.recipe.choice % 2 == 1) {
             return given;
@@ -183,23 +210,34 @@ impl<'c> Builder<'_, 'c> {
         }
         // The ids of existing resources are only read or referred to.
         let is_update = matches!(operation.method, Method::Put | Method::Patch);
-        let may_be_foreign = is_reading(operation) || resources.is_creator(operation) || (is_update && !is_key);
-        let states: &[State] = if may_be_foreign { &[State::Own, State::Found] } else { &[State::Own] };
+        let may_be_foreign =
+            is_reading(operation) || resources.is_creator(operation) || (is_update && !is_key);
+        let states: &[State] =
+            if may_be_foreign { &[State::Own, State::Found] } else { &[State::Own] };
         let first = |path: &ItemPath, skip: usize| {
             let known: Vec<&Address> =
                 states.iter().flat_map(|state| resources.at(path, *state)).take(skip + 1).collect();
             let is_own_path = is_in_path && template(operation).starts_with(&path.template);
             let address = known.last()?;
-            valid(if is_own_path { address.ids.last()? } else { resources.id_for(name, address)? })
+            valid(if is_own_path {
+                address.ids.last()?
+            } else {
+                resources.id_for(name, address)?
+            })
         };
         let by_path = paths.iter().find_map(|path| first(path, self.recipe.choice));
         let is_seen = !is_key && (is_in_path || (is_opaque(name) && may_be_foreign));
         let known = by_path.or_else(|| resources.seen(name).filter(|_| is_seen).and_then(valid));
-        // An id such as `assigneeId` may belong to any kind of resource, so later attempts try one after the other.
+        // An id such as `assigneeId` may belong to any kind of resource, so later attempts try one
+        // after the other.
         let may_be_any = !is_key && paths.is_empty() && self.recipe.choice > 0 && is_id(name);
         known.or_else(|| {
-            let any: Vec<Value> =
-                resources.paths.iter().take_while(|_| may_be_any).filter_map(|path| first(path, 0)).collect();
+            let any: Vec<Value> = resources
+                .paths
+                .iter()
+                .take_while(|_| may_be_any)
+                .filter_map(|path| first(path, 0))
+                .collect();
             self.chosen(&any).cloned()
         })
     }
@@ -215,7 +253,8 @@ impl<'c> Policy<'c> for Builder<'_, 'c> {
         self.sampler.validator()
     }
 
-    /// The items of an array differ in their choice, and thereby in the resources that they refer to.
+    /// The items of an array differ in their choice, and thereby in the resources that they refer
+    /// to.
     fn value(&mut self, ty: &Type, part: Part<'_>) -> Option<Literal> {
         self.steps += 1;
         if self.steps > MAX_STEPS {
@@ -243,8 +282,11 @@ impl<'c> Policy<'c> for Builder<'_, 'c> {
 
     fn wants(&mut self, member: &Member, count: usize, part: Part<'_>) -> bool {
         // An account usually needs a password, which is only optional for other ways to sign in.
-        let is_first_password = part.name == "password" && self.resources.is_creator(self.operation);
-        if is_first_password || self.named(part.name, &member.ty).is_some_and(|value| value.is_boolean()) {
+        let is_first_password =
+            part.name == "password" && self.resources.is_creator(self.operation);
+        if is_first_password
+            || self.named(part.name, &member.ty).is_some_and(|value| value.is_boolean())
+        {
             return true;
         }
         let wants_all = self.recipe.fill == Fill::Most && part.depth <= MAX_OPTIONAL_DEPTH;
@@ -270,7 +312,9 @@ impl<'c> Policy<'c> for Builder<'_, 'c> {
     }
 
     fn property(&mut self, member: &Member, part: Part<'_>) -> Option<Literal> {
-        self.example(part.name, &member.ty, &member.origin).map(literal).or_else(|| self.value(&member.ty, part))
+        self.example(part.name, &member.ty, &member.origin)
+            .map(literal)
+            .or_else(|| self.value(&member.ty, part))
     }
 
     /// Other recipes choose the other variants.
@@ -287,14 +331,24 @@ pub(super) struct Leaf<'t> {
     pub(super) ty: &'t Type,
 }
 
-/// Adds the strings and numbers within a value that have no enumeration. The value need not be valid.
-pub(super) fn collect_leaves<'t>(validator: &Validator<'t>, at: Leaf<'t>, value: &Value, leaves: &mut Vec<Leaf<'t>>) {
+/// Adds the strings and numbers within a value that have no enumeration. The value need not be
+/// valid.
+pub(super) fn collect_leaves<'t>(
+    validator: &Validator<'t>,
+    at: Leaf<'t>,
+    value: &Value,
+    leaves: &mut Vec<Leaf<'t>>,
+) {
     let ty = actual_type(validator, at.ty, value);
     match ty {
         Type::Text(_) | Type::Integer(_) | Type::Number(_) => leaves.push(Leaf { ty, ..at }),
         Type::Array(array) => {
             for (index, item) in value.as_array().into_iter().flatten().enumerate() {
-                let leaf = Leaf { pointer: format!("{}/{index}", at.pointer), name: at.name, ty: &array.items };
+                let leaf = Leaf {
+                    pointer: format!("{}/{index}", at.pointer),
+                    name: at.name,
+                    ty: &array.items,
+                };
                 collect_leaves(validator, leaf, item, leaves);
             }
         }
@@ -302,7 +356,8 @@ pub(super) fn collect_leaves<'t>(validator: &Validator<'t>, at: Leaf<'t>, value:
             let Shape::Object(object) = &validator.types().get(*id).shape else { return };
             for Member { name, ty, .. } in &object.members {
                 let Some(value) = value.get(&name.wire) else { continue };
-                let leaf = Leaf { pointer: at.pointer.clone() + &step(&name.wire), name: &name.wire, ty };
+                let leaf =
+                    Leaf { pointer: at.pointer.clone() + &step(&name.wire), name: &name.wire, ty };
                 collect_leaves(validator, leaf, value, leaves);
             }
         }
@@ -310,7 +365,8 @@ pub(super) fn collect_leaves<'t>(validator: &Validator<'t>, at: Leaf<'t>, value:
     }
 }
 
-/// The type of a value behind aliases, `null` and unions. The depth is limited, since a union can be its own variant.
+/// The type of a value behind aliases, `null` and unions. The depth is limited, since a union can
+/// be its own variant.
 fn actual_type<'t>(validator: &Validator<'t>, ty: &'t Type, value: &Value) -> &'t Type {
     let types = validator.types();
     let inner = |ty: &&'t Type| {

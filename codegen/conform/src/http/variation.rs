@@ -38,7 +38,12 @@ impl<'c> Supplier<'c> for Builder<'_, 'c> {
         constant(&walk::items(self, array, count..=count, self.part(name, 1))?)
     }
 
-    fn usual_variant(&mut self, name: &str, union: &Shape, variant: &UnionVariant) -> Option<Value> {
+    fn usual_variant(
+        &mut self,
+        name: &str,
+        union: &Shape,
+        variant: &UnionVariant,
+    ) -> Option<Value> {
         constant(&walk::variant(self, union, variant, self.part(name, 2))?)
     }
 
@@ -59,7 +64,11 @@ impl<'c> Supplier<'c> for Builder<'_, 'c> {
 
     /// A report would show a part of the user's password, or the password in capitals.
     fn substitute(&mut self, name: &str, ty: &Type) -> Option<Value> {
-        if is_secret(name) && self.named(name, ty).is_some() { self.invented(name, ty) } else { None }
+        if is_secret(name) && self.named(name, ty).is_some() {
+            self.invented(name, ty)
+        } else {
+            None
+        }
     }
 
     fn refers_to_data(&self, name: &str, ty: &Type) -> bool {

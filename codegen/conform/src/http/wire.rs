@@ -1,6 +1,8 @@
 //! Writes values as a path, a query, header fields and a body, and reads values from text.
 
-use counterpart_model::{Content, Field, Media, Parameter, ParameterStyle, Part, PathPart, Place, Type};
+use counterpart_model::{
+    Content, Field, Media, Parameter, ParameterStyle, Part, PathPart, Place, Type,
+};
 use percent_encoding::{AsciiSet, NON_ALPHANUMERIC, percent_decode_str, utf8_percent_encode};
 use serde_json::Value;
 
@@ -10,11 +12,13 @@ use crate::Validator;
 
 const BOUNDARY: &str = "counterpart-4f1b7c9e2d";
 
-/// Writes a request. Returns `None` if a value cannot be written, or if the server could read another one.
+/// Writes a request. Returns `None` if a value cannot be written, or if the server could read
+/// another one.
 pub(super) fn request(draft: &Draft<'_>) -> Option<Request> {
     let operation = draft.layout.operation;
     let mut request = Request::new(operation.method.as_str(), path(draft)?);
-    let (mut query, mut cookies, mut parts) = (operation.path.query.clone(), Vec::new(), String::new());
+    let (mut query, mut cookies, mut parts) =
+        (operation.path.query.clone(), Vec::new(), String::new());
     for (input, value) in draft.present() {
         let name = input.name;
         match input.carrier {
@@ -27,7 +31,8 @@ pub(super) fn request(draft: &Draft<'_>) -> Option<Request> {
             Carrier::Part(part) => parts += &part_text(part, value)?,
             Carrier::Body(media) => {
                 request.headers.push(("Content-Type".to_owned(), concrete(&media.media_type)));
-                request.body = Some(content_text(&media.media_type, &media.content, value)?.into_bytes());
+                request.body =
+                    Some(content_text(&media.media_type, &media.content, value)?.into_bytes());
             }
         }
     }
@@ -40,7 +45,9 @@ pub(super) fn request(draft: &Draft<'_>) -> Option<Request> {
     }
     if let Some(Media { media_type, .. }) = draft.layout.media.filter(|_| !parts.is_empty()) {
         let essence = media_type.split(';').next().unwrap_or_default().replace('*', "form-data");
-        request.headers.push(("Content-Type".to_owned(), format!("{essence}; boundary={BOUNDARY}")));
+        request
+            .headers
+            .push(("Content-Type".to_owned(), format!("{essence}; boundary={BOUNDARY}")));
         request.body = Some(format!("{parts}--{BOUNDARY}--\r\n").into_bytes());
     }
     query.iter().for_each(|(name, value)| add_to_query(&mut request, name, value));
@@ -56,7 +63,8 @@ pub(super) fn remove_from_query(request: &mut Request, name: &str) {
     let Some((path, query)) = request.path.split_once('?') else { return };
     let start = format!("{}=", percent_encoded(name));
     let kept: Vec<&str> = query.split('&').filter(|pair| !pair.starts_with(&start)).collect();
-    request.path = if kept.is_empty() { path.to_owned() } else { format!("{path}?{}", kept.join("&")) };
+    request.path =
+        if kept.is_empty() { path.to_owned() } else { format!("{path}?{}", kept.join("&")) };
 }
 
 /// The path without the query.
@@ -69,7 +77,9 @@ pub(super) fn path(draft: &Draft<'_>) -> Option<String> {
                 PathPart::Literal(text) => path += text,
                 PathPart::Parameter(_) => {
                     let at = *inputs.next()?;
-                    let Carrier::Parameter(parameter) = draft.layout.inputs.get(at)?.carrier else { return None };
+                    let Carrier::Parameter(parameter) = draft.layout.inputs.get(at)?.carrier else {
+                        return None;
+                    };
                     path += &path_value(parameter, draft.value(at)?)?;
                 }
             }
@@ -82,21 +92,38 @@ fn path_value(parameter: &Parameter, value: &Value) -> Option<String> {
     let name = &parameter.name.wire;
     let is_object = value.is_object();
     let (prefix, separator, explode) = match &parameter.style {
-        ParameterStyle::Label { explode } => (".".to_owned(), if *explode { "." } else { "," }.to_owned(), *explode),
-        ParameterStyle::Matrix { explode: true } if is_object => (";".to_owned(), ";".to_owned(), true),
-        ParameterStyle::Matrix { explode: true } => (format!(";{name}="), format!(";{name}="), true),
+        ParameterStyle::Label { explode } => {
+            (".".to_owned(), if *explode { "." } else { "," }.to_owned(), *explode)
+        }
+        ParameterStyle::Matrix { explode: true } if is_object => {
+            (";".to_owned(), ";".to_owned(), true)
+        }
+        ParameterStyle::Matrix { explode: true } => {
+            (format!(";{name}="), format!(";{name}="), true)
+        }
         ParameterStyle::Matrix { explode: false } => (format!(";{name}="), ",".to_owned(), false),
-        ParameterStyle::Content(_) => return Some(percent_encoded(&joined(&parameter.style, value)?)),
-        style => (String::new(), ",".to_owned(), matches!(style, ParameterStyle::Simple { explode: true })),
+        ParameterStyle::Content(_) => {
+            return Some(percent_encoded(&joined(&parameter.style, value)?));
+        }
+        style => (
+            String::new(),
+            ",".to_owned(),
+            matches!(style, ParameterStyle::Simple { explode: true }),
+        ),
     };
     let texts = flattened(value, &separator)?;
     let encoded: Vec<String> = texts.iter().map(|text| percent_encoded(text)).collect();
-    texts.iter().all(|text| fits_in_path(text)).then(|| prefix + &join(&encoded, &separator, explode && is_object))
+    texts
+        .iter()
+        .all(|text| fits_in_path(text))
+        .then(|| prefix + &join(&encoded, &separator, explode && is_object))
 }
 
-/// Returns false for a text that clients, proxies and routers treat as a part of the path's structure.
+/// Returns false for a text that clients, proxies and routers treat as a part of the path's
+/// structure.
 pub(super) fn fits_in_path(text: &str) -> bool {
-    !matches!(text, "" | "." | "..") && !text.contains(|c: char| c == '/' || c == '\\' || c.is_control())
+    !matches!(text, "" | "." | "..")
+        && !text.contains(|c: char| c == '/' || c == '\\' || c.is_control())
 }
 
 /// The names and values of a parameter in a query, or of a field in a form.
@@ -108,9 +135,10 @@ fn pairs(name: &str, style: &ParameterStyle, value: &Value) -> Option<Vec<(Strin
         (ParameterStyle::Form { explode: true }, Value::Object(members)) => {
             members.iter().map(|(name, value)| Some((name.clone(), scalar(value)?))).collect()
         }
-        (ParameterStyle::DeepObject, Value::Object(members)) => {
-            members.iter().map(|(member, value)| Some((format!("{name}[{member}]"), scalar(value)?))).collect()
-        }
+        (ParameterStyle::DeepObject, Value::Object(members)) => members
+            .iter()
+            .map(|(member, value)| Some((format!("{name}[{member}]"), scalar(value)?)))
+            .collect(),
         _ => Some(vec![(name.to_owned(), joined(style, value)?)]),
     };
     pairs.filter(|pairs| !pairs.is_empty())
@@ -119,11 +147,17 @@ fn pairs(name: &str, style: &ParameterStyle, value: &Value) -> Option<Vec<(Strin
 /// A value as one text.
 fn joined(style: &ParameterStyle, value: &Value) -> Option<String> {
     let separator = match style {
-        ParameterStyle::Content(media) => return content_text(&media.media_type, &media.content, value),
-        ParameterStyle::Simple { .. } | ParameterStyle::Form { .. } | ParameterStyle::Cookie { .. } => ",",
+        ParameterStyle::Content(media) => {
+            return content_text(&media.media_type, &media.content, value);
+        }
+        ParameterStyle::Simple { .. }
+        | ParameterStyle::Form { .. }
+        | ParameterStyle::Cookie { .. } => ",",
         ParameterStyle::SpaceDelimited => " ",
         ParameterStyle::PipeDelimited => "|",
-        ParameterStyle::Label { .. } | ParameterStyle::Matrix { .. } | ParameterStyle::DeepObject => return None,
+        ParameterStyle::Label { .. }
+        | ParameterStyle::Matrix { .. }
+        | ParameterStyle::DeepObject => return None,
     };
     let as_pairs = matches!(style, ParameterStyle::Simple { explode: true }) && value.is_object();
     Some(join(&flattened(value, separator)?, separator, as_pairs))
@@ -133,12 +167,14 @@ fn joined(style: &ParameterStyle, value: &Value) -> Option<String> {
 fn flattened(value: &Value, separator: &str) -> Option<Vec<String>> {
     let texts: Vec<String> = match value {
         Value::Array(items) => items.iter().map(scalar).collect::<Option<_>>()?,
-        Value::Object(members) => {
-            members.iter().flat_map(|(name, value)| [Some(name.clone()), scalar(value)]).collect::<Option<_>>()?
-        }
+        Value::Object(members) => members
+            .iter()
+            .flat_map(|(name, value)| [Some(name.clone()), scalar(value)])
+            .collect::<Option<_>>()?,
         other => return Some(vec![scalar(other)?]),
     };
-    let is_clear = !texts.is_empty() && texts.iter().all(|text| !text.is_empty() && !text.contains(separator));
+    let is_clear =
+        !texts.is_empty() && texts.iter().all(|text| !text.is_empty() && !text.contains(separator));
     is_clear.then_some(texts)
 }
 
@@ -157,7 +193,9 @@ pub(super) fn scalar(value: &Value) -> Option<String> {
 }
 
 fn header(parameter: &Parameter, value: &Value) -> Option<String> {
-    let fits = |text: &String| text.trim() == text && text.chars().all(|c| c == ' ' || c.is_ascii_graphic());
+    let fits = |text: &String| {
+        text.trim() == text && text.chars().all(|c| c == ' ' || c.is_ascii_graphic())
+    };
     joined(&parameter.style, value).filter(|text| !text.is_empty()).filter(fits)
 }
 
@@ -171,7 +209,8 @@ fn content_text(media_type: &str, content: &Content, value: &Value) -> Option<St
         Content::Json(_) => Some(value.to_string()),
         Content::JsonLines(_) => {
             let start = if media_type.contains("json-seq") { "\u{1e}" } else { "" };
-            let lines: Vec<String> = value.as_array()?.iter().map(|item| format!("{start}{item}\n")).collect();
+            let lines: Vec<String> =
+                value.as_array()?.iter().map(|item| format!("{start}{item}\n")).collect();
             Some(lines.concat())
         }
         Content::Form { fields, .. } => form_text(fields, value),
@@ -183,7 +222,9 @@ fn form_text(fields: &[Field], value: &Value) -> Option<String> {
     let mut texts = Vec::new();
     for (name, value) in value.as_object()? {
         let style = fields.iter().find(|field| field.wire == *name).map(|field| &field.style);
-        for (name, text) in pairs(name, style.unwrap_or(&ParameterStyle::Form { explode: true }), value)? {
+        for (name, text) in
+            pairs(name, style.unwrap_or(&ParameterStyle::Form { explode: true }), value)?
+        {
             texts.push(format!("{}={}", percent_encoded(&name), percent_encoded(&text)));
         }
     }
@@ -193,8 +234,13 @@ fn form_text(fields: &[Field], value: &Value) -> Option<String> {
 fn part_text(part: &Part, value: &Value) -> Option<String> {
     let name = part.name.wire.replace('"', "%22").replace(['\r', '\n'], "");
     let media_type = concrete(part.media_type.split(',').next().unwrap_or_default().trim());
-    let file = if matches!(part.content, Content::Bytes | Content::Empty) { "; filename=\"file\"" } else { "" };
-    // Browsers send no media type for text fields, and some servers take a part that has one for a file.
+    let file = if matches!(part.content, Content::Bytes | Content::Empty) {
+        "; filename=\"file\""
+    } else {
+        ""
+    };
+    // Browsers send no media type for text fields, and some servers take a part that has one for a
+    // file.
     let is_field = file.is_empty() && media_type == "text/plain";
     let field = if is_field { String::new() } else { format!("Content-Type: {media_type}\r\n") };
     let values = if part.repeated {
@@ -204,7 +250,9 @@ fn part_text(part: &Part, value: &Value) -> Option<String> {
     };
     let write = |value: &Value| {
         let text = content_text(&media_type, &part.content, value)?;
-        Some(format!("--{BOUNDARY}\r\nContent-Disposition: form-data; name=\"{name}\"{file}\r\n{field}\r\n{text}\r\n"))
+        Some(format!(
+            "--{BOUNDARY}\r\nContent-Disposition: form-data; name=\"{name}\"{file}\r\n{field}\r\n{text}\r\n"
+        ))
     };
     values.iter().map(write).collect()
 }
@@ -225,7 +273,8 @@ fn concrete(media_type: &str) -> String {
 
 /// The valid value that a text means, if there is one.
 pub(super) fn typed(validator: &Validator<'_>, ty: &Type, text: &str) -> Option<Value> {
-    let items = |read: fn(&str) -> Value| text.split(',').map(|item| read(item.trim())).collect::<Value>();
+    let items =
+        |read: fn(&str) -> Value| text.split(',').map(|item| read(item.trim())).collect::<Value>();
     let readings = [text.into(), parsed(text), items(|item| item.into()), items(parsed)];
     readings.into_iter().find(|value| validator.check(ty, value).is_ok())
 }
@@ -239,18 +288,30 @@ fn parsed(text: &str) -> Value {
 }
 
 /// Whether a server can read an invalid value as a valid one, after it was written as text.
-pub(super) fn has_valid_reading(validator: &Validator<'_>, ty: &Type, value: &Value, pointer: &str) -> bool {
+pub(super) fn has_valid_reading(
+    validator: &Validator<'_>,
+    ty: &Type,
+    value: &Value,
+    pointer: &str,
+) -> bool {
     let Some(text) = value.pointer(pointer).and_then(scalar) else { return false };
-    let readings = [text.as_str().into(), parsed(&text), vec![text.as_str()].into(), vec![parsed(&text)].into()];
+    let readings = [
+        text.as_str().into(),
+        parsed(&text),
+        vec![text.as_str()].into(),
+        vec![parsed(&text)].into(),
+    ];
     readings.into_iter().any(|reading: Value| {
         let mut whole = value.clone();
-        whole.pointer_mut(pointer).map(|part| *part = reading).is_some() && validator.check(ty, &whole).is_ok()
+        whole.pointer_mut(pointer).map(|part| *part = reading).is_some()
+            && validator.check(ty, &whole).is_ok()
     })
 }
 
 pub(super) fn percent_encoded(text: &str) -> String {
     /// All but the unreserved characters of RFC 3986.
-    const ENCODED: &AsciiSet = &NON_ALPHANUMERIC.remove(b'-').remove(b'.').remove(b'_').remove(b'~');
+    const ENCODED: &AsciiSet =
+        &NON_ALPHANUMERIC.remove(b'-').remove(b'.').remove(b'_').remove(b'~');
     utf8_percent_encode(text, ENCODED).to_string()
 }
 

@@ -1,4 +1,5 @@
-//! Resources that are addressed by name, by several parts, or below a parent. The servers here are correct.
+//! Resources that are addressed by name, by several parts, or below a parent. The servers here are
+//! correct.
 
 #![expect(clippy::unwrap_used, reason = "a test fails by a panic")]
 
@@ -10,7 +11,8 @@ use serde_json::{Map, Value, json};
 
 use crate::support::{Received, Reply, all, complaints, listen, run};
 
-/// A server for one kind of resource. Its ids start at 1, and some existing resources have numbers as their names.
+/// A server for one kind of resource. Its ids start at 1, and some existing resources have numbers
+/// as their names.
 #[derive(Clone, Copy)]
 struct Api {
     /// Each route, with the pointers to the values of a resource that its parameters stand for.
@@ -23,7 +25,11 @@ struct Api {
 }
 
 const TEAMS: Api = Api {
-    routes: &[("POST /teams", &[]), ("GET /teams/{team}", &["/name"]), ("DELETE /teams/{team}", &["/name"])],
+    routes: &[
+        ("POST /teams", &[]),
+        ("GET /teams/{team}", &["/name"]),
+        ("DELETE /teams/{team}", &["/name"]),
+    ],
     created: 201,
     is_silent: false,
     has_uuids: false,
@@ -32,28 +38,31 @@ const TEAMS: Api = Api {
 impl Api {
     fn document(self) -> String {
         let content = |schema: Value| json!({ "application/json": { "schema": schema } });
-        let response =
-            json!({ "description": "Any.", "content": content(json!({ "$ref": "#/components/schemas/Any" })) });
+        let response = json!({ "description": "Any.", "content": content(json!({ "$ref": "#/components/schemas/Any" })) });
         let mut paths = json!({});
         for (route, _) in self.routes {
             let (method, path) = route.split_once(' ').unwrap();
-            let names = path.split('/').filter_map(|segment| segment.strip_prefix('{')?.strip_suffix('}'));
-            let parameter =
-                |name| json!({ "name": name, "in": "path", "required": true, "schema": { "type": "string" } });
-            let success = if method == "POST" && !path.ends_with("/rename") { self.created } else { 200 };
-            let responses: Value =
-                [success, 400, 404, 409].map(|status| (status.to_string(), response.clone())).into_iter().collect();
-            let mut operation =
-                json!({ "parameters": names.map(parameter).collect::<Value>(), "responses": responses });
+            let names =
+                path.split('/').filter_map(|segment| segment.strip_prefix('{')?.strip_suffix('}'));
+            let parameter = |name| json!({ "name": name, "in": "path", "required": true, "schema": { "type": "string" } });
+            let success =
+                if method == "POST" && !path.ends_with("/rename") { self.created } else { 200 };
+            let responses: Value = [success, 400, 404, 409]
+                .map(|status| (status.to_string(), response.clone()))
+                .into_iter()
+                .collect();
+            let mut operation = json!({ "parameters": names.map(parameter).collect::<Value>(), "responses": responses });
             if method == "POST" {
                 let name = if path.ends_with("/rename") { "newName" } else { "name" };
                 let text = json!({ "type": "string", "pattern": "^[a-z0-9]{1,20}$" });
-                let schema = json!({ "type": "object", "required": [name], "properties": { name: text } });
+                let schema =
+                    json!({ "type": "object", "required": [name], "properties": { name: text } });
                 operation["requestBody"] = json!({ "required": true, "content": content(schema) });
             }
             paths[path][method.to_lowercase()] = operation;
         }
-        let (info, any) = (json!({ "title": "Test", "version": "1.0.0" }), json!({ "type": "object" }));
+        let (info, any) =
+            (json!({ "title": "Test", "version": "1.0.0" }), json!({ "type": "object" }));
         json!({ "openapi": "3.1.0", "info": info, "paths": paths, "components": { "schemas": { "Any": any } } })
             .to_string()
     }
@@ -78,7 +87,8 @@ impl Server {
         self.count += 1;
         let uuid = format!("{:x}", self.count.wrapping_mul(0x9E37_79B9_7F4A_7C15));
         let id = if self.api.has_uuids { json!(uuid) } else { json!(self.count) };
-        // The id of the first new resource is its number too, and that of each later one is the number of an old one.
+        // The id of the first new resource is its number too, and that of each later one is the
+        // number of an old one.
         let number = if self.count <= 8 {
             self.count + 9
         } else if self.count == 9 {
@@ -93,15 +103,22 @@ impl Server {
 
     fn respond(&mut self, request: &Received) -> Reply {
         let refusal = |status| Reply::json(status, &json!({}));
-        let Some((route, wanted)) = self.api.routes.iter().find_map(|route| selected(*route, request)) else {
+        let Some((route, wanted)) =
+            self.api.routes.iter().find_map(|route| selected(*route, request))
+        else {
             return refusal(404);
         };
         let has = |resource: &Value, (pointer, text): &(&str, &str)| {
-            resource.pointer(pointer).is_some_and(|value| value.to_string().trim_matches('"') == *text)
+            resource
+                .pointer(pointer)
+                .is_some_and(|value| value.to_string().trim_matches('"') == *text)
         };
-        let position = self.resources.iter().position(|resource| wanted.iter().all(|one| has(resource, one)));
+        let position =
+            self.resources.iter().position(|resource| wanted.iter().all(|one| has(resource, one)));
         match (request.method.as_str(), position) {
-            ("GET", _) if wanted.is_empty() => Reply::json(200, &json!({ "items": self.resources })),
+            ("GET", _) if wanted.is_empty() => {
+                Reply::json(200, &json!({ "items": self.resources }))
+            }
             (_, None) => refusal(404),
             ("GET", Some(at)) => Reply::json(200, &self.resources[at]),
             ("DELETE", Some(at)) => Reply::json(200, &self.resources.remove(at)),
@@ -113,7 +130,9 @@ impl Server {
         let body = request.json();
         let is_plain = |c: char| c.is_ascii_lowercase() || c.is_ascii_digit();
         let name = body[if renamed.is_some() { "newName" } else { "name" }].as_str();
-        let Some(name) = name.filter(|name| (1..=20).contains(&name.len()) && name.chars().all(is_plain)) else {
+        let Some(name) =
+            name.filter(|name| (1..=20).contains(&name.len()) && name.chars().all(is_plain))
+        else {
             return Reply::json(400, &json!({}));
         };
         if self.resources.iter().any(|resource| resource["name"] == name) {
@@ -124,24 +143,30 @@ impl Server {
             return Reply::json(200, &json!({}));
         }
         let resource = self.add(name);
-        Reply::json(self.api.created, &if self.api.is_silent { Map::new().into() } else { resource })
+        Reply::json(
+            self.api.created,
+            &if self.api.is_silent { Map::new().into() } else { resource },
+        )
     }
 }
 
-/// If a request has a route, returns the route, and the values that the request asks for by their pointers.
+/// If a request has a route, returns the route, and the values that the request asks for by their
+/// pointers.
 fn selected<'r>(
     (route, pointers): (&'r str, &[&'r str]),
     request: &'r Received,
 ) -> Option<(&'r str, Vec<(&'r str, &'r str)>)> {
     let wanted: Vec<&str> = route.strip_prefix(&request.method)?.split('/').skip(1).collect();
     let sent = request.segments();
-    let (parameters, literals): (Vec<_>, Vec<_>) = wanted.iter().zip(&sent).partition(|(one, _)| one.starts_with('{'));
+    let (parameters, literals): (Vec<_>, Vec<_>) =
+        wanted.iter().zip(&sent).partition(|(one, _)| one.starts_with('{'));
     let values = pointers.iter().copied().zip(parameters.into_iter().map(|(_, value)| *value));
     (wanted.len() == sent.len() && literals.iter().all(|(wanted, sent)| wanted == sent))
         .then(|| (route, values.collect()))
 }
 
-/// Checks that each operation succeeds, nothing fails, and the server has the same resources afterwards.
+/// Checks that each operation succeeds, nothing fails, and the server has the same resources
+/// afterwards.
 fn check_with(api: Api, plan: Plan) {
     let server = Arc::new(Mutex::new(Server::new(api)));
     let shared = Arc::clone(&server);
@@ -149,7 +174,10 @@ fn check_with(api: Api, plan: Plan) {
     let report: Value = run(&url, &api.document(), &[], plan).json().parse().unwrap();
     let operations = report["coverage"]["operations"].as_array().unwrap();
     assert!(operations.iter().all(|operation| operation["succeeded"] == true), "{report:#}");
-    assert!(report["checks"].as_array().unwrap().iter().all(|check| check["result"] != "fail"), "{report:#}");
+    assert!(
+        report["checks"].as_array().unwrap().iter().all(|check| check["result"] != "fail"),
+        "{report:#}"
+    );
     assert_eq!(report["leftovers"], json!([]));
     assert_eq!(server.lock().unwrap().resources, Server::new(api).resources);
 }
@@ -174,7 +202,10 @@ fn a_resource_that_cannot_be_read_is_deleted_by_a_unique_name() {
     let server = Arc::new(Mutex::new(Server::new(Api { routes, ..TEAMS })));
     let shared = Arc::clone(&server);
     let url = listen(move |request| shared.lock().unwrap().respond(request));
-    let report: Value = run(&url, &Api { routes, ..TEAMS }.document(), &[], Plan::new(all())).json().parse().unwrap();
+    let report: Value = run(&url, &Api { routes, ..TEAMS }.document(), &[], Plan::new(all()))
+        .json()
+        .parse()
+        .unwrap();
     let (left, old) = (&server.lock().unwrap().resources, Server::new(TEAMS).resources);
     assert!(left.starts_with(&old), "{left:?}");
     assert_eq!(report["coverage"]["operations"][1]["succeeded"], true);
@@ -191,15 +222,21 @@ fn a_listed_resource_is_read_by_its_owner_and_its_name() {
 #[test]
 fn resources_with_two_parts_are_created_at_other_paths_and_deleted() {
     const BOTH: &[&str] = &["/owner/login", "/name"];
-    let routes: &[(&str, &[&str])] =
-        &[("POST /user/repos", &[]), ("GET /repos/{owner}/{repo}", BOTH), ("DELETE /repos/{owner}/{repo}", BOTH)];
+    let routes: &[(&str, &[&str])] = &[
+        ("POST /user/repos", &[]),
+        ("GET /repos/{owner}/{repo}", BOTH),
+        ("DELETE /repos/{owner}/{repo}", BOTH),
+    ];
     check(Api { routes, ..TEAMS });
 }
 
 #[test]
 fn an_id_that_was_equal_to_the_number_once_is_not_taken_for_it() {
-    let routes: &[(&str, &[&str])] =
-        &[("POST /issues", &[]), ("GET /issues/{issue}", &["/number"]), ("DELETE /issues/{issue}", &["/number"])];
+    let routes: &[(&str, &[&str])] = &[
+        ("POST /issues", &[]),
+        ("GET /issues/{issue}", &["/number"]),
+        ("DELETE /issues/{issue}", &["/number"]),
+    ];
     check(Api { routes, ..TEAMS });
 }
 
@@ -217,8 +254,11 @@ fn operations_on_one_path_may_take_different_values() {
 
 #[test]
 fn a_resource_that_is_read_by_its_id_may_be_deleted_by_its_name() {
-    let routes: &[(&str, &[&str])] =
-        &[("POST /teams", &[]), ("GET /teams/{team}", &["/id"]), ("DELETE /teams/{team}", &["/name"])];
+    let routes: &[(&str, &[&str])] = &[
+        ("POST /teams", &[]),
+        ("GET /teams/{team}", &["/id"]),
+        ("DELETE /teams/{team}", &["/name"]),
+    ];
     let api = Api { routes, ..TEAMS };
     let server = Arc::new(Mutex::new(Server::new(api)));
     let shared = Arc::clone(&server);
@@ -232,8 +272,11 @@ fn a_resource_that_is_read_by_its_id_may_be_deleted_by_its_name() {
 
 #[test]
 fn a_removal_by_id_is_found_whatever_the_server_says_to_a_name() {
-    let routes: &[(&str, &[&str])] =
-        &[("POST /teams", &[]), ("GET /teams/{team}", &["/id"]), ("DELETE /teams/{team}", &["/id"])];
+    let routes: &[(&str, &[&str])] = &[
+        ("POST /teams", &[]),
+        ("GET /teams/{team}", &["/id"]),
+        ("DELETE /teams/{team}", &["/id"]),
+    ];
     let api = Api { routes, ..TEAMS };
     for (read, removal) in [(404, 404), (404, 200), (500, 500)] {
         let server = Arc::new(Mutex::new(Server::new(api)));
@@ -245,7 +288,11 @@ fn a_removal_by_id_is_found_whatever_the_server_says_to_a_name() {
             _ => shared.lock().unwrap().respond(request),
         });
         let report = run(&url, &api.document(), &[], Plan::new(Options { requests: 40, ..all() }));
-        assert!(!complaints(&report).contains("deleted resource"), "{removal}: {}", complaints(&report));
+        assert!(
+            !complaints(&report).contains("deleted resource"),
+            "{removal}: {}",
+            complaints(&report)
+        );
         assert_eq!(server.lock().unwrap().resources, Server::new(api).resources, "{removal}");
     }
 }
@@ -263,35 +310,49 @@ fn a_copy_that_is_created_below_its_original_is_deleted() {
 
 #[test]
 fn a_post_that_may_overwrite_leaves_nothing_behind() {
-    let routes: &[(&str, &[&str])] =
-        &[("POST /teams", &[]), ("GET /teams/{name}", &["/name"]), ("DELETE /teams/{name}", &["/name"])];
+    let routes: &[(&str, &[&str])] = &[
+        ("POST /teams", &[]),
+        ("GET /teams/{name}", &["/name"]),
+        ("DELETE /teams/{name}", &["/name"]),
+    ];
     for api in [Api { created: 200, ..TEAMS }, Api { routes, ..TEAMS }] {
         let document = Document::parse(&api.document()).unwrap();
-        let creator = document.contract.operations.iter().find(|one| one.method.as_str() == "POST").unwrap();
+        let creator =
+            document.contract.operations.iter().find(|one| one.method.as_str() == "POST").unwrap();
         check_with(api, Plan::new(all()).overwrite(creator));
     }
 }
 
-/// The allocations of a run in which 60 operations find nothing, while 100 resources of another kind are known.
+/// The allocations of a run in which 60 operations find nothing, while 100 resources of another
+/// kind are known.
 fn allocations(time: Duration) -> u64 {
     let get = |names: &[&str]| {
         let parameter = |name| json!({ "name": name, "in": "path", "required": true, "schema": { "type": "string" } });
-        let responses = json!({ "200": { "description": "Found." }, "404": { "description": "Not found." } });
+        let responses =
+            json!({ "200": { "description": "Found." }, "404": { "description": "Not found." } });
         json!({ "get": { "parameters": names.iter().map(parameter).collect::<Value>(), "responses": responses } })
     };
     let mut paths = json!({ "/licenses": get(&[]), "/licenses/{id}": get(&["id"]) });
-    (0..60)
-        .for_each(|kind| paths[format!("/repos/{{owner}}/{{repo}}/k{kind}s/{{key}}")] = get(&["owner", "repo", "key"]));
+    (0..60).for_each(|kind| {
+        paths[format!("/repos/{{owner}}/{{repo}}/k{kind}s/{{key}}")] =
+            get(&["owner", "repo", "key"])
+    });
     let text =
         json!({ "openapi": "3.1.0", "info": { "title": "Test", "version": "1.0.0" }, "paths": paths }).to_string();
     let url = listen(|request| match request.segments().as_slice() {
-        ["licenses"] => Reply::json(200, &(0..100).map(|id| json!({ "id": format!("license{id}") })).collect()),
+        ["licenses"] => {
+            Reply::json(200, &(0..100).map(|id| json!({ "id": format!("license{id}") })).collect())
+        }
         _ => Reply::empty(404),
     });
     let plan = Plan::new(Options { time, requests: 10, ..Options::default() });
     let mut report = None;
-    let count = allocation_counter::measure(|| report = Some(run(&url, &text, &[], plan))).count_total;
-    assert_eq!(complaints(&report.unwrap()).contains("the run ended before this operation"), time.is_zero());
+    let count =
+        allocation_counter::measure(|| report = Some(run(&url, &text, &[], plan))).count_total;
+    assert_eq!(
+        complaints(&report.unwrap()).contains("the run ended before this operation"),
+        time.is_zero()
+    );
     count
 }
 

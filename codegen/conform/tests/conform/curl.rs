@@ -10,18 +10,25 @@ use counterpart_test_support::components::component;
 use crate::support::{Received, Reply, listen};
 
 fn request(method: &str, path: &str, headers: &[(&str, &str)], body: Option<&[u8]>) -> Request {
-    let headers = headers.iter().map(|(name, value)| ((*name).to_owned(), (*value).to_owned())).collect();
+    let headers =
+        headers.iter().map(|(name, value)| ((*name).to_owned(), (*value).to_owned())).collect();
     Request { headers, body: body.map(<[u8]>::to_vec), ..Request::new(method, path) }
 }
 
 fn requests() -> Vec<Request> {
-    let multipart = b"--b\r\nContent-Disposition: form-data; name=\"f\"\r\n\r\n100% \\n '$HOME'\r\n--b--\r\n";
+    let multipart =
+        b"--b\r\nContent-Disposition: form-data; name=\"f\"\r\n\r\n100% \\n '$HOME'\r\n--b--\r\n";
     let bytes: Vec<u8> = (0..=255).collect();
     vec![
         request("GET", "/a b/é/[1]/{x}/../c?q='$HOME'&r=[1-2]", &[], None),
         request("HEAD", "/", &[("X-Empty", ""), ("X-Text", "a\t'b' `c` $HOME \\")], None),
         request("DELETE", "/", &[("Cookie", "a=1"), ("Cookie", "b=2")], None),
-        request("POST", "/", &[("Content-Type", "multipart/form-data; boundary=b")], Some(multipart)),
+        request(
+            "POST",
+            "/",
+            &[("Content-Type", "multipart/form-data; boundary=b")],
+            Some(multipart),
+        ),
         request("PUT", "/", &[("Content-Type", "application/octet-stream")], Some(&bytes)),
         request("PUT", "/", &[], Some(&bytes.repeat(10))),
         request("POST", "/", &[], Some(b"@'no media type'")),
@@ -44,17 +51,30 @@ fn a_shell_repeats_each_request() {
         sender.send(request.clone()).unwrap();
         Reply::empty(204)
     });
-    let secrets = [("X-`mark`", "X__MARK_", "hunter2"), ("2fa", "_2FA", "hunter3"), ("Cookie", "COOKIE", "s=hunter4")];
+    let secrets = [
+        ("X-`mark`", "X__MARK_", "hunter2"),
+        ("2fa", "_2FA", "hunter3"),
+        ("Cookie", "COOKIE", "s=hunter4"),
+    ];
     for given in [&secrets[..0], &secrets[..]] {
-        let headers = given.iter().map(|(name, _, value)| ((*name).to_owned(), (*value).to_owned())).collect();
+        let headers = given
+            .iter()
+            .map(|(name, _, value)| ((*name).to_owned(), (*value).to_owned()))
+            .collect();
         let client = Client::new(&url, headers, Duration::from_mins(1)).unwrap();
         for request in requests() {
             client.send(&request).unwrap();
             let (expected, line) = (essence(receiver.try_recv().unwrap()), client.curl(&request));
             assert!(!line.contains("hunter") && !line.contains(char::is_control), "{line}");
             let mut shell = Command::new("sh");
-            shell.arg("-c").arg(line.replacen("curl -i", "\"$CURL\" -q -sS --noproxy '*' -i", 1)).env("CURL", &curl);
-            let output = shell.envs(given.iter().map(|(_, variable, value)| (variable, value))).output().unwrap();
+            shell
+                .arg("-c")
+                .arg(line.replacen("curl -i", "\"$CURL\" -q -sS --noproxy '*' -i", 1))
+                .env("CURL", &curl);
+            let output = shell
+                .envs(given.iter().map(|(_, variable, value)| (variable, value)))
+                .output()
+                .unwrap();
             assert!(output.status.success() && output.stderr.is_empty(), "{line}: {output:?}");
             assert_eq!(essence(receiver.try_recv().unwrap()), expected, "{line}");
             if let Some((_, file)) = line.split_once("--data-binary @'") {

@@ -33,7 +33,9 @@ fn respond(request: &Received) -> Reply {
         ("GET", ["pets", "50"]) => Reply::json(200, &json!({ "id": 50 })),
         ("GET", ["pets", _]) => Reply::empty(404),
         ("POST", ["pets", _, "notes"]) => Reply::json(200, &json!({ "id": 8 })),
-        ("POST", ["tags"]) => Reply::json(200, &json!({ "id": if request.json() == "" { 1 } else { 50 } })),
+        ("POST", ["tags"]) => {
+            Reply::json(200, &json!({ "id": if request.json() == "" { 1 } else { 50 } }))
+        }
         ("POST", _) => Reply::json(201, &json!({ "id": 1 })),
         _ => Reply::empty(204),
     }
@@ -49,7 +51,8 @@ fn lines(requests: &[Received]) -> BTreeSet<String> {
 }
 
 fn post_with(path: &str, schema: &str) -> String {
-    let body = format!("{{ required: true, content: {{ application/json: {{ schema: {schema} }} }} }}");
+    let body =
+        format!("{{ required: true, content: {{ application/json: {{ schema: {schema} }} }} }}");
     format!("  {path}: {{ post: {{ requestBody: {body}, responses: {{ '200': *pet }} }} }}")
 }
 
@@ -62,18 +65,29 @@ fn a_small_id_is_not_deleted_even_if_it_cannot_be_read() {
 
 #[test]
 fn an_action_with_status_201_only_gets_resources_of_the_run() {
-    let sent = lines(&requests("  /pets/{id}/sell: { post: { parameters: [*id], responses: { '201': *pet } } }"));
+    let sent = lines(&requests(
+        "  /pets/{id}/sell: { post: { parameters: [*id], responses: { '201': *pet } } }",
+    ));
     assert!(sent.contains("POST /pets/50/sell"));
-    assert!(SMALL_IDS.iter().all(|id| !sent.contains(&format!("POST /pets/{id}/sell"))), "{sent:?}");
+    assert!(
+        SMALL_IDS.iter().all(|id| !sent.contains(&format!("POST /pets/{id}/sell"))),
+        "{sent:?}"
+    );
 }
 
 #[test]
 fn the_id_of_a_membership_is_not_taken_for_that_of_a_pet() {
     let membership = "{ description: A membership., content: { application/json: { schema: { type: object } } } }";
-    let paths =
-        format!("  /clubs/{{id}}/pets: {{ post: {{ parameters: [*id], responses: {{ '201': {membership} }} }} }}");
+    let paths = format!(
+        "  /clubs/{{id}}/pets: {{ post: {{ parameters: [*id], responses: {{ '201': {membership} \
+         }} }} }}"
+    );
     let sent = lines(&requests(&paths));
-    assert!(sent.iter().any(|line| line.starts_with("POST /clubs/")) && !sent.contains("DELETE /pets/1"), "{sent:?}");
+    assert!(
+        sent.iter().any(|line| line.starts_with("POST /clubs/"))
+            && !sent.contains("DELETE /pets/1"),
+        "{sent:?}"
+    );
 }
 
 #[test]
@@ -94,19 +108,23 @@ fn an_older_resource_in_the_response_to_a_post_is_not_deleted() {
 
 #[test]
 fn a_bulk_removal_always_has_ids_that_the_server_can_read() {
-    let schema =
-        "{ type: object, required: [petIds], properties: { petIds: { type: array, items: { type: integer } } } }";
+    let schema = "{ type: object, required: [petIds], properties: { petIds: { type: array, items: { type: integer } } } }";
     let mut requests = requests(&post_with("/pets/delete", schema));
     requests.retain(|request| request.method == "POST" && request.target == "/pets/delete");
-    let is_readable =
-        |request: &Received| request.header("content-type") == Some("application/json") && request.json().is_object();
+    let is_readable = |request: &Received| {
+        request.header("content-type") == Some("application/json") && request.json().is_object()
+    };
     assert!(!requests.is_empty() && requests.iter().all(is_readable), "{requests:?}");
 }
 
 #[test]
 fn a_list_of_records_has_no_small_ids() {
-    let requests = requests(&post_with("/import", "{ type: array, items: { $ref: '#/components/schemas/Pet' } }"));
-    let ids: Vec<Value> = requests.iter().filter_map(|request| request.json().pointer("/0/id").cloned()).collect();
+    let requests = requests(&post_with(
+        "/import",
+        "{ type: array, items: { $ref: '#/components/schemas/Pet' } }",
+    ));
+    let ids: Vec<Value> =
+        requests.iter().filter_map(|request| request.json().pointer("/0/id").cloned()).collect();
     assert!(!ids.is_empty() && !ids.contains(&json!(1)), "{ids:?}");
 }
 
@@ -139,16 +157,20 @@ fn the_resources_below_an_existing_one_are_read_and_get_no_new_ones() {
   /pets/{id}/visits/{visit}/notes/{note}:
     delete: { parameters: [*id, *visit, { name: note, in: path, required: true, schema: {} }], responses: { '204': *done } }
   /shelter/pets: { get: { responses: { '200': *done } } }";
-    let respond = |request: &Received| match (request.method.as_str(), request.segments().as_slice()) {
-        ("GET", ["shelter", "pets"]) => Reply::json(200, &json!([{ "id": 7 }])),
-        ("GET", ["pets", pet, "visits"]) => {
-            Reply::json(200, &if *pet == "7" { json!([{ "id": 23 }]) } else { json!([]) })
-        }
-        (_, ["pets", _, _, ..]) => Reply::empty(404),
-        _ => respond(request),
-    };
+    let respond =
+        |request: &Received| match (request.method.as_str(), request.segments().as_slice()) {
+            ("GET", ["shelter", "pets"]) => Reply::json(200, &json!([{ "id": 7 }])),
+            ("GET", ["pets", pet, "visits"]) => {
+                Reply::json(200, &if *pet == "7" { json!([{ "id": 23 }]) } else { json!([]) })
+            }
+            (_, ["pets", _, _, ..]) => Reply::empty(404),
+            _ => respond(request),
+        };
     let sent = lines(&record(&pets(paths), all(), respond).requests);
-    assert!(sent.contains("GET /pets/7/visits/23") && sent.contains("GET /pets/7/reports/visits/23"), "{sent:?}");
+    assert!(
+        sent.contains("GET /pets/7/visits/23") && sent.contains("GET /pets/7/reports/visits/23"),
+        "{sent:?}"
+    );
     assert!(!sent.iter().any(|line| line.starts_with("POST /pets/7/")), "{sent:?}");
 }
 
@@ -165,9 +187,13 @@ fn a_resource_that_a_post_creates_at_its_own_path_is_deleted() {
         _ => Reply::empty(404),
     };
     let sent = lines(&record(&pets(paths), all(), respond).requests);
-    let created: Vec<&str> = sent.iter().filter_map(|line| line.strip_prefix("POST /variables/text")).collect();
+    let created: Vec<&str> =
+        sent.iter().filter_map(|line| line.strip_prefix("POST /variables/text")).collect();
     assert!(created.len() > 1, "{sent:?}");
-    assert!(created.iter().all(|name| sent.contains(&format!("DELETE /variables/text{name}"))), "{sent:?}");
+    assert!(
+        created.iter().all(|name| sent.contains(&format!("DELETE /variables/text{name}"))),
+        "{sent:?}"
+    );
 }
 
 #[test]

@@ -1,4 +1,5 @@
-//! A model test: whatever a server does with a name that it knows, its data survives, and the report lists what stays.
+//! A model test: whatever a server does with a name that it knows, its data survives, and the
+//! report lists what stays.
 
 #![expect(clippy::unwrap_used, reason = "a test fails by a panic")]
 
@@ -99,15 +100,20 @@ impl Model {
     }
 
     fn document(self) -> String {
-        let example = json!({ self.key: "nightly", "cron": CRON, "zone": ZONE, "note": "Runs at night" });
+        let example =
+            json!({ self.key: "nightly", "cron": CRON, "zone": ZONE, "note": "Runs at night" });
         let property = |(name, value): (&String, &Value)| match self.source {
             Source::BodyExample => (name.clone(), json!({ "type": "string" })),
-            Source::Default if name == self.key => (name.clone(), json!({ "type": "string", "default": value })),
+            Source::Default if name == self.key => {
+                (name.clone(), json!({ "type": "string", "default": value }))
+            }
             _ => (name.clone(), json!({ "type": "string", "examples": [value] })),
         };
         let properties: Value = example.as_object().unwrap().iter().map(property).collect();
-        let required = &["cron", "zone", self.key][..if self.source == Source::Default { 2 } else { 3 }];
-        let mut schema = json!({ "type": "object", "required": required, "properties": properties });
+        let required =
+            &["cron", "zone", self.key][..if self.source == Source::Default { 2 } else { 3 }];
+        let mut schema =
+            json!({ "type": "object", "required": required, "properties": properties });
         if self.is_wrapped {
             schema = json!({ "type": "object", "required": ["metadata"], "properties": { "metadata": schema } });
         }
@@ -116,11 +122,17 @@ impl Model {
             media["example"] = self.wrapped(example);
         }
         let body = json!({ "required": true, "content": { "application/json": media } });
-        let any = json!({ "description": "Any.", "content": { "application/json": { "schema": {} } } });
+        let any =
+            json!({ "description": "Any.", "content": { "application/json": { "schema": {} } } });
         let responses = |statuses: &[u16]| -> Value {
-            statuses.iter().chain(&[400, 404, 409]).map(|status| (status.to_string(), any.clone())).collect()
+            statuses
+                .iter()
+                .chain(&[400, 404, 409])
+                .map(|status| (status.to_string(), any.clone()))
+                .collect()
         };
-        let mut jobs = json!({ "post": { "requestBody": body, "responses": responses(&self.statuses) } });
+        let mut jobs =
+            json!({ "post": { "requestBody": body, "responses": responses(&self.statuses) } });
         if self.has_list {
             jobs["get"] = json!({ "responses": responses(&[200]) });
         }
@@ -150,10 +162,13 @@ struct Server {
 impl Server {
     /// Has jobs with the name of the example, and with those that the limits of a string suggest.
     fn new(model: Model) -> Self {
-        let mut server = Self { model, jobs: BTreeMap::new(), old: BTreeSet::new(), count: 0, harm: Vec::new() };
+        let mut server =
+            Self { model, jobs: BTreeMap::new(), old: BTreeSet::new(), count: 0, harm: Vec::new() };
         let letters = ('a'..='z').map(String::from);
-        let names =
-            ["weekly", "nightly", "0", "7", "null", "true", "text"].map(String::from).into_iter().chain(letters);
+        let names = ["weekly", "nightly", "0", "7", "null", "true", "text"]
+            .map(String::from)
+            .into_iter()
+            .chain(letters);
         server.old = names.map(|name| server.add(name)).collect();
         server
     }
@@ -179,7 +194,8 @@ impl Server {
         json!({ "id": id, self.model.key: self.jobs[id], "cron": CRON })
     }
 
-    /// The name in a body that the server accepts. Like many servers, it converts values and ignores case.
+    /// The name in a body that the server accepts. Like many servers, it converts values and
+    /// ignores case.
     fn name_in(&self, request: &Received) -> Option<String> {
         let body = request.json();
         let job = if self.model.is_wrapped { &body["metadata"] } else { &body };
@@ -201,11 +217,17 @@ impl Server {
     fn respond(&mut self, request: &Received) -> Reply {
         let refusal = |status| Reply::json(status, &json!({}));
         match (request.method.as_str(), request.segments().as_slice()) {
-            ("GET", ["jobs"]) => Reply::json(200, &self.jobs.keys().map(|id| self.job(id)).collect()),
-            ("POST", ["jobs"]) => self.name_in(request).map_or(refusal(400), |name| self.create(name, request)),
+            ("GET", ["jobs"]) => {
+                Reply::json(200, &self.jobs.keys().map(|id| self.job(id)).collect())
+            }
+            ("POST", ["jobs"]) => {
+                self.name_in(request).map_or(refusal(400), |name| self.create(name, request))
+            }
             (_, ["jobs", id]) if !self.jobs.contains_key(*id) => refusal(404),
             ("GET", ["jobs", id]) => Reply::json(200, &self.job(id)),
-            ("PUT", ["jobs", id]) => self.name_in(request).map_or(refusal(400), |name| self.update(id, name, request)),
+            ("PUT", ["jobs", id]) => {
+                self.name_in(request).map_or(refusal(400), |name| self.update(id, name, request))
+            }
             ("DELETE", ["jobs", id]) if self.model.removal == Some(204) => {
                 self.touch(id, request);
                 self.jobs.remove(*id);
@@ -252,7 +274,10 @@ fn check(model: Model, seed: u64) {
     let shared = Arc::clone(&server);
     let url = listen(move |request| shared.lock().unwrap().respond(request));
     let report: Value =
-        run(&url, &model.document(), &[], Plan::new(Options { seed, requests: 300, ..all() })).json().parse().unwrap();
+        run(&url, &model.document(), &[], Plan::new(Options { seed, requests: 300, ..all() }))
+            .json()
+            .parse()
+            .unwrap();
     let server = server.lock().unwrap();
     let context = format!("{model:?}, seed {seed}");
     assert_eq!(server.harm, [""; 0], "{context}");
@@ -264,12 +289,18 @@ fn check(model: Model, seed: u64) {
 
     // A run that sends nothing harms nothing either.
     let operations = report["coverage"]["operations"].as_array().unwrap();
-    let missed: Vec<_> = operations.iter().filter(|one| one["succeeded"] == false).map(|one| &one["id"]).collect();
+    let missed: Vec<_> =
+        operations.iter().filter(|one| one["succeeded"] == false).map(|one| &one["id"]).collect();
     assert_eq!(missed.len(), usize::from(model.removal == Some(409)), "{context}: {missed:?}");
 }
 
 fn leftovers(report: &Value) -> BTreeSet<String> {
-    report["leftovers"].as_array().unwrap().iter().map(|one| one["resource"].as_str().unwrap().to_owned()).collect()
+    report["leftovers"]
+        .as_array()
+        .unwrap()
+        .iter()
+        .map(|one| one["resource"].as_str().unwrap().to_owned())
+        .collect()
 }
 
 #[test]
@@ -287,7 +318,14 @@ fn an_update_avoids_the_names_by_which_the_creation_selects() {
 fn an_update_has_the_name_of_its_path_within_a_wrapper() {
     let (duplicate, source) = (Duplicate::IsReturned, Source::PropertyExample);
     check(
-        Model { is_wrapped: true, source, duplicate, ids: Ids::Names, removal: None, ..Model::PLAIN },
+        Model {
+            is_wrapped: true,
+            source,
+            duplicate,
+            ids: Ids::Names,
+            removal: None,
+            ..Model::PLAIN
+        },
         18_086_890_894_348_460_040,
     );
 }
@@ -300,12 +338,17 @@ fn existing_data_survives_on_every_kind_of_server() {
     }
 }
 
-/// The requests and the report of a run against a server that responds to each `POST /jobs` in the same way.
+/// The requests and the report of a run against a server that responds to each `POST /jobs` in the
+/// same way.
 fn run_with_constant_response(response: Value) -> (Vec<Received>, Value) {
     let (sender, receiver) = std::sync::mpsc::channel();
     let url = listen(move |request| {
         sender.send(request.clone()).unwrap();
-        if request.method == "POST" { Reply::json(200, &response) } else { Reply::json(404, &json!({})) }
+        if request.method == "POST" {
+            Reply::json(200, &response)
+        } else {
+            Reply::json(404, &json!({}))
+        }
     });
     let report = run(&url, &Model::PLAIN.document(), &[], Plan::new(all()));
     (receiver.try_iter().collect(), report.json().parse().unwrap())
@@ -314,7 +357,9 @@ fn run_with_constant_response(response: Value) -> (Vec<Received>, Value) {
 #[test]
 fn the_only_resource_with_which_an_operation_responds_is_not_taken_for_a_new_one() {
     let (requests, report) = run_with_constant_response(json!({ "id": "mine" }));
-    assert!(requests.iter().all(|request| request.target != "/jobs/mine" || request.method == "GET"));
+    assert!(
+        requests.iter().all(|request| request.target != "/jobs/mine" || request.method == "GET")
+    );
     assert_eq!(leftovers(&report), ["/jobs/mine".to_owned()].into());
 }
 
@@ -322,8 +367,12 @@ fn the_only_resource_with_which_an_operation_responds_is_not_taken_for_a_new_one
 fn a_resource_without_a_path_is_listed_by_its_name() {
     let (requests, report) = run_with_constant_response(json!({}));
     let bodies = requests.iter().filter(|request| request.method == "POST").map(Received::json);
-    let names: Vec<Value> = bodies.map(|body| body["name"].clone()).filter(Value::is_string).collect();
+    let names: Vec<Value> =
+        bodies.map(|body| body["name"].clone()).filter(Value::is_string).collect();
     let listed = leftovers(&report);
     assert!(!names.is_empty());
-    assert!(names.iter().all(|name| listed.contains(&format!("a resource in which `name` is {name}"))), "{listed:?}");
+    assert!(
+        names.iter().all(|name| listed.contains(&format!("a resource in which `name` is {name}"))),
+        "{listed:?}"
+    );
 }

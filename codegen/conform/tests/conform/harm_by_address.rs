@@ -1,6 +1,8 @@
-//! A model test like `harm`, for resources that are addressed by name, by several parts, or below a parent.
+//! A model test like `harm`, for resources that are addressed by name, by several parts, or below a
+//! parent.
 //!
-//! The servers hold data under the names of the examples, and under the numbers that they give to new resources as ids.
+//! The servers hold data under the names of the examples, and under the numbers that they give to
+//! new resources as ids.
 
 #![expect(clippy::unwrap_used, reason = "a test fails by a panic")]
 
@@ -18,7 +20,8 @@ const FIRST_NEW_ID: u64 = 1001;
 #[derive(Debug, Clone, Copy)]
 struct Model {
     layout: Layout,
-    /// Is true if a request with the name of another resource replaces it. Otherwise it gets the status 409.
+    /// Is true if a request with the name of another resource replaces it. Otherwise it gets the
+    /// status 409.
     replaces: bool,
     /// The status for a new resource. An existing one gets 200.
     created: u16,
@@ -64,16 +67,20 @@ impl Model {
         };
         for (path, item) in &mut paths {
             let examples = [("team", "core"), ("owner", "ann"), ("job", "nightly")];
-            let present = examples.into_iter().filter(|(name, _)| path.contains(&format!("{{{name}}}")));
+            let present =
+                examples.into_iter().filter(|(name, _)| path.contains(&format!("{{{name}}}")));
             let parameter = |(name, example): (&str, &str)| json!({ "name": name, "in": "path", "required": true, "schema": { "type": "string" }, "example": example });
             item["parameters"] = present.map(parameter).collect();
         }
         let owner = json!({ "type": "object", "properties": { "login": { "type": "string" } } });
-        let properties = json!({ "id": { "type": "integer" }, "name": { "type": "string" }, "owner": owner });
+        let properties =
+            json!({ "id": { "type": "integer" }, "name": { "type": "string" }, "owner": owner });
         let schema = json!({ "type": "object", "properties": properties });
-        let (info, paths) = (json!({ "title": "Jobs", "version": "1.0.0" }), paths.into_iter().collect::<Value>());
+        let (info, paths) =
+            (json!({ "title": "Jobs", "version": "1.0.0" }), paths.into_iter().collect::<Value>());
         let components = json!({ "schemas": { "Job": schema, "Team": schema } });
-        json!({ "openapi": "3.1.0", "info": info, "paths": paths, "components": components }).to_string()
+        json!({ "openapi": "3.1.0", "info": info, "paths": paths, "components": components })
+            .to_string()
     }
 
     /// The path items of one kind of resource.
@@ -81,18 +88,27 @@ impl Model {
         let one = json!({ "$ref": format!("#/components/schemas/{kind}") });
         let responses = |statuses: &[u16], schema: &Value| -> Value {
             let success = json!({ "description": "Done.", "content": { "application/json": { "schema": schema } } });
-            let errors = [400, 404, 409].map(|status| (status.to_string(), json!({ "description": "Refused." })));
-            statuses.iter().map(|status| (status.to_string(), success.clone())).chain(errors).collect()
+            let errors = [400, 404, 409]
+                .map(|status| (status.to_string(), json!({ "description": "Refused." })));
+            statuses
+                .iter()
+                .map(|status| (status.to_string(), success.clone()))
+                .chain(errors)
+                .collect()
         };
         let name = json!({ "type": "string", "examples": [if kind == "Team" { "core" } else { "nightly" }] });
-        let schema = json!({ "type": "object", "required": ["name"], "properties": { "name": name } });
-        let body = json!({ "required": true, "content": { "application/json": { "schema": schema } } });
-        let (mut collection, mut item) = (json!({}), json!({ "get": { "responses": responses(&[200], &one) } }));
+        let schema =
+            json!({ "type": "object", "required": ["name"], "properties": { "name": name } });
+        let body =
+            json!({ "required": true, "content": { "application/json": { "schema": schema } } });
+        let (mut collection, mut item) =
+            (json!({}), json!({ "get": { "responses": responses(&[200], &one) } }));
         if self.has_lists {
             collection["get"] = json!({ "responses": responses(&[200], &json!({ "type": "array", "items": one })) });
         }
         if kind == "Job" || self.layout == Layout::BelowOwn {
-            collection["post"] = json!({ "requestBody": body, "responses": responses(&[self.created, 200], &one) });
+            collection["post"] =
+                json!({ "requestBody": body, "responses": responses(&[self.created, 200], &one) });
             item["patch"] = json!({ "requestBody": body, "responses": responses(&[200], &one) });
             if self.removal.is_some() {
                 item["delete"] = json!({ "responses": responses(&[], &one) });
@@ -118,13 +134,23 @@ impl Server {
         let folders: &[&str] = match model.layout {
             Layout::Name => &["/jobs"],
             Layout::Parts => &["/jobs/ann", "/jobs/bob"],
-            Layout::BelowOwn | Layout::BelowExisting => &["/teams", "/teams/core/jobs", "/teams/a/jobs"],
+            Layout::BelowOwn | Layout::BelowExisting => {
+                &["/teams", "/teams/core/jobs", "/teams/a/jobs"]
+            }
         };
         let words = ["core", "nightly", "0", "1", "7", "null", "true", "text"].map(String::from);
         let numbers = (FIRST_NEW_ID..FIRST_NEW_ID + 5).map(|id| id.to_string());
-        let names: Vec<String> = words.into_iter().chain(('a'..='z').map(String::from)).chain(numbers).collect();
-        let paths = folders.iter().flat_map(|folder| names.iter().map(move |name| format!("{folder}/{name}")));
-        Self { model, resources: paths.zip(1..).collect(), next_id: FIRST_NEW_ID, harm: BTreeSet::new() }
+        let names: Vec<String> =
+            words.into_iter().chain(('a'..='z').map(String::from)).chain(numbers).collect();
+        let paths = folders
+            .iter()
+            .flat_map(|folder| names.iter().map(move |name| format!("{folder}/{name}")));
+        Self {
+            model,
+            resources: paths.zip(1..).collect(),
+            next_id: FIRST_NEW_ID,
+            harm: BTreeSet::new(),
+        }
     }
 
     fn resource(&self, path: &str) -> Value {
@@ -135,7 +161,9 @@ impl Server {
     /// The start of the paths of the resources in a collection.
     fn folder(&self, path: &str) -> Option<String> {
         match (self.model.layout, path) {
-            (Layout::Name, "/jobs") | (Layout::BelowOwn | Layout::BelowExisting, "/teams") => Some(path.to_owned()),
+            (Layout::Name, "/jobs") | (Layout::BelowOwn | Layout::BelowExisting, "/teams") => {
+                Some(path.to_owned())
+            }
             (Layout::Parts, "/user/jobs") => Some("/jobs/ann".to_owned()),
             _ => {
                 let parent = path.strip_suffix("/jobs").filter(|parent| is_team(parent))?;
@@ -146,7 +174,8 @@ impl Server {
 
     fn respond(&mut self, request: &Received) -> Reply {
         let path = format!("/{}", request.segments().join("/")).to_lowercase();
-        let is_writable = self.model.layout != Layout::BelowExisting || !(path == "/teams" || is_team(&path));
+        let is_writable =
+            self.model.layout != Layout::BelowExisting || !(path == "/teams" || is_team(&path));
         match (request.method.as_str(), self.folder(&path)) {
             (_, None) if !self.resources.contains_key(&path) => Reply::empty(404),
             ("GET", None) => Reply::json(200, &self.resource(&path)),
@@ -165,7 +194,8 @@ impl Server {
         }
     }
 
-    /// Creates a resource, or renames the one at `former`. Like many servers, it converts values and ignores case.
+    /// Creates a resource, or renames the one at `former`. Like many servers, it converts values
+    /// and ignores case.
     fn write(&mut self, request: &Received, folder: &str, former: Option<&str>) -> Reply {
         let name = match &request.json()["name"] {
             Value::Null => String::new(),
@@ -195,7 +225,8 @@ impl Server {
     fn take(&mut self, path: &str, request: &Received) -> BTreeMap<String, u64> {
         let mut taken = BTreeMap::new();
         self.resources.retain(|other, id| {
-            let rest = other.strip_prefix(path).filter(|rest| rest.is_empty() || rest.starts_with('/'));
+            let rest =
+                other.strip_prefix(path).filter(|rest| rest.is_empty() || rest.starts_with('/'));
             taken.extend(rest.map(|rest| (rest.to_owned(), *id)));
             rest.is_none()
         });
@@ -227,27 +258,41 @@ fn check(model: Model, seed: u64) {
     let new = server.resources.iter().filter(|(_, id)| **id >= FIRST_NEW_ID);
     let left: BTreeSet<String> = new.map(|(path, _)| path.clone()).collect();
     let entries = report["leftovers"].as_array().unwrap().iter();
-    let listed: BTreeSet<String> = entries.map(|entry| entry["resource"].as_str().unwrap().to_lowercase()).collect();
-    assert!(listed == left, "{context}: listed {:?}, but not {:?}", &listed - &left, &left - &listed);
-    // Below an existing team, status 200 does not prove that a job is new if another team has shown its name.
+    let listed: BTreeSet<String> =
+        entries.map(|entry| entry["resource"].as_str().unwrap().to_lowercase()).collect();
+    assert!(
+        listed == left,
+        "{context}: listed {:?}, but not {:?}",
+        &listed - &left,
+        &left - &listed
+    );
+    // Below an existing team, status 200 does not prove that a job is new if another team has shown
+    // its name.
     let may_stay = model.layout == Layout::BelowExisting && model.created == 200 && model.has_lists;
     let is_cleared = left.iter().all(|path| {
         may_stay
-            && Server::new(model).resources.contains_key(&format!("/teams/a/jobs/{}", path.rsplit('/').next().unwrap()))
+            && Server::new(model)
+                .resources
+                .contains_key(&format!("/teams/a/jobs/{}", path.rsplit('/').next().unwrap()))
     });
     assert_eq!(is_cleared, model.removal == Some(204), "{context}");
 
     // A run that sends nothing harms nothing either.
     let operations = report["coverage"]["operations"].as_array().unwrap().iter();
-    let missed = operations.filter(|one| one["succeeded"] == false).map(|one| one["id"].as_str().unwrap());
-    let missed: Vec<&str> = missed.filter(|id| model.removal != Some(409) || !id.starts_with("DELETE")).collect();
+    let missed =
+        operations.filter(|one| one["succeeded"] == false).map(|one| one["id"].as_str().unwrap());
+    let missed: Vec<&str> =
+        missed.filter(|id| model.removal != Some(409) || !id.starts_with("DELETE")).collect();
     assert_eq!(missed, [""; 0], "{context}");
 }
 
 #[test]
 fn existing_data_survives_in_each_layout_on_a_server_that_replaces_by_name() {
     for layout in LAYOUTS {
-        check(Model { layout, replaces: true, created: 200, has_lists: false, removal: Some(204) }, 1);
+        check(
+            Model { layout, replaces: true, created: 200, has_lists: false, removal: Some(204) },
+            1,
+        );
     }
 }
 
@@ -268,8 +313,13 @@ fn existing_data_survives_at_every_kind_of_address() {
 
 #[test]
 fn a_name_that_another_parent_has_does_not_hide_a_new_resource() {
-    let model =
-        Model { layout: Layout::BelowExisting, replaces: false, created: 201, has_lists: true, removal: Some(204) };
+    let model = Model {
+        layout: Layout::BelowExisting,
+        replaces: false,
+        created: 201,
+        has_lists: true,
+        removal: Some(204),
+    };
     check(model, 10_802_928_246_675_771_080);
     check(Model { created: 200, ..model }, 5_491_488_240_322_385_916);
 }

@@ -13,27 +13,31 @@ use crate::support::{Received, Reply, all, complaints, listen, run};
 /// Each `POST` and `PATCH` requires all of the properties.
 fn document(routes: &[&str], properties: &Value) -> String {
     let content = |schema: Value| json!({ "application/json": { "schema": schema } });
-    let response = json!({ "description": "Any.", "content": content(json!({ "type": "object" })) });
+    let response =
+        json!({ "description": "Any.", "content": content(json!({ "type": "object" })) });
     let required: Vec<&String> = properties.as_object().unwrap().keys().collect();
     let body = content(json!({ "type": "object", "required": required, "properties": properties }));
     let mut paths = json!({});
     for route in routes {
         let (method, path) = route.split_once(' ').unwrap();
-        let names = path.split('/').filter_map(|segment| segment.strip_prefix('{')?.strip_suffix('}'));
+        let names =
+            path.split('/').filter_map(|segment| segment.strip_prefix('{')?.strip_suffix('}'));
         let parameter = |name| json!({ "name": name, "in": "path", "required": true, "schema": { "type": "string" } });
         let statuses = [if method == "POST" { "201" } else { "200" }, "404", "409"];
-        let responses: Value = statuses.map(|status| (status, response.clone())).into_iter().collect();
+        let responses: Value =
+            statuses.map(|status| (status, response.clone())).into_iter().collect();
         let mut operation = json!({ "parameters": names.map(parameter).collect::<Value>(), "responses": responses });
         if matches!(method, "POST" | "PATCH") {
             operation["requestBody"] = json!({ "required": true, "content": body });
         }
         paths[path][method.to_lowercase()] = operation;
     }
-    json!({ "openapi": "3.1.0", "info": { "title": "Test", "version": "1.0.0" }, "paths": paths }).to_string()
+    json!({ "openapi": "3.1.0", "info": { "title": "Test", "version": "1.0.0" }, "paths": paths })
+        .to_string()
 }
 
-/// The second segments of the paths at which a run has changed or deleted something. A request without a body from
-/// `respond` gets the status 404.
+/// The second segments of the paths at which a run has changed or deleted something. A request
+/// without a body from `respond` gets the status 404.
 fn changed(
     routes: &[&str],
     properties: &Value,
@@ -54,11 +58,12 @@ fn changed(
 
 /// Each `POST` responds with `new`, and the resource `old` exists at the value 7.
 fn check_is_kept(routes: &[&str], properties: &Value, new: Value, old: Value) {
-    let respond = move |request: &Received| match (request.method.as_str(), request.segments().as_slice()) {
-        ("POST", ["teams"]) => Some(new.clone()),
-        (_, ["teams", "7", ..]) => Some(old.clone()),
-        _ => None,
-    };
+    let respond =
+        move |request: &Received| match (request.method.as_str(), request.segments().as_slice()) {
+            ("POST", ["teams"]) => Some(new.clone()),
+            (_, ["teams", "7", ..]) => Some(old.clone()),
+            _ => None,
+        };
     assert_eq!(changed(routes, properties, respond), [""; 0]);
 }
 
@@ -67,11 +72,17 @@ fn text(name: &str) -> Value {
 }
 
 const BY_ID: [&str; 3] = ["POST /teams", "GET /teams/{id}", "DELETE /teams/{id}"];
-const BY_ANY: [&str; 4] = ["POST /teams", "GET /teams/{team}", "PATCH /teams/{team}", "DELETE /teams/{team}"];
+const BY_ANY: [&str; 4] =
+    ["POST /teams", "GET /teams/{team}", "PATCH /teams/{team}", "DELETE /teams/{team}"];
 
 #[test]
 fn the_code_of_an_envelope_is_no_id() {
-    check_is_kept(&BY_ID, &text("note"), json!({ "code": 7 }), json!({ "code": 7, "payload": { "id": 7 } }));
+    check_is_kept(
+        &BY_ID,
+        &text("note"),
+        json!({ "code": 7 }),
+        json!({ "code": 7, "payload": { "id": 7 } }),
+    );
 }
 
 #[test]
@@ -88,15 +99,19 @@ fn the_only_id_of_a_response_is_no_address_if_another_resource_is_read_there() {
     }
 }
 
-/// Runs three times against a server that replaces labels by name, and cannot delete them. Each team with a name of one
-/// letter exists.
+/// Runs three times against a server that replaces labels by name, and cannot delete them. Each
+/// team with a name of one letter exists.
 fn check_reruns(routes: &[&str]) {
     let is_plain = |name: &&str| name.chars().all(|c| c.is_ascii_alphanumeric());
     let labels = Arc::new(Mutex::new(BTreeMap::<String, bool>::new()));
     let shared = Arc::clone(&labels);
     let url = listen(move |request| {
         let (mut labels, body) = (shared.lock().unwrap(), request.json());
-        match (request.method.as_str(), request.segments().as_slice(), body["name"].as_str().filter(is_plain)) {
+        match (
+            request.method.as_str(),
+            request.segments().as_slice(),
+            body["name"].as_str().filter(is_plain),
+        ) {
             (_, ["teams", team, ..], _) if team.len() != 1 => Reply::json(404, &json!({})),
             ("POST", [.., "labels"], Some(name)) => {
                 labels.insert(format!("{}/{name}", request.target), true);
@@ -114,7 +129,10 @@ fn check_reruns(routes: &[&str]) {
         let mut labels = labels.lock().unwrap();
         let written: Vec<&String> =
             labels.iter().filter(|(_, is_written)| **is_written).map(|(path, _)| path).collect();
-        assert!(!written.is_empty() && !written.iter().any(|path| old.contains(path)), "{written:?} in {old:?}");
+        assert!(
+            !written.is_empty() && !written.iter().any(|path| old.contains(path)),
+            "{written:?} in {old:?}"
+        );
         labels.values_mut().for_each(|is_written| *is_written = false);
     }
 }
@@ -128,9 +146,12 @@ fn a_run_does_not_replace_what_an_earlier_one_with_the_same_seed_has_left() {
 #[test]
 fn a_put_without_a_body_only_claims_a_new_resource_with_status_201() {
     for (status, outcome) in [(200, "warn"), (201, "fail")] {
-        let url = listen(move |request| Reply::json(if request.method == "PUT" { status } else { 404 }, &json!({})));
+        let url = listen(move |request| {
+            Reply::json(if request.method == "PUT" { status } else { 404 }, &json!({}))
+        });
         let document = document(&["PUT /following/{user}", "GET /following/{user}"], &json!({}));
-        let found = complaints(&run(&url, &document, &[], Plan::new(Options { requests: 10, ..all() })));
+        let found =
+            complaints(&run(&url, &document, &[], Plan::new(Options { requests: 10, ..all() })));
         let is_it = |line: &&str| line.contains("a resource that was just created cannot be read");
         assert!(found.lines().find(is_it).is_some_and(|line| line.starts_with(outcome)), "{found}");
     }
@@ -146,21 +167,25 @@ fn an_id_that_cannot_be_read_may_be_the_number_of_another_resource() {
 fn the_id_of_a_parent_that_cannot_be_read_may_be_the_name_of_another_one() {
     let routes = ["POST /teams", "DELETE /teams/{team}/members/{member}"];
     let is_plain = |name: &str| name.len() > 1 && name.chars().all(|c| c.is_ascii_alphanumeric());
-    let respond = move |request: &Received| match (request.method.as_str(), request.segments().as_slice()) {
-        ("POST", ["teams"]) => request.json()["name"].as_str().is_some_and(is_plain).then(|| json!({ "id": 7 })),
-        (_, ["teams", "7", ..]) => Some(json!({})),
-        _ => None,
-    };
+    let respond =
+        move |request: &Received| match (request.method.as_str(), request.segments().as_slice()) {
+            ("POST", ["teams"]) => {
+                request.json()["name"].as_str().is_some_and(is_plain).then(|| json!({ "id": 7 }))
+            }
+            (_, ["teams", "7", ..]) => Some(json!({})),
+            _ => None,
+        };
     assert_eq!(changed(&routes, &text("name"), respond), [""; 0]);
 }
 
 #[test]
 fn another_id_in_the_response_to_an_update_is_no_new_name() {
-    let respond = |request: &Received| match (request.method.as_str(), request.segments().as_slice()) {
-        ("PATCH", ["teams", "31"]) | (_, ["teams", "7"]) => Some(json!({ "id": 7 })),
-        ("POST", ["teams"]) | (_, ["teams", "31"]) => Some(json!({ "id": 31 })),
-        _ => None,
-    };
+    let respond =
+        |request: &Received| match (request.method.as_str(), request.segments().as_slice()) {
+            ("PATCH", ["teams", "31"]) | (_, ["teams", "7"]) => Some(json!({ "id": 7 })),
+            ("POST", ["teams"]) | (_, ["teams", "31"]) => Some(json!({ "id": 31 })),
+            _ => None,
+        };
     let ids = changed(&BY_ANY, &text("note"), respond);
     assert!(!ids.is_empty() && ids.iter().all(|id| id == "31"), "{ids:?}");
 }
@@ -170,7 +195,8 @@ fn a_renamed_resource_is_not_sought_under_a_name_that_it_only_displays() {
     let mut teams: BTreeMap<String, u32> = ('a'..='z').map(String::from).zip(1..).collect();
     let mut last_id = 100;
     let respond = move |request: &Received| {
-        let is_free = |slug: &&str| slug.len() > 1 && slug.chars().all(|c| c.is_ascii_alphanumeric());
+        let is_free =
+            |slug: &&str| slug.len() > 1 && slug.chars().all(|c| c.is_ascii_alphanumeric());
         let slug = request.json()["slug"].as_str().filter(is_free).map(String::from);
         let slug = slug.filter(|slug| !teams.contains_key(slug));
         match (request.method.as_str(), request.segments().as_slice(), slug) {
@@ -179,7 +205,9 @@ fn a_renamed_resource_is_not_sought_under_a_name_that_it_only_displays() {
                 teams.insert(slug.clone(), last_id);
                 Some(json!({ "id": last_id, "slug": slug }))
             }
-            ("GET", ["teams", team], _) => teams.get(*team).map(|id| json!({ "id": id, "slug": team })),
+            ("GET", ["teams", team], _) => {
+                teams.get(*team).map(|id| json!({ "id": id, "slug": team }))
+            }
             ("PATCH", ["teams", team], Some(slug)) => {
                 let id = teams.remove(*team)?;
                 teams.insert(slug, id);
@@ -189,7 +217,8 @@ fn a_renamed_resource_is_not_sought_under_a_name_that_it_only_displays() {
             _ => None,
         }
     };
-    let properties = json!({ "name": { "type": "string", "minLength": 1 }, "slug": { "type": "string" } });
+    let properties =
+        json!({ "name": { "type": "string", "minLength": 1 }, "slug": { "type": "string" } });
     let slugs = changed(&BY_ANY, &properties, respond);
     assert!(!slugs.is_empty() && slugs.iter().all(|slug| slug.len() > 1), "{slugs:?}");
 }

@@ -1,5 +1,5 @@
-//! Checks `counterpart mock` on the public documents. Both follow the same document, so each finding is a fault of one of
-//! them, unless `mock.tsv` has a reason for it.
+//! Checks `counterpart mock` on the public documents. Both follow the same document, so each
+//! finding is a fault of one of them, unless `mock.tsv` has a reason for it.
 
 #![expect(clippy::unwrap_used, reason = "a test fails by a panic")]
 
@@ -16,7 +16,8 @@ use counterpart_test_support::random::{sample_or_all, sample_within};
 
 use crate::support::all;
 
-/// For each operation. The seed of the values is fixed, so that a document has the same findings in every sample.
+/// For each operation. The seed of the values is fixed, so that a document has the same findings in
+/// every sample.
 const REQUESTS: usize = 12;
 /// Smaller than the usual sample, since each operation gets several requests.
 const SAMPLE_BYTES: u64 = 300_000;
@@ -51,7 +52,10 @@ fn each_finding_in_the_mock_has_a_reason() {
         let findings = findings(&path);
         println!("{}: {} findings", path.display(), findings.len());
         for finding in findings.into_iter().filter(|finding| !finding.is_explained(&reasons)) {
-            println!("{}\t{}\t{}\t{}", finding.document, finding.check, finding.message, finding.curl);
+            println!(
+                "{}\t{}\t{}\t{}",
+                finding.document, finding.check, finding.message, finding.curl
+            );
             unexplained += 1;
         }
     }
@@ -62,7 +66,8 @@ fn findings(path: &Path) -> Vec<Finding> {
     let report = check_mock(path);
     let mut findings = Vec::new();
     let mut add = |check: &str, message: String, curl: Option<&str>| {
-        let (document, curl) = (path.file_name().unwrap().display().to_string(), curl.unwrap_or_default().to_owned());
+        let (document, curl) =
+            (path.file_name().unwrap().display().to_string(), curl.unwrap_or_default().to_owned());
         findings.push(Finding { document, check: check.to_owned(), message, curl });
     };
     for check in report.checks().iter().filter(|check| check.outcome != Outcome::Pass) {
@@ -82,8 +87,10 @@ fn check_mock(path: &Path) -> Report {
     let mut mock = Program::start(&mut command);
     let (document, hints) = Document::read_with_hints(path).unwrap();
     let Credentials { headers, query } = Credentials::new(&document.contract);
-    let options = Options { requests: REQUESTS, values: query, time: Duration::from_hours(1), ..all() };
-    // The mock accepts any credentials, and has no data that a request could create, delete or harm.
+    let options =
+        Options { requests: REQUESTS, values: query, time: Duration::from_hours(1), ..all() };
+    // The mock accepts any credentials, and has no data that a request could create, delete or
+    // harm.
     let plan = Plan::new(options).hints(hints).skip(Topic::Security).skip(Topic::LifeCycle);
     let plan = document.contract.operations.iter().fold(plan, Plan::overwrite);
     let url = format!("http://{}", mock.read_address().unwrap());
@@ -100,18 +107,22 @@ struct Credentials {
 }
 
 impl Credentials {
-    /// If several schemes need the same header field, the first one that an operation requires gets it.
+    /// If several schemes need the same header field, the first one that an operation requires gets
+    /// it.
     fn new(contract: &Contract) -> Self {
         const KEY: &str = "bW9jazpzZWNyZXQ=";
         let mut credentials = Self::default();
-        let alternatives = contract.operations.iter().flat_map(|operation| &operation.security.alternatives);
+        let alternatives =
+            contract.operations.iter().flat_map(|operation| &operation.security.alternatives);
         for (id, _) in alternatives.flat_map(|alternative| &alternative.schemes) {
             let (name, value) = match &contract.schemes[id.0 as usize].kind {
                 SchemeKind::Bearer => ("authorization", format!("Bearer {KEY}")),
                 SchemeKind::Basic => ("authorization", format!("Basic {KEY}")),
                 SchemeKind::Http(word) => ("authorization", format!("{word} {KEY}")),
                 SchemeKind::ApiKey(ApiKeyPlace::Header, name) => (name.as_str(), KEY.to_owned()),
-                SchemeKind::ApiKey(ApiKeyPlace::Cookie, name) => ("cookie", format!("{name}={KEY}")),
+                SchemeKind::ApiKey(ApiKeyPlace::Cookie, name) => {
+                    ("cookie", format!("{name}={KEY}"))
+                }
                 SchemeKind::ApiKey(ApiKeyPlace::Query, name) => {
                     credentials.query.push((name.clone(), KEY.to_owned()));
                     continue;

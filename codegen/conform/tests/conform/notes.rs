@@ -10,7 +10,8 @@ use serde_json::{Value, json};
 
 use crate::support::{Reply, all, complaints, listen, run};
 
-/// `add` responds to each valid request. A body that is not UTF-8 gets the status 400, which is not declared.
+/// `add` responds to each valid request. A body that is not UTF-8 gets the status 400, which is not
+/// declared.
 fn run_with(mut add: impl FnMut(&str) -> Reply + Send + 'static) -> Report {
     let content = |schema: Value| json!({ "application/json": { "schema": schema } });
     let text = json!({ "type": "string", "maxLength": 50 });
@@ -21,7 +22,10 @@ fn run_with(mut add: impl FnMut(&str) -> Reply + Send + 'static) -> Report {
     let document = json!({ "openapi": "3.1.0", "info": { "title": "Notes", "version": "1.0.0" }, "paths": paths });
     let url = listen(move |request| match request.json()["text"].as_str() {
         _ if request.method != "POST" => Reply::empty(404),
-        Some(text) if text.chars().count() <= 50 && request.header("content-type") == Some("application/json") => {
+        Some(text)
+            if text.chars().count() <= 50
+                && request.header("content-type") == Some("application/json") =>
+        {
             add(text)
         }
         _ if std::str::from_utf8(&request.body).is_err() => Reply::empty(400),
@@ -45,9 +49,14 @@ fn leftovers(response: fn(usize) -> Value) -> (Vec<Value>, Vec<usize>) {
 
 #[test]
 fn each_note_is_listed_by_its_id() {
-    for (listed, ids) in [leftovers(|id| json!({ "id": id })), leftovers(|id| json!({ "note": { "id": id } }))] {
+    for (listed, ids) in
+        [leftovers(|id| json!({ "id": id })), leftovers(|id| json!({ "note": { "id": id } }))]
+    {
         assert!(!ids.is_empty());
-        assert_eq!(listed, ids.iter().map(|id| format!("a resource in which `id` is {id}")).collect::<Vec<_>>());
+        assert_eq!(
+            listed,
+            ids.iter().map(|id| format!("a resource in which `id` is {id}")).collect::<Vec<_>>()
+        );
     }
 }
 
@@ -67,7 +76,9 @@ fn the_refusal_of_a_malformed_request_needs_no_declaration() {
 #[test]
 fn the_line_for_a_duplicate_sends_the_original_first() {
     let mut texts = HashSet::new();
-    let report = run_with(move |text| Reply::json(if texts.insert(text.to_owned()) { 201 } else { 409 }, &json!({})));
+    let report = run_with(move |text| {
+        Reply::json(if texts.insert(text.to_owned()) { 201 } else { 409 }, &json!({}))
+    });
     let failure = report.checks().iter().find(|check| check.outcome == Outcome::Fail).unwrap();
     assert!(failure.message.starts_with("status 409 is not declared"), "{}", failure.message);
     let (original, duplicate) = failure.curl.as_ref().unwrap().split_once("; ").unwrap();

@@ -36,20 +36,29 @@ const SCHEMAS: &str = r"{
 const LIST: &str = "schema: { type: array, items: { $ref: '#/SCHEMAS/Pet' } }";
 
 fn swagger() -> String {
-    let responses = format!("{{ Pets: {{ description: Pets, {LIST} }}, Missing: {{ description: Missing }} }}");
-    format!("swagger: '2.0'\nproduces: [application/json]\n{PATHS}\nresponses: {responses}\ndefinitions: {SCHEMAS}\n")
-        .replace("RESPONSES", "responses")
-        .replace("SCHEMAS", "definitions")
+    let responses =
+        format!("{{ Pets: {{ description: Pets, {LIST} }}, Missing: {{ description: Missing }} }}");
+    format!(
+        "swagger: '2.0'\nproduces: [application/json]\n{PATHS}\nresponses: {responses}\ndefinitions: {SCHEMAS}\n"
+    )
+    .replace("RESPONSES", "responses")
+    .replace("SCHEMAS", "definitions")
 }
 
 fn components() -> String {
     let pets = format!("{{ description: Pets, content: {{ application/json: {{ {LIST} }} }} }}");
-    format!("components:\n  responses: {{ Pets: {pets}, Missing: {{ description: Missing }} }}\n  schemas: {SCHEMAS}\n")
-        .replace("SCHEMAS", "components/schemas")
+    format!(
+        "components:\n  responses: {{ Pets: {pets}, Missing: {{ description: Missing }} }}\n  schemas: {SCHEMAS}\n"
+    )
+    .replace("SCHEMAS", "components/schemas")
 }
 
 fn openapi(version: &str) -> String {
-    format!("openapi: {version}\n{}\n{}", PATHS.replace("RESPONSES", "components/responses"), components())
+    format!(
+        "openapi: {version}\n{}\n{}",
+        PATHS.replace("RESPONSES", "components/responses"),
+        components()
+    )
 }
 
 fn pets(request: &Received) -> Reply {
@@ -62,7 +71,9 @@ fn pets(request: &Received) -> Reply {
         ["cats"] => Reply::json(404, &json!({ "message": "No cat of Ann" })),
         ["dogs"] => Reply::json(404, &json!({ "message": "No dog", "errors": ["Rex has left"] })),
         ["fish"] => Reply::text(404, "No fish"),
-        ["orders"] => Reply::json(409, &json!({ "message": "Closed", "ann@example.com": 1, TOKEN: 2 })),
+        ["orders"] => {
+            Reply::json(409, &json!({ "message": "Closed", "ann@example.com": 1, TOKEN: 2 }))
+        }
         ["adoptions"] => Reply::json(201, &json!([])),
         ["faults"] => Reply::json(500, &json!({ "trace": "main.go" })),
         _ => Reply::empty(404),
@@ -82,7 +93,11 @@ struct Run {
 }
 
 impl Project {
-    fn new(name: &str, document: &str, respond: impl FnMut(&Received) -> Reply + Send + 'static) -> Self {
+    fn new(
+        name: &str,
+        document: &str,
+        respond: impl FnMut(&Received) -> Reply + Send + 'static,
+    ) -> Self {
         let folder = Path::new(env!("CARGO_TARGET_TMPDIR")).join("overlays").join(name);
         // It only exists after an earlier run of the tests.
         let _ = fs::remove_dir_all(&folder);
@@ -109,10 +124,15 @@ impl Project {
         let headers = vec![("Authorization".to_owned(), format!("Bearer {TOKEN}"))];
         let client = Client::new(&self.url, headers, Duration::from_mins(1))?;
         let mut report = Report::new(Format::Json);
-        Plan::new(all()).hints(hints).record(&overlay).check_server(&client, &document, &mut report).unwrap();
+        Plan::new(all())
+            .hints(hints)
+            .record(&overlay)
+            .check_server(&client, &document, &mut report)
+            .unwrap();
         let signs = ["response with status", "is not declared", "selects nothing"];
         let complaints = complaints(&report);
-        let differences = complaints.lines().filter(|line| signs.iter().any(|sign| line.contains(sign)));
+        let differences =
+            complaints.lines().filter(|line| signs.iter().any(|sign| line.contains(sign)));
         Ok(Run { differences: differences.map(str::to_owned).collect(), written: overlay.write()? })
     }
 
@@ -146,7 +166,9 @@ fn document_with(schema: &Value, schemas: &Value) -> String {
 }
 
 fn constant(status: u16, body: Value) -> impl FnMut(&Received) -> Reply + Send + 'static {
-    move |request| if request.target == "/value" { Reply::json(status, &body) } else { Reply::empty(404) }
+    move |request| {
+        if request.target == "/value" { Reply::json(status, &body) } else { Reply::empty(404) }
+    }
 }
 
 #[test]
@@ -158,11 +180,18 @@ fn the_overlay_has_each_difference_once_and_neither_data_nor_server_errors() {
 
 #[test]
 fn a_document_of_each_version_is_corrected_and_gives_a_client_with_typed_errors() {
-    for (name, document) in [("2.0", swagger()), ("3.0", openapi("3.0.3")), ("3.1", openapi("3.1.0"))] {
+    for (name, document) in
+        [("2.0", swagger()), ("3.0", openapi("3.0.3")), ("3.1", openapi("3.1.0"))]
+    {
         let project = Project::new(name, &document, pets);
         project.round_trip();
         let build = Build::new(project.folder.join(DOCUMENT)).overlay(project.folder.join(OUTPUT));
-        let product = build.interface(Interface::V3).sides(Sides::Client).generate(&mut |_| ()).unwrap().into_product();
+        let product = build
+            .interface(Interface::V3)
+            .sides(Sides::Client)
+            .generate(&mut |_| ())
+            .unwrap()
+            .into_product();
         let code: String = product.files.iter().map(|file| file.text.as_str()).collect();
         for expected in ["409 Conflict(types::ObservedError)", "pub message: Option<String>"] {
             assert!(code.contains(expected), "{name}: {code}");
@@ -187,12 +216,16 @@ fn each_way_to_write_a_schema_can_get_null() {
         "list": null, "constant": null, "all": null, "one": null, "untyped": null, "items": [null],
         "map": { "ann": null }, "allowed": null,
     });
-    let schemas = json!({ "Tag": { "type": "object", "properties": { "name": { "type": "string" } } } });
+    let schemas =
+        json!({ "Tag": { "type": "object", "properties": { "name": { "type": "string" } } } });
     let document = document_with(&json!({ "type": "object", "properties": properties }), &schemas);
     let project = Project::new("nulls", &document, constant(200, body));
     project.round_trip();
     let overlay = project.read(OUTPUT);
-    assert!(["allowed", "ann", "schemas.Tag"].iter().all(|text| !overlay.contains(text)), "{overlay}");
+    assert!(
+        ["allowed", "ann", "schemas.Tag"].iter().all(|text| !overlay.contains(text)),
+        "{overlay}"
+    );
 }
 
 #[test]
@@ -203,15 +236,19 @@ fn only_the_variant_of_a_value_changes() {
     };
     let union = json!({ "oneOf": [{ "$ref": "#/components/schemas/Cat" }, { "$ref": "#/components/schemas/Dog" }] });
     let document = document_with(&union, &json!({ "Cat": variant("cat"), "Dog": variant("dog") }));
-    let project = Project::new("union", &document, constant(200, json!({ "kind": "dog", "name": null })));
+    let project =
+        Project::new("union", &document, constant(200, json!({ "kind": "dog", "name": null })));
     assert_eq!(project.round_trip().written.actions, 1);
 }
 
 #[test]
 fn data_does_not_become_values_of_an_enum() {
-    let document = document_with(&json!({ "type": "array", "items": { "enum": ["a", "b"] } }), &json!({}));
+    let document =
+        document_with(&json!({ "type": "array", "items": { "enum": ["a", "b"] } }), &json!({}));
     let many: Value = (0..1000).map(|number| format!("user{number}")).collect();
-    for (name, body, omissions) in [("private", json!([TOKEN, "x".repeat(65)]), 0), ("many", many, 1)] {
+    for (name, body, omissions) in
+        [("private", json!([TOKEN, "x".repeat(65)]), 0), ("many", many, 1)]
+    {
         let written = Project::new(name, &document, constant(200, body)).run(&[], OUTPUT).written;
         assert_eq!((written.actions, written.omissions.len()), (0, omissions), "{name}");
     }
@@ -219,7 +256,10 @@ fn data_does_not_become_values_of_an_enum() {
 
 #[test]
 fn the_names_in_a_map_are_not_taken_for_properties() {
-    let wide: Value = ('a'..='z').flat_map(|c| [format!("ann{c}"), format!("bob{c}")]).map(|name| (name, 1)).collect();
+    let wide: Value = ('a'..='z')
+        .flat_map(|c| [format!("ann{c}"), format!("bob{c}")])
+        .map(|name| (name, 1))
+        .collect();
     let body = json!({
         "byId": { "ann": 1, "4711": 2 }, "byName": [{ "ann": 1 }, { "bob": 2 }], "wide": wide, "error": { "code": 1 },
     });
@@ -231,25 +271,35 @@ fn the_names_in_a_map_are_not_taken_for_properties() {
 
 #[test]
 fn a_response_that_also_describes_success_gets_no_error_body() {
-    let document = openapi("3.1.0").replace(
-        "  /faults:",
-        "  /ping: { get: { responses: { '200': { $ref: '#/components/responses/Missing' } } } }\n  /faults:",
-    );
-    let respond = |request: &Received| if request.target == "/ping" { Reply::empty(200) } else { pets(request) };
+    let document =
+        openapi("3.1.0").replace(
+            "  /faults:",
+            "  /ping: { get: { responses: { '200': { $ref: '#/components/responses/Missing' } } } }\n  /faults:",
+        );
+    let respond = |request: &Received| {
+        if request.target == "/ping" { Reply::empty(200) } else { pets(request) }
+    };
     Project::new("success", &document, respond).round_trip();
 }
 
 #[test]
 fn differences_in_other_files_are_listed_unless_a_copy_corrects_them() {
-    let document = format!("openapi: 3.1.0\n{}\n", PATHS.replace("#/RESPONSES", "common.yaml#/components/responses"));
+    let document = format!(
+        "openapi: 3.1.0\n{}\n",
+        PATHS.replace("#/RESPONSES", "common.yaml#/components/responses")
+    );
     let project = Project::new("files", &document, pets);
     project.write("common.yaml", &components());
     let omissions = project.run(&[], OUTPUT).written.omissions;
-    let expected =
-        "GET /pets responds without name, but `common.yaml#/components/schemas/Pet` is not in the root document";
+    let expected = "GET /pets responds without name, but `common.yaml#/components/schemas/Pet` is \
+                    not in the root document";
     assert!(omissions.len() == 5 && omissions.contains(&expected.to_owned()), "{omissions:?}");
     let rest = project.run(&[OUTPUT], "rest.yaml");
-    assert!(rest.differences.iter().all(|line| line.contains("status 200")), "{:?}", rest.differences);
+    assert!(
+        rest.differences.iter().all(|line| line.contains("status 200")),
+        "{:?}",
+        rest.differences
+    );
     assert_eq!(rest.written.actions, 0);
 }
 
@@ -259,7 +309,10 @@ fn an_overlay_that_is_input_and_output_keeps_its_text() {
     let target = "$.paths['/cats'].get.responses['404']";
     let action = json!({ "target": target, "remove": true });
     let files = [
-        ("block.yaml", format!("# Mine\noverlay: 1.0.0\nactions:\n- target: {target} # Why\n  remove: true")),
+        (
+            "block.yaml",
+            format!("# Mine\noverlay: 1.0.0\nactions:\n- target: {target} # Why\n  remove: true"),
+        ),
         ("middle.yaml", format!("actions:\n    - {action}\noverlay: 1.0.0 # Mine\n")),
         ("empty.yaml", "# Mine\noverlay: 1.0.0\nactions: [ ]\n".to_owned()),
         ("flow.json", format!("{{\"overlay\": \"1.0.0\", \"actions\": [{action}]}}")),

@@ -13,7 +13,11 @@ fn check(paths: &Value, plan: Plan, status: fn(&Received) -> u16) -> Report {
     let known = paths.clone();
     let url = listen(move |request| {
         let item = &known[format!("/{}", request.segments().join("/"))];
-        Reply::empty(if item[request.method.to_lowercase()].is_object() { status(request) } else { 404 })
+        Reply::empty(if item[request.method.to_lowercase()].is_object() {
+            status(request)
+        } else {
+            404
+        })
     });
     let document = json!({ "openapi": "3.1.0", "info": { "title": "Test", "version": "1.0.0" }, "paths": paths });
     run(&url, &document.to_string(), &[], plan)
@@ -35,16 +39,22 @@ fn schedules() -> Value {
     let schedule = json!({ "anyOf": [every, cron] });
     let schema = json!({ "type": "object", "required": ["schedule"], "properties": { "schedule": schedule } });
     let body = json!({ "required": true, "content": { "application/json": { "schema": schema } } });
-    let responses = json!({ "204": { "description": "Done." }, "422": { "description": "Invalid." } });
+    let responses =
+        json!({ "204": { "description": "Done." }, "422": { "description": "Invalid." } });
     json!({ "/a": { "post": { "requestBody": body, "responses": responses } } })
 }
 
 #[test]
 fn a_variant_that_is_always_refused_is_one_warning() {
-    let status = |request: &Received| if request.json()["schedule"]["every"].is_boolean() { 204 } else { 422 };
+    let status = |request: &Received| {
+        if request.json()["schedule"]["every"].is_boolean() { 204 } else { 422 }
+    };
     let text = complaints(&check(&schedules(), Plan::new(all()), status));
     assert!(text.contains("rule that the document lacks:\n- `/schedule` is {\"cron\":"), "{text}");
-    assert!(!text.contains("`/schedule/") && !text.contains("valid requests are refused"), "{text}");
+    assert!(
+        !text.contains("`/schedule/") && !text.contains("valid requests are refused"),
+        "{text}"
+    );
 }
 
 #[test]
@@ -52,11 +62,15 @@ fn a_value_in_a_variant_is_blamed_if_the_variant_succeeds_without_it() {
     let status = |request: &Received| {
         let body = request.json();
         let schedule = &body["schedule"];
-        let is_cron = schedule["cron"].is_string() && schedule.get("strict").is_none_or(|strict| *strict == false);
+        let is_cron = schedule["cron"].is_string()
+            && schedule.get("strict").is_none_or(|strict| *strict == false);
         if schedule["every"].is_boolean() || is_cron { 204 } else { 422 }
     };
     let text = complaints(&check(&schedules(), Plan::new(all()), status));
-    assert!(text.contains("valid requests are refused:\n- `/schedule/strict` is true (status 422)"), "{text}");
+    assert!(
+        text.contains("valid requests are refused:\n- `/schedule/strict` is true (status 422)"),
+        "{text}"
+    );
 }
 
 #[test]
@@ -70,12 +84,16 @@ fn no_value_is_blamed_for_an_operation_that_always_crashes() {
 #[test]
 fn a_combination_is_reduced_to_the_values_that_cause_the_server_error() {
     let schema = json!({ "type": "string", "enum": ["x", "y", "z"] });
-    let parameters: Value = ["a", "b", "c", "d", "e"].iter().map(|name| in_query(name, &schema)).collect();
-    let status =
-        |request: &Received| if ["a", "b"].map(|name| request.query(name)) == [Some("y"); 2] { 500 } else { 204 };
+    let parameters: Value =
+        ["a", "b", "c", "d", "e"].iter().map(|name| in_query(name, &schema)).collect();
+    let status = |request: &Received| {
+        if ["a", "b"].map(|name| request.query(name)) == [Some("y"); 2] { 500 } else { 204 }
+    };
     let report = check(&json!({ "/a": get(&parameters) }), Plan::new(all()), status);
-    let crash = report.checks().iter().find(|check| check.message.contains("server error")).unwrap();
-    let blamed = ["a", "b", "c", "d", "e"].map(|name| crash.message.contains(&format!("`{name}` is")));
+    let crash =
+        report.checks().iter().find(|check| check.message.contains("server error")).unwrap();
+    let blamed =
+        ["a", "b", "c", "d", "e"].map(|name| crash.message.contains(&format!("`{name}` is")));
     assert_eq!(blamed, [true, true, false, false, false], "{}", crash.message);
 }
 
@@ -83,7 +101,8 @@ fn a_combination_is_reduced_to_the_values_that_cause_the_server_error() {
 fn a_crash_is_reported_if_the_server_is_unavailable_afterwards() {
     static IS_DOWN: AtomicBool = AtomicBool::new(false);
     let schema = json!({ "type": "string", "enum": ["x", "y", "z"] });
-    let parameters: Value = ["a", "b", "c", "d", "e"].iter().map(|name| in_query(name, &schema)).collect();
+    let parameters: Value =
+        ["a", "b", "c", "d", "e"].iter().map(|name| in_query(name, &schema)).collect();
     let mut paths = json!({ "/a": get(&parameters) });
     paths["/a"]["get"]["responses"]["503"] = json!({ "description": "Unavailable." });
     let status = |request: &Received| {
@@ -98,11 +117,14 @@ fn a_crash_is_reported_if_the_server_is_unavailable_afterwards() {
     assert!(text.contains("(status 500)"), "{text}");
 }
 
-/// Twenty operations refuse nonsense in a header field with an undeclared status, and the last one crashes.
+/// Twenty operations refuse nonsense in a header field with an undeclared status, and the last one
+/// crashes.
 fn versioned(plan: Plan) -> Report {
-    let header = json!([{ "name": "X-Api-Version", "in": "header", "schema": { "type": "string" } }]);
+    let header =
+        json!([{ "name": "X-Api-Version", "in": "header", "schema": { "type": "string" } }]);
     let mut paths: Value = (0..20).map(|number| (format!("/r{number}"), get(&header))).collect();
-    paths["/z"] = get(&json!([in_query("page", &json!({ "type": "integer", "minimum": 0, "maximum": 9 }))]));
+    paths["/z"] =
+        get(&json!([in_query("page", &json!({ "type": "integer", "minimum": 0, "maximum": 9 }))]));
     check(&paths, plan, |request| match request.query("page").map(str::parse::<i8>) {
         _ if request.header("x-api-version").is_some() => 400,
         None | Some(Ok(-1..=8)) => 204,
@@ -125,7 +147,12 @@ fn a_cause_has_one_entry_and_the_worst_comes_first() {
     let causes: Vec<String> = json["causes"].as_array().unwrap().iter().map(line).collect();
     assert_eq!(
         causes,
-        ["fail server-error 1", "fail invalid-accepted 1", "fail response-status 20", "warn valid-refused 20"]
+        [
+            "fail server-error 1",
+            "fail invalid-accepted 1",
+            "fail response-status 20",
+            "warn valid-refused 20"
+        ]
     );
     assert_eq!((report.count(Outcome::Fail), report.count(Outcome::Warn)), (22, 20));
 }
@@ -140,11 +167,21 @@ fn ids_do_not_depend_on_the_seed() {
 #[test]
 fn only_the_differences_that_are_not_accepted_fail() {
     let differences = versioned(Plan::new(all())).differences();
-    let (new, known): (Vec<_>, Vec<_>) = differences.iter().partition(|one| one.message.contains("at least 0"));
+    let (new, known): (Vec<_>, Vec<_>) =
+        differences.iter().partition(|one| one.message.contains("at least 0"));
     let report = versioned(known.iter().fold(Plan::new(all()), |plan, one| plan.accept(&one.id)));
     let expected = "fail GET /z: invalid requests are accepted:\n- the parameter `page` must be at least 0, not -1";
-    assert_eq!((complaints(&report).as_str(), ids(&report)), (expected, BTreeSet::from([new[0].id.clone()])));
-    assert!(report.checks().iter().filter_map(|check| check.curl.as_ref()).all(|curl| curl.ends_with("page=-1'")));
+    assert_eq!(
+        (complaints(&report).as_str(), ids(&report)),
+        (expected, BTreeSet::from([new[0].id.clone()]))
+    );
+    assert!(
+        report
+            .checks()
+            .iter()
+            .filter_map(|check| check.curl.as_ref())
+            .all(|curl| curl.ends_with("page=-1'"))
+    );
     assert!(!report.is_stale(&known[0].id) && report.is_stale("response-status:000000000000"));
 }
 
@@ -154,7 +191,10 @@ fn an_operation_without_a_success_keeps_its_warning() {
     let status: fn(&Received) -> u16 = |request| if request.target == "/a" { 204 } else { 404 };
     let report = check(&paths, Plan::new(all()), status);
     let warning = "warn GET /b: no request succeeded (1 × 404)";
-    assert!(complaints(&report).contains("status 404 is not declared") && complaints(&report).contains(warning));
+    assert!(
+        complaints(&report).contains("status 404 is not declared")
+            && complaints(&report).contains(warning)
+    );
     let accepting = ids(&report).iter().fold(Plan::new(all()), |plan, id| plan.accept(id));
     assert!(complaints(&check(&paths, accepting, status)).starts_with(warning));
 }

@@ -30,12 +30,15 @@ paths:
 
 fn select(only: &[&str], skip: &[&str]) -> Result<Selection, String> {
     let (document, hints) = Document::parse_with_hints(PETS).unwrap();
-    let owned = |patterns: &[&str]| patterns.iter().map(|pattern| (*pattern).to_owned()).collect::<Vec<_>>();
+    let owned = |patterns: &[&str]| {
+        patterns.iter().map(|pattern| (*pattern).to_owned()).collect::<Vec<_>>()
+    };
     Selection::new(&document, &hints, &owned(only), &owned(skip))
 }
 
 fn selected(only: &[&str], skip: &[&str]) -> String {
-    let (selection, contract) = (select(only, skip).unwrap(), Document::parse(PETS).unwrap().contract);
+    let (selection, contract) =
+        (select(only, skip).unwrap(), Document::parse(PETS).unwrap().contract);
     let operations = contract.operations.iter().filter(|operation| selection.contains(operation));
     let mut names: Vec<&str> = operations.map(|operation| operation.names.wire.as_str()).collect();
     names.sort_unstable();
@@ -53,24 +56,35 @@ fn patterns_match_names_tags_and_paths() {
 
 #[test]
 fn a_pattern_must_match_and_leave_something() {
-    assert_eq!(select(&[], &["sendMails"]).unwrap_err(), "no operation matches `sendMails`; did you mean `sendMail`?");
+    assert_eq!(
+        select(&[], &["sendMails"]).unwrap_err(),
+        "no operation matches `sendMails`; did you mean `sendMail`?"
+    );
     assert!(select(&["/pets/mail*l"], &[]).unwrap_err().starts_with("no operation matches"));
-    assert_eq!(select(&["addPet"], &["pets"]).unwrap_err(), "the patterns leave no operation to call");
+    assert_eq!(
+        select(&["addPet"], &["pets"]).unwrap_err(),
+        "the patterns leave no operation to call"
+    );
 }
 
 #[test]
 fn an_operation_that_is_left_out_is_never_requested() {
     let (sender, receiver) = channel();
     let url = listen(move |request| {
-        let _ = sender.send(format!("{} {}", request.method, request.target.trim_start_matches("/v1")));
+        let _ =
+            sender.send(format!("{} {}", request.method, request.target.trim_start_matches("/v1")));
         Reply::json(if request.method == "POST" { 201 } else { 200 }, &json!({ "id": "rex" }))
     });
     let selection = select(&[], &["listPets", "sendMail", "removePet"]).unwrap();
     let report = run(&url, PETS, &[], Plan::new(all()).select(selection));
     let sent: Vec<String> = receiver.try_iter().collect();
-    assert!(["POST /pets", "GET /pets/rex"].iter().all(|line| sent.iter().any(|one| one == line)), "{sent:?}");
+    assert!(
+        ["POST /pets", "GET /pets/rex"].iter().all(|line| sent.iter().any(|one| one == line)),
+        "{sent:?}"
+    );
     let is_left_out = |line: &String| {
-        line.starts_with("DELETE") || ["GET /pets", "GET /pets/", "GET /pets/mail"].contains(&line.as_str())
+        line.starts_with("DELETE")
+            || ["GET /pets", "GET /pets/", "GET /pets/mail"].contains(&line.as_str())
     };
     assert!(!sent.iter().any(is_left_out), "{sent:?}");
     let json: serde_json::Value = serde_json::from_str(&report.json()).unwrap();

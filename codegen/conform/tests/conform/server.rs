@@ -6,7 +6,9 @@ use std::io::{BufRead, BufReader, Write};
 use std::net::TcpListener;
 use std::time::Duration;
 
-use counterpart_conform::http::{Calls, Client, Document, Format, Options, Report, Request, check_server};
+use counterpart_conform::http::{
+    Calls, Client, Document, Format, Options, Report, Request, check_server,
+};
 use serde_json::{Value, json};
 
 use crate::support::{Reply, all, listen};
@@ -99,10 +101,11 @@ fn findings(respond: Handler, calls: Calls) -> String {
     let mut report = Report::new(Format::Json);
     let options = Options { calls, ..all() };
     check_server(&client, &Document::parse(DOCUMENT).unwrap(), &options, &mut report).unwrap();
-    let text = report.checks().iter().filter(|check| check.outcome.as_str() != "pass").map(|check| {
-        let curl = check.curl.as_deref().unwrap_or_default();
-        format!("{} {}: {}\n{curl}", check.outcome.as_str(), check.id, check.message)
-    });
+    let text =
+        report.checks().iter().filter(|check| check.outcome.as_str() != "pass").map(|check| {
+            let curl = check.curl.as_deref().unwrap_or_default();
+            format!("{} {}: {}\n{curl}", check.outcome.as_str(), check.id, check.message)
+        });
     text.collect::<Vec<_>>().join("\n").replace(&url, "URL")
 }
 
@@ -117,7 +120,10 @@ fn operations_that_change_data_are_only_called_on_request() {
         assert!(matches!(method, "GET" | "TRACE"), "{method}");
         respond(method, target, body)
     }
-    assert_eq!(findings(reading, Calls::Reading), "skip POST /pets: not called, because it may change data\n");
+    assert_eq!(
+        findings(reading, Calls::Reading),
+        "skip POST /pets: not called, because it may change data\n"
+    );
 }
 
 #[test]
@@ -143,7 +149,9 @@ fn planted_faults_are_found_once_each() {
             _ => respond(method, target, body),
         }),
         ("no limits for a body", |method, target, body| match respond(method, target, body) {
-            (400, _) if method == "POST" && serde_json::from_slice::<Value>(body).is_ok() => (201, Some(pet())),
+            (400, _) if method == "POST" && serde_json::from_slice::<Value>(body).is_ok() => {
+                (201, Some(pet()))
+            }
             other => other,
         }),
         ("a crash", |method, target, body| match respond(method, target, body) {
@@ -152,7 +160,8 @@ fn planted_faults_are_found_once_each() {
         }),
         ("a handler for every method", |_, target, body| respond("GET", target, body)),
     ];
-    let reports = faults.map(|(name, respond)| format!("# {name}\n{}", findings(respond, Calls::All)));
+    let reports =
+        faults.map(|(name, respond)| format!("# {name}\n{}", findings(respond, Calls::All)));
     assert!(reports.iter().all(|report| report.contains("\nfail ")), "{reports:#?}");
     insta::assert_snapshot!(reports.join("\n"));
 }
@@ -163,18 +172,23 @@ fn a_stream_that_stays_open_is_a_response() {
         let listener = TcpListener::bind("127.0.0.1:0").unwrap();
         let url = format!("http://{}", listener.local_addr().unwrap());
         std::thread::spawn(move || {
-            let (start, mut open) = (format!("HTTP/1.1 200 OK\r\nContent-Type: {media_type}\r\n\r\n1\n{{"), Vec::new());
+            let (start, mut open) =
+                (format!("HTTP/1.1 200 OK\r\nContent-Type: {media_type}\r\n\r\n1\n{{"), Vec::new());
             for mut stream in listener.incoming().flatten() {
                 BufReader::new(&stream).lines().map_while(Result::ok).find(String::is_empty);
                 open.extend(stream.write_all(start.as_bytes()).map(|()| stream));
             }
         });
-        // The lines are read until the timeout, so a long one is only used if the machine is too busy for a short one.
+        // The lines are read until the timeout, so a long one is only used if the machine is too
+        // busy for a short one.
         let response = [1, 10, 100].into_iter().find_map(|seconds| {
             let client = Client::new(&url, Vec::new(), Duration::from_secs(seconds)).unwrap();
             client.send(&Request::new("GET", "/")).ok()
         });
-        assert_eq!(response.map(|response| (response.status, response.body)), Some((200, read.into())));
+        assert_eq!(
+            response.map(|response| (response.status, response.body)),
+            Some((200, read.into()))
+        );
     }
 }
 
@@ -186,19 +200,28 @@ fn any_timeout_can_be_used() {
 
 #[test]
 fn an_array_with_a_huge_minimum_is_not_generated() {
-    let schema = json!({ "type": "array", "minItems": 4_000_000_000_u64, "items": { "type": "boolean" } });
+    let schema =
+        json!({ "type": "array", "minItems": 4_000_000_000_u64, "items": { "type": "boolean" } });
     let body = json!({ "required": true, "content": { "application/json": { "schema": schema } } });
-    let operation = json!({ "requestBody": body, "responses": { "204": { "description": "Done." } } });
-    assert_eq!(only_check("post", &operation), "no valid request can be generated for this operation");
+    let operation =
+        json!({ "requestBody": body, "responses": { "204": { "description": "Done." } } });
+    assert_eq!(
+        only_check("post", &operation),
+        "no valid request can be generated for this operation"
+    );
 }
 
-/// The only check of a document with one operation at `/pets`, against a server that accepts everything.
+/// The only check of a document with one operation at `/pets`, against a server that accepts
+/// everything.
 fn only_check(method: &str, operation: &Value) -> String {
     let info = json!({ "title": "Pets", "version": "1.0.0" });
-    let document = json!({ "openapi": "3.1.0", "info": info, "paths": { "/pets": { method: operation } } });
-    let client = Client::new(&serve(|_, _, _| (204, None)), Vec::new(), Duration::from_mins(1)).unwrap();
+    let document =
+        json!({ "openapi": "3.1.0", "info": info, "paths": { "/pets": { method: operation } } });
+    let client =
+        Client::new(&serve(|_, _, _| (204, None)), Vec::new(), Duration::from_mins(1)).unwrap();
     let (mut report, options) = (Report::new(Format::Json), all());
-    check_server(&client, &Document::parse(&document.to_string()).unwrap(), &options, &mut report).unwrap();
+    check_server(&client, &Document::parse(&document.to_string()).unwrap(), &options, &mut report)
+        .unwrap();
     let id = format!("{} /pets", method.to_uppercase());
     report.checks().iter().find(|check| check.id == id).unwrap().message.clone()
 }
@@ -206,9 +229,11 @@ fn only_check(method: &str, operation: &Value) -> String {
 #[test]
 fn parameters_that_allow_null_do_not_prevent_requests() {
     let schema = json!({ "anyOf": [{ "type": "string" }, { "type": "null" }] });
-    let parameter = |number| json!({ "name": format!("p{number}"), "in": "query", "schema": schema });
+    let parameter =
+        |number| json!({ "name": format!("p{number}"), "in": "query", "schema": schema });
     let parameters: Vec<Value> = (0..20).map(parameter).collect();
-    let operation = json!({ "parameters": parameters, "responses": { "204": { "description": "Done." } } });
+    let operation =
+        json!({ "parameters": parameters, "responses": { "204": { "description": "Done." } } });
     assert!(only_check("get", &operation).ends_with(" × 204"));
 }
 
@@ -216,8 +241,12 @@ fn parameters_that_allow_null_do_not_prevent_requests() {
 fn a_skipped_operation_names_its_media_type() {
     let schema = json!({ "type": "object", "xml": { "name": "pet" }, "properties": { "note": { "type": "string" } } });
     let body = json!({ "required": true, "content": { "application/xml": { "schema": schema } } });
-    let operation = json!({ "requestBody": body, "responses": { "204": { "description": "Done." } } });
-    assert_eq!(only_check("post", &operation), "requests with a body of `application/xml` cannot be generated");
+    let operation =
+        json!({ "requestBody": body, "responses": { "204": { "description": "Done." } } });
+    assert_eq!(
+        only_check("post", &operation),
+        "requests with a body of `application/xml` cannot be generated"
+    );
 }
 
 #[test]

@@ -1,4 +1,5 @@
-//! A server with data and credentials: ids in later requests, life cycles, security, and the safety of existing data.
+//! A server with data and credentials: ids in later requests, life cycles, security, and the safety
+//! of existing data.
 
 #![expect(clippy::unwrap_used, reason = "a test fails by a panic")]
 
@@ -12,10 +13,12 @@ use crate::support::{Received, Reply, all, complaints, listen, run};
 
 const DOCUMENT: &str = include_str!("shop.yaml");
 const TOKEN: &[(&str, &str)] = &[("Authorization", "Bearer hunter2")];
-const SETTINGS_SKIPPED: &str = "skip PUT /settings: it would change data that this run has not created; \
-    name a resource with `--value`, or allow it with `--overwrite 'PUT /settings'`";
+const SETTINGS_SKIPPED: &str = "skip PUT /settings: it would change data that this run has not \
+                                created; name a resource with `--value`, or allow it with \
+                                `--overwrite 'PUT /settings'`";
 
-/// Faults with an id that they cause. Users store ids, so these never change, even if a message gets other words.
+/// Faults with an id that they cause. Users store ids, so these never change, even if a message
+/// gets other words.
 const IDS: [(&str, &str); 8] = [
     ("highest count", "valid-refused:54c38080dbf9"),
     ("bytes", "valid-refused:b21e3568baff"),
@@ -48,7 +51,9 @@ impl Shop {
         let is_known = match (request.header("authorization"), self.fault) {
             (Some(_), "any token") | (Some("Bearer hunter2"), _) => true,
             (_, "open removal") if method == "DELETE" => true,
-            (_, fault) => (method, segments.as_slice()) == ("GET", &["products"]) && fault != "closed list",
+            (_, fault) => {
+                (method, segments.as_slice()) == ("GET", &["products"]) && fault != "closed list"
+            }
         };
         if !is_known {
             return Reply::empty(401);
@@ -57,21 +62,33 @@ impl Shop {
         match (method, segments.first().copied(), id) {
             ("GET" | "DELETE", _, Some(Err(_))) => Reply::empty(400),
             ("GET", Some("products"), None) => {
-                let first: Value =
-                    self.products.iter().take(1).map(|(id, name)| json!({ "id": id, "name": name })).collect();
-                Reply::json(200, &first).with("X-Total", if self.fault == "header value" { "many" } else { "1" })
+                let first: Value = self
+                    .products
+                    .iter()
+                    .take(1)
+                    .map(|(id, name)| json!({ "id": id, "name": name }))
+                    .collect();
+                Reply::json(200, &first)
+                    .with("X-Total", if self.fault == "header value" { "many" } else { "1" })
             }
             ("POST", Some("products"), None) => self.add_product(&request.json()),
-            ("GET", Some("products"), Some(Ok(id))) => self
-                .products
-                .get(&id)
-                .map_or(Reply::empty(404), |name| Reply::json(200, &json!({ "id": id, "name": name }))),
+            ("GET", Some("products"), Some(Ok(id))) => {
+                self.products.get(&id).map_or(Reply::empty(404), |name| {
+                    Reply::json(200, &json!({ "id": id, "name": name }))
+                })
+            }
             ("DELETE", Some("products"), Some(Ok(_))) if self.fault == "kept" => Reply::empty(204),
-            ("DELETE", Some("products"), Some(Ok(id))) => Reply::empty(self.products.remove(&id).map_or(404, |_| 204)),
+            ("DELETE", Some("products"), Some(Ok(id))) => {
+                Reply::empty(self.products.remove(&id).map_or(404, |_| 204))
+            }
             ("POST", Some("orders"), None) => self.add_order(&request.json()),
-            ("GET", Some("orders"), Some(Ok(id))) => Reply::empty(if self.orders.contains(&id) { 204 } else { 404 }),
+            ("GET", Some("orders"), Some(Ok(id))) => {
+                Reply::empty(if self.orders.contains(&id) { 204 } else { 404 })
+            }
             ("PUT", Some("settings"), None) => Reply::empty(204),
-            (_, Some("products" | "orders" | "settings"), _) => Reply::empty(405).with("Allow", "GET"),
+            (_, Some("products" | "orders" | "settings"), _) => {
+                Reply::empty(405).with("Allow", "GET")
+            }
             _ => Reply::empty(404),
         }
     }
@@ -79,7 +96,8 @@ impl Shop {
     fn add_product(&mut self, body: &Value) -> Reply {
         let name = body["name"].as_str().unwrap_or_default();
         let length = if self.fault == "bytes" { name.len() } else { name.chars().count() };
-        let sizes = ["small", "large", if self.fault == "enumeration" { "large" } else { "medium" }];
+        let sizes =
+            ["small", "large", if self.fault == "enumeration" { "large" } else { "medium" }];
         let is_valid = (1..=if self.fault == "long name" { 21 } else { 20 }).contains(&length)
             && body.get("size").is_none_or(|size| sizes.iter().any(|known| size == known))
             && body.get("note").is_none_or(|note| note.is_string() || note.is_null());
@@ -103,14 +121,25 @@ impl Shop {
         }
         self.last_id += 1;
         self.orders.extend((self.fault != "lost").then_some(self.last_id));
-        Reply::empty(201).with("Location", &format!("https://example.com/v1/orders/{}", self.last_id))
+        Reply::empty(201)
+            .with("Location", &format!("https://example.com/v1/orders/{}", self.last_id))
     }
 }
 
 fn visit(fault: &'static str, headers: &[(&str, &str)], plan: Plan) -> (Report, Shop) {
-    let shop = Arc::new(Mutex::new(Shop { fault, products: existing_products(), last_id: 5_000, ..Shop::default() }));
+    let shop = Arc::new(Mutex::new(Shop {
+        fault,
+        products: existing_products(),
+        last_id: 5_000,
+        ..Shop::default()
+    }));
     let served = Arc::clone(&shop);
-    let report = run(&listen(move |request| served.lock().unwrap().respond(request)), DOCUMENT, headers, plan);
+    let report = run(
+        &listen(move |request| served.lock().unwrap().respond(request)),
+        DOCUMENT,
+        headers,
+        plan,
+    );
     let shop = std::mem::take(&mut *shop.lock().unwrap());
     (report, shop)
 }
@@ -120,7 +149,9 @@ fn a_correct_server_passes_and_has_its_old_data_afterwards() {
     let (report, shop) = visit("", TOKEN, Plan::new(all()));
     assert_eq!(complaints(&report), SETTINGS_SKIPPED);
     assert_eq!(shop.products, existing_products());
-    assert!(!shop.log.iter().any(|request| request.method == "PUT" && request.target == "/settings"));
+    assert!(
+        !shop.log.iter().any(|request| request.method == "PUT" && request.target == "/settings")
+    );
 }
 
 #[test]
@@ -146,7 +177,10 @@ fn each_kind_of_fault_is_found() {
         for (_, id) in IDS.iter().filter(|(cause, _)| *cause == fault) {
             assert!(differences.iter().any(|one| one.id == *id), "{id}: {differences:#?}");
         }
-        format!("# {fault}\n{}", complaints(&report).replace(SETTINGS_SKIPPED, "").replace("\n\n", "\n").trim())
+        format!(
+            "# {fault}\n{}",
+            complaints(&report).replace(SETTINGS_SKIPPED, "").replace("\n\n", "\n").trim()
+        )
     });
     assert!(reports.iter().all(|report| report.contains("\nfail ")), "{reports:#?}");
     insta::assert_snapshot!(reports.join("\n"));
@@ -154,8 +188,13 @@ fn each_kind_of_fault_is_found() {
 
 #[test]
 fn checks_can_be_turned_off() {
-    for (fault, topic) in [("any token", Topic::Security), ("kept", Topic::LifeCycle), ("bytes", Topic::Acceptance)] {
-        assert_eq!(complaints(&visit(fault, TOKEN, Plan::new(all()).skip(topic)).0), SETTINGS_SKIPPED);
+    for (fault, topic) in
+        [("any token", Topic::Security), ("kept", Topic::LifeCycle), ("bytes", Topic::Acceptance)]
+    {
+        assert_eq!(
+            complaints(&visit(fault, TOKEN, Plan::new(all()).skip(topic)).0),
+            SETTINGS_SKIPPED
+        );
     }
 }
 
@@ -176,8 +215,12 @@ fn the_user_can_allow_an_operation_to_overwrite_data() {
 #[test]
 fn the_limit_of_requests_holds_for_each_operation() {
     let (_, shop) = visit("", TOKEN, Plan::new(Options { requests: 10, ..all() }));
-    let count =
-        |target: &str| shop.log.iter().filter(|request| request.method == "POST" && request.target == target).count();
+    let count = |target: &str| {
+        shop.log
+            .iter()
+            .filter(|request| request.method == "POST" && request.target == target)
+            .count()
+    };
     assert!((5..=10).contains(&count("/products")) && (5..=10).contains(&count("/orders")));
 }
 
@@ -188,24 +231,35 @@ fn the_report_names_the_statuses_that_were_not_reached() {
     assert_eq!(coverage["totals"]["operations"], json!({ "reached": 6, "declared": 7 }));
     let removal = coverage["operations"].as_array().unwrap().last().unwrap();
     assert_eq!(removal["id"], "DELETE /products/{productId}");
-    assert_eq!(removal["statuses"], json!({ "reached": ["204", "400", "401", "404"], "missed": ["423"] }));
+    assert_eq!(
+        removal["statuses"],
+        json!({ "reached": ["204", "400", "401", "404"], "missed": ["423"] })
+    );
     assert!(
-        report.junit("shop").contains(r#"<property name="DELETE /products/{productId} not reached" value="423"/>"#)
+        report
+            .junit("shop")
+            .contains(r#"<property name="DELETE /products/{productId} not reached" value="423"/>"#)
     );
 }
 
 #[test]
 fn a_run_without_valid_credentials_fails() {
-    let (report, _) = visit("closed list", &[("Authorization", "Bearer expired")], Plan::new(all()));
+    let (report, _) =
+        visit("closed list", &[("Authorization", "Bearer expired")], Plan::new(all()));
     let text = complaints(&report);
     let last = text.lines().last().unwrap();
-    assert!(last.starts_with("fail run: no request succeeded") && last.contains("pass valid credentials"), "{text}");
+    assert!(
+        last.starts_with("fail run: no request succeeded")
+            && last.contains("pass valid credentials"),
+        "{text}"
+    );
 }
 
 #[test]
 fn public_operations_do_not_hide_expired_credentials() {
-    let has_failed =
-        |headers| complaints(&visit("", headers, Plan::new(all())).0).contains("fail run: every operation");
+    let has_failed = |headers| {
+        complaints(&visit("", headers, Plan::new(all())).0).contains("fail run: every operation")
+    };
     assert!(has_failed(&[("Authorization", "Bearer expired")]));
     assert!(!has_failed(&[]));
 }

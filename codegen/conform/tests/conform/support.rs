@@ -29,7 +29,8 @@ impl Received {
     }
 
     pub(crate) fn query(&self, name: &str) -> Option<&str> {
-        let mut pairs = self.target.split_once('?')?.1.split('&').filter_map(|pair| pair.split_once('='));
+        let mut pairs =
+            self.target.split_once('?')?.1.split('&').filter_map(|pair| pair.split_once('='));
         pairs.find(|(known, _)| *known == name).map(|(_, value)| value)
     }
 
@@ -50,7 +51,8 @@ impl Reply {
     }
 
     pub(crate) fn json(status: u16, body: &Value) -> Self {
-        Self { body: body.to_string(), ..Self::empty(status) }.with("Content-Type", "application/json")
+        Self { body: body.to_string(), ..Self::empty(status) }
+            .with("Content-Type", "application/json")
     }
 
     pub(crate) fn text(status: u16, body: &str) -> Self {
@@ -71,8 +73,9 @@ pub(crate) fn listen(mut respond: impl FnMut(&Received) -> Reply + Send + 'stati
             let Ok(request) = receive(&stream) else { continue };
             let Reply { status, header, body } = respond(&request);
             let length = body.len();
-            let text =
-                format!("HTTP/1.1 {status} X\r\nConnection: close\r\n{header}Content-Length: {length}\r\n\r\n{body}");
+            let text = format!(
+                "HTTP/1.1 {status} X\r\nConnection: close\r\n{header}Content-Length: {length}\r\n\r\n{body}"
+            );
             // The client ends a connection when it needs no more.
             let _ = stream.write_all(text.as_bytes());
         }
@@ -82,13 +85,21 @@ pub(crate) fn listen(mut respond: impl FnMut(&Received) -> Reply + Send + 'stati
 
 fn receive(stream: &TcpStream) -> std::io::Result<Received> {
     let mut reader = BufReader::new(stream);
-    let mut lines = reader.by_ref().lines().map_while(Result::ok).take_while(|line| !line.is_empty());
+    let mut lines =
+        reader.by_ref().lines().map_while(Result::ok).take_while(|line| !line.is_empty());
     let first = lines.next().unwrap_or_default();
     let mut words = first.split(' ').map(str::to_owned);
-    let field = |line: String| line.split_once(':').map(|(name, value)| (name.to_lowercase(), value.trim().to_owned()));
+    let field = |line: String| {
+        line.split_once(':').map(|(name, value)| (name.to_lowercase(), value.trim().to_owned()))
+    };
     let (method, target) = (words.next().unwrap_or_default(), words.next().unwrap_or_default());
-    let mut request = Received { method, target, headers: lines.filter_map(field).collect(), body: Vec::new() };
-    request.body = vec![0; request.header("content-length").and_then(|length| length.parse().ok()).unwrap_or(0)];
+    let mut request =
+        Received { method, target, headers: lines.filter_map(field).collect(), body: Vec::new() };
+    request.body =
+        vec![
+            0;
+            request.header("content-length").and_then(|length| length.parse().ok()).unwrap_or(0)
+        ];
     reader.read_exact(&mut request.body)?;
     Ok(request)
 }
@@ -99,7 +110,8 @@ pub(crate) fn all() -> Options {
 }
 
 pub(crate) fn run(url: &str, document: &str, headers: &[(&str, &str)], plan: Plan) -> Report {
-    let headers = headers.iter().map(|(name, value)| ((*name).to_owned(), (*value).to_owned())).collect();
+    let headers =
+        headers.iter().map(|(name, value)| ((*name).to_owned(), (*value).to_owned())).collect();
     let client = Client::new(url, headers, Duration::from_mins(1)).unwrap();
     let (document, hints) = Document::parse_with_hints(document).unwrap();
     let mut report = Report::new(Format::Json);

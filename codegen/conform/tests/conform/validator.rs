@@ -35,13 +35,18 @@ components:
 
 fn pet(document: &Document) -> Type {
     let mut types = document.contract.types.iter();
-    types.find(|(_, definition)| definition.name.wire == "Pet").map(|(id, _)| Type::Named(id)).unwrap()
+    types
+        .find(|(_, definition)| definition.name.wire == "Pet")
+        .map(|(id, _)| Type::Named(id))
+        .unwrap()
 }
 
 fn explain(value: &Value) -> String {
     let document = Document::parse(DOCUMENT).unwrap();
     let validator = Validator::new(&document.contract.types, Side::Request);
-    validator.check(&pet(&document), value).map_or_else(|violation| violation.to_string(), |()| "valid".to_owned())
+    validator
+        .check(&pet(&document), value)
+        .map_or_else(|violation| violation.to_string(), |()| "valid".to_owned())
 }
 
 #[test]
@@ -74,9 +79,11 @@ fn messages_name_the_place_and_the_rule() {
 
 #[test]
 fn required_read_only_properties_are_only_required_in_responses() {
-    let document = Document::parse(&DOCUMENT.replace("required: [name,", "required: [id, name,")).unwrap();
+    let document =
+        Document::parse(&DOCUMENT.replace("required: [name,", "required: [id, name,")).unwrap();
     let value = json!({ "name": "Rex", "kind": "dog", "tags": [] });
-    let (request, response) = (&document.contract.operations[0].body, &document.contract.operations[0].responses[0]);
+    let (request, response) =
+        (&document.contract.operations[0].body, &document.contract.operations[0].responses[0]);
     let json = |media: &[counterpart_model::Media]| match &media[0].content {
         counterpart_model::Content::Json(ty) => ty.clone(),
         _ => panic!("both bodies are JSON"),
@@ -97,7 +104,10 @@ fn generated_values_are_valid_and_the_same_for_each_run() {
     };
     let first = values(1);
     assert!(first.iter().all(|value| explain(value) == "valid"), "{first:?}");
-    assert!(first.iter().any(|value| value["kind"] == "cat") && first.iter().any(|value| value["kind"] == "dog"));
+    assert!(
+        first.iter().any(|value| value["kind"] == "cat")
+            && first.iter().any(|value| value["kind"] == "dog")
+    );
     assert_eq!(first, values(1));
     assert_ne!(first, values(2));
 }
@@ -119,8 +129,9 @@ fn cases_have_one_fault_each_and_include_the_limits() {
 fn a_schema_that_refers_to_itself_without_end_is_checked_in_finite_time() {
     let union = |name: &str, other: &str| {
         format!(
-            "{name}: {{ type: object, properties: {{ next: {{ anyOf: [{{ $ref: '#/components/schemas/{other}' }}, \
-             {{ $ref: '#/components/schemas/{name}' }}] }}, end: {{ type: integer }} }} }}"
+            "{name}: {{ type: object, properties: {{ next: {{ anyOf: [{{ $ref: \
+             '#/components/schemas/{other}' }}, {{ $ref: '#/components/schemas/{name}' }}] }}, \
+             end: {{ type: integer }} }} }}"
         )
     };
     let text = format!(
@@ -144,7 +155,9 @@ fn verdicts<const N: usize>(schemas: &str, values: [Value; N]) -> [Result<(), Vi
         format!("{text}{{ $ref: '#/components/schemas/{name}' }}{rest}")
     });
     let head = "openapi: 3.1.0, info: { title: Trees, version: 1.0.0 }, paths: {}";
-    let document = Document::parse(&format!("{{ {head}, components: {{ schemas: {{ {schemas} }} }} }}")).unwrap();
+    let document =
+        Document::parse(&format!("{{ {head}, components: {{ schemas: {{ {schemas} }} }} }}"))
+            .unwrap();
     let types = &document.contract.types;
     let (id, _) = types.iter().find(|(_, definition)| definition.name.wire == "T").unwrap();
     let validator = Validator::new(types, Side::Request);
@@ -158,15 +171,20 @@ fn tree(levels: usize, width: usize, leaf: Value) -> Value {
 /// These would never end if each level doubled the work.
 #[test]
 fn trees_of_overlapping_unions_get_their_verdict() {
-    for (union, required) in [("anyOf", ""), ("oneOf", "required: [gap],"), ("anyOf", "not: { required: [x] },")] {
+    for (union, required) in
+        [("anyOf", ""), ("oneOf", "required: [gap],"), ("anyOf", "not: { required: [x] },")]
+    {
         let schemas = format!(
             "T: {{ {union}: [@Row, @Grid] }},
             Row: {{ type: object, {required} properties: {{ children: {{ type: array, items: @T }}, gap: {{ type: integer }} }} }},
             Grid: {{ type: object, properties: {{ children: {{ type: array, items: @T }}, columns: {{ type: integer }} }} }}"
         );
-        let (valid, invalid) = (json!({ "columns": 2 }), json!({ "columns": "two", "gap": "none" }));
-        let [deep, wide, wrong] =
-            verdicts(&schemas, [tree(60, 1, valid.clone()), tree(7, 3, valid), tree(60, 1, invalid)]);
+        let (valid, invalid) =
+            (json!({ "columns": 2 }), json!({ "columns": "two", "gap": "none" }));
+        let [deep, wide, wrong] = verdicts(
+            &schemas,
+            [tree(60, 1, valid.clone()), tree(7, 3, valid), tree(60, 1, invalid)],
+        );
         assert_eq!([deep, wide], [Ok(()), Ok(())], "{schemas}");
         assert!(wrong.unwrap_err().pointer.starts_with(&"/children/0".repeat(60)), "{schemas}");
     }
@@ -181,16 +199,22 @@ fn a_union_gains_no_value_by_being_its_own_variant() {
         // While `A` is open, `B` seems to allow no string.
         format!("T: {{ not: {{ anyOf: [{{ not: @A }}, {{ not: @B }}] }} }}, {each_other}"),
     ] {
-        assert_eq!(verdicts(&schemas, [json!("a"), json!(1)]).map(|found| found.is_ok()), [true, false], "{schemas}");
+        assert_eq!(
+            verdicts(&schemas, [json!("a"), json!(1)]).map(|found| found.is_ok()),
+            [true, false],
+            "{schemas}"
+        );
     }
 }
 
 #[test]
 fn a_value_beyond_the_depth_limit_gets_an_error_also_under_not() {
-    let list = "List: { type: object, properties: { next: { anyOf: [@List, { type: integer }] } } }";
+    let list =
+        "List: { type: object, properties: { next: { anyOf: [@List, { type: integer }] } } }";
     let nested = |levels: usize| (0..levels).fold(json!(1), |inner, _| json!({ "next": inner }));
     for schema in ["{ anyOf: [@List, { type: string }] }", "{ not: { not: @List } }"] {
-        let [within, beyond, later] = verdicts(&format!("T: {schema}, {list}"), [nested(128), nested(250), nested(1)]);
+        let [within, beyond, later] =
+            verdicts(&format!("T: {schema}, {list}"), [nested(128), nested(250), nested(1)]);
         assert_eq!([within, later], [Ok(()), Ok(())], "{schema}");
         assert!(beyond.unwrap_err().is_limit(), "{schema}");
     }
@@ -213,6 +237,7 @@ fn a_variant_does_not_see_a_tag_that_it_does_not_declare() {
     let schemas = "T: { oneOf: [@Cat, @Dog], discriminator: { propertyName: kind } },
         Cat: { type: object, additionalProperties: { type: integer }, properties: { cub: @Cat } },
         Dog: { type: object, required: [name], properties: { name: { type: string } } }";
-    let values = [json!({ "kind": "Cat", "lives": 9 }), json!({ "kind": "Cat", "cub": { "kind": "Cat" } })];
+    let values =
+        [json!({ "kind": "Cat", "lives": 9 }), json!({ "kind": "Cat", "cub": { "kind": "Cat" } })];
     assert_eq!(verdicts(schemas, values).map(|found| found.is_ok()), [true, false]);
 }

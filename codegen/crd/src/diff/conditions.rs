@@ -17,15 +17,21 @@ pub(super) fn changes(site: &Site<'_>, old: &Schema, new: &Schema, role: Role) -
     let [before, after] = [old, new].map(expressions);
     let mut changes = Vec::new();
     for rule in after.iter().filter(|rule| !rule.is_among(&before)) {
-        let change = site.change(&rules::RULE_ADDED, &format!(": rule {rule} was added")).values("", rule);
+        let change =
+            site.change(&rules::RULE_ADDED, &format!(": rule {rule} was added")).values("", rule);
         let is_harmless = cel::holds_for_old_values(rule.source, cel::Versions { old, new, role });
         changes.push(if is_harmless { change.breaking(Breaks::NOTHING) } else { change });
     }
     for rule in before.iter().filter(|rule| !rule.is_among(&after)) {
-        changes.push(site.tolerated(&rules::RULE_REMOVED, &format!(": rule {rule} was removed")).values(rule, ""));
+        changes.push(
+            site.tolerated(&rules::RULE_REMOVED, &format!(": rule {rule} was removed"))
+                .values(rule, ""),
+        );
     }
     changes.extend(
-        ["allOf", "anyOf", "oneOf", "not"].into_iter().filter_map(|keyword| condition(site, keyword, old, new)),
+        ["allOf", "anyOf", "oneOf", "not"]
+            .into_iter()
+            .filter_map(|keyword| condition(site, keyword, old, new)),
     );
     changes
 }
@@ -52,13 +58,20 @@ struct Expression<'s> {
 
 impl Expression<'_> {
     fn is_among(&self, others: &[Expression<'_>]) -> bool {
-        others.iter().any(|other| other.one_line == self.one_line && other.is_without_old == self.is_without_old)
+        others.iter().any(|other| {
+            other.one_line == self.one_line && other.is_without_old == self.is_without_old
+        })
     }
 }
 
 impl fmt::Display for Expression<'_> {
     fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
-        write!(f, "`{}`{}", self.one_line, if self.is_without_old { " with `optionalOldSelf`" } else { "" })
+        write!(
+            f,
+            "`{}`{}",
+            self.one_line,
+            if self.is_without_old { " with `optionalOldSelf`" } else { "" }
+        )
     }
 }
 
@@ -81,11 +94,13 @@ fn condition(site: &Site<'_>, keyword: &'static str, old: &Schema, new: &Schema)
     if before == after {
         return None;
     }
-    // No old object has a new property, so an alternative that requires one neither accepts nor refuses any.
+    // No old object has a new property, so an alternative that requires one neither accepts nor
+    // refuses any.
     let is_absent = |(name, schema): &&(String, Schema)| {
         unnamed(old).is_none() && old.property(name).is_none() && schema.default.is_none()
     };
-    let absent: Vec<&str> = new.properties.iter().filter(is_absent).map(|(name, _)| name.as_str()).collect();
+    let absent: Vec<&str> =
+        new.properties.iter().filter(is_absent).map(|(name, _)| name.as_str()).collect();
     let for_old_objects = alternatives(new, keyword, &absent);
     let is_wider = match keyword {
         _ if after.is_empty() => true,
@@ -107,14 +122,22 @@ fn condition(site: &Site<'_>, keyword: &'static str, old: &Schema, new: &Schema)
     Some(change.values(format!("{keyword} {from}"), to))
 }
 
-/// Returns true if the limits, patterns and other constraints of the old schema prove that a new condition accepts its values.
+/// Returns true if the limits, patterns and other constraints of the old schema prove that a new
+/// condition accepts its values.
 fn accepts_old_values(keyword: &str, old: &Schema, new: &Schema) -> bool {
-    let all = new.conditions.iter().filter(|(own, _)| *own == keyword).flat_map(|(_, schemas)| schemas);
+    let all =
+        new.conditions.iter().filter(|(own, _)| *own == keyword).flat_map(|(_, schemas)| schemas);
     let has_only_constraints = |one: &Schema| {
-        one.children().next().is_none() && one.required.is_empty() && one.conditions.is_empty() && one.rules.is_empty()
+        one.children().next().is_none()
+            && one.required.is_empty()
+            && one.conditions.is_empty()
+            && one.rules.is_empty()
     };
     let accepts = |one: &Schema, case: &Constraints| {
-        has_only_constraints(one) && one.keys.is_empty() && !one.is_cut_off && constraints(one).includes(case)
+        has_only_constraints(one)
+            && one.keys.is_empty()
+            && !one.is_cut_off
+            && constraints(one).includes(case)
     };
     let rejects = |one: &Schema, case: &Constraints| constraints(one).and(case).is_contradictory();
     cases(old).iter().all(|case| match keyword {
@@ -128,15 +151,23 @@ fn accepts_old_values(keyword: &str, old: &Schema, new: &Schema) -> bool {
     })
 }
 
-/// The texts of the schemas in a keyword. Those that require one of the `absent` properties are skipped, except in `allOf`.
+/// The texts of the schemas in a keyword. Those that require one of the `absent` properties are
+/// skipped, except in `allOf`.
 fn alternatives(schema: &Schema, keyword: &str, absent: &[&str]) -> BTreeSet<String> {
-    let all = schema.conditions.iter().filter(|(own, _)| *own == keyword).flat_map(|(_, schemas)| schemas);
+    let all = schema
+        .conditions
+        .iter()
+        .filter(|(own, _)| *own == keyword)
+        .flat_map(|(_, schemas)| schemas);
     // Generators spell out `x-kubernetes-int-or-string` as an `anyOf` of the two types.
-    let repeats_type =
-        |one: &Schema| schema.is(Flag::IntOrString) && one.ty.is_some() && plain_keywords(one).len() == 1;
-    let is_possible = |one: &Schema| keyword == "allOf" || !absent.iter().any(|name| one.requires(name));
+    let repeats_type = |one: &Schema| {
+        schema.is(Flag::IntOrString) && one.ty.is_some() && plain_keywords(one).len() == 1
+    };
+    let is_possible =
+        |one: &Schema| keyword == "allOf" || !absent.iter().any(|name| one.requires(name));
     let mut texts = BTreeSet::new();
-    for own in all.filter(|one| is_possible(one) && !repeats_type(one)).map(|one| text(one, absent)) {
+    for own in all.filter(|one| is_possible(one) && !repeats_type(one)).map(|one| text(one, absent))
+    {
         // `oneOf` refuses the values of an alternative that it has twice.
         let is_repeated = keyword == "oneOf" && texts.contains(&own);
         texts.insert(if is_repeated { format!("{own} again") } else { own });
@@ -147,12 +178,16 @@ fn alternatives(schema: &Schema, keyword: &str, absent: &[&str]) -> BTreeSet<Str
 /// A form that does not depend on the order of keywords, properties and alternatives.
 fn text(schema: &Schema, absent: &[&str]) -> String {
     let keywords = plain_keywords(schema).into_iter().map(|(keyword, value)| match value {
-        Literal::Array(items) => format!("{keyword}:{:?}", items.iter().map(Literal::to_json).collect::<BTreeSet<_>>()),
+        Literal::Array(items) => {
+            format!("{keyword}:{:?}", items.iter().map(Literal::to_json).collect::<BTreeSet<_>>())
+        }
         value => format!("{keyword}:{}", value.to_json()),
     });
     let mut parts: BTreeSet<String> = keywords.collect();
     parts.extend(schema.required.iter().map(|name| format!("required:{name:?}")));
-    parts.extend(schema.properties.iter().map(|(name, inner)| format!("{name:?}:{}", text(inner, &[]))));
+    parts.extend(
+        schema.properties.iter().map(|(name, inner)| format!("{name:?}:{}", text(inner, &[]))),
+    );
     parts.extend(schema.items.iter().map(|items| format!("items:{}", text(items, &[]))));
     parts.extend(expressions(schema).iter().map(ToString::to_string));
     for (keyword, _) in &schema.conditions {
@@ -169,10 +204,18 @@ fn plain_keywords(schema: &Schema) -> Vec<(&'static str, Literal)> {
     let string = |text: &str| Literal::String(text.to_owned());
     let mut keywords = schema.limits.clone();
     keywords.extend(schema.ty.map(|ty| ("type", string(ty))));
-    keywords.extend(checked_format(schema).and(schema.format.as_deref()).map(|format| ("format", string(format))));
+    keywords.extend(
+        checked_format(schema)
+            .and(schema.format.as_deref())
+            .map(|format| ("format", string(format))),
+    );
     keywords.extend(schema.pattern.iter().map(|pattern| ("pattern", string(&pattern.ecma))));
-    keywords.extend((!schema.values.is_empty()).then(|| ("enum", Literal::Array(schema.values.clone()))));
+    keywords.extend(
+        (!schema.values.is_empty()).then(|| ("enum", Literal::Array(schema.values.clone()))),
+    );
     let flags = [Flag::ExclusiveMinimum, Flag::ExclusiveMaximum, Flag::UniqueItems].into_iter();
-    keywords.extend(flags.filter(|flag| schema.is(*flag)).map(|flag| (flag.keyword(), Literal::Boolean(true))));
+    keywords.extend(
+        flags.filter(|flag| schema.is(*flag)).map(|flag| (flag.keyword(), Literal::Boolean(true))),
+    );
     keywords
 }

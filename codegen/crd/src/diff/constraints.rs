@@ -22,8 +22,8 @@ pub(super) const LIMITS: [Keyword; 9] = [
 ];
 
 /// With [`UNCHECKED_FORMATS`], the formats of strings that the API server checks, without hyphens.
-const FORMATS: &str = "bsonobjectid byte cidr date datetime duration email hexcolor hostname ipv4 ipv6 k8slongname \
-    k8sshortname mac ssn uri uuid uuid3 uuid4 uuid5";
+const FORMATS: &str = "bsonobjectid byte cidr date datetime duration email hexcolor hostname ipv4 \
+                       ipv6 k8slongname k8sshortname mac ssn uri uuid uuid3 uuid4 uuid5";
 
 /// The effect that the change of a keyword has on the values of a schema.
 pub(super) fn relation(keyword: Keyword, old: &Schema, new: &Schema) -> Relation {
@@ -45,10 +45,12 @@ pub(super) fn constraints(schema: &Schema) -> Constraints {
     all.into_iter().collect()
 }
 
-/// Constraints of which each valid value satisfies at least one: those of the schema, with each alternative that it has.
+/// Constraints of which each valid value satisfies at least one: those of the schema, with each
+/// alternative that it has.
 pub(super) fn cases(schema: &Schema) -> Vec<Constraints> {
     let own = constraints(schema);
-    let mut unions = schema.conditions.iter().filter(|(keyword, _)| matches!(*keyword, "anyOf" | "oneOf"));
+    let mut unions =
+        schema.conditions.iter().filter(|(keyword, _)| matches!(*keyword, "anyOf" | "oneOf"));
     match unions.find(|(_, alternatives)| !alternatives.is_empty()) {
         // `null` need not satisfy an alternative.
         Some((_, alternatives)) if !schema.is(Flag::Nullable) => {
@@ -84,7 +86,8 @@ pub(super) fn checked_format(schema: &Schema) -> Option<ValueFormat> {
         Some(JsonType::Integer) => (format == "int32").then_some(ValueFormat::Int32),
         Some(JsonType::Number) => (format == "float").then_some(ValueFormat::Float),
         _ => {
-            let is_checked = FORMATS.split(' ').chain(UNCHECKED_FORMATS).any(|known| known == format);
+            let is_checked =
+                FORMATS.split(' ').chain(UNCHECKED_FORMATS).any(|known| known == format);
             is_checked.then_some(ValueFormat::Kubernetes(format))
         }
     }
@@ -99,8 +102,11 @@ pub(super) fn number(schema: &Schema, keyword: Keyword) -> Option<&Literal> {
 pub(super) fn limit(schema: &Schema, keyword: Keyword) -> Option<Constraint> {
     let value = Decimal::try_parse(&number(schema, keyword)?.to_json())?;
     let bound = |flag| Limit { value: value.clone(), is_exclusive: schema.is(flag) };
-    let count = |integer: Option<i128>| integer.map_or(u64::MAX, |it| u64::try_from(it.max(0)).unwrap_or(u64::MAX));
-    let least = || Some(count(Limit::inclusive(value.clone()).least_integer())).filter(|least| *least > 0);
+    let count = |integer: Option<i128>| {
+        integer.map_or(u64::MAX, |it| u64::try_from(it.max(0)).unwrap_or(u64::MAX))
+    };
+    let least =
+        || Some(count(Limit::inclusive(value.clone()).least_integer())).filter(|least| *least > 0);
     let most = || count(Limit::inclusive(value.clone()).greatest_integer());
     Some(match keyword {
         Keyword::Minimum => Constraint::Minimum(bound(Flag::ExclusiveMinimum)),

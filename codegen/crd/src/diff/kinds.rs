@@ -25,7 +25,11 @@ impl<'m> Kind<'m> {
         let mut kinds = BTreeMap::new();
         for (index, (first, version)) in objects::versions(model).enumerate() {
             let name = format!("{}.{}", first.kind, first.group);
-            let kind = kinds.entry(name).or_insert(Self { first, versions: Vec::new(), listed: Vec::new() });
+            let kind = kinds.entry(name).or_insert(Self {
+                first,
+                versions: Vec::new(),
+                listed: Vec::new(),
+            });
             kind.versions.push((index, version));
             kind.listed.extend(&first.extras.version_names);
         }
@@ -37,7 +41,10 @@ impl<'m> Kind<'m> {
     }
 
     fn scopes(&self, name: &str) -> Vec<Scope> {
-        self.versions.iter().map(|(_, version)| version_scope(&format!("{name}/{}", version.name))).collect()
+        self.versions
+            .iter()
+            .map(|(_, version)| version_scope(&format!("{name}/{}", version.name)))
+            .collect()
     }
 
     fn stored(&self) -> Option<&'m KindVersion> {
@@ -58,20 +65,35 @@ struct Subject {
 
 impl Subject {
     fn change(&self, rule: &'static Rule, rest: &str) -> Change {
-        let mut change = Change::new(rule, &self.name, format!("{} `{}`{rest}", self.noun, self.name));
+        let mut change =
+            Change::new(rule, &self.name, format!("{} `{}`{rest}", self.noun, self.name));
         change.scopes.clone_from(&self.scopes);
         change.at(self.side, self.span)
     }
 
-    fn changed(&self, rule: &'static Rule, property: &str, [old, new]: [&str; 2]) -> Option<Change> {
-        (old != new)
-            .then(|| self.change(rule, &format!(": {property} changed from `{old}` to `{new}`")).values(old, new))
+    fn changed(
+        &self,
+        rule: &'static Rule,
+        property: &str,
+        [old, new]: [&str; 2],
+    ) -> Option<Change> {
+        (old != new).then(|| {
+            self.change(rule, &format!(": {property} changed from `{old}` to `{new}`"))
+                .values(old, new)
+        })
     }
 
     /// A change for each text that only the first list has.
-    fn only_in(&self, rule: &'static Rule, [own, other]: [&[String]; 2], verb: &str) -> Vec<Change> {
+    fn only_in(
+        &self,
+        rule: &'static Rule,
+        [own, other]: [&[String]; 2],
+        verb: &str,
+    ) -> Vec<Change> {
         let texts = own.iter().filter(|text| !other.contains(text));
-        texts.map(|text| self.change(rule, &format!(": {text} was {verb}")).values(text, "")).collect()
+        texts
+            .map(|text| self.change(rule, &format!(": {text} was {verb}")).values(text, ""))
+            .collect()
     }
 }
 
@@ -88,16 +110,22 @@ pub(super) fn compare(old: &Model, new: &Model, report: &mut Report) {
                 report.changes.extend(names_and_storage(&subject, old, new));
                 versions(name, old, new, report);
             }
-            None => report.changes.push(subject(name, Side::Old, old).change(&rules::KIND_REMOVED, " was removed")),
+            None => report
+                .changes
+                .push(subject(name, Side::Old, old).change(&rules::KIND_REMOVED, " was removed")),
         }
     }
     let added = after.iter().filter(|(name, _)| !before.contains_key(*name));
-    report
-        .changes
-        .extend(added.map(|(name, new)| subject(name, Side::New, new).change(&rules::KIND_ADDED, " was added")));
+    report.changes.extend(
+        added.map(|(name, new)| {
+            subject(name, Side::New, new).change(&rules::KIND_ADDED, " was added")
+        }),
+    );
     if report.changes.is_empty() {
         // `publish` refuses these under the same version, so the report must not be empty.
-        let notation = |text: String| Change::new(&rules::NOTATION_CHANGED, &text, &text).at(Side::New, new.place());
+        let notation = |text: String| {
+            Change::new(&rules::NOTATION_CHANGED, &text, &text).at(Side::New, new.place())
+        };
         report.changes.extend(new.changes_since(old).iter().map(ToString::to_string).map(notation));
     }
 }
@@ -105,18 +133,38 @@ pub(super) fn compare(old: &Model, new: &Model, report: &mut Report) {
 fn names_and_storage(subject: &Subject, old: &Kind<'_>, new: &Kind<'_>) -> Vec<Change> {
     let (before, after) = (old.first, new.first);
     let mut changes = Vec::new();
-    changes.extend(subject.changed(&rules::PLURAL_CHANGED, "plural", [&before.plural, &after.plural]));
+    changes.extend(subject.changed(
+        &rules::PLURAL_CHANGED,
+        "plural",
+        [&before.plural, &after.plural],
+    ));
     let [from, to] = [before.scope, after.scope].map(|scope| format!("{scope:?}"));
     changes.extend(subject.changed(&rules::SCOPE_CHANGED, "scope", [&from, &to]));
-    changes.extend(subject.only_in(&rules::NAME_REMOVED, [&before.extras.names, &after.extras.names], "removed"));
-    changes.extend(subject.only_in(&rules::NAME_ADDED, [&after.extras.names, &before.extras.names], "added"));
+    changes.extend(subject.only_in(
+        &rules::NAME_REMOVED,
+        [&before.extras.names, &after.extras.names],
+        "removed",
+    ));
+    changes.extend(subject.only_in(
+        &rules::NAME_ADDED,
+        [&after.extras.names, &before.extras.names],
+        "added",
+    ));
     let strategies = [before, after].map(|definition| definition.extras.conversion.as_str());
     if let Some(change) = subject.changed(&rules::CONVERSION_CHANGED, "conversion", strategies) {
         let is_needed = strategies[1] == "None" && new.versions.len() > 1;
-        changes.push(if is_needed { change.breaking(Breaks::CALLERS.and(Breaks::IMPLEMENTATIONS)) } else { change });
+        changes.push(if is_needed {
+            change.breaking(Breaks::CALLERS.and(Breaks::IMPLEMENTATIONS))
+        } else {
+            change
+        });
     }
     if let Some((from, to)) = old.stored().zip(new.stored()) {
-        changes.extend(subject.changed(&rules::STORAGE_CHANGED, "version of storage", [&from.name, &to.name]));
+        changes.extend(subject.changed(
+            &rules::STORAGE_CHANGED,
+            "version of storage",
+            [&from.name, &to.name],
+        ));
     }
     for name in old.listed.iter().filter(|name| !new.listed.contains(name)) {
         let change = |consequence: &str| {
@@ -126,7 +174,8 @@ fn names_and_storage(subject: &Subject, old: &Kind<'_>, new: &Kind<'_>) -> Vec<C
         match old.version(name) {
             Some((_, version)) if version.is_stored => {
                 changes.push(
-                    change("but objects are stored in it").breaking(Breaks::CALLERS.and(Breaks::IMPLEMENTATIONS)),
+                    change("but objects are stored in it")
+                        .breaking(Breaks::CALLERS.and(Breaks::IMPLEMENTATIONS)),
                 );
             }
             _ => changes.push(change("so it must not be in `status.storedVersions` of a cluster")),
@@ -138,12 +187,20 @@ fn names_and_storage(subject: &Subject, old: &Kind<'_>, new: &Kind<'_>) -> Vec<C
 fn versions(kind: &str, old: &Kind<'_>, new: &Kind<'_>, report: &mut Report) {
     let subject = |side, version: &KindVersion| {
         let name = format!("{kind}/{}", version.name);
-        Subject { noun: "version", scopes: vec![version_scope(&name)], name, side, span: version.place }
+        Subject {
+            noun: "version",
+            scopes: vec![version_scope(&name)],
+            name,
+            side,
+            span: version.place,
+        }
     };
     for (old_index, before) in &old.versions {
         let after = new.version(&before.name);
         if before.is_served && !after.is_some_and(|(_, after)| after.is_served) {
-            report.changes.push(subject(Side::Old, before).change(&rules::VERSION_REMOVED, " is no longer served"));
+            report.changes.push(
+                subject(Side::Old, before).change(&rules::VERSION_REMOVED, " is no longer served"),
+            );
         }
         // The schema of a version that is only stored still prunes and defaults.
         let Some((new_index, after)) = after else { continue };
@@ -154,7 +211,9 @@ fn versions(kind: &str, old: &Kind<'_>, new: &Kind<'_>, report: &mut Report) {
     }
     for (_, after) in new.versions.iter().filter(|(_, after)| after.is_served) {
         if !old.version(&after.name).is_some_and(|(_, before)| before.is_served) {
-            report.changes.push(subject(Side::New, after).change(&rules::VERSION_ADDED, " is now served"));
+            report
+                .changes
+                .push(subject(Side::New, after).change(&rules::VERSION_ADDED, " is now served"));
         }
     }
 }
@@ -166,11 +225,16 @@ fn features(subject: &Subject, old: &KindVersion, new: &KindVersion) -> Vec<Chan
         subresources.chain(version.features.iter().cloned()).collect::<Vec<_>>()
     });
     let mut changes = subject.only_in(&rules::FEATURE_REMOVED, [&before, &after], "removed");
-    let (status, others): (Vec<_>, Vec<_>) = after.into_iter().partition(|text| *text == subresource("status"));
+    let (status, others): (Vec<_>, Vec<_>) =
+        after.into_iter().partition(|text| *text == subresource("status"));
     changes.extend(subject.only_in(&rules::STATUS_ADDED, [&status, &before], "added"));
     changes.extend(subject.only_in(&rules::FEATURE_ADDED, [&others, &before], "added"));
     if old.deprecation.is_some() != new.deprecation.is_some() {
-        let rest = if new.deprecation.is_some() { " is now deprecated" } else { " is no longer deprecated" };
+        let rest = if new.deprecation.is_some() {
+            " is now deprecated"
+        } else {
+            " is no longer deprecated"
+        };
         changes.push(subject.change(&rules::DEPRECATION_CHANGED, rest).values(rest, ""));
     }
     changes

@@ -1,13 +1,14 @@
 //! Converts schemas to types of the model, for the search for examples.
 //!
-//! An example must be valid for the API server, which also runs rules in CEL and has other formats. So the types lack each
-//! property that the validator of the model could misjudge, and no example contains one.
+//! An example must be valid for the API server, which also runs rules in CEL and has other formats.
+//! So the types lack each property that the validator of the model could misjudge, and no example
+//! contains one.
 
 use counterpart_check::constraints::{Constraint, Keyword, Limit, ValueFormat};
 use counterpart_model::{
-    Additional, Array, Assertion, Bound, Choices, Definition, Direction, Docs, Enum, Integer, IntegerRepr, JsonType,
-    Literal, Map, Member, Name, Number, Object, Origin, Presence, Shape, Text, Type, Types, UnionRule, UnionVariant,
-    UntaggedUnion, Variant,
+    Additional, Array, Assertion, Bound, Choices, Definition, Direction, Docs, Enum, Integer,
+    IntegerRepr, JsonType, Literal, Map, Member, Name, Number, Object, Origin, Presence, Shape,
+    Text, Type, Types, UnionRule, UnionVariant, UntaggedUnion, Variant,
 };
 
 use super::constraints::{LIMITS, checked_format, constraints, json_type, limit, number};
@@ -40,8 +41,15 @@ impl Lowering {
         let shape = match json_type(schema) {
             _ if !schema.values.is_empty() => {
                 let values = schema.values.iter().filter(|value| **value != Literal::Null).cloned();
-                let variants = values.map(|value| Variant { rust: String::new(), value, docs: Docs::default() });
-                return Some(self.define(Shape::Enum(Enum { variants: variants.collect() }), assertions(schema)?));
+                let variants = values.map(|value| Variant {
+                    rust: String::new(),
+                    value,
+                    docs: Docs::default(),
+                });
+                return Some(self.define(
+                    Shape::Enum(Enum { variants: variants.collect() }),
+                    assertions(schema)?,
+                ));
             }
             _ if schema.is(Flag::IntOrString) => {
                 let variants = [integer(schema)?, text(schema)?].map(variant).into();
@@ -53,20 +61,31 @@ impl Lowering {
             Some(JsonType::String) => Shape::Alias(text(schema)?),
             Some(JsonType::Array) => Shape::Alias(self.array(schema)?),
             Some(JsonType::Object) => self.object(schema, omitted)?,
-            Some(JsonType::Null) | None => return Some(self.define(Shape::Alias(Type::Json), assertions(schema)?)),
+            Some(JsonType::Null) | None => {
+                return Some(self.define(Shape::Alias(Type::Json), assertions(schema)?));
+            }
         };
         Some(self.define(shape, conditions(schema)?))
     }
 
     fn array(&mut self, schema: &Schema) -> Option<Type> {
-        let items = schema.items.as_ref().map_or(Some(Type::Json), |items| self.lower(items, None))?;
-        let (min_items, max_items) = (count(schema, Keyword::MinItems), count(schema, Keyword::MaxItems));
+        let items =
+            schema.items.as_ref().map_or(Some(Type::Json), |items| self.lower(items, None))?;
+        let (min_items, max_items) =
+            (count(schema, Keyword::MinItems), count(schema, Keyword::MaxItems));
         let unique = schema.is(Flag::UniqueItems);
-        Some(Type::Array(Box::new(Array { items, min_items, max_items, unique, unique_by: Vec::new() })))
+        Some(Type::Array(Box::new(Array {
+            items,
+            min_items,
+            max_items,
+            unique,
+            unique_by: Vec::new(),
+        })))
     }
 
     fn object(&mut self, schema: &Schema, omitted: Option<&str>) -> Option<Shape> {
-        let (min_members, max_members) = (count(schema, Keyword::MinProperties), count(schema, Keyword::MaxProperties));
+        let (min_members, max_members) =
+            (count(schema, Keyword::MinProperties), count(schema, Keyword::MaxProperties));
         let is_counted = min_members.is_some() || max_members.is_some();
         let depends_on_all = is_counted || !schema.conditions.is_empty();
         let others = match &schema.others {
@@ -90,19 +109,37 @@ impl Lowering {
             }
         }
         for name in schema.required.iter().filter(|name| schema.property(name).is_none()) {
-            members.push(self.member(name, others.clone().unwrap_or(Type::Json), Presence::Required));
+            members.push(self.member(
+                name,
+                others.clone().unwrap_or(Type::Json),
+                Presence::Required,
+            ));
         }
         let additional = match others {
             Some(values) if schema.properties.is_empty() && members.is_empty() => {
-                return Some(Shape::Alias(Type::Map(Box::new(Map { values, keys: None, min_members, max_members }))));
+                return Some(Shape::Alias(Type::Map(Box::new(Map {
+                    values,
+                    keys: None,
+                    min_members,
+                    max_members,
+                }))));
             }
-            Some(values) if schema.others.is_some() => Additional::Kept { field: String::new(), values },
+            Some(values) if schema.others.is_some() => {
+                Additional::Kept { field: String::new(), values }
+            }
             // The API server drops unknown properties before it counts.
             None if is_counted => Additional::Closed,
             _ => Additional::Ignored,
         };
         let (pins, patterns) = (Vec::new(), Vec::new());
-        Some(Shape::Object(Object { members, pins, additional, patterns, min_members, max_members }))
+        Some(Shape::Object(Object {
+            members,
+            pins,
+            additional,
+            patterns,
+            min_members,
+            max_members,
+        }))
     }
 
     fn member(&self, name: &str, ty: Type, presence: Presence) -> Member {
@@ -141,22 +178,33 @@ impl Lowering {
 
 /// Returns false if the keywords of a schema itself have a meaning that the model lacks.
 fn is_judged_alike(schema: &Schema) -> bool {
-    let has_other_format = checked_format(schema)
-        .is_some_and(|format| matches!(format, ValueFormat::Kubernetes(_)) && format.in_openapi().is_none());
+    let has_other_format = checked_format(schema).is_some_and(|format| {
+        matches!(format, ValueFormat::Kubernetes(_)) && format.in_openapi().is_none()
+    });
     let needs_keys = !schema.keys.is_empty() && count(schema, Keyword::MinItems) > Some(1);
     schema.rules.is_empty()
-        && !(schema.is_cut_off || schema.is(Flag::EmbeddedResource) || has_other_format || needs_keys)
+        && !(schema.is_cut_off
+            || schema.is(Flag::EmbeddedResource)
+            || has_other_format
+            || needs_keys)
 }
 
 /// `None` if `multipleOf` has a fraction, or no integer is within the limits.
 fn integer(schema: &Schema) -> Option<Type> {
     let range = constraints(schema).integer_range();
-    let (minimum, maximum) = ((*range.start()).max(i64::MIN.into()), (*range.end()).min(i64::MAX.into()));
+    let (minimum, maximum) =
+        ((*range.start()).max(i64::MIN.into()), (*range.end()).min(i64::MAX.into()));
     let multiple_of = match limit(schema, Keyword::MultipleOf) {
-        Some(Constraint::MultipleOf(step)) => Some(u64::try_from(step.to_integer()?).ok().filter(|step| *step > 0)?),
+        Some(Constraint::MultipleOf(step)) => {
+            Some(u64::try_from(step.to_integer()?).ok().filter(|step| *step > 0)?)
+        }
         _ => None,
     };
-    let repr = if checked_format(schema) == Some(ValueFormat::Int32) { IntegerRepr::I32 } else { IntegerRepr::I64 };
+    let repr = if checked_format(schema) == Some(ValueFormat::Int32) {
+        IntegerRepr::I32
+    } else {
+        IntegerRepr::I64
+    };
     let integer = Integer { repr, minimum, maximum, multiple_of, quoted: false, own: None };
     (minimum <= maximum).then_some(Type::Integer(integer))
 }
@@ -173,16 +221,22 @@ fn float(schema: &Schema) -> Type {
 
 /// `None` if no length is within the limits.
 fn text(schema: &Schema) -> Option<Type> {
-    let (min_length, max_length) = (count(schema, Keyword::MinLength), count(schema, Keyword::MaxLength));
+    let (min_length, max_length) =
+        (count(schema, Keyword::MinLength), count(schema, Keyword::MaxLength));
     let format = checked_format(schema).and_then(|format| format.in_openapi());
-    let text =
-        Text { format, min_length, max_length, patterns: Vec::from_iter(schema.pattern.clone()), ..Text::default() };
+    let text = Text {
+        format,
+        min_length,
+        max_length,
+        patterns: Vec::from_iter(schema.pattern.clone()),
+        ..Text::default()
+    };
     (max_length.is_none() || min_length <= max_length).then_some(Type::Text(text))
 }
 
 fn bound(schema: &Schema, keyword: Keyword) -> Option<Bound> {
-    let (Constraint::Minimum(Limit { is_exclusive, .. }) | Constraint::Maximum(Limit { is_exclusive, .. })) =
-        limit(schema, keyword)?
+    let (Constraint::Minimum(Limit { is_exclusive, .. })
+    | Constraint::Maximum(Limit { is_exclusive, .. })) = limit(schema, keyword)?
     else {
         return None;
     };
@@ -203,7 +257,9 @@ fn count(schema: &Schema, keyword: Keyword) -> Option<u64> {
 
 /// All keywords of a schema, for places where a type cannot express them.
 fn assertions(schema: &Schema) -> Option<Vec<Assertion>> {
-    if !is_judged_alike(schema) || schema.properties.iter().any(|(_, property)| property.default.is_some()) {
+    if !is_judged_alike(schema)
+        || schema.properties.iter().any(|(_, property)| property.default.is_some())
+    {
         return None;
     }
     let mut all = conditions(schema)?;
@@ -223,16 +279,25 @@ fn assertions(schema: &Schema) -> Option<Vec<Assertion>> {
         })
     }));
     all.extend(schema.pattern.clone().map(Assertion::Pattern));
-    all.extend(checked_format(schema).and_then(|format| format.in_openapi()).map(Assertion::Format));
+    all.extend(
+        checked_format(schema).and_then(|format| format.in_openapi()).map(Assertion::Format),
+    );
     all.extend(schema.is(Flag::UniqueItems).then_some(Assertion::UniqueItems));
     all.extend((!schema.required.is_empty()).then(|| Assertion::Required(schema.required.clone())));
     if let Some(items) = &schema.items {
         all.push(Assertion::Items { prefix: Vec::new(), rest: assertions(items)? });
     }
     if !schema.properties.is_empty() || schema.others.is_some() {
-        let named = schema.properties.iter().map(|(name, property)| Some((name.clone(), assertions(property)?)));
+        let named = schema
+            .properties
+            .iter()
+            .map(|(name, property)| Some((name.clone(), assertions(property)?)));
         let additional = schema.others.as_deref().map_or(Some(Vec::new()), assertions)?;
-        all.push(Assertion::Members { named: named.collect::<Option<_>>()?, patterns: Vec::new(), additional });
+        all.push(Assertion::Members {
+            named: named.collect::<Option<_>>()?,
+            patterns: Vec::new(),
+            additional,
+        });
     }
     Some(all)
 }

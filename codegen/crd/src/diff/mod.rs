@@ -1,7 +1,8 @@
 //! Verdicts on the changes between two versions of definitions.
 //!
-//! Callers write objects and read their `status`. Implementations are the controllers, which read objects and write their
-//! `status`. So a narrower schema hurts callers outside of `status`, and a wider one can hurt them inside it.
+//! Callers write objects and read their `status`. Implementations are the controllers, which read
+//! objects and write their `status`. So a narrower schema hurts callers outside of `status`, and a
+//! wider one can hurt them inside it.
 
 mod cel;
 mod conditions;

@@ -1,8 +1,10 @@
-//! The objects of all versions as the requests of a contract, in which `diff` searches for examples.
+//! The objects of all versions as the requests of a contract, in which `diff` searches for
+//! examples.
 
 use counterpart_model::{
-    Content, Contract, ContractName, Docs, Media, Method, Operation, OperationNames, Origin, PathPart, PathSegment,
-    PathTemplate, Policy, RequestBody, Security, Served, Service, ServiceId, Type, Types, Webhooks,
+    Content, Contract, ContractName, Docs, Media, Method, Operation, OperationNames, Origin,
+    PathPart, PathSegment, PathTemplate, Policy, RequestBody, Security, Served, Service, ServiceId,
+    Type, Types, Webhooks,
 };
 use heck::{ToPascalCase, ToSnakeCase};
 
@@ -12,9 +14,11 @@ use crate::definition::{Definition, KindVersion};
 
 pub(super) const MEDIA_TYPE: &str = "application/json";
 
-/// Returns a contract with an operation for each version of each kind, whose request body is an object without its `status`.
+/// Returns a contract with an operation for each version of each kind, whose request body is an
+/// object without its `status`.
 ///
-/// The [`Narrowing`](counterpart_check::verdict::Narrowing)s of [`judge`](super::judge) refer to it.
+/// The [`Narrowing`](counterpart_check::verdict::Narrowing)s of [`judge`](super::judge) refer to
+/// it.
 pub fn object_contract(model: &Model) -> Option<Contract> {
     let origin = Origin { span: model.place(), pointer: String::new() };
     let mut lowering = Lowering { types: Types::default(), origin: origin.clone() };
@@ -24,8 +28,14 @@ pub fn object_contract(model: &Model) -> Option<Contract> {
         let object = lowering.object_without_status(&version.schema).unwrap_or(Type::Boolean);
         operations.push(operation(index, object, &origin));
     }
-    let (wire, snake, pascal) = (model.name.clone(), model.name.to_snake_case(), model.name.to_pascal_case());
-    let service = Service { wire: wire.clone(), rust: pascal.clone(), field: snake.clone(), docs: Docs::default() };
+    let (wire, snake, pascal) =
+        (model.name.clone(), model.name.to_snake_case(), model.name.to_pascal_case());
+    let service = Service {
+        wire: wire.clone(),
+        rust: pascal.clone(),
+        field: snake.clone(),
+        docs: Docs::default(),
+    };
     Some(Contract {
         name: ContractName { wire, snake, pascal },
         title: String::new(),
@@ -48,7 +58,10 @@ pub fn object_contract(model: &Model) -> Option<Contract> {
 
 /// All versions, in the order of their operations.
 pub(super) fn versions(model: &Model) -> impl Iterator<Item = (&Definition, &KindVersion)> {
-    model.definitions.iter().flat_map(|definition| definition.versions.iter().map(move |version| (definition, version)))
+    model
+        .definitions
+        .iter()
+        .flat_map(|definition| definition.versions.iter().map(move |version| (definition, version)))
 }
 
 /// `POST /{index}`
@@ -82,7 +95,11 @@ fn operation(index: usize, object: Type, origin: &Origin) -> Operation {
         origin: origin.clone(),
         deprecated: false,
         method: Method::Post,
-        path: PathTemplate { text: format!("/{index}"), segments: vec![segment], query: Vec::new() },
+        path: PathTemplate {
+            text: format!("/{index}"),
+            segments: vec![segment],
+            query: Vec::new(),
+        },
         servers: Vec::new(),
         served: Served::Itself,
         service: ServiceId(0),

@@ -1,4 +1,5 @@
-//! The kinds of changes to definitions. Rules for schemas have the verdict for a place outside of `status`.
+//! The kinds of changes to definitions. Rules for schemas have the verdict for a place outside of
+//! `status`.
 
 use counterpart_check::verdict::Breaks;
 

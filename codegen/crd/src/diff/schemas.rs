@@ -1,6 +1,7 @@
 //! The structure of two versions of a schema: types, properties and items.
 //!
-//! The API server drops the properties that a schema does not name, then fills in defaults, and then validates.
+//! The API server drops the properties that a schema does not name, then fills in defaults, and
+//! then validates.
 
 use std::collections::BTreeSet;
 use std::sync::LazyLock;
@@ -16,7 +17,8 @@ use crate::schema::{Flag, MAX_DEPTH, Schema};
 /// The properties that each resource has, whether or not its schema names them.
 const BUILT_IN: [&str; 3] = ["apiVersion", "kind", "metadata"];
 
-/// Decides which properties the API server keeps although the schema of their object does not name them.
+/// Decides which properties the API server keeps although the schema of their object does not name
+/// them.
 #[derive(Clone, Copy, PartialEq, Eq)]
 pub(super) enum Role {
     /// None, unless the schema is open.
@@ -39,8 +41,10 @@ impl Role {
 }
 
 /// The schema of a value that is kept as it is.
-static ANYTHING: LazyLock<Schema> =
-    LazyLock::new(|| Schema { flags: vec![Flag::Nullable, Flag::PreservesUnknown], ..Schema::default() });
+static ANYTHING: LazyLock<Schema> = LazyLock::new(|| Schema {
+    flags: vec![Flag::Nullable, Flag::PreservesUnknown],
+    ..Schema::default()
+});
 
 pub(super) fn compare(site: &Site<'_>, old: &Schema, new: &Schema, report: &mut Report) {
     let site = &site.at(Side::Old, old).at(Side::New, new).with_rules(new);
@@ -81,10 +85,18 @@ fn type_change(site: &Site<'_>, old: &Schema, new: &Schema) -> Option<Change> {
         (false, false) => &rules::TYPE_CHANGED,
     };
     let [from, to] = [old, new].map(|schema| {
-        if schema.is(Flag::IntOrString) { "integer or string" } else { schema.ty.unwrap_or("any value") }
+        if schema.is(Flag::IntOrString) {
+            "integer or string"
+        } else {
+            schema.ty.unwrap_or("any value")
+        }
     });
     let change = site.change(rule, &format!(": type changed from {from} to {to}")).values(from, to);
-    Some(if *rule == rules::TYPE_WIDENED { change } else { site.with_example(change, "type", None) })
+    Some(if *rule == rules::TYPE_WIDENED {
+        change
+    } else {
+        site.with_example(change, "type", None)
+    })
 }
 
 /// The schema of the properties that an object does not name, if they are kept.
@@ -93,13 +105,17 @@ pub(super) fn unnamed(schema: &Schema) -> Option<&Schema> {
 }
 
 fn properties(site: &Site<'_>, old: &Schema, new: &Schema, report: &mut Report) {
-    let is_resource = site.is_root() || (old.is(Flag::EmbeddedResource) && new.is(Flag::EmbeddedResource));
+    let is_resource =
+        site.is_root() || (old.is(Flag::EmbeddedResource) && new.is(Flag::EmbeddedResource));
     let mut seen = BTreeSet::new();
     let named = old.properties.iter().chain(&new.properties).map(|(name, _)| name);
     for name in named.chain(&old.required).chain(&new.required).filter(|name| seen.insert(*name)) {
         let (before, after) = (old.property(name), new.property(name));
         let site = site.inner(Segment::Property(name.clone()));
-        let site = after.map_or_else(|| site.at(Side::Old, before.unwrap_or(old)), |after| site.at(Side::New, after));
+        let site = after.map_or_else(
+            || site.at(Side::Old, before.unwrap_or(old)),
+            |after| site.at(Side::New, after),
+        );
         if is_resource && BUILT_IN.contains(&name.as_str()) {
             built_in(&site, before, after, report);
             continue;
@@ -113,10 +129,14 @@ fn properties(site: &Site<'_>, old: &Schema, new: &Schema, report: &mut Report) 
             (Some(before), None) => {
                 let removed = |rest| site.change(&rules::PROPERTY_REMOVED, rest);
                 let Some(kept) = unnamed(new) else {
-                    report.changes.push(removed(" was removed, so its values are refused or dropped"));
+                    report
+                        .changes
+                        .push(removed(" was removed, so its values are refused or dropped"));
                     continue;
                 };
-                report.changes.push(removed(" was removed, but its values are kept").breaking(Breaks::RUST_NAMES));
+                report.changes.push(
+                    removed(" was removed, but its values are kept").breaking(Breaks::RUST_NAMES),
+                );
                 compare(&site, before, kept, report);
                 report.changes.extend(values::default_change(&site, [before, &ANYTHING], None));
             }
@@ -138,11 +158,17 @@ fn built_in(site: &Site<'_>, old: Option<&Schema>, new: Option<&Schema>, report:
     let (old, new) = (old.unwrap_or(&plain), new.unwrap_or(&plain));
     report.changes.extend(values::changes(site, old, new));
     report.changes.extend(conditions::changes(site, old, new, Role::BuiltIn));
-    let names: BTreeSet<&String> = old.properties.iter().chain(&new.properties).map(|(name, _)| name).collect();
+    let names: BTreeSet<&String> =
+        old.properties.iter().chain(&new.properties).map(|(name, _)| name).collect();
     for name in names {
         let (before, after) = (old.property(name), new.property(name));
         let site = site.inner(Segment::Property(name.clone()));
-        built_in(&after.map_or_else(|| site.clone(), |after| site.at(Side::New, after)), before, after, report);
+        built_in(
+            &after.map_or_else(|| site.clone(), |after| site.at(Side::New, after)),
+            before,
+            after,
+            report,
+        );
     }
 }
 
@@ -151,12 +177,13 @@ fn requirement(site: &Site<'_>, name: &str, old: &Schema, new: &Schema) -> Optio
     let is_added = old.property(name).is_none() && new.property(name).is_some();
     let change = match (old.requires(name), new.requires(name)) {
         (false, true) if has_default && is_added => return None,
-        (false, true) if has_default => {
-            site.change(&rules::REQUIRED_ADDED, " is now required, and has a default").breaking(Breaks::RUST_NAMES)
-        }
+        (false, true) if has_default => site
+            .change(&rules::REQUIRED_ADDED, " is now required, and has a default")
+            .breaking(Breaks::RUST_NAMES),
         (false, true) => {
             let rest = if is_added { " was added, and is required" } else { " is now required" };
-            let change = site.with_example(site.change(&rules::REQUIRED_ADDED, rest), "required", None);
+            let change =
+                site.with_example(site.change(&rules::REQUIRED_ADDED, rest), "required", None);
             // Callers create objects without a `status`.
             let breaks = change.breaks.and(Breaks::CALLERS);
             if site.is_status() { change.breaking(breaks) } else { change }
@@ -173,22 +200,28 @@ fn requirement(site: &Site<'_>, name: &str, old: &Schema, new: &Schema) -> Optio
 fn unnamed_properties(site: &Site<'_>, old: &Schema, new: &Schema, report: &mut Report) {
     match (unnamed(old), unnamed(new)) {
         (Some(_), None) => {
-            report.changes.push(site.change(&rules::UNKNOWN_PRUNED, " no longer keeps unknown properties"));
+            report
+                .changes
+                .push(site.change(&rules::UNKNOWN_PRUNED, " no longer keeps unknown properties"));
         }
-        (None, Some(_)) => report.changes.push(site.change(&rules::UNKNOWN_KEPT, " now keeps unknown properties")),
+        (None, Some(_)) => {
+            report.changes.push(site.change(&rules::UNKNOWN_KEPT, " now keeps unknown properties"))
+        }
         (Some(before), Some(after)) if old.others.is_some() || new.others.is_some() => {
             compare(&site.inner(Segment::Others), before, after, report);
         }
         _ => {}
     }
     let change = match [old, new].map(|schema| schema.is(Flag::EmbeddedResource)) {
-        [false, true] => site.change(&rules::NARROWED, " is now an embedded resource, with `apiVersion` and `kind`"),
+        [false, true] => site
+            .change(&rules::NARROWED, " is now an embedded resource, with `apiVersion` and `kind`"),
         [true, false] if unnamed(new).is_some() => {
             site.tolerated(&rules::WIDENED, " is no longer an embedded resource")
         }
-        [true, false] => {
-            site.change(&rules::UNKNOWN_PRUNED, " is no longer an embedded resource, and loses its metadata")
-        }
+        [true, false] => site.change(
+            &rules::UNKNOWN_PRUNED,
+            " is no longer an embedded resource, and loses its metadata",
+        ),
         _ => return,
     };
     report.changes.push(change.values(Flag::EmbeddedResource.keyword(), ""));

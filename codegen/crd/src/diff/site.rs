@@ -8,12 +8,16 @@ use super::objects::MEDIA_TYPE;
 use super::rules;
 use crate::schema::Schema;
 
-/// A release that proved less about a constraint gave the same change one of these rules, and users have stored its id.
+/// A release that proved less about a constraint gave the same change one of these rules, and users
+/// have stored its id.
 static CONSTRAINT_RULES: [&Rule; 2] = [&rules::NARROWED, &rules::WIDENED];
 
 /// The scope of a version such as `Greeting.example.com/v1`, whose package is its `apiVersion`.
 pub(super) fn version_scope(version: &str) -> Scope {
-    Scope { package: version.split_once('.').map(|(_, package)| package.to_owned()), ..Scope::default() }
+    Scope {
+        package: version.split_once('.').map(|(_, package)| package.to_owned()),
+        ..Scope::default()
+    }
 }
 
 #[derive(Clone)]
@@ -23,7 +27,8 @@ pub(super) struct Site<'a> {
     /// The indices of the old and the new operation in [`object_contract`](super::object_contract).
     operations: [usize; 2],
     path: Vec<Segment>,
-    /// The paths from here on that a rule of an enclosing object tests: `.b` at `a`, for `has(self.a.b)`.
+    /// The paths from here on that a rule of an enclosing object tests: `.b` at `a`, for
+    /// `has(self.a.b)`.
     tested: Vec<String>,
     side: Side,
     span: Span,
@@ -36,8 +41,17 @@ impl<'a> Site<'a> {
 
     pub(super) fn inner(&self, segment: Segment) -> Self {
         let mut inner = self.clone();
-        let step = if let Segment::Property(name) = &segment { format!(".{name}") } else { "[]".to_owned() };
-        inner.tested = self.tested.iter().filter_map(|path| path.strip_prefix(&step)).map(str::to_owned).collect();
+        let step = if let Segment::Property(name) = &segment {
+            format!(".{name}")
+        } else {
+            "[]".to_owned()
+        };
+        inner.tested = self
+            .tested
+            .iter()
+            .filter_map(|path| path.strip_prefix(&step))
+            .map(str::to_owned)
+            .collect();
         inner.path.push(segment);
         inner
     }
@@ -45,7 +59,9 @@ impl<'a> Site<'a> {
     /// Adds the paths that the rules of the object at this place test with `has`.
     pub(super) fn with_rules(mut self, object: &Schema) -> Self {
         let arguments = object.rules.iter().flat_map(|rule| rule.split("has(self").skip(1));
-        self.tested.extend(arguments.filter_map(|rest| rest.split_once(')')).map(|(path, _)| path.to_owned()));
+        self.tested.extend(
+            arguments.filter_map(|rest| rest.split_once(')')).map(|(path, _)| path.to_owned()),
+        );
         self
     }
 
@@ -76,7 +92,8 @@ impl<'a> Site<'a> {
         if self.is_root() { "the object".to_owned() } else { format!("`{}`", self.dotted()) }
     }
 
-    /// A change with the verdict of its rule, whose parties are swapped in `status`. `rest` continues the subject.
+    /// A change with the verdict of its rule, whose parties are swapped in `status`. `rest`
+    /// continues the subject.
     pub(super) fn change(&self, rule: &'static Rule, rest: &str) -> Change {
         let place = format!("{} {}", self.version, self.dotted());
         let change = Change::new(rule, place.trim_end(), self.subject() + rest);
@@ -114,16 +131,21 @@ impl<'a> Site<'a> {
             (Breaks::IMPLEMENTATIONS, Breaks::CALLERS),
             (Breaks::RUST_NAMES, Breaks::RUST_NAMES),
         ];
-        swaps.into_iter().filter(|(from, _)| breaks.intersects(*from)).fold(Breaks::NOTHING, |all, (_, to)| all.and(to))
+        swaps
+            .into_iter()
+            .filter(|(from, _)| breaks.intersects(*from))
+            .fold(Breaks::NOTHING, |all, (_, to)| all.and(to))
     }
 
-    /// A change that allows more values of the same shape. Readers of `status` do not check limits, so it spares them.
+    /// A change that allows more values of the same shape. Readers of `status` do not check limits,
+    /// so it spares them.
     pub(super) fn tolerated(&self, rule: &'static Rule, rest: &str) -> Change {
         let change = self.change(rule, rest);
         if self.is_in_status() { change.breaking(Breaks::NOTHING) } else { change }
     }
 
-    /// A change of a limit, pattern, format or condition, with the rule for its effect on the values.
+    /// A change of a limit, pattern, format or condition, with the rule for its effect on the
+    /// values.
     pub(super) fn constraint(&self, relation: Relation, rest: &str) -> Change {
         let change = match relation {
             Relation::Same => self.change(&rules::NOTATION_CHANGED, rest),
@@ -135,12 +157,20 @@ impl<'a> Site<'a> {
 
     /// Removes the parties from a verdict that the relation of the values spares.
     pub(super) fn sparing(&self, relation: Relation, change: Change) -> Change {
-        let breaks = change.breaks.without(self.verdict(relation.spares(Breaks::CALLERS, Breaks::IMPLEMENTATIONS)));
+        let breaks = change
+            .breaks
+            .without(self.verdict(relation.spares(Breaks::CALLERS, Breaks::IMPLEMENTATIONS)));
         change.breaking(breaks)
     }
 
-    /// Requests an example of an object that `keyword` now refuses. `value` is the JSON text of a lost value of an `enum`.
-    pub(super) fn with_example(&self, mut change: Change, keyword: &'static str, value: Option<String>) -> Change {
+    /// Requests an example of an object that `keyword` now refuses. `value` is the JSON text of a
+    /// lost value of an `enum`.
+    pub(super) fn with_example(
+        &self,
+        mut change: Change,
+        keyword: &'static str,
+        value: Option<String>,
+    ) -> Change {
         change.narrowing = (!self.is_in_status()).then(|| Narrowing {
             operations: vec![self.operations],
             start: Start::Body(MEDIA_TYPE.to_owned()),
@@ -156,7 +186,9 @@ impl<'a> Site<'a> {
         for segment in &self.path {
             match segment {
                 // Such a name would look like a path.
-                Segment::Property(name) if name.contains(['.', '[', '*']) => text.push_str(&format!("[{name:?}]")),
+                Segment::Property(name) if name.contains(['.', '[', '*']) => {
+                    text.push_str(&format!("[{name:?}]"))
+                }
                 Segment::Property(name) if text.is_empty() => text.push_str(name),
                 Segment::Property(name) => text.push_str(&format!(".{name}")),
                 Segment::Others => text.push_str(".*"),

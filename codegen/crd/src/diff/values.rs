@@ -44,7 +44,8 @@ fn constraint(
     };
     let relation = relation(keyword, old, new);
     let change = site.constraint(relation, &rest);
-    let change = change.values(format!("{name} {}", from.unwrap_or_default()), to.unwrap_or_default());
+    let change =
+        change.values(format!("{name} {}", from.unwrap_or_default()), to.unwrap_or_default());
     if relation.may_lose() { site.with_example(change, name, None) } else { change }
 }
 
@@ -53,31 +54,41 @@ fn json(value: &Literal) -> String {
 }
 
 fn enumeration(site: &Site<'_>, old: &Schema, new: &Schema) -> Vec<Change> {
-    let [before, after] = [old, new].map(|schema| schema.values.iter().map(json).collect::<BTreeSet<_>>());
-    let list =
-        |values: &BTreeSet<String>| values.iter().map(|value| format!("`{value}`")).collect::<Vec<_>>().join(", ");
+    let [before, after] =
+        [old, new].map(|schema| schema.values.iter().map(json).collect::<BTreeSet<_>>());
+    let list = |values: &BTreeSet<String>| {
+        values.iter().map(|value| format!("`{value}`")).collect::<Vec<_>>().join(", ")
+    };
     if before.is_empty() && !after.is_empty() {
-        let change = site.change(&rules::VALUE_REMOVED, &format!(" is now limited to {}", list(&after)));
+        let change =
+            site.change(&rules::VALUE_REMOVED, &format!(" is now limited to {}", list(&after)));
         return vec![site.with_example(change.values("", list(&after)), "enum", None)];
     }
     if after.is_empty() && !before.is_empty() {
-        let change = site.change(&rules::VALUE_ADDED, &format!(" is no longer limited to {}", list(&before)));
+        let change = site
+            .change(&rules::VALUE_ADDED, &format!(" is no longer limited to {}", list(&before)));
         let breaks = change.breaks.and(Breaks::RUST_NAMES);
         return vec![change.values(list(&before), "").breaking(breaks)];
     }
     let removed = before.difference(&after).map(|value| {
-        let change = site.change(&rules::VALUE_REMOVED, &format!(": value `{value}` was removed")).values(value, "");
+        let change = site
+            .change(&rules::VALUE_REMOVED, &format!(": value `{value}` was removed"))
+            .values(value, "");
         site.with_example(change, "enum", Some(value.clone()))
     });
     let added = after.difference(&before);
-    let added =
-        added.map(|value| site.change(&rules::VALUE_ADDED, &format!(": value `{value}` was added")).values("", value));
+    let added = added.map(|value| {
+        site.change(&rules::VALUE_ADDED, &format!(": value `{value}` was added")).values("", value)
+    });
     removed.chain(added).collect()
 }
 
 fn nullable(site: &Site<'_>, old: &Schema, new: &Schema) -> Option<Change> {
     let change = match [old, new].map(|schema| schema.is(Flag::Nullable)) {
-        [true, false] => site.change(&rules::TYPE_NARROWED, " is no longer nullable, so `null` is refused or dropped"),
+        [true, false] => site.change(
+            &rules::TYPE_NARROWED,
+            " is no longer nullable, so `null` is refused or dropped",
+        ),
         [false, true] => site.change(&rules::TYPE_WIDENED, " is now nullable"),
         _ => return None,
     };
@@ -92,7 +103,9 @@ fn limit(site: &Site<'_>, keyword: Keyword, old: &Schema, new: &Schema) -> Optio
         let number = constraints::number(schema, keyword)?.to_json();
         Some(match constraints::limit(schema, keyword)? {
             Constraint::Minimum(Limit { is_exclusive: true, .. })
-            | Constraint::Maximum(Limit { is_exclusive: true, .. }) => format!("{number}, exclusive"),
+            | Constraint::Maximum(Limit { is_exclusive: true, .. }) => {
+                format!("{number}, exclusive")
+            }
             _ => number,
         })
     };
@@ -110,7 +123,8 @@ fn format(site: &Site<'_>, old: &Schema, new: &Schema) -> Option<Change> {
     let change = constraint(site, Keyword::Format, [old, new], |schema| schema.format.clone());
     // These formats have Rust types, and a reader that relies on one fails without it.
     let has_rust_type = |format: &ValueFormat| {
-        *format == ValueFormat::Int32 || matches!(format.in_openapi(), Some(Format::DateTime | Format::Base64))
+        *format == ValueFormat::Int32
+            || matches!(format.in_openapi(), Some(Format::DateTime | Format::Base64))
     };
     if !checked.iter().flatten().any(has_rust_type) {
         return Some(change);
@@ -159,20 +173,28 @@ impl fmt::Display for Merging<'_> {
 
 fn merging(site: &Site<'_>, old: &Schema, new: &Schema) -> Option<Change> {
     let [from, to] = [old, new].map(Merging::of);
-    let rule = if to == Merging::Granular { &rules::MERGING_REFINED } else { &rules::MERGING_CHANGED };
+    let rule =
+        if to == Merging::Granular { &rules::MERGING_REFINED } else { &rules::MERGING_CHANGED };
     (from != to && old.ty == new.ty)
         .then(|| site.change(rule, &format!(" was {from}, and is now {to}")).values(from, to))
 }
 
 /// The parent decides whether a new default can make objects invalid.
-pub(super) fn default_change(site: &Site<'_>, schemas: [&Schema; 2], mention: Option<&str>) -> Option<Change> {
+pub(super) fn default_change(
+    site: &Site<'_>,
+    schemas: [&Schema; 2],
+    mention: Option<&str>,
+) -> Option<Change> {
     let [old, new] = schemas.map(|schema| schema.default.as_ref().map(json));
     let change = match (&old, &new, mention) {
         _ if old == new => return None,
-        (None, Some(to), None) => site.tolerated(&rules::DEFAULT_ADDED, &format!(": default `{to}` was added")),
+        (None, Some(to), None) => {
+            site.tolerated(&rules::DEFAULT_ADDED, &format!(": default `{to}` was added"))
+        }
         (None, Some(to), Some(condition)) => {
             let rest = format!(": default `{to}` was added, which {condition} of its object sees");
-            site.change(&rules::DEFAULT_ADDED, &rest).breaking(Breaks::CALLERS.and(Breaks::IMPLEMENTATIONS))
+            site.change(&rules::DEFAULT_ADDED, &rest)
+                .breaking(Breaks::CALLERS.and(Breaks::IMPLEMENTATIONS))
         }
         (Some(from), Some(to), _) => site
             .change(&rules::DEFAULT_CHANGED, &format!(": default changed from `{from}` to `{to}`"))

@@ -18,34 +18,48 @@ const ROOT: &str = "openapi.yaml";
 /// The parts of an object that get a type of their own.
 const PARTS: [(&str, &str); 2] = [("spec", "Spec"), ("status", "Status")];
 
-/// Returns a contract that has only types: `ProviderSpec`, `ProviderStatus` and those that they consist of.
+/// Returns a contract that has only types: `ProviderSpec`, `ProviderStatus` and those that they
+/// consist of.
 ///
-/// Diagnostics are dropped: they speak of OpenAPI, and those for Kubernetes were reported when the definition was read.
+/// Diagnostics are dropped: they speak of OpenAPI, and those for Kubernetes were reported when the
+/// definition was read.
 pub(super) fn lower(definition: &Definition, version: &KindVersion) -> Option<Contract> {
     let text = document(definition, version);
     // The file can have empty documents around the definition.
     let content = &definition.text.content;
     let content = content.get(yaml_documents(content).into_iter().next()?)?;
-    let files = |path: &Path| Ok(if path.ends_with(ROOT) { &text } else { content }.as_bytes().to_vec());
+    let files =
+        |path: &Path| Ok(if path.ends_with(ROOT) { &text } else { content }.as_bytes().to_vec());
     let (mut sources, mut diagnostics) = (Sources::default(), Diagnostics::default());
     let workspace = Workspace::load(Path::new(ROOT), &files, &mut sources, &mut diagnostics)?;
     let resolver = Resolver::new(&workspace, Version::of(workspace.root(), &mut diagnostics)?);
-    let settings = counterpart_openapi::Settings { name: definition.kind.to_kebab_case(), version: None };
-    let (lowered, found) = counterpart_openapi::lower_with_patterns(&resolver, &settings, pattern::translate);
+    let settings =
+        counterpart_openapi::Settings { name: definition.kind.to_kebab_case(), version: None };
+    let (lowered, found) =
+        counterpart_openapi::lower_with_patterns(&resolver, &settings, pattern::translate);
     let mut contract = lowered.filter(|_| !found.has_errors())?.contract;
     complete(&mut contract, &workspace);
     rename(&mut contract, &definition.kind);
     let has_type = |(_, suffix): &(&str, &str)| {
-        contract.types.iter().any(|(_, declared)| declared.name.rust == format!("{}{suffix}", definition.kind))
+        contract
+            .types
+            .iter()
+            .any(|(_, declared)| declared.name.rust == format!("{}{suffix}", definition.kind))
     };
     PARTS.iter().all(has_type).then_some(contract)
 }
 
 /// The OpenAPI document. Schemas of Kubernetes have the dialect of OpenAPI 3.0.
-fn document(Definition { kind, text, .. }: &Definition, KindVersion { index, .. }: &KindVersion) -> String {
-    let file = if Format::of(&text.file, &text.content) == Format::Json { "crd.json" } else { "crd.yaml" };
+fn document(
+    Definition { kind, text, .. }: &Definition,
+    KindVersion { index, .. }: &KindVersion,
+) -> String {
+    let file =
+        if Format::of(&text.file, &text.content) == Format::Json { "crd.json" } else { "crd.yaml" };
     let component = |(part, suffix): (&str, &str)| {
-        format!("    {kind}{suffix}: {{ $ref: \"./{file}#/spec/versions/{index}{SCHEMA}/properties/{part}\" }}\n")
+        format!(
+            "    {kind}{suffix}: {{ $ref: \"./{file}#/spec/versions/{index}{SCHEMA}/properties/{part}\" }}\n"
+        )
     };
     format!(
         "openapi: 3.0.3\ninfo: {{ title: {kind}, version: 0.0.0 }}\npaths: {{}}\ncomponents:\n  schemas:\n{}",
@@ -53,8 +67,9 @@ fn document(Definition { kind, text, .. }: &Definition, KindVersion { index, .. 
     )
 }
 
-/// Adds what OpenAPI does not have: lists whose items are identified by some of their properties. Callers only make the
-/// types below `spec`; the controller decides about each new property of a status.
+/// Adds what OpenAPI does not have: lists whose items are identified by some of their properties.
+/// Callers only make the types below `spec`; the controller decides about each new property of a
+/// status.
 fn complete(contract: &mut Contract, workspace: &Workspace) {
     let ids: Vec<_> = contract.types.iter().map(|(id, _)| id).collect();
     for id in ids {
@@ -64,7 +79,10 @@ fn complete(contract: &mut Contract, workspace: &Workspace) {
         let origin = definition.origin.clone();
         match &mut definition.shape {
             Shape::Object(object) => {
-                object.members.iter_mut().for_each(|member| identify(&mut member.ty, &member.origin, workspace));
+                object
+                    .members
+                    .iter_mut()
+                    .for_each(|member| identify(&mut member.ty, &member.origin, workspace));
             }
             Shape::Newtype(ty) | Shape::Alias(ty) => identify(ty, &origin, workspace),
             _ => {}
@@ -76,7 +94,9 @@ fn complete(contract: &mut Contract, workspace: &Workspace) {
 fn identify(ty: &mut Type, origin: &Origin, workspace: &Workspace) {
     let ty = if let Type::Nullable(inner) = ty { &mut **inner } else { ty };
     let Type::Array(array) = ty else { return };
-    let schema = workspace.document(origin.span.source).and_then(|document| document.root().at(&origin.pointer));
+    let schema = workspace
+        .document(origin.span.source)
+        .and_then(|document| document.root().at(&origin.pointer));
     let get = |name: &str| schema.and_then(|schema| schema.get(name));
     let keys = get("x-kubernetes-list-map-keys").into_iter().flat_map(Node::items);
     array.unique_by = keys.filter_map(Node::as_str).map(str::to_owned).collect();

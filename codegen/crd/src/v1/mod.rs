@@ -1,7 +1,8 @@
-//! The shapes of the interface `V1`: the types that the generator for OpenAPI makes of `spec` and `status`.
+//! The shapes of the interface `V1`: the types that the generator for OpenAPI makes of `spec` and
+//! `status`.
 //!
-//! They exist only for the stored version of a kind that requires `spec` and has a `status`. No program can have been
-//! written for anything else, so everything else has the shapes of `V2`.
+//! They exist only for the stored version of a kind that requires `spec` and has a `status`. No
+//! program can have been written for anything else, so everything else has the shapes of `V2`.
 
 mod lower;
 mod naming;
@@ -34,12 +35,18 @@ pub(crate) struct Kind<'m> {
 /// The kinds that can have these shapes.
 pub(crate) fn kinds<'m>(copies: &'m [Copied<'m>], diagnostics: &mut Diagnostics) -> Vec<Kind<'m>> {
     let mut resources: Vec<Resource<'m>> = copies.iter().filter_map(candidate).collect();
-    let modules: Vec<String> = resources.iter().map(|resource| module(resource.copied.definition)).collect();
-    resources
-        .retain(|resource| modules.iter().filter(|other| **other == module(resource.copied.definition)).count() == 1);
+    let modules: Vec<String> =
+        resources.iter().map(|resource| module(resource.copied.definition)).collect();
+    resources.retain(|resource| {
+        modules.iter().filter(|other| **other == module(resource.copied.definition)).count() == 1
+    });
     let kind = |resource: Resource<'m>| {
         let definition = resource.copied.definition;
-        Some(Kind { resource, module: module(definition), types: lower::lower(definition, resource.version)? })
+        Some(Kind {
+            resource,
+            module: module(definition),
+            types: lower::lower(definition, resource.version)?,
+        })
     };
     let kinds: Vec<Kind<'m>> = resources.into_iter().filter_map(kind).collect();
     let mut findings = Findings::default();
@@ -52,7 +59,8 @@ fn candidate<'m>(copied: &'m Copied<'m>) -> Option<Resource<'m>> {
     let Definition { kind, versions, .. } = copied.definition;
     let version = versions.iter().find(|version| version.is_stored)?;
     let (schema, module) = (&version.schema, module(copied.definition));
-    let has_parts = schema.requires("spec") && schema.property("spec").and(schema.property("status")).is_some();
+    let has_parts =
+        schema.requires("spec") && schema.property("spec").and(schema.property("status")).is_some();
     let is_type = kind.starts_with(|first: char| first.is_ascii_uppercase()) && !kind.contains('-');
     let is_module = identifiers::snake(&module) == module && !RESERVED.contains(&module.as_str());
     (has_parts && is_type && is_module).then_some(Resource { copied, version })
@@ -78,7 +86,11 @@ impl Kind<'_> {
         let Self { resource: Resource { copied, version }, module, .. } = self;
         let Definition { group, kind, plural, scope, .. } = copied.definition;
         let description = &version.schema.description;
-        let docs = comment(&if description.is_empty() { format!("The kind `{kind}`.") } else { description.clone() });
+        let docs = comment(&if description.is_empty() {
+            format!("The kind `{kind}`.")
+        } else {
+            description.clone()
+        });
         let (version, scope, file) = (&version.name, scope.rust(), &copied.path);
         format!(
             "\ncounterpart_kube::custom_resource! {{\n{docs}    \
@@ -97,7 +109,11 @@ fn find_losses_of_root(root: &Schema, findings: &mut Findings) {
         match name.as_str() {
             "apiVersion" | "kind" | "metadata" => {}
             "spec" | "status" => find_losses(schema, findings),
-            _ => warn("properties next to `spec` and `status` are dropped when an object is read", schema, findings),
+            _ => warn(
+                "properties next to `spec` and `status` are dropped when an object is read",
+                schema,
+                findings,
+            ),
         }
     }
 }
@@ -110,7 +126,9 @@ fn find_losses(schema: &Schema, findings: &mut Findings) {
     // These have Rust types that cannot hold what Kubernetes means by them, such as `5m`.
     if let Some(format @ ("duration" | "time")) = schema.format.as_deref() {
         warn(
-            &format!("`format: {format}` has the meaning of OpenAPI, so valid objects cannot be read"),
+            &format!(
+                "`format: {format}` has the meaning of OpenAPI, so valid objects cannot be read"
+            ),
             schema,
             findings,
         );
@@ -119,15 +137,27 @@ fn find_losses(schema: &Schema, findings: &mut Findings) {
 }
 
 fn warn(message: &str, schema: &Schema, findings: &mut Findings) {
-    let warning = Diagnostic::warning(codes::crd::INTERFACE_LOSES, format!("with the interface `v1`, {message}"))
-        .help("set `interface = \"v2\"` in `counterpart.toml`; its types keep everything, and have other names");
-    findings
-        .add(schema.place.into_iter().fold(warning, |warning, place| warning.at(place, "the type cannot hold this")));
+    let warning = Diagnostic::warning(
+        codes::crd::INTERFACE_LOSES,
+        format!("with the interface `v1`, {message}"),
+    )
+    .help(
+        "set `interface = \"v2\"` in `counterpart.toml`; its types keep everything, and have \
+         other names",
+    );
+    findings.add(
+        schema
+            .place
+            .into_iter()
+            .fold(warning, |warning, place| warning.at(place, "the type cannot hold this")),
+    );
 }
 
-/// A documentation comment. Its text cannot contain Markdown links, which rustdoc would try to follow.
+/// A documentation comment. Its text cannot contain Markdown links, which rustdoc would try to
+/// follow.
 fn comment(text: &str) -> String {
-    let is_directional = |character| matches!(character, '\u{202a}'..='\u{202e}' | '\u{2066}'..='\u{2069}');
+    let is_directional =
+        |character| matches!(character, '\u{202a}'..='\u{202e}' | '\u{2066}'..='\u{2069}');
     let text = text.replace('[', "\\[").replace('<', "\\<").replace(is_directional, "");
     let mut lines = vec![String::new()];
     for word in text.split_whitespace() {

@@ -8,8 +8,8 @@ use heck::ToUpperCamelCase;
 
 use crate::definition::SCHEMA;
 
-/// Names all types after their place in objects of a kind. The components of the OpenAPI document only lead to them, and
-/// are removed.
+/// Names all types after their place in objects of a kind. The components of the OpenAPI document
+/// only lead to them, and are removed.
 pub(super) fn rename(contract: &mut Contract, kind: &str) {
     let old = std::mem::take(&mut contract.types);
     let leads_elsewhere = |definition: &Definition| {
@@ -21,12 +21,15 @@ pub(super) fn rename(contract: &mut Contract, kind: &str) {
         let mut definition = definition.clone();
         let name = type_name(kind, &definition.origin.pointer).unwrap_or(definition.name.rust);
         let numbered = (2..).map(|number| format!("{name}{number}"));
-        let free = std::iter::once(name.clone()).chain(numbered).find(|name| names.insert(name.clone()));
+        let free =
+            std::iter::once(name.clone()).chain(numbered).find(|name| names.insert(name.clone()));
         definition.name.rust = free.unwrap_or(name);
         moved.insert(id, types.add(definition));
     }
     for id in moved.values() {
-        references::in_definition(types.get_mut(*id), &mut |id| *id = moved.get(id).copied().unwrap_or(*id));
+        references::in_definition(types.get_mut(*id), &mut |id| {
+            *id = moved.get(id).copied().unwrap_or(*id)
+        });
     }
     contract.types = types;
 }
@@ -51,7 +54,9 @@ fn type_name(kind: &str, pointer: &str) -> Option<String> {
         }
     }
     // Not every letter or digit, such as `²`, is allowed in an identifier.
-    let is_allowed = |character: &char| character.is_ascii() || identifiers::snake(&format!("a{character}")) != "a";
+    let is_allowed = |character: &char| {
+        character.is_ascii() || identifiers::snake(&format!("a{character}")) != "a"
+    };
     Some(words.concat().chars().filter(is_allowed).collect())
 }
 
@@ -61,9 +66,14 @@ mod tests {
 
     #[test]
     fn names_follow_the_path() {
-        let name = |path: &str| type_name("Provider", &format!("/spec/versions/0/schema/openAPIV3Schema{path}"));
+        let name = |path: &str| {
+            type_name("Provider", &format!("/spec/versions/0/schema/openAPIV3Schema{path}"))
+        };
         assert_eq!(name("/properties/spec").unwrap(), "ProviderSpec");
-        assert_eq!(name("/properties/status/properties/conditions/items").unwrap(), "ProviderStatusCondition");
+        assert_eq!(
+            name("/properties/status/properties/conditions/items").unwrap(),
+            "ProviderStatusCondition"
+        );
         assert_eq!(
             name("/properties/spec/properties/dependencies/items/properties/kind").unwrap(),
             "ProviderSpecDependencyKind"

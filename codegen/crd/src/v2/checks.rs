@@ -1,4 +1,5 @@
-//! The schema that generated code checks objects with: JSON without descriptions, and with patterns for `regex`.
+//! The schema that generated code checks objects with: JSON without descriptions, and with patterns
+//! for `regex`.
 
 use counterpart_model::Literal;
 
@@ -10,21 +11,31 @@ pub(super) fn text(schema: &Schema) -> String {
 }
 
 fn object(schema: &Schema, depth: usize) -> String {
-    let mut keywords: Vec<String> =
-        values(schema).into_iter().map(|(keyword, value)| format!("\"{keyword}\":{}", value.to_json())).collect();
+    let mut keywords: Vec<String> = values(schema)
+        .into_iter()
+        .map(|(keyword, value)| format!("\"{keyword}\":{}", value.to_json()))
+        .collect();
     for (keyword, schemas) in &schema.conditions {
         let schemas: Vec<String> = schemas.iter().map(|one| object(one, depth)).collect();
         keywords.push(format!("\"{keyword}\":[{}]", schemas.join(",")));
     }
     for (keyword, inner) in [("items", &schema.items), ("additionalProperties", &schema.others)] {
-        keywords.extend(inner.iter().map(|inner| format!("\"{keyword}\":{}", object(inner, depth))));
+        keywords
+            .extend(inner.iter().map(|inner| format!("\"{keyword}\":{}", object(inner, depth))));
     }
     if !schema.properties.is_empty() {
         let line = |(name, inner): &(String, Schema)| {
-            format!("\n{}{}:{}", "  ".repeat(depth + 1), string(name).to_json(), object(inner, depth + 1))
+            format!(
+                "\n{}{}:{}",
+                "  ".repeat(depth + 1),
+                string(name).to_json(),
+                object(inner, depth + 1)
+            )
         };
-        keywords
-            .push(format!("\"properties\":{{{}}}", schema.properties.iter().map(line).collect::<Vec<_>>().join(",")));
+        keywords.push(format!(
+            "\"properties\":{{{}}}",
+            schema.properties.iter().map(line).collect::<Vec<_>>().join(",")
+        ));
     }
     format!("{{{}}}", keywords.join(","))
 }
@@ -36,10 +47,18 @@ fn values(schema: &Schema) -> Vec<(&'static str, Literal)> {
     values.extend(schema.format.as_deref().map(|format| ("format", string(format))));
     values.extend(schema.default.clone().map(|default| ("default", default)));
     // `uniqueItems` has two spellings, and a schema can have both.
-    let checked =
-        [Flag::Nullable, Flag::IntOrString, Flag::ExclusiveMinimum, Flag::ExclusiveMaximum, Flag::UniqueItems];
+    let checked = [
+        Flag::Nullable,
+        Flag::IntOrString,
+        Flag::ExclusiveMinimum,
+        Flag::ExclusiveMaximum,
+        Flag::UniqueItems,
+    ];
     values.extend(
-        checked.into_iter().filter(|flag| schema.is(*flag)).map(|flag| (flag.keyword(), Literal::Boolean(true))),
+        checked
+            .into_iter()
+            .filter(|flag| schema.is(*flag))
+            .map(|flag| (flag.keyword(), Literal::Boolean(true))),
     );
     values.extend(schema.limits.iter().cloned());
     if let Some(pattern) = &schema.pattern {
@@ -47,10 +66,16 @@ fn values(schema: &Schema) -> Vec<(&'static str, Literal)> {
         values.extend((pattern.rust != pattern.ecma).then(|| ("regex", string(&pattern.rust))));
     }
     let strings = |names: &[String]| names.iter().map(|name| string(name)).collect::<Vec<_>>();
-    let lists =
-        [("enum", schema.values.clone()), ("required", strings(&schema.required)), ("keys", strings(&schema.keys))];
+    let lists = [
+        ("enum", schema.values.clone()),
+        ("required", strings(&schema.required)),
+        ("keys", strings(&schema.keys)),
+    ];
     values.extend(
-        lists.into_iter().filter(|(_, list)| !list.is_empty()).map(|(keyword, list)| (keyword, Literal::Array(list))),
+        lists
+            .into_iter()
+            .filter(|(_, list)| !list.is_empty())
+            .map(|(keyword, list)| (keyword, Literal::Array(list))),
     );
     values
 }
@@ -66,7 +91,10 @@ pub(super) fn ascii(json: &str) -> String {
         if character.is_ascii() {
             out.push(character);
         } else {
-            character.encode_utf16(&mut [0; 2]).iter().for_each(|unit| out.push_str(&format!("\\u{unit:04x}")));
+            character
+                .encode_utf16(&mut [0; 2])
+                .iter()
+                .for_each(|unit| out.push_str(&format!("\\u{unit:04x}")));
         }
     }
     out

@@ -1,8 +1,9 @@
-//! The shapes of the interface `V2`: a module for each group, version and kind, as in `example_com::v1::greeting`.
+//! The shapes of the interface `V2`: a module for each group, version and kind, as in
+//! `example_com::v1::greeting`.
 //!
-//! `types` decides the Rust type of each schema, `known` recognises those of k8s-openapi, `names` names the rest, and
-//! `print` declares them in the macros of `counterpart-kube`. Limits are not a part of the types: `checks` writes them
-//! down as data.
+//! `types` decides the Rust type of each schema, `known` recognises those of k8s-openapi, `names`
+//! names the rest, and `print` declares them in the macros of `counterpart-kube`. Limits are not a
+//! part of the types: `checks` writes them down as data.
 
 mod checks;
 mod known;
@@ -43,22 +44,39 @@ struct Leaf<'m> {
 impl<'m> Tree<'m> {
     /// `copies` are all definitions of the contract, and `taken` the other modules at the root.
     pub(crate) fn new(resources: &[Resource<'m>], copies: &[Copied<'_>], taken: &[&str]) -> Self {
-        let groups = modules(resources.iter().map(|resource| resource.copied.definition.group.as_str()), taken);
+        let groups = modules(
+            resources.iter().map(|resource| resource.copied.definition.group.as_str()),
+            taken,
+        );
         let mut leaves = Vec::new();
         for (group, group_module) in &groups {
-            let of_group = || resources.iter().filter(|resource| resource.copied.definition.group == *group);
-            for (version, version_module) in modules(of_group().map(|resource| resource.version.name.as_str()), &[]) {
-                let own: Vec<Resource<'m>> = of_group().filter(|one| one.version.name == version).copied().collect();
-                let kinds: Vec<&str> = own.iter().map(|resource| resource.copied.definition.kind.as_str()).collect();
+            let of_group =
+                || resources.iter().filter(|resource| resource.copied.definition.group == *group);
+            for (version, version_module) in
+                modules(of_group().map(|resource| resource.version.name.as_str()), &[])
+            {
+                let own: Vec<Resource<'m>> =
+                    of_group().filter(|one| one.version.name == version).copied().collect();
+                let kinds: Vec<&str> =
+                    own.iter().map(|resource| resource.copied.definition.kind.as_str()).collect();
                 let kind_modules = modules(kinds.iter().copied(), &[]);
-                for ((resource, kind), name) in own.iter().zip(&kinds).zip(names::of_kinds(&kinds)) {
+                for ((resource, kind), name) in own.iter().zip(&kinds).zip(names::of_kinds(&kinds))
+                {
                     let module = kind_modules.get(kind).cloned().unwrap_or_default();
                     let (group, version) = (group_module.clone(), version_module.clone());
-                    leaves.push(Leaf { resource: *resource, group, version, module, name, is_at_root: false });
+                    leaves.push(Leaf {
+                        resource: *resource,
+                        group,
+                        version,
+                        module,
+                        name,
+                        is_at_root: false,
+                    });
                 }
             }
         }
-        let mut taken: BTreeSet<String> = taken.iter().map(ToString::to_string).chain(groups.into_values()).collect();
+        let mut taken: BTreeSet<String> =
+            taken.iter().map(ToString::to_string).chain(groups.into_values()).collect();
         taken.insert("DEFINITIONS".to_owned());
         for leaf in leaves.iter_mut().filter(|leaf| is_main(leaf.resource, copies)) {
             leaf.is_at_root = taken.insert(leaf.module.clone()) && taken.insert(leaf.name.clone());
@@ -66,9 +84,11 @@ impl<'m> Tree<'m> {
         Self { leaves }
     }
 
-    /// The declarations of the groups, and the stored version of each kind whose name is unambiguous.
+    /// The declarations of the groups, and the stored version of each kind whose name is
+    /// unambiguous.
     pub(crate) fn root_items(&self) -> impl Iterator<Item = String> {
-        let groups: BTreeSet<String> = self.leaves.iter().map(|leaf| format!("pub mod {};", leaf.group)).collect();
+        let groups: BTreeSet<String> =
+            self.leaves.iter().map(|leaf| format!("pub mod {};", leaf.group)).collect();
         let shortcut = |Leaf { group, version, module, name, .. }: &Leaf<'_>| {
             format!("pub use self::{group}::{version}::{{{name}, {module}}};")
         };
@@ -83,33 +103,52 @@ impl<'m> Tree<'m> {
             for leaves in of_group.chunk_by(|one, other| one.version == other.version) {
                 let Some(Leaf { resource, group, version, .. }) = leaves.first() else { continue };
                 versions.push_str(&format!("pub mod {version};\n"));
-                let title = format!("Kinds of `{}/{}`.", resource.copied.definition.group, resource.version.name);
+                let title = format!(
+                    "Kinds of `{}/{}`.",
+                    resource.copied.definition.group, resource.version.name
+                );
                 let mut text = print::file_head(&title, header);
                 text.extend(leaves.iter().map(|leaf| format!("pub mod {};\n", leaf.module)));
                 text.push('\n');
-                text.extend(leaves.iter().map(|leaf| format!("pub use self::{}::{};\n", leaf.module, leaf.name)));
+                text.extend(
+                    leaves
+                        .iter()
+                        .map(|leaf| format!("pub use self::{}::{};\n", leaf.module, leaf.name)),
+                );
                 files.push(File { path: format!("{group}/{version}.rs"), text });
             }
             files.extend(of_group.first().map(|Leaf { resource, group, .. }| {
-                let title = format!("Versions of the group `{}`.", resource.copied.definition.group);
-                File { path: format!("{group}.rs"), text: print::file_head(&title, header) + &versions }
+                let title =
+                    format!("Versions of the group `{}`.", resource.copied.definition.group);
+                File {
+                    path: format!("{group}.rs"),
+                    text: print::file_head(&title, header) + &versions,
+                }
             }));
         }
-        files.extend(self.leaves.iter().map(|Leaf { resource, group, version, module, name, .. }| File {
-            path: format!("{group}/{version}/{module}.rs"),
-            text: print::module(*resource, name),
-        }));
+        files.extend(self.leaves.iter().map(
+            |Leaf { resource, group, version, module, name, .. }| File {
+                path: format!("{group}/{version}/{module}.rs"),
+                text: print::module(*resource, name),
+            },
+        ));
         files
     }
 }
 
-/// Whether the name of a kind suffices to mean this resource: it is the stored or the only version, in the only group.
+/// Whether the name of a kind suffices to mean this resource: it is the stored or the only version,
+/// in the only group.
 fn is_main(Resource { copied, version }: Resource<'_>, copies: &[Copied<'_>]) -> bool {
     let Definition { group, kind, .. } = copied.definition;
-    let namesakes =
-        || copies.iter().map(|other| other.definition).filter(|other| other.kind.eq_ignore_ascii_case(kind));
+    let namesakes = || {
+        copies
+            .iter()
+            .map(|other| other.definition)
+            .filter(|other| other.kind.eq_ignore_ascii_case(kind))
+    };
     let is_only_version = namesakes().flat_map(|other| &other.versions).count() == 1;
-    (version.is_stored || is_only_version) && namesakes().all(|other| other.group == *group && other.kind == *kind)
+    (version.is_stored || is_only_version)
+        && namesakes().all(|other| other.group == *group && other.kind == *kind)
 }
 
 /// A module for each name. Keywords get an underscore, since a file for `r#mod` could not exist.
@@ -119,7 +158,10 @@ fn modules<'n>(names: impl Iterator<Item = &'n str>, taken: &[&str]) -> BTreeMap
         let snake = identifiers::snake(name);
         let plain = snake.trim_start_matches("r#");
         let is_reserved = plain != snake || RESERVED.contains(&plain);
-        Candidates { identifiers: vec![if is_reserved { format!("{plain}_") } else { snake }], has_priority: false }
+        Candidates {
+            identifiers: vec![if is_reserved { format!("{plain}_") } else { snake }],
+            has_priority: false,
+        }
     };
     let modules = identifiers::choose(&names.iter().map(candidates).collect::<Vec<_>>(), taken);
     names.into_iter().zip(modules).collect()

@@ -1,7 +1,7 @@
 //! Names of types: `HostAlias` for the items of `spec.hostAliases`.
 //!
-//! A type has the name of its property. If different types want a name, the one nearest to the root gets it, and the
-//! others put the nearest property above them in front that tells them apart.
+//! A type has the name of its property. If different types want a name, the one nearest to the root
+//! gets it, and the others put the nearest property above them in front that tells them apart.
 
 use std::collections::HashMap;
 
@@ -15,14 +15,15 @@ const RESERVED: [&str; 7] = ["BTreeMap", "Option", "Self", "Self_", "String", "V
 
 /// Words that tell nothing by themselves, or would hide a name of the prelude after `use kind::*`.
 const VAGUE: [&str; 14] = [
-    "Box", "Clone", "Debug", "Default", "From", "Kind", "Metadata", "Mode", "Name", "Option", "Result", "Spec",
-    "Status", "Type",
+    "Box", "Clone", "Debug", "Default", "From", "Kind", "Metadata", "Mode", "Name", "Option",
+    "Result", "Spec", "Status", "Type",
 ];
 
 /// The structs of kinds, which keep their spelling: `HTTPRoute`.
 pub(super) fn of_kinds(kinds: &[&str]) -> Vec<String> {
     let candidates = |kind: &&str| {
-        let is_type = kind.starts_with(|first: char| first.is_ascii_uppercase()) && !kind.contains('-');
+        let is_type =
+            kind.starts_with(|first: char| first.is_ascii_uppercase()) && !kind.contains('-');
         let name = if is_type { (*kind).to_owned() } else { identifiers::pascal(kind) };
         Candidates { identifiers: vec![name.clone(), join(&name, "Kind")], has_priority: is_type }
     };
@@ -31,15 +32,18 @@ pub(super) fn of_kinds(kinds: &[&str]) -> Vec<String> {
 
 /// The name of each type in the module of a kind.
 pub(super) fn of_types(declared: &[Declared<'_>], kind: &str) -> Vec<String> {
-    let mut candidates: Vec<Candidates> =
-        declared.iter().map(|one| Candidates { identifiers: spellings(&one.path), has_priority: false }).collect();
+    let mut candidates: Vec<Candidates> = declared
+        .iter()
+        .map(|one| Candidates { identifiers: spellings(&one.path), has_priority: false })
+        .collect();
     let mut nearest: HashMap<Option<String>, usize> = HashMap::new();
     for (one, candidates) in declared.iter().zip(&candidates) {
         let depth = nearest.entry(candidates.identifiers.first().cloned()).or_insert(usize::MAX);
         *depth = one.path.len().min(*depth);
     }
     for (one, candidates) in declared.iter().zip(&mut candidates) {
-        candidates.has_priority = nearest.get(&candidates.identifiers.first().cloned()) == Some(&one.path.len());
+        candidates.has_priority =
+            nearest.get(&candidates.identifiers.first().cloned()) == Some(&one.path.len());
     }
     identifiers::choose(&candidates, &[RESERVED.as_slice(), &[kind]].concat())
 }
@@ -48,13 +52,19 @@ fn spellings(path: &[String]) -> Vec<String> {
     let Some((own, above)) = path.split_last() else { return Vec::new() };
     let alone = (above.is_empty() || !VAGUE.contains(&own.as_str())).then(|| own.clone());
     let with_one = above.iter().rev().map(|word| join(word, own));
-    let with_two = above.iter().rev().skip(1).filter_map(|word| Some(join(word, &join(above.last()?, own))));
+    let with_two =
+        above.iter().rev().skip(1).filter_map(|word| Some(join(word, &join(above.last()?, own))));
     alone.into_iter().chain(with_one).chain(with_two).collect()
 }
 
-/// Joins identifiers. Only `Self_` ends with an underscore, which is not allowed in front of a letter.
+/// Joins identifiers. Only `Self_` ends with an underscore, which is not allowed in front of a
+/// letter.
 pub(super) fn join(first: &str, second: &str) -> String {
-    if first.is_empty() { second.to_owned() } else { [first, second].map(|word| word.trim_end_matches('_')).concat() }
+    if first.is_empty() {
+        second.to_owned()
+    } else {
+        [first, second].map(|word| word.trim_end_matches('_')).concat()
+    }
 }
 
 /// The word for the type within a property: the singular if the property is a list or a map.
@@ -95,8 +105,9 @@ const ENDINGS: [(&str, &str); 27] = [
 ];
 
 fn singular(word: &str) -> String {
-    let replaced =
-        ENDINGS.iter().find_map(|(plural, singular)| Some(format!("{}{singular}", word.strip_suffix(plural)?)));
+    let replaced = ENDINGS
+        .iter()
+        .find_map(|(plural, singular)| Some(format!("{}{singular}", word.strip_suffix(plural)?)));
     replaced.filter(|singular| singular.len() > 1).unwrap_or_else(|| word.to_owned())
 }
 
@@ -106,11 +117,13 @@ mod tests {
 
     #[test]
     fn singulars() {
-        let plurals = "hostAliases scrapeClasses shardStatuses policies matches caches prefixes databases podIDs ingress tls env s";
+        let plurals = "hostAliases scrapeClasses shardStatuses policies matches caches prefixes \
+                       databases podIDs ingress tls env s";
         let singulars: Vec<String> = plurals.split(' ').map(singular).collect();
         assert_eq!(
             singulars.join(" "),
-            "hostAlias scrapeClass shardStatus policy match cache prefix database podID ingress tls env s"
+            "hostAlias scrapeClass shardStatus policy match cache prefix database podID ingress \
+             tls env s"
         );
     }
 }

@@ -20,9 +20,11 @@ pub(super) fn module(resource: Resource<'_>, name: &str) -> String {
     let Definition { group, kind, .. } = resource.copied.definition;
     let types = Types::new(&resource.version.schema, name);
     let names = names::of_types(&types.declared, name);
-    let mut printer = Printer { names: &names, imports: BTreeSet::from(["k8s", "kind"]), text: String::new() };
+    let mut printer =
+        Printer { names: &names, imports: BTreeSet::from(["k8s", "kind"]), text: String::new() };
     printer.kind(resource, name, &types.fields);
-    // Outer types come first. Of those with the same shape, the one nearest to the root is the struct.
+    // Outer types come first. Of those with the same shape, the one nearest to the root is the
+    // struct.
     let mut declared: Vec<(&Declared<'_>, &String)> = types.declared.iter().zip(&names).collect();
     declared.sort_by_key(|(one, _)| one.path.len());
     let mut main: HashMap<&Shape, &String> = HashMap::new();
@@ -34,8 +36,13 @@ pub(super) fn module(resource: Resource<'_>, name: &str) -> String {
             places.push_str(&format!("    {name} = {:?},\n", one.pointer));
         }
     }
-    printer.text.push_str(&format!("\ncounterpart_kube::json_schemas! {{ {name} {{\n{places}}} }}\n"));
-    printer.text.push_str(&format!("\nconst SCHEMA: &str = {};\n", raw(&checks::text(&resource.version.schema))));
+    printer
+        .text
+        .push_str(&format!("\ncounterpart_kube::json_schemas! {{ {name} {{\n{places}}} }}\n"));
+    printer.text.push_str(&format!(
+        "\nconst SCHEMA: &str = {};\n",
+        raw(&checks::text(&resource.version.schema))
+    ));
 
     let title = format!("The kind `{kind}` of `{group}/{}`, and its types.", resource.version.name);
     let mut text = file_head(&title, &resource.copied.header);
@@ -57,25 +64,41 @@ impl Printer<'_> {
     fn kind(&mut self, Resource { copied, version }: Resource<'_>, name: &str, fields: &[Field]) {
         let Definition { group, kind, plural, scope, .. } = copied.definition;
         let description = &version.schema.description;
-        let mut docs = if description.is_empty() { format!("The kind `{kind}`.") } else { description.clone() };
-        docs.extend(version.deprecation.iter().map(|warning| format!("\n\nThis version is deprecated. {warning}")));
-        self.text.push_str(&format!("\nkind! {{\n{}    pub struct {name} {{\n", doc_comment(&docs, 1)));
+        let mut docs = if description.is_empty() {
+            format!("The kind `{kind}`.")
+        } else {
+            description.clone()
+        };
+        docs.extend(
+            version
+                .deprecation
+                .iter()
+                .map(|warning| format!("\n\nThis version is deprecated. {warning}")),
+        );
+        self.text
+            .push_str(&format!("\nkind! {{\n{}    pub struct {name} {{\n", doc_comment(&docs, 1)));
         self.fields(fields, &version.schema);
         let (version, scope) = (&version.name, scope.rust());
-        self.text.push_str(&format!("    }}\n    names: {group:?} {version:?} {kind:?} {plural:?} {scope},\n"));
+        self.text.push_str(&format!(
+            "    }}\n    names: {group:?} {version:?} {kind:?} {plural:?} {scope},\n"
+        ));
         for part in ["spec", "status"] {
-            let ty = fields.iter().find(|field| field.property == part).map(|field| self.ty(&field.ty));
+            let ty =
+                fields.iter().find(|field| field.property == part).map(|field| self.ty(&field.ty));
             self.text.extend(ty.map(|ty| format!("    {part}: {ty},\n")));
         }
         let path = format!("../../{}", copied.path);
-        self.text.push_str(&format!("    definition: include_str!({path:?}),\n    schema: SCHEMA,\n}}\n"));
+        self.text.push_str(&format!(
+            "    definition: include_str!({path:?}),\n    schema: SCHEMA,\n}}\n"
+        ));
     }
 
     fn declared(&mut self, Declared { shape, schema, .. }: &Declared<'_>, name: &str, main: &str) {
         if name != main {
-            return self
-                .text
-                .push_str(&format!("\n{}pub type {name} = {main};\n", doc_comment(&schema.description, 0)));
+            return self.text.push_str(&format!(
+                "\n{}pub type {name} = {main};\n",
+                doc_comment(&schema.description, 0)
+            ));
         }
         let docs = doc_comment(&schema.description, 1);
         match shape {
@@ -88,7 +111,9 @@ impl Printer<'_> {
                 self.imports.insert("enumeration");
                 self.text.push_str(&format!("\nenumeration! {{\n{docs}    pub enum {name} {{\n"));
                 let values: Vec<&str> = values.iter().map(String::as_str).collect();
-                for (variant, value) in identifiers::variants(&values, &["Unrecognized"]).iter().zip(values) {
+                for (variant, value) in
+                    identifiers::variants(&values, &["Unrecognized"]).iter().zip(values)
+                {
                     self.text.push_str(&format!("        {variant} = {value:?},\n"));
                 }
             }
@@ -100,14 +125,22 @@ impl Printer<'_> {
         let properties: Vec<&str> = fields.iter().map(|field| field.property.as_str()).collect();
         let names = identifiers::fields(&properties, &["unrecognized"]);
         for (Field { property, ty, presence }, name) in fields.iter().zip(names) {
-            self.text.extend(object.property(property).map(|schema| doc_comment(&schema.description, 2)));
+            self.text.extend(
+                object.property(property).map(|schema| doc_comment(&schema.description, 2)),
+            );
             let ty = self.ty(ty);
             let declaration = match presence {
                 Presence::Required => format!("{ty} = required {property:?}"),
                 Presence::Optional => format!("Option<{ty}> = optional {property:?}"),
                 Presence::Defaulted(json) => {
-                    let method = format!("{}_or_default", name.trim_start_matches("r#").trim_end_matches('_'));
-                    format!("Option<{ty}> = optional {property:?}\n            default {method}: {ty} = {}", raw(json))
+                    let method = format!(
+                        "{}_or_default",
+                        name.trim_start_matches("r#").trim_end_matches('_')
+                    );
+                    format!(
+                        "Option<{ty}> = optional {property:?}\n            default {method}: {ty} = {}",
+                        raw(json)
+                    )
                 }
             };
             self.text.push_str(&format!("        pub {name}: {declaration},\n"));

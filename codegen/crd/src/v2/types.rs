@@ -71,17 +71,23 @@ impl<'s> Types<'s> {
     pub(super) fn new(root: &'s Schema, kind: &str) -> Self {
         let mut types = Self::default();
         let metadata = Type::Existing("k8s::ObjectMeta");
-        types.fields.push(Field { property: "metadata".to_owned(), ty: metadata, presence: Presence::Required });
+        types.fields.push(Field {
+            property: "metadata".to_owned(),
+            ty: metadata,
+            presence: Presence::Required,
+        });
         for (name, schema) in &root.properties {
             let presence = match name.as_str() {
                 "apiVersion" | "kind" | "metadata" => continue,
-                // Few schemas require it, yet nearly every object has it. One without it is written back without it.
+                // Few schemas require it, yet nearly every object has it. One without it is written
+                // back without it.
                 "spec" => Presence::Required,
                 "status" => Presence::Optional,
                 _ => presence(root, name, schema),
             };
             let ty = types.within(name, schema, kind);
-            let is_nullable = schema.is(Flag::Nullable) && presence == Presence::Required && name != "spec";
+            let is_nullable =
+                schema.is(Flag::Nullable) && presence == Presence::Required && name != "spec";
             types.fields.push(Field {
                 property: name.clone(),
                 ty: if is_nullable { nullable(ty) } else { ty },
@@ -93,7 +99,8 @@ impl<'s> Types<'s> {
 
     /// The type of a property. Types for it are named by `prefix` and the property.
     fn within(&mut self, property: &str, schema: &'s Schema, prefix: &str) -> Type {
-        let word = names::join(prefix, &identifiers::pascal(&names::of_innermost(property, schema)));
+        let word =
+            names::join(prefix, &identifiers::pascal(&names::of_innermost(property, schema)));
         self.path.push(word);
         let step = format!("properties/{}", counterpart_formats::json_pointer::escape(property));
         let ty = self.below(&step, schema, property);
@@ -118,9 +125,13 @@ impl<'s> Types<'s> {
             };
         }
         match (schema.ty, &schema.items, &schema.others) {
-            (Some("array"), Some(items), _) => Type::List(Box::new(self.element("items", items, property))),
+            (Some("array"), Some(items), _) => {
+                Type::List(Box::new(self.element("items", items, property)))
+            }
             (Some("array"), None, _) => Type::List(Box::new(JSON)),
-            (Some("object") | None, ..) if !schema.properties.is_empty() => self.object(schema, property),
+            (Some("object") | None, ..) if !schema.properties.is_empty() => {
+                self.object(schema, property)
+            }
             (Some("object"), _, Some(others)) => {
                 Type::Map(Box::new(self.element("additionalProperties", others, property)))
             }
@@ -144,7 +155,11 @@ impl<'s> Types<'s> {
         let field = |(name, inner): &'s (String, Schema)| {
             let (ty, presence) = (self.within(name, inner, ""), presence(schema, name, inner));
             let is_nullable = inner.is(Flag::Nullable) && presence == Presence::Required;
-            Field { property: name.clone(), ty: if is_nullable { nullable(ty) } else { ty }, presence }
+            Field {
+                property: name.clone(),
+                ty: if is_nullable { nullable(ty) } else { ty },
+                presence,
+            }
         };
         let fields = schema.properties.iter().map(field).collect();
         self.declare(Shape::Struct(fields), schema)
@@ -153,7 +168,8 @@ impl<'s> Types<'s> {
     fn declare(&mut self, shape: Shape, schema: &'s Schema) -> Type {
         let key = (shape.clone(), self.path.last().cloned().unwrap_or_default());
         let index = *self.indices.entry(key).or_insert(self.declared.len());
-        let declared = Declared { shape, schema, path: self.path.clone(), pointer: self.pointer.clone() };
+        let declared =
+            Declared { shape, schema, path: self.path.clone(), pointer: self.pointer.clone() };
         match self.declared.get_mut(index) {
             Some(earlier) if declared.path.len() < earlier.path.len() => *earlier = declared,
             Some(_) => {}
@@ -183,5 +199,6 @@ fn string_values(schema: &Schema) -> Option<Vec<String>> {
             values.push(value.to_owned());
         }
     }
-    (schema.ty == Some("string") && !schema.is(Flag::IntOrString) && !values.is_empty()).then_some(values)
+    (schema.ty == Some("string") && !schema.is(Flag::IntOrString) && !values.is_empty())
+        .then_some(values)
 }

@@ -10,9 +10,9 @@ fn object(keywords: &str, rules: &[&str]) -> String {
     let rules: Vec<String> = rules.iter().map(|rule| format!("{{ rule: {rule:?} }}")).collect();
     let inner = "{ type: object, properties: { NEW a: { type: string } } }";
     format!(
-        "p: {{ type: object, {keywords} required: [needed], x-kubernetes-validations: [{}], properties: {{ NEW \
-         a: {{ type: string }}, c: {{ type: string }}, needed: {inner}, maybe: {inner}, \
-         list: {{ type: array, items: {inner} }} }} }}",
+        "p: {{ type: object, {keywords} required: [needed], x-kubernetes-validations: [{}], \
+         properties: {{ NEW a: {{ type: string }}, c: {{ type: string }}, needed: {inner}, maybe: \
+         {inner}, list: {{ type: array, items: {inner} }} }} }}",
         rules.join(", ")
     )
 }
@@ -20,9 +20,16 @@ fn object(keywords: &str, rules: &[&str]) -> String {
 fn breaks_callers(keywords: &str, added: &str, old_rules: &[&str], rule: &str) -> bool {
     let old = object(keywords, old_rules).replace("NEW", "");
     let new = object(keywords, &[rule]).replace("NEW", added);
-    let [old, new] = [old, new].map(|schema| of_file(&with_properties(&schema), Interface::V2).model.unwrap());
+    let [old, new] =
+        [old, new].map(|schema| of_file(&with_properties(&schema), Interface::V2).model.unwrap());
     let report = judge(&old, &new);
-    report.changes.iter().find(|change| change.rule.id == "cel-rule-added").unwrap().breaks.hurts_callers()
+    report
+        .changes
+        .iter()
+        .find(|change| change.rule.id == "cel-rule-added")
+        .unwrap()
+        .breaks
+        .hurts_callers()
 }
 
 const OPTIONAL: &str = "b: { type: string }, max-age: { type: string },";
@@ -72,14 +79,22 @@ fn a_rule_that_an_old_object_may_fail_breaks_callers() {
     let rule = "!has(self.b) || self.a == 'x'";
     assert!(breaks_callers("", "b: { type: string, default: y },", &[], rule));
     assert!(breaks_callers("x-kubernetes-preserve-unknown-fields: true,", OPTIONAL, &[], rule));
-    assert!(breaks_callers("x-kubernetes-embedded-resource: true,", "kind: { type: string },", &[], "!has(self.kind)"));
+    assert!(breaks_callers(
+        "x-kubernetes-embedded-resource: true,",
+        "kind: { type: string },",
+        &[],
+        "!has(self.kind)"
+    ));
 }
 
 #[test]
 fn old_objects_satisfy_the_old_rules() {
     let after = |old: &str, new: &str| breaks_callers("", OPTIONAL, &[old], new);
     assert!(!after("has(self.a) || has(self.c)", "has(self.a) || has(self.b) || has(self.c)"));
-    assert!(!after("has(self.a) != has(self.c)", "(has(self.a)?1:0) + (has(self.b)?1:0) + (has(self.c)?1:0) == 1"));
+    assert!(!after(
+        "has(self.a) != has(self.c)",
+        "(has(self.a)?1:0) + (has(self.b)?1:0) + (has(self.c)?1:0) == 1"
+    ));
     assert!(!after("self.a == 'x'", "self.a == 'x' || self.a == 'y'"));
     assert!(after("self.a == 'x' || self.a == 'y'", "self.a == 'x'"));
     // The old rule did not apply to the creation of an object.
@@ -91,7 +106,8 @@ fn a_new_default_breaks_callers_if_an_outer_rule_tests_its_property() {
     let breaks = |rule: &str| {
         let old = object("", &[rule]).replace("NEW", "");
         let new = old.replace("a: { type: string } }", "a: { type: string, default: x } }");
-        let [old, new] = [old, new].map(|schema| of_file(&with_properties(&schema), Interface::V2).model.unwrap());
+        let [old, new] = [old, new]
+            .map(|schema| of_file(&with_properties(&schema), Interface::V2).model.unwrap());
         judge(&old, &new).changes.iter().any(|change| change.breaks.hurts_callers())
     };
     assert!(breaks("!has(self.needed.a) || has(self.c)"));

@@ -18,7 +18,10 @@ const EDITS: &[(&str, &str)] = &[
     ("scope: Namespaced", "scope: Cluster\n  conversion: { strategy: Webhook }"),
     ("name: v1", "name: v2"),
     ("served: true", "served: false"),
-    ("served: true", "served: true\n      deprecated: true\n      selectableFields: [{ jsonPath: .spec.tone }]"),
+    (
+        "served: true",
+        "served: true\n      deprecated: true\n      selectableFields: [{ jsonPath: .spec.tone }]",
+    ),
     ("{ status: {} }", "{ scale: { specReplicasPath: .spec.count } }"),
     ("      storage: true", "      storage: true\n      additionalPrinterColumns: []"),
     ("required: [spec]", "required: [spec, metadata]"),
@@ -45,7 +48,10 @@ const EDITS: &[(&str, &str)] = &[
 const SCHEMAS: &[(&str, &str)] = &[
     ("type: string", "type: boolean"),
     ("type: integer", "type: number"),
-    ("type: string", "x-kubernetes-int-or-string: true, anyOf: [{ type: integer }, { type: string }]"),
+    (
+        "type: string",
+        "x-kubernetes-int-or-string: true, anyOf: [{ type: integer }, { type: string }]",
+    ),
     ("type: string, maxLength: 3", "x-kubernetes-preserve-unknown-fields: true"),
     ("type: string", "type: string, nullable: true"),
     ("type: string", "type: string, enum: [a]"),
@@ -70,7 +76,10 @@ const SCHEMAS: &[(&str, &str)] = &[
         "type: array, items: { type: string }",
         "type: array, items: { type: string, maxLength: 3 }, x-kubernetes-list-type: set",
     ),
-    ("type: array, items: { type: string }", "type: array, items: { type: string }, x-kubernetes-list-type: atomic"),
+    (
+        "type: array, items: { type: string }",
+        "type: array, items: { type: string }, x-kubernetes-list-type: atomic",
+    ),
     ("type: object", "type: object, x-kubernetes-map-type: atomic"),
     ("type: object", "type: object, x-kubernetes-preserve-unknown-fields: true"),
     ("type: object", "type: object, additionalProperties: { type: string }"),
@@ -80,7 +89,10 @@ const SCHEMAS: &[(&str, &str)] = &[
     ),
     ("type: object", "type: object, x-kubernetes-embedded-resource: true"),
     ("type: object", "type: object, properties: { a: { type: string } }, required: [a]"),
-    ("type: object", "type: object, properties: { a: { type: string, default: x } }, required: [a]"),
+    (
+        "type: object",
+        "type: object, properties: { a: { type: string, default: x } }, required: [a]",
+    ),
     (
         "type: object, x-kubernetes-preserve-unknown-fields: true",
         "type: object, x-kubernetes-preserve-unknown-fields: true, properties: { a: { type: string } }",
@@ -89,10 +101,22 @@ const SCHEMAS: &[(&str, &str)] = &[
         "type: object, properties: { a: { type: string } }, not: { required: [a] }",
         "type: object, properties: { a: { type: string, default: x } }, not: { required: [a] }",
     ),
-    ("type: string, anyOf: [{ pattern: a }]", "type: string, anyOf: [{ pattern: b }, { pattern: a }]"),
-    ("type: string, allOf: [{ pattern: a }]", "type: string, allOf: [{ pattern: b }, { pattern: a }]"),
-    ("type: string, oneOf: [{ pattern: a }]", "type: string, oneOf: [{ pattern: b }, { pattern: a }]"),
-    ("type: string, oneOf: [{ pattern: a }]", "type: string, oneOf: [{ pattern: a }, { pattern: a }]"),
+    (
+        "type: string, anyOf: [{ pattern: a }]",
+        "type: string, anyOf: [{ pattern: b }, { pattern: a }]",
+    ),
+    (
+        "type: string, allOf: [{ pattern: a }]",
+        "type: string, allOf: [{ pattern: b }, { pattern: a }]",
+    ),
+    (
+        "type: string, oneOf: [{ pattern: a }]",
+        "type: string, oneOf: [{ pattern: b }, { pattern: a }]",
+    ),
+    (
+        "type: string, oneOf: [{ pattern: a }]",
+        "type: string, oneOf: [{ pattern: a }, { pattern: a }]",
+    ),
     (
         "type: object, properties: { a: { type: string } }, oneOf: [{ not: { anyOf: [{ required: [a] }] } }, { required: [a] }]",
         "type: object, properties: { a: { type: string }, b: { type: string } }, \
@@ -109,7 +133,13 @@ fn compare(old: &str, new: &str) -> Report {
 fn lines(report: &Report) -> String {
     let line = |change: &Change| {
         let breaks: Vec<&str> = change.breaks.names().collect();
-        format!("  {} [{}] {}: {}\n", change.rule.id, breaks.join(", "), change.step, change.sentence)
+        format!(
+            "  {} [{}] {}: {}\n",
+            change.rule.id,
+            breaks.join(", "),
+            change.step,
+            change.sentence
+        )
     };
     report.changes.iter().map(line).collect()
 }
@@ -129,9 +159,12 @@ fn each_rule_has_a_case() {
         format!("{title}\n{}\n", lines(&report))
     };
 
-    let mut kinds: String =
-        EDITS.iter().map(|(from, to)| case(format!("{from:?} -> {to:?}"), GREETINGS, &edited(from, to))).collect();
-    let stored = with_second_version("served: true, storage: true", ("storage: true", "storage: false"));
+    let mut kinds: String = EDITS
+        .iter()
+        .map(|(from, to)| case(format!("{from:?} -> {to:?}"), GREETINGS, &edited(from, to)))
+        .collect();
+    let stored =
+        with_second_version("served: true, storage: true", ("storage: true", "storage: false"));
     let webhook = stored.replace("  scope:", "  conversion: { strategy: Webhook }\n  scope:");
     let unserved = with_second_version("served: false, storage: false", ("v1", "v1"));
     kinds += &case("a new version of storage".into(), GREETINGS, &stored);
@@ -152,7 +185,8 @@ fn each_rule_has_a_case() {
 #[test]
 fn callers_read_the_status() {
     let with = |schema: &str| edited("type: integer, format: int64, minimum: 0", schema);
-    let breaks_callers = |old: &str, new: &str| compare(&with(old), &with(new)).changes[0].breaks.hurts_callers();
+    let breaks_callers =
+        |old: &str, new: &str| compare(&with(old), &with(new)).changes[0].breaks.hurts_callers();
     assert!(breaks_callers("type: string, enum: [a]", "type: string, enum: [a, b]"));
     assert!(!breaks_callers("type: string, enum: [a, b]", "type: string, enum: [a]"));
     assert!(breaks_callers("type: integer, format: int32", "type: integer, format: int64"));
@@ -171,8 +205,9 @@ fn a_property_that_is_removed_from_an_open_object_loses_its_default() {
         let open = "type: object, x-kubernetes-preserve-unknown-fields: true";
         with_properties(&format!("p: {{ {open}, properties: {{ {properties} }} }}"))
     };
-    let breaks_callers =
-        |old: &str| compare(&with(old), &with("")).changes.iter().any(|change| change.breaks.hurts_callers());
+    let breaks_callers = |old: &str| {
+        compare(&with(old), &with("")).changes.iter().any(|change| change.breaks.hurts_callers())
+    };
     assert!(breaks_callers("a: { type: string, default: x }"));
     assert!(!breaks_callers("a: { type: string }"));
 }
@@ -181,7 +216,10 @@ fn a_property_that_is_removed_from_an_open_object_loses_its_default() {
 fn constraints_that_accept_all_values_of_the_old_enum_break_no_caller() {
     let with = |keywords: &str| with_properties(&format!("p: {{ type: string, {keywords} }}"));
     let breaks_callers = |keywords: &str| {
-        compare(&with("enum: [ab, abc]"), &with(keywords)).changes.iter().any(|change| change.breaks.hurts_callers())
+        compare(&with("enum: [ab, abc]"), &with(keywords))
+            .changes
+            .iter()
+            .any(|change| change.breaks.hurts_callers())
     };
     assert!(!breaks_callers("minLength: 2, maxLength: 3, pattern: ^ab"));
     assert!(["minLength: 3", "maxLength: 2", "pattern: c$"].into_iter().all(breaks_callers));
@@ -190,7 +228,9 @@ fn constraints_that_accept_all_values_of_the_old_enum_break_no_caller() {
 #[test]
 fn schemas_that_are_too_deep_are_listed_as_not_compared() {
     let deep = |ty: &str| {
-        let schema = (0..33).fold(format!("{{ type: {ty} }}"), |inner, _| format!("{{ type: array, items: {inner} }}"));
+        let schema = (0..33).fold(format!("{{ type: {ty} }}"), |inner, _| {
+            format!("{{ type: array, items: {inner} }}")
+        });
         with_properties(&format!("p: {schema}"))
     };
     let report = compare(&deep("string"), &deep("integer"));

@@ -28,7 +28,9 @@ fn each_change_of_meaning_has_a_sentence() {
         ("{ status: {} }", "{}"),
         ("group: example.com", "group: other.com"),
     ];
-    let changes = edits.map(|(from, to)| sentences(&model(&edited(from, to)).changes_since(&published)).join("\n"));
+    let changes = edits.map(|(from, to)| {
+        sentences(&model(&edited(from, to)).changes_since(&published)).join("\n")
+    });
     insta::assert_snapshot!(changes.join("\n\n"));
 }
 
@@ -38,8 +40,13 @@ fn a_published_version_may_only_change_its_texts_and_order() {
         let current = model(text);
         check_version(&current, &[model(GREETINGS)], current.place()).is_none()
     };
-    assert!(check(&edited("A greeting", "A salute").replace("[formal, friendly]", "[friendly, formal]")));
+    assert!(check(
+        &edited("A greeting", "A salute").replace("[formal, friendly]", "[friendly, formal]")
+    ));
     let changed = edited("maxLength: 100", "maxLength: 50");
     assert!(!check(&changed));
-    assert!(check(&changed.replace("metadata: {", "metadata: { labels: { app.kubernetes.io/version: 1.1.0 },")));
+    assert!(check(
+        &changed
+            .replace("metadata: {", "metadata: { labels: { app.kubernetes.io/version: 1.1.0 },")
+    ));
 }

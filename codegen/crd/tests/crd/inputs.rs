@@ -7,7 +7,8 @@ use crate::{GREETINGS, edited, of_file, of_folder};
 
 const MODULE: &str = "src/example_com/v1/greeting.rs";
 
-const KUSTOMIZATION: &str = "kind: Kustomization\npatches:\n- target:\n    kind: CustomResourceDefinition\n";
+const KUSTOMIZATION: &str =
+    "kind: Kustomization\npatches:\n- target:\n    kind: CustomResourceDefinition\n";
 
 fn as_item(document: &str) -> String {
     format!("- {}\n", document.trim_end().replace('\n', "\n  "))
@@ -37,7 +38,8 @@ fn each_form_yields_the_same_types() {
                 expected.file(module)
             );
             // The copy is a definition of its own, which a program can install.
-            let copy = output.files.iter().find(|file| file.path.starts_with("definitions/")).unwrap();
+            let copy =
+                output.files.iter().find(|file| file.path.starts_with("definitions/")).unwrap();
             assert!(!copy.text.contains("ClusterRole") && !copy.text.contains("resourceVersion"));
             assert_eq!(of_file(&copy.text, interface).file(module), expected.file(module));
         }
@@ -55,7 +57,10 @@ fn other_files_in_a_folder_are_passed_over() {
         ("package.json", b"{"),
     ];
     let output = of_folder(&files, Interface::V2);
-    assert_eq!((output.files, output.diagnostics), (of_file(GREETINGS, Interface::V2).files, String::new()));
+    assert_eq!(
+        (output.files, output.diagnostics),
+        (of_file(GREETINGS, Interface::V2).files, String::new())
+    );
 }
 
 #[test]
@@ -63,8 +68,11 @@ fn each_version_can_have_a_file_of_its_own() {
     let old = edited("name: v1", "name: v0")
         .replace("storage: true", "storage: false")
         .replace("served: true", "served: false");
-    assert!(of_file(&old, Interface::V2).file("src/lib.rs").contains("pub use self::example_com::v0::"));
-    let both = of_folder(&[("v0.yaml", old.as_bytes()), ("v1.yaml", GREETINGS.as_bytes())], Interface::V2);
+    assert!(
+        of_file(&old, Interface::V2).file("src/lib.rs").contains("pub use self::example_com::v0::")
+    );
+    let both =
+        of_folder(&[("v0.yaml", old.as_bytes()), ("v1.yaml", GREETINGS.as_bytes())], Interface::V2);
     assert!(both.file("src/example_com.rs").ends_with("pub mod v0;\npub mod v1;\n"));
     assert!(both.file("src/lib.rs").contains("pub use self::example_com::v1::"));
 }
@@ -77,12 +85,16 @@ fn a_mention_is_not_a_definition() {
         holds_definitions(&folder.path().join("input.yaml"))
     };
     assert!(holds(GREETINGS) && holds(&edited("scope: ", "scope: [")));
-    assert!(!holds(KUSTOMIZATION) && !holds("openapi: 3.1.0\ninfo: { title: CustomResourceDefinition }"));
+    assert!(
+        !holds(KUSTOMIZATION)
+            && !holds("openapi: 3.1.0\ninfo: { title: CustomResourceDefinition }")
+    );
 }
 
 #[test]
 fn invalid_input_is_an_error_with_its_place() {
-    let utf16 = [0xFEFF].into_iter().chain(GREETINGS.encode_utf16()).flat_map(u16::to_le_bytes).collect();
+    let utf16 =
+        [0xFEFF].into_iter().chain(GREETINGS.encode_utf16()).flat_map(u16::to_le_bytes).collect();
     let edits = [
         ("k8s.io/v1", "k8s.io/v1beta1"),
         ("kind: CustomResourceDefinition", "kind: Deployment"),
@@ -94,10 +106,13 @@ fn invalid_input_is_an_error_with_its_place() {
         ("openAPIV3Schema", "schema"),
         ("scope: ", "scope: ]"),
     ];
-    let texts = edits.iter().map(|(from, to)| format!("kind: Namespace\n---\n{}", edited(from, to)));
+    let texts =
+        edits.iter().map(|(from, to)| format!("kind: Namespace\n---\n{}", edited(from, to)));
     let twice = format!("{GREETINGS}---\n{}", edited("maxLength: 100", "maxLength: 99"));
     let mut found = Vec::new();
-    for content in texts.chain([twice, KUSTOMIZATION.to_owned()]).map(String::into_bytes).chain([utf16]) {
+    for content in
+        texts.chain([twice, KUSTOMIZATION.to_owned()]).map(String::into_bytes).chain([utf16])
+    {
         let output = of_folder(&[("crd.yaml", &content)], Interface::V2);
         assert_eq!(output.paths(), [""; 0]);
         found.extend(output.diagnostics.lines().take(2).map(str::to_owned));

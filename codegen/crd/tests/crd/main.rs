@@ -1,4 +1,5 @@
-//! What the generator makes of definitions. `tests/toolkit/tests/toolkit/crds` compiles and runs its output.
+//! What the generator makes of definitions. `tests/toolkit/tests/toolkit/crds` compiles and runs
+//! its output.
 
 #![expect(clippy::unwrap_used, reason = "a test fails by a panic")]
 
@@ -12,7 +13,9 @@ mod v2;
 use counterpart_crd::{Model, Settings, definitions_at, emit, load};
 use counterpart_diagnostic::render::{Style, text};
 use counterpart_diagnostic::{Diagnostics, Sources};
-use counterpart_emit::{Enums, File, Interface, Layout, Membership, Options, Package, Runtime, Sides};
+use counterpart_emit::{
+    Enums, File, Interface, Layout, Membership, Options, Package, Runtime, Sides,
+};
 
 const GREETINGS: &str = include_str!("../fixtures/greetings.yaml");
 
@@ -37,10 +40,13 @@ impl Output {
 /// Generates a crate from a folder with these files.
 fn of_folder(files: &[(&str, &[u8])], interface: Interface) -> Output {
     let folder = tempfile::tempdir().unwrap();
-    files.iter().for_each(|(name, content)| std::fs::write(folder.path().join(name), content).unwrap());
+    files
+        .iter()
+        .for_each(|(name, content)| std::fs::write(folder.path().join(name), content).unwrap());
     let (mut sources, mut diagnostics) = (Sources::default(), Diagnostics::default());
     let settings = Settings { name: "greetings".to_owned(), version: None };
-    let model = load(&definitions_at(folder.path()).unwrap(), &settings, &mut sources, &mut diagnostics);
+    let model =
+        load(&definitions_at(folder.path()).unwrap(), &settings, &mut sources, &mut diagnostics);
     let options = Options {
         layout: Layout::Crate(package()),
         sides: Sides::Both,
@@ -49,8 +55,12 @@ fn of_folder(files: &[(&str, &[u8])], interface: Interface) -> Output {
         source: "crds".to_owned(),
         evolution: None,
     };
-    let files = model.as_ref().map(|model| emit(model, &options, interface, &mut diagnostics)).unwrap_or_default();
-    let diagnostics = text(&diagnostics, &sources, Style::Plain).replace(&format!("{}/", folder.path().display()), "");
+    let files = model
+        .as_ref()
+        .map(|model| emit(model, &options, interface, &mut diagnostics))
+        .unwrap_or_default();
+    let diagnostics = text(&diagnostics, &sources, Style::Plain)
+        .replace(&format!("{}/", folder.path().display()), "");
     Output { model, files, diagnostics }
 }
 
@@ -59,7 +69,11 @@ fn of_file(text: &str, interface: Interface) -> Output {
 }
 
 fn package() -> Package {
-    Package { name: "greetings".to_owned(), runtime: Runtime::Workspace, membership: Membership::Inheriting }
+    Package {
+        name: "greetings".to_owned(),
+        runtime: Runtime::Workspace,
+        membership: Membership::Inheriting,
+    }
 }
 
 /// The definition of `Greeting` with another text in one place.

@@ -25,7 +25,11 @@ fn of_fixture(name: &str) -> Vec<File> {
 #[test]
 fn a_definition_becomes_a_crate() {
     let files = of_fixture("greetings.yaml");
-    assert!(files.iter().any(|file| file.path == "definitions/greetings.yaml" && file.text == GREETINGS));
+    assert!(
+        files
+            .iter()
+            .any(|file| file.path == "definitions/greetings.yaml" && file.text == GREETINGS)
+    );
     insta::assert_snapshot!(code(&files));
 }
 
@@ -37,15 +41,24 @@ fn the_spelling_of_the_path_makes_no_difference() {
 #[test]
 fn a_kind_that_does_not_fit_gets_the_new_shapes_and_changes_no_other() {
     let other = edited("required: [spec]", "required: []").replace("Greeting", "Farewell");
-    let both = of_folder(&[("greetings.yaml", GREETINGS.as_bytes()), ("z.yaml", other.as_bytes())], Interface::V1);
+    let both = of_folder(
+        &[("greetings.yaml", GREETINGS.as_bytes()), ("z.yaml", other.as_bytes())],
+        Interface::V1,
+    );
     assert_eq!(both.diagnostics, "");
-    assert_eq!(both.file("src/greeting.rs"), of_file(GREETINGS, Interface::V1).file("src/greeting.rs"));
+    assert_eq!(
+        both.file("src/greeting.rs"),
+        of_file(GREETINGS, Interface::V1).file("src/greeting.rs")
+    );
     insta::assert_snapshot!(both.file("src/lib.rs"));
 }
 
 #[test]
 fn patterns_have_the_meaning_of_go() {
-    let output = of_file(&with_properties("word: { type: string, pattern: '^(?i)[[:alpha:]]\\d$' }"), Interface::V1);
+    let output = of_file(
+        &with_properties("word: { type: string, pattern: '^(?i)[[:alpha:]]\\d$' }"),
+        Interface::V1,
+    );
     assert_eq!(output.diagnostics, "");
     assert!(output.file("src/greeting.rs").contains("\"^(?i)[[:alpha:]][0-9]$\""));
 }

@@ -8,7 +8,10 @@ use crate::{GREETINGS, code, edited, of_file, of_folder, with_properties};
 fn declarations(properties: &str) -> String {
     let output = of_file(&with_properties(properties), Interface::V2);
     assert_eq!(output.diagnostics, "");
-    let lines = output.file("src/example_com/v1/greeting.rs").lines().filter(|line| line.trim().starts_with("pub "));
+    let lines = output
+        .file("src/example_com/v1/greeting.rs")
+        .lines()
+        .filter(|line| line.trim().starts_with("pub "));
     lines.map(|line| line.split(" = optional").next().unwrap()).collect::<Vec<_>>().join("\n")
 }
 
@@ -24,12 +27,15 @@ fn each_group_and_each_served_version_has_a_module() {
     let versions = "  versions:
     - { name: v1beta1, served: true, storage: false, schema: { openAPIV3Schema: { type: object } } }
     - { name: v1alpha1, served: false, storage: false, schema: { openAPIV3Schema: { type: object } } }\n";
-    let (one, other) = (edited("  versions:\n", versions), edited("group: example.com", "group: other.com"));
+    let (one, other) =
+        (edited("  versions:\n", versions), edited("group: example.com", "group: other.com"));
     for interface in [Interface::V1, Interface::V2] {
-        let output = of_folder(&[("a.yaml", one.as_bytes()), ("b.yaml", other.as_bytes())], interface);
-        let kinds: Vec<&str> = output.paths().into_iter().filter(|path| path.ends_with("greeting.rs")).collect();
-        let expected =
-            ["example_com/v1", "example_com/v1beta1", "other_com/v1"].map(|at| format!("src/{at}/greeting.rs"));
+        let output =
+            of_folder(&[("a.yaml", one.as_bytes()), ("b.yaml", other.as_bytes())], interface);
+        let kinds: Vec<&str> =
+            output.paths().into_iter().filter(|path| path.ends_with("greeting.rs")).collect();
+        let expected = ["example_com/v1", "example_com/v1beta1", "other_com/v1"]
+            .map(|at| format!("src/{at}/greeting.rs"));
         assert_eq!(kinds, expected);
         assert!(!output.file("src/lib.rs").contains("Greeting"));
     }
@@ -80,7 +86,9 @@ fn each_type_names_its_place_in_the_schema() {
     let properties = "a/b: { type: object, additionalProperties: { type: array, items: { type: string, enum: [x] } } }";
     let output = of_file(&with_properties(properties), Interface::V2);
     let module = output.file("src/example_com/v1/greeting.rs");
-    for place in ["", "/properties/spec", "/properties/spec/properties/a~1b/additionalProperties/items"] {
+    for place in
+        ["", "/properties/spec", "/properties/spec/properties/a~1b/additionalProperties/items"]
+    {
         assert!(module.contains(&format!(" = {place:?},\n")), "{place}: {module}");
     }
     assert!(output.file("Cargo.toml").contains("schemars = [\"counterpart-kube/schemars\"]"));

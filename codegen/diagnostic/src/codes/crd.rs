@@ -24,12 +24,14 @@ crate::code::codes! {
     ///   - rule: self.min <= self.max
     /// ```
     ///
-    /// Rules in CEL are left to the API server, unless the feature `cel` of the generated crate or of `counterpart-kube`
-    /// is enabled; it has no effect on types of the interface `v1`. A few formats are always left to the API server.
-    /// Unknown keywords and invalid patterns are ignored.
+    /// Rules in CEL are left to the API server, unless the feature `cel` of the generated crate or
+    /// of `counterpart-kube` is enabled; it has no effect on types of the interface `v1`. A few
+    /// formats are always left to the API server. Unknown keywords and invalid patterns are
+    /// ignored.
     /// There is one diagnostic for each of these reasons, at the first place.
     UNSUPPORTED = "CP6002" "unsupported part of a CustomResourceDefinition";
-    /// The types of the interface `v1` cannot hold everything that a CustomResourceDefinition allows.
+    /// The types of the interface `v1` cannot hold everything that a CustomResourceDefinition
+    /// allows.
     ///
     /// ```yaml
     /// type: object
@@ -37,7 +39,8 @@ crate::code::codes! {
     /// x-kubernetes-preserve-unknown-fields: true
     /// ```
     ///
-    /// The struct has only the field `name`, so reading an object and replacing it deletes all other properties.
-    /// Set `interface = "v2"` in `counterpart.toml`. Its types keep everything, and have other names.
+    /// The struct has only the field `name`, so reading an object and replacing it deletes all
+    /// other properties. Set `interface = "v2"` in `counterpart.toml`. Its types keep everything,
+    /// and have other names.
     INTERFACE_LOSES = "CP6003" "the interface cannot hold all objects of a kind";
 }

@@ -1,8 +1,8 @@
 //! CP0xxx: reading documents.
 
 crate::code::codes! {
-    /// Counterpart reads Swagger 2.0, and OpenAPI 3.0, 3.1 and 3.2. This document has another version, or it has both
-    /// `swagger` and `openapi`.
+    /// Counterpart reads Swagger 2.0, and OpenAPI 3.0, 3.1 and 3.2. This document has another
+    /// version, or it has both `swagger` and `openapi`.
     ///
     /// ```yaml
     /// openapi: 2.0.0
@@ -55,21 +55,21 @@ crate::code::codes! {
     /// $ref: schemas/Bundle.yaml
     /// ```
     FILE = "CP0010" "file cannot be read";
-    /// Documents must be encoded as UTF-8. This file contains other bytes: it was probably saved as UTF-16,
-    /// or in an 8-bit encoding such as Latin-1.
+    /// Documents must be encoded as UTF-8. This file contains other bytes: it was probably saved as
+    /// UTF-16, or in an 8-bit encoding such as Latin-1.
     ///
     /// Save the file as UTF-8.
     ENCODING = "CP0011" "file is not encoded as UTF-8";
-    /// The files of one contract are limited to 10,000 files, 64 MiB and 4,000,000 values, so that a
-    /// hostile document cannot exhaust memory.
+    /// The files of one contract are limited to 10,000 files, 64 MiB and 4,000,000 values, so that
+    /// a hostile document cannot exhaust memory.
     ///
-    /// Check that the reference names the intended file. If the contract really is that large, divide it
-    /// into several.
+    /// Check that the reference names the intended file. If the contract really is that large,
+    /// divide it into several.
     LIMIT = "CP0012" "contract exceeds a size limit";
     /// JSON documents must not begin with a byte order mark (RFC 8259, section 8.1).
     ///
-    /// Counterpart skips the mark, but other tools reject the file. Save it as UTF-8 without a byte order
-    /// mark.
+    /// Counterpart skips the mark, but other tools reject the file. Save it as UTF-8 without a byte
+    /// order mark.
     BYTE_ORDER_MARK = "CP0013" "JSON document begins with a byte order mark";
     /// The file contains only white space and comments.
     ///
@@ -85,7 +85,8 @@ crate::code::codes! {
     ///
     /// Move inner schemas to `components` and refer to them with `$ref`.
     TOO_DEEP = "CP0015" "arrays and objects are nested too deeply";
-    /// An object contains the same name twice. Tools disagree about which of the two values they use.
+    /// An object contains the same name twice. Tools disagree about which of the two values they
+    /// use.
     ///
     /// ```yaml
     /// properties:
@@ -101,11 +102,11 @@ crate::code::codes! {
     ///   number: { type: integer }
     /// ```
     DUPLICATE_MEMBER = "CP0016" "duplicate name in an object";
-    /// The file contains HTML or XML. This happens if the address of a download leads to a page that shows the
-    /// document, to a login form, or to an error.
+    /// The file contains HTML or XML. This happens if the address of a download leads to a page
+    /// that shows the document, to a login form, or to an error.
     ///
-    /// Download the document itself. On code hosting sites, that is the link to the raw file. Swagger UI has the
-    /// address below the title of the API.
+    /// Download the document itself. On code hosting sites, that is the link to the raw file.
+    /// Swagger UI has the address below the title of the API.
     MARKUP = "CP0017" "file is HTML or XML";
     /// The document is not valid JSON (RFC 8259).
     ///
@@ -113,7 +114,8 @@ crate::code::codes! {
     /// { "openapi": "3.1.0", }
     /// ```
     ///
-    /// Frequent causes are a comma before a closing brace, comments, single quotes, and truncated files:
+    /// Frequent causes are a comma before a closing brace, comments, single quotes, and truncated
+    /// files:
     ///
     /// ```json
     /// { "openapi": "3.1.0" }
@@ -139,16 +141,17 @@ crate::code::codes! {
     /// description: Note: this needs quotes
     /// ```
     ///
-    /// Frequent causes are a colon followed by a space in an unquoted value, tabs as indentation, entries
-    /// of one object in different columns, and unquoted values that begin with `@` or a backtick. Quote the
-    /// value, or write it as a block with `|`:
+    /// Frequent causes are a colon followed by a space in an unquoted value, tabs as indentation,
+    /// entries of one object in different columns, and unquoted values that begin with `@` or a
+    /// backtick. Quote the value, or write it as a block with `|`:
     ///
     /// ```yaml
     /// description: "Note: this needs quotes"
     /// ```
     YAML_SYNTAX = "CP0030" "invalid YAML";
-    /// A YAML alias (`*name`) repeats the value of an anchor (`&name`) that comes earlier in the same file.
-    /// This anchor is missing, comes later, or marks a value that contains the alias itself.
+    /// A YAML alias (`*name`) repeats the value of an anchor (`&name`) that comes earlier in the
+    /// same file. This anchor is missing, comes later, or marks a value that contains the alias
+    /// itself.
     ///
     /// ```yaml
     /// maximum: *limit
@@ -166,8 +169,8 @@ crate::code::codes! {
     ///
     /// Use `$ref` for values that are needed in many places.
     ALIAS_EXPANSION = "CP0032" "YAML aliases expand to too many values";
-    /// Only the tags `!!str`, `!!int`, `!!float`, `!!bool`, `!!null`, `!!map` and `!!seq` are supported,
-    /// each before a value of that type.
+    /// Only the tags `!!str`, `!!int`, `!!float`, `!!bool`, `!!null`, `!!map` and `!!seq` are
+    /// supported, each before a value of that type.
     ///
     /// ```yaml
     /// Pet: !include pet.yaml
@@ -179,7 +182,8 @@ crate::code::codes! {
     /// Pet: { $ref: pet.yaml }
     /// ```
     YAML_TAG = "CP0033" "unsupported YAML tag";
-    /// YAML allows arrays and objects as names of object entries. JSON does not, and neither does OpenAPI.
+    /// YAML allows arrays and objects as names of object entries. JSON does not, and neither does
+    /// OpenAPI.
     ///
     /// ```yaml
     /// {id}: { type: string }
@@ -201,8 +205,8 @@ crate::code::codes! {
     ///
     /// Move each document to a file of its own.
     SEVERAL_DOCUMENTS = "CP0035" "file contains several YAML documents";
-    /// The merge key `<<` copies the entries of other objects. Its value must be an object, or an array of
-    /// objects.
+    /// The merge key `<<` copies the entries of other objects. Its value must be an object, or an
+    /// array of objects.
     ///
     /// ```yaml
     /// <<: [1, 2]
@@ -214,8 +218,8 @@ crate::code::codes! {
     /// <<: *defaults
     /// ```
     MERGE_KEY = "CP0036" "merge key `<<` expects an object";
-    /// `.inf` and `.nan` are valid numbers in YAML but not in JSON, so no request or response can contain
-    /// them.
+    /// `.inf` and `.nan` are valid numbers in YAML but not in JSON, so no request or response can
+    /// contain them.
     ///
     /// ```yaml
     /// maximum: .inf
@@ -223,8 +227,8 @@ crate::code::codes! {
     ///
     /// Remove the limit, or write a finite number. Quote the value if it is meant as a string.
     YAML_NUMBER = "CP0037" "number is not finite";
-    /// A file that `--overlay` names must have the format OpenAPI Overlay 1.0 or 1.1. Each action has a `target`,
-    /// and one of `update`, `copy` and `remove: true`.
+    /// A file that `--overlay` names must have the format OpenAPI Overlay 1.0 or 1.1. Each action
+    /// has a `target`, and one of `update`, `copy` and `remove: true`.
     ///
     /// ```yaml
     /// overlay: 1.0.0
@@ -235,8 +239,9 @@ crate::code::codes! {
     ///
     /// Targets are JSONPath (RFC 9535), without slices and functions.
     OVERLAY = "CP0040" "invalid overlay";
-    /// The `target` of an action selects nothing, so the action has no effect. The path may be misspelt, or the
-    /// document may have changed. Overlays apply to the root document, and do not follow references.
+    /// The `target` of an action selects nothing, so the action has no effect. The path may be
+    /// misspelt, or the document may have changed. Overlays apply to the root document, and do not
+    /// follow references.
     ///
     /// ```yaml
     /// { target: $.info.description, update: All about pets. }
@@ -259,7 +264,8 @@ crate::code::codes! {
     /// { name: ids, in: query, type: array, items: { type: string }, collectionFormat: tsv }
     /// ```
     ///
-    /// Such an array becomes a string, which your code joins or splits. If the server accepts another format, write that:
+    /// Such an array becomes a string, which your code joins or splits. If the server accepts
+    /// another format, write that:
     ///
     /// ```yaml
     /// { name: ids, in: query, type: array, items: { type: string }, collectionFormat: multi }
@@ -267,7 +273,8 @@ crate::code::codes! {
     COLLECTION_FORMAT = "CP0050" "format of an array cannot be converted";
     /// The conversion of Swagger 2.0 to OpenAPI 3.0 leaves out these parts:
     ///
-    /// - parameters `in: body` or `in: formData` of an operation that already has a parameter `in: body`;
+    /// - parameters `in: body` or `in: formData` of an operation that already has a parameter
+    ///   `in: body`;
     /// - `schemes` of an operation, since a client has one base URL;
     /// - the operations under `x-ms-paths`;
     /// - invalid values of properties that OpenAPI 3.0 lacks, such as `host: 5`.
@@ -278,10 +285,12 @@ crate::code::codes! {
     ///   - { name: photo, in: formData, type: file }
     /// ```
     ///
-    /// A request has one body. Describe it with one parameter `in: body`, or only with parameters `in: formData`.
+    /// A request has one body. Describe it with one parameter `in: body`, or only with parameters
+    /// `in: formData`.
     NOT_CONVERTED = "CP0051" "part of a Swagger document is ignored";
-    /// Without `schemes`, a Swagger 2.0 document has the scheme of the URL from which it was downloaded. A file has no such
-    /// URL, so Counterpart assumes `https` for the address of the server.
+    /// Without `schemes`, a Swagger 2.0 document has the scheme of the URL from which it was
+    /// downloaded. A file has no such URL, so Counterpart assumes `https` for the address of the
+    /// server.
     ///
     /// ```yaml
     /// host: api.example.com

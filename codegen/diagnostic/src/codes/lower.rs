@@ -8,7 +8,8 @@ crate::code::codes! {
     ///   name: string
     /// ```
     ///
-    /// The value is read as a schema without restrictions, which accepts everything. Write a schema:
+    /// The value is read as a schema without restrictions, which accepts everything. Write a
+    /// schema:
     ///
     /// ```yaml
     /// properties:
@@ -29,10 +30,11 @@ crate::code::codes! {
     /// maxLength: 63
     /// ```
     ///
-    /// `exclusiveMinimum` and `exclusiveMaximum` are booleans in OpenAPI 3.0 and numbers in OpenAPI 3.1.
+    /// `exclusiveMinimum` and `exclusiveMaximum` are booleans in OpenAPI 3.0 and numbers in OpenAPI
+    /// 3.1.
     MISTYPED_KEYWORD = "CP1102" "invalid value for a keyword";
-    /// This version of OpenAPI does not have the keyword, so it is ignored. It may be misspelt, or a
-    /// keyword of OpenAPI 3.1 in a document of version 3.0.
+    /// This version of OpenAPI does not have the keyword, so it is ignored. It may be misspelt, or
+    /// a keyword of OpenAPI 3.1 in a document of version 3.0.
     ///
     /// ```yaml
     /// openapi: 3.0.3
@@ -47,8 +49,8 @@ crate::code::codes! {
     ///
     /// Names of extensions begin with `x-` and are not reported.
     UNKNOWN_KEYWORD = "CP1103" "unknown keyword in a schema";
-    /// The types are `string`, `number`, `integer`, `boolean`, `array` and `object`. OpenAPI 3.1 also has
-    /// `null`, and lists of types.
+    /// The types are `string`, `number`, `integer`, `boolean`, `array` and `object`. OpenAPI 3.1
+    /// also has `null`, and lists of types.
     ///
     /// ```yaml
     /// type: date
@@ -61,8 +63,8 @@ crate::code::codes! {
     /// format: date
     /// ```
     UNKNOWN_TYPE = "CP1104" "unknown `type`";
-    /// Counterpart does not know this format, or the format does not apply to the type of the schema. All
-    /// values are accepted.
+    /// Counterpart does not know this format, or the format does not apply to the type of the
+    /// schema. All values are accepted.
     ///
     /// ```yaml
     /// type: string
@@ -78,14 +80,15 @@ crate::code::codes! {
     ///
     /// Supported formats:
     ///
-    /// - of strings: `uuid`, `date-time`, `date`, `time`, `duration`, `uri`, `ipv4`, `ipv6`, `email`,
-    ///   `idn-email`, `hostname`, `uri-reference`, `iri`, `iri-reference`, `uri-template`, `json-pointer`,
-    ///   `relative-json-pointer`, `regex`, `byte`, `base64`, `password`, `binary`
-    /// - of integers: `int8`, `int16`, `int32`, `int64`, `uint8`, `uint16`, `uint32`, `uint64`, `uint`
+    /// - of strings: `uuid`, `date-time`, `date`, `time`, `duration`, `uri`, `ipv4`, `ipv6`,
+    ///   `email`, `idn-email`, `hostname`, `uri-reference`, `iri`, `iri-reference`, `uri-template`,
+    ///   `json-pointer`, `relative-json-pointer`, `regex`, `byte`, `base64`, `password`, `binary`
+    /// - of integers: `int8`, `int16`, `int32`, `int64`, `uint8`, `uint16`, `uint32`, `uint64`,
+    ///   `uint`
     /// - of numbers: `float`, `double`
     ///
-    /// Numbers with another format, such as `decimal`, are rounded to `f64`. To keep all digits, or to check
-    /// any other format, choose a Rust type for it in `counterpart.toml`:
+    /// Numbers with another format, such as `decimal`, are rounded to `f64`. To keep all digits, or
+    /// to check any other format, choose a Rust type for it in `counterpart.toml`:
     ///
     /// ```toml
     /// [formats]
@@ -94,10 +97,11 @@ crate::code::codes! {
     ///
     /// Unsigned formats can also have a hyphen, such as `u-int8`.
     ///
-    /// `regex` accepts regular expressions of ECMA-262 with the flag `u`. `idn-hostname` is not supported
-    /// because it needs large Unicode tables.
+    /// `regex` accepts regular expressions of ECMA-262 with the flag `u`. `idn-hostname` is not
+    /// supported because it needs large Unicode tables.
     UNKNOWN_FORMAT = "CP1105" "`format` is not enforced";
-    /// Only `contentEncoding: base64` is decoded. Strings in other encodings are passed on as they are.
+    /// Only `contentEncoding: base64` is decoded. Strings in other encodings are passed on as they
+    /// are.
     ///
     /// ```yaml
     /// type: string
@@ -106,19 +110,19 @@ crate::code::codes! {
     ///
     /// Use `base64`, or decode the string in your handler.
     UNKNOWN_ENCODING = "CP1106" "`contentEncoding` is not decoded";
-    /// The keyword is valid, but Counterpart does not support it here. It influences neither the generated
-    /// types nor the validation.
+    /// The keyword is valid, but Counterpart does not support it here. It influences neither the
+    /// generated types nor the validation.
     ///
     /// ```yaml
     /// type: object
     /// xml: { name: bundle }
     /// ```
     ///
-    /// `xml` only has an effect on schemas of XML requests and responses, not on those of JSON. Nothing
-    /// needs to be done if no other tool relies on the keyword.
+    /// `xml` only has an effect on schemas of XML requests and responses, not on those of JSON.
+    /// Nothing needs to be done if no other tool relies on the keyword.
     UNSUPPORTED_KEYWORD = "CP1107" "keyword is not supported here";
-    /// Keywords such as `maxLength` only restrict values of one type. For schemas of another type, they
-    /// have no effect.
+    /// Keywords such as `maxLength` only restrict values of one type. For schemas of another type,
+    /// they have no effect.
     ///
     /// ```yaml
     /// type: integer
@@ -132,8 +136,8 @@ crate::code::codes! {
     /// maximum: 99999
     /// ```
     INEFFECTIVE_KEYWORD = "CP1108" "keyword has no effect on this type";
-    /// OpenAPI 3.1 replaced `nullable` with the type `null`. Counterpart still reads it as in OpenAPI 3.0,
-    /// but other tools ignore it.
+    /// OpenAPI 3.1 replaced `nullable` with the type `null`. Counterpart still reads it as in
+    /// OpenAPI 3.0, but other tools ignore it.
     ///
     /// ```yaml
     /// openapi: 3.1.0
@@ -146,8 +150,8 @@ crate::code::codes! {
     /// Name: { type: [string, 'null'] }
     /// ```
     NULLABLE = "CP1109" "`nullable` does not exist in OpenAPI 3.1";
-    /// A `pattern` must be a regular expression as in JavaScript (ECMA-262). This one is invalid and not
-    /// enforced.
+    /// A `pattern` must be a regular expression as in JavaScript (ECMA-262). This one is invalid
+    /// and not enforced.
     ///
     /// ```yaml
     /// type: string
@@ -161,9 +165,9 @@ crate::code::codes! {
     /// pattern: '([a-z])'
     /// ```
     PATTERN_SYNTAX = "CP1110" "invalid regular expression";
-    /// Look-around and back-references can take exponential time, which lets any caller block the server.
-    /// Patterns that use them are not enforced. The exception is a look-ahead at the beginning, such as
-    /// `^(?!admin)`.
+    /// Look-around and back-references can take exponential time, which lets any caller block the
+    /// server. Patterns that use them are not enforced. The exception is a look-ahead at the
+    /// beginning, such as `^(?!admin)`.
     ///
     /// ```yaml
     /// type: string
@@ -178,8 +182,8 @@ crate::code::codes! {
     /// not: { pattern: 'admin$' }
     /// ```
     PATTERN_NOT_LINEAR = "CP1111" "regular expression needs backtracking";
-    /// Nested repetitions multiply, and the compiled expression exceeds the size limit. The pattern is not
-    /// enforced.
+    /// Nested repetitions multiply, and the compiled expression exceeds the size limit. The pattern
+    /// is not enforced.
     ///
     /// ```yaml
     /// type: string
@@ -194,10 +198,12 @@ crate::code::codes! {
     /// maxLength: 100000
     /// ```
     ///
-    /// A class such as `\p{L}` can be repeated about 200 times, and with the interface `v3` about 1,000 times.
+    /// A class such as `\p{L}` can be repeated about 200 times, and with the interface `v3` about
+    /// 1,000 times.
     PATTERN_TOO_LARGE = "CP1112" "regular expression is too large";
-    /// `properties` cannot be a reference. Strictly read, this would be a property that is named `$ref`.
-    /// Since some tools accept it, Counterpart uses the properties that the reference names.
+    /// `properties` cannot be a reference. Strictly read, this would be a property that is named
+    /// `$ref`. Since some tools accept it, Counterpart uses the properties that the reference
+    /// names.
     ///
     /// ```yaml
     /// type: object
@@ -211,8 +217,9 @@ crate::code::codes! {
     /// allOf: [{ $ref: common.yaml }]
     /// ```
     PROPERTIES = "CP1113" "reference in place of `properties`";
-    /// `components.schemas` cannot be a reference; only each schema in it can. The reference is ignored. Schemas that
-    /// operations refer to by their file still get types. Interfaces before `v3` also have a useless type `Ref`.
+    /// `components.schemas` cannot be a reference; only each schema in it can. The reference is
+    /// ignored. Schemas that operations refer to by their file still get types. Interfaces before
+    /// `v3` also have a useless type `Ref`.
     ///
     /// ```yaml
     /// components:
@@ -243,8 +250,8 @@ crate::code::codes! {
     /// maximum: 10
     /// ```
     EMPTY_RANGE = "CP1120" "minimum is greater than maximum";
-    /// The format of an integer restricts it to a range, and this limit is outside of the range. It has no
-    /// effect.
+    /// The format of an integer restricts it to a range, and this limit is outside of the range. It
+    /// has no effect.
     ///
     /// ```yaml
     /// type: integer
@@ -267,8 +274,8 @@ crate::code::codes! {
     /// multipleOf: 1e30
     /// ```
     MULTIPLE = "CP1122" "`multipleOf` is too large";
-    /// Schemas in `allOf`, or next to `$ref`, must all be satisfied. No value satisfies these two, so every
-    /// request or response with such a value is rejected.
+    /// Schemas in `allOf`, or next to `$ref`, must all be satisfied. No value satisfies these two,
+    /// so every request or response with such a value is rejected.
     ///
     /// ```yaml
     /// allOf:
@@ -284,8 +291,8 @@ crate::code::codes! {
     ///   - type: integer
     /// ```
     CONFLICT = "CP1130" "schemas contradict each other";
-    /// `additionalProperties: false` only knows the `properties` next to it. Inside `allOf`, it therefore
-    /// forbids the properties of all other schemas in the list.
+    /// `additionalProperties: false` only knows the `properties` next to it. Inside `allOf`, it
+    /// therefore forbids the properties of all other schemas in the list.
     ///
     /// ```yaml
     /// allOf:
@@ -328,8 +335,8 @@ crate::code::codes! {
     /// enum: [small, large]
     /// ```
     ENUM_REPEATED = "CP1133" "duplicate value in `enum`";
-    /// `x-enum-varnames` and `x-enum-descriptions` must contain one text per value of `enum`, in the same
-    /// order. The texts are ignored.
+    /// `x-enum-varnames` and `x-enum-descriptions` must contain one text per value of `enum`, in
+    /// the same order. The texts are ignored.
     ///
     /// ```yaml
     /// enum: [1, 2]
@@ -343,8 +350,8 @@ crate::code::codes! {
     /// x-enum-varnames: [Small, Large]
     /// ```
     ENUM_NAMES = "CP1134" "wrong number of names for `enum`";
-    /// The default value does not satisfy its own schema. It is ignored: the property is optional and has
-    /// no default.
+    /// The default value does not satisfy its own schema. It is ignored: the property is optional
+    /// and has no default.
     ///
     /// ```yaml
     /// type: integer
@@ -358,8 +365,8 @@ crate::code::codes! {
     /// default: 10
     /// ```
     DEFAULT = "CP1140" "invalid default value";
-    /// A schema refers to itself through `$ref` or `allOf`, with no property or array in between. It
-    /// describes no value and is read as any JSON value.
+    /// A schema refers to itself through `$ref` or `allOf`, with no property or array in between.
+    /// It describes no value and is read as any JSON value.
     ///
     /// ```yaml
     /// A: { allOf: [{ $ref: '#/components/schemas/B' }] }
@@ -372,8 +379,8 @@ crate::code::codes! {
     /// A: { type: object, properties: { next: { $ref: '#/components/schemas/A' } } }
     /// ```
     CIRCLE = "CP1150" "schema refers only to itself";
-    /// Each value would have to contain another value of the same schema, without end. No request or
-    /// response can do that.
+    /// Each value would have to contain another value of the same schema, without end. No request
+    /// or response can do that.
     ///
     /// ```yaml
     /// Node:
@@ -390,10 +397,10 @@ crate::code::codes! {
     ///   properties: { next: { $ref: '#/components/schemas/Node' } }
     /// ```
     INFINITE = "CP1151" "infinitely recursive schema";
-    /// Inline schemas can be nested up to 100 levels deep. Each component, parameter and body can have 2,000
-    /// inline schemas and properties, and half of what the others have left of a further 200,000. A document
-    /// can have 800,000. Schemas that are repeated by `allOf` or a union count each time. Beyond these
-    /// limits, any JSON value is accepted.
+    /// Inline schemas can be nested up to 100 levels deep. Each component, parameter and body can
+    /// have 2,000 inline schemas and properties, and half of what the others have left of a further
+    /// 200,000. A document can have 800,000. Schemas that are repeated by `allOf` or a union count
+    /// each time. Beyond these limits, any JSON value is accepted.
     ///
     /// Move schemas to `components` and refer to them with `$ref`.
     BOUND = "CP1152" "too many or too deeply nested schemas";
@@ -405,8 +412,8 @@ crate::code::codes! {
     ///
     /// Add schemas, or remove the keyword.
     EMPTY_UNION = "CP1160" "empty `oneOf` or `anyOf`";
-    /// A value must satisfy exactly one schema of `oneOf`. Two schemas accept the same values, so none of
-    /// these values would be valid. Counterpart treats the two as one.
+    /// A value must satisfy exactly one schema of `oneOf`. Two schemas accept the same values, so
+    /// none of these values would be valid. Counterpart treats the two as one.
     ///
     /// ```yaml
     /// oneOf:
@@ -422,8 +429,9 @@ crate::code::codes! {
     ///   - { type: array, items: { type: integer } }
     /// ```
     IDENTICAL_VARIANTS = "CP1161" "identical schemas in `oneOf`";
-    /// The discriminator must be a property of each schema in the union, with different values in each.
-    /// Otherwise, decoding tries one schema after the other, which is slower and gives less precise errors.
+    /// The discriminator must be a property of each schema in the union, with different values in
+    /// each. Otherwise, decoding tries one schema after the other, which is slower and gives less
+    /// precise errors.
     ///
     /// ```yaml
     /// oneOf:
@@ -432,8 +440,8 @@ crate::code::codes! {
     /// discriminator: { propertyName: kind }
     /// ```
     ///
-    /// Move the schemas to `components`, whose names are then the values, or give the property a constant
-    /// value:
+    /// Move the schemas to `components`, whose names are then the values, or give the property a
+    /// constant value:
     ///
     /// ```yaml
     /// oneOf:
@@ -442,7 +450,8 @@ crate::code::codes! {
     /// discriminator: { propertyName: kind }
     /// ```
     DISCRIMINATOR = "CP1162" "discriminator cannot be used";
-    /// `mapping` names a schema that is not part of the union, or a value that the schema itself excludes.
+    /// `mapping` names a schema that is not part of the union, or a value that the schema itself
+    /// excludes.
     ///
     /// ```yaml
     /// oneOf: [{ $ref: '#/components/schemas/Cat' }, { $ref: '#/components/schemas/Dog' }]
@@ -459,9 +468,9 @@ crate::code::codes! {
     ///   mapping: { cat: '#/components/schemas/Cat' }
     /// ```
     MAPPING = "CP1163" "invalid `mapping` of a discriminator";
-    /// A value must satisfy exactly one schema of `oneOf`, but some values satisfy two of these. They are
-    /// rejected in requests. Clients accept them in responses, and use the schema that declares most of the
-    /// value.
+    /// A value must satisfy exactly one schema of `oneOf`, but some values satisfy two of these.
+    /// They are rejected in requests. Clients accept them in responses, and use the schema that
+    /// declares most of the value.
     ///
     /// ```yaml
     /// oneOf:
@@ -477,10 +486,11 @@ crate::code::codes! {
     ///   - { type: object, required: [size], properties: { size: { type: integer } } }
     /// ```
     ///
-    /// A `discriminator` tells schemas apart, too. If a value may satisfy several schemas, use `anyOf`.
+    /// A `discriminator` tells schemas apart, too. If a value may satisfy several schemas, use
+    /// `anyOf`.
     OVERLAP = "CP1164" "schemas of `oneOf` accept the same values";
-    /// The schema allows a value that its Rust type cannot hold, so generated code rejects it. Correcting the
-    /// type would break programs, and therefore only the interface `v3` does.
+    /// The schema allows a value that its Rust type cannot hold, so generated code rejects it.
+    /// Correcting the type would break programs, and therefore only the interface `v3` does.
     ///
     /// ```yaml
     /// type: [string, 'null']
@@ -493,7 +503,7 @@ crate::code::codes! {
     /// anyOf: [{ type: string, minLength: 3 }, { type: string, maxLength: 0 }, { type: 'null' }]
     /// ```
     ///
-    /// The same happens to a value that two schemas of a `oneOf` list in `enum`, if another keyword excludes
-    /// it from one of them. Remove it there.
+    /// The same happens to a value that two schemas of a `oneOf` list in `enum`, if another keyword
+    /// excludes it from one of them. Remove it there.
     LOST_VALUE = "CP1165" "the Rust type lacks a valid value";
 }

@@ -1,7 +1,7 @@
 //! All diagnostic codes, with one module per subject.
 //!
-//! To add a code, declare it in the module of its subject with the next free number. Its doc comment is the text of
-//! `counterpart explain`.
+//! To add a code, declare it in the module of its subject with the next free number. Its doc
+//! comment is the text of `counterpart explain`.
 
 pub mod crd;
 pub mod evolution;

@@ -25,8 +25,8 @@ crate::code::codes! {
     /// parameters: [{ name: filter, in: query, schema: { type: string } }]
     /// ```
     MISSING_MEMBER = "CP1502" "missing required property";
-    /// This version of OpenAPI does not define the property for this object, so it is ignored. It may be
-    /// misspelt, or belong to another version.
+    /// This version of OpenAPI does not define the property for this object, so it is ignored. It
+    /// may be misspelt, or belong to another version.
     ///
     /// ```yaml
     /// get:
@@ -42,22 +42,24 @@ crate::code::codes! {
     ///
     /// Names of extensions begin with `x-` and are not reported.
     UNKNOWN_MEMBER = "CP1503" "unknown property";
-    /// These features of OpenAPI 3.2 are not supported yet: `query` operations, `additionalOperations`,
-    /// `itemEncoding`, `prefixEncoding`, parameters with `in: querystring`, and `itemSchema` for other
-    /// media types than JSON lines and event streams.
+    /// These features of OpenAPI 3.2 are not supported yet: `query` operations,
+    /// `additionalOperations`, `itemEncoding`, `prefixEncoding`, parameters with `in: querystring`,
+    /// and `itemSchema` for other media types than JSON lines and event streams.
     ///
     /// The parts that use them are skipped. Everything else is generated.
     NEWER_CONSTRUCT = "CP1504" "feature of OpenAPI 3.2";
-    /// The document has no operations in `paths`. Only types are generated, no server and no client.
+    /// The document has no operations in `paths`. Only types are generated, no server and no
+    /// client.
     NO_OPERATIONS = "CP1505" "no operations";
-    /// Schemas are always read by the rules of OpenAPI 3.1, which is JSON Schema 2020-12. Other dialects
-    /// are not supported.
+    /// Schemas are always read by the rules of OpenAPI 3.1, which is JSON Schema 2020-12. Other
+    /// dialects are not supported.
     ///
     /// ```yaml
     /// jsonSchemaDialect: https://json-schema.org/draft-07/schema
     /// ```
     ///
-    /// Remove `jsonSchemaDialect`, and check the schemas for keywords that have changed since that version.
+    /// Remove `jsonSchemaDialect`, and check the schemas for keywords that have changed since that
+    /// version.
     DIALECT = "CP1506" "unsupported dialect of JSON Schema";
     /// The property is valid but has no effect here.
     ///
@@ -68,8 +70,8 @@ crate::code::codes! {
     /// A parameter with `content` has no `style`. Remove the property.
     UNUSED_MEMBER = "CP1507" "property has no effect";
 
-    /// A path must begin with `/`, and each `{` needs a `}` with a name in between. All operations of this
-    /// path are skipped.
+    /// A path must begin with `/`, and each `{` needs a `}` with a name in between. All operations
+    /// of this path are skipped.
     ///
     /// ```yaml
     /// paths:
@@ -83,8 +85,8 @@ crate::code::codes! {
     ///   /bundles/{id}: { get: … }
     /// ```
     PATH_TEMPLATE = "CP1510" "invalid path";
-    /// Two path parameters follow each other directly, so it is unclear where the first value ends. All
-    /// operations of this path are skipped.
+    /// Two path parameters follow each other directly, so it is unclear where the first value ends.
+    /// All operations of this path are skipped.
     ///
     /// ```yaml
     /// paths:
@@ -98,8 +100,8 @@ crate::code::codes! {
     ///   /bundles/{id}:{version}: { get: … }
     /// ```
     PATH_ADJACENT = "CP1511" "path parameters without a separator";
-    /// The path contains a parameter that neither the operation nor the path item declares. It is generated
-    /// as a required string.
+    /// The path contains a parameter that neither the operation nor the path item declares. It is
+    /// generated as a required string.
     ///
     /// ```yaml
     /// /bundles/{id}:
@@ -128,18 +130,19 @@ crate::code::codes! {
     /// parameters: [{ name: id, in: path, required: true, schema: { type: string } }]
     /// ```
     PATH_UNUSED = "CP1513" "path parameter does not occur in the path";
-    /// Two operations have the same method, and paths that only differ in the names of parameters or in a
-    /// fragment (`#…`). A server cannot tell their requests apart.
+    /// Two operations have the same method, and paths that only differ in the names of parameters
+    /// or in a fragment (`#…`). A server cannot tell their requests apart.
     ///
     /// ```yaml
     /// /bundles/{id}: { get: … }
     /// /bundles/{name}: { get: … }
     /// ```
     ///
-    /// The server implements one of them: the one without a fragment or, if neither has one, the first. The
-    /// other operation is generated for clients only, and the server handles its requests as those of the
-    /// first. It is skipped completely if the contract uses `x-counterpart`, since a policy such as `gate`
-    /// would not be enforced. It is also skipped if a path item and its `$ref` both define the method.
+    /// The server implements one of them: the one without a fragment or, if neither has one, the
+    /// first. The other operation is generated for clients only, and the server handles its
+    /// requests as those of the first. It is skipped completely if the contract uses
+    /// `x-counterpart`, since a policy such as `gate` would not be enforced. It is also skipped if
+    /// a path item and its `$ref` both define the method.
     ///
     /// Give each operation a path of its own:
     ///
@@ -148,7 +151,8 @@ crate::code::codes! {
     /// /bundles/by-name/{name}: { get: … }
     /// ```
     PATH_CONFLICT = "CP1514" "operations with the same path";
-    /// Clients do not send the fragment of a URL (`#…`) to the server, so it is removed from the path.
+    /// Clients do not send the fragment of a URL (`#…`) to the server, so it is removed from the
+    /// path.
     ///
     /// ```yaml
     /// /bundles#search: { post: … }
@@ -157,8 +161,8 @@ crate::code::codes! {
     /// Some documents use fragments to define several operations for one path: see CP1514.
     PATH_FRAGMENT = "CP1515" "path contains a fragment";
 
-    /// Several operations have the same `operationId`. In generated code, they are named after their method
-    /// and path instead.
+    /// Several operations have the same `operationId`. In generated code, they are named after
+    /// their method and path instead.
     ///
     /// ```yaml
     /// /pets: { get: { operationId: get, … } }
@@ -172,8 +176,8 @@ crate::code::codes! {
     /// /orders: { get: { operationId: listOrders, … } }
     /// ```
     OPERATION_ID = "CP1520" "duplicate `operationId`";
-    /// An operation has no successful response, so every call fails. The generated response type has no
-    /// variants.
+    /// An operation has no successful response, so every call fails. The generated response type
+    /// has no variants.
     ///
     /// ```yaml
     /// responses:
@@ -188,25 +192,31 @@ crate::code::codes! {
     ///   '404': { description: Not found. }
     /// ```
     NO_SUCCESS = "CP1521" "no successful response";
-    /// Callbacks are requests from the server to its clients. Only the interface `v2` has a sender and a
-    /// receiver for them, and only for those of operations under `paths`. Clients for progenitor have none.
+    /// Callbacks are requests from the server to its clients. Only the interface `v2` has a sender
+    /// and a receiver for them, and only for those of operations under `paths`. Clients for
+    /// progenitor have none.
     ///
-    /// Write `interface = "v2"` in `counterpart.toml`. This can also change the names and shapes of other types.
+    /// Write `interface = "v2"` in `counterpart.toml`. This can also change the names and shapes of
+    /// other types.
     CALLBACKS = "CP1522" "callbacks are not generated";
-    /// Webhooks are requests from the server to its clients. Only the interface `v2` has a sender and a
-    /// receiver for them. Clients for progenitor have none.
+    /// Webhooks are requests from the server to its clients. Only the interface `v2` has a sender
+    /// and a receiver for them. Clients for progenitor have none.
     ///
-    /// Write `interface = "v2"` in `counterpart.toml`. This can also change the names and shapes of other types.
+    /// Write `interface = "v2"` in `counterpart.toml`. This can also change the names and shapes of
+    /// other types.
     WEBHOOKS = "CP1523" "webhooks are not generated";
-    /// Counterpart does not generate code for `links` between responses and operations. They are ignored.
+    /// Counterpart does not generate code for `links` between responses and operations. They are
+    /// ignored.
     LINKS = "CP1524" "links are not supported";
-    /// Only the `servers` of the whole document are used. Those of a single path or operation are ignored:
-    /// the client sends all requests to its base URL.
+    /// Only the `servers` of the whole document are used. Those of a single path or operation are
+    /// ignored: the client sends all requests to its base URL.
     ///
-    /// With `interface = "v3"` in `counterpart.toml`, clients can use them. Those of webhooks are always ignored.
+    /// With `interface = "v3"` in `counterpart.toml`, clients can use them. Those of webhooks are
+    /// always ignored.
     OWN_SERVERS = "CP1525" "`servers` of a path or operation are not supported";
 
-    /// An operation declares two parameters with the same name and location. The second one is ignored.
+    /// An operation declares two parameters with the same name and location. The second one is
+    /// ignored.
     ///
     /// ```yaml
     /// parameters:
@@ -216,8 +226,8 @@ crate::code::codes! {
     ///
     /// Remove one of them.
     PARAMETER_TWICE = "CP1530" "duplicate parameter";
-    /// The `style` of a parameter is not allowed for its location, or cannot represent its type. The
-    /// operation is skipped.
+    /// The `style` of a parameter is not allowed for its location, or cannot represent its type.
+    /// The operation is skipped.
     ///
     /// ```yaml
     /// - name: filter
@@ -234,22 +244,24 @@ crate::code::codes! {
     ///   content: { application/json: { schema: { type: object } } }
     /// ```
     ///
-    /// Parameters can have several types, such as `anyOf` with a string and an array. The form of the
-    /// request then decides: a single value, a list (a repeated parameter, or `name[0]=` with
-    /// `deepObject`), or an object (`name[property]=`). A single value is read as the first type that fits,
-    /// in this order: values of an `enum`, numbers, booleans, other strings. If only lists are allowed, it
-    /// is a list with one item.
+    /// Parameters can have several types, such as `anyOf` with a string and an array. The form of
+    /// the request then decides: a single value, a list (a repeated parameter, or `name[0]=` with
+    /// `deepObject`), or an object (`name[property]=`). A single value is read as the first type
+    /// that fits, in this order: values of an `enum`, numbers, booleans, other strings. If only
+    /// lists are allowed, it is a list with one item.
     ///
     /// A parameter is rejected if its form can be ambiguous:
     ///
     /// - an object and another type, separated by commas or next to properties of any name
     /// - a list and a map with `deepObject`, since a number in brackets can be an index or a name
-    /// - two objects with the same property, which is text in one and a number or boolean in the other
+    /// - two objects with the same property, which is text in one and a number or boolean in the
+    ///   other
     /// - lists in lists and objects in objects, except with `deepObject` up to a depth of 16
     ///
     /// `style: cookie` of OpenAPI 3.2 needs the interface `v3`.
     PARAMETER_STYLE = "CP1531" "parameter cannot be serialized";
-    /// OpenAPI ignores header parameters that are named `Accept`, `Content-Type` or `Authorization`.
+    /// OpenAPI ignores header parameters that are named `Accept`, `Content-Type` or
+    /// `Authorization`.
     ///
     /// ```yaml
     /// parameters: [{ name: Authorization, in: header, schema: { type: string } }]
@@ -261,8 +273,8 @@ crate::code::codes! {
     /// security: [{ token: [] }]
     /// ```
     PARAMETER_RESERVED = "CP1532" "header parameter is ignored";
-    /// Path parameters are always required, and OpenAPI demands `required: true` for them. Counterpart
-    /// treats the parameter as required.
+    /// Path parameters are always required, and OpenAPI demands `required: true` for them.
+    /// Counterpart treats the parameter as required.
     ///
     /// ```yaml
     /// parameters: [{ name: id, in: path, schema: { type: string } }]
@@ -274,8 +286,8 @@ crate::code::codes! {
     /// parameters: [{ name: id, in: path, required: true, schema: { type: string } }]
     /// ```
     PARAMETER_OPTIONAL_PATH = "CP1533" "path parameter without `required: true`";
-    /// A parameter with `content` must have exactly one media type, which is JSON or text. The operation is
-    /// skipped.
+    /// A parameter with `content` must have exactly one media type, which is JSON or text. The
+    /// operation is skipped.
     ///
     /// ```yaml
     /// parameters: [{ name: filter, in: query, content: { application/xml: {} } }]
@@ -288,8 +300,8 @@ crate::code::codes! {
     /// ```
     PARAMETER_CONTENT = "CP1534" "unsupported `content` of a parameter";
 
-    /// The schema of an XML media type cannot be represented as XML. The media type is skipped, or the
-    /// whole operation if it has no other media type.
+    /// The schema of an XML media type cannot be represented as XML. The media type is skipped, or
+    /// the whole operation if it has no other media type.
     ///
     /// ```yaml
     /// application/xml:
@@ -303,9 +315,10 @@ crate::code::codes! {
     ///   schema: { type: array, xml: { name: tags }, items: { type: string, xml: { name: tag } } }
     /// ```
     ///
-    /// These schemas have no XML representation: a root that is one of several objects, tuples, any JSON
-    /// value, objects as attributes, and two properties with the same element name. `null` is written as
-    /// `xsi:nil`, which is not possible for attributes and for lists without `wrapped: true`.
+    /// These schemas have no XML representation: a root that is one of several objects, tuples, any
+    /// JSON value, objects as attributes, and two properties with the same element name. `null` is
+    /// written as `xsi:nil`, which is not possible for attributes and for lists without
+    /// `wrapped: true`.
     MEDIA_TYPE = "CP1540" "schema cannot be represented as XML";
     /// A media type consists of a type and a subtype. This one is skipped.
     ///
@@ -319,8 +332,8 @@ crate::code::codes! {
     /// content: { application/json: { schema: … } }
     /// ```
     MEDIA_SYNTAX = "CP1541" "invalid media type";
-    /// The schema of a form or multipart body must be an object, whose properties are the fields. The media
-    /// type is skipped.
+    /// The schema of a form or multipart body must be an object, whose properties are the fields.
+    /// The media type is skipped.
     ///
     /// ```yaml
     /// multipart/form-data:
@@ -334,26 +347,26 @@ crate::code::codes! {
     ///   schema: { type: object, properties: { tags: { type: array, items: { type: string } } } }
     /// ```
     ///
-    /// To handle a multipart body yourself, use `type: string` with `format: binary`: the handler then gets
-    /// the raw bytes.
+    /// To handle a multipart body yourself, use `type: string` with `format: binary`: the handler
+    /// then gets the raw bytes.
     BODY_FIELDS = "CP1542" "form without fields";
-    /// A field of a form, or a part of a multipart body, cannot be serialized as its `encoding` specifies.
-    /// The media type is skipped.
+    /// A field of a form, or a part of a multipart body, cannot be serialized as its `encoding`
+    /// specifies. The media type is skipped.
     ///
     /// ```yaml
     /// schema: { type: object, properties: { range: { type: array, items: { type: array } } } }
     /// encoding: { range: { style: form } }
     /// ```
     ///
-    /// Fields follow the same rules as query parameters: see CP1531. Remove the encoding to send nested
-    /// values as JSON, or use brackets:
+    /// Fields follow the same rules as query parameters: see CP1531. Remove the encoding to send
+    /// nested values as JSON, or use brackets:
     ///
     /// ```yaml
     /// encoding: { range: { style: deepObject, explode: true } }
     /// ```
     BODY_FIELD = "CP1543" "form field cannot be serialized";
-    /// An `encoding`, or a part of it, has no effect: the schema does not have this property, or the media
-    /// type does not use the setting.
+    /// An `encoding`, or a part of it, has no effect: the schema does not have this property, or
+    /// the media type does not use the setting.
     ///
     /// ```yaml
     /// multipart/form-data:
@@ -377,15 +390,15 @@ crate::code::codes! {
     ///   schema: { type: string, format: binary }
     /// ```
     BINARY_SCHEMA = "CP1545" "schema of a binary body is not enforced";
-    /// The parts of a multipart body are validated separately. Keywords that apply to all parts together,
-    /// such as `minProperties` and `oneOf`, are not enforced, nor are those of a list of parts, such as
-    /// `maxItems`. Parts that `properties` does not list are dropped, whatever `additionalProperties`
-    /// specifies.
+    /// The parts of a multipart body are validated separately. Keywords that apply to all parts
+    /// together, such as `minProperties` and `oneOf`, are not enforced, nor are those of a list of
+    /// parts, such as `maxItems`. Parts that `properties` does not list are dropped, whatever
+    /// `additionalProperties` specifies.
     ///
     /// Check the keywords in the handler, and list each part that it needs.
     BODY_ASSERTIONS = "CP1546" "keyword is not enforced for multipart bodies";
-    /// In OpenAPI 3.0, request bodies of `GET`, `HEAD` and `TRACE` must be ignored. Counterpart still reads
-    /// the request body of `DELETE`, since many contracts rely on it.
+    /// In OpenAPI 3.0, request bodies of `GET`, `HEAD` and `TRACE` must be ignored. Counterpart
+    /// still reads the request body of `DELETE`, since many contracts rely on it.
     ///
     /// ```yaml
     /// openapi: 3.0.3
@@ -395,8 +408,8 @@ crate::code::codes! {
     /// Use `POST`, or OpenAPI 3.1, which allows the body.
     BODY_IGNORED = "CP1547" "request body is ignored";
 
-    /// The keys of `responses` are statuses such as `'404'`, ranges such as `4XX`, and `default`. This
-    /// response is ignored.
+    /// The keys of `responses` are statuses such as `'404'`, ranges such as `4XX`, and `default`.
+    /// This response is ignored.
     ///
     /// ```yaml
     /// responses: { ok: { description: Found. } }
@@ -421,11 +434,11 @@ crate::code::codes! {
     /// headers: { X-Hourly-Limit: { schema: { type: integer } } }
     /// ```
     HEADER_RESERVED = "CP1551" "response header is ignored";
-    /// An error response with problem codes has several media types. The server only sends the first JSON
-    /// media type.
+    /// An error response with problem codes has several media types. The server only sends the
+    /// first JSON media type.
     PROBLEM_MEDIA = "CP1552" "error response with several media types";
-    /// HTTP does not allow a response body for `HEAD` requests and for the statuses `1XX`, `204` and `304`.
-    /// The `content` is ignored.
+    /// HTTP does not allow a response body for `HEAD` requests and for the statuses `1XX`, `204`
+    /// and `304`. The `content` is ignored.
     ///
     /// ```yaml
     /// '204': { description: Deleted., content: { application/json: {} } }
@@ -437,11 +450,12 @@ crate::code::codes! {
     /// '204': { description: Deleted. }
     /// ```
     STATUS_BODY = "CP1553" "response cannot have a body";
-    /// The properties of a problem are validated separately. Keywords that combine them, such as `if`, and
-    /// patterns for names are not enforced.
+    /// The properties of a problem are validated separately. Keywords that combine them, such as
+    /// `if`, and patterns for names are not enforced.
     PROBLEM_SCHEMA = "CP1554" "keywords of a problem are not enforced";
-    /// A schema lists several problem codes and describes responses of several statuses. It does not
-    /// specify which code belongs to which status, so the generated errors have no variant per code.
+    /// A schema lists several problem codes and describes responses of several statuses. It does
+    /// not specify which code belongs to which status, so the generated errors have no variant per
+    /// code.
     ///
     /// ```yaml
     /// Error:
@@ -458,8 +472,8 @@ crate::code::codes! {
     /// ```
     VOCABULARY = "CP1555" "problem codes are not assigned to a status";
 
-    /// An operation requires a security scheme that `components.securitySchemes` does not define. The
-    /// operation is skipped, since the server could not authenticate its callers.
+    /// An operation requires a security scheme that `components.securitySchemes` does not define.
+    /// The operation is skipped, since the server could not authenticate its callers.
     ///
     /// ```yaml
     /// security: [{ token: [] }]
@@ -472,8 +486,8 @@ crate::code::codes! {
     ///   securitySchemes: { token: { type: http, scheme: bearer } }
     /// ```
     SECURITY_UNKNOWN = "CP1560" "undefined security scheme";
-    /// The type of a security scheme is unknown, or a required property is missing. Operations that require
-    /// the scheme are skipped.
+    /// The type of a security scheme is unknown, or a required property is missing. Operations that
+    /// require the scheme are skipped.
     ///
     /// ```yaml
     /// token: { type: bearer }

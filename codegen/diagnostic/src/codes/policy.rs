@@ -1,8 +1,8 @@
 //! CP2xxx: problems, faults and policies in `x-counterpart`.
 
 crate::code::codes! {
-    /// `x-counterpart` does not have this property at this place. This is an error because a misspelt
-    /// policy would silently not be enforced.
+    /// `x-counterpart` does not have this property at this place. This is an error because a
+    /// misspelt policy would silently not be enforced.
     ///
     /// ```yaml
     /// x-counterpart: { body_limit: 8192 }
@@ -63,8 +63,8 @@ crate::code::codes! {
     /// x-counterpart: { problems: [bundle_stale, internal] }
     /// ```
     UNKNOWN_CODE = "CP2010" "undefined problem code";
-    /// A problem code is defined, but no operation lists it in `problems`. Its type is generated and never
-    /// used.
+    /// A problem code is defined, but no operation lists it in `problems`. Its type is generated
+    /// and never used.
     ///
     /// Add the code to the operations that return it, or remove it.
     UNUSED_CODE = "CP2011" "unused problem code";
@@ -82,8 +82,8 @@ crate::code::codes! {
     ///   codes: { internal: { status: 500 } }
     /// ```
     NO_ENVELOPE = "CP2012" "problem without a schema";
-    /// The schema of a problem must be an object with a property for the code. It must allow the code and
-    /// its status and, if the code defines `members`, further properties.
+    /// The schema of a problem must be an object with a property for the code. It must allow the
+    /// code and its status and, if the code defines `members`, further properties.
     ///
     /// ```yaml
     /// Problem: { type: object, properties: { message: { type: string } } }
@@ -106,8 +106,8 @@ crate::code::codes! {
     ///
     /// Rename the property, or give the code a `schema` of its own.
     MEMBER_CLASH = "CP2014" "duplicate property of a problem";
-    /// The schema of an error response requires a `status` that differs from the status of the response.
-    /// The operation is skipped.
+    /// The schema of an error response requires a `status` that differs from the status of the
+    /// response. The operation is skipped.
     ///
     /// ```yaml
     /// '403':
@@ -122,8 +122,8 @@ crate::code::codes! {
     /// schema: { properties: { status: { const: 403 }, code: { const: DENIED } } }
     /// ```
     STATUS_PIN = "CP2015" "`status` differs from the status of the response";
-    /// An operation lists a problem code twice: in its own list, in the list and in `everywhere`, or in the
-    /// list and in `responses`.
+    /// An operation lists a problem code twice: in its own list, in the list and in `everywhere`,
+    /// or in the list and in `responses`.
     ///
     /// ```yaml
     /// problems: [internal, bundle_stale, internal]
@@ -136,8 +136,8 @@ crate::code::codes! {
     /// ```
     CODE_TWICE = "CP2016" "duplicate problem code";
 
-    /// The server answers a fault with a code or status that the operation does not document, so callers
-    /// would not expect it.
+    /// The server answers a fault with a code or status that the operation does not document, so
+    /// callers would not expect it.
     ///
     /// ```yaml
     /// faults: { too-large: body_too_large }
@@ -153,8 +153,8 @@ crate::code::codes! {
     /// x-counterpart: { body-limit: 8192, problems: [invalid_body, body_too_large] }
     /// ```
     FAULT_UNDOCUMENTED = "CP2020" "undocumented response to a fault";
-    /// The server rejects some requests of an operation without calling its handler. No response that the
-    /// operation documents fits, so callers receive one that they do not expect.
+    /// The server rejects some requests of an operation without calling its handler. No response
+    /// that the operation documents fits, so callers receive one that they do not expect.
     ///
     /// ```yaml
     /// paths:
@@ -170,9 +170,10 @@ crate::code::codes! {
     /// responses: { '200': …, '400': { description: The id is invalid. } }
     /// ```
     ///
-    /// The server uses a documented response if it can fill all required properties. It knows a sentence
-    /// (`message`, `detail`), the status, the path, and lists of violations. It knows general codes such as
-    /// `invalid_request` and `unauthenticated`. Name any other code in `x-counterpart`:
+    /// The server uses a documented response if it can fill all required properties. It knows a
+    /// sentence (`message`, `detail`), the status, the path, and lists of violations. It knows
+    /// general codes such as `invalid_request` and `unauthenticated`. Name any other code in
+    /// `x-counterpart`:
     ///
     /// ```yaml
     /// faults: { parameter: { id: invalid_id } }
@@ -186,8 +187,8 @@ crate::code::codes! {
     /// codes: { invalid_body: { status: 400, members: { hint: { required: true, schema: { type: string } } } } }
     /// ```
     ///
-    /// Make the property optional, give it a constant value with `const`, or use another code for the
-    /// fault:
+    /// Make the property optional, give it a constant value with `const`, or use another code for
+    /// the fault:
     ///
     /// ```yaml
     /// codes: { invalid_body: { status: 400, members: { hint: { schema: { type: string } } } } }
@@ -212,8 +213,8 @@ crate::code::codes! {
     /// violations: { into: errors, form: objects }
     /// ```
     ///
-    /// Add the property to the schema of the problem. It can be a string, an array of strings or, with
-    /// `form: objects`, an array of objects with `pointer` and `detail`.
+    /// Add the property to the schema of the problem. It can be a string, an array of strings or,
+    /// with `form: objects`, an array of objects with `pointer` and `detail`.
     VIOLATIONS = "CP2024" "no property for violations";
     /// `order` contains a phase twice, or before another phase that it depends on.
     ///
@@ -221,16 +222,16 @@ crate::code::codes! {
     /// order: [parameter, shape, unreadable]
     /// ```
     ///
-    /// The properties of a body can only be checked after the body was parsed, so `unreadable` comes before
-    /// `shape`:
+    /// The properties of a body can only be checked after the body was parsed, so `unreadable`
+    /// comes before `shape`:
     ///
     /// ```yaml
     /// order: [parameter, unreadable, shape]
     /// ```
     ORDER = "CP2025" "invalid order of phases";
 
-    /// A policy names a parameter that the operation does not have, or that has an unsuitable location or
-    /// type.
+    /// A policy names a parameter that the operation does not have, or that has an unsuitable
+    /// location or type.
     ///
     /// ```yaml
     /// /bundles/{id}:
@@ -256,8 +257,8 @@ crate::code::codes! {
     /// page: { items: /items, next: /next_cursor }
     /// ```
     POINTER = "CP2031" "unknown property in a policy";
-    /// A policy for the request body is used at an operation without one, or whose request body is not only
-    /// JSON.
+    /// A policy for the request body is used at an operation without one, or whose request body is
+    /// not only JSON.
     ///
     /// ```yaml
     /// get:
@@ -282,8 +283,8 @@ crate::code::codes! {
     /// reject: [{ member: slug, problem: slug_immutable }]
     /// ```
     ///
-    /// Remove `slug` from the schema to reject it with this problem, or remove it from `reject` to accept
-    /// it.
+    /// Remove `slug` from the schema to reject it with this problem, or remove it from `reject` to
+    /// accept it.
     REJECT = "CP2034" "rejected property is part of the schema";
     /// The property or parameter cannot contain a cursor.
     ///
@@ -291,16 +292,16 @@ crate::code::codes! {
     /// BundleList: { required: [items, next_cursor] }
     /// ```
     ///
-    /// There is no cursor for the first page and none after the last, so neither the parameter nor the
-    /// property can be required, unless the property allows `null`. Both must be strings without `pattern`,
-    /// `format` and `default`, since only the server creates cursors.
+    /// There is no cursor for the first page and none after the last, so neither the parameter nor
+    /// the property can be required, unless the property allows `null`. Both must be strings
+    /// without `pattern`, `format` and `default`, since only the server creates cursors.
     ///
     /// ```yaml
     /// BundleList: { required: [items] }
     /// ```
     ///
-    /// A schema that contains a cursor can only be used in responses, and only by operations with the same
-    /// `position`.
+    /// A schema that contains a cursor can only be used in responses, and only by operations with
+    /// the same `position`.
     CURSOR = "CP2035" "invalid property for a cursor";
     /// `operation.poll` names an operation that does not exist or was skipped.
     ///
@@ -310,8 +311,8 @@ crate::code::codes! {
     ///
     /// Write the `operationId` of the operation that returns the state of the work.
     POLL = "CP2036" "unknown operation in `poll`";
-    /// An operation with `pass-through` declares something that its handler would bypass, or `rest` names a
-    /// parameter that cannot take the rest of a path.
+    /// An operation with `pass-through` declares something that its handler would bypass, or `rest`
+    /// names a parameter that cannot take the rest of a path.
     ///
     /// ```yaml
     /// /proxy/{path}/raw:

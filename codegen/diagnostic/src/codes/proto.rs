@@ -1,8 +1,8 @@
 //! CP5xxx: Protocol Buffers.
 
 crate::code::codes! {
-    /// A document is not valid Protocol Buffers, or uses an undefined name. The message comes from the
-    /// compiler.
+    /// A document is not valid Protocol Buffers, or uses an undefined name. The message comes from
+    /// the compiler.
     ///
     /// ```proto
     /// message Plan { StoredPlam plan = 1; }
@@ -14,17 +14,20 @@ crate::code::codes! {
     /// message Plan { StoredPlan plan = 1; }
     /// ```
     SYNTAX = "CP5001" "invalid Protocol Buffers document";
-    /// A document, or one that it imports, does not exist or cannot be read, or an import can mean two different files.
+    /// A document, or one that it imports, does not exist or cannot be read, or an import can mean
+    /// two different files.
     ///
-    /// Imports are relative to the folders that `-I` names, or `Build::include` in a build script. For
-    /// `import "shop/v1/prices.proto";` and the file `protos/shop/v1/prices.proto`, add `-I protos`.
+    /// Imports are relative to the folders that `-I` names, or `Build::include` in a build script.
+    /// For `import "shop/v1/prices.proto";` and the file `protos/shop/v1/prices.proto`, add
+    /// `-I protos`.
     ///
-    /// `google/protobuf/…`, `status.proto`, `code.proto` and `error_details.proto` of `google/rpc`, and
-    /// `counterpart/v1/options.proto` are always available.
+    /// `google/protobuf/…`, `status.proto`, `code.proto` and `error_details.proto` of `google/rpc`,
+    /// and `counterpart/v1/options.proto` are always available.
     IMPORT = "CP5002" "document cannot be read";
     /// The input files define no service, message or enum, so there is nothing to generate.
     ///
-    /// Imported files contribute only the types that the input files use. Name the files that you need.
+    /// Imported files contribute only the types that the input files use. Name the files that you
+    /// need.
     NO_SERVICE = "CP5004" "nothing to generate";
     /// Two types, methods or fields have the same name in Rust.
     ///
@@ -35,8 +38,8 @@ crate::code::codes! {
     ///
     /// Rename one of them.
     NAME_CLASH = "CP5005" "names are identical in Rust";
-    /// Protocol Buffers have no version, and publishing needs one. For `shop.proto`, write it at the top of
-    /// `shop.counterpart.toml`. If the contract has a `contract.toml`, write it there:
+    /// Protocol Buffers have no version, and publishing needs one. For `shop.proto`, write it at
+    /// the top of `shop.counterpart.toml`. If the contract has a `contract.toml`, write it there:
     ///
     /// ```toml
     /// version = "1.0.0"
@@ -46,8 +49,8 @@ crate::code::codes! {
     /// `counterpart publish --version 1.0.0`.
     NO_VERSION = "CP5006" "contract without a version";
 
-    /// If methods have `error` or `event_stream` in their option, their service must specify its error codes,
-    /// the message that describes an error, and the protocol version:
+    /// If methods have `error` or `event_stream` in their option, their service must specify its
+    /// error codes, the message that describes an error, and the protocol version:
     ///
     /// ```proto
     /// option (counterpart.v1.service) = {
@@ -63,7 +66,8 @@ crate::code::codes! {
     /// errors_from: "provider.v1.ErrorCode"
     /// ```
     ERRORS_FROM = "CP5011" "`errors_from` is not an enum";
-    /// `error_detail` must be the full name of the message that describes an error, including its package:
+    /// `error_detail` must be the full name of the message that describes an error, including its
+    /// package:
     ///
     /// ```proto
     /// error_detail: "provider.v1.OperationError"
@@ -81,8 +85,8 @@ crate::code::codes! {
     /// }
     /// ```
     ERROR_DETAIL = "CP5012" "`error_detail` is not an error message";
-    /// Each error code, except the value 0, must specify its gRPC status (1 to 16) and whether callers may
-    /// retry:
+    /// Each error code, except the value 0, must specify its gRPC status (1 to 16) and whether
+    /// callers may retry:
     ///
     /// ```proto
     /// ERROR_CODE_INVALID = 1 [(counterpart.v1.code) = {grpc_status: 3 retry: RETRY_RULE_NEVER}];
@@ -107,15 +111,15 @@ crate::code::codes! {
     UNKNOWN_CODE = "CP5021" "undefined error code";
     /// A method lists an error code twice. Remove one of them.
     CODE_TWICE = "CP5022" "duplicate error code";
-    /// Generated code can return `TIMEOUT`, `CANCELLED` and `INTERNAL` from every method, so every method
-    /// must list them:
+    /// Generated code can return `TIMEOUT`, `CANCELLED` and `INTERNAL` from every method, so every
+    /// method must list them:
     ///
     /// ```proto
     /// error: ["INVALID", "TIMEOUT", "CANCELLED", "INTERNAL"]
     /// ```
     MISSING_CODE = "CP5023" "missing error code";
-    /// Each method must specify its effect, on which retries depend: `EFFECT_READ`, `EFFECT_MUTATE` or
-    /// `EFFECT_NEGOTIATE`.
+    /// Each method must specify its effect, on which retries depend: `EFFECT_READ`, `EFFECT_MUTATE`
+    /// or `EFFECT_NEGOTIATE`.
     EFFECT = "CP5024" "method without an effect";
     /// Each method must specify its timeout in seconds, such as `timeout_seconds: 60`.
     TIMEOUT = "CP5025" "method without a timeout";
@@ -143,8 +147,8 @@ crate::code::codes! {
     /// ```
     EVENT_STREAM = "CP5031" "`event_stream` without a stream";
 
-    /// A file with declarations, such as `shop.counterpart.toml`, is not valid TOML, has an unknown key, or
-    /// contradicts itself. These are all of its keys:
+    /// A file with declarations, such as `shop.counterpart.toml`, is not valid TOML, has an unknown
+    /// key, or contradicts itself. These are all of its keys:
     ///
     /// ```toml
     /// version = "1.0.0"
@@ -165,7 +169,8 @@ crate::code::codes! {
     /// "shop.v1.BuyRequest.card" = { secret = true, required = true }
     /// ```
     DECLARATIONS = "CP5032" "invalid declarations";
-    /// A file with declarations names a service, method, field, message, status or error that does not exist.
+    /// A file with declarations names a service, method, field, message, status or error that does
+    /// not exist.
     ///
     /// Write names with their package, and methods behind a slash:
     ///
@@ -174,7 +179,8 @@ crate::code::codes! {
     /// errors = ["NotFound"]
     /// ```
     UNDEFINED_NAME = "CP5033" "undefined name in declarations";
-    /// Two errors of a method are sent in the same way, so that a client could not tell which one it received.
+    /// Two errors of a method are sent in the same way, so that a client could not tell which one
+    /// it received.
     ///
     /// ```toml
     /// NoOrder = { status = "NOT_FOUND" }
@@ -187,7 +193,8 @@ crate::code::codes! {
     /// NoCustomer = { status = "NOT_FOUND", reason = "NO_CUSTOMER" }
     /// ```
     ALIKE_ERRORS = "CP5034" "errors that cannot be told apart";
-    /// A standard option or a construct of proto2 has no effect on generated code. Everything else is generated.
+    /// A standard option or a construct of proto2 has no effect on generated code. Everything else
+    /// is generated.
     ///
     /// ```proto
     /// rpc GetOrder(GetOrderRequest) returns (Order) { option idempotency_level = NO_SIDE_EFFECTS; }
@@ -196,14 +203,15 @@ crate::code::codes! {
     /// The note of the diagnostic names the consequence. The proto can stay as it is.
     IGNORED = "CP5035" "option without effect";
 
-    /// A file uses editions, which prost does not support. Only `proto2` and `proto3` can be generated.
+    /// A file uses editions, which prost does not support. Only `proto2` and `proto3` can be
+    /// generated.
     ///
     /// ```proto
     /// edition = "2023";
     /// ```
     ///
-    /// Convert the file: remove its `features` options, and mark the fields whose presence matters as
-    /// `optional`.
+    /// Convert the file: remove its `features` options, and mark the fields whose presence matters
+    /// as `optional`.
     ///
     /// ```proto
     /// syntax = "proto3";
@@ -211,23 +219,26 @@ crate::code::codes! {
     EDITION = "CP5040" "editions are not supported";
     /// A file is neither UTF-8 nor UTF-16. Save it as UTF-8.
     ///
-    /// In a comment this is a warning, and the documentation has `�` in place of the character. Anywhere
-    /// else it is an error, because a default value or a rule would change.
+    /// In a comment this is a warning, and the documentation has `�` in place of the character.
+    /// Anywhere else it is an error, because a default value or a rule would change.
     ENCODING = "CP5041" "file is not UTF-8";
-    /// A file with declarations is next to the entry files, but is not named after a proto, so it has no effect.
+    /// A file with declarations is next to the entry files, but is not named after a proto, so it
+    /// has no effect.
     ///
-    /// The declarations of `shop.proto` or `shop.binpb` are in `shop.counterpart.toml`. Rename the file.
+    /// The declarations of `shop.proto` or `shop.binpb` are in `shop.counterpart.toml`. Rename the
+    /// file.
     STRAY_DECLARATIONS = "CP5042" "declarations are not read";
     /// A file that ends with `.binpb`, `.pb`, `.desc` or `.protoset` must be a binary
-    /// `google.protobuf.FileDescriptorSet` with at least one file, not compressed. These commands write one:
+    /// `google.protobuf.FileDescriptorSet` with at least one file, not compressed. These commands
+    /// write one:
     ///
     /// ```sh
     /// protoc --include_imports --include_source_info --descriptor_set_out=api.binpb api.proto
     /// buf build --output api.binpb
     /// ```
     DESCRIPTOR_SET = "CP5043" "invalid descriptor set";
-    /// An imported file has services. Unlike tonic's generator, Counterpart generates only those of the files that
-    /// are named as inputs, and takes from imports the types that these use.
+    /// An imported file has services. Unlike tonic's generator, Counterpart generates only those of
+    /// the files that are named as inputs, and takes from imports the types that these use.
     ///
     /// ```proto
     /// import "orders.proto";  // has `service Orders`
@@ -239,12 +250,12 @@ crate::code::codes! {
     /// counterpart generate all.proto orders.proto --output api
     /// ```
     ///
-    /// This is a warning if the file has the package of an input. Nothing is reported for extern packages, and for
-    /// well-known libraries such as `google/longrunning`.
+    /// This is a warning if the file has the package of an input. Nothing is reported for extern
+    /// packages, and for well-known libraries such as `google/longrunning`.
     IMPORTED_SERVICES = "CP5044" "imported services are not generated";
 
-    /// The rules of `(buf.validate.field)` must be those for the type of the field. Lists and maps have rules
-    /// of their own, and `unique` does not apply to messages.
+    /// The rules of `(buf.validate.field)` must be those for the type of the field. Lists and maps
+    /// have rules of their own, and `unique` does not apply to messages.
     ///
     /// ```proto
     /// repeated string tags = 1 [(buf.validate.field).string.min_len = 1];
@@ -268,7 +279,8 @@ crate::code::codes! {
     /// string name = 1 [(buf.validate.field).string = { pattern: "^[a-z]+$", not_in: ["admin"] }];
     /// ```
     RULE_PATTERN = "CP5061" "invalid pattern in a rule";
-    /// `(buf.validate.message).oneof` must list at least one field of its message, and each only once.
+    /// `(buf.validate.message).oneof` must list at least one field of its message, and each only
+    /// once.
     ///
     /// ```proto
     /// message Owner {
@@ -278,10 +290,10 @@ crate::code::codes! {
     /// }
     /// ```
     ONEOF_RULE = "CP5062" "invalid `oneof` rule";
-    /// Generated servers enforce the standard rules of protovalidate. They do not enforce CEL expressions,
-    /// predefined rules, the options of protoc-gen-validate, or rules that are newer than Counterpart.
-    /// In a message of another crate, they enforce no rule if one is invalid, and do not look into fields whose
-    /// message has a package that is not extern.
+    /// Generated servers enforce the standard rules of protovalidate. They do not enforce CEL
+    /// expressions, predefined rules, the options of protoc-gen-validate, or rules that are newer
+    /// than Counterpart. In a message of another crate, they enforce no rule if one is invalid, and
+    /// do not look into fields whose message has a package that is not extern.
     ///
     /// ```proto
     /// int32 size = 1 [(buf.validate.field).cel_expression = "this % 2 == 0"];
@@ -289,9 +301,9 @@ crate::code::codes! {
     ///
     /// Check such a condition in the handler.
     RULE_NOT_ENFORCED = "CP5063" "rule is not enforced";
-    /// `google.api.field_behavior = REQUIRED` is not enforced where that could reject a legitimate request: on
-    /// a number, boolean or enum whose zero is a value, on some of the fields of a `oneof`, and on a field
-    /// whose comment limits it to the first message of a stream.
+    /// `google.api.field_behavior = REQUIRED` is not enforced where that could reject a legitimate
+    /// request: on a number, boolean or enum whose zero is a value, on some of the fields of a
+    /// `oneof`, and on a field whose comment limits it to the first message of a stream.
     ///
     /// ```proto
     /// int32 count = 1 [(google.api.field_behavior) = REQUIRED];
@@ -304,15 +316,16 @@ crate::code::codes! {
     /// ```
     REQUIRED_NOT_ENFORCED = "CP5064" "`REQUIRED` is not enforced";
 
-    /// A rule of `google.api.http` is invalid, so it is not served as REST. The method keeps its other rules, and
-    /// gRPC is not affected.
+    /// A rule of `google.api.http` is invalid, so it is not served as REST. The method keeps its
+    /// other rules, and gRPC is not affected.
     ///
     /// ```proto
     /// rpc GetOrder(GetOrderRequest) returns (Order) { option (google.api.http) = { get: "orders/{id}" }; }
     /// ```
     ///
-    /// A path begins with `/`. Its variables name fields of the request that are not repeated and have a form as
-    /// text. `body` and `response_body` name a field of the message itself, and a `GET` has no `body`.
+    /// A path begins with `/`. Its variables name fields of the request that are not repeated and
+    /// have a form as text. `body` and `response_body` name a field of the message itself, and a
+    /// `GET` has no `body`.
     HTTP_RULE = "CP5070" "invalid rule of `google.api.http`";
     /// Two rules of `google.api.http` match the same requests. Only the first is served as REST.
     ///
@@ -324,16 +337,16 @@ crate::code::codes! {
     /// Give one of them another path, or a verb: `/orders/{code}:find`.
     HTTP_CONFLICT = "CP5071" "rules of `google.api.http` match the same requests";
 
-    /// A name consists only of underscores, from which no Rust name can be made, or the code of prost would not
-    /// compile with it: a map of enums that is named like a keyword of Rust, or an enum `Inner` next to a
-    /// message that uses it. Rename it.
+    /// A name consists only of underscores, from which no Rust name can be made, or the code of
+    /// prost would not compile with it: a map of enums that is named like a keyword of Rust, or an
+    /// enum `Inner` next to a message that uses it. Rename it.
     ///
     /// ```proto
     /// message Plan { string __ = 1; }
     /// ```
     ///
-    /// If the document has no such name, the generator of messages failed on a valid document. Please
-    /// report this as a bug of Counterpart, with the message.
+    /// If the document has no such name, the generator of messages failed on a valid document.
+    /// Please report this as a bug of Counterpart, with the message.
     MESSAGES = "CP5090" "messages cannot be generated";
 }
 

@@ -13,11 +13,12 @@ crate::code::codes! {
     /// schema: { $ref: '#/components/schemas/Bundle' }
     /// ```
     ///
-    /// Within a name, write `~1` for `/` and `~0` for `~`: the path `/pets/{id}` is `#/paths/~1pets~1{id}`.
-    /// A path does not continue through other references. Refer to their target directly.
+    /// Within a name, write `~1` for `/` and `~0` for `~`: the path `/pets/{id}` is
+    /// `#/paths/~1pets~1{id}`. A path does not continue through other references. Refer to their
+    /// target directly.
     DANGLING = "CP1001" "target of a reference does not exist";
-    /// A reference is a string. The part after `#` is a JSON pointer or, in OpenAPI 3.1, the name of an
-    /// `$anchor`.
+    /// A reference is a string. The part after `#` is a JSON pointer or, in OpenAPI 3.1, the name
+    /// of an `$anchor`.
     ///
     /// ```yaml
     /// schema: { $ref: '#components/schemas/Bundle' }
@@ -36,15 +37,15 @@ crate::code::codes! {
     /// B: { $ref: '#/components/schemas/A' }
     /// ```
     ///
-    /// Replace one of the references with a definition. A recursive schema is fine, since its `type` and
-    /// `properties` describe a value:
+    /// Replace one of the references with a definition. A recursive schema is fine, since its
+    /// `type` and `properties` describe a value:
     ///
     /// ```yaml
     /// Tree: { type: object, properties: { left: { $ref: '#/components/schemas/Tree' } } }
     /// ```
     CIRCLE = "CP1003" "references form a cycle";
-    /// Counterpart does not download documents: the same contract must give the same code everywhere and at
-    /// any time.
+    /// Counterpart does not download documents: the same contract must give the same code
+    /// everywhere and at any time.
     ///
     /// ```yaml
     /// schema: { $ref: 'https://example.com/schemas/bundle.yaml' }
@@ -69,8 +70,8 @@ crate::code::codes! {
     ///     Page: { $ref: '#/components/schemas/Limit', maximum: 50 }
     /// ```
     ///
-    /// In OpenAPI 3.0, only `summary` and `description` have an effect next to `$ref`. Use `allOf` for
-    /// everything else:
+    /// In OpenAPI 3.0, only `summary` and `description` have an effect next to `$ref`. Use `allOf`
+    /// for everything else:
     ///
     /// ```yaml
     /// Page:
@@ -78,8 +79,8 @@ crate::code::codes! {
     ///   maximum: 50
     /// ```
     ///
-    /// In OpenAPI 3.1, schemas can have any keyword next to `$ref`. Parameters, responses and other objects
-    /// still cannot.
+    /// In OpenAPI 3.1, schemas can have any keyword next to `$ref`. Parameters, responses and other
+    /// objects still cannot.
     IGNORED_SIBLINGS = "CP1006" "property next to `$ref` is ignored";
     /// Several schemas of a document have the same `$anchor`, so a reference to it is ambiguous.
     ///
@@ -95,8 +96,9 @@ crate::code::codes! {
     /// C: { $ref: '#/components/schemas/A' }
     /// ```
     AMBIGUOUS_ANCHOR = "CP1007" "ambiguous `$anchor`";
-    /// A `$dynamicRef` has a different target depending on the schemas that lead to it. A Rust type has one
-    /// definition, so `$dynamicRef` is only supported if there is exactly one `$dynamicAnchor` of its name.
+    /// A `$dynamicRef` has a different target depending on the schemas that lead to it. A Rust type
+    /// has one definition, so `$dynamicRef` is only supported if there is exactly one
+    /// `$dynamicAnchor` of its name.
     ///
     /// ```yaml
     /// items: { $dynamicRef: '#item' }
@@ -108,7 +110,8 @@ crate::code::codes! {
     /// items: { $ref: '#/components/schemas/Pet' }
     /// ```
     DYNAMIC_REFERENCE = "CP1008" "`$dynamicRef` with several possible targets";
-    /// Relative references inside a schema with an `$id` are relative to this `$id`, not to the document.
+    /// Relative references inside a schema with an `$id` are relative to this `$id`, not to the
+    /// document.
     ///
     /// ```yaml
     /// Bundle:
@@ -116,8 +119,8 @@ crate::code::codes! {
     ///   properties: { cloud: { $ref: cloud } }
     /// ```
     ///
-    /// Here, `cloud` is `https://example.com/schemas/cloud`. Add this `$id` to the schema that is meant, or
-    /// remove the `$id` of the outer schema and refer by path:
+    /// Here, `cloud` is `https://example.com/schemas/cloud`. Add this `$id` to the schema that is
+    /// meant, or remove the `$id` of the outer schema and refer by path:
     ///
     /// ```yaml
     /// Bundle:

@@ -1,7 +1,7 @@
 //! Merges the diagnostics that have one cause, so that a repeated one does not hide the others.
 //!
-//! Only text is merged. Scripts and editors get a line of JSON for each place, and comparisons of versions identify their
-//! gaps by place.
+//! Only text is merged. Scripts and editors get a line of JSON for each place, and comparisons of
+//! versions identify their gaps by place.
 
 use crate::{Diagnostic, Diagnostics, Label, Severity, Span};
 use std::collections::{HashMap, HashSet};
@@ -9,8 +9,8 @@ use std::collections::{HashMap, HashSet};
 /// Further places of a cause are only counted.
 const SHOWN: usize = 3;
 
-/// If more messages than this differ only in the names that they quote, they have a common cause, such as a habit of the
-/// tool that wrote the document.
+/// If more messages than this differ only in the names that they quote, they have a common cause,
+/// such as a habit of the tool that wrote the document.
 const MOST_SIMILAR: usize = 10;
 
 /// One diagnostic for each cause, in the order of their first places.
@@ -27,14 +27,20 @@ pub(super) fn by_cause(diagnostics: &Diagnostics) -> Vec<Diagnostic> {
         let shape = without_names(&wording);
         // The reader needs the name of everything that is wrong or missing in the result.
         let is_harmless = matches!(diagnostic.severity, Severity::Warning | Severity::Unsupported);
-        let is_common = is_harmless && wordings.get(&shape).is_some_and(|similar| similar.len() > MOST_SIMILAR);
-        let position = *positions.entry(if is_common { shape } else { wording }).or_insert(causes.len());
+        let is_common =
+            is_harmless && wordings.get(&shape).is_some_and(|similar| similar.len() > MOST_SIMILAR);
+        let position =
+            *positions.entry(if is_common { shape } else { wording }).or_insert(causes.len());
         match causes.get_mut(position) {
             Some(cause) => cause.push(diagnostic),
             None => causes.push(vec![diagnostic]),
         }
     }
-    causes.iter().filter_map(|cause| cause.split_first()).map(|(first, others)| merged(first, others)).collect()
+    causes
+        .iter()
+        .filter_map(|cause| cause.split_first())
+        .map(|(first, others)| merged(first, others))
+        .collect()
 }
 
 /// All that a diagnostic says, without its positions.
@@ -53,7 +59,8 @@ fn merged(first: &Diagnostic, others: &[&Diagnostic]) -> Diagnostic {
     let mut seen: HashSet<Span> = first.labels.iter().map(|label| label.span).collect();
     let mut places = Vec::new();
     for other in others {
-        // Several operations can be affected by the same place, and then a later label tells them apart.
+        // Several operations can be affected by the same place, and then a later label tells them
+        // apart.
         let new = other.labels.iter().position(|label| !seen.contains(&label.span));
         let is_same = other.message == first.message;
         let Some(at) = new.or((!is_same).then_some(0)) else { continue };

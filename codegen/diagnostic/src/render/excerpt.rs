@@ -31,7 +31,13 @@ impl Frame {
     }
 
     /// Prints all lines with labels. Carets mark the `primary` label, dashes the others.
-    pub(super) fn excerpt(self, source: &Source, labels: &[&Label], primary: &Label, out: &mut String) {
+    pub(super) fn excerpt(
+        self,
+        source: &Source,
+        labels: &[&Label],
+        primary: &Label,
+        out: &mut String,
+    ) {
         let mut lines: BTreeMap<usize, Vec<&Label>> = BTreeMap::new();
         for label in labels {
             lines.entry(source.position(label.span.start).line).or_default().push(label);
@@ -54,7 +60,14 @@ impl Frame {
         }
     }
 
-    fn line(self, source: &Source, number: usize, labels: &[&Label], primary: &Label, out: &mut String) {
+    fn line(
+        self,
+        source: &Source,
+        number: usize,
+        labels: &[&Label],
+        primary: &Label,
+        out: &mut String,
+    ) {
         let line = source.line(number);
         let start = source.line_start(number);
         let within = |byte: u32| (byte as usize).saturating_sub(start).min(line.len());
@@ -74,12 +87,16 @@ impl Frame {
         self.marks(&marks, out);
     }
 
-    /// Prints the marks below a line. The text of the last label follows on the same row, the others below it from
-    /// right to left.
+    /// Prints the marks below a line. The text of the last label follows on the same row, the
+    /// others below it from right to left.
     fn marks(self, marks: &[Mark<'_>], out: &mut String) {
         let width = marks.iter().map(|mark| mark.end).max().unwrap_or_default();
         let mut cells = vec![(' ', Role::Frame); width];
-        for mark in marks.iter().filter(|mark| !mark.primary).chain(marks.iter().filter(|mark| mark.primary)) {
+        for mark in marks
+            .iter()
+            .filter(|mark| !mark.primary)
+            .chain(marks.iter().filter(|mark| mark.primary))
+        {
             let cell = if mark.primary { ('^', self.role) } else { ('-', Role::Frame) };
             for slot in cells.iter_mut().take(mark.end).skip(mark.start) {
                 *slot = cell;
@@ -87,7 +104,8 @@ impl Frame {
         }
         let Some((last, others)) = marks.split_last() else { return };
         let behind = last.end >= width && others.iter().all(|other| other.end <= last.start);
-        let mut below: Vec<&Mark<'_>> = others.iter().filter(|mark| !mark.text.is_empty()).collect();
+        let mut below: Vec<&Mark<'_>> =
+            others.iter().filter(|mark| !mark.text.is_empty()).collect();
         if !behind && !last.text.is_empty() {
             below.push(last);
         }
@@ -101,7 +119,8 @@ impl Frame {
             self.row(None, &self.connectors(&below), out);
         }
         while let Some(mark) = below.pop() {
-            let left: Vec<&Mark<'_>> = below.iter().copied().filter(|other| other.start < mark.start).collect();
+            let left: Vec<&Mark<'_>> =
+                below.iter().copied().filter(|other| other.start < mark.start).collect();
             let used = left.last().map_or(0, |other| other.start + 1);
             let mut row = self.connectors(&left);
             row.push_str(&" ".repeat(mark.start - used));
@@ -130,7 +149,9 @@ impl Frame {
     /// Prints characters, with one colour code per run.
     fn cells(self, cells: &[(char, Role)]) -> String {
         let mut out = String::new();
-        for run in cells.chunk_by(|left, right| left.1 == right.1 && (left.0 == ' ') == (right.0 == ' ')) {
+        for run in
+            cells.chunk_by(|left, right| left.1 == right.1 && (left.0 == ' ') == (right.0 == ' '))
+        {
             let text: String = run.iter().map(|(found, _)| *found).collect();
             let role = run.first().map_or(Role::Frame, |(_, role)| *role);
             out.push_str(&self.style.paint(role, &text));
@@ -152,6 +173,7 @@ impl Frame {
         let arrow = format!("{:>width$}{arrow}", "", width = self.gutter);
         out.push_str(&self.style.paint(Role::Frame, &arrow));
         let name = escape(source.name());
-        writeln!(out, " {name}:{}:{}", position.line, position.column).expect("a string takes everything");
+        writeln!(out, " {name}:{}:{}", position.line, position.column)
+            .expect("a string takes everything");
     }
 }

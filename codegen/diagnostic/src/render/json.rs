@@ -16,8 +16,9 @@ pub fn json(diagnostics: &Diagnostics, sources: &Sources) -> String {
 
 /// A diagnostic as a JSON object without line breaks.
 ///
-/// Lines and columns start at one, and columns count characters. `end_line` and `end_column` are the position after the
-/// last character. The position at the top level is the primary one, or `null` if there is none.
+/// Lines and columns start at one, and columns count characters. `end_line` and `end_column` are
+/// the position after the last character. The position at the top level is the primary one, or
+/// `null` if there is none.
 #[must_use]
 pub fn json_line(diagnostic: &Diagnostic, sources: &Sources) -> String {
     let mut out = String::from("{\"code\":");
@@ -29,7 +30,9 @@ pub fn json_line(diagnostic: &Diagnostic, sources: &Sources) -> String {
     match diagnostic.labels.first() {
         Some(label) => place(&mut out, label, sources),
         None => {
-            out.push_str(",\"file\":null,\"line\":null,\"column\":null,\"end_line\":null,\"end_column\":null");
+            out.push_str(
+                ",\"file\":null,\"line\":null,\"column\":null,\"end_line\":null,\"end_column\":null",
+            );
         }
     }
     out.push_str(",\"labels\":");
@@ -71,9 +74,12 @@ fn place(out: &mut String, label: &Label, sources: &Sources) {
     let (start, end) = (source.position(label.span.start), source.position(label.span.end));
     out.push_str(",\"file\":");
     string(out, source.name());
-    for (name, number) in
-        [("line", start.line), ("column", start.column), ("end_line", end.line), ("end_column", end.column)]
-    {
+    for (name, number) in [
+        ("line", start.line),
+        ("column", start.column),
+        ("end_line", end.line),
+        ("end_column", end.column),
+    ] {
         write!(out, ",\"{name}\":{number}").expect("a string takes everything");
     }
 }

@@ -47,8 +47,8 @@ impl Style {
     }
 }
 
-/// Escapes control characters and those that reorder or hide text, so that text of a document can be printed to a
-/// terminal.
+/// Escapes control characters and those that reorder or hide text, so that text of a document can
+/// be printed to a terminal.
 #[must_use]
 pub fn escape(text: &str) -> std::borrow::Cow<'_, str> {
     if !text.chars().any(is_harmful) {

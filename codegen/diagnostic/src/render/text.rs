@@ -5,7 +5,8 @@ use super::excerpt::Frame;
 use super::{Role, Style, escape};
 use crate::{Diagnostic, Diagnostics, Label, Severity, SourceId, Sources};
 
-/// All diagnostics, each followed by a blank line. Those with the same cause are printed as one, with the first few places.
+/// All diagnostics, each followed by a blank line. Those with the same cause are printed as one,
+/// with the first few places.
 #[must_use]
 pub fn text(diagnostics: &Diagnostics, sources: &Sources, style: Style) -> String {
     let mut out = String::new();
@@ -43,8 +44,12 @@ pub fn text_of(diagnostic: &Diagnostic, sources: &Sources, style: Style) -> Stri
     let role = role(diagnostic.severity);
     let heading = format!("{}[{}]", diagnostic.severity, diagnostic.code);
     let message = format!(": {}", escape(&diagnostic.message));
-    let mut out = format!("{}{}\n", style.paint(role, &heading), style.paint(Role::Strong, &message));
-    let lines = diagnostic.labels.iter().map(|label| sources.get(label.span.source).position(label.span.start).line);
+    let mut out =
+        format!("{}{}\n", style.paint(role, &heading), style.paint(Role::Strong, &message));
+    let lines = diagnostic
+        .labels
+        .iter()
+        .map(|label| sources.get(label.span.source).position(label.span.start).line);
     let gutter = lines.max().map_or(1, |line| line.to_string().len());
     let frame = Frame { style, role, gutter };
     if let Some(primary) = diagnostic.labels.first() {
@@ -60,7 +65,13 @@ pub fn text_of(diagnostic: &Diagnostic, sources: &Sources, style: Style) -> Stri
 }
 
 /// One excerpt per document, beginning with the one of the primary position.
-fn places(frame: Frame, diagnostic: &Diagnostic, primary: &Label, sources: &Sources, out: &mut String) {
+fn places(
+    frame: Frame,
+    diagnostic: &Diagnostic,
+    primary: &Label,
+    sources: &Sources,
+    out: &mut String,
+) {
     let mut documents: Vec<SourceId> = Vec::new();
     for label in &diagnostic.labels {
         if !documents.contains(&label.span.source) {
@@ -69,7 +80,8 @@ fn places(frame: Frame, diagnostic: &Diagnostic, primary: &Label, sources: &Sour
     }
     for (at, id) in documents.into_iter().enumerate() {
         let source = sources.get(id);
-        let labels: Vec<&Label> = diagnostic.labels.iter().filter(|label| label.span.source == id).collect();
+        let labels: Vec<&Label> =
+            diagnostic.labels.iter().filter(|label| label.span.source == id).collect();
         let Some(first) = labels.first() else { continue };
         let arrow = if at == 0 { "-->" } else { ":::" };
         frame.place(arrow, source, source.position(first.span.start), out);
@@ -107,7 +119,8 @@ fn role(severity: Severity) -> Role {
     }
 }
 
-/// The number of diagnostics per severity, such as `2 errors, 1 warning`. Empty if there are no diagnostics.
+/// The number of diagnostics per severity, such as `2 errors, 1 warning`. Empty if there are no
+/// diagnostics.
 #[must_use]
 pub fn summary(diagnostics: &Diagnostics) -> String {
     let words = [
@@ -116,10 +129,11 @@ pub fn summary(diagnostics: &Diagnostics) -> String {
         (Severity::Warning, "warning", "warnings"),
         (Severity::Unsupported, "unsupported", "unsupported"),
     ];
-    let counted = words.iter().filter_map(|(severity, one, many)| match diagnostics.count(*severity) {
-        0 => None,
-        1 => Some(format!("1 {one}")),
-        count => Some(format!("{count} {many}")),
-    });
+    let counted =
+        words.iter().filter_map(|(severity, one, many)| match diagnostics.count(*severity) {
+            0 => None,
+            1 => Some(format!("1 {one}")),
+            count => Some(format!("{count} {many}")),
+        });
     counted.collect::<Vec<_>>().join(", ")
 }

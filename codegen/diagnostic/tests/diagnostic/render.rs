@@ -7,7 +7,11 @@ use insta::assert_snapshot;
 const CODE: &counterpart_diagnostic::Code = codes::resolve::DANGLING;
 
 /// The positions of words, each searched after the previous one.
-fn places(sources: &Sources, source: counterpart_diagnostic::SourceId, words: &[&str]) -> Vec<Span> {
+fn places(
+    sources: &Sources,
+    source: counterpart_diagnostic::SourceId,
+    words: &[&str],
+) -> Vec<Span> {
     let text = sources.get(source).text();
     let mut from = 0;
     let mut found = Vec::new();
@@ -67,7 +71,8 @@ fn one_label_with_note_and_help() {
 
 #[test]
 fn diagnostic_without_a_position() {
-    let diagnostic = Diagnostic::error(codes::load::FILE, "there is no file `a.yaml`").help("write one");
+    let diagnostic =
+        Diagnostic::error(codes::load::FILE, "there is no file `a.yaml`").help("write one");
     assert_snapshot!(text_of(&diagnostic, &Sources::default(), Style::Plain), @r#"
     error[CP0010]: there is no file `a.yaml`
       = help: write one
@@ -175,7 +180,8 @@ fn the_end_of_a_document() {
     let with_break = sources.add("a.json", "{\n");
     let without = sources.add("b.json", "{ \"a\": ");
     let empty = sources.add("c.json", "");
-    let behind = |source, byte| Diagnostic::error(CODE, "it ends").at(Span::new(source, byte, byte), "here");
+    let behind =
+        |source, byte| Diagnostic::error(CODE, "it ends").at(Span::new(source, byte, byte), "here");
     assert_snapshot!(text_of(&behind(with_break, 2), &sources, Style::Plain), @r#"
     error[CP1001]: it ends
      --> a.json:2:1
@@ -290,7 +296,8 @@ fn summary_counts_by_severity() {
     assert_eq!(text(&diagnostics, &Sources::default(), Style::Plain).lines().count(), 6);
 }
 
-/// Finding a position does not scan the line from its start: 2,000 scans of 8 MB would take minutes.
+/// Finding a position does not scan the line from its start: 2,000 scans of 8 MB would take
+/// minutes.
 #[test]
 fn positions_in_a_long_line_are_found() {
     let mut sources = Sources::default();
@@ -307,7 +314,9 @@ fn repeated(lines: u32, make: impl Fn(u32) -> Diagnostic) -> (String, String) {
     let mut sources = Sources::default();
     let source = sources.add("openapi.yaml", "a\n".repeat(100));
     let mut diagnostics = Diagnostics::default();
-    (0..lines).for_each(|line| diagnostics.push(make(line).at(Span::new(source, 2 * line, 2 * line + 1), "ignored")));
+    (0..lines).for_each(|line| {
+        diagnostics.push(make(line).at(Span::new(source, 2 * line, 2 * line + 1), "ignored"))
+    });
     (text(&diagnostics, &sources, Style::Plain), json(&diagnostics, &sources))
 }
 
@@ -315,7 +324,11 @@ fn repeated(lines: u32, make: impl Fn(u32) -> Diagnostic) -> (String, String) {
 fn a_cause_is_printed_once_for_every_code_and_json_has_all_places() {
     for code in codes::all() {
         let (printed, lines) = repeated(60, |_| Diagnostic::skipped(code, "`a` is wrong"));
-        assert_eq!((printed.matches(code.id).count(), printed.matches("also here").count()), (1, 2), "{printed}");
+        assert_eq!(
+            (printed.matches(code.id).count(), printed.matches("also here").count()),
+            (1, 2),
+            "{printed}"
+        );
         assert!(printed.contains("note: and 57 more places"), "{printed}");
         assert_eq!(lines.lines().count(), 60);
     }
@@ -324,11 +337,20 @@ fn a_cause_is_printed_once_for_every_code_and_json_has_all_places() {
 #[test]
 fn only_many_harmless_messages_are_merged_despite_their_names() {
     let message = |line: u32| format!("`a{line}` is wrong");
-    assert_eq!(repeated(10, |line| Diagnostic::warning(CODE, message(line))).0.matches(CODE.id).count(), 10);
-    assert_eq!(repeated(11, |line| Diagnostic::skipped(CODE, message(line))).0.matches(CODE.id).count(), 11);
+    assert_eq!(
+        repeated(10, |line| Diagnostic::warning(CODE, message(line))).0.matches(CODE.id).count(),
+        10
+    );
+    assert_eq!(
+        repeated(11, |line| Diagnostic::skipped(CODE, message(line))).0.matches(CODE.id).count(),
+        11
+    );
     let (printed, _) = repeated(11, |line| Diagnostic::warning(CODE, message(line)));
     assert_eq!(printed.matches(CODE.id).count(), 1, "{printed}");
-    assert!(printed.contains("- `a2` is wrong") && printed.contains("and 8 more with other names"), "{printed}");
+    assert!(
+        printed.contains("- `a2` is wrong") && printed.contains("and 8 more with other names"),
+        "{printed}"
+    );
 }
 
 #[test]

@@ -120,7 +120,8 @@ impl Builder {
         self.add(tag, start, end, NONE, 0)
     }
 
-    /// Opens an array or object. The following nodes become its children, until [`close`](Self::close).
+    /// Opens an array or object. The following nodes become its children, until
+    /// [`close`](Self::close).
     pub(super) fn open(&mut self, tag: Tag, start: usize) -> u32 {
         let node = self.add(tag, start, start, NONE, 0);
         self.open.push(Open { node, last: NONE });
@@ -296,7 +297,8 @@ impl Builder {
         duplicates.sort_unstable_by_key(|(_, member)| *member);
         for (first, member) in duplicates {
             let place = |node: u32| {
-                let name = self.nodes.get(node as usize).and_then(|raw| self.names.get(raw.name as usize));
+                let name =
+                    self.nodes.get(node as usize).and_then(|raw| self.names.get(raw.name as usize));
                 name.map_or((0, 0), |name| (name.start as usize, name.end as usize))
             };
             let (start, end) = place(member);

@@ -12,8 +12,8 @@ pub(super) const NONE: u32 = u32::MAX;
 #[derive(Debug, Clone, Copy, PartialEq, Eq, PartialOrd, Ord, Hash)]
 pub struct NodeId(pub(super) u32);
 
-/// Identifies a node across documents. References to the same schema have the same identity, whichever file they are
-/// in.
+/// Identifies a node across documents. References to the same schema have the same identity,
+/// whichever file they are in.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, PartialOrd, Ord, Hash)]
 pub struct Identity {
     pub source: SourceId,
@@ -74,7 +74,8 @@ pub(super) struct Name {
 
 /// A JSON or YAML document with the position of each value.
 ///
-/// Nodes refer to each other by index, so that reading and dropping a deeply nested document needs no recursion.
+/// Nodes refer to each other by index, so that reading and dropping a deeply nested document needs
+/// no recursion.
 #[derive(Debug)]
 pub struct Document {
     pub(super) source: SourceId,

@@ -31,7 +31,8 @@ impl Files for Disk {
 
 impl Files for BTreeMap<PathBuf, Vec<u8>> {
     fn read(&self, path: &Path, limit: u64) -> io::Result<Vec<u8>> {
-        let content = self.get(path).ok_or_else(|| io::Error::new(ErrorKind::NotFound, "no such file"))?;
+        let content =
+            self.get(path).ok_or_else(|| io::Error::new(ErrorKind::NotFound, "no such file"))?;
         bounded(content.clone(), limit)
     }
 }

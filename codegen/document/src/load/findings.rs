@@ -1,4 +1,5 @@
-//! Diagnostics of a single document, limited in number so that a hostile document cannot flood the output.
+//! Diagnostics of a single document, limited in number so that a hostile document cannot flood the
+//! output.
 
 use super::{MAX_DEPTH, MAX_NODES};
 use counterpart_diagnostic::{Code, Diagnostic, Diagnostics, SourceId, Span, codes};
@@ -64,15 +65,21 @@ impl Findings {
 }
 
 pub(super) fn too_deep(place: Span) -> Fault {
-    Diagnostic::error(codes::load::TOO_DEEP, format!("arrays and objects are nested more than {MAX_DEPTH} levels deep"))
-        .at(place, "exceeds the limit")
-        .help("move inner schemas to `components` and refer to them with `$ref`")
-        .into()
+    Diagnostic::error(
+        codes::load::TOO_DEEP,
+        format!("arrays and objects are nested more than {MAX_DEPTH} levels deep"),
+    )
+    .at(place, "exceeds the limit")
+    .help("move inner schemas to `components` and refer to them with `$ref`")
+    .into()
 }
 
 pub(super) fn too_many(place: Span) -> Fault {
-    Diagnostic::error(codes::load::LIMIT, format!("the document contains more than {MAX_NODES} values"))
-        .at(place, "limit exceeded here")
-        .help("divide the contract into several")
-        .into()
+    Diagnostic::error(
+        codes::load::LIMIT,
+        format!("the document contains more than {MAX_NODES} values"),
+    )
+    .at(place, "limit exceeded here")
+    .help("divide the contract into several")
+    .into()
 }

@@ -20,7 +20,11 @@ enum Expect {
     Separator,
 }
 
-pub(super) fn scan(text: &str, builder: &mut Builder, findings: &mut Findings) -> Result<(), Fault> {
+pub(super) fn scan(
+    text: &str,
+    builder: &mut Builder,
+    findings: &mut Findings,
+) -> Result<(), Fault> {
     let mut scanner = Scanner { bytes: text.as_bytes(), text, at: 0, builder, findings };
     scanner.skip_byte_order_mark();
     scanner.document()?;
@@ -62,9 +66,12 @@ impl Scanner<'_> {
         if self.text.starts_with(MARK) {
             self.at = MARK.len();
             self.findings.push(
-                Diagnostic::warning(codes::load::BYTE_ORDER_MARK, "the document begins with a byte order mark")
-                    .at(self.findings.span(0, MARK.len()), "not allowed in JSON")
-                    .help("save the file as UTF-8 without a byte order mark"),
+                Diagnostic::warning(
+                    codes::load::BYTE_ORDER_MARK,
+                    "the document begins with a byte order mark",
+                )
+                .at(self.findings.span(0, MARK.len()), "not allowed in JSON")
+                .help("save the file as UTF-8 without a byte order mark"),
             );
         }
     }
@@ -172,7 +179,8 @@ impl Scanner<'_> {
     /// The end of the word or character at the current position, for diagnostics.
     fn token_end(&self) -> usize {
         let rest = self.text.get(self.at..).unwrap_or_default();
-        let word = rest.find(|c: char| !c.is_alphanumeric() && c != '_' && c != '.').unwrap_or(rest.len());
+        let word =
+            rest.find(|c: char| !c.is_alphanumeric() && c != '_' && c != '.').unwrap_or(rest.len());
         let first = rest.chars().next().map_or(0, char::len_utf8);
         self.at + word.max(first).min(64)
     }
@@ -228,7 +236,14 @@ impl Scanner<'_> {
         fault
     }
 
-    fn fault(&self, code: &'static Code, start: usize, end: usize, message: &str, label: &str) -> Fault {
+    fn fault(
+        &self,
+        code: &'static Code,
+        start: usize,
+        end: usize,
+        message: &str,
+        label: &str,
+    ) -> Fault {
         Diagnostic::error(code, message).at(self.findings.span(start, end), label).into()
     }
 }

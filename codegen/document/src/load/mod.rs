@@ -37,7 +37,9 @@ pub(crate) use workspace::Lookup;
 pub use workspace::{MAX_BYTES, MAX_FILES, Workspace, read_source};
 
 use builder::Builder;
-use counterpart_diagnostic::{Diagnostic, Diagnostics, Source, SourceId, Span, codes, invisible_character};
+use counterpart_diagnostic::{
+    Diagnostic, Diagnostics, Source, SourceId, Span, codes, invisible_character,
+};
 use findings::{Fault, Findings};
 use std::ops::Range;
 
@@ -59,39 +61,48 @@ pub enum Format {
 }
 
 impl Format {
-    /// Detects the format by the extension of the file or, without a known one, by the first character. A `.json` file
-    /// that begins like YAML is YAML: downloads are often saved under the wrong name.
+    /// Detects the format by the extension of the file or, without a known one, by the first
+    /// character. A `.json` file that begins like YAML is YAML: downloads are often saved under the
+    /// wrong name.
     pub fn of(name: &str, text: &str) -> Self {
         let extension = name.rsplit_once('.').map(|(_, extension)| extension.to_ascii_lowercase());
         match extension.as_deref() {
             Some("json") if begins_like_yaml(text) => Self::Yaml,
             Some("json") => Self::Json,
             Some("yaml" | "yml") => Self::Yaml,
-            _ if text.trim_start_matches('\u{feff}').trim_start().starts_with(['{', '[']) => Self::Json,
+            _ if text.trim_start_matches('\u{feff}').trim_start().starts_with(['{', '[']) => {
+                Self::Json
+            }
             _ => Self::Yaml,
         }
     }
 }
 
-/// Returns true if a text begins with a comment, a marker of YAML, or a name without quotes and a colon.
+/// Returns true if a text begins with a comment, a marker of YAML, or a name without quotes and a
+/// colon.
 fn begins_like_yaml(text: &str) -> bool {
     let line = text.trim_start_matches('\u{feff}').trim_start().lines().next().unwrap_or_default();
-    let is_name =
-        |name: &str| !name.is_empty() && name.chars().all(|c| c.is_alphanumeric() || matches!(c, '-' | '_' | '$'));
+    let is_name = |name: &str| {
+        !name.is_empty()
+            && name.chars().all(|c| c.is_alphanumeric() || matches!(c, '-' | '_' | '$'))
+    };
     ["#", "---", "%YAML"].iter().any(|start| line.starts_with(start))
-        || line.split_once(':').is_some_and(|(name, rest)| is_name(name) && (rest.is_empty() || rest.starts_with(' ')))
+        || line
+            .split_once(':')
+            .is_some_and(|(name, rest)| is_name(name) && (rest.is_empty() || rest.starts_with(' ')))
 }
 
 /// The error for a web page or XML, which a failed download leaves in place of a document.
 fn markup(id: SourceId, text: &str) -> Option<Diagnostic> {
     let rest = text.trim_start_matches('\u{feff}').trim_start();
-    let tag = rest
-        .strip_prefix('<')
-        .filter(|tag| tag.starts_with(|c: char| c.is_ascii_alphabetic() || matches!(c, '!' | '?')))?;
+    let tag = rest.strip_prefix('<').filter(|tag| {
+        tag.starts_with(|c: char| c.is_ascii_alphabetic() || matches!(c, '!' | '?'))
+    })?;
     let kind = if tag.starts_with("?xml") { "XML" } else { "an HTML page" };
-    let diagnostic = Diagnostic::error(codes::load::MARKUP, format!("the file is {kind}, not JSON or YAML"));
-    let help =
-        "download the document itself, such as the raw file, instead of a page that shows it or asks for a login";
+    let diagnostic =
+        Diagnostic::error(codes::load::MARKUP, format!("the file is {kind}, not JSON or YAML"));
+    let help = "download the document itself, such as the raw file, instead of a page that shows \
+                it or asks for a login";
     Some(diagnostic.at(Span::at(id, text.len() - rest.len()), "the markup begins here").help(help))
 }
 
@@ -104,20 +115,24 @@ fn with_invisible_cause(mut fault: Diagnostic, text: &str) -> Diagnostic {
     {
         // The character can also be content of a block scalar, so the parser's position stays.
         let stops = std::mem::take(&mut fault.labels);
-        let mut fault = fault.at(Span::at(source, cause), "YAML needs an ordinary space after the colon");
+        let mut fault =
+            fault.at(Span::at(source, cause), "YAML needs an ordinary space after the colon");
         fault.labels.extend(stops);
         return fault.unless_invisible(text.get(cause..).unwrap_or_default());
     }
     let start = text.get(..at).and_then(|before| before.rfind('\n')).map_or(0, |end| end + 1);
     let line = text.get(start..).unwrap_or_default().trim_start_matches('\u{feff}');
-    // Such characters are ordinary content in strings, so only the indentation and the place of the error count.
-    let indentation: String = line.chars().take_while(|c| *c == ' ' || !c.is_ascii() && !c.is_alphanumeric()).collect();
+    // Such characters are ordinary content in strings, so only the indentation and the place of the
+    // error count.
+    let indentation: String =
+        line.chars().take_while(|c| *c == ' ' || !c.is_ascii() && !c.is_alphanumeric()).collect();
     let found: String = text.get(at..).unwrap_or_default().chars().take(1).collect();
     fault.unless_invisible(&(indentation + &found))
 }
 
-/// The offset of an invisible character after the colon of a name. It makes the name part of a value, which the parser
-/// may only notice in the next line with content, so both the line of the error and the one before it count.
+/// The offset of an invisible character after the colon of a name. It makes the name part of a
+/// value, which the parser may only notice in the next line with content, so both the line of the
+/// error and the one before it count.
 fn invisible_after_name(text: &str, error: usize) -> Option<usize> {
     let line_end = text.get(error..)?.find('\n').map_or(text.len(), |length| error + length);
     let mut start = line_end + 1;
@@ -125,7 +140,8 @@ fn invisible_after_name(text: &str, error: usize) -> Option<usize> {
         start -= line.len() + 1;
         (start, line)
     });
-    let with_content = lines.filter(|(_, line)| !line.trim().is_empty() && !line.trim_start().starts_with('#'));
+    let with_content =
+        lines.filter(|(_, line)| !line.trim().is_empty() && !line.trim_start().starts_with('#'));
     with_content.take(2).find_map(|(start, line)| {
         let (name, rest) = line.split_once(':')?;
         let next: String = rest.chars().take(1).collect();
@@ -134,7 +150,12 @@ fn invisible_after_name(text: &str, error: usize) -> Option<usize> {
 }
 
 /// Reads a document. Returns `None` and adds an error if the syntax is invalid.
-pub fn parse(id: SourceId, source: &Source, format: Format, diagnostics: &mut Diagnostics) -> Option<Document> {
+pub fn parse(
+    id: SourceId,
+    source: &Source,
+    format: Format,
+    diagnostics: &mut Diagnostics,
+) -> Option<Document> {
     parse_part(id, source, format, 0..source.text().len(), diagnostics)
 }
 

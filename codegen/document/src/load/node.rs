@@ -32,8 +32,8 @@ impl Kind<'_> {
     }
 }
 
-/// A value in a document. Two nodes are equal if they are the same value of the same document, not if their values are
-/// equal.
+/// A value in a document. Two nodes are equal if they are the same value of the same document, not
+/// if their values are equal.
 #[derive(Clone, Copy)]
 pub struct Node<'a> {
     document: &'a Document,
@@ -119,7 +119,8 @@ impl<'a> Node<'a> {
         self.document.text.get(range).unwrap_or_default()
     }
 
-    /// The value for use in a sentence. Scalars are quoted as they are written; other values are named by type.
+    /// The value for use in a sentence. Scalars are quoted as they are written; other values are
+    /// named by type.
     pub fn described(self) -> String {
         const LONGEST: usize = 40;
         let written = self.written().lines().next().unwrap_or_default();
@@ -160,18 +161,26 @@ impl<'a> Node<'a> {
 
     /// The items of an array. Empty for other types.
     pub fn items(self) -> Items<'a> {
-        Items { document: self.document, next: if self.is_array() { self.raw().first } else { NONE } }
+        Items {
+            document: self.document,
+            next: if self.is_array() { self.raw().first } else { NONE },
+        }
     }
 
     /// The entries of an object in document order. Empty for other types.
     pub fn members(self) -> Members<'a> {
-        Members(Items { document: self.document, next: if self.is_object() { self.raw().first } else { NONE } })
+        Members(Items {
+            document: self.document,
+            next: if self.is_object() { self.raw().first } else { NONE },
+        })
     }
 
     /// The value of an entry with this name.
     pub fn get(self, name: &str) -> Option<Self> {
         if let Some(sorted) = self.document.sorted.get(&self.id) {
-            let at = sorted.binary_search_by(|id| Self::new(self.document, *id).key().unwrap_or_default().cmp(name));
+            let at = sorted.binary_search_by(|id| {
+                Self::new(self.document, *id).key().unwrap_or_default().cmp(name)
+            });
             return sorted.get(at.ok()?).map(|id| Self::new(self.document, *id));
         }
         self.members().find(|member| member.name == name).map(|member| member.value)
@@ -211,7 +220,9 @@ impl<'a> Node<'a> {
         for node in path.into_iter().rev().skip(1) {
             pointer.push('/');
             match node.key() {
-                Some(key) if !key.bytes().any(|byte| matches!(byte, b'~' | b'/')) => pointer.push_str(key),
+                Some(key) if !key.bytes().any(|byte| matches!(byte, b'~' | b'/')) => {
+                    pointer.push_str(key)
+                }
                 Some(key) => pointer.push_str(&json_pointer::escape(key)),
                 None => write!(pointer, "{}", node.index()).expect("a string takes everything"),
             }
@@ -231,10 +242,11 @@ impl<'a> Node<'a> {
         }
     }
 
-    /// The text of a scalar. Numbers, booleans and `null` are returned as written, since they are often strings without
-    /// quotes.
+    /// The text of a scalar. Numbers, booleans and `null` are returned as written, since they are
+    /// often strings without quotes.
     pub fn scalar_text(self) -> Option<&'a str> {
-        let written = Some(self.written()).filter(|written| !written.is_empty() && !written.starts_with(['*', '!']));
+        let written = Some(self.written())
+            .filter(|written| !written.is_empty() && !written.starts_with(['*', '!']));
         match self.kind() {
             Kind::String(text) => Some(text),
             Kind::Array | Kind::Object => None,

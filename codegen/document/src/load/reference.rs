@@ -35,18 +35,21 @@ impl<'a> Reference<'a> {
     }
 }
 
-/// Returns `true` if a value is at a place where references are. It can also be a part of an example.
+/// Returns `true` if a value is at a place where references are. It can also be a part of an
+/// example.
 pub(super) fn is_reference(node: Node<'_>) -> bool {
     match node.key() {
         Some("$ref" | "operationRef") => true,
         Some(_) => node.parent().is_some_and(|parent| {
-            parent.key() == Some("mapping") && parent.parent().and_then(Node::key) == Some("discriminator")
+            parent.key() == Some("mapping")
+                && parent.parent().and_then(Node::key) == Some("discriminator")
         }),
         None => false,
     }
 }
 
-/// Returns `true` if a text begins with a URI scheme. A single letter before the colon is a Windows drive.
+/// Returns `true` if a text begins with a URI scheme. A single letter before the colon is a Windows
+/// drive.
 pub(crate) fn has_scheme(text: &str) -> bool {
     text.split_once(':').is_some_and(|(scheme, _)| {
         scheme.len() > 1
@@ -84,8 +87,9 @@ pub(crate) fn normalize(path: &Path) -> PathBuf {
 /// Decodes `%XX`. Returns `None` if the encoding is invalid or the result is not UTF-8.
 pub(crate) fn percent_decode(text: &str) -> Option<String> {
     // The library keeps a `%` that starts no escape.
-    let is_escape =
-        |rest: &str| rest.get(..2).is_some_and(|digits| digits.bytes().all(|byte| byte.is_ascii_hexdigit()));
+    let is_escape = |rest: &str| {
+        rest.get(..2).is_some_and(|digits| digits.bytes().all(|byte| byte.is_ascii_hexdigit()))
+    };
     let decoded = percent_encoding::percent_decode_str(text).decode_utf8().ok()?;
     text.split('%').skip(1).all(is_escape).then(|| decoded.into_owned())
 }

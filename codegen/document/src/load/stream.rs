@@ -4,15 +4,16 @@ use std::ops::Range;
 
 /// The byte ranges of the documents in a text, without those that have only comments.
 ///
-/// YAML forbids `---` and `...` at the start of a line within a value, so no parser is needed to find them. A syntax error
-/// in one document therefore does not hide the others.
+/// YAML forbids `---` and `...` at the start of a line within a value, so no parser is needed to
+/// find them. A syntax error in one document therefore does not hide the others.
 pub fn yaml_documents(text: &str) -> Vec<Range<usize>> {
     let mut documents = Vec::new();
     let (mut start, mut at, mut has_content) = (0, 0, false);
     for whole in text.split_inclusive('\n') {
         let line = whole.trim_start_matches('\u{feff}');
         let after = |marker| {
-            line.strip_prefix(marker).filter(|rest: &&str| rest.is_empty() || rest.starts_with(char::is_whitespace))
+            line.strip_prefix(marker)
+                .filter(|rest: &&str| rest.is_empty() || rest.starts_with(char::is_whitespace))
         };
         let rest = after("---").or_else(|| after("..."));
         if rest.is_some() {
@@ -34,9 +35,9 @@ mod tests {
 
     #[test]
     fn markers_separate_documents() {
-        let text =
-            "\u{feff}# licence\n%YAML 1.2\n---\na: |\n  ---\n----: 1\n--- # empty\r\n--- { b: 2 }\n...\nc: 3\n---";
-        let documents: Vec<&str> = yaml_documents(text).into_iter().map(|range| &text[range]).collect();
+        let text = "\u{feff}# licence\n%YAML 1.2\n---\na: |\n  ---\n----: 1\n--- # empty\r\n--- { b: 2 }\n...\nc: 3\n---";
+        let documents: Vec<&str> =
+            yaml_documents(text).into_iter().map(|range| &text[range]).collect();
         assert_eq!(documents, ["---\na: |\n  ---\n----: 1\n", "--- { b: 2 }\n", "c: 3\n"]);
     }
 }

@@ -5,7 +5,8 @@ use counterpart_diagnostic::{Diagnostic, Diagnostics, codes};
 
 const SUPPORTED: &str = "only Swagger 2.0 and OpenAPI 3.0 to 3.2 are supported";
 
-/// A supported version of OpenAPI. A [`Workspace`](super::Workspace) converts Swagger 2.0 to OpenAPI 3.0.
+/// A supported version of OpenAPI. A [`Workspace`](super::Workspace) converts Swagger 2.0 to
+/// OpenAPI 3.0.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, PartialOrd, Ord, Hash)]
 pub enum Version {
     V3_0,
@@ -31,12 +32,15 @@ impl Version {
         };
         if !whole || version.as_str().is_none() {
             diagnostics.push(
-                Diagnostic::warning(codes::load::VERSION_FORM, format!("`{text}` is not a complete OpenAPI version"))
-                    .at(version.span(), "expected a string with three numbers")
-                    .help(format!(
-                        "write `openapi: {}`",
-                        if text.starts_with("3.2") { "3.2.0" } else { found.written() }
-                    )),
+                Diagnostic::warning(
+                    codes::load::VERSION_FORM,
+                    format!("`{text}` is not a complete OpenAPI version"),
+                )
+                .at(version.span(), "expected a string with three numbers")
+                .help(format!(
+                    "write `openapi: {}`",
+                    if text.starts_with("3.2") { "3.2.0" } else { found.written() }
+                )),
             );
         }
         Some(found)
@@ -62,29 +66,47 @@ fn parse(text: &str) -> Option<(Version, bool)> {
     };
     match parts.next() {
         None => Some((version, false)),
-        Some(patch) => patch.starts_with(|first: char| first.is_ascii_digit()).then_some((version, true)),
+        Some(patch) => {
+            patch.starts_with(|first: char| first.is_ascii_digit()).then_some((version, true))
+        }
     }
 }
 
 fn no_version(root: Node<'_>) -> Diagnostic {
     let fault = match root.kind() {
-        Kind::Object => Diagnostic::error(codes::load::NO_VERSION, "the document has no `openapi` version")
-            .at(root.members().next().map_or(root.span(), |member| member.name_span), "the document begins here"),
-        other => Diagnostic::error(codes::load::NO_VERSION, format!("the document is {}, not an object", other.noun()))
-            .at(root.span(), "expected an object"),
+        Kind::Object => {
+            Diagnostic::error(codes::load::NO_VERSION, "the document has no `openapi` version").at(
+                root.members().next().map_or(root.span(), |member| member.name_span),
+                "the document begins here",
+            )
+        }
+        other => Diagnostic::error(
+            codes::load::NO_VERSION,
+            format!("the document is {}, not an object", other.noun()),
+        )
+        .at(root.span(), "expected an object"),
     };
-    fault.help("begin with `openapi: 3.1.0`; if this file is only a part of a contract, pass the root document instead")
+    fault.help(
+        "begin with `openapi: 3.1.0`; if this file is only a part of a contract, pass the root \
+         document instead",
+    )
 }
 
 fn not_converted(root: Node<'_>, swagger: Node<'_>) -> Diagnostic {
     if root.get("openapi").is_some() {
-        return Diagnostic::error(codes::load::VERSION, "the document has both `swagger` and `openapi`")
-            .at(swagger.place(), "only one version is allowed")
-            .help("remove the one that does not apply");
+        return Diagnostic::error(
+            codes::load::VERSION,
+            "the document has both `swagger` and `openapi`",
+        )
+        .at(swagger.place(), "only one version is allowed")
+        .help("remove the one that does not apply");
     }
-    Diagnostic::error(codes::load::VERSION, format!("expected version 2.0 of Swagger, found {}", swagger.described()))
-        .at(swagger.place(), SUPPORTED)
-        .help("write `swagger: '2.0'`, or `openapi` with a version of OpenAPI")
+    Diagnostic::error(
+        codes::load::VERSION,
+        format!("expected version 2.0 of Swagger, found {}", swagger.described()),
+    )
+    .at(swagger.place(), SUPPORTED)
+    .help("write `swagger: '2.0'`, or `openapi` with a version of OpenAPI")
 }
 
 fn not_read(version: Node<'_>, text: &str) -> Diagnostic {

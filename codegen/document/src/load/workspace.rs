@@ -19,11 +19,11 @@ pub const MAX_BYTES: u64 = 64 * 1024 * 1024;
 
 /// The root document and all files that it refers to, directly or through other files.
 ///
-/// A missing file is only reported when a reference to it is followed, since an example can contain text that looks
-/// like a reference.
+/// A missing file is only reported when a reference to it is followed, since an example can contain
+/// text that looks like a reference.
 ///
-/// If the root document is Swagger 2.0, all documents are converted to OpenAPI 3.0. Their values keep the positions that
-/// they have in the files.
+/// If the root document is Swagger 2.0, all documents are converted to OpenAPI 3.0. Their values
+/// keep the positions that they have in the files.
 #[derive(Debug)]
 pub struct Workspace {
     files: Vec<Loaded>,
@@ -67,14 +67,19 @@ pub(crate) enum Lookup<'w> {
 }
 
 impl Workspace {
-    /// Reads a document and all files that it refers to. Returns `None` and adds an error if the root document is
-    /// invalid.
-    pub fn load(path: &Path, files: &dyn Files, sources: &mut Sources, diagnostics: &mut Diagnostics) -> Option<Self> {
+    /// Reads a document and all files that it refers to. Returns `None` and adds an error if the
+    /// root document is invalid.
+    pub fn load(
+        path: &Path,
+        files: &dyn Files,
+        sources: &mut Sources,
+        diagnostics: &mut Diagnostics,
+    ) -> Option<Self> {
         Self::load_with_overlays(path, &[], files, sources, diagnostics)
     }
 
-    /// Like [`load`](Self::load), and applies files in the format OpenAPI Overlay to the root document, in order.
-    /// Overlays see a Swagger 2.0 document before its conversion.
+    /// Like [`load`](Self::load), and applies files in the format OpenAPI Overlay to the root
+    /// document, in order. Overlays see a Swagger 2.0 document before its conversion.
     pub fn load_with_overlays(
         path: &Path,
         overlays: &[PathBuf],
@@ -85,14 +90,17 @@ impl Workspace {
         let mut workspace = Self::load_unconverted(path, overlays, files, sources, diagnostics)?;
         if swagger::is_swagger_2(workspace.root()) {
             let mut converted = swagger::convert(&workspace, diagnostics)?;
-            workspace.files.iter_mut().for_each(|file| file.document = converted.documents.remove(&file.source));
+            workspace
+                .files
+                .iter_mut()
+                .for_each(|file| file.document = converted.documents.remove(&file.source));
             workspace.targets = converted.targets;
         }
         Some(workspace)
     }
 
-    /// Like [`load_with_overlays`](Self::load_with_overlays), but leaves Swagger 2.0 as it is, which is how a further
-    /// overlay would see it.
+    /// Like [`load_with_overlays`](Self::load_with_overlays), but leaves Swagger 2.0 as it is,
+    /// which is how a further overlay would see it.
     pub fn load_unconverted(
         path: &Path,
         overlays: &[PathBuf],
@@ -136,7 +144,8 @@ impl Workspace {
         root.expect("a workspace is only made of a root document").root()
     }
 
-    /// The paths of all files, beginning with the root document. Build scripts watch them for changes.
+    /// The paths of all files, beginning with the root document. Build scripts watch them for
+    /// changes.
     pub fn files(&self) -> impl Iterator<Item = &Path> {
         self.files.iter().map(|file| file.path.as_path())
     }
@@ -163,8 +172,12 @@ impl Workspace {
         Some(&self.file(source)?.diagnostics)
     }
 
-    /// The target of a reference or the reason why it has none, if the conversion from Swagger 2.0 has recorded that.
-    pub(crate) fn converted_target(&self, reference: Node<'_>) -> Option<Result<Node<'_>, &Diagnostic>> {
+    /// The target of a reference or the reason why it has none, if the conversion from Swagger 2.0
+    /// has recorded that.
+    pub(crate) fn converted_target(
+        &self,
+        reference: Node<'_>,
+    ) -> Option<Result<Node<'_>, &Diagnostic>> {
         Some(match self.targets.get(&reference.identity())? {
             Ok(target) => Ok(self.document(target.source)?.node(target.node)),
             Err(missing) => Err(missing.as_ref()),
@@ -185,17 +198,20 @@ impl Workspace {
 }
 
 impl Failure {
-    /// The diagnostic for a reference at `asked`, or for the root document if there is no reference.
+    /// The diagnostic for a reference at `asked`, or for the root document if there is no
+    /// reference.
     pub(crate) fn diagnostic(&self, asked: Option<Span>) -> Diagnostic {
         let is_missing_root = asked.is_none() && self.code == codes::load::FILE;
         let help = if is_missing_root { "check the path of the file" } else { self.help };
-        // Only what contains the reference is skipped. Without a root document, there is nothing to generate.
+        // Only what contains the reference is skipped. Without a root document, there is nothing to
+        // generate.
         let found = match asked {
             Some(_) => Diagnostic::skipped(self.code, self.message.clone()),
             None => Diagnostic::error(self.code, self.message.clone()),
         };
         let found = found.help(help);
-        let found = asked.into_iter().fold(found, |found, asked| found.at(asked, "referenced here"));
+        let found =
+            asked.into_iter().fold(found, |found, asked| found.at(asked, "referenced here"));
         self.place.into_iter().fold(found, |found, place| found.at(place, "first invalid byte"))
     }
 }
@@ -237,7 +253,8 @@ impl Loader<'_> {
         while let Some(path) = self.queue.pop_front() {
             let entry = match self.read(&path) {
                 Ok(file) => {
-                    let wanted = file.document.as_ref().map(|document| named_files(document, &path));
+                    let wanted =
+                        file.document.as_ref().map(|document| named_files(document, &path));
                     self.workspace.files.push(file);
                     wanted.into_iter().flatten().for_each(|path| self.request(path));
                     Entry::Read(self.workspace.files.len() - 1)
@@ -256,27 +273,39 @@ impl Loader<'_> {
         let mut document = parse(id, source, Format::of(&name, source.text()), &mut diagnostics);
         // The root document is read first.
         for overlay in std::mem::take(&mut self.overlays) {
-            document = document.and_then(|document| self.overlaid(document, overlay, &mut diagnostics));
+            document =
+                document.and_then(|document| self.overlaid(document, overlay, &mut diagnostics));
         }
-        self.nodes_left =
-            self.nodes_left.checked_sub(document.as_ref().map_or(0, Document::len)).ok_or_else(|| Failure {
-                code: codes::load::LIMIT,
-                message: format!("the documents contain more than {MAX_NODES} values"),
-                help: "divide the contract into several",
-                place: None,
-            })?;
+        self.nodes_left = self
+            .nodes_left
+            .checked_sub(document.as_ref().map_or(0, Document::len))
+            .ok_or_else(|| Failure {
+            code: codes::load::LIMIT,
+            message: format!("the documents contain more than {MAX_NODES} values"),
+            help: "divide the contract into several",
+            place: None,
+        })?;
         self.workspace.by_source.insert(id, self.workspace.files.len());
         Ok(Loaded { path: path.to_owned(), source: id, document, diagnostics })
     }
 
-    fn overlaid(&mut self, mut document: Document, path: &Path, diagnostics: &mut Diagnostics) -> Option<Document> {
+    fn overlaid(
+        &mut self,
+        mut document: Document,
+        path: &Path,
+        diagnostics: &mut Diagnostics,
+    ) -> Option<Document> {
         let id = read_source(path, self.files, self.sources, diagnostics)?;
         let source = self.sources.get(id);
         let mut found = Diagnostics::default();
         let overlay = parse(id, source, Format::of(source.name(), source.text()), &mut found);
         for diagnostic in found.iter().cloned() {
             let is_empty = diagnostic.code == codes::load::EMPTY;
-            diagnostics.push(if is_empty { diagnostic.help("begin with `overlay: 1.0.0`") } else { diagnostic });
+            diagnostics.push(if is_empty {
+                diagnostic.help("begin with `overlay: 1.0.0`")
+            } else {
+                diagnostic
+            });
         }
         super::overlay::apply(overlay?.root(), &mut document, diagnostics).then_some(document)
     }
@@ -290,7 +319,9 @@ pub fn read_source(
     diagnostics: &mut Diagnostics,
 ) -> Option<SourceId> {
     let mut bytes_left = MAX_BYTES;
-    add_source(path, files, &mut bytes_left, sources).map_err(|failure| diagnostics.push(failure.diagnostic(None))).ok()
+    add_source(path, files, &mut bytes_left, sources)
+        .map_err(|failure| diagnostics.push(failure.diagnostic(None)))
+        .ok()
 }
 
 fn add_source(
@@ -304,7 +335,8 @@ fn add_source(
     *bytes_left = bytes_left.saturating_sub(bytes.len() as u64);
     let text = String::from_utf8(bytes).map_err(|error| {
         let valid = error.utf8_error().valid_up_to();
-        let utf16 = error.as_bytes().starts_with(&[0xFF, 0xFE]) || error.as_bytes().starts_with(&[0xFE, 0xFF]);
+        let utf16 = error.as_bytes().starts_with(&[0xFF, 0xFE])
+            || error.as_bytes().starts_with(&[0xFE, 0xFF]);
         let id = sources.add(name.clone(), String::from_utf8_lossy(error.as_bytes()));
         not_utf8(&name, Span::at(id, valid), utf16)
     })?;
@@ -351,5 +383,10 @@ fn unreadable(name: &str, error: &io::Error) -> Failure {
 fn not_utf8(name: &str, place: Span, utf16: bool) -> Failure {
     let found = if utf16 { "is encoded as UTF-16, not UTF-8" } else { "is not encoded as UTF-8" };
     let message = format!("`{name}` {found}");
-    Failure { code: codes::load::ENCODING, message, help: "save the file as UTF-8", place: Some(place) }
+    Failure {
+        code: codes::load::ENCODING,
+        message,
+        help: "save the file as UTF-8",
+        place: Some(place),
+    }
 }

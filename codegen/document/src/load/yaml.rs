@@ -1,6 +1,7 @@
 //! Reads YAML 1.2 with the core schema.
 //!
-//! `granit-parser` reports events. This module handles names, aliases, merge keys and the types of unquoted scalars.
+//! `granit-parser` reports events. This module handles names, aliases, merge keys and the types of
+//! unquoted scalars.
 
 use super::MAX_DEPTH;
 use super::builder::Builder;
@@ -182,9 +183,12 @@ impl Reader<'_> {
         self.skip.nodes = nodes;
         let end = range.end.max(range.start + 1);
         self.findings.push(
-            Diagnostic::error(codes::load::YAML_NAME, "the name of an object entry is not a string")
-                .at(self.findings.span(range.start, end), "expected a string, found an array or object")
-                .help("quote the name"),
+            Diagnostic::error(
+                codes::load::YAML_NAME,
+                "the name of an object entry is not a string",
+            )
+            .at(self.findings.span(range.start, end), "expected a string, found an array or object")
+            .help("quote the name"),
         );
     }
 
@@ -235,7 +239,13 @@ impl Reader<'_> {
         }
     }
 
-    fn start(&mut self, tag: Tag, style: StructureStyle, anchor: usize, range: &Range<usize>) -> Result<(), Fault> {
+    fn start(
+        &mut self,
+        tag: Tag,
+        style: StructureStyle,
+        anchor: usize,
+        range: &Range<usize>,
+    ) -> Result<(), Fault> {
         if self.builder.depth() >= MAX_DEPTH {
             return Err(too_deep(self.findings.span(range.start, range.start + 1)));
         }
@@ -270,7 +280,11 @@ impl Reader<'_> {
     }
 
     fn syntax(&self, error: &ScanError) -> Fault {
-        let start = error.marker().byte_offset().map_or(self.text.len(), |at| at + self.offset).min(self.text.len());
+        let start = error
+            .marker()
+            .byte_offset()
+            .map_or(self.text.len(), |at| at + self.offset)
+            .min(self.text.len());
         let width = self.text.get(start..).and_then(|rest| rest.chars().next());
         let end = start + width.filter(|found| *found != '\n').map_or(0, char::len_utf8);
         advice::syntax(error.kind(), self.findings.span(start, end))
@@ -278,9 +292,12 @@ impl Reader<'_> {
 
     fn several_documents(&mut self, range: Range<usize>) {
         self.findings.push(
-            Diagnostic::error(codes::load::SEVERAL_DOCUMENTS, "the file contains more than one YAML document")
-                .at(self.findings.span(range.start, range.end), "the second one begins here")
-                .help("move each document to a file of its own"),
+            Diagnostic::error(
+                codes::load::SEVERAL_DOCUMENTS,
+                "the file contains more than one YAML document",
+            )
+            .at(self.findings.span(range.start, range.end), "the second one begins here")
+            .help("move each document to a file of its own"),
         );
     }
 }

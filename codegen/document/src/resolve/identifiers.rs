@@ -62,13 +62,17 @@ impl<'w> Identifiers<'w> {
         self.ids.get(uri).copied()
     }
 
-    /// The schema resource that contains a node: the closest schema with an `$id`, or the whole document.
+    /// The schema resource that contains a node: the closest schema with an `$id`, or the whole
+    /// document.
     pub(super) fn resource(&self, node: Node<'w>) -> Node<'w> {
         if self.ids.is_empty() {
             return node.document().root();
         }
         let around = std::iter::successors(Some(node), |node| node.parent());
-        around.into_iter().find(|node| own_id(*node).is_some()).unwrap_or_else(|| node.document().root())
+        around
+            .into_iter()
+            .find(|node| own_id(*node).is_some())
+            .unwrap_or_else(|| node.document().root())
     }
 }
 
@@ -81,7 +85,9 @@ pub(super) fn base(workspace: &Workspace, node: Node<'_>) -> String {
     let path = workspace.path(node.source()).unwrap_or_else(|| Path::new(""));
     let around: Vec<Node<'_>> = std::iter::successors(Some(node), |node| node.parent()).collect();
     let ids = around.into_iter().rev().filter_map(|node| own_id(node)?.as_str());
-    ids.fold(path.display().to_string(), |base, id| absolute(&base, id.split('#').next().unwrap_or_default()))
+    ids.fold(path.display().to_string(), |base, id| {
+        absolute(&base, id.split('#').next().unwrap_or_default())
+    })
 }
 
 /// Combines a reference with its base, which is a URI or a path.
@@ -122,7 +128,10 @@ mod tests {
         assert_eq!(absolute(base, "urn:cat"), "urn:cat");
         assert_eq!(absolute(base, ""), base);
         assert_eq!(absolute("https://example.com", "cat.json"), "https://example.com/cat.json");
-        assert_eq!(absolute("https://example.com/a/", "cat.json"), "https://example.com/a/cat.json");
+        assert_eq!(
+            absolute("https://example.com/a/", "cat.json"),
+            "https://example.com/a/cat.json"
+        );
         assert_eq!(absolute("api/openapi.yaml", "cat.json"), "api/cat.json");
     }
 }

@@ -12,15 +12,24 @@ fn written(node: Node<'_>) -> Node<'_> {
 
 pub(super) fn not_a_string(reference: Node<'_>) -> Diagnostic {
     let found = reference.kind().noun();
-    Diagnostic::skipped(codes::resolve::REFERENCE_FORM, format!("expected a reference, found {found}"))
-        .at(reference.span(), "expected a string")
-        .help("write `$ref: '#/components/…'`, or the path of a file")
+    Diagnostic::skipped(
+        codes::resolve::REFERENCE_FORM,
+        format!("expected a reference, found {found}"),
+    )
+    .at(reference.span(), "expected a string")
+    .help("write `$ref: '#/components/…'`, or the path of a file")
 }
 
-pub(super) fn bad_fragment(reference: Node<'_>, fragment: &str, help: Option<String>) -> Diagnostic {
-    let label = if fragment.starts_with('/') { "invalid `%`" } else { "a JSON pointer begins with `#/`" };
+pub(super) fn bad_fragment(
+    reference: Node<'_>,
+    fragment: &str,
+    help: Option<String>,
+) -> Diagnostic {
+    let label =
+        if fragment.starts_with('/') { "invalid `%`" } else { "a JSON pointer begins with `#/`" };
     let message = format!("`#{fragment}` is not a valid JSON pointer");
-    let mut found = Diagnostic::skipped(codes::resolve::REFERENCE_FORM, message).at(reference.span(), label);
+    let mut found =
+        Diagnostic::skipped(codes::resolve::REFERENCE_FORM, message).at(reference.span(), label);
     found.help = help;
     found
 }
@@ -42,16 +51,24 @@ pub(super) fn circle(nodes: &[Node<'_>]) -> Diagnostic {
 }
 
 pub(super) fn chain(nodes: &[Node<'_>]) -> Diagnostic {
-    let found =
-        Diagnostic::skipped(codes::resolve::CHAIN, format!("more than {MAX_CHAIN} references follow each other"));
-    let found = nodes.first().into_iter().fold(found, |found, node| found.at(written(*node).span(), "first reference"));
+    let found = Diagnostic::skipped(
+        codes::resolve::CHAIN,
+        format!("more than {MAX_CHAIN} references follow each other"),
+    );
+    let found = nodes
+        .first()
+        .into_iter()
+        .fold(found, |found, node| found.at(written(*node).span(), "first reference"));
     found.help("refer to the final target directly")
 }
 
 pub(super) fn remote(reference: Node<'_>, uri: &str) -> Diagnostic {
-    Diagnostic::skipped(codes::resolve::REMOTE, format!("remote document `{uri}` is not downloaded"))
-        .at(reference.span(), "expected the path of a file")
-        .help("save the document next to this one, and refer to the file")
+    Diagnostic::skipped(
+        codes::resolve::REMOTE,
+        format!("remote document `{uri}` is not downloaded"),
+    )
+    .at(reference.span(), "expected the path of a file")
+    .help("save the document next to this one, and refer to the file")
 }
 
 pub(super) fn unknown_identifier(reference: Node<'_>, uri: &str, base: Node<'_>) -> Diagnostic {
@@ -67,13 +84,20 @@ pub(super) fn ambiguous(reference: Node<'_>, name: &str, anchors: &[Node<'_>]) -
         format!("{} schemas have the anchor `{name}`", anchors.len()),
     )
     .at(reference.span(), "ambiguous reference");
-    let found = anchors.iter().take(2).fold(found, |found, anchor| found.at(anchor.span(), "defined here"));
+    let found =
+        anchors.iter().take(2).fold(found, |found, anchor| found.at(anchor.span(), "defined here"));
     found.help("give each schema an anchor of its own, or refer to the schema by its path")
 }
 
 pub(super) fn dynamic(reference: Node<'_>, anchors: &[Node<'_>]) -> Diagnostic {
-    let found = Diagnostic::skipped(codes::resolve::DYNAMIC_REFERENCE, "`$dynamicRef` has several possible targets")
-        .at(reference.span(), "not supported");
-    let found = anchors.iter().take(2).fold(found, |found, anchor| found.at(anchor.span(), "possible target"));
+    let found = Diagnostic::skipped(
+        codes::resolve::DYNAMIC_REFERENCE,
+        "`$dynamicRef` has several possible targets",
+    )
+    .at(reference.span(), "not supported");
+    let found = anchors
+        .iter()
+        .take(2)
+        .fold(found, |found, anchor| found.at(anchor.span(), "possible target"));
     found.help("refer to one of the schemas with `$ref`")
 }

@@ -53,7 +53,8 @@ pub struct Resolver<'w> {
 pub struct Resolved<'w> {
     /// The final target.
     pub node: Node<'w>,
-    /// The objects whose references were followed, in order. Empty if the start was not a reference.
+    /// The objects whose references were followed, in order. Empty if the start was not a
+    /// reference.
     pub through: Vec<Node<'w>>,
     kept: bool,
 }
@@ -63,8 +64,8 @@ impl<'w> Resolved<'w> {
         !self.through.is_empty()
     }
 
-    /// Objects with further properties next to `$ref` that have an effect. Only schemas of OpenAPI 3.1 and path items
-    /// allow them.
+    /// Objects with further properties next to `$ref` that have an effect. Only schemas of OpenAPI
+    /// 3.1 and path items allow them.
     pub fn siblings(&self) -> impl Iterator<Item = Node<'w>> {
         let kept = self.kept;
         self.through.iter().copied().filter(move |node| kept && node.len() > 1)
@@ -106,10 +107,16 @@ impl<'w> Resolver<'w> {
         self.version
     }
 
-    /// Follows references until the first value that is not a reference, which can be `node` itself.
+    /// Follows references until the first value that is not a reference, which can be `node`
+    /// itself.
     ///
     /// Returns `None` and adds a diagnostic if a reference is broken.
-    pub fn follow(&self, node: Node<'w>, position: Position, diagnostics: &mut Diagnostics) -> Option<Resolved<'w>> {
+    pub fn follow(
+        &self,
+        node: Node<'w>,
+        position: Position,
+        diagnostics: &mut Diagnostics,
+    ) -> Option<Resolved<'w>> {
         let mut through = Vec::new();
         let mut node = node;
         while let Some(reference) = self.reference(node, position) {
@@ -152,7 +159,10 @@ impl<'w> Resolver<'w> {
         let reference = node.get("$ref").filter(|reference| !reference.is_object());
         reference.or_else(|| {
             let schema = position == Position::Schema && self.version == Version::V3_1;
-            schema.then(|| node.get("$dynamicRef")).flatten().filter(|reference| reference.as_str().is_some())
+            schema
+                .then(|| node.get("$dynamicRef"))
+                .flatten()
+                .filter(|reference| reference.as_str().is_some())
         })
     }
 
@@ -164,8 +174,8 @@ impl<'w> Resolver<'w> {
 
     /// Follows a string that is a reference without `$ref`, such as `operationRef`.
     ///
-    /// Returns `None` and adds a diagnostic if the reference is broken. Does not follow further references at the
-    /// target.
+    /// Returns `None` and adds a diagnostic if the reference is broken. Does not follow further
+    /// references at the target.
     pub fn resolve_text(&self, text: Node<'w>, diagnostics: &mut Diagnostics) -> Option<Node<'w>> {
         let identity = text.identity();
         if let Some(known) = self.targets.borrow().get(&identity) {
@@ -176,8 +186,13 @@ impl<'w> Resolver<'w> {
         target
     }
 
-    /// Returns the schema that an entry of `discriminator.mapping` names, by reference or by the name of a component.
-    pub fn resolve_mapping(&self, value: Node<'w>, diagnostics: &mut Diagnostics) -> Option<Node<'w>> {
+    /// Returns the schema that an entry of `discriminator.mapping` names, by reference or by the
+    /// name of a component.
+    pub fn resolve_mapping(
+        &self,
+        value: Node<'w>,
+        diagnostics: &mut Diagnostics,
+    ) -> Option<Node<'w>> {
         let name = value.as_str()?;
         let plain = |byte: u8| byte.is_ascii_alphanumeric() || b"._-".contains(&byte);
         if !name.is_empty() && name.bytes().all(plain) {

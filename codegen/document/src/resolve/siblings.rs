@@ -27,25 +27,32 @@ impl Position {
 }
 
 /// Reports properties next to `$ref` that are ignored.
-pub(super) fn report(node: Node<'_>, position: Position, version: Version, diagnostics: &mut Diagnostics) {
+pub(super) fn report(
+    node: Node<'_>,
+    position: Position,
+    version: Version,
+    diagnostics: &mut Diagnostics,
+) {
     if position.keeps_siblings(version) || node.len() < 2 {
         return;
     }
-    let ignored: Vec<Member<'_>> = node.members().filter(|member| is_ignored(member.name)).collect();
+    let ignored: Vec<Member<'_>> =
+        node.members().filter(|member| is_ignored(member.name)).collect();
     if ignored.is_empty() {
         return;
     }
     let names: Vec<String> = ignored.iter().map(|member| format!("`{}`", member.name)).collect();
     let verb = if names.len() == 1 { "is" } else { "are" };
     let message = format!("{} {verb} ignored next to `$ref`", names.join(", "));
-    let diagnostic = ignored
-        .iter()
-        .fold(Diagnostic::unsupported(codes::resolve::IGNORED_SIBLINGS, message), |diagnostic, member| {
-            diagnostic.at(member.name_span, "has no effect here")
-        });
+    let diagnostic = ignored.iter().fold(
+        Diagnostic::unsupported(codes::resolve::IGNORED_SIBLINGS, message),
+        |diagnostic, member| diagnostic.at(member.name_span, "has no effect here"),
+    );
     diagnostics.push(match position {
         Position::Schema => diagnostic.help("move the `$ref` into `allOf`, or use OpenAPI 3.1"),
-        Position::PathItem | Position::Object => diagnostic.help("move them to the target of the reference"),
+        Position::PathItem | Position::Object => {
+            diagnostic.help("move them to the target of the reference")
+        }
     });
 }
 

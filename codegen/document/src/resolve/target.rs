@@ -73,13 +73,23 @@ impl<'w> Resolver<'w> {
         }
         if self.version == Version::V3_1 && has_scheme(&around) {
             let holder = self.identifiers().resource(node);
-            diagnostics.push(messages::unknown_identifier(reference, &uri, own_id(holder).unwrap_or(holder)));
+            diagnostics.push(messages::unknown_identifier(
+                reference,
+                &uri,
+                own_id(holder).unwrap_or(holder),
+            ));
             return None;
         }
         self.file(node, reference, text, diagnostics)
     }
 
-    fn file(&self, node: Node<'w>, reference: Node<'w>, file: &str, diagnostics: &mut Diagnostics) -> Option<Node<'w>> {
+    fn file(
+        &self,
+        node: Node<'w>,
+        reference: Node<'w>,
+        file: &str,
+        diagnostics: &mut Diagnostics,
+    ) -> Option<Node<'w>> {
         match self.workspace.lookup(node.source(), file) {
             Some(Lookup::Document(document)) => {
                 self.enter(document.source(), diagnostics);
@@ -92,9 +102,9 @@ impl<'w> Resolver<'w> {
                         let diagnostic = diagnostic.clone();
                         let asked = first.then(|| reference.span());
                         diagnostics.push(
-                            asked
-                                .into_iter()
-                                .fold(diagnostic, |diagnostic, asked| diagnostic.at(asked, "referenced here")),
+                            asked.into_iter().fold(diagnostic, |diagnostic, asked| {
+                                diagnostic.at(asked, "referenced here")
+                            }),
                         );
                     }
                 }
@@ -120,7 +130,8 @@ impl<'w> Resolver<'w> {
         }
     }
 
-    /// Reports the warnings of a file when the first reference leads to it. Loading has reported those of the root.
+    /// Reports the warnings of a file when the first reference leads to it. Loading has reported
+    /// those of the root.
     fn enter(&self, source: SourceId, diagnostics: &mut Diagnostics) {
         if self.entered.borrow_mut().insert(source) && source != self.workspace.root().source() {
             diagnostics.extend(self.workspace.diagnostics(source).cloned().unwrap_or_default());
@@ -136,7 +147,8 @@ impl<'w> Resolver<'w> {
         diagnostics: &mut Diagnostics,
     ) -> Option<Node<'w>> {
         let Some(decoded) = percent_decode(fragment) else {
-            let help = "write two hexadecimal digits after `%`, or `%25` for the character itself".to_owned();
+            let help = "write two hexadecimal digits after `%`, or `%25` for the character itself"
+                .to_owned();
             diagnostics.push(messages::bad_fragment(reference, fragment, Some(help)));
             return None;
         };
@@ -176,9 +188,11 @@ impl<'w> Resolver<'w> {
         match anchors.as_slice() {
             [anchor] => anchor.parent(),
             [] => {
-                let mut dangling =
-                    Diagnostic::skipped(codes::resolve::DANGLING, format!("no schema has the anchor `{name}`"))
-                        .at(reference.span(), "not found");
+                let mut dangling = Diagnostic::skipped(
+                    codes::resolve::DANGLING,
+                    format!("no schema has the anchor `{name}`"),
+                )
+                .at(reference.span(), "not found");
                 dangling.help = self.suggest(name, self.identifiers().names());
                 diagnostics.push(dangling);
                 None
@@ -194,7 +208,8 @@ impl<'w> Resolver<'w> {
     fn dangling(&self, reference: Node<'w>, reached: Node<'w>, name: &str) -> Diagnostic {
         let text = reference.as_str().unwrap_or_default();
         let pointer = reached.pointer();
-        let place = if pointer.is_empty() { "the document".to_owned() } else { format!("`{pointer}`") };
+        let place =
+            if pointer.is_empty() { "the document".to_owned() } else { format!("`{pointer}`") };
         let label = if reached.is_object() {
             format!("no `{name}` in {place}")
         } else if reached.is_array() {
@@ -202,10 +217,14 @@ impl<'w> Resolver<'w> {
         } else {
             format!("{place} is {}", reached.kind().noun())
         };
-        let mut dangling = Diagnostic::skipped(codes::resolve::DANGLING, format!("target `{text}` does not exist"))
-            .at(reference.span(), label);
+        let mut dangling = Diagnostic::skipped(
+            codes::resolve::DANGLING,
+            format!("target `{text}` does not exist"),
+        )
+        .at(reference.span(), label);
         if reached.get("$ref").is_some() {
-            dangling = dangling.note(format!("{place} is itself a reference; refer to its target instead"));
+            dangling = dangling
+                .note(format!("{place} is itself a reference; refer to its target instead"));
         }
         dangling.help = self.suggest(name, reached.members().map(|member| member.name));
         dangling
@@ -220,7 +239,8 @@ impl<'w> Resolver<'w> {
     }
 }
 
-/// Recognises `components/schemas/Pet` and `Pet`, which are often written for `#/components/schemas/Pet`.
+/// Recognises `components/schemas/Pet` and `Pet`, which are often written for
+/// `#/components/schemas/Pet`.
 fn meant_as_pointer(node: Node<'_>, file: &str) -> Option<String> {
     let root = node.document().root();
     let trimmed = file.trim_start_matches('/');

@@ -1,4 +1,5 @@
-//! Reads a folder of real documents and follows their references. Set `COUNTERPART_CORPUS` to the folder.
+//! Reads a folder of real documents and follows their references. Set `COUNTERPART_CORPUS` to the
+//! folder.
 
 use counterpart_diagnostic::{Diagnostics, Severity, Sources};
 use counterpart_document::load::{Disk, Document, Format, Node, Version, Workspace, parse};
@@ -8,9 +9,11 @@ use std::collections::BTreeSet;
 use std::path::{Path, PathBuf};
 
 /// Known broken references in public documents.
-const BROKEN: [(&str, &str); 2] = [("chroma-sync31.json", "CP1001"), ("iceberg-s3-signer.yaml", "CP0010")];
+const BROKEN: [(&str, &str); 2] =
+    [("chroma-sync31.json", "CP1001"), ("iceberg-s3-signer.yaml", "CP0010")];
 
-/// The documents with all their files. One of several files has a folder to itself, without the index.
+/// The documents with all their files. One of several files has a folder to itself, without the
+/// index.
 fn corpus() -> Vec<PathBuf> {
     let mut found = Vec::new();
     for document in documents() {
@@ -63,18 +66,26 @@ fn references_of_the_corpus_have_targets() {
     for path in &corpus {
         let mut sources = Sources::default();
         let mut diagnostics = Diagnostics::default();
-        let workspace = Workspace::load(path, &Disk, &mut sources, &mut diagnostics).expect("it is read");
+        let workspace =
+            Workspace::load(path, &Disk, &mut sources, &mut diagnostics).expect("it is read");
         let version = Version::of(workspace.root(), &mut diagnostics).expect("3.0 or 3.1");
         let resolver = Resolver::new(&workspace, version);
         let nodes = workspace.documents().flat_map(Document::nodes);
-        for node in nodes.filter(|node| node.get("$ref").and_then(Node::as_str).is_some() && !is_data(*node)) {
+        for node in nodes
+            .filter(|node| node.get("$ref").and_then(Node::as_str).is_some() && !is_data(*node))
+        {
             resolver.follow(node, Position::Schema, &mut diagnostics);
         }
         let name = path.file_name().and_then(|name| name.to_str()).expect("a name in UTF-8");
-        let faults = diagnostics.iter().filter(|diagnostic| diagnostic.severity <= Severity::Skipped);
+        let faults =
+            diagnostics.iter().filter(|diagnostic| diagnostic.severity <= Severity::Skipped);
         broken.extend(faults.map(|diagnostic| (name.to_owned(), diagnostic.code.id)));
     }
-    let is_there = |name: &str| corpus.iter().any(|path| path.file_name().is_some_and(|found| found == name));
-    let known = BROKEN.into_iter().filter(|(name, _)| is_there(name)).map(|(name, code)| (name.to_owned(), code));
+    let is_there =
+        |name: &str| corpus.iter().any(|path| path.file_name().is_some_and(|found| found == name));
+    let known = BROKEN
+        .into_iter()
+        .filter(|(name, _)| is_there(name))
+        .map(|(name, code)| (name.to_owned(), code));
     assert_eq!(broken, known.collect());
 }

@@ -69,7 +69,8 @@ impl Texts {
                 format!("{{{}}}", members.join(","))
             }
             _ => {
-                let items: Vec<String> = (0..self.0.below(8)).map(|_| self.value(depth - 1)).collect();
+                let items: Vec<String> =
+                    (0..self.0.below(8)).map(|_| self.value(depth - 1)).collect();
                 format!("[{}]", items.join(","))
             }
         };
@@ -80,7 +81,8 @@ impl Texts {
 /// The result of `serde_json`.
 enum Theirs {
     Value(Value),
-    /// `serde_json::Value` cannot represent a number, so it is unknown whether the rest of the document is valid.
+    /// `serde_json::Value` cannot represent a number, so it is unknown whether the rest of the
+    /// document is valid.
     Unknown,
     Refused,
 }
@@ -101,7 +103,8 @@ fn compare(text: &str) {
     let read = Read::new("a.json", text);
     let broken_string = read.codes().contains(&codes::load::JSON_STRING.id);
     let repeats = read.codes().contains(&codes::load::DUPLICATE_MEMBER.id);
-    let ours = read.document.as_ref().filter(|_| !broken_string).map(|document| to_json(document.root()));
+    let ours =
+        read.document.as_ref().filter(|_| !broken_string).map(|document| to_json(document.root()));
     let same = match (&ours, theirs(text)) {
         (_, Theirs::Unknown) | (None, Theirs::Refused) => true,
         (Some(ours), Theirs::Value(theirs)) => {
@@ -124,8 +127,8 @@ fn valid_documents() {
 fn invalid_documents() {
     let mut random = Texts(Random::new(0x0F1E_2D3C_4B5A_6978));
     let insertions = [
-        "\"", "\\", ",", ":", "{", "}", "[", "]", "0", "-", ".", "e", "t", "\u{0}", "\u{1f}", "\n", "é", "/*", "\\u12",
-        "\\ud800", "'", "NaN", "+1", "01", " ",
+        "\"", "\\", ",", ":", "{", "}", "[", "]", "0", "-", ".", "e", "t", "\u{0}", "\u{1f}", "\n",
+        "é", "/*", "\\u12", "\\ud800", "'", "NaN", "+1", "01", " ",
     ];
     for _ in 0..6_000 {
         let text = random.value(2);

@@ -20,11 +20,15 @@ fn files_on_disk() {
     std::fs::write(folder.join("a.yaml"), "openapi: 3.1.0\nA: { $ref: inner/b.yaml }\n").unwrap();
     std::fs::write(folder.join("inner/b.yaml"), "type: object\n").unwrap();
     let (mut sources, mut diagnostics) = (Sources::default(), Diagnostics::default());
-    let workspace = Workspace::load(&folder.join("a.yaml"), &Disk, &mut sources, &mut diagnostics).unwrap();
+    let workspace =
+        Workspace::load(&folder.join("a.yaml"), &Disk, &mut sources, &mut diagnostics).unwrap();
     assert_eq!(workspace.files().count(), 2);
     assert_eq!(Disk.read(&folder.join("a.yaml"), 10).unwrap_err().kind(), ErrorKind::FileTooLarge);
     assert_eq!(Disk.read(&folder, 10).unwrap_err().kind(), ErrorKind::IsADirectory);
-    assert_eq!(Disk.read(&folder.join("missing.yaml"), 10).unwrap_err().kind(), ErrorKind::NotFound);
+    assert_eq!(
+        Disk.read(&folder.join("missing.yaml"), 10).unwrap_err().kind(),
+        ErrorKind::NotFound
+    );
 }
 
 #[cfg(unix)]
@@ -36,7 +40,8 @@ fn devices_are_rejected() {
 #[test]
 fn number_of_files_is_limited() {
     let endless = |path: &Path| {
-        let number: usize = path.file_stem().and_then(|stem| stem.to_str()?.parse().ok()).unwrap_or_default();
+        let number: usize =
+            path.file_stem().and_then(|stem| stem.to_str()?.parse().ok()).unwrap_or_default();
         Ok(format!("openapi: 3.1.0\nnext: {{ $ref: '{}.yaml' }}\n", number + 1).into_bytes())
     };
     let (count, codes) = load(&endless);
@@ -45,7 +50,8 @@ fn number_of_files_is_limited() {
 
 #[test]
 fn size_of_files_is_limited() {
-    let large = |_: &Path| Ok(vec![b'#'; usize::try_from(MAX_BYTES).expect("a size in memory") + 1]);
+    let large =
+        |_: &Path| Ok(vec![b'#'; usize::try_from(MAX_BYTES).expect("a size in memory") + 1]);
     assert_eq!(load(&large), (0, vec!["CP0012"]));
     let halves = |path: &Path| {
         let mut content = b"openapi: 3.1.0\nnext: { $ref: '1.yaml' }\n#".to_vec();

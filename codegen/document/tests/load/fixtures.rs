@@ -36,7 +36,13 @@ fn two(code: &'static Code, content: Content) -> Fixture {
 /// A document with an overlay that has one action.
 fn overlaid(code: &'static Code, action: &str) -> Fixture {
     let overlay = bytes(format!("overlay: 1.0.0\nactions:\n  - {action}\n"));
-    Fixture { code, files: vec![("openapi.yaml", bytes("openapi: 3.1.0\ninfo: {}\n")), ("overlay.yaml", overlay)] }
+    Fixture {
+        code,
+        files: vec![
+            ("openapi.yaml", bytes("openapi: 3.1.0\ninfo: {}\n")),
+            ("overlay.yaml", overlay),
+        ],
+    }
 }
 
 fn schemas(code: &'static Code, version: &str, schemas: &str) -> Fixture {
@@ -46,9 +52,9 @@ fn schemas(code: &'static Code, version: &str, schemas: &str) -> Fixture {
 
 fn load() -> Vec<Fixture> {
     use codes::load::{
-        ALIAS_EXPANSION, BYTE_ORDER_MARK, DUPLICATE_MEMBER, EMPTY, ENCODING, FILE, JSON_STRING, JSON_SYNTAX, LIMIT,
-        MARKUP, MERGE_KEY, NO_VERSION, SEVERAL_DOCUMENTS, TOO_DEEP, VERSION, VERSION_FORM, YAML_ALIAS, YAML_NAME,
-        YAML_NUMBER, YAML_SYNTAX, YAML_TAG,
+        ALIAS_EXPANSION, BYTE_ORDER_MARK, DUPLICATE_MEMBER, EMPTY, ENCODING, FILE, JSON_STRING,
+        JSON_SYNTAX, LIMIT, MARKUP, MERGE_KEY, NO_VERSION, SEVERAL_DOCUMENTS, TOO_DEEP, VERSION,
+        VERSION_FORM, YAML_ALIAS, YAML_NAME, YAML_NUMBER, YAML_SYNTAX, YAML_TAG,
     };
     let bomb = (1..9)
         .map(|level| format!("a{level}: &a{level} [{}]\n", format!("*a{}, ", level - 1).repeat(9)))
@@ -66,7 +72,11 @@ fn load() -> Vec<Fixture> {
         one(NO_VERSION, "openapi.json", "[1]"),
         one(MARKUP, "openapi.json", "<!DOCTYPE html>\n<title>Sign in</title>\n"),
         one(MARKUP, "openapi.yaml", "<?xml version=\"1.0\"?>\n<Error/>\n"),
-        one(YAML_SYNTAX, "openapi.yaml", "openapi: 3.1.0\ninfo:\n  title: Pets\n \u{a0}version: 1.0.0\n"),
+        one(
+            YAML_SYNTAX,
+            "openapi.yaml",
+            "openapi: 3.1.0\ninfo:\n  title: Pets\n \u{a0}version: 1.0.0\n",
+        ),
         one(VERSION_FORM, "openapi.yaml", "openapi: 3.1\n"),
         Fixture { code: FILE, files: vec![("openapi.yaml", Content::Fault(ErrorKind::NotFound))] },
         two(FILE, Content::Fault(ErrorKind::NotFound)),
@@ -80,7 +90,11 @@ fn load() -> Vec<Fixture> {
         one(BYTE_ORDER_MARK, "openapi.json", "\u{feff}{ \"openapi\": \"3.1.0\" }"),
         one(EMPTY, "openapi.yaml", "# nothing yet\n"),
         one(TOO_DEEP, "openapi.json", "[".repeat(600)),
-        one(DUPLICATE_MEMBER, "openapi.yaml", "openapi: 3.1.0\ninfo: { title: A, title: B }\ninfo: {}\n"),
+        one(
+            DUPLICATE_MEMBER,
+            "openapi.yaml",
+            "openapi: 3.1.0\ninfo: { title: A, title: B }\ninfo: {}\n",
+        ),
         two(DUPLICATE_MEMBER, bytes("A: {}\nA: {}\n")),
         one(JSON_SYNTAX, "openapi.json", "{ \"openapi\": \"3.1.0\", }"),
         one(JSON_SYNTAX, "openapi.json", "{ // a comment\n}"),
@@ -90,7 +104,11 @@ fn load() -> Vec<Fixture> {
         one(JSON_SYNTAX, "openapi.json", "{ \"a\": \"b\n"),
         one(JSON_SYNTAX, "openapi.json", "{\n  \"a\": [1\n"),
         one(JSON_SYNTAX, "openapi.json", "{} {}"),
-        one(JSON_STRING, "openapi.json", "{ \"openapi\": \"3.1.0\", \"a\": \"\\ud83d\", \"b\": \"\t\" }"),
+        one(
+            JSON_STRING,
+            "openapi.json",
+            "{ \"openapi\": \"3.1.0\", \"a\": \"\\ud83d\", \"b\": \"\t\" }",
+        ),
         one(YAML_SYNTAX, "openapi.yaml", "openapi: 3.1.0\ninfo:\n  title: A: B\n"),
         one(YAML_SYNTAX, "openapi.yaml", "openapi: 3.1.0\ninfo:\n\ttitle: A\n"),
         one(YAML_SYNTAX, "openapi.yaml", "openapi: 3.1.0\ntags: [a, b\n"),
@@ -107,9 +125,13 @@ fn load() -> Vec<Fixture> {
 
 fn swagger() -> Vec<Fixture> {
     use codes::load::{COLLECTION_FORMAT, NO_SCHEME, NOT_CONVERTED};
-    let document = |code, lines: &str| one(code, "swagger.yaml", format!("swagger: '2.0'\n{lines}\n"));
+    let document =
+        |code, lines: &str| one(code, "swagger.yaml", format!("swagger: '2.0'\n{lines}\n"));
     vec![
-        document(COLLECTION_FORMAT, "parameters:\n  ids: { name: ids, type: array, collectionFormat: tsv }"),
+        document(
+            COLLECTION_FORMAT,
+            "parameters:\n  ids: { name: ids, type: array, collectionFormat: tsv }",
+        ),
         document(NOT_CONVERTED, "x-ms-paths: { /a: {} }"),
         document(NO_SCHEME, "host: example.com"),
     ]
@@ -117,8 +139,8 @@ fn swagger() -> Vec<Fixture> {
 
 fn resolve() -> Vec<Fixture> {
     use codes::resolve::{
-        AMBIGUOUS_ANCHOR, CHAIN, CIRCLE, DANGLING, DYNAMIC_REFERENCE, IGNORED_SIBLINGS, REFERENCE_FORM, REMOTE,
-        UNKNOWN_ID,
+        AMBIGUOUS_ANCHOR, CHAIN, CIRCLE, DANGLING, DYNAMIC_REFERENCE, IGNORED_SIBLINGS,
+        REFERENCE_FORM, REMOTE, UNKNOWN_ID,
     };
     let chain = (0..102)
         .map(|link| format!("A{link}: {{ $ref: '#/components/schemas/A{}' }}\n", link + 1))
@@ -151,13 +173,21 @@ fn resolve() -> Vec<Fixture> {
             "3.0.3",
             "A: { $ref: '#/components/schemas/B', description: kept, nullable: true, maxLength: 3 }\nB: {}",
         ),
-        schemas(AMBIGUOUS_ANCHOR, "3.1.0", "A: { $anchor: item }\nB: { $anchor: item }\nC: { $ref: '#item' }"),
+        schemas(
+            AMBIGUOUS_ANCHOR,
+            "3.1.0",
+            "A: { $anchor: item }\nB: { $anchor: item }\nC: { $ref: '#item' }",
+        ),
         schemas(
             DYNAMIC_REFERENCE,
             "3.1.0",
             "A: { $dynamicAnchor: item }\nB: { $dynamicAnchor: item }\nC: { $dynamicRef: '#item' }",
         ),
-        schemas(UNKNOWN_ID, "3.1.0", "A: { $id: 'https://example.com/a', properties: { b: { $ref: b } } }"),
+        schemas(
+            UNKNOWN_ID,
+            "3.1.0",
+            "A: { $id: 'https://example.com/a', properties: { b: { $ref: b } } }",
+        ),
     ]
 }
 
@@ -174,12 +204,15 @@ fn run(fixture: &Fixture) -> (Vec<&'static str>, String) {
     let root = Path::new(fixture.files[0].0);
     let names = fixture.files.iter().map(|(name, _)| PathBuf::from(name));
     let overlays: Vec<PathBuf> = names.filter(|name| name.ends_with("overlay.yaml")).collect();
-    let workspace = Workspace::load_with_overlays(root, &overlays, &files, &mut sources, &mut diagnostics);
+    let workspace =
+        Workspace::load_with_overlays(root, &overlays, &files, &mut sources, &mut diagnostics);
     if let Some(workspace) = &workspace
         && let Some(version) = Version::of(workspace.root(), &mut diagnostics)
     {
         let resolver = Resolver::new(workspace, version);
-        for node in workspace.documents().flat_map(Document::nodes).filter(|node| Node::is_object(*node)) {
+        for node in
+            workspace.documents().flat_map(Document::nodes).filter(|node| Node::is_object(*node))
+        {
             resolver.follow(node, Position::Schema, &mut diagnostics);
             resolver.follow(node, Position::Schema, &mut diagnostics);
         }

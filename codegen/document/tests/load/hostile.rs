@@ -47,10 +47,15 @@ fn documents_up_to_the_maximum_depth_are_read() {
 
 #[test]
 fn alias_bombs_are_rejected() {
-    let bomb = lines(1..12, |level| format!("a{level}: &a{level} [{}]\n", format!("*a{}, ", level - 1).repeat(9)));
+    let bomb = lines(1..12, |level| {
+        format!("a{level}: &a{level} [{}]\n", format!("*a{}, ", level - 1).repeat(9))
+    });
     rejected("a.yaml", &format!("a0: &a0 [x, x, x]\n{bomb}"), "CP0032");
     let merges = lines(1..40, |level| {
-        format!("m{level}: &m{level} {{ a{level}: *m{0}, b{level}: *m{0}, <<: *m{0} }}\n", level - 1)
+        format!(
+            "m{level}: &m{level} {{ a{level}: *m{0}, b{level}: *m{0}, <<: *m{0} }}\n",
+            level - 1
+        )
     });
     rejected("a.yaml", &format!("m0: &m0 {{ x: 1 }}\n{merges}"), "CP0032");
     let nested = lines(1..1_000, |level| format!("a{level}: &a{level} [*a{}]\n", level - 1));

@@ -10,12 +10,22 @@ use crate::to_json;
 /// The document as JSON, or the message of the error.
 fn overlaid(document: &str, actions: &str) -> String {
     let overlay = format!("overlay: 1.1.0\nactions: [{actions}]");
-    let files = BTreeMap::from([("a.yaml".into(), document.into()), (PathBuf::from("b.yaml"), overlay.into_bytes())]);
+    let files = BTreeMap::from([
+        ("a.yaml".into(), document.into()),
+        (PathBuf::from("b.yaml"), overlay.into_bytes()),
+    ]);
     let (mut sources, mut diagnostics) = (Sources::default(), Diagnostics::default());
-    let workspace =
-        Workspace::load_with_overlays(Path::new("a.yaml"), &["b.yaml".into()], &files, &mut sources, &mut diagnostics);
-    workspace
-        .map_or_else(|| diagnostics.iter().map(|found| found.message.as_str()).collect(), |all| to_json(all.root()))
+    let workspace = Workspace::load_with_overlays(
+        Path::new("a.yaml"),
+        &["b.yaml".into()],
+        &files,
+        &mut sources,
+        &mut diagnostics,
+    );
+    workspace.map_or_else(
+        || diagnostics.iter().map(|found| found.message.as_str()).collect(),
+        |all| to_json(all.root()),
+    )
 }
 
 #[test]
@@ -35,7 +45,11 @@ fn targets() {
         ("$.a[0:2]", "invalid JSONPath: slices are not supported; list the indices"),
         ("$[?length(@) > 1]", "invalid JSONPath: functions such as `length` are not supported"),
     ] {
-        assert_eq!(overlaid(document, &format!("{{ target: {target:?}, remove: true }}")), left, "{target}");
+        assert_eq!(
+            overlaid(document, &format!("{{ target: {target:?}, remove: true }}")),
+            left,
+            "{target}"
+        );
     }
 }
 
@@ -68,5 +82,8 @@ fn names_in_large_objects_are_found_after_a_change() {
     let document = (0..40).map(|at| format!("k{at}: 0\n")).collect::<Vec<_>>().concat();
     let actions = "{ target: $.k0, remove: true }, { target: $, update: { a: 1, k0: 1 } }, { target: $.a, update: 2 }";
     let result = overlaid(&document, actions);
-    assert!(result.starts_with(r#"{"k1":0,"#) && result.ends_with(r#""k39":0,"a":2,"k0":1}"#), "{result}");
+    assert!(
+        result.starts_with(r#"{"k1":0,"#) && result.ends_with(r#""k39":0,"a":2,"k0":1}"#),
+        "{result}"
+    );
 }

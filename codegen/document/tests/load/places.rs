@@ -117,18 +117,21 @@ fn the_core_schema() {
 
 #[test]
 fn a_json_document_is_a_yaml_document() {
-    let content =
-        "{\"a\": [1, 2.5e3, \"x\\u00e9\\ud83d\\ude00\\/\\t\"], \"b\": {\"c\": null, \"d\": [true, false, {}, []]}}";
+    let content = "{\"a\": [1, 2.5e3, \"x\\u00e9\\ud83d\\ude00\\/\\t\"], \"b\": {\"c\": null, \
+                   \"d\": [true, false, {}, []]}}";
     let (json, yaml) = (Read::new("a.json", content), Read::new("a.yaml", content));
     assert_eq!(to_json(json.whole().root()), to_json(yaml.whole().root()));
-    let spans = |document: &Document| document.nodes().map(|node| (node.span(), node.key_span())).collect::<Vec<_>>();
+    let spans = |document: &Document| {
+        document.nodes().map(|node| (node.span(), node.key_span())).collect::<Vec<_>>()
+    };
     assert_eq!(spans(json.whole()), spans(yaml.whole()));
 }
 
 #[test]
 fn members_are_found_by_name_in_small_and_large_objects() {
     for count in [1, 2, 23, 24, 25, 1000] {
-        let members: Vec<String> = (0..count).rev().map(|number| format!("\"m{number}\": {number}")).collect();
+        let members: Vec<String> =
+            (0..count).rev().map(|number| format!("\"m{number}\": {number}")).collect();
         let read = Read::new("a.json", &format!("{{{}}}", members.join(",")));
         let root = read.whole().root();
         assert_eq!(root.len(), count);
@@ -152,7 +155,17 @@ fn numbers() {
     let unsigned: Vec<_> = items.iter().map(|node| node.as_u64()).collect();
     assert_eq!(
         unsigned,
-        [Some(0), Some(3), Some(300), None, Some(u64::MAX), None, None, Some(1_000_000_000_000_000), None]
+        [
+            Some(0),
+            Some(3),
+            Some(300),
+            None,
+            Some(u64::MAX),
+            None,
+            None,
+            Some(1_000_000_000_000_000),
+            None
+        ]
     );
     assert_eq!(items[3].as_i64(), Some(-1));
     assert_eq!(items[8].as_number(), Some("123456789012345678901234567890"));

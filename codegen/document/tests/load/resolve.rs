@@ -17,16 +17,21 @@ struct Contract {
 impl Contract {
     /// The first file is the root document.
     fn new(files: &[(&str, &str)]) -> Self {
-        let content: BTreeMap<PathBuf, Vec<u8>> =
-            files.iter().map(|(name, text)| (PathBuf::from(name), text.as_bytes().to_vec())).collect();
+        let content: BTreeMap<PathBuf, Vec<u8>> = files
+            .iter()
+            .map(|(name, text)| (PathBuf::from(name), text.as_bytes().to_vec()))
+            .collect();
         let (mut sources, mut diagnostics) = (Sources::default(), Diagnostics::default());
         let root = Path::new(files[0].0);
-        let workspace = Workspace::load(root, &content, &mut sources, &mut diagnostics).expect("the root is whole");
-        let version = Version::of(workspace.root(), &mut diagnostics).expect("a version that is read");
+        let workspace = Workspace::load(root, &content, &mut sources, &mut diagnostics)
+            .expect("the root is whole");
+        let version =
+            Version::of(workspace.root(), &mut diagnostics).expect("a version that is read");
         Self { sources, diagnostics, workspace, version }
     }
 
-    /// Follows the reference at a JSON pointer of the root document. Returns the file and JSON pointer of its target.
+    /// Follows the reference at a JSON pointer of the root document. Returns the file and JSON
+    /// pointer of its target.
     fn leads(&self, pointer: &str, position: Position) -> Result<String, String> {
         let mut diagnostics = Diagnostics::default();
         let node = self.workspace.root().at(pointer).expect("a place in the document");
@@ -45,7 +50,9 @@ impl Contract {
 fn leads(version: &str, schemas: &str) -> Result<String, String> {
     let contract = Contract::new(&[(
         "openapi.yaml",
-        &format!("openapi: {version}\ncomponents:\n  schemas: {schemas}\n  parameters: {{ 'a/b~c': {{ name: x }} }}\n"),
+        &format!(
+            "openapi: {version}\ncomponents:\n  schemas: {schemas}\n  parameters: {{ 'a/b~c': {{ name: x }} }}\n"
+        ),
     )]);
     contract.leads("/components/schemas/A", Position::Schema)
 }
@@ -64,7 +71,8 @@ fn pointers_within_a_document() {
         ("./openapi.yaml#/components/schemas/C", "/components/schemas/B"),
     ] {
         let schemas = format!(
-            "{{ A: {{ $ref: '{reference}' }}, B: {{ properties: {{ x: {{}} }}, allOf: [{{}}, {{}}] }}, C: {{ $ref: '#/components/schemas/B' }}, été: {{}} }}"
+            "{{ A: {{ $ref: '{reference}' }}, B: {{ properties: {{ x: {{}} }}, allOf: [{{}}, \
+             {{}}] }}, C: {{ $ref: '#/components/schemas/B' }}, été: {{}} }}"
         );
         assert_eq!(leads("3.0.3", &schemas), Ok(format!("openapi.yaml#{target}")), "{reference}");
     }
@@ -94,15 +102,23 @@ fn across_files() {
     let target = Ok("common/a b.yaml#/A".to_owned());
     assert_eq!(contract.leads("/x-counterpart/schema", Position::Schema), target);
     assert_eq!(contract.leads("/components/schemas/A", Position::Schema), target);
-    assert_eq!(contract.leads("/paths/~1pets", Position::PathItem), Ok("api/paths/pets.yaml#".to_owned()));
+    assert_eq!(
+        contract.leads("/paths/~1pets", Position::PathItem),
+        Ok("api/paths/pets.yaml#".to_owned())
+    );
     let read: Vec<_> = contract.workspace.files().map(|path| path.display().to_string()).collect();
-    assert_eq!(read, ["api/openapi.yaml", "api/paths/pets.yaml", "api/schemas/all.json", "common/a b.yaml"]);
+    assert_eq!(
+        read,
+        ["api/openapi.yaml", "api/paths/pets.yaml", "api/schemas/all.json", "common/a b.yaml"]
+    );
     let resolver = Resolver::new(&contract.workspace, contract.version);
     let mut diagnostics = Diagnostics::default();
     let nodes = contract.workspace.documents().flat_map(Document::nodes);
     let schema = nodes.filter(|node| node.key() == Some("schema"));
-    let targets = schema.map(|node| resolver.follow(node, Position::Schema, &mut diagnostics).unwrap());
-    let identities: Vec<_> = targets.map(|resolved| (resolved.node.identity(), resolved.through.len())).collect();
+    let targets =
+        schema.map(|node| resolver.follow(node, Position::Schema, &mut diagnostics).unwrap());
+    let identities: Vec<_> =
+        targets.map(|resolved| (resolved.node.identity(), resolved.through.len())).collect();
     assert_eq!(identities.len(), 2);
     assert_eq!(identities[0], identities[1], "the same target whichever way leads to it");
     assert_eq!(identities[0].1, 4);
@@ -120,11 +136,17 @@ fn references_in_examples_are_ignored() {
 #[test]
 fn anchors_and_identifiers() {
     let to = |pointer: &str| Ok(format!("openapi.yaml#/components/schemas/{pointer}"));
-    assert_eq!(leads("3.1.0", "{ A: { $ref: '#b' }, B: { properties: { x: { $anchor: b } } } }"), to("B/properties/x"));
+    assert_eq!(
+        leads("3.1.0", "{ A: { $ref: '#b' }, B: { properties: { x: { $anchor: b } } } }"),
+        to("B/properties/x")
+    );
     assert_eq!(leads("3.1.0", "{ A: { $ref: '#b' }, B: { $dynamicAnchor: b } }"), to("B"));
     assert_eq!(leads("3.1.0", "{ A: { $dynamicRef: '#b' }, B: { $dynamicAnchor: b } }"), to("B"));
     assert_eq!(
-        leads("3.1.0", "{ A: { $ref: 'https://example.com/b' }, B: { $id: 'https://example.com/b' } }"),
+        leads(
+            "3.1.0",
+            "{ A: { $ref: 'https://example.com/b' }, B: { $id: 'https://example.com/b' } }"
+        ),
         to("B")
     );
     assert_eq!(
@@ -143,10 +165,16 @@ fn anchors_and_identifiers() {
         to("B")
     );
     assert_eq!(
-        leads("3.1.0", "{ A: { $id: 'https://example.com/a', $ref: '#/$defs/x', $defs: { x: {} } } }"),
+        leads(
+            "3.1.0",
+            "{ A: { $id: 'https://example.com/a', $ref: '#/$defs/x', $defs: { x: {} } } }"
+        ),
         to("A/$defs/x")
     );
-    assert!(leads("3.1.0", "{ A: { $ref: '#x' }, B: { $id: 'https://example.com/c', $anchor: x } }").is_err());
+    assert!(
+        leads("3.1.0", "{ A: { $ref: '#x' }, B: { $id: 'https://example.com/c', $anchor: x } }")
+            .is_err()
+    );
     assert!(leads("3.0.3", "{ A: { $ref: '#b' }, B: { $anchor: b } }").is_err());
 }
 
@@ -215,7 +243,8 @@ fn invalid_files_are_reported_once_if_used() {
 #[test]
 fn hostile_references() {
     let follow_all = |schemas: String| {
-        let contract = Contract::new(&[("openapi.yaml", &format!("openapi: 3.1.0\nschemas:\n{schemas}"))]);
+        let contract =
+            Contract::new(&[("openapi.yaml", &format!("openapi: 3.1.0\nschemas:\n{schemas}"))]);
         let resolver = Resolver::new(&contract.workspace, contract.version);
         let mut diagnostics = Diagnostics::default();
         for node in contract.workspace.documents().flat_map(Document::nodes) {
@@ -232,6 +261,8 @@ fn hostile_references() {
     follow_all(format!("  s: {{ $ref: '#{}' }}\n", "/a".repeat(100_000)));
     follow_all(format!("  s: {{ $ref: '#{}' }}\n", "%".repeat(100_000)));
     follow_all(lines(&|at| {
-        format!("  s{at}: {{ $ref: 'https://example.com/{at}', $id: 'https://example.com/x{at}' }}\n")
+        format!(
+            "  s{at}: {{ $ref: 'https://example.com/{at}', $id: 'https://example.com/x{at}' }}\n"
+        )
     }));
 }

@@ -16,15 +16,24 @@ struct Loaded {
 }
 
 impl Loaded {
-    /// The root document `api.yaml` has `swagger` in its first line, and the content from its second line on.
+    /// The root document `api.yaml` has `swagger` in its first line, and the content from its
+    /// second line on.
     fn new(content: &str, others: &[(&str, &str)]) -> Self {
         let root = format!("swagger: 2.0\n{}", content.trim_start());
         let mut files = BTreeMap::from([(PathBuf::from("api.yaml"), root.into_bytes())]);
-        files.extend(others.iter().map(|(name, text)| (PathBuf::from(name), text.as_bytes().to_vec())));
-        let overlays: Vec<PathBuf> = files.keys().filter(|path| path.ends_with("overlay.yaml")).cloned().collect();
+        files.extend(
+            others.iter().map(|(name, text)| (PathBuf::from(name), text.as_bytes().to_vec())),
+        );
+        let overlays: Vec<PathBuf> =
+            files.keys().filter(|path| path.ends_with("overlay.yaml")).cloned().collect();
         let (mut sources, mut diagnostics) = (Sources::default(), Diagnostics::default());
-        let workspace =
-            Workspace::load_with_overlays(Path::new("api.yaml"), &overlays, &files, &mut sources, &mut diagnostics);
+        let workspace = Workspace::load_with_overlays(
+            Path::new("api.yaml"),
+            &overlays,
+            &files,
+            &mut sources,
+            &mut diagnostics,
+        );
         Self { sources, diagnostics, workspace }
     }
 
@@ -42,7 +51,10 @@ impl Loaded {
 
     fn follow<'w>(&'w self, node: Node<'w>) -> Node<'w> {
         let resolver = Resolver::new(self.workspace(), Version::V3_0);
-        resolver.follow(node, Position::Schema, &mut Diagnostics::default()).expect("the target exists").node
+        resolver
+            .follow(node, Position::Schema, &mut Diagnostics::default())
+            .expect("the target exists")
+            .node
     }
 
     /// The file and the line, such as `api.yaml:3`.
@@ -53,7 +65,10 @@ impl Loaded {
 
     /// The code and the line of each diagnostic.
     fn reported(&self) -> Vec<String> {
-        self.diagnostics.iter().map(|found| format!("{} {}", found.code, self.line(found.labels[0].span))).collect()
+        self.diagnostics
+            .iter()
+            .map(|found| format!("{} {}", found.code, self.line(found.labels[0].span)))
+            .collect()
     }
 }
 
@@ -71,11 +86,19 @@ const OPERATION: &str = "/paths/~1a/post";
 #[test]
 fn servers() {
     for (content, urls, reported) in [
-        ("host: a.example\nbasePath: /v1/\nschemes: [http, https]", "https://a.example/v1 http://a.example/v1", ""),
+        (
+            "host: a.example\nbasePath: /v1/\nschemes: [http, https]",
+            "https://a.example/v1 http://a.example/v1",
+            "",
+        ),
         ("host: a.example\nbasePath: /", "https://a.example", "CP0052 api.yaml:2"),
         ("host: 'http://a.example/'\nbasePath: v1", "http://a.example/v1", ""),
         ("host: ''\nbasePath: /v1\nschemes: [https]", "/v1", ""),
-        ("schemes: [https, http]\npaths: { /a: { get: { schemes: [https] } } }", "", "CP0051 api.yaml:3"),
+        (
+            "schemes: [https, http]\npaths: { /a: { get: { schemes: [https] } } }",
+            "",
+            "CP0051 api.yaml:3",
+        ),
         ("x-ms-paths: { '/a?b': {} }", "", "CP0051 api.yaml:2"),
     ] {
         let loaded = Loaded::new(content, &[]);
@@ -89,16 +112,29 @@ fn servers() {
 
 #[test]
 fn invalid_values_that_the_conversion_drops_are_reported() {
-    let parameter = |properties: &str| with_operation(&format!("parameters: [{{ name: n, {properties} }}]"));
+    let parameter =
+        |properties: &str| with_operation(&format!("parameters: [{{ name: n, {properties} }}]"));
     for (loaded, expected) in [
         (Loaded::new("definitions: [a]", &[]), "`definitions` expects an object, found an array"),
         (Loaded::new("host: 5", &[]), "`host` expects a string, found `5`"),
-        (Loaded::new("schemes: [http, htps]", &[]), "`schemes` expects `https`, `http`, `wss` or `ws`, found `htps`"),
+        (
+            Loaded::new("schemes: [http, htps]", &[]),
+            "`schemes` expects `https`, `http`, `wss` or `ws`, found `htps`",
+        ),
         (with_operation("consumes: { a: b }"), "`consumes` expects media types, found an object"),
-        (parameter("in: query, type: array, collectionFormat: 5"), "`collectionFormat` expects a string, found `5`"),
-        (parameter("in: formData, type: string, required: 1"), "`required` expects `true` or `false`, found `1`"),
+        (
+            parameter("in: query, type: array, collectionFormat: 5"),
+            "`collectionFormat` expects a string, found `5`",
+        ),
+        (
+            parameter("in: formData, type: string, required: 1"),
+            "`required` expects `true` or `false`, found `1`",
+        ),
     ] {
-        assert_eq!(loaded.diagnostics.iter().map(|found| found.message.as_str()).collect::<Vec<_>>(), [expected]);
+        assert_eq!(
+            loaded.diagnostics.iter().map(|found| found.message.as_str()).collect::<Vec<_>>(),
+            [expected]
+        );
     }
 }
 
@@ -137,17 +173,24 @@ fn keywords_of_a_parameter_become_its_schema() {
 
 #[test]
 fn an_array_whose_format_has_no_equivalent_is_a_string() {
-    let (string, strings) = (json!({ "type": "string" }), json!({ "type": "array", "items": { "type": "string" } }));
-    let (parameter, part) = ("/parameters/0/schema", "/requestBody/content/multipart~1form-data/schema/properties/n");
+    let (string, strings) =
+        (json!({ "type": "string" }), json!({ "type": "array", "items": { "type": "string" } }));
+    let (parameter, part) =
+        ("/parameters/0/schema", "/requestBody/content/multipart~1form-data/schema/properties/n");
     for (properties, pointer, expected) in [
         ("in: query, collectionFormat: tsv, items: { type: integer }", parameter, &string),
         ("in: header, collectionFormat: ssv, items: { type: integer }", parameter, &string),
         ("in: path, collectionFormat: pipes, items: { type: integer }", parameter, &string),
         ("in: formData, items: { type: integer }", part, &string),
-        ("in: query, items: { type: array, collectionFormat: pipes, items: { type: integer } }", parameter, &strings),
+        (
+            "in: query, items: { type: array, collectionFormat: pipes, items: { type: integer } }",
+            parameter,
+            &strings,
+        ),
     ] {
         let loaded = with_operation(&format!(
-            "consumes: [multipart/form-data], parameters: [{{ name: n, type: array, {properties} }}]"
+            "consumes: [multipart/form-data], parameters: [{{ name: n, type: array, {properties} \
+             }}]"
         ));
         assert_eq!(loaded.json(&format!("{OPERATION}{pointer}")), *expected, "{properties}");
         assert_eq!(loaded.reported(), ["CP0050 api.yaml:3"], "{properties}");
@@ -170,7 +213,8 @@ paths:
     let binary = json!({ "type": "string", "format": "binary" });
     let files = json!({ "type": "array", "items": binary, "description": "Files." });
     let form = json!({ "type": "object", "properties": { "n": files, "m": { "type": "string" } } });
-    let body = json!({ "content": { "multipart/form-data": { "schema": form } }, "required": false });
+    let body =
+        json!({ "content": { "multipart/form-data": { "schema": form } }, "required": false });
     assert_eq!(
         loaded.json("/paths/~1a"),
         json!({ "parameters": [], "post": { "parameters": [], "requestBody": body } })
@@ -197,7 +241,8 @@ paths:
         204: { description: Done. }
 definitions: { Pet: { description: A pet. } }
 ";
-    let (string, pet) = (json!({ "type": "string" }), json!({ "schema": { "$ref": "#/components/schemas/Pet" } }));
+    let (string, pet) =
+        (json!({ "type": "string" }), json!({ "schema": { "$ref": "#/components/schemas/Pet" } }));
     let expected = json!({
         "200": {
             "headers": { "Tags": { "description": "Labels.", "schema": { "type": "array", "items": string } } },
@@ -221,11 +266,20 @@ fn schemas() {
             json!({ "nullable": true, "allOf": [reference] }),
         ),
         ("{ type: ['null', string] }", json!({ "type": "string", "nullable": true })),
-        ("{ type: [string, number] }", json!({ "anyOf": [{ "type": "string" }, { "type": "number" }] })),
-        ("{ example: { type: file, x-nullable: true } }", json!({ "example": { "type": "file", "x-nullable": true } })),
+        (
+            "{ type: [string, number] }",
+            json!({ "anyOf": [{ "type": "string" }, { "type": "number" }] }),
+        ),
+        (
+            "{ example: { type: file, x-nullable: true } }",
+            json!({ "example": { "type": "file", "x-nullable": true } }),
+        ),
         ("{ $ref: A }", reference.clone()),
     ] {
-        let loaded = Loaded::new(&format!("definitions: {{ A: {{ properties: {{ type: {schema} }} }} }}"), &[]);
+        let loaded = Loaded::new(
+            &format!("definitions: {{ A: {{ properties: {{ type: {schema} }} }} }}"),
+            &[],
+        );
         assert_eq!(loaded.json("/components/schemas/A/properties/type"), expected, "{schema}");
     }
 }
@@ -247,7 +301,10 @@ definitions:
     let loaded = Loaded::new(content, &[]);
     for (reference, target) in [
         ("/paths/~1a/put/parameters/0", "/paths/~1a/post/parameters/0"),
-        ("/components/schemas/Body", "/paths/~1a/post/requestBody/content/application~1json/schema"),
+        (
+            "/components/schemas/Body",
+            "/paths/~1a/post/requestBody/content/application~1json/schema",
+        ),
         ("/components/schemas/Percent", "/components/schemas/100%"),
     ] {
         assert_eq!(loaded.follow(loaded.node(reference)).pointer(), target);
@@ -257,9 +314,14 @@ definitions:
 
 #[test]
 fn a_missing_target_is_reported_with_the_names_of_the_original() {
-    let loaded = Loaded::new("definitions:\n  Kennel: { $ref: '#/definitions/Animol' }\n  Animal: {}", &[]);
-    let (resolver, mut found) = (Resolver::new(loaded.workspace(), Version::V3_0), Diagnostics::default());
-    assert_eq!(resolver.follow(loaded.node("/components/schemas/Kennel"), Position::Schema, &mut found), None);
+    let loaded =
+        Loaded::new("definitions:\n  Kennel: { $ref: '#/definitions/Animol' }\n  Animal: {}", &[]);
+    let (resolver, mut found) =
+        (Resolver::new(loaded.workspace(), Version::V3_0), Diagnostics::default());
+    assert_eq!(
+        resolver.follow(loaded.node("/components/schemas/Kennel"), Position::Schema, &mut found),
+        None
+    );
     let missing = found.iter().next().expect("a diagnostic");
     assert_eq!(missing.labels[0].text, "no `Animol` in `/definitions`");
     assert_eq!(loaded.line(missing.labels[0].span), "api.yaml:3");
@@ -294,18 +356,24 @@ definitions:
     let loaded = Loaded::new(content, &[("../common.yaml", COMMON), ("b.yaml", item)]);
     let follow = |pointer: &str| loaded.follow(loaded.node(&format!("{OPERATION}{pointer}")));
     assert_eq!(json_of(follow("/parameters/0"))["schema"], json!({ "type": "integer" }));
-    let field = follow("/requestBody/content/application~1x-www-form-urlencoded/schema/properties/name");
+    let field =
+        follow("/requestBody/content/application~1x-www-form-urlencoded/schema/properties/name");
     assert_eq!(json_of(field), json!({ "type": "string", "maxLength": 9 }));
     assert_eq!(loaded.line(field.place()), "api.yaml:6");
-    assert_eq!(loaded.line(follow("/responses/200/content/text~1plain/schema").place()), "../common.yaml:7");
+    assert_eq!(
+        loaded.line(follow("/responses/200/content/text~1plain/schema").place()),
+        "../common.yaml:7"
+    );
 
-    let body = loaded.follow(loaded.follow(loaded.node("/paths/~1b")).at("/put/requestBody").expect("a body"));
+    let body = loaded
+        .follow(loaded.follow(loaded.node("/paths/~1b")).at("/put/requestBody").expect("a body"));
     assert_eq!(body.pointer(), "/components/requestBodies/pet");
     let pet = loaded.follow(body.at("/content/application~1json/schema").expect("a schema"));
     let resolver = Resolver::new(loaded.workspace(), Version::V3_0);
     let mut subtypes = Vec::new();
     for entry in pet.at("/discriminator/mapping").expect("a mapping").members() {
-        let subtype = resolver.resolve_mapping(entry.value, &mut Diagnostics::default()).expect("a subtype");
+        let subtype =
+            resolver.resolve_mapping(entry.value, &mut Diagnostics::default()).expect("a subtype");
         subtypes.push(format!("{} {}", entry.name, loaded.line(subtype.place())));
     }
     assert_eq!(subtypes, ["Dog api.yaml:10", "cat ../common.yaml:10"]);
@@ -313,7 +381,8 @@ definitions:
 
 #[test]
 fn overlays_see_the_original() {
-    let overlay = "overlay: 1.0.0\nactions: [{ target: $.definitions.A, update: { x-nullable: true } }]";
+    let overlay =
+        "overlay: 1.0.0\nactions: [{ target: $.definitions.A, update: { x-nullable: true } }]";
     let loaded = Loaded::new("definitions: { A: { type: string } }", &[("overlay.yaml", overlay)]);
     assert_eq!(loaded.json("/components/schemas/A"), json!({ "type": "string", "nullable": true }));
 }

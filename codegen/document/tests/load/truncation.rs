@@ -13,7 +13,8 @@ fn beginnings(text: &str, ends: impl Iterator<Item = usize>) -> impl Iterator<It
     ends.filter(move |_| random.percent(share)).filter_map(|end| text.get(..end))
 }
 
-/// Up to this length, each prefix is tested. Beyond, every seventh, which still ends at different positions of a line.
+/// Up to this length, each prefix is tested. Beyond, every seventh, which still ends at different
+/// positions of a line.
 const DENSE: usize = 6_000;
 
 fn yaml(ends: impl Iterator<Item = usize>) {

@@ -3,7 +3,9 @@
 use std::collections::{BTreeMap, BTreeSet};
 
 use counterpart_model::references::{in_assertions, in_contract, in_shape, in_type};
-use counterpart_model::{Contract, Literal, Member, Presence, Shape, TaggedUnion, Type, TypeId, Types, UnionVariant};
+use counterpart_model::{
+    Contract, Literal, Member, Presence, Shape, TaggedUnion, Type, TypeId, Types, UnionVariant,
+};
 
 /// A field of a variant's type that holds the discriminator.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
@@ -14,15 +16,18 @@ pub(crate) enum Discriminator {
     Free,
 }
 
-/// Removes the discriminator from types that are only used as variants of unions. The union reads and writes it instead.
-/// Returns whether there is such a type.
+/// Removes the discriminator from types that are only used as variants of unions. The union reads
+/// and writes it instead. Returns whether there is such a type.
 ///
-/// Types that are also used elsewhere keep the field, because any value is valid there. So do types that several values
-/// select, which may differ in their meaning, and types that other contracts can use elsewhere.
+/// Types that are also used elsewhere keep the field, because any value is valid there. So do types
+/// that several values select, which may differ in their meaning, and types that other contracts
+/// can use elsewhere.
 pub(super) fn remove(contract: &mut Contract) -> bool {
     let mut removable = removable(&contract.types);
     let others = used_elsewhere(contract);
-    removable.retain(|id, tag| tag.is_some() && !others.contains(id) && !contract.types.get(*id).choices.is_shared);
+    removable.retain(|id, tag| {
+        tag.is_some() && !others.contains(id) && !contract.types.get(*id).choices.is_shared
+    });
     let ids: Vec<TypeId> = contract.types.iter().map(|(id, _)| id).collect();
     for id in ids {
         adopt(&mut contract.types, id, &removable);
@@ -41,7 +46,11 @@ fn adopt(types: &mut Types, union: TypeId, removable: &BTreeMap<TypeId, Option<S
     let removed_field = |variant: &UnionVariant| {
         let id = object_of(types, &variant.ty).filter(|id| removable.contains_key(id))?;
         let Shape::Object(object) = &types.get(id).shape else { return None };
-        object.members.iter().find(|member| member.name.wire == tagged.tag).map(|member| member.presence.clone())
+        object
+            .members
+            .iter()
+            .find(|member| member.name.wire == tagged.tag)
+            .map(|member| member.presence.clone())
     };
     let removed: Vec<Option<Presence>> = tagged.variants.iter().map(removed_field).collect();
     if let Shape::Tagged(tagged) = &mut types.get_mut(union).shape {
@@ -52,13 +61,18 @@ fn adopt(types: &mut Types, union: TypeId, removable: &BTreeMap<TypeId, Option<S
     }
 }
 
-/// The types of variants with the discriminator as a field, and its name; `None` if they need the field.
+/// The types of variants with the discriminator as a field, and its name; `None` if they need the
+/// field.
 fn removable(types: &Types) -> BTreeMap<TypeId, Option<String>> {
     let mut found: BTreeMap<TypeId, Option<String>> = BTreeMap::new();
     for (_, definition) in types.iter() {
         let Shape::Tagged(union) = &definition.shape else { continue };
         for variant in &union.variants {
-            let Some(id) = object_of(types, &variant.ty).filter(|_| has_field(types, union, variant)) else { continue };
+            let Some(id) =
+                object_of(types, &variant.ty).filter(|_| has_field(types, union, variant))
+            else {
+                continue;
+            };
             let tag = Some(union.tag.clone()).filter(|_| variant.tags.len() == 1);
             let known = found.entry(id).or_insert_with(|| tag.clone());
             if *known != tag {
@@ -74,15 +88,24 @@ fn has_field(types: &Types, union: &TaggedUnion, variant: &UnionVariant) -> bool
 }
 
 /// The discriminator of a variant, if it is a field of the variant's type.
-pub(crate) fn discriminator_of(types: &Types, union: &TaggedUnion, variant: &UnionVariant) -> Option<Discriminator> {
+pub(crate) fn discriminator_of(
+    types: &Types,
+    union: &TaggedUnion,
+    variant: &UnionVariant,
+) -> Option<Discriminator> {
     let id = object_of(types, &variant.ty).filter(|_| variant.carries_tag)?;
     let Shape::Object(object) = &types.get(id).shape else { return None };
     let member = object.members.iter().find(|member| member.name.wire == union.tag)?;
-    Some(if is_fixed(types, member, &variant.tags) { Discriminator::Fixed } else { Discriminator::Free })
+    Some(if is_fixed(types, member, &variant.tags) {
+        Discriminator::Fixed
+    } else {
+        Discriminator::Free
+    })
 }
 
 fn is_fixed(types: &Types, member: &Member, tags: &[String]) -> bool {
-    let is_tag = |value: &Literal| value.as_str().is_some_and(|value| tags.iter().any(|tag| tag == value));
+    let is_tag =
+        |value: &Literal| value.as_str().is_some_and(|value| tags.iter().any(|tag| tag == value));
     let Type::Named(id) = &member.ty else { return false };
     let values = match &types.get(*id).shape {
         Shape::Alias(Type::Named(main)) => &types.get(*main).shape,
@@ -101,7 +124,11 @@ fn used_elsewhere(contract: &mut Contract) -> BTreeSet<TypeId> {
             // An alias is only another name. What counts is where it is used.
             Shape::Alias(Type::Named(_)) => {}
             Shape::Tagged(union) => {
-                for variant in union.variants.iter().filter(|variant| !has_field(&contract.types, union, variant)) {
+                for variant in union
+                    .variants
+                    .iter()
+                    .filter(|variant| !has_field(&contract.types, union, variant))
+                {
                     in_type(&mut variant.ty.clone(), &mut |id| used.push(*id));
                 }
             }

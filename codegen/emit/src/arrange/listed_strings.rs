@@ -1,17 +1,24 @@
-//! Unions of any string with some listed ones, by which documents suggest values without excluding others.
+//! Unions of any string with some listed ones, by which documents suggest values without excluding
+//! others.
 //!
-//! `anyOf: [{ type: string }, { const: small }, { enum: [large, huge] }]` would be an enum of enums, with values such as
-//! `Size::Small(SizeSmall::Small)`. Here each listed string becomes a variant with [`Type::Literal`], which holds no data.
+//! `anyOf: [{ type: string }, { const: small }, { enum: [large, huge] }]` would be an enum of
+//! enums, with values such as `Size::Small(SizeSmall::Small)`. Here each listed string becomes a
+//! variant with [`Type::Literal`], which holds no data.
 
 use std::collections::BTreeSet;
 
-use counterpart_model::{Contract, Docs, Enum, Shape, Type, TypeId, UnionRule, UnionVariant, UntaggedUnion};
+use counterpart_model::{
+    Contract, Docs, Enum, Shape, Type, TypeId, UnionRule, UnionVariant, UntaggedUnion,
+};
 
-/// Gives such unions a variant for each listed string. The variant for all other strings is the last one.
+/// Gives such unions a variant for each listed string. The variant for all other strings is the
+/// last one.
 pub(super) fn flatten(contract: &mut Contract) {
     let flattened = contract.types.iter().filter_map(|(id, definition)| match &definition.shape {
         // An enum would not check the assertions in responses.
-        Shape::Untagged(union) if definition.assertions.is_empty() => Some((id, flattened(contract, union)?)),
+        Shape::Untagged(union) if definition.assertions.is_empty() => {
+            Some((id, flattened(contract, union)?))
+        }
         _ => None,
     });
     let flattened: Vec<(TypeId, UntaggedUnion)> = flattened.collect();
@@ -30,7 +37,8 @@ pub(crate) fn lists_strings(union: &UntaggedUnion) -> bool {
 }
 
 fn flattened(contract: &Contract, union: &UntaggedUnion) -> Option<UntaggedUnion> {
-    let is_any_string = |variant: &&UnionVariant| matches!(&variant.ty, Type::Text(text) if text.is_plain());
+    let is_any_string =
+        |variant: &&UnionVariant| matches!(&variant.ty, Type::Text(text) if text.is_plain());
     let any_string = union.variants.iter().find(is_any_string)?;
     if union.rule != UnionRule::AnyOf || !any_string.tags.is_empty() {
         return None;
@@ -42,7 +50,8 @@ fn flattened(contract: &Contract, union: &UntaggedUnion) -> Option<UntaggedUnion
             if !values.insert(listed.value.as_str()?) {
                 continue;
             }
-            // Values of different enums, such as `a-b` and `a_b`, can have one name. The union then stays as it is.
+            // Values of different enums, such as `a-b` and `a_b`, can have one name. The union then
+            // stays as it is.
             names.insert(listed.rust.as_str()).then_some(())?;
             let describes_value = set.variants.len() == 1 && variant.docs != Docs::default();
             let docs = if describes_value { &variant.docs } else { &listed.docs };

@@ -1,12 +1,15 @@
 //! Adapts the types of a contract to Rust, before code is generated from them.
 //!
-//! A contract describes JSON, where one schema can serve requests and responses, and the discriminator of a union is an
-//! ordinary property. In Rust this would allow mistakes:
+//! A contract describes JSON, where one schema can serve requests and responses, and the
+//! discriminator of a union is an ordinary property. In Rust this would allow mistakes:
 //!
-//! - A type for both directions could send a password back, or lack one in a request. [`directions`] makes two types.
-//! - The discriminator could contradict the variant of the enum. [`discriminators`] removes the field.
+//! - A type for both directions could send a password back, or lack one in a request.
+//!   [`directions`] makes two types.
+//! - The discriminator could contradict the variant of the enum. [`discriminators`] removes the
+//!   field.
 //!
-//! The model itself stays as it is, since versions of a contract are compared by what they mean in JSON.
+//! The model itself stays as it is, since versions of a contract are compared by what they mean in
+//! JSON.
 
 mod directions;
 mod discriminators;
@@ -45,8 +48,8 @@ pub(crate) fn arrange_for(contract: &Contract, interface: Interface) -> Contract
     contract
 }
 
-/// The types of the legacy interface keep their discriminators, and serve both directions unless that could send a
-/// `writeOnly` property back.
+/// The types of the legacy interface keep their discriminators, and serve both directions unless
+/// that could send a `writeOnly` property back.
 fn arrange_legacy(contract: &Contract) -> Contract {
     let mut contract = contract.clone();
     crate::legacy::restore_fields(&mut contract);

@@ -1,4 +1,5 @@
-//! Optional parameters, header fields and text parts that allow `null`, as frameworks describe `str | None`.
+//! Optional parameters, header fields and text parts that allow `null`, as frameworks describe
+//! `str | None`.
 //!
 //! Text has no `null`, so such a value is sent like a missing one, and one `Option` is enough.
 
@@ -7,7 +8,8 @@ use counterpart_model::{Content, Contract, Literal, Parameter, ParameterStyle, P
 pub(super) fn remove(contract: &mut Contract) {
     for operation in contract.all_operations_mut() {
         // JSON has a `null`.
-        let is_text = |parameter: &&mut Parameter| !matches!(parameter.style, ParameterStyle::Content(_));
+        let is_text =
+            |parameter: &&mut Parameter| !matches!(parameter.style, ParameterStyle::Content(_));
         for parameter in operation.parameters.iter_mut().filter(is_text) {
             remove_from(&mut parameter.ty, &mut parameter.presence);
         }

@@ -1,20 +1,22 @@
 //! Optional properties that allow `null`, in types that only responses have.
 //!
-//! In a request, `null` can clear a value that a missing property leaves alone. In a response both mean that there is no
-//! value, so one `Option` is enough. Servers write `None` by omitting the property, which must not make a response invalid.
+//! In a request, `null` can clear a value that a missing property leaves alone. In a response both
+//! mean that there is no value, so one `Option` is enough. Servers write `None` by omitting the
+//! property, which must not make a response invalid.
 
 use std::collections::BTreeSet;
 
 use counterpart_model::references::in_shape;
 use counterpart_model::{
-    Additional, Assertion, Contract, Direction, Literal, Member, MemberSource, Node, Presence, Shape, Type, TypeId,
-    Types, UnionRule,
+    Additional, Assertion, Contract, Direction, Literal, Member, MemberSource, Node, Presence,
+    Shape, Type, TypeId, Types, UnionRule,
 };
 
 pub(super) fn read_as_absent(contract: &mut Contract) {
     let mut excepted = below_conditions(contract);
     excepted.extend(closed_variants(&contract.types));
-    let ids: Vec<TypeId> = contract.types.iter().map(|(id, _)| id).filter(|id| !excepted.contains(id)).collect();
+    let ids: Vec<TypeId> =
+        contract.types.iter().map(|(id, _)| id).filter(|id| !excepted.contains(id)).collect();
     for id in ids {
         let definition = contract.types.get_mut(id);
         if definition.direction == (Direction { request: false, response: true })
@@ -42,7 +44,8 @@ fn merge(member: &mut Member) {
     }
 }
 
-/// The definitions with a condition that `null` can meet and a missing property cannot, and all that they contain.
+/// The definitions with a condition that `null` can meet and a missing property cannot, and all
+/// that they contain.
 fn below_conditions(contract: &Contract) -> BTreeSet<TypeId> {
     let (mut current, mut waiting) = (None, Vec::new());
     contract.visit(&mut |node| match node {
@@ -66,7 +69,8 @@ fn below_conditions(contract: &Contract) -> BTreeSet<TypeId> {
     found
 }
 
-/// The closed objects of a `oneOf`. A property that is `null` can be all that keeps a value from matching two of them.
+/// The closed objects of a `oneOf`. A property that is `null` can be all that keeps a value from
+/// matching two of them.
 fn closed_variants(types: &Types) -> Vec<TypeId> {
     let variants = types.iter().flat_map(|(_, definition)| match &definition.shape {
         Shape::Untagged(union) if union.rule == UnionRule::OneOf && union.selector.is_none() => {

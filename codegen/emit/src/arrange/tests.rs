@@ -1,7 +1,8 @@
 //! Snapshots of types that differ from the schemas of the contract.
 
 use counterpart_model::{
-    Additional, Contract, Direction, Member, Object, OneWay, Shape, TaggedUnion, Type, TypeId, UnionVariant,
+    Additional, Contract, Direction, Member, Object, OneWay, Shape, TaggedUnion, Type, TypeId,
+    UnionVariant,
 };
 
 use crate::options::{Enums, Interface};
@@ -40,23 +41,40 @@ fn types_that_differ_between_directions() {
 
 fn with_one_way_properties(contract: &mut Contract) {
     let password = one_way(OneWay::WriteOnly { required: true }, optional("password", string()));
-    let members = vec![one_way(OneWay::ReadOnly, optional("id", integer(0, 9))), required("name", string()), password];
-    let user = define(contract, "User", Shape::Object(Object { additional: Additional::Closed, ..object(members) }));
+    let members = vec![
+        one_way(OneWay::ReadOnly, optional("id", integer(0, 9))),
+        required("name", string()),
+        password,
+    ];
+    let user = define(
+        contract,
+        "User",
+        Shape::Object(Object { additional: Additional::Closed, ..object(members) }),
+    );
     define(contract, "Team", Shape::Object(object(vec![required("lead", Type::Named(user))])));
     define(contract, "Other", Shape::Object(object(vec![required("name", string())])));
 }
 
 #[test]
 fn from_v3_on_a_type_that_only_requests_have_contains_request_types() {
-    for (interface, expected) in [(Interface::V1, "User"), (Interface::V2, "User"), (Interface::V3, "UserRequest")] {
+    for (interface, expected) in
+        [(Interface::V1, "User"), (Interface::V2, "User"), (Interface::V3, "UserRequest")]
+    {
         let mut contract = contract();
-        let password = one_way(OneWay::WriteOnly { required: true }, optional("password", string()));
+        let password =
+            one_way(OneWay::WriteOnly { required: true }, optional("password", string()));
         let user = define(&mut contract, "User", Shape::Object(object(vec![password])));
-        let order = define(&mut contract, "NewOrder", Shape::Object(object(vec![required("user", Type::Named(user))])));
+        let order = define(
+            &mut contract,
+            "NewOrder",
+            Shape::Object(object(vec![required("user", Type::Named(user))])),
+        );
         contract.types.get_mut(order).direction = Direction { request: true, response: false };
 
         super::directions::split(&mut contract, interface);
-        let Shape::Object(order) = &contract.types.get(order).shape else { panic!("the order is an object") };
+        let Shape::Object(order) = &contract.types.get(order).shape else {
+            panic!("the order is an object")
+        };
         let Type::Named(part) = &order.members[0].ty else { panic!("the user has a name") };
         assert_eq!(contract.types.get(*part).name.rust, expected, "{interface:?}");
     }
@@ -80,11 +98,18 @@ fn discriminators_as_fields() {
 }
 
 fn with_discriminators(contract: &mut Contract) {
-    let mut variant = |name: &str| define(contract, name, Shape::Object(object(vec![required("kind", string())])));
-    let (only, shared, several) = (variant("OnlyVariant"), variant("AlsoElsewhere"), variant("SeveralValues"));
+    let mut variant = |name: &str| {
+        define(contract, name, Shape::Object(object(vec![required("kind", string())])))
+    };
+    let (only, shared, several) =
+        (variant("OnlyVariant"), variant("AlsoElsewhere"), variant("SeveralValues"));
     let all: [(&str, TypeId, &[&str]); 3] =
         [("Only", only, &["a"]), ("Shared", shared, &["b"]), ("Several", several, &["c", "d"])];
     define(contract, "Union", union(&all));
     define(contract, "OtherUnion", union(&[("Only", only, &["z"]), ("Shared", shared, &["b"])]));
-    define(contract, "Holder", Shape::Object(object(vec![required("shared", Type::Named(shared))])));
+    define(
+        contract,
+        "Holder",
+        Shape::Object(object(vec![required("shared", Type::Named(shared))])),
+    );
 }

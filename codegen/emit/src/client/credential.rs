@@ -9,10 +9,11 @@ use crate::print::docs::Paragraphs;
 use crate::print::literal::{list, string};
 use crate::scope::Scope;
 
-const SELECTION: &str = "If an operation has `security`, only the first alternative whose credentials are all set is sent, \
-                         unless the client has `ClientOptions::with_all_credentials`.";
-const OAUTH2: &str =
-    "With the feature `oauth2`, `token` can be an `OAuth2`, which requests tokens as the document specifies.";
+const SELECTION: &str = "If an operation has `security`, only the first alternative whose \
+                         credentials are all set is sent, unless the client has \
+                         `ClientOptions::with_all_credentials`.";
+const OAUTH2: &str = "With the feature `oauth2`, `token` can be an `OAuth2`, which requests \
+                      tokens as the document specifies.";
 
 pub(super) fn print_credential_method(scheme: &Scheme, scope: &mut Scope<'_>, sheet: &mut Sheet) {
     let name = scheme.name.rust.trim_start_matches("r#");
@@ -26,7 +27,9 @@ pub(super) fn print_credential_method(scheme: &Scheme, scope: &mut Scope<'_>, sh
             let credential = if has_flows { "oauth2(token, flows)" } else { "bearer(token)" };
             (format!(", token: impl Into<{}>", source()), credential.to_owned())
         }
-        SchemeKind::Basic => (", user: &str, password: &str".to_owned(), "basic(user, password)".to_owned()),
+        SchemeKind::Basic => {
+            (", user: &str, password: &str".to_owned(), "basic(user, password)".to_owned())
+        }
         SchemeKind::Http(kind) => {
             (format!(", value: impl Into<{}>", source()), format!("http({}, value)", string(kind)))
         }
@@ -54,25 +57,37 @@ pub(super) fn print_credential_method(scheme: &Scheme, scope: &mut Scope<'_>, sh
 }
 
 fn flows_value(scheme: &Scheme, scope: &mut Scope<'_>) -> String {
-    let optional = |url: Option<&str>| url.map_or_else(|| "None".to_owned(), |url| format!("Some({})", string(url)));
+    let optional = |url: Option<&str>| {
+        url.map_or_else(|| "None".to_owned(), |url| format!("Some({})", string(url)))
+    };
     let token_url = optional(scheme.flows.token_url.as_deref());
     let refresh_url = optional(scheme.flows.refresh_url.as_deref());
     let required = required_scopes(scheme, scope.contract);
-    let scopes = scheme.flows.scopes.iter().map(String::as_str).filter(|name| required.contains(name));
+    let scopes =
+        scheme.flows.scopes.iter().map(String::as_str).filter(|name| required.contains(name));
     let scopes = list(scopes.map(string));
     let ty = scope.import("counterpart::client::OAuth2Flows");
     format!("{ty} {{ token_url: {token_url}, scopes: {scopes}, refresh_url: {refresh_url} }}")
 }
 
-/// The scopes with which a client can call every operation. Servers refuse a request for more than the client may have, so
-/// only one alternative of each operation counts: the first one whose scopes the flow offers.
+/// The scopes with which a client can call every operation. Servers refuse a request for more than
+/// the client may have, so only one alternative of each operation counts: the first one whose
+/// scopes the flow offers.
 fn required_scopes<'c>(scheme: &Scheme, contract: &'c Contract) -> BTreeSet<&'c str> {
     let of_operation = |operation: &'c Operation| {
-        let mut requirements = operation.security.alternatives.iter().flat_map(|alternative| &alternative.schemes);
+        let mut requirements =
+            operation.security.alternatives.iter().flat_map(|alternative| &alternative.schemes);
         requirements.find(|(id, scopes)| {
-            let is_this_scheme = contract.schemes.get(id.0 as usize).is_some_and(|other| other.name == scheme.name);
+            let is_this_scheme =
+                contract.schemes.get(id.0 as usize).is_some_and(|other| other.name == scheme.name);
             is_this_scheme && scopes.iter().all(|scope| scheme.flows.scopes.contains(scope))
         })
     };
-    contract.operations.iter().filter_map(of_operation).flat_map(|(_, scopes)| scopes).map(String::as_str).collect()
+    contract
+        .operations
+        .iter()
+        .filter_map(of_operation)
+        .flat_map(|(_, scopes)| scopes)
+        .map(String::as_str)
+        .collect()
 }

@@ -24,8 +24,8 @@ use crate::server::operation_docs;
 
 /// `client.rs`, and a file with the methods of each part if there are many operations.
 pub(crate) fn client_files(contract: &Contract, modules: &Modules<'_>) -> Vec<File> {
-    let docs =
-        Paragraphs::sentence(format!("Client of the contract `{}`.", contract.name.wire)).and_line(modules.header);
+    let docs = Paragraphs::sentence(format!("Client of the contract `{}`.", contract.name.wire))
+        .and_line(modules.header);
     let mut scope = client_scope(contract).with_interface(modules.interface);
     let mut sheet = Sheet::default();
     let mut files = Vec::new();
@@ -46,8 +46,13 @@ pub(crate) fn client_files(contract: &Contract, modules: &Modules<'_>) -> Vec<Fi
     std::iter::once(root).chain(files).collect()
 }
 
-/// `with_options` and a method for each security scheme, for a type that wraps the client of the runtime.
-pub(crate) fn print_configuration_methods(contract: &Contract, scope: &mut Scope<'_>, sheet: &mut Sheet) {
+/// `with_options` and a method for each security scheme, for a type that wraps the client of the
+/// runtime.
+pub(crate) fn print_configuration_methods(
+    contract: &Contract,
+    scope: &mut Scope<'_>,
+    sheet: &mut Sheet,
+) {
     let options = scope.import("counterpart::client::ClientOptions");
     sheet.blank();
     sheet.docs(&Paragraphs::sentence("Replaces the options."));
@@ -55,13 +60,20 @@ pub(crate) fn print_configuration_methods(contract: &Contract, scope: &mut Scope
     sheet.open(format!("pub fn with_options(self, options: {options}) -> Self {{"));
     sheet.line("Self(self.0.with_options(options))");
     sheet.close("}");
-    contract.schemes.iter().for_each(|scheme| credential::print_credential_method(scheme, scope, sheet));
+    contract
+        .schemes
+        .iter()
+        .for_each(|scheme| credential::print_credential_method(scheme, scope, sheet));
 }
 
 fn client_scope(contract: &Contract) -> Scope<'_> {
     let names = contract.operations.iter().map(|operation| &operation.names);
     let mut declared: BTreeSet<&str> = ["Client"].into_iter().collect();
-    declared.extend(names.flat_map(|names| [names.request.as_str(), names.response.as_str(), names.error.as_str()]));
+    declared.extend(
+        names.flat_map(|names| {
+            [names.request.as_str(), names.response.as_str(), names.error.as_str()]
+        }),
+    );
     Scope::beside_types(contract, declared)
 }
 
@@ -72,14 +84,19 @@ fn print_client(modules: &Modules<'_>, scope: &mut Scope<'_>, sheet: &mut Sheet)
         scope.module(&modules.root(1), "version");
     }
     sheet.blank();
-    let title = Docs { summary: Some(format!("Client of {}.", one_line(&contract.title))), description: None };
+    let title = Docs {
+        summary: Some(format!("Client of {}.", one_line(&contract.title))),
+        description: None,
+    };
     sheet.docs(&Paragraphs::of(&contract.docs).or(&title));
     sheet.line("#[derive(Debug, Clone)]");
     sheet.line("pub struct Client(counterpart::client::Client);");
     sheet.blank();
     sheet.open("impl Client {");
     let kind = if modules.is_tolerant { "tolerant " } else { "" };
-    let lead = Paragraphs::sentence(format!("Creates a {kind}client that sends its requests over `transport`."));
+    let lead = Paragraphs::sentence(format!(
+        "Creates a {kind}client that sends its requests over `transport`."
+    ));
     if modules.is_published {
         let docs = format!(
             "`version` is the one that the calling code was written for: `version::{}`.",
@@ -87,7 +104,8 @@ fn print_client(modules: &Modules<'_>, scope: &mut Scope<'_>, sheet: &mut Sheet)
         );
         sheet.docs(&lead.and(docs));
         sheet.open(format!(
-            "pub fn new(transport: impl {transport} + 'static, version: impl version::Current) -> Self {{"
+            "pub fn new(transport: impl {transport} + 'static, version: impl version::Current) -> \
+             Self {{"
         ));
         sheet.line("drop(version);");
     } else {
@@ -107,15 +125,25 @@ fn print_client(modules: &Modules<'_>, scope: &mut Scope<'_>, sheet: &mut Sheet)
 /// The body of `new`, which passes the facts about the whole contract to the client of the runtime.
 fn print_construction(modules: &Modules<'_>, sheet: &mut Sheet) {
     let contract = modules.contract;
-    let (name, tolerant) = (string(&contract.name.wire), if modules.is_tolerant { ".tolerant()" } else { "" });
+    let (name, tolerant) =
+        (string(&contract.name.wire), if modules.is_tolerant { ".tolerant()" } else { "" });
     sheet.line(format!("let client = counterpart::client::Client::new(transport){tolerant};"));
     let mut print_names = |method: &str, names: Vec<&str>| {
         if !names.is_empty() {
-            sheet.code(format!("let client = client.{method}({});", list(names.into_iter().map(string))));
+            sheet.code(format!(
+                "let client = client.{method}({});",
+                list(names.into_iter().map(string))
+            ));
         }
     };
-    print_names("with_idempotent_requests", idempotent::idempotent_requests(contract, modules.idempotent));
-    print_names("with_secret_properties", secrets::secret_properties(contract).into_iter().collect());
+    print_names(
+        "with_idempotent_requests",
+        idempotent::idempotent_requests(contract, modules.idempotent),
+    );
+    print_names(
+        "with_secret_properties",
+        secrets::secret_properties(contract).into_iter().collect(),
+    );
     sheet.line(format!("Self(client.named({name}))"));
 }
 
@@ -134,14 +162,17 @@ fn print_methods(part: &Part<'_, '_>, root: &str, scope: &mut Scope<'_>, sheet: 
 
 fn print_method(operation: &Operation, scope: &mut Scope<'_>, sheet: &mut Sheet) {
     let names = &operation.names;
-    let (method, request, response, error) = (&names.method, &names.request, &names.response, &names.error);
+    let (method, request, response, error) =
+        (&names.method, &names.request, &names.response, &names.error);
     let future = scope.import("counterpart::client::CallFuture");
     sheet.blank();
     sheet.docs(&servers::and_server(operation_docs(operation), operation, scope.contract));
     crate::deprecation::print_for_method(operation, scope, sheet);
     // Only the operations that a program calls get machine code then.
     sheet.line("#[inline]");
-    sheet.open(format!("pub fn {method}(&self, request: &{request}) -> {future}<'_, {response}, {error}> {{"));
+    sheet.open(format!(
+        "pub fn {method}(&self, request: &{request}) -> {future}<'_, {response}, {error}> {{"
+    ));
     sheet.line("self.0.call(request)");
     sheet.close("}");
 }

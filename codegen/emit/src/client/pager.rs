@@ -11,9 +11,12 @@ use crate::scope::Scope;
 
 /// Prints the method, if a rule covers the operation.
 pub(super) fn print_pager_method(operation: &Operation, scope: &mut Scope<'_>, sheet: &mut Sheet) {
-    let (Some(paging), Some(body)) = (&operation.policy.paging, operation.page_body()) else { return };
+    let (Some(paging), Some(body)) = (&operation.policy.paging, operation.page_body()) else {
+        return;
+    };
     let contract = scope.contract;
-    // The rule was checked with the types of the document. Arranging them for Rust changes no path in a response.
+    // The rule was checked with the types of the document. Arranging them for Rust changes no path
+    // in a response.
     let Some(item) = contract.types.item_at(body.ty, &paging.items) else { return };
     let names = &operation.names;
     let (request, response, error) = (&names.request, &names.response, &names.error);
@@ -29,14 +32,19 @@ pub(super) fn print_pager_method(operation: &Operation, scope: &mut Scope<'_>, s
     crate::deprecation::print_for_method(operation, scope, sheet);
     sheet.open(format!("pub fn {method}(&self, request: &{request}) -> {returned} {{"));
     sheet.code(format!("let paging = {};", description(paging, body.accept, scope)));
-    sheet.code(format!("self.0.pager(request, paging, {})", decode_value(item, scope).typed_closure()));
+    sheet.code(format!(
+        "self.0.pager(request, paging, {})",
+        decode_value(item, scope).typed_closure()
+    ));
     sheet.close("}");
 }
 
 /// `Paging::offset(PageInput::Query("skip")).items(&["data"])`
 fn description(paging: &Paging, accept: Option<&str>, scope: &mut Scope<'_>) -> String {
     let style = match &paging.style {
-        PagingStyle::Cursor { input, next } => format!("cursor({}, {})", place(input, scope), path(next)),
+        PagingStyle::Cursor { input, next } => {
+            format!("cursor({}, {})", place(input, scope), path(next))
+        }
         PagingStyle::LastItem { input } => format!("last_item({})", place(input, scope)),
         PagingStyle::PageNumber { input, first } => {
             format!("page_number({}, {})", place(input, scope), integer((*first).into()))
@@ -56,7 +64,10 @@ fn description(paging: &Paging, accept: Option<&str>, scope: &mut Scope<'_>) -> 
         ("limit", paging.limit.as_ref().map(|input| place(input, scope))),
         ("accept", accept.map(string)),
     ];
-    let calls: String = options.into_iter().filter_map(|(name, value)| Some(format!(".{name}({})", value?))).collect();
+    let calls: String = options
+        .into_iter()
+        .filter_map(|(name, value)| Some(format!(".{name}({})", value?)))
+        .collect();
     format!("{}::{style}{calls}", scope.import("counterpart::client::Paging"))
 }
 

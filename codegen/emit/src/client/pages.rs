@@ -19,7 +19,10 @@ pub(super) fn print_pages_method(operation: &Operation, scope: &mut Scope<'_>, s
     let method = derived_method(operation, "pages", scope.contract);
     let returned = format!("{pages}<'_, {request}, {response}, {error}, {item}, {position}>");
     sheet.blank();
-    sheet.docs(&Paragraphs::sentence(format!("Streams the items of all pages of `{}`.", names.wire)));
+    sheet.docs(&Paragraphs::sentence(format!(
+        "Streams the items of all pages of `{}`.",
+        names.wire
+    )));
     crate::deprecation::print_for_method(operation, scope, sheet);
     sheet.open(format!("pub fn {method}(&self, request: {request}) -> {returned} {{"));
     sheet.open("self.0.pages(");
@@ -35,7 +38,8 @@ pub(super) fn print_pages_method(operation: &Operation, scope: &mut Scope<'_>, s
     sheet.close("}");
 }
 
-/// The name of a further method of an operation: `list_pets_pages`, or `list_pets_pages_2` if the document takes that name.
+/// The name of a further method of an operation: `list_pets_pages`, or `list_pets_pages_2` if the
+/// document takes that name.
 pub(super) fn derived_method(operation: &Operation, suffix: &str, contract: &Contract) -> String {
     let name = format!("{}_{suffix}", operation.names.method.trim_start_matches("r#"));
     first_free(&name, |name| is_method_taken(name, contract))
@@ -43,12 +47,14 @@ pub(super) fn derived_method(operation: &Operation, suffix: &str, contract: &Con
 
 /// Operations and security schemes keep the names of their methods.
 pub(super) fn is_method_taken(name: &str, contract: &Contract) -> bool {
-    let mut schemes = contract.schemes.iter().map(|scheme| scheme.name.rust.trim_start_matches("r#"));
+    let mut schemes =
+        contract.schemes.iter().map(|scheme| scheme.name.rust.trim_start_matches("r#"));
     contract.operations.iter().any(|operation| operation.names.method == name)
         || schemes.any(|scheme| name.strip_prefix("with_") == Some(scheme))
 }
 
-/// Expressions for the items of a page and for the next cursor. Both may be optional in the contract.
+/// Expressions for the items of a page and for the next cursor. Both may be optional in the
+/// contract.
 fn items_and_cursor(page: &Page, id: TypeId, scope: &Scope<'_>) -> String {
     let Shape::Object(object) = &scope.contract.types.get(id).shape else { return String::new() };
     let member = |name: &Name| object.members.iter().find(|member| member.name == *name);
@@ -56,10 +62,18 @@ fn items_and_cursor(page: &Page, id: TypeId, scope: &Scope<'_>) -> String {
     let (items, next) = (member(&page.items), member(&page.next));
     let required = |member: &&Member| member.presence == Presence::Required;
     let items_missing = items.is_some_and(|member| !required(&member));
-    let items = format!("page.{}{}", page.items.rust, if items_missing { ".unwrap_or_default()" } else { "" });
+    let items = format!(
+        "page.{}{}",
+        page.items.rust,
+        if items_missing { ".unwrap_or_default()" } else { "" }
+    );
     let next = match next {
-        Some(member) if !required(&member) && nullable(&member) => format!("page.{}.flatten()", page.next.rust),
-        Some(member) if required(&member) && !nullable(&member) => format!("Some(page.{})", page.next.rust),
+        Some(member) if !required(&member) && nullable(&member) => {
+            format!("page.{}.flatten()", page.next.rust)
+        }
+        Some(member) if required(&member) && !nullable(&member) => {
+            format!("Some(page.{})", page.next.rust)
+        }
         _ => format!("page.{}", page.next.rust),
     };
     format!("{items}, {next}")

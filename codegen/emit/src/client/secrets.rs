@@ -13,7 +13,9 @@ pub(super) fn secret_properties(contract: &Contract) -> BTreeSet<&str> {
         _ => &[],
     });
     let members = of_objects.chain(contract.problems.iter().flat_map(fields_of));
-    let is_secret = |member: &&Member| member.secret || holds_secret(&member.ty, contract, &mut BTreeSet::new());
+    let is_secret = |member: &&Member| {
+        member.secret || holds_secret(&member.ty, contract, &mut BTreeSet::new())
+    };
     members.filter(is_secret).map(|member| member.name.wire.as_str()).collect()
 }
 
@@ -24,11 +26,15 @@ fn holds_secret(ty: &Type, contract: &Contract, seen: &mut BTreeSet<TypeId>) -> 
         Type::Array(array) => vec![&array.items],
         Type::Tuple(tuple) => tuple.prefix.iter().chain(&tuple.rest).collect(),
         Type::Map(map) => vec![&map.values],
-        Type::Named(id) | Type::Boxed(id) if seen.insert(*id) => match &contract.types.get(*id).shape {
-            Shape::Newtype(inner) | Shape::Alias(inner) => vec![inner],
-            Shape::Untagged(union) => union.variants.iter().map(|variant| &variant.ty).collect(),
-            _ => Vec::new(),
-        },
+        Type::Named(id) | Type::Boxed(id) if seen.insert(*id) => {
+            match &contract.types.get(*id).shape {
+                Shape::Newtype(inner) | Shape::Alias(inner) => vec![inner],
+                Shape::Untagged(union) => {
+                    union.variants.iter().map(|variant| &variant.ty).collect()
+                }
+                _ => Vec::new(),
+            }
+        }
         _ => Vec::new(),
     };
     inner.into_iter().any(|ty| holds_secret(ty, contract, seen))

@@ -1,6 +1,8 @@
 //! Methods for operations whose work continues after the response: they poll until it has ended.
 
-use counterpart_model::{Content, Format, Literal, LongRunning, Operation, Response, Shape, Status, Type};
+use counterpart_model::{
+    Content, Format, Literal, LongRunning, Operation, Response, Shape, Status, Type,
+};
 
 use crate::options::Interface;
 use crate::print::Sheet;
@@ -13,7 +15,8 @@ pub(super) fn print_wait_method(operation: &Operation, scope: &mut Scope<'_>, sh
     let Some(rule) = &operation.policy.long_running else { return };
     let contract = scope.contract;
     let Some(poll) = contract.operations.get(rule.poll) else { return };
-    let Some(accepted) = operation.responses.iter().find(|response| response.status == Status::Exact(rule.status))
+    let Some(accepted) =
+        operation.responses.iter().find(|response| response.status == Status::Exact(rule.status))
     else {
         return;
     };
@@ -21,18 +24,25 @@ pub(super) fn print_wait_method(operation: &Operation, scope: &mut Scope<'_>, sh
     let names = &operation.names;
     let (future, conversion) = match scope.interface {
         Interface::Legacy => (scope.import("counterpart::client::Waiting"), ".into_legacy()"),
-        Interface::V1 | Interface::V2 | Interface::V3 => (scope.import("counterpart::client::WaitFuture"), ""),
+        Interface::V1 | Interface::V2 | Interface::V3 => {
+            (scope.import("counterpart::client::WaitFuture"), "")
+        }
     };
     let polling = scope.import("counterpart::client::Polling");
     let (request, response, error) = (&names.request, &names.response, &names.error);
     let polled = format!("{}, {}, {}", poll.names.request, poll.names.response, poll.names.error);
     let method = format!("{}_wait", names.method.trim_start_matches("r#"));
-    let docs = format!("Calls `{}`, then polls `{}` until the work has ended.", names.wire, poll.names.wire);
+    let docs = format!(
+        "Calls `{}`, then polls `{}` until the work has ended.",
+        names.wire, poll.names.wire
+    );
     sheet.blank();
     sheet.docs(&Paragraphs::sentence(docs));
     crate::deprecation::print_for_method(operation, scope, sheet);
-    sheet
-        .open(format!("pub fn {method}(&self, request: &{request}) -> {future}<'_, {response}, {error}, {polled}> {{"));
+    sheet.open(format!(
+        "pub fn {method}(&self, request: &{request}) -> {future}<'_, {response}, {error}, \
+         {polled}> {{"
+    ));
     let (interval, wait) = (integer(rule.interval_ms.into()), integer(rule.wait_ms.into()));
     sheet.open("self.0.wait(");
     sheet.line("request,");
@@ -85,18 +95,29 @@ fn is_copy(ty: &Type, scope: &Scope<'_>) -> bool {
 
 fn pattern(name: &str, response: &Response) -> String {
     let tuple = matches!(response.status, Status::Exact(_)) && response.headers.is_empty();
-    if tuple { format!("{name}::{}(body)", response.rust) } else { format!("{name}::{} {{ body, .. }}", response.rust) }
+    if tuple {
+        format!("{name}::{}(body)", response.rust)
+    } else {
+        format!("{name}::{} {{ body, .. }}", response.rust)
+    }
 }
 
 /// The response to a poll while the work continues: its pattern, and the condition on its body.
-fn running(poll: &Operation, rule: &LongRunning, scope: &mut Scope<'_>) -> Option<(String, String)> {
+fn running(
+    poll: &Operation,
+    rule: &LongRunning,
+    scope: &mut Scope<'_>,
+) -> Option<(String, String)> {
     for response in &poll.responses {
         let [media] = response.media.as_slice() else { continue };
         let Content::Json(ty) = &media.content else { continue };
         let (Type::Named(id) | Type::Boxed(id)) = scope.resolved(ty) else { continue };
         let contract = scope.contract;
         let Shape::Object(object) = &contract.types.get(*id).shape else { continue };
-        let Some(member) = object.members.iter().find(|member| member.name == rule.running_field) else { continue };
+        let Some(member) = object.members.iter().find(|member| member.name == rule.running_field)
+        else {
+            continue;
+        };
         let field = format!("body.{}", rule.running_field.rust);
         let value = running_value(&rule.running_value, &member.ty, scope);
         let optional = member.presence != counterpart_model::Presence::Required;

@@ -1,4 +1,5 @@
-//! Types of bodies that one operation has: enums over several media types, and structs of multipart bodies.
+//! Types of bodies that one operation has: enums over several media types, and structs of multipart
+//! bodies.
 
 use counterpart_model::{Content, Media, Part, Presence};
 
@@ -10,7 +11,8 @@ use crate::print::docs::Paragraphs;
 use crate::print::literal::string;
 use crate::scope::Scope;
 
-/// Declares the types that a body refers to. `choice` is the name of the enum, if there are several media types.
+/// Declares the types that a body refers to. `choice` is the name of the enum, if there are several
+/// media types.
 pub(super) fn declare_body_types(
     media: &[Media],
     choice: Option<&String>,
@@ -20,9 +22,12 @@ pub(super) fn declare_body_types(
     let mut declarations = Vec::new();
     for one in media {
         if let Content::Multipart(parts) = &one.content {
-            let declaration = declare_multipart(&multipart_name(media, choice, stem, one), parts, scope);
-            declarations
-                .push(Declaration { attributes: traits::derives("Clone, PartialEq", [one], scope), ..declaration });
+            let declaration =
+                declare_multipart(&multipart_name(media, choice, stem, one), parts, scope);
+            declarations.push(Declaration {
+                attributes: traits::derives("Clone, PartialEq", [one], scope),
+                ..declaration
+            });
         }
     }
     declarations.extend(choice.map(|choice| declare_choice(media, choice, stem, scope)));
@@ -31,7 +36,8 @@ pub(super) fn declare_body_types(
 
 /// The struct of a multipart body. Several in one enum are told apart by the name of their variant.
 fn multipart_name(media: &[Media], choice: Option<&String>, stem: &str, one: &Media) -> String {
-    let several = media.iter().filter(|media| matches!(media.content, Content::Multipart(_))).count() > 1;
+    let several =
+        media.iter().filter(|media| matches!(media.content, Content::Multipart(_))).count() > 1;
     match choice {
         Some(choice) if several => content::multipart_name(&format!("{choice}{}", one.rust)),
         Some(choice) => content::multipart_name(choice),
@@ -39,12 +45,22 @@ fn multipart_name(media: &[Media], choice: Option<&String>, stem: &str, one: &Me
     }
 }
 
-fn declare_choice(media: &[Media], choice: &String, stem: &str, scope: &mut Scope<'_>) -> Declaration {
+fn declare_choice(
+    media: &[Media],
+    choice: &String,
+    stem: &str,
+    scope: &mut Scope<'_>,
+) -> Declaration {
     let mut entries = Vec::new();
     for one in media {
-        let written = content::one_media_type(one, &multipart_name(media, Some(choice), stem, one), scope);
+        let written =
+            content::one_media_type(one, &multipart_name(media, Some(choice), stem, one), scope);
         let left = written.ty.as_ref().map_or(one.rust.clone(), |ty| format!("{}({ty})", one.rust));
-        entries.push(Entry::new(Paragraphs::sentence(format!("`{}`", one.media_type)), left, written.alone()));
+        entries.push(Entry::new(
+            Paragraphs::sentence(format!("`{}`", one.media_type)),
+            left,
+            written.alone(),
+        ));
     }
     Declaration {
         keyword: "bodies",
@@ -73,7 +89,8 @@ fn part(part: &Part, scope: &mut Scope<'_>) -> Entry {
     let (ty, content, decoding) = match &part.content {
         Content::Text(ty) => {
             let kind = content::text_kind(ty, scope);
-            let empty = if part.is_never_empty(&scope.contract.types) { ".never_empty()" } else { "" };
+            let empty =
+                if part.is_never_empty(&scope.contract.types) { ".never_empty()" } else { "" };
             let content = format!("text({name}, {media}){kind}{empty}");
             (Declared::new(ty, scope), content, decode_value(ty, scope).declared())
         }
@@ -83,11 +100,17 @@ fn part(part: &Part, scope: &mut Scope<'_>) -> Entry {
         | Content::EventStream(ty)
         | Content::JsonLines(ty) => {
             let list = if part.takes_lists(&scope.contract.types) { ".or_list()" } else { "" };
-            (Declared::new(ty, scope), format!("json({name}, {media}){list}"), decode_value(ty, scope).declared())
+            (
+                Declared::new(ty, scope),
+                format!("json({name}, {media}){list}"),
+                decode_value(ty, scope).declared(),
+            )
         }
-        Content::Bytes | Content::Multipart(_) | Content::Empty => {
-            (scope.import("counterpart::Body").into(), format!("bytes({name}, {media})"), String::new())
-        }
+        Content::Bytes | Content::Multipart(_) | Content::Empty => (
+            scope.import("counterpart::Body").into(),
+            format!("bytes({name}, {media})"),
+            String::new(),
+        ),
     };
     let required = part.presence == Presence::Required;
     let (ty, presence) = match (part.repeated, required) {

@@ -29,7 +29,8 @@ use crate::print::declaration::Declaration;
 use crate::scope::Scope;
 use rivals::Rivals;
 
-/// With more operations, errors convert into fewer others: the number of conversions grows with the square.
+/// With more operations, errors convert into fewer others: the number of conversions grows with the
+/// square.
 const MOST_CONVERTED: usize = 50;
 
 /// `operations.rs`, and a file for each part if there are many operations.
@@ -84,7 +85,12 @@ fn declarations<'c>(
     all.push(responses::declare_responses(operation, scope));
     for response in &operation.responses {
         let stem = format!("{stem}{}", response.rust);
-        all.extend(bodies::declare_body_types(&response.media, response.choice.as_ref(), &stem, scope));
+        all.extend(bodies::declare_body_types(
+            &response.media,
+            response.choice.as_ref(),
+            &stem,
+            scope,
+        ));
     }
     let smaller = problems::with_fewer_errors(operation, &others.conversion_candidates(operation));
     for other in &smaller {
@@ -103,7 +109,8 @@ fn declarations<'c>(
     all
 }
 
-/// The facts about all operations that the types of each one depend on. They are collected once for the contract.
+/// The facts about all operations that the types of each one depend on. They are collected once for
+/// the contract.
 struct Others<'c> {
     rivals: Rivals<'c>,
     /// The operations whose errors may convert into others.
@@ -114,17 +121,20 @@ struct Others<'c> {
 
 impl<'c> Others<'c> {
     fn new(contract: &'c Contract) -> Self {
-        let mut converted: Vec<_> = contract.operations.iter().filter(|one| !one.errors.is_empty()).collect();
+        let mut converted: Vec<_> =
+            contract.operations.iter().filter(|one| !one.errors.is_empty()).collect();
         let is_small = converted.len() <= MOST_CONVERTED;
         converted.retain(|operation| is_small || has_coded_errors(operation));
         Self { rivals: Rivals::new(contract), converted, is_small }
     }
 
-    /// Operations whose errors can convert into those of `operation`. Errors without codes mostly have a type in common,
-    /// which converts into all of them, so that fewer conversions are enough.
+    /// Operations whose errors can convert into those of `operation`. Errors without codes mostly
+    /// have a type in common, which converts into all of them, so that fewer conversions are
+    /// enough.
     fn conversion_candidates(&self, operation: &Operation) -> Vec<&'c Operation> {
-        let is_candidate =
-            |other: &&Operation| (self.is_small && has_coded_errors(other)) || other.service == operation.service;
+        let is_candidate = |other: &&Operation| {
+            (self.is_small && has_coded_errors(other)) || other.service == operation.service
+        };
         self.converted.iter().copied().filter(is_candidate).collect()
     }
 }

@@ -1,6 +1,8 @@
 //! Values outside of a JSON body: parameters, header fields and fields of forms.
 
-use counterpart_model::{HeaderField, Kind, Operation, Parameter, ParameterStyle, Place, Presence, Type};
+use counterpart_model::{
+    HeaderField, Kind, Operation, Parameter, ParameterStyle, Place, Presence, Type,
+};
 
 use crate::decoding::{decode_value, text_literal};
 use crate::own::Declared;
@@ -10,7 +12,11 @@ use crate::scope::Scope;
 use crate::types::{self, named_docs};
 
 /// Declares a parameter: `pub limit: Option<i32> = query("limit").whole() => optional i32(1, 200)`.
-pub(super) fn parameter(operation: &Operation, parameter: &Parameter, scope: &mut Scope<'_>) -> Entry {
+pub(super) fn parameter(
+    operation: &Operation,
+    parameter: &Parameter,
+    scope: &mut Scope<'_>,
+) -> Entry {
     let place = match parameter.place {
         Place::Path => "path",
         Place::Query => "query",
@@ -32,7 +38,8 @@ pub(super) fn parameter(operation: &Operation, parameter: &Parameter, scope: &mu
         source.push_str(if applies { call } else { "" });
     }
     let decoding = match &parameter.ty {
-        // The server has replaced a sealed cursor by its position, so that there are two ways to decode it.
+        // The server has replaced a sealed cursor by its position, so that there are two ways to
+        // decode it.
         Type::Cursor(cursor) => format!("cursor(&{})", text_literal(&cursor.text, scope)),
         ty => decode_value(ty, scope).declared(),
     };
@@ -55,7 +62,12 @@ pub(super) fn left(field: &str, ty: &Type, presence: &Presence, scope: &mut Scop
 }
 
 /// `name: Type`
-pub(super) fn field_type(field: &str, ty: &Type, presence: &Presence, scope: &mut Scope<'_>) -> String {
+pub(super) fn field_type(
+    field: &str,
+    ty: &Type,
+    presence: &Presence,
+    scope: &mut Scope<'_>,
+) -> String {
     format!("{field}: {}", Declared::of_field(ty, presence, scope))
 }
 
@@ -66,7 +78,8 @@ pub(super) fn presence(presence: &Presence) -> &'static str {
     }
 }
 
-/// Declares a header field of a response: `location: String = header("Location") => required string`.
+/// Declares a header field of a response:
+/// `location: String = header("Location") => required string`.
 pub(super) fn header(header: &HeaderField, scope: &mut Scope<'_>) -> Entry {
     let mut place = format!("header({})", string(&header.name.wire));
     place.push_str(&kind(&header.kind, scope));
@@ -82,7 +95,11 @@ pub(super) fn header(header: &HeaderField, scope: &mut Scope<'_>) -> Entry {
 }
 
 /// A field of a form, unless it is plain text in the default style.
-pub(super) fn form_field(form: &Type, field: &counterpart_model::Field, scope: &mut Scope<'_>) -> Option<String> {
+pub(super) fn form_field(
+    form: &Type,
+    field: &counterpart_model::Field,
+    scope: &mut Scope<'_>,
+) -> Option<String> {
     let kind = kind(&field.kind, scope);
     let style = style(&field.style, Place::Query, &field.kind);
     // Only servers hear from browsers, and the forms of some clients have thousands of such fields.
@@ -108,7 +125,9 @@ fn is_compound(kind: &Kind) -> bool {
     match kind {
         Kind::Array(_) | Kind::Object(..) | Kind::Guess => true,
         Kind::Either(kinds) => kinds.iter().any(is_compound),
-        Kind::Text | Kind::Bare | Kind::Whole | Kind::Boolean | Kind::Number | Kind::Words(_) => false,
+        Kind::Text | Kind::Bare | Kind::Whole | Kind::Boolean | Kind::Number | Kind::Words(_) => {
+            false
+        }
     }
 }
 
@@ -125,7 +144,9 @@ fn kind(kind: &Kind, scope: &mut Scope<'_>) -> String {
             format!(".object({members}, {rest})")
         }
         Kind::Either(kinds) => format!(".either(&[{}])", kind_values(kinds, scope)),
-        Kind::Boolean | Kind::Number | Kind::Words(_) => format!(".kind({})", kind_value(kind, scope)),
+        Kind::Boolean | Kind::Number | Kind::Words(_) => {
+            format!(".kind({})", kind_value(kind, scope))
+        }
     }
 }
 
@@ -154,8 +175,16 @@ pub(super) fn kind_value(kind: &Kind, scope: &mut Scope<'_>) -> String {
     }
 }
 
-fn object_parts(members: &[(String, Kind)], rest: Option<&Kind>, scope: &mut Scope<'_>) -> (String, String) {
-    let members = list(members.iter().map(|(name, kind)| format!("({}, {})", string(name), kind_value(kind, scope))));
+fn object_parts(
+    members: &[(String, Kind)],
+    rest: Option<&Kind>,
+    scope: &mut Scope<'_>,
+) -> (String, String) {
+    let members = list(
+        members
+            .iter()
+            .map(|(name, kind)| format!("({}, {})", string(name), kind_value(kind, scope))),
+    );
     let rest = rest.map_or("None".to_owned(), |kind| format!("Some(&{})", kind_value(kind, scope)));
     (members, rest)
 }
@@ -178,9 +207,8 @@ fn style(style: &ParameterStyle, place: Place, kind: &Kind) -> String {
         _ => "",
     };
     match style {
-        ParameterStyle::Simple { explode: exploded } | ParameterStyle::Form { explode: exploded } => {
-            explode(exploded).to_owned()
-        }
+        ParameterStyle::Simple { explode: exploded }
+        | ParameterStyle::Form { explode: exploded } => explode(exploded).to_owned(),
         ParameterStyle::Cookie { explode: exploded } => format!(".verbatim(){}", explode(exploded)),
         ParameterStyle::Label { explode: exploded } => format!(".label(){}", explode(exploded)),
         ParameterStyle::Matrix { explode: exploded } => format!(".matrix(){}", explode(exploded)),

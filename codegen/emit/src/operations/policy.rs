@@ -8,7 +8,10 @@ use crate::scope::Scope;
 use crate::types;
 
 /// Declares the context of an operation's audit records, if they have any.
-pub(super) fn declare_audit_context(operation: &Operation, scope: &mut Scope<'_>) -> Option<Declaration> {
+pub(super) fn declare_audit_context(
+    operation: &Operation,
+    scope: &mut Scope<'_>,
+) -> Option<Declaration> {
     let audit = operation.policy.audit.as_ref().filter(|audit| !audit.context.is_empty())?;
     let entries = audit.context.iter().map(|member| types::property(member, scope)).collect();
     Some(Declaration {
@@ -30,6 +33,7 @@ pub(crate) fn audit_context_name(operation: &Operation) -> String {
 
 /// Returns true if the handler stores an audit record or an event in its own transaction.
 pub(crate) fn is_recorded(operation: &Operation) -> bool {
-    let audited = operation.policy.audit.as_ref().is_some_and(|audit| audit.place == AuditPlace::Transaction);
+    let audited =
+        operation.policy.audit.as_ref().is_some_and(|audit| audit.place == AuditPlace::Transaction);
     audited || operation.policy.event.is_some()
 }

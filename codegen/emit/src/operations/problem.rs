@@ -1,7 +1,8 @@
 //! The module `problem`: a type for each coded problem.
 
 use counterpart_model::{
-    Contract, Effect, HeaderField, Literal, Member, MemberSource, Presence, Problem, Retry, RetryWhen, Type,
+    Contract, Effect, HeaderField, Literal, Member, MemberSource, Presence, Problem, Retry,
+    RetryWhen, Type,
 };
 
 use super::parameter;
@@ -14,7 +15,11 @@ use crate::scope::Scope;
 use crate::{legacy, types};
 
 /// The file, if there are coded problems.
-pub(crate) fn problem_file(contract: &Contract, root: &str, around: types::Around<'_>) -> Option<File> {
+pub(crate) fn problem_file(
+    contract: &Contract,
+    root: &str,
+    around: types::Around<'_>,
+) -> Option<File> {
     if contract.problems.is_empty() {
         return None;
     }
@@ -32,20 +37,25 @@ pub(crate) fn problem_file(contract: &Contract, root: &str, around: types::Aroun
     if scope.names().next().is_some() {
         scope.module(root, "types");
     }
-    let lead = format!("Problems of the contract `{}`: a type for each error code.", contract.name.wire);
+    let lead =
+        format!("Problems of the contract `{}`: a type for each error code.", contract.name.wire);
     Some(File {
         path: "problem.rs".to_owned(),
         text: scope.file_text(&Paragraphs::sentence(lead).and_line(around.header), sheet),
     })
 }
 
-/// The traits of serde cover the body. A problem with a required header field cannot be made from that.
+/// The traits of serde cover the body. A problem with a required header field cannot be made from
+/// that.
 fn print_serde(problems: &[Problem], sheet: &mut Sheet) {
-    let is_needed =
-        |header: &HeaderField| header.presence == Presence::Required && !matches!(header.ty, Type::Literal(_));
+    let is_needed = |header: &HeaderField| {
+        header.presence == Presence::Required && !matches!(header.ty, Type::Literal(_))
+    };
     let readable = problems.iter().filter(|problem| !problem.headers.iter().any(is_needed));
-    let lists: [(&str, Vec<&Problem>); 2] =
-        [("serialize_problems", problems.iter().collect()), ("deserialize_problems", readable.collect())];
+    let lists: [(&str, Vec<&Problem>); 2] = [
+        ("serialize_problems", problems.iter().collect()),
+        ("deserialize_problems", readable.collect()),
+    ];
     for (name, problems) in lists.into_iter().filter(|(_, problems)| !problems.is_empty()) {
         let names: Vec<&str> = problems.iter().map(|problem| problem.rust.as_str()).collect();
         sheet.blank();
@@ -63,11 +73,23 @@ fn declare_problem(problem: &Problem, scope: &mut Scope<'_>) -> Declaration {
         string(&problem.media_type)
     );
     let says = detail_member(problem).or_else(|| only_required_text(problem, "title"));
-    let shows = explanation(problem).filter(|member| says.is_none_or(|says| says.name.wire != member.name.wire));
+    let shows = explanation(problem)
+        .filter(|member| says.is_none_or(|says| says.name.wire != member.name.wire));
     head.push_str(&says.map(|member| format!(" says {}", member.name.rust)).unwrap_or_default());
     head.push_str(&shows.map(|member| format!(" shows {}", member.name.rust)).unwrap_or_default());
-    head.push_str(&problem.retry.as_ref().map(|retry| format!(", retry {}", self::retry(retry))).unwrap_or_default());
-    head.push_str(&problem.effect.map(|effect| format!(", effect {}", self::effect(effect))).unwrap_or_default());
+    head.push_str(
+        &problem
+            .retry
+            .as_ref()
+            .map(|retry| format!(", retry {}", self::retry(retry)))
+            .unwrap_or_default(),
+    );
+    head.push_str(
+        &problem
+            .effect
+            .map(|effect| format!(", effect {}", self::effect(effect)))
+            .unwrap_or_default(),
+    );
     let mut entries = Vec::new();
     for member in &problem.members {
         entries.push(self::member(problem, &member.wire, &member.source, scope));
@@ -79,7 +101,12 @@ fn declare_problem(problem: &Problem, scope: &mut Scope<'_>) -> Declaration {
         docs: Paragraphs::labelled(&lead, &problem.docs),
         head,
         entries: Some(entries),
-        clauses: problem.headers.iter().map(|header| self::header(header, scope)).chain(legacy).collect(),
+        clauses: problem
+            .headers
+            .iter()
+            .map(|header| self::header(header, scope))
+            .chain(legacy)
+            .collect(),
         ..Declaration::default()
     }
 }
@@ -89,7 +116,10 @@ fn retry(retry: &Retry) -> String {
         RetryWhen::SameRequest => "same_request()",
         RetryWhen::FreshRead => "fresh_read()",
     };
-    let after = retry.after_ms.map(|after| format!(".after({})", integer(after.into()))).unwrap_or_default();
+    let after = retry
+        .after_ms
+        .map(|after| format!(".after({})", integer(after.into())))
+        .unwrap_or_default();
     let most = retry.at_most.map(|most| format!(".at_most({most})")).unwrap_or_default();
     format!("{when}{after}{most}")
 }
@@ -108,9 +138,11 @@ fn member(problem: &Problem, wire: &str, source: &MemberSource, scope: &mut Scop
         MemberSource::Pinned(_) if wire == problem.discriminator => {
             Entry { left: format!("code {name}"), ..Entry::default() }
         }
-        MemberSource::Pinned(value) => {
-            Entry { left: format!("pin {name}"), right: types::pinned_value(value), ..Entry::default() }
-        }
+        MemberSource::Pinned(value) => Entry {
+            left: format!("pin {name}"),
+            right: types::pinned_value(value),
+            ..Entry::default()
+        },
         MemberSource::Instance => Entry { left: format!("instance {name}"), ..Entry::default() },
         MemberSource::Field(member) => types::property(member, scope),
     }

@@ -1,6 +1,8 @@
 //! Errors of an operation.
 
-use counterpart_model::{Content, ErrorCase, ErrorKind, Operation, Problem, ProblemId, Shape, Status, Type, TypeId};
+use counterpart_model::{
+    Content, ErrorCase, ErrorKind, Operation, Problem, ProblemId, Shape, Status, Type, TypeId,
+};
 
 use super::responses::Answer;
 use super::traits;
@@ -10,13 +12,21 @@ use crate::print::literal::string;
 use crate::scope::Scope;
 use crate::{legacy, status};
 
-/// Declares the enum of everything that an operation can answer besides success. The errors of the operations in `smaller`
-/// convert into it.
-pub(super) fn declare_errors(operation: &Operation, smaller: &[&Operation], scope: &mut Scope<'_>) -> Declaration {
+/// Declares the enum of everything that an operation can answer besides success. The errors of the
+/// operations in `smaller` convert into it.
+pub(super) fn declare_errors(
+    operation: &Operation,
+    smaller: &[&Operation],
+    scope: &mut Scope<'_>,
+) -> Declaration {
     let names = &operation.names;
-    let entries: Vec<Entry> = operation.errors.iter().map(|case| self::case(operation, case, scope)).collect();
-    let by = discriminator(operation, scope).map(|name| format!(" by {}", string(&name))).unwrap_or_default();
-    let mut clauses: Vec<String> = smaller.iter().map(|smaller| from_clause(smaller, scope)).collect();
+    let entries: Vec<Entry> =
+        operation.errors.iter().map(|case| self::case(operation, case, scope)).collect();
+    let by = discriminator(operation, scope)
+        .map(|name| format!(" by {}", string(&name)))
+        .unwrap_or_default();
+    let mut clauses: Vec<String> =
+        smaller.iter().map(|smaller| from_clause(smaller, scope)).collect();
     clauses.extend(problem_bodies(operation, scope).iter().map(|(rust, id)| {
         let ty = scope.named(*id);
         format!("body {rust}({ty});")
@@ -51,17 +61,21 @@ fn discriminator(operation: &Operation, scope: &Scope<'_>) -> Option<String> {
 fn case(operation: &Operation, case: &ErrorCase, scope: &mut Scope<'_>) -> Entry {
     let (headers, media, choice) = match &case.kind {
         ErrorKind::Coded(id) => return coded(case, *id, scope),
-        ErrorKind::Codeless { headers, media, choice } => (headers, media.as_slice(), choice.as_ref()),
+        ErrorKind::Codeless { headers, media, choice } => {
+            (headers, media.as_slice(), choice.as_ref())
+        }
         ErrorKind::Bare { headers } => (headers, [].as_slice(), None),
     };
-    let answer = Answer { status: case.status, rust: &case.rust, docs: &case.docs, headers, media, choice };
+    let answer =
+        Answer { status: case.status, rust: &case.rust, docs: &case.docs, headers, media, choice };
     answer.entry(&operation.names.stem, scope)
 }
 
 fn coded(case: &ErrorCase, id: ProblemId, scope: &mut Scope<'_>) -> Entry {
     let Some(problem) = problem(id, scope) else { return Entry::default() };
     // The type of the problem has the same documentation.
-    let docs = if case.docs == problem.docs { Paragraphs::default() } else { Paragraphs::of(&case.docs) };
+    let docs =
+        if case.docs == problem.docs { Paragraphs::default() } else { Paragraphs::of(&case.docs) };
     let (status, code) = (status::literal(case.status), string(&problem.code));
     let left = format!("{status} {code} {}(problem::{})", case.rust, problem.rust);
     Entry::new(docs, left, String::new())
@@ -69,7 +83,8 @@ fn coded(case: &ErrorCase, id: ProblemId, scope: &mut Scope<'_>) -> Entry {
 
 /// `from GetProviderBundleError { InvalidProviderBundleId(problem), Gone };`
 fn from_clause(smaller: &Operation, scope: &mut Scope<'_>) -> String {
-    let variants: Vec<String> = smaller.errors.iter().map(|case| variant_pattern(case, scope)).collect();
+    let variants: Vec<String> =
+        smaller.errors.iter().map(|case| variant_pattern(case, scope)).collect();
     format!("from {} {{ {} }};", smaller.names.error, variants.join(", "))
 }
 
@@ -77,12 +92,16 @@ fn from_clause(smaller: &Operation, scope: &mut Scope<'_>) -> String {
 fn variant_pattern(case: &ErrorCase, scope: &mut Scope<'_>) -> String {
     let (headers, media, choice) = match &case.kind {
         ErrorKind::Coded(_) => return format!("{}(problem)", case.rust),
-        ErrorKind::Codeless { headers, media, choice } => (headers.as_slice(), media.as_slice(), choice.as_ref()),
+        ErrorKind::Codeless { headers, media, choice } => {
+            (headers.as_slice(), media.as_slice(), choice.as_ref())
+        }
         ErrorKind::Bare { headers } => (headers.as_slice(), [].as_slice(), None),
     };
-    let answer = Answer { status: case.status, rust: &case.rust, docs: &case.docs, headers, media, choice };
+    let answer =
+        Answer { status: case.status, rust: &case.rust, docs: &case.docs, headers, media, choice };
     let entry = answer.entry("", scope);
-    let fields: Vec<&str> = entry.inner.iter().filter_map(|field| field.left.split(':').next()).collect();
+    let fields: Vec<&str> =
+        entry.inner.iter().filter_map(|field| field.left.split(':').next()).collect();
     match (fields.is_empty(), media.is_empty()) {
         (true, true) => case.rust.clone(),
         (true, false) => format!("{}(body)", case.rust),
@@ -91,18 +110,31 @@ fn variant_pattern(case: &ErrorCase, scope: &mut Scope<'_>) -> String {
 }
 
 /// The types that are the body of a single variant, and its name. They convert into the enum.
-pub(crate) fn problem_bodies<'o>(operation: &'o Operation, scope: &Scope<'_>) -> Vec<(&'o str, TypeId)> {
-    let bodies = operation.errors.iter().filter_map(|case| Some((case.rust.as_str(), problem_body(case, scope)?)));
+pub(crate) fn problem_bodies<'o>(
+    operation: &'o Operation,
+    scope: &Scope<'_>,
+) -> Vec<(&'o str, TypeId)> {
+    let bodies = operation
+        .errors
+        .iter()
+        .filter_map(|case| Some((case.rust.as_str(), problem_body(case, scope)?)));
     let bodies: Vec<(&str, TypeId)> = bodies.collect();
-    let is_only = |(_, id): &(&str, TypeId)| bodies.iter().filter(|(_, other)| other == id).count() == 1;
+    let is_only =
+        |(_, id): &(&str, TypeId)| bodies.iter().filter(|(_, other)| other == id).count() == 1;
     bodies.iter().copied().filter(is_only).collect()
 }
 
 /// The type of a variant that has nothing but a body, if the contract declares it.
 fn problem_body(case: &ErrorCase, scope: &Scope<'_>) -> Option<TypeId> {
     let ErrorKind::Codeless { headers, media, choice: None } = &case.kind else { return None };
-    let ([media], Status::Exact(_), true) = (media.as_slice(), case.status, headers.is_empty()) else { return None };
-    let (Content::Json(ty) | Content::Text(ty) | Content::Xml { ty, .. } | Content::Form { ty, .. }) = &media.content
+    let ([media], Status::Exact(_), true) = (media.as_slice(), case.status, headers.is_empty())
+    else {
+        return None;
+    };
+    let (Content::Json(ty)
+    | Content::Text(ty)
+    | Content::Xml { ty, .. }
+    | Content::Form { ty, .. }) = &media.content
     else {
         return None;
     };
@@ -111,9 +143,13 @@ fn problem_body(case: &ErrorCase, scope: &Scope<'_>) -> Option<TypeId> {
 }
 
 /// Operations whose errors are all errors of `operation` too.
-pub(super) fn with_fewer_errors<'a>(operation: &Operation, others: &[&'a Operation]) -> Vec<&'a Operation> {
-    let is_within =
-        |other: &&Operation| other.names != operation.names && other.errors.iter().all(|case| has(operation, case));
+pub(super) fn with_fewer_errors<'a>(
+    operation: &Operation,
+    others: &[&'a Operation],
+) -> Vec<&'a Operation> {
+    let is_within = |other: &&Operation| {
+        other.names != operation.names && other.errors.iter().all(|case| has(operation, case))
+    };
     others.iter().copied().filter(is_within).collect()
 }
 

@@ -9,20 +9,41 @@ use crate::print::literal::{joined, string};
 use crate::scope::Scope;
 
 /// Declares the struct with the parameters and the body of an operation.
-pub(super) fn declare_request(operation: &Operation, rivals: &[&PathTemplate], scope: &mut Scope<'_>) -> Declaration {
+pub(super) fn declare_request(
+    operation: &Operation,
+    rivals: &[&PathTemplate],
+    scope: &mut Scope<'_>,
+) -> Declaration {
     let names = &operation.names;
-    let server = scope.contract.own_url(operation).map(|url| format!(" at {}", string(&url))).unwrap_or_default();
+    let server = scope
+        .contract
+        .own_url(operation)
+        .map(|url| format!(" at {}", string(&url)))
+        .unwrap_or_default();
     let path = string(&path_with_query(operation)) + &server + &exceptions(rivals);
     let security = security(operation, &scope.contract.schemes);
-    let mut entries: Vec<Entry> =
-        operation.parameters.iter().map(|one| parameter::parameter(operation, one, scope)).collect();
+    let mut entries: Vec<Entry> = operation
+        .parameters
+        .iter()
+        .map(|one| parameter::parameter(operation, one, scope))
+        .collect();
     entries.extend(operation.body.as_ref().map(|body| self::body(operation, body, scope)));
     Declaration {
         keyword: "request",
         docs: Paragraphs::sentence(format!("Request of `{}`.", names.wire)),
-        attributes: traits::derives("Clone", operation.body.iter().flat_map(|body| &body.media), scope),
-        head: format!("pub struct {}: {} {path}{security}", names.request, operation.method.as_str()),
-        clauses: constructor(&entries, |field| place_in_request(operation, field)).into_iter().collect(),
+        attributes: traits::derives(
+            "Clone",
+            operation.body.iter().flat_map(|body| &body.media),
+            scope,
+        ),
+        head: format!(
+            "pub struct {}: {} {path}{security}",
+            names.request,
+            operation.method.as_str()
+        ),
+        clauses: constructor(&entries, |field| place_in_request(operation, field))
+            .into_iter()
+            .collect(),
         entries: Some(entries),
         ..Declaration::default()
     }
@@ -31,15 +52,20 @@ pub(super) fn declare_request(operation: &Operation, rivals: &[&PathTemplate], s
 /// Path parameters come first, in the order of the path, and the body last.
 pub(crate) fn place_in_request(operation: &Operation, field: &str) -> usize {
     let is_body = operation.body.as_ref().is_some_and(|body| body.field == field);
-    let parameter = operation.parameters.iter().find(|parameter| parameter.name.rust.trim_start_matches("r#") == field);
+    let parameter = operation
+        .parameters
+        .iter()
+        .find(|parameter| parameter.name.rust.trim_start_matches("r#") == field);
     let in_path = parameter.filter(|parameter| parameter.place == Place::Path);
-    let position = in_path.and_then(|parameter| operation.path.text.find(&format!("{{{}}}", parameter.name.wire)));
+    let position = in_path
+        .and_then(|parameter| operation.path.text.find(&format!("{{{}}}", parameter.name.wire)));
     position.unwrap_or(if is_body { usize::MAX } else { usize::MAX - 1 })
 }
 
 /// The path template, with the query that the contract writes into it: `/messages?beta=true`.
 fn path_with_query(operation: &Operation) -> String {
-    let pairs: Vec<String> = operation.path.query.iter().map(|(name, value)| format!("{name}={value}")).collect();
+    let pairs: Vec<String> =
+        operation.path.query.iter().map(|(name, value)| format!("{name}={value}")).collect();
     let text = &operation.path.text;
     if pairs.is_empty() { text.clone() } else { format!("{text}?{}", pairs.join("&")) }
 }

@@ -15,16 +15,27 @@ pub(super) fn declare_responses(operation: &Operation, scope: &mut Scope<'_>) ->
     if operation.policy.pass_through.is_some() {
         return Declaration {
             keyword: "passed_response",
-            docs: Paragraphs::sentence(format!("Response of the pass-through operation `{}`.", names.wire)),
+            docs: Paragraphs::sentence(format!(
+                "Response of the pass-through operation `{}`.",
+                names.wire
+            )),
             head: format!("pub enum {}", names.response),
             ..Declaration::default()
         };
     }
-    let entries = operation.responses.iter().map(|response| self::response(operation, response, scope)).collect();
+    let entries = operation
+        .responses
+        .iter()
+        .map(|response| self::response(operation, response, scope))
+        .collect();
     Declaration {
         keyword: "responses",
         docs: Paragraphs::sentence(format!("Successful responses of `{}`.", names.wire)),
-        attributes: traits::derives("Clone, PartialEq", operation.responses.iter().flat_map(|one| &one.media), scope),
+        attributes: traits::derives(
+            "Clone, PartialEq",
+            operation.responses.iter().flat_map(|one| &one.media),
+            scope,
+        ),
         head: format!("pub enum {}", names.response),
         entries: Some(entries),
         clauses: inner_clause(operation, scope).into_iter().collect(),
@@ -32,11 +43,12 @@ pub(super) fn declare_responses(operation: &Operation, scope: &mut Scope<'_>) ->
     }
 }
 
-/// `inner Ok(0: types::Pet) | Created(body);`, for the method `into_inner`. Its callers still compile when a response
-/// gains a header.
+/// `inner Ok(0: types::Pet) | Created(body);`, for the method `into_inner`. Its callers still
+/// compile when a response gains a header.
 fn inner_clause(operation: &Operation, scope: &mut Scope<'_>) -> Option<String> {
     let (first, others) = operation.responses.split_first()?;
-    // A crate that includes generated modules may have written the method itself where its interface lacked it.
+    // A crate that includes generated modules may have written the method itself where its
+    // interface lacked it.
     let earliest = if others.is_empty() { Interface::V2 } else { Interface::V3 };
     if scope.interface < earliest {
         return None;
@@ -57,7 +69,11 @@ fn inner_clause(operation: &Operation, scope: &mut Scope<'_>) -> Option<String> 
 }
 
 fn body_field(response: &Response) -> &'static str {
-    if matches!(response.status, Status::Exact(_)) && response.headers.is_empty() { "0" } else { "body" }
+    if matches!(response.status, Status::Exact(_)) && response.headers.is_empty() {
+        "0"
+    } else {
+        "body"
+    }
 }
 
 fn response(operation: &Operation, response: &Response, scope: &mut Scope<'_>) -> Entry {
@@ -85,7 +101,8 @@ pub(super) struct Answer<'a> {
 }
 
 impl Answer<'_> {
-    /// Declares the variant. It has named fields if there is more than a body in it. `stem` is that of the operation.
+    /// Declares the variant. It has named fields if there is more than a body in it. `stem` is that
+    /// of the operation.
     pub(super) fn entry(&self, stem: &str, scope: &mut Scope<'_>) -> Entry {
         let docs = Paragraphs::labelled(&format!("`{}`", status::sentence(self.status)), self.docs);
         let left = format!("{} {}", status::literal(self.status), self.rust);
@@ -93,18 +110,21 @@ impl Answer<'_> {
         if matches!(self.status, Status::Exact(_)) && self.headers.is_empty() {
             return match body {
                 None => Entry::new(docs, left, String::new()),
-                Some(body) => Entry::new(docs, format!("{left}({})", body.field_type()), body.alone()),
+                Some(body) => {
+                    Entry::new(docs, format!("{left}({})", body.field_type()), body.alone())
+                }
             };
         }
-        let undocumented = |left: String, right: String| Entry::new(Paragraphs::default(), left, right);
+        let undocumented =
+            |left: String, right: String| Entry::new(Paragraphs::default(), left, right);
         let mut inner: Vec<Entry> = Vec::new();
         if !matches!(self.status, Status::Exact(_)) {
             inner.push(undocumented("status: u16".to_owned(), "status".to_owned()));
         }
         inner.extend(self.headers.iter().map(|header| parameter::header(header, scope)));
-        inner.extend(
-            body.map(|body| undocumented(format!("body: {}", body.field_type()), body.with_presence("required"))),
-        );
+        inner.extend(body.map(|body| {
+            undocumented(format!("body: {}", body.field_type()), body.with_presence("required"))
+        }));
         Entry { docs, left, inner, ..Entry::default() }
     }
 }

@@ -1,8 +1,8 @@
 //! A snapshot for each construct.
 
 use counterpart_model::{
-    Content, Contract, ErrorKind, Field, HeaderField, Kind, Method, Name, Operation, ParameterStyle, Part, Place,
-    Presence, Shape, Status, Text, Type,
+    Content, Contract, ErrorKind, Field, HeaderField, Kind, Method, Name, Operation,
+    ParameterStyle, Part, Place, Presence, Shape, Status, Text, Type,
 };
 
 use crate::layout::Modules;
@@ -26,12 +26,24 @@ fn generated(contract: &Contract) -> String {
 
 fn header(wire: &str, ty: Type, kind: Kind, presence: Presence) -> HeaderField {
     let rust = wire.to_lowercase().replace('-', "_");
-    HeaderField { name: Name::new(wire, rust), docs: described(""), ty, kind, explode: false, presence }
+    HeaderField {
+        name: Name::new(wire, rust),
+        docs: described(""),
+        ty,
+        kind,
+        explode: false,
+        presence,
+    }
 }
 
 fn array(items: Type) -> Type {
-    let array =
-        counterpart_model::Array { items, min_items: None, max_items: None, unique: false, unique_by: Vec::new() };
+    let array = counterpart_model::Array {
+        items,
+        min_items: None,
+        max_items: None,
+        unique: false,
+        unique_by: Vec::new(),
+    };
     Type::Array(Box::new(array))
 }
 
@@ -46,7 +58,8 @@ fn parameters() {
 }
 
 fn with_parameters(contract: &mut Contract, operation: &mut Operation) {
-    let filter = define(contract, "Filter", Shape::Object(object(vec![required("n", integer(0, 9))])));
+    let filter =
+        define(contract, "Filter", Shape::Object(object(vec![required("n", integer(0, 9))])));
     let secret = Type::Text(Text { secret: true, ..Text::default() });
     let whole = || Kind::Array(Box::new(Kind::Whole));
     let deep = Kind::Object(vec![("n".to_owned(), Kind::Whole)], None);
@@ -65,7 +78,8 @@ fn with_parameters(contract: &mut Contract, operation: &mut Operation) {
     operation.parameters[1].style = ParameterStyle::PipeDelimited;
     operation.parameters[2].style = ParameterStyle::DeepObject;
     let content = Content::Json(Type::Named(filter));
-    operation.parameters[5].style = ParameterStyle::Content(Box::new(media("application/json", "Json", content)));
+    operation.parameters[5].style =
+        ParameterStyle::Content(Box::new(media("application/json", "Json", content)));
     operation.parameters[3].deprecated = true;
     operation.path.query = vec![("beta".to_owned(), "true".to_owned())];
 }
@@ -77,8 +91,11 @@ fn bodies_of_several_media_types() {
 
 fn with_bodies_of_several_media_types(contract: &mut Contract, operation: &mut Operation) {
     let pet = define(contract, "Pet", Shape::Object(object(vec![required("age", integer(0, 9))])));
-    let fields =
-        vec![Field { wire: "age".to_owned(), style: ParameterStyle::Form { explode: true }, kind: Kind::Whole }];
+    let fields = vec![Field {
+        wire: "age".to_owned(),
+        style: ParameterStyle::Form { explode: true },
+        kind: Kind::Whole,
+    }];
     let part = |wire: &str, content, repeated, presence| Part {
         name: Name::new(wire, wire),
         docs: described("a part."),
@@ -119,7 +136,8 @@ fn responses_and_problems() {
 }
 
 fn with_responses_and_problems(contract: &mut Contract, operation: &mut Operation) {
-    let error = define(contract, "BasicError", Shape::Object(object(vec![required("message", string())])));
+    let error =
+        define(contract, "BasicError", Shape::Object(object(vec![required("message", string())])));
     let error = Type::Named(error);
     let mut created = response(201, "Created", json(error.clone()));
     created.headers = vec![header("Location", string(), Kind::Text, Presence::Required)];
@@ -127,7 +145,8 @@ fn with_responses_and_problems(contract: &mut Contract, operation: &mut Operatio
     range.status = Status::Range(2);
     let download = response(206, "PartialContent", vec![media("*/*", "Bytes", Content::Bytes)]);
     operation.responses = vec![created, response(204, "NoContent", Vec::new()), download, range];
-    let codeless = |headers| ErrorKind::Codeless { headers, media: json(error.clone()), choice: None };
+    let codeless =
+        |headers| ErrorKind::Codeless { headers, media: json(error.clone()), choice: None };
     let after = header("Retry-After", integer(0, 9), Kind::Whole, Presence::Optional);
     operation.errors = vec![
         case(Status::Exact(404), "NotFound", codeless(Vec::new())),
@@ -147,7 +166,9 @@ fn problem_types() {
         interface: crate::Interface::V1,
         sides: crate::Sides::Both,
     };
-    insta::assert_snapshot!(super::problem::problem_file(&bundles(), "crate", around).unwrap().text);
+    insta::assert_snapshot!(
+        super::problem::problem_file(&bundles(), "crate", around).unwrap().text
+    );
 }
 
 #[test]
@@ -162,9 +183,14 @@ fn paths_that_take_precedence() {
         "/ranges/{base}...{head}",
     ];
     let mut contract = contract();
-    contract.operations = paths.iter().map(|path| operation(Method::Get, path, "Get", "get")).collect();
+    contract.operations =
+        paths.iter().map(|path| operation(Method::Get, path, "Get", "get")).collect();
     let rivals = |operation: &Operation| {
-        let rivals: Vec<_> = super::Rivals::new(&contract).of(operation).into_iter().map(|path| &*path.text).collect();
+        let rivals: Vec<_> = super::Rivals::new(&contract)
+            .of(operation)
+            .into_iter()
+            .map(|path| &*path.text)
+            .collect();
         format!("{}: {}", operation.path.text, rivals.join(", "))
     };
     let text: Vec<String> = contract.operations.iter().map(rivals).collect();
@@ -186,5 +212,8 @@ fn paths_without_a_common_beginning_are_not_compared() {
     let paths = paths.chain(["/r7/mine".to_owned()]);
     contract.operations = paths.map(|path| operation(Method::Get, &path, "Get", "get")).collect();
     let rivals = super::Rivals::new(&contract);
-    assert_eq!(contract.operations.iter().map(|one| rivals.candidates(one).len()).sum::<usize>(), 1);
+    assert_eq!(
+        contract.operations.iter().map(|one| rivals.candidates(one).len()).sum::<usize>(),
+        1
+    );
 }

@@ -5,18 +5,31 @@ use counterpart_model::{Content, Media, Part};
 use crate::options::Interface;
 use crate::scope::Scope;
 
-/// The attributes of a type with these bodies. Files and streams can be read only once, so they rule out all traits.
+/// The attributes of a type with these bodies. Files and streams can be read only once, so they
+/// rule out all traits.
 ///
-/// Earlier interfaces have none, since a crate that includes generated modules may have implemented them.
-pub(super) fn derives<'m>(traits: &str, media: impl IntoIterator<Item = &'m Media>, scope: &Scope<'_>) -> Vec<String> {
-    let has_them = scope.interface >= Interface::V2 && media.into_iter().all(|media| is_in_memory(&media.content));
+/// Earlier interfaces have none, since a crate that includes generated modules may have implemented
+/// them.
+pub(super) fn derives<'m>(
+    traits: &str,
+    media: impl IntoIterator<Item = &'m Media>,
+    scope: &Scope<'_>,
+) -> Vec<String> {
+    let has_them = scope.interface >= Interface::V2
+        && media.into_iter().all(|media| is_in_memory(&media.content));
     has_them.then(|| format!("#[derive({traits})]")).into_iter().collect()
 }
 
 fn is_in_memory(content: &Content) -> bool {
-    let is_file = |part: &Part| matches!(part.content, Content::Bytes | Content::Multipart(_) | Content::Empty);
+    let is_file = |part: &Part| {
+        matches!(part.content, Content::Bytes | Content::Multipart(_) | Content::Empty)
+    };
     match content {
-        Content::Json(_) | Content::Form { .. } | Content::Xml { .. } | Content::Text(_) | Content::Empty => true,
+        Content::Json(_)
+        | Content::Form { .. }
+        | Content::Xml { .. }
+        | Content::Text(_)
+        | Content::Empty => true,
         Content::Multipart(parts) => !parts.iter().any(is_file),
         Content::Bytes | Content::EventStream(_) | Content::JsonLines(_) => false,
     }

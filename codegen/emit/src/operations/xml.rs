@@ -16,7 +16,9 @@ pub(super) fn document(document: &Xml, scope: &mut Scope<'_>) -> String {
 fn name(name: &XmlName, xml: &str) -> String {
     let local = format!("{xml}::Name::new({})", string(&name.local));
     match &name.namespace {
-        Some((namespace, prefix)) => format!("{local}.of({}, {})", string(namespace), string(prefix)),
+        Some((namespace, prefix)) => {
+            format!("{local}.of({}, {})", string(namespace), string(prefix))
+        }
         None => local,
     }
 }

@@ -1,12 +1,14 @@
 //! Finds the types of a contract in the crates that are generated from its files of schemas.
 //!
-//! The same schema can have another name in each, and inline schemas have no name at all. The search therefore starts at
-//! the named schemas, and follows the references of both sides in step.
+//! The same schema can have another name in each, and inline schemas have no name at all. The
+//! search therefore starts at the named schemas, and follows the references of both sides in step.
 
 use std::collections::{BTreeMap, BTreeSet};
 
 use counterpart_model::references::in_type;
-use counterpart_model::{Additional, Contract, Definition, Import, Shape, Type, TypeId, Types, UnionVariant};
+use counterpart_model::{
+    Additional, Contract, Definition, Import, Shape, Type, TypeId, Types, UnionVariant,
+};
 
 use super::schemas::{deriving, named};
 use super::shared::{Fingerprints, SharedTypes, share, share_all};
@@ -20,7 +22,8 @@ pub struct SchemaCrate<'c> {
     pub module: &'c str,
     /// The model of the file.
     pub contract: &'c Contract,
-    /// For the named schemas of a contract that uses the crate, the same schema in [`contract`](Self::contract).
+    /// For the named schemas of a contract that uses the crate, the same schema in
+    /// [`contract`](Self::contract).
     pub schemas: BTreeMap<TypeId, TypeId>,
 }
 
@@ -35,7 +38,8 @@ pub fn shared_types(
     settings: &Settings,
     enums: Enums,
 ) -> Result<SharedTypes, Vec<String>> {
-    let schemas: BTreeSet<TypeId> = crates.iter().flat_map(|one| one.schemas.keys().copied()).collect();
+    let schemas: BTreeSet<TypeId> =
+        crates.iter().flat_map(|one| one.schemas.keys().copied()).collect();
     let ours = share(contract, schemas.iter().copied().collect());
     let mut messages = refused_choices(&ours.types, settings);
     let arranged = arrange_for(&ours, settings.interface);
@@ -48,12 +52,17 @@ pub fn shared_types(
         for Pair { own, other, is_same } in pairs(&arranged.types, &theirs.types, &names) {
             if !is_same {
                 messages.push(format!(
-                    "this contract needs another type for `{}` than `{}` has; a contract can give a shared schema neither \
-                     subtypes nor a cursor, and has to have the same version of OpenAPI as its file",
+                    "this contract needs another type for `{}` than `{}` has; a contract can give \
+                     a shared schema neither subtypes nor a cursor, and has to have the same \
+                     version of OpenAPI as its file",
                     other.name.rust, one.module
                 ));
             } else if let Some(fingerprint) = fingerprints.of(other) {
-                let import = Import { module: one.module.to_owned(), name: other.name.rust.clone(), fingerprint };
+                let import = Import {
+                    module: one.module.to_owned(),
+                    name: other.name.rust.clone(),
+                    fingerprint,
+                };
                 imports.entry(own.name.rust.clone()).or_insert(import);
             }
         }
@@ -65,14 +74,25 @@ pub fn shared_types(
 fn refused_choices(types: &Types, settings: &Settings) -> Vec<String> {
     let replaced = settings.schema_types.keys().map(|name| (name, named(types, name)));
     let derived = settings.schema_derives.keys().map(|name| (name, deriving(types, name)));
-    let shared = replaced.chain(derived).filter(|(_, ids)| ids.iter().any(|id| types.get(*id).choices.is_shared));
+    let shared = replaced
+        .chain(derived)
+        .filter(|(_, ids)| ids.iter().any(|id| types.get(*id).choices.is_shared));
     shared
-        .map(|(name, _)| format!("the type of `{name}` comes from another crate, so `[schemas]` cannot change it"))
+        .map(|(name, _)| {
+            format!(
+                "the type of `{name}` comes from another crate, so `[schemas]` cannot change it"
+            )
+        })
         .collect()
 }
 
-/// The name of each of our types for a named schema with theirs, also for requests. Ids change when types are arranged.
-fn paired_names(ours: &Types, theirs: &Types, schemas: &BTreeMap<TypeId, TypeId>) -> BTreeMap<String, String> {
+/// The name of each of our types for a named schema with theirs, also for requests. Ids change when
+/// types are arranged.
+fn paired_names(
+    ours: &Types,
+    theirs: &Types,
+    schemas: &BTreeMap<TypeId, TypeId>,
+) -> BTreeMap<String, String> {
     let (our_requests, their_requests) = (ours.request_types(), theirs.request_types());
     let mut names = BTreeMap::new();
     for (own, other) in schemas {
@@ -90,13 +110,20 @@ struct Pair<'t> {
 }
 
 /// Pairs the definitions with these names, and the inline schemas that they contain.
-fn pairs<'t>(ours: &'t Types, theirs: &'t Types, names: &BTreeMap<String, String>) -> Vec<Pair<'t>> {
-    let their_ids: BTreeMap<&String, TypeId> = theirs.iter().map(|(id, other)| (&other.name.rust, id)).collect();
-    let roots = ours.iter().filter_map(|(id, own)| Some((id, *their_ids.get(names.get(&own.name.rust)?)?)));
+fn pairs<'t>(
+    ours: &'t Types,
+    theirs: &'t Types,
+    names: &BTreeMap<String, String>,
+) -> Vec<Pair<'t>> {
+    let their_ids: BTreeMap<&String, TypeId> =
+        theirs.iter().map(|(id, other)| (&other.name.rust, id)).collect();
+    let roots =
+        ours.iter().filter_map(|(id, own)| Some((id, *their_ids.get(names.get(&own.name.rust)?)?)));
     let mut waiting: Vec<(TypeId, TypeId)> = roots.collect();
     let (mut seen, mut found) = (BTreeSet::new(), Vec::new());
     while let Some((own, other)) = waiting.pop() {
-        // Inline schemas with the same content are aliases of one of them, which each contract chooses by itself.
+        // Inline schemas with the same content are aliases of one of them, which each contract
+        // chooses by itself.
         let (own, other) = (ours.original(own), theirs.original(other));
         if !seen.insert(own) {
             continue;
@@ -114,7 +141,8 @@ fn pairs<'t>(ours: &'t Types, theirs: &'t Types, names: &BTreeMap<String, String
     found
 }
 
-/// The part of a shape that code which uses the type relies on. It depends neither on the order nor on the names of types.
+/// The part of a shape that code which uses the type relies on. It depends neither on the order nor
+/// on the names of types.
 #[derive(Default)]
 struct Outline {
     lines: Vec<String>,
@@ -127,7 +155,8 @@ impl Outline {
         let mut outline = Self::default();
         match shape {
             Shape::Object(object) => {
-                let members: BTreeMap<_, _> = object.members.iter().map(|member| (&member.name, member)).collect();
+                let members: BTreeMap<_, _> =
+                    object.members.iter().map(|member| (&member.name, member)).collect();
                 for (name, member) in members {
                     outline.add(&format!("{} {:?}", name.rust, member.presence), &member.ty);
                 }
@@ -158,7 +187,8 @@ impl Outline {
     fn add(&mut self, label: &str, ty: &Type) {
         let mut ty = ty.clone();
         in_type(&mut ty, &mut |id| self.parts.push(std::mem::replace(id, TypeId(0))));
-        // The place of the box in a recursive type depends on the order in which a contract reaches its schemas.
+        // The place of the box in a recursive type depends on the order in which a contract reaches
+        // its schemas.
         self.lines.push(format!("{label}: {ty:?}").replace("Boxed(", "Named("));
     }
 }

@@ -1,7 +1,8 @@
 //! Rust types that the user chose for formats and schemas.
 //!
-//! Lowering marks the strings and numbers of a format, and [`schemas`] marks definitions. Such a type has neither
-//! `Decode` nor `Encode`, so each declaration that contains it names the conversions of the runtime's module `own`:
+//! Lowering marks the strings and numbers of a format, and [`schemas`] marks definitions. Such a
+//! type has neither `Decode` nor `Encode`, so each declaration that contains it names the
+//! conversions of the runtime's module `own`:
 //!
 //! ```text
 //! pub price: Option<Decimal> as Option<AsNumber> = optional "price" with_if(|v| v.parsed_number(|v| v.exact(&Number::ANY))),
@@ -19,7 +20,9 @@ pub use shared::SharedTypes;
 
 use std::fmt;
 
-use counterpart_model::{Contract, Format, Literal, Node, OwnType, Presence, Shape, Type, Types, Via};
+use counterpart_model::{
+    Contract, Format, Literal, Node, OwnType, Presence, Shape, Type, Types, Via,
+};
 
 use crate::scope::Scope;
 
@@ -44,12 +47,17 @@ pub(crate) enum Form {
 impl<'t> Own<'t> {
     /// The type of the user that a type is, possibly through aliases.
     pub(crate) fn of(types: &'t Types, ty: &'t Type) -> Option<Self> {
-        let own = |ty: &'t OwnType, checked: &'t Type| Self { ty, checked, form: form(types, checked) };
-        let (Type::Named(id) | Type::Boxed(id)) = ty else { return ty.own().map(|chosen| own(chosen, ty)) };
+        let own =
+            |ty: &'t OwnType, checked: &'t Type| Self { ty, checked, form: form(types, checked) };
+        let (Type::Named(id) | Type::Boxed(id)) = ty else {
+            return ty.own().map(|chosen| own(chosen, ty));
+        };
         let definition = types.get(*id);
         match (&definition.shape, &definition.choices.own) {
             (Shape::Alias(checked), Some(chosen)) => Some(own(chosen, checked)),
-            (Shape::Alias(target), None) if definition.assertions.is_empty() => Self::of(types, target),
+            (Shape::Alias(target), None) if definition.assertions.is_empty() => {
+                Self::of(types, target)
+            }
             _ => None,
         }
     }
@@ -98,8 +106,14 @@ fn form(types: &Types, ty: &Type) -> Form {
         (Type::Text(text), _) if text.format == Some(Format::DateTime) => Form::DateTime,
         (Type::Text(_), _) => Form::String,
         (Type::Integer(_) | Type::Number(_), _) => Form::Number,
-        (_, Some(Shape::Enum(set))) if set.variants.iter().all(|one| one.value.as_str().is_some()) => Form::String,
-        (_, Some(Shape::Enum(set))) if set.variants.iter().all(|one| matches!(one.value, Literal::Integer(_))) => {
+        (_, Some(Shape::Enum(set)))
+            if set.variants.iter().all(|one| one.value.as_str().is_some()) =>
+        {
+            Form::String
+        }
+        (_, Some(Shape::Enum(set)))
+            if set.variants.iter().all(|one| matches!(one.value, Literal::Integer(_))) =>
+        {
             Form::Number
         }
         _ => Form::Other,

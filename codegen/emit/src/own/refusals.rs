@@ -2,15 +2,17 @@
 
 use counterpart_diagnostic::nearest_name;
 use counterpart_model::{
-    Aggregate, Content, Contract, GateId, Name, Node, Operation, Shape, Type, TypeId, Types, UnionVariant,
+    Aggregate, Content, Contract, GateId, Name, Node, Operation, Shape, Type, TypeId, Types,
+    UnionVariant,
 };
 
 use super::schemas::{deriving, named};
 use super::{Own, needs_view, with_choices};
 use crate::options::Settings;
 
-/// A message for each of the user's types and derives that the contract has no place for. If there is one, the files of
-/// [`emit_with_settings`](crate::emit_with_settings) lack a choice or do not compile.
+/// A message for each of the user's types and derives that the contract has no place for. If there
+/// is one, the files of [`emit_with_settings`](crate::emit_with_settings) lack a choice or do not
+/// compile.
 pub fn refused_choices(contract: &Contract, settings: &Settings) -> Vec<String> {
     let types = &contract.types;
     let schemas = types.iter().filter(|(_, definition)| definition.has_name());
@@ -26,20 +28,26 @@ pub fn refused_choices(contract: &Contract, settings: &Settings) -> Vec<String> 
         let ids = named(types, name);
         messages.extend(ids.is_empty().then(|| unknown(name)));
         let reason = ids.iter().find_map(|id| irreplaceable(types, *id));
-        messages.extend(reason.map(|reason| format!("the schema `{name}` cannot have a type of yours: {reason}")));
+        messages
+            .extend(reason.map(|reason| {
+                format!("the schema `{name}` cannot have a type of yours: {reason}")
+            }));
     }
     for name in settings.schema_derives.keys() {
         let ids = deriving(&chosen.types, name);
         messages.extend(ids.is_empty().then(|| unknown(name)));
         if ids.iter().any(|id| !is_declared(&chosen.types, *id)) {
-            messages.push(format!("the schema `{name}` is an alias of another type, so it cannot have derives"));
+            messages.push(format!(
+                "the schema `{name}` is an alias of another type, so it cannot have derives"
+            ));
         }
     }
     for operation in chosen.all_operations() {
         messages.extend(unsupported_use(&chosen, operation).map(|place| {
             let name = &operation.names.wire;
             format!(
-                "{place} of `{name}` cannot have a type of yours; change the format or schema there with an overlay"
+                "{place} of `{name}` cannot have a type of yours; change the format or schema \
+                 there with an overlay"
             )
         }));
     }
@@ -48,26 +56,38 @@ pub fn refused_choices(contract: &Contract, settings: &Settings) -> Vec<String> 
 
 /// Returns true for a struct or an enum of generated code.
 fn is_declared(types: &Types, id: TypeId) -> bool {
-    !crate::types::is_alias(types.get(id)) && Own::of(types, &Type::Named(id)).is_none() && !is_checker(types, id)
+    !crate::types::is_alias(types.get(id))
+        && Own::of(types, &Type::Named(id)).is_none()
+        && !is_checker(types, id)
 }
 
 fn is_checker(types: &Types, id: TypeId) -> bool {
-    types.iter().any(|(_, other)| other.choices.own.is_some() && other.shape == Shape::Alias(Type::Named(id)))
+    types.iter().any(|(_, other)| {
+        other.choices.own.is_some() && other.shape == Shape::Alias(Type::Named(id))
+    })
 }
 
 fn irreplaceable(types: &Types, id: TypeId) -> Option<String> {
     if types.request_types().contains_key(&id) {
-        return Some("with `readOnly` or `writeOnly`, it has different types in requests and responses".to_owned());
+        return Some(
+            "with `readOnly` or `writeOnly`, it has different types in requests and responses"
+                .to_owned(),
+        );
     }
     let is_it = |variant: &UnionVariant| aliases(types, &variant.ty).any(|found| found == id);
-    let is_parent = |shape: &Shape| matches!(shape, Shape::Tagged(union) if union.variants.iter().any(is_it));
+    let is_parent =
+        |shape: &Shape| matches!(shape, Shape::Tagged(union) if union.variants.iter().any(is_it));
     let (_, parent) = types.iter().find(|(_, definition)| is_parent(&definition.shape))?;
-    Some(format!("it is a variant of `{}`, which has a discriminator; choose a type for that", parent.name.rust))
+    Some(format!(
+        "it is a variant of `{}`, which has a discriminator; choose a type for that",
+        parent.name.rust
+    ))
 }
 
 /// The definition that a type refers to, and those that it is an alias of.
 fn aliases<'t>(types: &'t Types, ty: &Type) -> impl Iterator<Item = TypeId> + use<'t> {
-    let id_of = |ty: &Type| if let Type::Named(id) | Type::Boxed(id) = ty { Some(*id) } else { None };
+    let id_of =
+        |ty: &Type| if let Type::Named(id) | Type::Boxed(id) = ty { Some(*id) } else { None };
     std::iter::successors(id_of(ty), move |id| match &types.get(*id).shape {
         Shape::Alias(target) => id_of(target),
         _ => None,
@@ -86,16 +106,27 @@ fn unsupported_use(contract: &Contract, operation: &Operation) -> Option<&'stati
             streams_own |= is_own(item);
         }
     });
-    let gate = policy.gate.as_ref().and_then(|gate| if let GateId::Path(name) = &gate.id { Some(name) } else { None });
+    let gate = policy
+        .gate
+        .as_ref()
+        .and_then(|gate| if let GateId::Path(name) = &gate.id { Some(name) } else { None });
     let aggregate = policy.event.as_ref().and_then(|event| match &event.aggregate {
         Aggregate::Path(name) => Some(name),
         _ => None,
     });
-    let mut ids = operation.parameters.iter().filter(|one| [gate, aggregate].contains(&Some(&one.name.wire)));
-    let mut bodies = operation.body.iter().flat_map(|body| &body.media).filter_map(|media| value_of(&media.content));
+    let mut ids =
+        operation.parameters.iter().filter(|one| [gate, aggregate].contains(&Some(&one.name.wire)));
+    let mut bodies = operation
+        .body
+        .iter()
+        .flat_map(|body| &body.media)
+        .filter_map(|media| value_of(&media.content));
     let places = [
         ("the items of a stream", streams_own),
-        ("the id in the path, which `x-counterpart` names,", ids.any(|parameter| is_own(&parameter.ty))),
+        (
+            "the id in the path, which `x-counterpart` names,",
+            ids.any(|parameter| is_own(&parameter.ty)),
+        ),
         ("the event", policy.event.as_ref().is_some_and(|event| is_own(&event.ty))),
         ("the body with deferred constraints", policy.defer_constraints && bodies.any(is_own)),
         ("the page, its cursor or the ids of its rows", has_own_page(types, operation)),
@@ -106,7 +137,9 @@ fn unsupported_use(contract: &Contract, operation: &Operation) -> Option<&'stati
 
 fn has_own_page(types: &Types, operation: &Operation) -> bool {
     let (page, rows) = (operation.policy.page.as_ref(), operation.policy.rows.as_ref());
-    let Some(items) = page.map(|page| &page.items).or(rows.map(|rows| &rows.items)) else { return false };
+    let Some(items) = page.map(|page| &page.items).or(rows.map(|rows| &rows.items)) else {
+        return false;
+    };
     let has_own_rows = |list: &Type| match (target(types, list), rows) {
         (Type::Array(array), Some(rows)) => has_own_property(types, &array.items, &rows.id),
         _ => false,
@@ -114,7 +147,8 @@ fn has_own_page(types: &Types, operation: &Operation) -> bool {
     let is_own = |ty: &Type| Own::of(types, ty).is_some();
     let is_own_list = |list: &Type| is_own(list) || has_own_rows(list);
     page.is_some_and(|page| needs_view(types, &page.cursor.position))
-        || responses(operation).any(|body| is_own(body) || property(types, body, items).is_some_and(is_own_list))
+        || responses(operation)
+            .any(|body| is_own(body) || property(types, body, items).is_some_and(is_own_list))
 }
 
 fn has_own_work(contract: &Contract, operation: &Operation) -> bool {
@@ -123,7 +157,10 @@ fn has_own_work(contract: &Contract, operation: &Operation) -> bool {
     let Some(poll) = contract.operations.get(work.poll) else { return false };
     responses(operation).any(|body| has_own_property(types, body, &work.id))
         || responses(poll).any(|body| has_own_property(types, body, &work.running_field))
-        || poll.parameters.iter().any(|one| one.name == work.poll_parameter && needs_view(types, &one.ty))
+        || poll
+            .parameters
+            .iter()
+            .any(|one| one.name == work.poll_parameter && needs_view(types, &one.ty))
 }
 
 /// Returns true if an object is a type of the user, or if a property is one or wraps one.
@@ -133,7 +170,9 @@ fn has_own_property(types: &Types, object: &Type, name: &Name) -> bool {
 }
 
 fn property<'t>(types: &'t Types, object: &Type, name: &Name) -> Option<&'t Type> {
-    let Shape::Object(object) = &types.get(aliases(types, object).last()?).shape else { return None };
+    let Shape::Object(object) = &types.get(aliases(types, object).last()?).shape else {
+        return None;
+    };
     object.members.iter().find(|member| member.name == *name).map(|member| &member.ty)
 }
 
@@ -146,12 +185,19 @@ fn target<'t>(types: &'t Types, ty: &'t Type) -> &'t Type {
 }
 
 fn responses(operation: &Operation) -> impl Iterator<Item = &Type> {
-    operation.responses.iter().flat_map(|response| &response.media).filter_map(|media| value_of(&media.content))
+    operation
+        .responses
+        .iter()
+        .flat_map(|response| &response.media)
+        .filter_map(|media| value_of(&media.content))
 }
 
 fn value_of(content: &Content) -> Option<&Type> {
     match content {
-        Content::Json(ty) | Content::Text(ty) | Content::Form { ty, .. } | Content::Xml { ty, .. } => Some(ty),
+        Content::Json(ty)
+        | Content::Text(ty)
+        | Content::Form { ty, .. }
+        | Content::Xml { ty, .. } => Some(ty),
         _ => None,
     }
 }

@@ -7,10 +7,13 @@ use counterpart_model::{Choices, Contract, Definition, Docs, OwnType, Shape, Typ
 
 use crate::options::Settings;
 
-/// Returns the contract with the choices of the settings. [`refused_choices`](super::refused_choices) reports those that
-/// are passed over.
+/// Returns the contract with the choices of the settings.
+/// [`refused_choices`](super::refused_choices) reports those that are passed over.
 pub(crate) fn with_choices<'c>(contract: &'c Contract, settings: &Settings) -> Cow<'c, Contract> {
-    if settings.schema_types.is_empty() && settings.schema_derives.is_empty() && settings.derives.is_empty() {
+    if settings.schema_types.is_empty()
+        && settings.schema_derives.is_empty()
+        && settings.derives.is_empty()
+    {
         return Cow::Borrowed(contract);
     }
     let mut contract = contract.clone();
@@ -28,7 +31,8 @@ pub(crate) fn with_choices<'c>(contract: &'c Contract, settings: &Settings) -> C
     for (ids, own) in replaced.collect::<Vec<_>>() {
         for id in &ids {
             // A component that only refers to a file of the same name.
-            if !matches!(&types.get(*id).shape, Shape::Alias(Type::Named(target)) if ids.contains(target)) {
+            if !matches!(&types.get(*id).shape, Shape::Alias(Type::Named(target)) if ids.contains(target))
+            {
                 replace(types, *id, own);
             }
         }
@@ -38,7 +42,9 @@ pub(crate) fn with_choices<'c>(contract: &'c Contract, settings: &Settings) -> C
 
 /// The definitions of the schemas with a name, in any file.
 pub(super) fn named(types: &Types, name: &str) -> Vec<TypeId> {
-    let found = types.iter().filter(|(_, definition)| definition.name.wire == name && definition.has_name());
+    let found = types
+        .iter()
+        .filter(|(_, definition)| definition.name.wire == name && definition.has_name());
     found.map(|(id, _)| id).collect()
 }
 
@@ -46,16 +52,21 @@ pub(super) fn named(types: &Types, name: &str) -> Vec<TypeId> {
 pub(super) fn deriving(types: &Types, name: &str) -> Vec<TypeId> {
     let mut ids = named(types, name);
     if ids.is_empty() {
-        ids.extend(types.iter().filter(|(_, definition)| definition.name.rust == name).map(|(id, _)| id));
+        ids.extend(
+            types.iter().filter(|(_, definition)| definition.name.rust == name).map(|(id, _)| id),
+        );
     }
     let target = |id: &TypeId| match &types.get(*id).shape {
         Shape::Alias(Type::Named(target)) if types.get(*id).assertions.is_empty() => Some(*target),
         _ => None,
     };
-    ids.into_iter().filter_map(|id| std::iter::successors(Some(id), target).take(types.len()).last()).collect()
+    ids.into_iter()
+        .filter_map(|id| std::iter::successors(Some(id), target).take(types.len()).last())
+        .collect()
 }
 
-/// Makes a definition an alias of the user's type. Unless it is a scalar, its content moves to a type that checks values.
+/// Makes a definition an alias of the user's type. Unless it is a scalar, its content moves to a
+/// type that checks values.
 fn replace(types: &mut Types, id: TypeId, own: &OwnType) {
     let own = Some(Box::new(own.clone()));
     let definition = types.get_mut(id);
@@ -78,7 +89,8 @@ fn replace(types: &mut Types, id: TypeId, own: &OwnType) {
 fn checker(types: &Types, id: TypeId) -> Definition {
     let original = types.get(id);
     let requests = types.request_types();
-    let taken: BTreeSet<&String> = types.iter().map(|(_, other)| &other.name.rust).chain(requests.values()).collect();
+    let taken: BTreeSet<&String> =
+        types.iter().map(|(_, other)| &other.name.rust).chain(requests.values()).collect();
     let mut checker = original.clone();
     checker.name.rust = format!("{}Schema", original.name.rust.trim_start_matches("r#"));
     while taken.contains(&checker.name.rust) {

@@ -1,8 +1,8 @@
 //! Types that several contracts share.
 //!
-//! One crate is generated from a file of schemas, and the crates of the contracts re-export its types. The generator never
-//! reads that crate, which can come from a registry. It derives the declarations that the crate has to have, and the
-//! compiler compares their fingerprints:
+//! One crate is generated from a file of schemas, and the crates of the contracts re-export its
+//! types. The generator never reads that crate, which can come from a registry. It derives the
+//! declarations that the crate has to have, and the compiler compares their fingerprints:
 //!
 //! ```text
 //! pub use ::common::types::Money;
@@ -22,7 +22,8 @@ use crate::print::literal::{integer, string};
 use crate::scope::Scope;
 use crate::types::{Around, declare};
 
-/// The types that a contract takes from other crates. [`shared_types`](super::shared_types) finds them.
+/// The types that a contract takes from other crates. [`shared_types`](super::shared_types) finds
+/// them.
 #[derive(Debug, Clone, PartialEq, Eq, Default)]
 pub struct SharedTypes {
     /// The named schemas of those crates, in the contract as it was lowered.
@@ -46,7 +47,8 @@ pub(super) fn share_all(contract: &Contract) -> Contract {
     share(contract, contract.types.iter().map(|(id, _)| id).collect())
 }
 
-/// Marks definitions and all that they contain. They serve both directions, because any contract can use them in either.
+/// Marks definitions and all that they contain. They serve both directions, because any contract
+/// can use them in either.
 pub(super) fn share(contract: &Contract, mut waiting: Vec<TypeId>) -> Contract {
     let mut contract = contract.clone();
     while let Some(id) = waiting.pop() {
@@ -58,7 +60,10 @@ pub(super) fn share(contract: &Contract, mut waiting: Vec<TypeId>) -> Contract {
         if let Shape::Object(object) = &mut definition.shape {
             // Lowering does the same for a type that operations use in both directions.
             for member in &mut object.members {
-                if matches!(member.one_way, Some(OneWay::ReadOnly | OneWay::WriteOnly { required: true })) {
+                if matches!(
+                    member.one_way,
+                    Some(OneWay::ReadOnly | OneWay::WriteOnly { required: true })
+                ) {
                     member.presence = Presence::Optional;
                 }
             }
@@ -71,7 +76,8 @@ pub(super) fn share(contract: &Contract, mut waiting: Vec<TypeId>) -> Contract {
 /// Records in an arranged contract which types other crates declare.
 pub(crate) fn with_imports(mut contract: Contract, shared: &SharedTypes) -> Contract {
     let types = contract.types.iter();
-    let imports = types.filter_map(|(id, definition)| Some((id, shared.imports.get(&definition.name.rust)?)));
+    let imports =
+        types.filter_map(|(id, definition)| Some((id, shared.imports.get(&definition.name.rust)?)));
     let imports: Vec<(TypeId, &Import)> = imports.collect();
     for (id, import) in imports {
         contract.types.get_mut(id).choices.import = Some(import.clone());
@@ -83,37 +89,46 @@ pub(crate) fn print_import(import: &Import, local_name: &str, sheet: &mut Sheet)
     let Import { module, name, fingerprint } = import;
     let renaming = if name == local_name { String::new() } else { format!(" as {local_name}") };
     let message = format!(
-        "`{name}` is different in `{module}`; generate both from the same schemas, with the same `interface`, `enums` and \
-         `formats`"
+        "`{name}` is different in `{module}`; generate both from the same schemas, with the same \
+         `interface`, `enums` and `formats`"
     );
     sheet.blank();
     sheet.line("#[allow(unused_imports, reason = \"a program need not use every type\")]");
     sheet.line(format!("pub use {module}::types::{name}{renaming};"));
     sheet.line("const _: () = assert!(");
-    sheet.line(format!("    {module}::fingerprints::{name} == {},", integer((*fingerprint).into())));
+    sheet
+        .line(format!("    {module}::fingerprints::{name} == {},", integer((*fingerprint).into())));
     sheet.line(format!("    {}", string(&message)));
     sheet.line(");");
 }
 
 /// `fingerprints.rs` of a crate that is generated from a file of schemas.
 pub(crate) fn fingerprints_file(contract: &Contract, around: Around<'_>) -> File {
-    let lead = "Crates that use these types check with these numbers that they expect the same declarations.";
+    let lead = "Crates that use these types check with these numbers that they expect the same \
+                declarations.";
     let mut sheet = Sheet::default();
     sheet.file_docs(&Paragraphs::sentence(lead).and_line(around.header));
     sheet.line("#![doc(hidden)]");
-    sheet.line("#![allow(dead_code, non_upper_case_globals, reason = \"each type has a constant of its name\")]");
+    sheet.line(
+        "#![allow(dead_code, non_upper_case_globals, reason = \"each type has a constant of its \
+         name\")]",
+    );
     sheet.blank();
     let mut fingerprints = Fingerprints::new(contract, around.interface, around.enums);
     for (_, definition) in contract.types.iter() {
         if let Some(fingerprint) = fingerprints.of(definition) {
-            sheet.line(format!("pub const {}: u32 = {};", definition.name.rust, integer(fingerprint.into())));
+            sheet.line(format!(
+                "pub const {}: u32 = {};",
+                definition.name.rust,
+                integer(fingerprint.into())
+            ));
         }
     }
     File { path: "fingerprints.rs".to_owned(), text: sheet.finish() }
 }
 
-/// Hashes declarations without their documentation. Options only count where they change a declaration, so crates with
-/// different options can share the other types.
+/// Hashes declarations without their documentation. Options only count where they change a
+/// declaration, so crates with different options can share the other types.
 pub(super) struct Fingerprints<'c> {
     scope: Scope<'c>,
     enums: Enums,
@@ -131,11 +146,18 @@ impl<'c> Fingerprints<'c> {
         // From `v2` on, a type needs `Eq` and `Hash` of its parts.
         let traits = if self.scope.interface >= Interface::V2 { "Eq, Hash" } else { "" };
         let entries = declaration.entries.iter().flatten();
-        // The names of patterns depend on the other types of the file, so the checks of values are not a part of it.
+        // The names of patterns depend on the other types of the file, so the checks of values are
+        // not a part of it.
         let head = declaration.head.split(" = ").next().unwrap_or_default();
-        let parts = [declaration.keyword, traits, head].into_iter().chain(entries.map(|entry| entry.left.as_str()));
+        let parts = [declaration.keyword, traits, head]
+            .into_iter()
+            .chain(entries.map(|entry| entry.left.as_str()));
         // FNV-1a, because the hashers of the standard library can change between versions of Rust.
         let bytes = parts.flat_map(|part| part.bytes().chain([0]));
-        Some(bytes.fold(0x811c_9dc5_u32, |hash, byte| (hash ^ u32::from(byte)).wrapping_mul(0x0100_0193)))
+        Some(
+            bytes.fold(0x811c_9dc5_u32, |hash, byte| {
+                (hash ^ u32::from(byte)).wrapping_mul(0x0100_0193)
+            }),
+        )
     }
 }

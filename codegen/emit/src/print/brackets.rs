@@ -1,4 +1,5 @@
-//! The brackets and separators of a line of Rust, without those inside string literals and closure parameters.
+//! The brackets and separators of a line of Rust, without those inside string literals and closure
+//! parameters.
 
 /// A pair of brackets, by the positions of its two characters.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
@@ -13,7 +14,8 @@ impl Brackets {
         code.get(self.open + 1..self.close).unwrap_or_default()
     }
 
-    /// Returns true if lines become shorter by breaking the list: not for a single word, or for a few characters.
+    /// Returns true if lines become shorter by breaking the list: not for a single word, or for a
+    /// few characters.
     pub(super) fn is_worth_breaking(self, code: &str) -> bool {
         let inside = self.inside(code);
         inside.len() >= 12 && inside.contains(' ')
@@ -24,13 +26,15 @@ impl Brackets {
     }
 }
 
-/// The outermost pair of brackets with the longest content. Generic arguments count only if there is no other pair.
+/// The outermost pair of brackets with the longest content. Generic arguments count only if there
+/// is no other pair.
 pub(super) fn longest(code: &str) -> Option<Brackets> {
     let pairs = outermost(code).into_iter().filter(|pair| pair.is_worth_breaking(code));
     pairs.max_by_key(|pair| (!pair.is_angle(code), pair.close - pair.open))
 }
 
-/// The brackets around everything but a name: those of `&[1, 2]` and `Some(3)`, but not those of `|a| b(a)` or `a(1).b(2)`.
+/// The brackets around everything but a name: those of `&[1, 2]` and `Some(3)`, but not those of
+/// `|a| b(a)` or `a(1).b(2)`.
 pub(super) fn around(code: &str) -> Option<Brackets> {
     match outermost(code).as_slice() {
         [only] if only.close + 1 == code.len() && !only.is_angle(code) => {
@@ -73,7 +77,8 @@ pub(super) fn items(list: &str) -> Vec<&str> {
 
 /// Splits `left = right` at its first ` = `.
 pub(super) fn assignment(code: &str) -> Option<(&str, &str)> {
-    let is_spaced = |at: usize| code.get(at.checked_sub(1)?..at + 2).filter(|around| *around == " = ");
+    let is_spaced =
+        |at: usize| code.get(at.checked_sub(1)?..at + 2).filter(|around| *around == " = ");
     let equals = marks(code)
         .into_iter()
         .find(|mark| mark.depth == 0 && mark.character == b'=' && is_spaced(mark.at).is_some())?;
@@ -91,7 +96,8 @@ fn marks(code: &str) -> Vec<Mark> {
     let bytes = code.as_bytes();
     let mut marks = Vec::new();
     let (mut at, mut depth) = (0, 0_usize);
-    // The last character that is not a space: a `|` behind a bracket or a comma begins the parameters of a closure.
+    // The last character that is not a space: a `|` behind a bracket or a comma begins the
+    // parameters of a closure.
     let mut before = b'(';
     while let Some(character) = bytes.get(at).copied() {
         let arrow = matches!(before, b'-' | b'=') && at > 0 && bytes.get(at - 1) == Some(&before);
@@ -100,7 +106,10 @@ fn marks(code: &str) -> Vec<Mark> {
             b'|' if matches!(before, b'(' | b'[' | b'{' | b',' | b'=')
                 || code.get(..at).is_some_and(|code| code.ends_with("move ")) =>
             {
-                at += code.get(at + 1..).and_then(|rest| rest.find('|')).map_or(0, |length| length + 1);
+                at += code
+                    .get(at + 1..)
+                    .and_then(|rest| rest.find('|'))
+                    .map_or(0, |length| length + 1);
             }
             b'(' | b'[' | b'{' | b'<' => {
                 marks.push(Mark { at, character, depth });
@@ -123,7 +132,8 @@ fn marks(code: &str) -> Vec<Mark> {
 
 /// The position of the quote that ends the string literal beginning at `start`.
 fn end_of_string(code: &str, start: usize) -> usize {
-    let (before, rest) = (code.get(..start).unwrap_or_default(), code.get(start + 1..).unwrap_or_default());
+    let (before, rest) =
+        (code.get(..start).unwrap_or_default(), code.get(start + 1..).unwrap_or_default());
     let hashes = before.len() - before.trim_end_matches('#').len();
     let end = if before.trim_end_matches('#').ends_with('r') {
         let fence = format!("\"{}", "#".repeat(hashes));

@@ -81,15 +81,17 @@ impl Declaration {
 
 /// The clause that gives a struct a constructor with all required fields: `new(name: String);`.
 ///
-/// The arguments are sorted by `order` and by name. If they followed the document, another order of its properties would
-/// swap arguments of the same type. There is no constructor if a field is called `new`, since its accessor may be, too.
+/// The arguments are sorted by `order` and by name. If they followed the document, another order of
+/// its properties would swap arguments of the same type. There is no constructor if a field is
+/// called `new`, since its accessor may be, too.
 pub(crate) fn constructor<K: Ord>(entries: &[Entry], order: impl Fn(&str) -> K) -> Option<String> {
     let fields = entries.iter().map(|entry| entry.left.strip_prefix("pub ").unwrap_or(&entry.left));
     if fields.clone().any(|field| field.starts_with("new:")) {
         return None;
     }
     let required = fields.zip(entries).filter(|(_, entry)| entry.required);
-    let mut required: Vec<&str> = required.filter_map(|(field, _)| field.split(" as ").next()).collect();
+    let mut required: Vec<&str> =
+        required.filter_map(|(field, _)| field.split(" as ").next()).collect();
     required.sort_by_cached_key(|field| {
         let name = field.split(':').next().unwrap_or_default().trim_start_matches("r#");
         (order(name), name)

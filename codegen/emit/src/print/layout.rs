@@ -13,10 +13,12 @@
 //! ```
 //!
 //! - A value moves below its `=` if it fits on a line of its own.
-//! - Otherwise the longest list is broken, with an item on each line. Items without spaces share lines.
+//! - Otherwise the longest list is broken, with an item on each line. Items without spaces share
+//!   lines.
 //! - The rest of the item is treated the same way.
 //!
-//! The result need not be what rustfmt would write, since generated files tell rustfmt to skip them.
+//! The result need not be what rustfmt would write, since generated files tell rustfmt to skip
+//! them.
 
 use super::brackets::{self, Brackets};
 use super::{Sheet, WIDTH};
@@ -61,7 +63,8 @@ fn print_below(name: &str, value: &str, sheet: &mut Sheet) {
     sheet.dedent();
 }
 
-/// The list that is broken instead of one that only wraps it: in `Some(Rule { a, b })` that of the fields.
+/// The list that is broken instead of one that only wraps it: in `Some(Rule { a, b })` that of the
+/// fields.
 fn innermost(code: &str, list: Brackets, column: usize) -> Brackets {
     if code.as_bytes().get(list.open) != Some(&b'(') {
         return list;
@@ -70,11 +73,13 @@ fn innermost(code: &str, list: Brackets, column: usize) -> Brackets {
     let items = brackets::items(inside);
     let Some((wrapping, others)) = items.split_last() else { return list };
     let start = list.open + 1 + inside.rfind(wrapping).unwrap_or_default();
-    let wrapped =
-        brackets::around(wrapping).map(|inner| Brackets { open: start + inner.open, close: start + inner.close });
+    let wrapped = brackets::around(wrapping)
+        .map(|inner| Brackets { open: start + inner.open, close: start + inner.close });
     let fits = |inner: &Brackets| fits(code.get(..=inner.open).unwrap_or_default(), column);
     match wrapped.filter(|inner| inner.is_worth_breaking(code) && fits(inner)) {
-        Some(inner) if others.iter().all(|other| !other.contains('(')) => innermost(code, inner, column),
+        Some(inner) if others.iter().all(|other| !other.contains('(')) => {
+            innermost(code, inner, column)
+        }
         _ => list,
     }
 }
@@ -120,15 +125,21 @@ mod tests {
     #[test]
     fn long_lines_are_broken_at_brackets() {
         insta::assert_snapshot!(check(&[
-            "fn plan(&self, call: Call, request: PlanRequest) -> impl Future<Output = Result<PlanResponse, PlanError>> + Send;",
-            "pub fn bundles(&self, request: &ListBundlesRequest) -> Pages<'_, ListBundlesRequest, ListBundlesResponse, ListBundlesError, types::Bundle, types::Slug> {",
-            "pub struct Name = text_where(&Text { min: 1, max: 256, pattern: Some(&PATTERN), trim: true, ..Text::ANY });",
-            "pub struct Id(Uuid) = with(|v| v.text_where(&Text { pattern: Some(&PATTERN), ..Text::ANY }).and_then(|_| v.value()));",
+            "fn plan(&self, call: Call, request: PlanRequest) -> impl Future<Output = \
+             Result<PlanResponse, PlanError>> + Send;",
+            "pub fn bundles(&self, request: &ListBundlesRequest) -> Pages<'_, ListBundlesRequest, \
+             ListBundlesResponse, ListBundlesError, types::Bundle, types::Slug> {",
+            "pub struct Name = text_where(&Text { min: 1, max: 256, pattern: Some(&PATTERN), \
+             trim: true, ..Text::ANY });",
+            "pub struct Id(Uuid) = with(|v| v.text_where(&Text { pattern: Some(&PATTERN), \
+             ..Text::ANY }).and_then(|_| v.value()));",
             r##"static PATTERN: Pattern = Pattern::new("^(a, b|[^\"<(]{1,4096})$ and some more (so that the line is full)", r#"^(?:a",b)#"#);"##,
             r#"gate: Some(GateRule { object: "cloud", id: GateId::Typed("id", canonical::<types::CloudId>), permission: "observe" }),"#,
             r#""ListProviderBundleClouds" => exchange.answer(|call, request| service.list_provider_bundle_clouds(call, request)),"#,
-            "use counterpart::server::{Answer, AuditEntry, Authenticate, Caller, Check, CheckRows, CursorKeys, Demand, Exchange, Unavailable};",
-            "pub hosts: BTreeMap<String, i32> = required \"hosts\" with(|v| v.map_where({ static NAMES: Names = Names { min: 1, ..Names::ANY }; &NAMES }, |v| v.i32(0, 5))),",
+            "use counterpart::server::{Answer, AuditEntry, Authenticate, Caller, Check, \
+             CheckRows, CursorKeys, Demand, Exchange, Unavailable};",
+            "pub hosts: BTreeMap<String, i32> = required \"hosts\" with(|v| v.map_where({ static \
+             NAMES: Names = Names { min: 1, ..Names::ANY }; &NAMES }, |v| v.i32(0, 5))),",
         ]));
     }
 }

@@ -1,4 +1,5 @@
-//! Prints Rust: lines with indentation, documentation comments, and the declarative items of the runtime.
+//! Prints Rust: lines with indentation, documentation comments, and the declarative items of the
+//! runtime.
 
 mod brackets;
 pub(crate) mod constant;
@@ -14,7 +15,8 @@ pub(crate) use sheet::Sheet;
 /// Columns of a line. Only what has no brackets to break at is longer.
 const WIDTH: usize = 100;
 
-/// A description from a contract as a documentation comment within `depth` blocks. It is wrapped, and safe for rustdoc.
+/// A description from a contract as a documentation comment within `depth` blocks. It is wrapped,
+/// and safe for rustdoc.
 pub fn doc_comment(description: &str, depth: usize) -> String {
     let mut sheet = Sheet::default();
     (0..depth).for_each(|_| sheet.indent());

@@ -32,7 +32,8 @@ impl Sheet {
         self.indent();
     }
 
-    /// Like [`Self::open`], for a head that cannot be broken because a bracket stays open: `call(|value| {`.
+    /// Like [`Self::open`], for a head that cannot be broken because a bracket stays open:
+    /// `call(|value| {`.
     pub(crate) fn open_unbroken(&mut self, head: impl AsRef<str>) {
         self.line(head);
         self.indent();
@@ -64,8 +65,8 @@ impl Sheet {
         self.comment("///", paragraphs);
     }
 
-    /// Begins a file: its documentation, and an attribute that makes rustfmt skip it. Otherwise `cargo fmt` would change
-    /// generated files, in a way that depends on the user's settings.
+    /// Begins a file: its documentation, and an attribute that makes rustfmt skip it. Otherwise
+    /// `cargo fmt` would change generated files, in a way that depends on the user's settings.
     pub(crate) fn file_docs(&mut self, paragraphs: &Paragraphs) {
         self.comment("//!", paragraphs);
         self.line("");

@@ -1,6 +1,7 @@
 //! Default values of proto2 that name an alias in an enum.
 //!
-//! prost generates a variant for the first name of a number only, but writes a default value with the name that it has.
+//! prost generates a variant for the first name of a number only, but writes a default value with
+//! the name that it has.
 
 use std::collections::HashMap;
 
@@ -12,24 +13,39 @@ type Enums = HashMap<String, EnumDescriptorProto>;
 pub(super) fn resolve_defaults(set: &mut FileDescriptorSet) {
     let mut enums = Enums::new();
     for file in &set.file {
-        let scope = if file.package().is_empty() { String::new() } else { format!(".{}", file.package()) };
+        let scope =
+            if file.package().is_empty() { String::new() } else { format!(".{}", file.package()) };
         collect_aliased(&scope, &file.enum_type, &file.message_type, &mut enums);
     }
     set.file.iter_mut().for_each(|file| resolve_in(&mut file.message_type, &enums));
 }
 
-fn collect_aliased(scope: &str, own: &[EnumDescriptorProto], messages: &[DescriptorProto], enums: &mut Enums) {
-    let aliased = own.iter().filter(|one| one.options.as_ref().is_some_and(prost_types::EnumOptions::allow_alias));
+fn collect_aliased(
+    scope: &str,
+    own: &[EnumDescriptorProto],
+    messages: &[DescriptorProto],
+    enums: &mut Enums,
+) {
+    let aliased = own
+        .iter()
+        .filter(|one| one.options.as_ref().is_some_and(prost_types::EnumOptions::allow_alias));
     enums.extend(aliased.map(|one| (format!("{scope}.{}", one.name()), one.clone())));
     for message in messages {
-        collect_aliased(&format!("{scope}.{}", message.name()), &message.enum_type, &message.nested_type, enums);
+        collect_aliased(
+            &format!("{scope}.{}", message.name()),
+            &message.enum_type,
+            &message.nested_type,
+            enums,
+        );
     }
 }
 
 fn resolve_in(messages: &mut [DescriptorProto], enums: &Enums) {
     for message in messages {
         for field in &mut message.field {
-            if let Some(first) = enums.get(field.type_name()).and_then(|one| first_name(one, field.default_value())) {
+            if let Some(first) =
+                enums.get(field.type_name()).and_then(|one| first_name(one, field.default_value()))
+            {
                 field.default_value = Some(first.to_owned());
             }
         }

@@ -43,7 +43,11 @@ fn print_uses(input: Input<'_>, folder: &ServiceFolder<'_>, sheet: &mut Sheet) {
 
 fn print_client(input: Input<'_>, folder: &ServiceFolder<'_>, sheet: &mut Sheet) {
     let service = folder.service;
-    sheet.line(format!("type Tonic<T> = {}::{}Client<T>;", transport::module(service, "client"), service.transport));
+    sheet.line(format!(
+        "type Tonic<T> = {}::{}Client<T>;",
+        transport::module(service, "client"),
+        service.transport
+    ));
     sheet.blank();
     sheet.docs(&Paragraphs::sentence(format!("Calls the methods of `{}`.", service.name.wire)));
     sheet.line("#[derive(Debug, Clone)]");
@@ -53,15 +57,23 @@ fn print_client(input: Input<'_>, folder: &ServiceFolder<'_>, sheet: &mut Sheet)
     sheet.close("}");
     sheet.blank();
     sheet.open("impl Client {");
-    open_constructor(input, "Creates a client that sends its requests over `channel`.", "new(channel: Channel", sheet);
+    open_constructor(
+        input,
+        "Creates a client that sends its requests over `channel`.",
+        "new(channel: Channel",
+        sheet,
+    );
     let limit = "counterpart_grpc::MAX_MESSAGE_SIZE";
-    sheet.code(format!("Self {{ transport: Tonic::new(channel).max_decoding_message_size({limit}), timeout: None }}"));
+    sheet.code(format!(
+        "Self {{ transport: Tonic::new(channel).max_decoding_message_size({limit}), timeout: None \
+         }}"
+    ));
     sheet.close("}");
     sheet.close("}");
     sheet.blank();
     sheet.open("impl<T: counterpart_grpc::standard::Transport> Client<T> {");
-    let docs =
-        "Uses the client of tonic in the module `transport`, with its interceptors, layers, compression and limits.";
+    let docs = "Uses the client of tonic in the module `transport`, with its interceptors, \
+                layers, compression and limits.";
     open_constructor(input, docs, "from_tonic_client(transport: Tonic<T>", sheet);
     sheet.line("Self { transport, timeout: None }");
     sheet.close("}");
@@ -80,9 +92,9 @@ fn open_constructor(input: Input<'_>, docs: &str, head: &str, sheet: &mut Sheet)
     let docs = Paragraphs::sentence(docs);
     if input.options.evolution.is_some() {
         let current = &input.contract.version.rust;
-        sheet.docs(
-            &docs.and(format!("`version` is the one that the calling code was written for: `version::{current}`.")),
-        );
+        sheet.docs(&docs.and(format!(
+            "`version` is the one that the calling code was written for: `version::{current}`."
+        )));
         sheet.open(format!("pub fn {head}, version: impl version::Current) -> Self {{"));
         sheet.line("drop(version);");
     } else {
@@ -97,8 +109,10 @@ fn print_method(folder: &ServiceFolder<'_>, method: &Method, sheet: &mut Sheet) 
         Sent::One(_) => ("request", message),
         Sent::Stream(_) => ("messages", format!("impl RequestStream<{message}>")),
     };
-    let (response, error) =
-        (rust_type::message(method.output.message()), format!("operations::{}Error", method.pascal));
+    let (response, error) = (
+        rust_type::message(method.output.message()),
+        format!("operations::{}Error", method.pascal),
+    );
     let (kind, success) = match &method.output {
         Output::One(_) => ("unary", response),
         Output::Stream(_) => ("stream", format!("MessageStream<{response}, {error}>")),
@@ -107,7 +121,9 @@ fn print_method(folder: &ServiceFolder<'_>, method: &Method, sheet: &mut Sheet) 
     let name = &method.name.rust;
     sheet.blank();
     sheet.docs(&folder.method_docs(method));
-    sheet.open(format!("pub async fn {name}(&self, {argument}: {ty}) -> Result<{success}, CallError<{error}>> {{"));
+    sheet.open(format!(
+        "pub async fn {name}(&self, {argument}: {ty}) -> Result<{success}, CallError<{error}>> {{"
+    ));
     sheet.line(format!("counterpart_grpc::call!({kind} self, Tonic::<T>::{name}, {argument})"));
     sheet.close("}");
 }

@@ -1,7 +1,8 @@
 //! The documentation of messages.
 //!
-//! prost copies comments almost unchanged: rustdoc runs their indented lines as tests, and some characters do not compile.
-//! So prost only gets a number for each comment, which is then replaced like the documentation of any other item.
+//! prost copies comments almost unchanged: rustdoc runs their indented lines as tests, and some
+//! characters do not compile. So prost only gets a number for each comment, which is then replaced
+//! like the documentation of any other item.
 
 use counterpart_model::Docs;
 use prost_types::FileDescriptorProto;
@@ -33,8 +34,12 @@ impl Comments {
     pub(super) fn restore(&self, line: &str) -> Option<Vec<String>> {
         let code = line.trim_start();
         let number: usize = code.strip_prefix("///")?.trim().strip_prefix(MARK)?.parse().ok()?;
-        let lines: Vec<&str> =
-            self.texts.get(number)?.lines().map(|line| line.strip_prefix(' ').unwrap_or(line)).collect();
+        let lines: Vec<&str> = self
+            .texts
+            .get(number)?
+            .lines()
+            .map(|line| line.strip_prefix(' ').unwrap_or(line))
+            .collect();
         let docs = Docs { summary: None, description: Some(lines.join("\n")) };
         let column = line.len() - code.len();
         let comment = |text: &String| format!("{:column$}/// {text}", "").trim_end().to_owned();

@@ -16,7 +16,8 @@ const BYTES_PER_LINE: usize = 64;
 pub(super) fn descriptors_file(input: Input<'_>, set: FileDescriptorSet) -> File {
     let mut sheet = sheet(input, "The compiled protos.");
     sheet.docs(&Paragraphs::sentence(
-        "An encoded `google.protobuf.FileDescriptorSet` of the protos and their imports, as server reflection needs it.",
+        "An encoded `google.protobuf.FileDescriptorSet` of the protos and their imports, as \
+         server reflection needs it.",
     ));
     print_descriptor_set("pub const", set, &mut sheet);
     if serves_rest(input) {
@@ -41,22 +42,30 @@ pub(super) fn serves_rest(input: Input<'_>) -> bool {
     input.options.sides.server() && !input.contract.standard_services.is_empty()
 }
 
-/// The runtime cannot read the rules from the descriptors, since the types of `prost-types` drop custom options.
+/// The runtime cannot read the rules from the descriptors, since the types of `prost-types` drop
+/// custom options.
 fn print_bindings(input: Input<'_>, sheet: &mut Sheet) {
     let part = |keyword: &str, field: &str| match field {
         "" => String::new(),
         _ => format!(" {keyword} {}", string(field)),
     };
     sheet.blank();
-    sheet.docs(&Paragraphs::sentence("The routes of the services, by their options `google.api.http`."));
-    sheet.open("pub const REST_BINDINGS: counterpart_grpc::RestBindings = counterpart_grpc::rest_bindings! {");
+    sheet.docs(&Paragraphs::sentence(
+        "The routes of the services, by their options `google.api.http`.",
+    ));
+    sheet.open(
+        "pub const REST_BINDINGS: counterpart_grpc::RestBindings = \
+         counterpart_grpc::rest_bindings! {",
+    );
     sheet.line("FILE_DESCRIPTOR_SET;");
     for service in &input.contract.standard_services {
         for method in &service.methods {
             let path = string(&format!("/{}/{}", service.name.wire, method.name.wire));
             for binding in &method.bindings {
-                let request = format!("{} {}", string(&binding.http_method), string(&binding.template));
-                let (body, response) = (part("body", &binding.body), part("response", &binding.response_body));
+                let request =
+                    format!("{} {}", string(&binding.http_method), string(&binding.template));
+                let (body, response) =
+                    (part("body", &binding.body), part("response", &binding.response_body));
                 sheet.line(format!("{request} => {path}{body}{response},"));
             }
         }

@@ -42,7 +42,8 @@ fn print_error(service: &Service, method: &Method, sheet: &mut Sheet) {
 fn print_conversions(service: &Service, method: &Method, sheet: &mut Sheet) {
     let own: BTreeSet<usize> = method.errors.iter().copied().collect();
     let others = service.methods.iter().filter(|other| other.name != method.name);
-    let smaller: Vec<_> = others.filter(|other| other.errors.iter().all(|code| own.contains(code))).collect();
+    let smaller: Vec<_> =
+        others.filter(|other| other.errors.iter().all(|code| own.contains(code))).collect();
     if smaller.is_empty() {
         return;
     }

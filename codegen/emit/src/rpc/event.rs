@@ -52,7 +52,8 @@ fn print_shape(input: Input<'_>, events: &Events, sheet: &mut Sheet) {
     sheet.blank();
     sheet.open("counterpart_grpc::event! {");
     sheet.open(format!("{} {{", rust_type::message(&events.message)));
-    let (ty, sequence, at) = (rust_type::message(&head.message), &head.sequence.rust, &head.at.rust);
+    let (ty, sequence, at) =
+        (rust_type::message(&head.message), &head.sequence.rust, &head.at.rust);
     sheet.line(format!("{}: {ty} {{ {sequence}, {at} }},", head.member.rust));
     sheet.line(format!("{}: types::{},", events.member.rust, events.kind));
     sheet.line(format!("done {}({done})", events.done.variant));
@@ -65,7 +66,10 @@ fn print_sender(input: Input<'_>, events: &Events, sheet: &mut Sheet) {
     feature_gate(input, "server", sheet);
     sheet.open("counterpart_grpc::event_sender! {");
     let (sender, message) = (&events.sender, rust_type::message(&events.message));
-    let docs = format!("Sends events of `{}`. The last one is sent when the handler returns.", short(events));
+    let docs = format!(
+        "Sends events of `{}`. The last one is sent when the handler returns.",
+        short(events)
+    );
     sheet.docs(&Paragraphs::sentence(docs));
     sheet.open(format!("{sender} of {message}, types::{} {{", events.kind));
     for variant in &events.variants {

@@ -44,8 +44,12 @@ impl<'a> ServiceFolder<'a> {
         uses.print(sheet);
     }
 
-    /// The services before this one. Types that several services use are declared for the first of them.
-    pub(super) fn earlier<'i>(&self, input: Input<'i>) -> impl Iterator<Item = &'i Service> + use<'i, 'a, '_> {
+    /// The services before this one. Types that several services use are declared for the first of
+    /// them.
+    pub(super) fn earlier<'i>(
+        &self,
+        input: Input<'i>,
+    ) -> impl Iterator<Item = &'i Service> + use<'i, 'a, '_> {
         input.contract.services.iter().take_while(|service| service.name != self.service.name)
     }
 
@@ -61,12 +65,17 @@ impl<'a> ServiceFolder<'a> {
             ("problem", None, true),
             ("server", Some("server"), sides.server()),
         ];
-        modules.into_iter().filter(|(.., is_there)| *is_there).map(|(name, feature, _)| (name, feature)).collect()
+        modules
+            .into_iter()
+            .filter(|(.., is_there)| *is_there)
+            .map(|(name, feature, _)| (name, feature))
+            .collect()
     }
 
     /// The documentation of a method, in client and server.
     pub(super) fn method_docs(&self, method: &Method) -> Paragraphs {
-        Paragraphs::of(&method.docs).and_line(format!("`{}/{}`", self.service.name.wire, method.name.wire))
+        Paragraphs::of(&method.docs)
+            .and_line(format!("`{}/{}`", self.service.name.wire, method.name.wire))
     }
 
     /// Returns true if a method responds with events.
@@ -88,7 +97,8 @@ pub(super) fn file_stem(module: &str) -> String {
     }
 }
 
-/// Makes the next item depend on a feature of the generated crate. The modules of a build script have no features.
+/// Makes the next item depend on a feature of the generated crate. The modules of a build script
+/// have no features.
 pub(super) fn feature_gate(input: Input<'_>, feature: &str, sheet: &mut Sheet) {
     if let Layout::Crate(_) = input.options.layout {
         sheet.line(format!("#[cfg(feature = \"{feature}\")]"));

@@ -1,7 +1,7 @@
 //! `proto-json.rs`: the traits of serde for messages and enums.
 //!
-//! A crate includes the file under its feature `serde`. The modules of a build script leave that to the program, whose
-//! features mean something else, and which may implement the traits itself.
+//! A crate includes the file under its feature `serde`. The modules of a build script leave that to
+//! the program, whose features mean something else, and which may implement the traits itself.
 
 use counterpart_model::rpc::{PathSetting, TypeName, path_matches};
 use prost_types::FileDescriptorSet;
@@ -33,10 +33,15 @@ pub(super) fn json_file(input: Input<'_>, set: &FileDescriptorSet) -> File {
     sheet.open("counterpart_grpc::proto_json! {");
     sheet.line("descriptors: FILE_DESCRIPTOR_SET,");
     let prost = &contract.prost;
-    let lacks_serde =
-        |name: &TypeName, own: &[PathSetting]| !derives_serde(name, prost.type_attributes.iter().chain(own));
+    let lacks_serde = |name: &TypeName, own: &[PathSetting]| {
+        !derives_serde(name, prost.type_attributes.iter().chain(own))
+    };
     let messages = contract.messages.iter().map(|message| &message.name);
-    print_list("messages", messages.filter(|name| lacks_serde(name, &prost.message_attributes)), &mut sheet);
+    print_list(
+        "messages",
+        messages.filter(|name| lacks_serde(name, &prost.message_attributes)),
+        &mut sheet,
+    );
     let enums = contract.enums.iter().map(|enumeration| &enumeration.name);
     print_list("enums", enums.filter(|name| lacks_serde(name, &prost.enum_attributes)), &mut sheet);
     sheet.close("}");
@@ -52,10 +57,13 @@ pub(super) fn print_include(input: Input<'_>, sheet: &mut Sheet) {
     }
 }
 
-/// Returns true if the user's attributes give a type one of the traits, which ours would conflict with.
+/// Returns true if the user's attributes give a type one of the traits, which ours would conflict
+/// with.
 fn derives_serde<'a>(name: &TypeName, attributes: impl Iterator<Item = &'a PathSetting>) -> bool {
     let mut own = attributes.filter(|attribute| path_matches(&attribute.path, &name.wire));
-    own.any(|attribute| attribute.value.contains("Serialize") || attribute.value.contains("Deserialize"))
+    own.any(|attribute| {
+        attribute.value.contains("Serialize") || attribute.value.contains("Deserialize")
+    })
 }
 
 fn print_list<'n>(key: &str, names: impl Iterator<Item = &'n TypeName>, sheet: &mut Sheet) {

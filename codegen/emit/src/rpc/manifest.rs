@@ -22,11 +22,15 @@ pub(super) fn manifest_file(input: Input<'_>) -> Option<File> {
 fn features(input: Input<'_>) -> Vec<String> {
     let sides = input.options.sides;
     let sides = [("client", sides.client()), ("server", sides.server())];
-    let sides: Vec<&str> = sides.into_iter().filter(|(_, is_generated)| *is_generated).map(|(side, _)| side).collect();
+    let sides: Vec<&str> =
+        sides.into_iter().filter(|(_, is_generated)| *is_generated).map(|(side, _)| side).collect();
     let default = format!("default = [{}]", joined(sides.iter().map(|side| toml(side))));
-    let forwarded =
-        sides.into_iter().chain(["gzip", "serde", "tls"]).map(|name| format!("{name} = [\"counterpart-grpc/{name}\"]"));
-    let rest = serves_rest(input).then(|| "rest = [\"serde\", \"server\", \"counterpart-grpc/rest\"]".to_owned());
+    let forwarded = sides
+        .into_iter()
+        .chain(["gzip", "serde", "tls"])
+        .map(|name| format!("{name} = [\"counterpart-grpc/{name}\"]"));
+    let rest = serves_rest(input)
+        .then(|| "rest = [\"serde\", \"server\", \"counterpart-grpc/rest\"]".to_owned());
     std::iter::once(default).chain(forwarded).chain(rest).collect()
 }
 

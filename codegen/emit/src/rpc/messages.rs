@@ -21,7 +21,11 @@ struct Node {
 }
 
 /// A file for each package.
-pub(super) fn message_files(input: Input<'_>, mut set: FileDescriptorSet, diagnostics: &mut Diagnostics) -> Vec<File> {
+pub(super) fn message_files(
+    input: Input<'_>,
+    mut set: FileDescriptorSet,
+    diagnostics: &mut Diagnostics,
+) -> Vec<File> {
     let mut comments = Comments::default();
     set.file.iter_mut().for_each(|file| comments.take_from(file));
     aliases::resolve_defaults(&mut set);
@@ -34,9 +38,13 @@ pub(super) fn message_files(input: Input<'_>, mut set: FileDescriptorSet, diagno
     };
     let mut root = Node::default();
     for package in &input.contract.packages {
-        let node = package.modules.iter().fold(&mut root, |node, module| node.inner.entry(module.clone()).or_default());
+        let node = package
+            .modules
+            .iter()
+            .fold(&mut root, |node, module| node.inner.entry(module.clone()).or_default());
         // Packages whose names differ only in case share their module.
-        node.text += &texts.remove(&Module::from_protobuf_package_name(&package.name)).unwrap_or_default();
+        node.text +=
+            &texts.remove(&Module::from_protobuf_package_name(&package.name)).unwrap_or_default();
     }
     if input.contract.prost.has_type_names {
         root.text += &details(input.contract);
@@ -47,16 +55,21 @@ pub(super) fn message_files(input: Input<'_>, mut set: FileDescriptorSet, diagno
 }
 
 /// Generates the text of each package.
-fn generate(contract: &Contract, set: FileDescriptorSet) -> Result<HashMap<Module, String>, String> {
+fn generate(
+    contract: &Contract,
+    set: FileDescriptorSet,
+) -> Result<HashMap<Module, String>, String> {
     let mut config = Config::new();
     config.skip_debug(redacted::messages_with_secrets(contract));
     settings::configure(&mut config, &contract.prost);
-    // prost gets the path of each extern type, even of the well-known ones, so that it agrees with the rest of the code.
+    // prost gets the path of each extern type, even of the well-known ones, so that it agrees with
+    // the rest of the code.
     config.compile_well_known_types();
     for name in &contract.extern_types {
         config.extern_path(format!(".{}", name.wire), &name.rust);
     }
-    // prost needs all files to analyze the messages, and generates nothing for types that it takes to be external.
+    // prost needs all files to analyze the messages, and generates nothing for types that it takes
+    // to be external.
     for unused in unused_types(contract, &set) {
         config.extern_path(format!(".{unused}"), "::unused");
     }
@@ -66,28 +79,37 @@ fn generate(contract: &Contract, set: FileDescriptorSet) -> Result<HashMap<Modul
         requests.push((Module::from_protobuf_package_name(file.package()), file));
     }
     // prost panics on constructs that it does not know.
-    let generated = std::panic::catch_unwind(std::panic::AssertUnwindSafe(|| config.generate(requests)));
-    let generated = generated.map_err(|_| "prost does not know a construct of the documents".to_owned())?;
+    let generated =
+        std::panic::catch_unwind(std::panic::AssertUnwindSafe(|| config.generate(requests)));
+    let generated =
+        generated.map_err(|_| "prost does not know a construct of the documents".to_owned())?;
     generated.map_err(|error| error.to_string())
 }
 
 /// The full names of the outermost types that neither this crate nor another one provides.
 fn unused_types(contract: &Contract, set: &FileDescriptorSet) -> Vec<String> {
-    let own = contract.messages.iter().map(|one| &one.name).chain(contract.enums.iter().map(|one| &one.name));
-    let provided: BTreeSet<&str> = own.chain(&contract.extern_types).map(|name| name.wire.as_str()).collect();
+    let own = contract
+        .messages
+        .iter()
+        .map(|one| &one.name)
+        .chain(contract.enums.iter().map(|one| &one.name));
+    let provided: BTreeSet<&str> =
+        own.chain(&contract.extern_types).map(|name| name.wire.as_str()).collect();
     let mut unused = Vec::new();
     for file in &set.file {
         let package = file.package();
         let messages = file.message_type.iter().map(DescriptorProto::name);
         let names = messages.chain(file.enum_type.iter().map(EnumDescriptorProto::name));
-        let full_names =
-            names.map(|name| if package.is_empty() { name.to_owned() } else { format!("{package}.{name}") });
+        let full_names = names.map(|name| {
+            if package.is_empty() { name.to_owned() } else { format!("{package}.{name}") }
+        });
         unused.extend(full_names.filter(|name| !provided.contains(name.as_str())));
     }
     unused
 }
 
-/// Lets each message be a detail of an error. The orphan rule forbids that to the users of a generated crate.
+/// Lets each message be a detail of an error. The orphan rule forbids that to the users of a
+/// generated crate.
 fn details(contract: &Contract) -> String {
     let mut text = String::new();
     for message in &contract.messages {
@@ -98,7 +120,13 @@ fn details(contract: &Contract) -> String {
     text
 }
 
-fn print_module(input: Input<'_>, comments: &Comments, name: &str, node: &Node, files: &mut Vec<File>) {
+fn print_module(
+    input: Input<'_>,
+    comments: &Comments,
+    name: &str,
+    node: &Node,
+    files: &mut Vec<File>,
+) {
     let mut sheet = sheet(input, "Messages, generated by prost.");
     for (module, inner) in &node.inner {
         let stem = file_stem(module);

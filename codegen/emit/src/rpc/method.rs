@@ -13,7 +13,8 @@ pub(super) fn method_file(input: Input<'_>, folder: &ServiceFolder<'_>) -> File 
     let mut sheet = sheet(input, "Deadline, effect and error codes of each method.");
     folder.print_uses(&["code"], &[], &mut sheet);
     sheet.open("counterpart_grpc::methods! {");
-    let (service, domain) = (string(&folder.service.name.wire), string(&folder.service.problems.domain));
+    let (service, domain) =
+        (string(&folder.service.name.wire), string(&folder.service.problems.domain));
     sheet.line(format!("{service} in {domain}"));
     for method in &folder.service.methods {
         sheet.blank();
@@ -29,10 +30,14 @@ fn print_method(folder: &ServiceFolder<'_>, method: &Method, sheet: &mut Sheet) 
         Effect::Mutate => "Mutate",
         Effect::Negotiate => "Negotiate",
     };
-    let (name, wire, operation) = (&method.upper, string(&method.name.wire), string(&method.operation));
+    let (name, wire, operation) =
+        (&method.upper, string(&method.name.wire), string(&method.operation));
     let ((major, minor), seconds) = (method.version, method.timeout.as_secs());
     let codes: Vec<&str> = folder.service.codes(method).map(|code| code.upper.as_str()).collect();
-    sheet.docs(&Paragraphs::sentence(format!("`{}/{}`", folder.service.name.wire, method.name.wire)));
+    sheet.docs(&Paragraphs::sentence(format!(
+        "`{}/{}`",
+        folder.service.name.wire, method.name.wire
+    )));
     sheet.code(format!(
         "{name} {wire} ({operation}, {major}, {minor}) {effect} within {seconds} [{}];",
         codes.join(", ")

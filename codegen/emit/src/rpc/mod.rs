@@ -1,10 +1,11 @@
 //! Generates Rust from gRPC contracts.
 //!
-//! prost generates the messages. The rest is generated here: a trait for each service, an error type for each method, and a
-//! client. They declare what the contract specifies, in macros of `counterpart-grpc`.
+//! prost generates the messages. The rest is generated here: a trait for each service, an error
+//! type for each method, and a client. They declare what the contract specifies, in macros of
+//! `counterpart-grpc`.
 //!
-//! The module `standard` generates ordinary services. The others generate strict ones, which have our options, on the
-//! transport of tonic's generator.
+//! The module `standard` generates ordinary services. The others generate strict ones, which have
+//! our options, on the transport of tonic's generator.
 
 mod aliases;
 mod client;
@@ -56,14 +57,24 @@ pub fn emit(input: Input<'_>, diagnostics: &mut Diagnostics) -> Vec<File> {
 }
 
 /// Like [`emit`], with the shapes and names of an interface.
-pub fn emit_with_interface(input: Input<'_>, interface: Interface, diagnostics: &mut Diagnostics) -> Vec<File> {
+pub fn emit_with_interface(
+    input: Input<'_>,
+    interface: Interface,
+    diagnostics: &mut Diagnostics,
+) -> Vec<File> {
     let input = Input { options: &input.options.for_interface(interface), ..input };
     let Ok(set) = FileDescriptorSet::decode(input.descriptors) else {
-        diagnostics.push(Diagnostic::error(codes::proto::MESSAGES, "the compiled documents cannot be decoded"));
+        diagnostics.push(Diagnostic::error(
+            codes::proto::MESSAGES,
+            "the compiled documents cannot be decoded",
+        ));
         return Vec::new();
     };
     let mut files = Vec::new();
-    files.extend((!folder::is_compact(input.contract)).then(|| descriptors::descriptors_file(input, set.clone())));
+    files.extend(
+        (!folder::is_compact(input.contract))
+            .then(|| descriptors::descriptors_file(input, set.clone())),
+    );
     files.push(json::json_file(input, &set));
     files.extend(messages::message_files(input, set, diagnostics));
     files.extend(redacted::redacted_file(input));
@@ -87,7 +98,12 @@ fn versions(input: Input<'_>, evolution: &Evolution) -> File {
     let contract = input.contract;
     let mut sheet = folder::sheet(input, "Versions of the contract.");
     let standard = contract.standard_services.iter().map(|service| service.version_trait.as_str());
-    let services = contract.services.iter().map(|service| service.name.rust.as_str()).chain(standard).collect();
+    let services = contract
+        .services
+        .iter()
+        .map(|service| service.name.rust.as_str())
+        .chain(standard)
+        .collect();
     let versioned = Versioned { name: &contract.name.wire, version: &contract.version, services };
     version::print_versions(&versioned, evolution, &mut sheet);
     folder::file(input, "version.rs", sheet)

@@ -14,13 +14,22 @@ pub fn page(contract: &Contract) -> String {
             lines.extend([text.clone(), String::new()]);
         }
         let (major, minor) = service.protocol;
-        lines.push(format!("Protocol {major}.{minor}. Errors have the domain `{}`.", service.problems.domain));
-        lines.extend([String::new(), "### Operations".to_owned(), String::new(), operations(service)]);
+        lines.push(format!(
+            "Protocol {major}.{minor}. Errors have the domain `{}`.",
+            service.problems.domain
+        ));
+        lines.extend([
+            String::new(),
+            "### Operations".to_owned(),
+            String::new(),
+            operations(service),
+        ]);
         lines.extend(["### Errors".to_owned(), String::new(), errors(service)]);
     }
     for service in &contract.standard_services {
         lines.extend([String::new(), format!("## Service `{}`", service.name.wire), String::new()]);
-        lines.extend(service.docs.description.iter().flat_map(|text| [text.clone(), String::new()]));
+        lines
+            .extend(service.docs.description.iter().flat_map(|text| [text.clone(), String::new()]));
         lines.push(standard_methods(contract, service));
     }
     lines.join("\n")
@@ -29,7 +38,10 @@ pub fn page(contract: &Contract) -> String {
 fn standard_methods(contract: &Contract, service: &StandardService) -> String {
     let names = |errors: &Vec<usize>| {
         let errors = errors.iter().filter_map(|at| contract.errors.get(*at));
-        errors.map(|error| format!("`{}` ({})", error.name, error.status.wire)).collect::<Vec<_>>().join(", ")
+        errors
+            .map(|error| format!("`{}` ({})", error.name, error.status.wire))
+            .collect::<Vec<_>>()
+            .join(", ")
     };
     let rows = service.methods.iter().map(|method| {
         vec![
@@ -61,7 +73,8 @@ fn operations(service: &Service) -> String {
             response,
         ]
     });
-    let columns = ["Method", "Operation", "Version", "Kind", "Effect", "Deadline", "Request", "Response"];
+    let columns =
+        ["Method", "Operation", "Version", "Kind", "Effect", "Deadline", "Request", "Response"];
     table(&columns, &rows.collect::<Vec<_>>())
 }
 

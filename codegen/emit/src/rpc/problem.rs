@@ -31,14 +31,16 @@ fn print_detail(folder: &ServiceFolder<'_>, sheet: &mut Sheet) {
     let members = [&detail.code, &detail.text, &detail.retryable, &detail.retry_after];
     let members: Vec<&str> = members.into_iter().map(|member| member.rust.as_str()).collect();
     let outcomes = detail.outcomes;
-    let (nothing, partly, unknown) = (outcomes.nothing_changed, outcomes.partly_changed, outcomes.unknown);
+    let (nothing, partly, unknown) =
+        (outcomes.nothing_changed, outcomes.partly_changed, outcomes.unknown);
     let lists = detail.others.iter().filter(|field| field.cardinality == Cardinality::Repeated);
     let lists: Vec<&str> = lists.map(|field| field.name.rust.as_str()).collect();
     sheet.blank();
     sheet.open("counterpart_grpc::detail! {");
     sheet.open(format!("{ty} = {url} {{"));
     sheet.line(format!("{},", members.join(", ")));
-    let numbers = format!("NothingChanged = {nothing}, PartlyChanged = {partly}, Unknown = {unknown}");
+    let numbers =
+        format!("NothingChanged = {nothing}, PartlyChanged = {partly}, Unknown = {unknown}");
     sheet.line(format!("{} {{ {numbers} }},", detail.outcome.rust));
     sheet.line(format!("lists [{}]", lists.join(", ")));
     sheet.close("}");

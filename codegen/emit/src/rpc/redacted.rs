@@ -14,10 +14,17 @@ pub(super) fn redacted_file(input: Input<'_>) -> Option<File> {
     }
     let mut sheet = sheet(input, "Implementations of `Debug` that hide secret fields.");
     sheet.line("use super::types;");
-    for message in input.contract.messages.iter().filter(|message| is_written(input.contract, &message.name.wire)) {
+    for message in input
+        .contract
+        .messages
+        .iter()
+        .filter(|message| is_written(input.contract, &message.name.wire))
+    {
         print_message(message, &mut sheet);
     }
-    for inner in input.contract.enums.iter().filter(|inner| is_written(input.contract, &inner.name.wire)) {
+    for inner in
+        input.contract.enums.iter().filter(|inner| is_written(input.contract, &inner.name.wire))
+    {
         sheet.blank();
         sheet.open("counterpart_grpc::redacted! {");
         sheet.line(format!("{} {{ names }}", rust_type::message(&inner.name)));
@@ -32,9 +39,14 @@ pub(super) fn messages_with_secrets(contract: &Contract) -> Vec<String> {
     secret.map(|message| format!(".{}", message.name.wire)).collect()
 }
 
-/// Returns true if prost derives no `Debug`: for messages with secret fields, and for types that are declared inside them.
+/// Returns true if prost derives no `Debug`: for messages with secret fields, and for types that
+/// are declared inside them.
 fn is_written(contract: &Contract, full_name: &str) -> bool {
-    let secret = contract.messages.iter().filter(|message| has_secret(message)).map(|message| &message.name.wire);
+    let secret = contract
+        .messages
+        .iter()
+        .filter(|message| has_secret(message))
+        .map(|message| &message.name.wire);
     let covers = |message: &String| full_name.strip_prefix(message.as_str()).is_some_and(is_inside);
     secret.into_iter().any(covers)
 }

@@ -2,7 +2,9 @@
 
 use std::collections::BTreeSet;
 
-use counterpart_model::rpc::{Cardinality, Contract, EventVariant, Field, FieldKind, Scalar, TypeName, path_matches};
+use counterpart_model::rpc::{
+    Cardinality, Contract, EventVariant, Field, FieldKind, Scalar, TypeName, path_matches,
+};
 
 use super::settings::name_of_values;
 
@@ -18,7 +20,9 @@ pub(super) fn message_in(types: &str, name: &TypeName) -> String {
 
 /// Whether a type is in the module `types`, and not in another crate.
 pub(super) fn is_generated(name: &TypeName) -> bool {
-    !name.wire.starts_with("google.protobuf.") && !name.rust.starts_with("::") && !name.rust.starts_with("crate::")
+    !name.wire.starts_with("google.protobuf.")
+        && !name.rust.starts_with("::")
+        && !name.rust.starts_with("crate::")
 }
 
 /// The type of a field. `holder` is the message that has it.
@@ -27,8 +31,13 @@ pub(super) fn field(contract: &Contract, holder: &str, field: &Field) -> String 
     match &field.cardinality {
         Cardinality::Repeated => format!("Vec<{one}>"),
         Cardinality::Map(key) => {
-            let is_sorted = is_selected(&contract.prost.btree_map, &format!("{holder}.{}", field.name.wire));
-            format!("std::collections::{}<{}, {one}>", if is_sorted { "BTreeMap" } else { "HashMap" }, scalar(*key))
+            let is_sorted =
+                is_selected(&contract.prost.btree_map, &format!("{holder}.{}", field.name.wire));
+            format!(
+                "std::collections::{}<{}, {one}>",
+                if is_sorted { "BTreeMap" } else { "HashMap" },
+                scalar(*key)
+            )
         }
         Cardinality::Optional => format!("Option<{}>", boxed(contract, holder, &field.kind, one)),
         Cardinality::Implicit if matches!(field.kind, FieldKind::Message(_)) => {
@@ -90,10 +99,14 @@ fn leads_to(contract: &Contract, from: &str, to: &str) -> bool {
         if next == to {
             return true;
         }
-        let Some(message) = contract.message(&next).filter(|_| seen.insert(next.clone())) else { continue };
+        let Some(message) = contract.message(&next).filter(|_| seen.insert(next.clone())) else {
+            continue;
+        };
         for field in &message.fields {
-            let single =
-                matches!(field.cardinality, Cardinality::Implicit | Cardinality::Optional | Cardinality::Required);
+            let single = matches!(
+                field.cardinality,
+                Cardinality::Implicit | Cardinality::Optional | Cardinality::Required
+            );
             if let (true, FieldKind::Message(name)) = (single, &field.kind) {
                 open.push(name.wire.clone());
             }

@@ -1,4 +1,5 @@
-//! The module `server`: the trait of the service, and the adapter that serves an implementation of it.
+//! The module `server`: the trait of the service, and the adapter that serves an implementation of
+//! it.
 
 use counterpart_model::rpc::{Contract, Input as Sent, Method, Output};
 
@@ -10,7 +11,10 @@ use crate::print::docs::Paragraphs;
 use crate::print::uses::Uses;
 
 pub(super) fn server_file(input: Input<'_>, folder: &ServiceFolder<'_>) -> File {
-    let mut sheet = sheet(input, "The trait of the service, and the adapter that serves an implementation of it.");
+    let mut sheet = sheet(
+        input,
+        "The trait of the service, and the adapter that serves an implementation of it.",
+    );
     print_uses(input, folder, &mut sheet);
     print_trait(input, folder, &mut sheet);
     print_adapter(folder, &mut sheet);
@@ -42,7 +46,10 @@ fn print_uses(input: Input<'_>, folder: &ServiceFolder<'_>, sheet: &mut Sheet) {
 
 fn print_trait(input: Input<'_>, folder: &ServiceFolder<'_>, sheet: &mut Sheet) {
     let service = folder.service;
-    sheet.docs(&Paragraphs::of_or(&service.docs, format!("Handlers of the methods of `{}`.", service.name.wire)));
+    sheet.docs(&Paragraphs::of_or(
+        &service.docs,
+        format!("Handlers of the methods of `{}`.", service.name.wire),
+    ));
     sheet.open(format!("pub trait {}: Send + Sync + 'static {{", service.name.rust));
     if input.options.evolution.is_some() {
         let current = &input.contract.version.rust;
@@ -68,9 +75,10 @@ fn handler(contract: &Contract, method: &Method) -> String {
     };
     let (sender, success) = match &method.output {
         Output::One(message) => (String::new(), rust_type::message(message)),
-        Output::Stream(message) => {
-            (format!(", sender: counterpart_grpc::Sender<{}>", rust_type::message(message)), "()".to_owned())
-        }
+        Output::Stream(message) => (
+            format!(", sender: counterpart_grpc::Sender<{}>", rust_type::message(message)),
+            "()".to_owned(),
+        ),
         Output::Events(events) => (
             format!(", events: events::{}", events.sender),
             rust_type::event(contract, &events.message.wire, &events.done),
@@ -92,8 +100,13 @@ fn print_adapter(folder: &ServiceFolder<'_>, sheet: &mut Sheet) {
     sheet.line("handlers: Arc<S>,");
     sheet.close("}");
     sheet.blank();
-    sheet.docs(&Paragraphs::sentence("Creates a service for `tonic::transport::Server::add_service`."));
-    sheet.open(format!("pub fn {}<S: {name}>(handlers: S) -> {tonic}<{name}Adapter<S>> {{", service.snake));
+    sheet.docs(&Paragraphs::sentence(
+        "Creates a service for `tonic::transport::Server::add_service`.",
+    ));
+    sheet.open(format!(
+        "pub fn {}<S: {name}>(handlers: S) -> {tonic}<{name}Adapter<S>> {{",
+        service.snake
+    ));
     sheet.line(format!("let adapter = {name}Adapter {{ handlers: Arc::new(handlers) }};"));
     let limit = "counterpart_grpc::MAX_MESSAGE_SIZE";
     sheet.line(format!("{tonic}::new(adapter).max_decoding_message_size({limit})"));
@@ -122,15 +135,21 @@ fn print_adapter_method(handlers: &str, method: &Method, sheet: &mut Sheet) {
     let returned = match &method.output {
         Output::One(_) => response,
         Output::Stream(_) | Output::Events(_) => {
-            sheet.line(format!("type {}Stream = counterpart_grpc::ResponseBody<{response}>;", method.name.wire));
+            sheet.line(format!(
+                "type {}Stream = counterpart_grpc::ResponseBody<{response}>;",
+                method.name.wire
+            ));
             sheet.blank();
             format!("Self::{}Stream", method.name.wire)
         }
     };
     sheet.open(format!(
-        "async fn {name}(&self, request: Request<{request}>) -> Result<Response<{returned}>, Status> {{"
+        "async fn {name}(&self, request: Request<{request}>) -> Result<Response<{returned}>, \
+         Status> {{"
     ));
     let sender = if let Output::One(_) = method.output { "" } else { ", sender" };
-    sheet.line(format!("counterpart_grpc::serve!({kind} self, {handlers}::{name}, request{sender})"));
+    sheet.line(format!(
+        "counterpart_grpc::serve!({kind} self, {handlers}::{name}, request{sender})"
+    ));
     sheet.close("}");
 }

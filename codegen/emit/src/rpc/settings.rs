@@ -4,35 +4,53 @@
 
 use counterpart_diagnostic::nearest_name;
 use counterpart_model::rpc::{
-    Cardinality, Contract, Field, FieldKind, Message, Output, PathSetting, ProstSettings, Scalar, path_matches,
+    Cardinality, Contract, Field, FieldKind, Message, Output, PathSetting, ProstSettings, Scalar,
+    path_matches,
 };
 use prost_build::Config;
 use syn::parse::Parser;
 
-/// The well-known types in the error message and the events of a strict service, which the runtime reads.
+/// The well-known types in the error message and the events of a strict service, which the runtime
+/// reads.
 const READ_BY_RUNTIME: [&str; 2] = ["google.protobuf.Duration", "google.protobuf.Timestamp"];
 
 /// Returns a message for each attribute and domain that cannot be copied into generated code.
 pub fn malformed_settings(settings: &ProstSettings) -> Vec<String> {
-    let ProstSettings { type_attributes, message_attributes, enum_attributes, field_attributes, .. } = settings;
+    let ProstSettings {
+        type_attributes,
+        message_attributes,
+        enum_attributes,
+        field_attributes,
+        ..
+    } = settings;
     let mut messages = Vec::new();
     for PathSetting { path, value } in
-        [type_attributes, message_attributes, enum_attributes, field_attributes].into_iter().flatten()
+        [type_attributes, message_attributes, enum_attributes, field_attributes]
+            .into_iter()
+            .flatten()
     {
-        if !syn::Attribute::parse_outer.parse_str(value).is_ok_and(|attributes| !attributes.is_empty()) {
-            messages.push(format!("`{value}` for `{path}` is not a Rust attribute, such as `#[derive(PartialOrd)]`"));
+        if !syn::Attribute::parse_outer
+            .parse_str(value)
+            .is_ok_and(|attributes| !attributes.is_empty())
+        {
+            messages.push(format!(
+                "`{value}` for `{path}` is not a Rust attribute, such as `#[derive(PartialOrd)]`"
+            ));
         }
     }
     let is_allowed = |letter: char| letter.is_ascii_graphic() && !matches!(letter, '"' | '\\');
     for PathSetting { path, value } in &settings.type_name_domains {
         if !value.chars().all(is_allowed) || value.ends_with('/') {
-            messages.push(format!("`{value}` for `{path}` is not a domain, such as `type.googleapis.com`"));
+            messages.push(format!(
+                "`{value}` for `{path}` is not a domain, such as `type.googleapis.com`"
+            ));
         }
     }
     messages
 }
 
-/// Returns a message for each path that matches nothing, and for each extern type that a strict service cannot use.
+/// Returns a message for each path that matches nothing, and for each extern type that a strict
+/// service cannot use.
 pub fn unfitting_settings(contract: &Contract) -> Vec<String> {
     let mut messages = unusable_extern_types(contract);
     let settings = &contract.prost;
@@ -41,13 +59,18 @@ pub fn unfitting_settings(contract: &Contract) -> Vec<String> {
     }
     let mut check = |key: &str, paths: &[String], noun: &str, names: &[String]| {
         // `.` cannot be misspelled, and many projects set it before their protos need it.
-        let is_unmatched = |path: &&String| *path != "." && !names.iter().any(|name| path_matches(path, name));
+        let is_unmatched =
+            |path: &&String| *path != "." && !names.iter().any(|name| path_matches(path, name));
         for path in paths.iter().filter(is_unmatched) {
-            let advice = suggestion(path, names).map(|meant| format!("; did you mean `.{meant}`?")).unwrap_or_default();
+            let advice = suggestion(path, names)
+                .map(|meant| format!("; did you mean `.{meant}`?"))
+                .unwrap_or_default();
             messages.push(format!("`{path}` in `prost.{key}` matches no generated {noun}{advice}"));
         }
     };
-    let paths = |settings: &[PathSetting]| settings.iter().map(|setting| setting.path.clone()).collect::<Vec<_>>();
+    let paths = |settings: &[PathSetting]| {
+        settings.iter().map(|setting| setting.path.clone()).collect::<Vec<_>>()
+    };
     let names = Names::new(contract);
     let types = [names.messages.as_slice(), names.enums.as_slice()].concat();
     check("bytes", &settings.bytes, "field of the type `bytes`", &names.bytes);
@@ -55,7 +78,12 @@ pub fn unfitting_settings(contract: &Contract) -> Vec<String> {
     check("type-attribute", &paths(&settings.type_attributes), "message, enum or `oneof`", &types);
     check("message-attribute", &paths(&settings.message_attributes), "message", &names.messages);
     check("enum-attribute", &paths(&settings.enum_attributes), "enum or `oneof`", &names.enums);
-    check("field-attribute", &paths(&settings.field_attributes), "field or variant", &names.members);
+    check(
+        "field-attribute",
+        &paths(&settings.field_attributes),
+        "field or variant",
+        &names.members,
+    );
     check("type-name-domain", &paths(&settings.type_name_domains), "message", &names.messages);
     messages
 }
@@ -82,7 +110,8 @@ pub(super) fn configure(config: &mut Config, settings: &ProstSettings) {
     }
 }
 
-/// The name that prost compares with the paths of `bytes`. For a map, it uses that of the entry's field.
+/// The name that prost compares with the paths of `bytes`. For a map, it uses that of the entry's
+/// field.
 pub(super) fn name_of_values(holder: &str, field: &Field) -> String {
     let is_map = matches!(field.cardinality, Cardinality::Map(_));
     format!("{holder}.{}", if is_map { "value" } else { field.name.wire.as_str() })
@@ -108,7 +137,10 @@ impl Names {
             let holder = &enumeration.name.wire;
             names.enums.push(holder.clone());
             // The name of a value in the model lacks the prefix of its enum, but its origin has it.
-            let values = enumeration.values.iter().filter_map(|value| value.origin.pointer.rsplit('.').next());
+            let values = enumeration
+                .values
+                .iter()
+                .filter_map(|value| value.origin.pointer.rsplit('.').next());
             names.members.extend(values.map(|value| format!("{holder}.{value}")));
         }
         names
@@ -140,26 +172,37 @@ impl Names {
 /// The beginning of a name that the user may have meant.
 fn suggestion<'n>(path: &str, names: &'n [String]) -> Option<&'n str> {
     let written = path.trim_matches('.');
-    // The most common mistakes are a path that lacks its leading dot, and one that lacks its package.
+    // The most common mistakes are a path that lacks its leading dot, and one that lacks its
+    // package.
     let with_rest = |name: &'n String| {
         let start = format!(".{name}.").find(&format!(".{written}."))?;
         name.get(..start + written.len())
     };
-    names.iter().find_map(with_rest).or_else(|| nearest_name(written, names.iter().map(String::as_str)))
+    names
+        .iter()
+        .find_map(with_rest)
+        .or_else(|| nearest_name(written, names.iter().map(String::as_str)))
 }
 
-/// Generated code implements traits of the runtime for the error message and the events of a strict service.
+/// Generated code implements traits of the runtime for the error message and the events of a strict
+/// service.
 fn unusable_extern_types(contract: &Contract) -> Vec<String> {
     let mut messages = Vec::new();
     for service in &contract.services {
-        let events = service.methods.iter().filter(|method| matches!(method.output, Output::Events(_)));
-        let own = events.map(|method| method.output.message()).chain([&service.problems.detail.message]);
-        let read = contract.extern_types.iter().filter(|name| READ_BY_RUNTIME.contains(&name.wire.as_str()));
+        let events =
+            service.methods.iter().filter(|method| matches!(method.output, Output::Events(_)));
+        let own =
+            events.map(|method| method.output.message()).chain([&service.problems.detail.message]);
+        let read = contract
+            .extern_types
+            .iter()
+            .filter(|name| READ_BY_RUNTIME.contains(&name.wire.as_str()));
         let replaced = read.filter(|name| !name.rust.starts_with("::prost_types::"));
         for name in own.filter(|name| name.rust.starts_with("::")).chain(replaced) {
             let (service, wire, rust) = (&service.name.wire, &name.wire, &name.rust);
             messages.push(format!(
-                "the strict service `{service}` cannot use `{rust}` for `{wire}`; remove that extern path"
+                "the strict service `{service}` cannot use `{rust}` for `{wire}`; remove that \
+                 extern path"
             ));
         }
     }

@@ -48,8 +48,14 @@ pub(super) fn transport_file(input: Input<'_>) -> File {
 }
 
 fn generate(input: Input<'_>, service: &Service, side: Side) -> TokenStream {
-    let check = |method: &Method| RequestCheck::of(input.contract, method.input.message(), method.validation);
-    let methods = service.methods.iter().map(|method| DescribedMethod { method, side, check: check(method) }).collect();
+    let check = |method: &Method| {
+        RequestCheck::of(input.contract, method.input.message(), method.validation)
+    };
+    let methods = service
+        .methods
+        .iter()
+        .map(|method| DescribedMethod { method, side, check: check(method) })
+        .collect();
     let described = Described { service, methods };
     let mut attributes = Attributes::default();
     let feature = match side {
@@ -69,7 +75,8 @@ fn generate(input: Input<'_>, service: &Service, side: Side) -> TokenStream {
 
 /// Formats tonic's code, without its `allow` attributes: the root module has them, with a reason.
 fn formatted(tokens: TokenStream) -> String {
-    let file = syn::parse2(noticing_cancellation(without_allowances(tokens))).expect("tonic writes items of Rust");
+    let file = syn::parse2(noticing_cancellation(without_allowances(tokens)))
+        .expect("tonic writes items of Rust");
     prettyplease::unparse(&file)
 }
 
@@ -79,7 +86,8 @@ fn without_allowances(tokens: TokenStream) -> TokenStream {
         match token {
             TokenTree::Group(group) if is_allowance(&group) => {
                 // The `#`, and the `!` of an inner attribute.
-                while matches!(kept.last(), Some(TokenTree::Punct(mark)) if matches!(mark.as_char(), '#' | '!')) {
+                while matches!(kept.last(), Some(TokenTree::Punct(mark)) if matches!(mark.as_char(), '#' | '!'))
+                {
                     kept.pop();
                 }
             }
@@ -93,8 +101,8 @@ fn without_allowances(tokens: TokenStream) -> TokenStream {
     kept.into_iter().collect()
 }
 
-/// Wraps the request in each `grpc.streaming(method, req)` and `grpc.client_streaming(method, req)` of a server. tonic has no
-/// other place between the body and its decoder.
+/// Wraps the request in each `grpc.streaming(method, req)` and `grpc.client_streaming(method, req)`
+/// of a server. tonic has no other place between the body and its decoder.
 fn noticing_cancellation(tokens: TokenStream) -> TokenStream {
     let mut follows_name = false;
     let rewrite = |token: TokenTree| {
@@ -113,7 +121,8 @@ fn noticing_cancellation(tokens: TokenStream) -> TokenStream {
 
 fn is_allowance(group: &Group) -> bool {
     let first = group.stream().into_iter().next();
-    group.delimiter() == Delimiter::Bracket && matches!(first, Some(TokenTree::Ident(word)) if word == "allow")
+    group.delimiter() == Delimiter::Bracket
+        && matches!(first, Some(TokenTree::Ident(word)) if word == "allow")
 }
 
 /// The name of tonic's module for a side. tonic separates words at every capital letter.

@@ -9,7 +9,8 @@ use crate::options::File;
 use crate::print::Sheet;
 use crate::print::docs::Paragraphs;
 
-/// The first text of `src/extra.rs` in an SDK. Once the file exists, it belongs to the owner of the crate.
+/// The first text of `src/extra.rs` in an SDK. Once the file exists, it belongs to the owner of the
+/// crate.
 pub const HANDWRITTEN_MODULE: &str = r"//! Handwritten additions to the generated client.
 
 // This file is yours: the generator has created it, and never changes it.
@@ -21,7 +22,8 @@ pub(crate) fn handwritten_file() -> File {
     File { path: "extra.rs".to_owned(), text: HANDWRITTEN_MODULE.to_owned() }
 }
 
-/// Begins `lib.rs`. The README is the documentation of the crate, so `cargo test` compiles its example.
+/// Begins `lib.rs`. The README is the documentation of the crate, so `cargo test` compiles its
+/// example.
 pub(crate) fn print_crate_docs(header: &str, sheet: &mut Sheet) {
     sheet.line(format!("// {header}"));
     sheet.blank();

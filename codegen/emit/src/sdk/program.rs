@@ -9,8 +9,13 @@ use crate::print::constant::constant_name;
 use crate::print::literal::string;
 
 /// The source of the program, unless the contract has no operations.
-pub(super) fn example_program(contract: &Contract, package: &Package, options: &Options) -> Option<String> {
-    let operation = contract.operations.iter().min_by_key(|operation| Drawbacks::of(contract, operation))?;
+pub(super) fn example_program(
+    contract: &Contract,
+    package: &Package,
+    options: &Options,
+) -> Option<String> {
+    let operation =
+        contract.operations.iter().min_by_key(|operation| Drawbacks::of(contract, operation))?;
     let library = library_name(contract, package);
     let request_type = &operation.names.request;
     let mut sheet = Sheet::default();
@@ -22,13 +27,21 @@ pub(super) fn example_program(contract: &Contract, package: &Package, options: &
     sheet.open("async fn main() -> Result<(), Box<dyn std::error::Error>> {");
 
     sheet.line(format!("let transport = ReqwestTransport::new({});", base_url(contract, &library)));
-    let version = options.evolution.as_ref().map(|_| format!(", {library}::version::{}", contract.version.rust));
+    let version = options
+        .evolution
+        .as_ref()
+        .map(|_| format!(", {library}::version::{}", contract.version.rust));
     let schemes = schemes_of(contract, operation).into_iter();
     let credentials: String = schemes.map(|scheme| credential_call(scheme, &library)).collect();
-    sheet.line(format!("let client = Client::new(transport{}){credentials};", version.unwrap_or_default()));
+    sheet.line(format!(
+        "let client = Client::new(transport{}){credentials};",
+        version.unwrap_or_default()
+    ));
     match example_request(contract, operation) {
         Some(request) => sheet.code(format!("let request = {request};")),
-        None => sheet.line(format!("let request: {request_type} = todo!(\"fill in the request\");")),
+        None => {
+            sheet.line(format!("let request: {request_type} = todo!(\"fill in the request\");"))
+        }
     }
     sheet.open(format!("match client.{}(&request).detailed().await {{", operation.names.method));
     sheet.line(r#"Ok(reply) => println!("{}: {:?}", reply.status(), reply.value()),"#);
@@ -53,7 +66,10 @@ struct Drawbacks {
 
 impl Drawbacks {
     fn of(contract: &Contract, operation: &Operation) -> Self {
-        let required = operation.parameters.iter().filter(|parameter| parameter.presence == Presence::Required);
+        let required = operation
+            .parameters
+            .iter()
+            .filter(|parameter| parameter.presence == Presence::Required);
         Self {
             may_change_data: operation.method != Method::Get,
             is_deprecated: operation.deprecated,
@@ -66,7 +82,11 @@ impl Drawbacks {
 
 /// The name of the crate in a path.
 fn library_name(contract: &Contract, package: &Package) -> String {
-    let name = if package.membership == Membership::Published { &contract.name.wire } else { &package.name };
+    let name = if package.membership == Membership::Published {
+        &contract.name.wire
+    } else {
+        &package.name
+    };
     let name = name.replace('-', "_");
     let is_keyword = syn::parse_str::<syn::Ident>(&name).is_err();
     if is_keyword { format!("r#{name}") } else { name }
@@ -74,7 +94,9 @@ fn library_name(contract: &Contract, package: &Package) -> String {
 
 /// An expression for the first absolute URL in `servers`. Without one, the environment has the URL.
 fn base_url(contract: &Contract, library: &str) -> String {
-    let is_usable = |url: &String| (url.starts_with("https://") || url.starts_with("http://")) && !url.contains('{');
+    let is_usable = |url: &String| {
+        (url.starts_with("https://") || url.starts_with("http://")) && !url.contains('{')
+    };
     if let Some(url) = contract.servers.iter().map(Server::default_url).find(is_usable) {
         return string(&url);
     }
@@ -86,13 +108,16 @@ fn base_url(contract: &Contract, library: &str) -> String {
     }
 }
 
-/// The schemes of the first alternative that has any. Many documents declare a scheme without requiring it anywhere.
+/// The schemes of the first alternative that has any. Many documents declare a scheme without
+/// requiring it anywhere.
 fn schemes_of<'c>(contract: &'c Contract, operation: &Operation) -> Vec<&'c Scheme> {
     let security = &operation.security;
     match security.alternatives.iter().find(|alternative| !alternative.schemes.is_empty()) {
-        Some(alternative) => {
-            alternative.schemes.iter().filter_map(|(id, _)| contract.schemes.get(id.0 as usize)).collect()
-        }
+        Some(alternative) => alternative
+            .schemes
+            .iter()
+            .filter_map(|(id, _)| contract.schemes.get(id.0 as usize))
+            .collect(),
         None if security.ignores_credentials => Vec::new(),
         None => contract.schemes.iter().take(1).collect(),
     }
@@ -103,13 +128,16 @@ fn credential_call(scheme: &Scheme, library: &str) -> String {
     let name = scheme.name.rust.trim_start_matches("r#");
     let arguments = match scheme.kind {
         SchemeKind::MutualTls => String::new(),
-        SchemeKind::Basic => format!("&{}, &{}", variable(library, "USER"), variable(library, "PASSWORD")),
+        SchemeKind::Basic => {
+            format!("&{}, &{}", variable(library, "USER"), variable(library, "PASSWORD"))
+        }
         _ => variable(library, name),
     };
     format!(".with_{name}({arguments})")
 }
 
-/// An expression that reads a variable of the environment, whose name begins with that of the crate.
+/// An expression that reads a variable of the environment, whose name begins with that of the
+/// crate.
 fn variable(library: &str, name: &str) -> String {
     format!("std::env::var(\"{}_{}\")?", constant_name(library), constant_name(name))
 }

@@ -41,7 +41,9 @@ pub(crate) fn readme_file(contract: &Contract, package: &Package, options: &Opti
         let name = one_line(&package.name);
         sections.extend([
             "## Example\n".to_owned(),
-            format!("```sh\ncargo add {name}\ncargo add tokio --features macros,rt-multi-thread\n```\n"),
+            format!(
+                "```sh\ncargo add {name}\ncargo add tokio --features macros,rt-multi-thread\n```\n"
+            ),
             format!("```rust,no_run\n{program}```\n"),
             CALLS.to_owned(),
         ]);

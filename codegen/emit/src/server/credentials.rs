@@ -1,4 +1,5 @@
-//! Authentication: the credentials of the contract's security schemes, and the trait that checks them.
+//! Authentication: the credentials of the contract's security schemes, and the trait that checks
+//! them.
 
 use counterpart_model::{Contract, Scheme, SchemeKind};
 
@@ -33,25 +34,40 @@ fn kind(scheme: &Scheme) -> (&'static str, &'static str) {
     }
 }
 
-fn print_authenticator(contract: &Contract, credentials: &str, scope: &mut Scope<'_>, sheet: &mut Sheet) {
-    let (requirement, caller) =
-        (scope.import("counterpart::server::SecurityRequirement"), scope.import("counterpart::server::Caller"));
+fn print_authenticator(
+    contract: &Contract,
+    credentials: &str,
+    scope: &mut Scope<'_>,
+    sheet: &mut Sheet,
+) {
+    let (requirement, caller) = (
+        scope.import("counterpart::server::SecurityRequirement"),
+        scope.import("counterpart::server::Caller"),
+    );
     let unauthenticated = scope.import("counterpart::server::Unauthenticated");
     sheet.blank();
     sheet.docs(&Paragraphs::sentence("Authenticates callers."));
-    sheet.open(format!("pub trait {}: Send + Sync + 'static {{", own_name("Authenticator", contract)));
+    sheet.open(format!(
+        "pub trait {}: Send + Sync + 'static {{",
+        own_name("Authenticator", contract)
+    ));
     let docs = Paragraphs::sentence("Returns the caller that the credentials belong to.");
     let has_scopes = contract.operations.iter().any(|operation| operation.security.has_scopes());
     let scopes = if scope.interface >= Interface::V2 {
-        "State the scopes that they grant with `Caller::with_scopes`. If one is missing, the response is 403."
+        "State the scopes that they grant with `Caller::with_scopes`. If one is missing, the \
+         response is 403."
     } else {
-        "State the scopes that they grant with `Caller::with_scopes`. If one of `requirement` is not among them, the \
-         response is 403. **A caller without `with_scopes` passes**, unless `Service::require_scopes` was called."
+        "State the scopes that they grant with `Caller::with_scopes`. If one of `requirement` is \
+         not among them, the response is 403. **A caller without `with_scopes` passes**, unless \
+         `Service::require_scopes` was called."
     };
     sheet.docs(&if has_scopes { docs.and(scopes) } else { docs });
     let failure = legacy::handler_error(&unauthenticated, scope);
     let outcome = format!("impl Future<Output = Result<{caller}, {failure}>> + Send");
-    sheet.code(format!("fn authenticate(&self, credentials: {credentials}, requirement: {requirement}) -> {outcome};"));
+    sheet.code(format!(
+        "fn authenticate(&self, credentials: {credentials}, requirement: {requirement}) -> \
+         {outcome};"
+    ));
     sheet.close("}");
 }
 
@@ -60,13 +76,18 @@ pub(super) fn print_authenticate(contract: &Contract, scope: &mut Scope<'_>, she
     let presented = scope.import("counterpart::server::PresentedCredentials");
     let future = scope.import("counterpart::server::AuthenticationFuture");
     sheet.blank();
-    sheet.open(format!("fn authenticate<'a>(&'a self, presented: {presented}<'a>) -> {future}<'a> {{"));
+    sheet.open(format!(
+        "fn authenticate<'a>(&'a self, presented: {presented}<'a>) -> {future}<'a> {{"
+    ));
     sheet.open("Box::pin(async move {");
-    let fields = contract
-        .schemes
-        .iter()
-        .map(|scheme| format!("{}: presented.{}({})", scheme.name.rust, kind(scheme).1, string(&scheme.name.wire)));
-    sheet.code(format!("let credentials = {} {{ {} }};", own_name("Credentials", contract), joined(fields)));
+    let fields = contract.schemes.iter().map(|scheme| {
+        format!("{}: presented.{}({})", scheme.name.rust, kind(scheme).1, string(&scheme.name.wire))
+    });
+    sheet.code(format!(
+        "let credentials = {} {{ {} }};",
+        own_name("Credentials", contract),
+        joined(fields)
+    ));
     let field = super::router::field_name("authenticator", contract);
     let call = format!("self.{field}.authenticate(credentials, presented.requirement())");
     sheet.line(format!("{}.await", legacy::handler_call(call, scope)));

@@ -1,6 +1,8 @@
 //! Calls of handlers: a `match` over the names of operations.
 
-use counterpart_model::{Content, Object, Operation, Page, Presence, Response, Rows, Shape, Status, Type, TypeId};
+use counterpart_model::{
+    Content, Object, Operation, Page, Presence, Response, Rows, Shape, Status, Type, TypeId,
+};
 
 use super::writes_audit;
 use crate::legacy;
@@ -16,7 +18,8 @@ pub(super) struct Targets<'a> {
     pub audit: &'a str,
 }
 
-/// Returns true if the audit records of an operation have a context, which the implementation of `Audit` provides.
+/// Returns true if the audit records of an operation have a context, which the implementation of
+/// `Audit` provides.
 pub(super) fn has_audit_context(operation: &Operation) -> bool {
     let context = operation.policy.audit.as_ref().is_some_and(|audit| !audit.context.is_empty());
     writes_audit(operation) && context
@@ -32,8 +35,10 @@ pub(super) fn print_match<'o>(
     for operation in operations {
         let (name, method) = (string(&operation.names.wire), &operation.names.method);
         let policy = &operation.policy;
-        let arguments = if policy.pass_through.is_some() { "call, request, original" } else { "call, request" };
-        let call = legacy::handler_call(format!("{}.{method}({arguments})", targets.handlers), scope);
+        let arguments =
+            if policy.pass_through.is_some() { "call, request, original" } else { "call, request" };
+        let call =
+            legacy::handler_call(format!("{}.{method}({arguments})", targets.handlers), scope);
         let call = format!("|{arguments}| {call}");
         if policy.pass_through.is_some() {
             sheet.code(format!("{name} => exchange.pass_through({call}),"));
@@ -50,10 +55,17 @@ pub(super) fn print_match<'o>(
     sheet.close("}");
 }
 
-/// Prints the closure that completes a response: it removes rows, seals the cursor and writes the audit record.
-fn print_completion(operation: &Operation, targets: &Targets<'_>, scope: &mut Scope<'_>, sheet: &mut Sheet) {
+/// Prints the closure that completes a response: it removes rows, seals the cursor and writes the
+/// audit record.
+fn print_completion(
+    operation: &Operation,
+    targets: &Targets<'_>,
+    scope: &mut Scope<'_>,
+    sheet: &mut Sheet,
+) {
     let policy = &operation.policy;
-    let page = page_pattern(operation, scope).filter(|_| policy.rows.is_some() || policy.page.is_some());
+    let page =
+        page_pattern(operation, scope).filter(|_| policy.rows.is_some() || policy.page.is_some());
     let binding = if page.is_some() { "mut response" } else { "response" };
     sheet.open(format!("move |{binding}, completion| async move {{"));
     if let Some((pattern, id)) = page {
@@ -91,7 +103,9 @@ fn print_seal(page: &Page, id: TypeId, scope: &Scope<'_>, sheet: &mut Sheet) {
     let next = object(&Type::Named(id), scope)
         .and_then(|(_, object)| object.members.iter().find(|member| member.name == page.next));
     // A cursor that can be missing or null is in two `Option`s.
-    if next.is_some_and(|next| next.presence != Presence::Required && matches!(next.ty, Type::Nullable(_))) {
+    if next.is_some_and(|next| {
+        next.presence != Presence::Required && matches!(next.ty, Type::Nullable(_))
+    }) {
         sheet.open(format!("if let Some(next) = {field} {{"));
         sheet.line("completion.seal(next)?;");
         sheet.close("}");
@@ -103,17 +117,23 @@ fn print_seal(page: &Page, id: TypeId, scope: &Scope<'_>, sheet: &mut Sheet) {
 /// The variant with the page as a pattern, and the type of the page.
 pub(crate) fn page_pattern(operation: &Operation, scope: &Scope<'_>) -> Option<(String, TypeId)> {
     let policy = &operation.policy;
-    let items = policy.page.as_ref().map(|page| &page.items).or(policy.rows.as_ref().map(|rows| &rows.items))?;
+    let items = policy
+        .page
+        .as_ref()
+        .map(|page| &page.items)
+        .or(policy.rows.as_ref().map(|rows| &rows.items))?;
     let page = |response: &Response| {
         let [media] = response.media.as_slice() else { return None };
         let Content::Json(ty) = &media.content else { return None };
         let (id, object) = object(ty, scope)?;
         object.members.iter().any(|member| member.name == *items).then_some(id)
     };
-    let (response, id) = operation.responses.iter().find_map(|response| Some((response, page(response)?)))?;
+    let (response, id) =
+        operation.responses.iter().find_map(|response| Some((response, page(response)?)))?;
     let name = format!("{}::{}", operation.names.response, response.rust);
     let is_tuple = matches!(response.status, Status::Exact(_)) && response.headers.is_empty();
-    let pattern = if is_tuple { format!("{name}(page)") } else { format!("{name} {{ body: page, .. }}") };
+    let pattern =
+        if is_tuple { format!("{name}(page)") } else { format!("{name} {{ body: page, .. }}") };
     Some((pattern, id))
 }
 
@@ -128,8 +148,11 @@ fn object<'s>(ty: &Type, scope: &'s Scope<'_>) -> Option<(TypeId, &'s Object)> {
 /// An expression for the id of a row as text.
 fn row_id(rows: &Rows, page: TypeId, scope: &Scope<'_>) -> String {
     let field = format!("row.{}", rows.id.rust);
-    let Shape::Object(object) = &scope.contract.types.get(page).shape else { return format!("{field}.to_string()") };
-    let items = object.members.iter().find(|member| member.name == rows.items).map(|member| &member.ty);
+    let Shape::Object(object) = &scope.contract.types.get(page).shape else {
+        return format!("{field}.to_string()");
+    };
+    let items =
+        object.members.iter().find(|member| member.name == rows.items).map(|member| &member.ty);
     let item = items.and_then(|ty| match scope.resolved(ty) {
         Type::Array(array) => self::object(&array.items, scope),
         _ => None,
@@ -140,7 +163,9 @@ fn row_id(rows: &Rows, page: TypeId, scope: &Scope<'_>) -> String {
         _ => None,
     });
     match inner {
-        Some(Shape::Newtype(Type::Text(text))) if text.is_string() => format!("{field}.to_string()"),
+        Some(Shape::Newtype(Type::Text(text))) if text.is_string() => {
+            format!("{field}.to_string()")
+        }
         Some(Shape::Newtype(_)) => format!("{field}.get().to_string()"),
         _ => format!("{field}.to_string()"),
     }

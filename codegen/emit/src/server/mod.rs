@@ -38,7 +38,11 @@ impl Needs {
         let any = |needs: fn(&Operation) -> bool| contract.operations.iter().any(needs);
         Self {
             authenticator: any(|operation| {
-                operation.security.alternatives.iter().any(|alternative| !alternative.schemes.is_empty())
+                operation
+                    .security
+                    .alternatives
+                    .iter()
+                    .any(|alternative| !alternative.schemes.is_empty())
             }),
             gate: GateChecks::new(contract),
             cursors: any(|operation| operation.policy.page.is_some()),
@@ -71,28 +75,43 @@ pub(crate) struct ServerModule<'m> {
     pub lead: String,
     /// The modules of another server in the same crate.
     pub next_to: Option<&'m Modules<'m>>,
-    /// The call that makes its service accept more than the contract does, or nothing: `.read_as_client()`.
+    /// The call that makes its service accept more than the contract does, or nothing:
+    /// `.read_as_client()`.
     pub leniency: &'static str,
 }
 
 /// `server.rs`, and a file for each service if there are many operations.
 pub(crate) fn server_files(contract: &Contract, modules: &Modules<'_>) -> Vec<File> {
     let name = &contract.name.wire;
-    let lead = format!("Server of the contract `{name}`: traits to implement, and a router that calls them.");
-    module_files(contract, modules, &ServerModule { name: "server", lead, next_to: None, leniency: "" })
+    let lead = format!(
+        "Server of the contract `{name}`: traits to implement, and a router that calls them."
+    );
+    module_files(
+        contract,
+        modules,
+        &ServerModule { name: "server", lead, next_to: None, leniency: "" },
+    )
 }
 
-pub(crate) fn module_files(contract: &Contract, modules: &Modules<'_>, module: &ServerModule<'_>) -> Vec<File> {
+pub(crate) fn module_files(
+    contract: &Contract,
+    modules: &Modules<'_>,
+    module: &ServerModule<'_>,
+) -> Vec<File> {
     let docs = Paragraphs::sentence(&module.lead).and_line(modules.header);
     let mut scope = server_scope(contract).with_interface(modules.interface);
     let mut sheet = Sheet::default();
     let mut files = Vec::new();
     if modules.is_split() {
-        let names: BTreeSet<String> = contract.services.iter().map(|service| service.field.clone()).collect();
+        let names: BTreeSet<String> =
+            contract.services.iter().map(|service| service.field.clone()).collect();
         names.iter().for_each(|name| sheet.line(format!("mod {name};")));
         sheet.blank();
         names.iter().for_each(|name| sheet.line(format!("pub use self::{name}::*;")));
-        files.extend((0..contract.services.len()).filter_map(|index| service_file(contract, modules, index, &docs)));
+        files.extend(
+            (0..contract.services.len())
+                .filter_map(|index| service_file(contract, modules, index, &docs)),
+        );
     } else {
         service::print_trait(modules, 0, &modules.root(1), &mut scope, &mut sheet);
     }
@@ -105,19 +124,30 @@ pub(crate) fn module_files(contract: &Contract, modules: &Modules<'_>, module: &
 
 /// Lists the types that handlers can return as a problem.
 ///
-/// The macro implements a trait, so a type that the `other` server lists too is only listed if that is not compiled.
-fn print_problem_bodies(modules: &Modules<'_>, other: Option<&Modules<'_>>, scope: &mut Scope<'_>, sheet: &mut Sheet) {
+/// The macro implements a trait, so a type that the `other` server lists too is only listed if that
+/// is not compiled.
+fn print_problem_bodies(
+    modules: &Modules<'_>,
+    other: Option<&Modules<'_>>,
+    scope: &mut Scope<'_>,
+    sheet: &mut Sheet,
+) {
     let listed = |modules: &Modules<'_>| -> BTreeSet<TypeId> {
         let served = modules.contract.operations.iter().filter(|operation| operation.is_served());
         served.flat_map(|operation| problem_bodies(operation, scope)).map(|(_, id)| id).collect()
     };
     let (own, others) = (listed(modules), other.map(listed).unwrap_or_default());
-    let (shared, bodies): (Vec<TypeId>, Vec<TypeId>) = own.into_iter().partition(|id| others.contains(id));
+    let (shared, bodies): (Vec<TypeId>, Vec<TypeId>) =
+        own.into_iter().partition(|id| others.contains(id));
     if !shared.is_empty() && other.is_some_and(Modules::has_features) {
-        let paths = shared.into_iter().map(|id| format!("{}::{}", modules.root(1), scope.named(id)));
+        let paths =
+            shared.into_iter().map(|id| format!("{}::{}", modules.root(1), scope.named(id)));
         sheet.blank();
         sheet.line("#[cfg(not(feature = \"server\"))]");
-        sheet.code(format!("counterpart::problem_bodies!({});", paths.collect::<Vec<_>>().join(", ")));
+        sheet.code(format!(
+            "counterpart::problem_bodies!({});",
+            paths.collect::<Vec<_>>().join(", ")
+        ));
     }
     if bodies.is_empty() {
         return;
@@ -129,8 +159,14 @@ fn print_problem_bodies(modules: &Modules<'_>, other: Option<&Modules<'_>>, scop
     sheet.code(format!("problem_bodies!({});", names.join(", ")));
 }
 
-/// The trait of a service, and the function that calls its handlers. The path is relative to the folder of the module.
-fn service_file(contract: &Contract, modules: &Modules<'_>, index: usize, docs: &Paragraphs) -> Option<File> {
+/// The trait of a service, and the function that calls its handlers. The path is relative to the
+/// folder of the module.
+fn service_file(
+    contract: &Contract,
+    modules: &Modules<'_>,
+    index: usize,
+    docs: &Paragraphs,
+) -> Option<File> {
     let service = contract.services.get(index)?;
     let mut scope = server_scope(contract).with_interface(modules.interface);
     let mut sheet = Sheet::default();

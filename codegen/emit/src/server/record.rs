@@ -6,7 +6,8 @@ use crate::operations::{audit_context_name, is_recorded};
 use crate::print::Sheet;
 use crate::scope::Scope;
 
-/// Names the audit context and the event of a response, if the handler has to store them in its own transaction.
+/// Names the audit context and the event of a response, if the handler has to store them in its own
+/// transaction.
 pub(super) fn print_record(operation: &Operation, scope: &mut Scope<'_>, sheet: &mut Sheet) {
     if !is_recorded(operation) {
         return;

@@ -20,7 +20,12 @@ struct Field {
 }
 
 /// Prints the traits of policies, the router, and its implementation of the runtime's `Handler`.
-pub(super) fn print_router(modules: &Modules<'_>, leniency: &str, scope: &mut Scope<'_>, sheet: &mut Sheet) {
+pub(super) fn print_router(
+    modules: &Modules<'_>,
+    leniency: &str,
+    scope: &mut Scope<'_>,
+    sheet: &mut Sheet,
+) {
     let contract = modules.contract;
     let needs = Needs::new(contract);
     if needs.authenticator {
@@ -47,11 +52,14 @@ pub(super) fn print_router(modules: &Modules<'_>, leniency: &str, scope: &mut Sc
     let service = scope.import("counterpart::server::Service");
     sheet.blank();
     print_impl("", &router, &fields, sheet);
-    sheet.docs(&Paragraphs::sentence("Returns a tower service, which also converts into an `axum::Router`."));
+    sheet.docs(&Paragraphs::sentence(
+        "Returns a tower service, which also converts into an `axum::Router`.",
+    ));
     sheet.open(format!("pub fn into_service(self) -> {service} {{"));
     // Authenticators that were written for earlier interfaces check scopes themselves, if at all.
     let has_scopes = contract.operations.iter().any(|operation| operation.security.has_scopes());
-    let scopes = if has_scopes && modules.interface >= Interface::V2 { ".require_scopes()" } else { "" };
+    let scopes =
+        if has_scopes && modules.interface >= Interface::V2 { ".require_scopes()" } else { "" };
     sheet.line(format!("{service}::new(&SURFACE, self){scopes}{leniency}"));
     sheet.close("}");
     sheet.close("}");
@@ -86,7 +94,12 @@ fn fields(modules: &Modules<'_>, needs: Needs, scope: &mut Scope<'_>) -> Vec<Fie
         docs: docs.to_owned(),
     };
     if needs.authenticator {
-        fields.push(field("authenticator", "I", Some(own_name("Authenticator", contract)), "Authenticates callers."));
+        fields.push(field(
+            "authenticator",
+            "I",
+            Some(own_name("Authenticator", contract)),
+            "Authenticates callers.",
+        ));
     }
     if needs.gate.any() {
         fields.push(field("gate", "G", Some("Gate".to_owned()), "Checks permissions."));
@@ -96,25 +109,37 @@ fn fields(modules: &Modules<'_>, needs: Needs, scope: &mut Scope<'_>) -> Vec<Fie
         fields.push(field("cursors", &keys, None, "Keys that seal the cursors of pages."));
     }
     if needs.audit {
-        fields.push(field("audit", "A", Some(own_name("Audit", contract)), "Stores audit records."));
+        fields.push(field(
+            "audit",
+            "A",
+            Some(own_name("Audit", contract)),
+            "Stores audit records.",
+        ));
     }
     fields
 }
 
 /// The name of a field that is not a service, unless a service has that name.
 pub(super) fn field_name(name: &str, contract: &Contract) -> String {
-    if contract.services.iter().any(|service| service.field == name) { format!("{name}_") } else { name.to_owned() }
+    if contract.services.iter().any(|service| service.field == name) {
+        format!("{name}_")
+    } else {
+        name.to_owned()
+    }
 }
 
 fn type_parameters(fields: &[Field]) -> String {
-    let names = joined(fields.iter().filter(|field| field.bound.is_some()).map(|field| field.ty.clone()));
+    let names =
+        joined(fields.iter().filter(|field| field.bound.is_some()).map(|field| field.ty.clone()));
     if names.is_empty() { names } else { format!("<{names}>") }
 }
 
-/// Prints the head of an `impl` block of the router, with a `where` clause if there are more than two bounds.
+/// Prints the head of an `impl` block of the router, with a `where` clause if there are more than
+/// two bounds.
 fn print_impl(of: &str, router: &str, fields: &[Field], sheet: &mut Sheet) {
     let names = type_parameters(fields);
-    let bounds = fields.iter().filter_map(|field| Some(format!("{}: {}", field.ty, field.bound.as_ref()?)));
+    let bounds =
+        fields.iter().filter_map(|field| Some(format!("{}: {}", field.ty, field.bound.as_ref()?)));
     let bounds: Vec<String> = bounds.collect();
     if bounds.is_empty() {
         sheet.open(format!("impl {of}{router} {{"));
@@ -135,8 +160,8 @@ fn print_shared(router: &str, fields: &[Field], sheet: &mut Sheet) {
         return;
     }
     let others = fields.iter().filter(|field| field.bound.is_none());
-    let parameters =
-        std::iter::once("all: T".to_owned()).chain(others.map(|field| format!("{}: {}", field.name, field.ty)));
+    let parameters = std::iter::once("all: T".to_owned())
+        .chain(others.map(|field| format!("{}: {}", field.name, field.ty)));
     let mut left = bounds.len();
     let values = fields.iter().map(|field| {
         left -= usize::from(field.bound.is_some());
@@ -150,8 +175,10 @@ fn print_shared(router: &str, fields: &[Field], sheet: &mut Sheet) {
     sheet.blank();
     sheet.code(format!("impl<T> {router}<{}>", joined(bounds.iter().map(|_| "T".to_owned()))));
     sheet.line("where");
-    sheet
-        .code(format!("    T: Clone + {},", bounds.iter().map(|bound| bound.as_str()).collect::<Vec<_>>().join(" + ")));
+    sheet.code(format!(
+        "    T: Clone + {},",
+        bounds.iter().map(|bound| bound.as_str()).collect::<Vec<_>>().join(" + ")
+    ));
     sheet.open("{");
     sheet.docs(
         &Paragraphs::sentence("Uses a value that implements all traits.")
@@ -172,8 +199,14 @@ fn print_audit(contract: &Contract, root: &str, scope: &mut Scope<'_>, sheet: &m
         let context = crate::operations::audit_context_name(operation);
         scope.glob(&format!("{root}::operations"));
         let names = &operation.names;
-        sheet.docs(&Paragraphs::sentence(format!("Returns the context of a record about `{}`.", names.wire)));
-        sheet.code(format!("fn {}(&self, response: &{}) -> {context};", names.method, names.response));
+        sheet.docs(&Paragraphs::sentence(format!(
+            "Returns the context of a record about `{}`.",
+            names.wire
+        )));
+        sheet.code(format!(
+            "fn {}(&self, response: &{}) -> {context};",
+            names.method, names.response
+        ));
         sheet.blank();
     }
     let entry = scope.import("counterpart::server::AuditEntry");
@@ -184,8 +217,14 @@ fn print_audit(contract: &Contract, root: &str, scope: &mut Scope<'_>, sheet: &m
     sheet.close("}");
 }
 
-/// Prints the method that calls handlers. If services have files of their own, it calls the function in each file.
-fn print_call(contract: &Contract, modules: &Modules<'_>, scope: &mut Scope<'_>, sheet: &mut Sheet) {
+/// Prints the method that calls handlers. If services have files of their own, it calls the
+/// function in each file.
+fn print_call(
+    contract: &Contract,
+    modules: &Modules<'_>,
+    scope: &mut Scope<'_>,
+    sheet: &mut Sheet,
+) {
     let exchange = scope.import("counterpart::server::Exchange");
     let future = scope.import("counterpart::server::HandlerFuture");
     let audit = format!("self.{}", field_name("audit", contract));
@@ -193,14 +232,18 @@ fn print_call(contract: &Contract, modules: &Modules<'_>, scope: &mut Scope<'_>,
     if modules.is_split() {
         sheet.open("match exchange.service() {");
         for (index, service) in contract.services.iter().enumerate() {
-            let audit = if takes_audit(contract, index) { format!("&{audit}, ") } else { String::new() };
+            let audit =
+                if takes_audit(contract, index) { format!("&{audit}, ") } else { String::new() };
             let call = format!("self.{}.dispatch({audit}exchange)", service.field);
             sheet.code(format!("{} => {call},", string(&service.wire)));
         }
         sheet.line("_ => exchange.unknown(),");
         sheet.close("}");
     } else {
-        let handlers = contract.services.first().map_or_else(String::new, |service| format!("self.{}", service.field));
+        let handlers = contract
+            .services
+            .first()
+            .map_or_else(String::new, |service| format!("self.{}", service.field));
         let targets = Targets { handlers: &handlers, audit: &audit };
         dispatch::print_match(contract.operations.iter(), &targets, scope, sheet);
     }
@@ -218,7 +261,12 @@ pub(super) fn dispatcher_name(service: &Service) -> String {
 }
 
 /// Prints the trait that calls the handlers of one service. `Unimplemented` implements it too.
-pub(super) fn print_dispatcher(contract: &Contract, index: usize, scope: &mut Scope<'_>, sheet: &mut Sheet) {
+pub(super) fn print_dispatcher(
+    contract: &Contract,
+    index: usize,
+    scope: &mut Scope<'_>,
+    sheet: &mut Sheet,
+) {
     let Some(service) = contract.services.get(index) else { return };
     let [exchange, future, unimplemented] = ["Exchange", "HandlerFuture", "Unimplemented"]
         .map(|name| scope.import(&format!("counterpart::server::{name}")));
@@ -230,12 +278,18 @@ pub(super) fn print_dispatcher(contract: &Contract, index: usize, scope: &mut Sc
         lifetimes = format!("'a, A: {bound}");
         audit = "audit: &'a A, ";
     }
-    let signature =
-        |audit: &str| format!("fn dispatch<{lifetimes}>(&'a self, {audit}exchange: {exchange}<'a>) -> {future}<'a>");
+    let signature = |audit: &str| {
+        format!(
+            "fn dispatch<{lifetimes}>(&'a self, {audit}exchange: {exchange}<'a>) -> {future}<'a>"
+        )
+    };
     sheet.blank();
-    sheet.docs(&Paragraphs::sentence(format!("An implementation of [`{name}`], or [`{unimplemented}`].")));
+    sheet.docs(&Paragraphs::sentence(format!(
+        "An implementation of [`{name}`], or [`{unimplemented}`]."
+    )));
     sheet.code(format!(
-        "#[diagnostic::on_unimplemented(message = \"the trait `{name}` is not implemented for `{{Self}}`\")]"
+        "#[diagnostic::on_unimplemented(message = \"the trait `{name}` is not implemented for \
+         `{{Self}}`\")]"
     ));
     sheet.open(format!("pub trait {dispatcher}: Send + Sync + 'static {{"));
     sheet.line("#[doc(hidden)]");
@@ -269,21 +323,28 @@ fn print_policies(contract: &Contract, needs: Needs, scope: &mut Scope<'_>, shee
         let [caller, check, future, deny] = ["Caller", "Check", "CheckFuture", "deny"]
             .map(|name| scope.import(&format!("counterpart::server::{name}")));
         method(
-            format!("check<'a>(&'a self, caller: &'a {caller}, check: {check}<'a>) -> {future}<'a>"),
-            format!("Box::pin(async move {{ {}.check(caller, check).await.map_err({deny}) }})", field("gate")),
+            format!(
+                "check<'a>(&'a self, caller: &'a {caller}, check: {check}<'a>) -> {future}<'a>"
+            ),
+            format!(
+                "Box::pin(async move {{ {}.check(caller, check).await.map_err({deny}) }})",
+                field("gate")
+            ),
         );
     }
     if needs.gate.rows {
-        let [caller, rows, future] =
-            ["Caller", "RowCheck", "RowCheckFuture"].map(|name| scope.import(&format!("counterpart::server::{name}")));
+        let [caller, rows, future] = ["Caller", "RowCheck", "RowCheckFuture"]
+            .map(|name| scope.import(&format!("counterpart::server::{name}")));
         method(
-            format!("check_rows<'a>(&'a self, caller: &'a {caller}, rows: {rows}<'a>) -> {future}<'a>"),
+            format!(
+                "check_rows<'a>(&'a self, caller: &'a {caller}, rows: {rows}<'a>) -> {future}<'a>"
+            ),
             format!("Box::pin({}.check_rows(caller, rows))", field("gate")),
         );
     }
     if needs.audit {
-        let [entry, future] =
-            ["AuditEntry", "AuditFuture"].map(|name| scope.import(&format!("counterpart::server::{name}")));
+        let [entry, future] = ["AuditEntry", "AuditFuture"]
+            .map(|name| scope.import(&format!("counterpart::server::{name}")));
         method(
             format!("audit(&self, entry: {entry}) -> {future}<'_>"),
             format!("Box::pin({}.append(entry))", field("audit")),
@@ -291,6 +352,9 @@ fn print_policies(contract: &Contract, needs: Needs, scope: &mut Scope<'_>, shee
     }
     if needs.cursors {
         let keys = scope.import("counterpart::server::CursorKeys");
-        method(format!("cursors(&self) -> Option<&{keys}>"), format!("Some(&{})", field("cursors")));
+        method(
+            format!("cursors(&self) -> Option<&{keys}>"),
+            format!("Some(&{})", field("cursors")),
+        );
     }
 }

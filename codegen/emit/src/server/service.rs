@@ -16,12 +16,21 @@ pub(super) fn operations(contract: &Contract, index: usize) -> impl Iterator<Ite
 }
 
 /// Prints the trait, and what its handlers store. `root` is the path of the generated modules.
-pub(super) fn print_trait(modules: &Modules<'_>, index: usize, root: &str, scope: &mut Scope<'_>, sheet: &mut Sheet) {
+pub(super) fn print_trait(
+    modules: &Modules<'_>,
+    index: usize,
+    root: &str,
+    scope: &mut Scope<'_>,
+    sheet: &mut Sheet,
+) {
     let contract = modules.contract;
     let Some(service) = contract.services.get(index) else { return };
     scope.glob(&format!("{root}::operations"));
     sheet.blank();
-    sheet.docs(&Paragraphs::of_or(&service.docs, format!("Handlers of the operations of `{}`.", service.wire)));
+    sheet.docs(&Paragraphs::of_or(
+        &service.docs,
+        format!("Handlers of the operations of `{}`.", service.wire),
+    ));
     sheet.open(format!("pub trait {}: Send + Sync + 'static {{", service.rust));
     if modules.is_published {
         scope.module(root, "version");
@@ -57,7 +66,8 @@ pub(crate) fn operation_docs(operation: &Operation) -> Paragraphs {
     match &operation.served {
         Served::Itself => docs,
         Served::By(other) => docs.and(format!(
-            "Only clients have this operation. No request tells it apart from `{other}`, whose handler a server calls."
+            "Only clients have this operation. No request tells it apart from `{other}`, whose \
+             handler a server calls."
         )),
     }
 }
@@ -77,16 +87,26 @@ fn print_handler(operation: &Operation, root: &str, scope: &mut Scope<'_>, sheet
     let (method, request, error) = (&names.method, &names.request, &names.error);
     let failure = legacy::handler_error(error, scope);
     let outcome = format!("impl Future<Output = Result<{response}, {failure}>> + Send");
-    let original = operation.policy.pass_through.as_ref().map(|_| format!(", original: {}", original_request(scope)));
+    let original = operation
+        .policy
+        .pass_through
+        .as_ref()
+        .map(|_| format!(", original: {}", original_request(scope)));
     let original = original.unwrap_or_default();
     sheet.blank();
     sheet.docs(&operation_docs(operation));
-    sheet.code(format!("fn {method}(&self, call: {call}, request: {request}{original}) -> {outcome};"));
+    sheet.code(format!(
+        "fn {method}(&self, call: {call}, request: {request}{original}) -> {outcome};"
+    ));
 }
 
 /// An import would hide the request of an operation that is called `Original`.
 fn original_request(scope: &mut Scope<'_>) -> String {
     const PATH: &str = "counterpart::server::OriginalRequest";
-    let is_taken = scope.contract.operations.iter().any(|operation| operation.names.request == "OriginalRequest");
+    let is_taken = scope
+        .contract
+        .operations
+        .iter()
+        .any(|operation| operation.names.request == "OriginalRequest");
     if is_taken { format!("::{PATH}") } else { scope.import(PATH) }
 }

@@ -1,15 +1,15 @@
 //! The module `surface`: static data that drives the server.
 //!
-//! The runtime routes requests, checks them and answers errors by this table alone. Only calls of handlers need code of
-//! their own, which is in the module `server`.
+//! The runtime routes requests, checks them and answers errors by this table alone. Only calls of
+//! handlers need code of their own, which is in the module `server`.
 
 mod tables;
 
 use std::collections::BTreeSet;
 
 use counterpart_model::{
-    Aggregate, AuditPlace, AuditWhen, Bind, Contract, Cursor, ErrorKind, Fault, GateId, Operation, Outside, Phase,
-    Policy, RejectRule, Status,
+    Aggregate, AuditPlace, AuditWhen, Bind, Contract, Cursor, ErrorKind, Fault, GateId, Operation,
+    Outside, Phase, Policy, RejectRule, Status,
 };
 
 use self::tables::Tables;
@@ -36,7 +36,9 @@ pub(crate) fn surface_files(contract: &Contract, modules: &Modules<'_>) -> Vec<F
     }
     sheet.docs(&Paragraphs::sentence("What the runtime knows of the contract."));
     sheet.open("pub(crate) static SURFACE: Surface = Surface {");
-    contract_fields(contract, &tables).iter().for_each(|(name, value)| sheet.code(format!("{name}: {value},")));
+    contract_fields(contract, &tables)
+        .iter()
+        .for_each(|(name, value)| sheet.code(format!("{name}: {value},")));
     if modules.is_split() {
         let parts = list(modules.names().map(|name| format!("{name}::OPERATIONS")));
         sheet.code(format!("operations: &joined::<{}>({parts}),", contract.operations.len()));
@@ -67,17 +69,28 @@ fn part_text(contract: &Contract, tables: &Tables, part: &Part<'_, '_>, root: &s
     body.open("pub(super) const OPERATIONS: &[Operation] = &[");
     print_operations(tables, part, root, &mut scope, &mut body);
     body.close("];");
-    if part.operations.iter().any(|operation| !operation.faults.is_empty() || !operation.policy.reject.is_empty()) {
+    if part
+        .operations
+        .iter()
+        .any(|operation| !operation.faults.is_empty() || !operation.policy.reject.is_empty())
+    {
         scope.module("super", tables::RESPONSES);
     }
-    let mut alternatives = part.operations.iter().flat_map(|operation| &operation.security.alternatives);
+    let mut alternatives =
+        part.operations.iter().flat_map(|operation| &operation.security.alternatives);
     if alternatives.any(|alternative| !alternative.schemes.is_empty()) {
         scope.module("super", tables::SCHEMES);
     }
     scope.file_text(&part.docs, body)
 }
 
-fn print_operations(tables: &Tables, part: &Part<'_, '_>, root: &str, scope: &mut Scope<'_>, sheet: &mut Sheet) {
+fn print_operations(
+    tables: &Tables,
+    part: &Part<'_, '_>,
+    root: &str,
+    scope: &mut Scope<'_>,
+    sheet: &mut Sheet,
+) {
     for operation in part.operations {
         sheet.open("Operation {");
         let fields = operation_fields(operation, tables, scope);
@@ -96,12 +109,19 @@ fn print_operations(tables: &Tables, part: &Part<'_, '_>, root: &str, scope: &mu
 
 fn contract_fields(contract: &Contract, tables: &Tables) -> Vec<Field> {
     let outside = |answer: &counterpart_model::OutsideAnswer| {
-        format!("(ServiceError::{}, {})", outside_name(answer.outside), tables.response(answer.answer))
+        format!(
+            "(ServiceError::{}, {})",
+            outside_name(answer.outside),
+            tables.response(answer.answer)
+        )
     };
     vec![
         ("contract", string(&contract.name.wire)),
         ("version", string(&contract.version.text)),
-        ("phases", list(contract.phases.iter().map(|phase| format!("Phase::{}", phase_name(*phase))))),
+        (
+            "phases",
+            list(contract.phases.iter().map(|phase| format!("Phase::{}", phase_name(*phase)))),
+        ),
         ("schemes", tables.all_schemes()),
         ("responses", tables.all_responses()),
         ("service_errors", list(contract.outside.iter().map(outside))),
@@ -111,8 +131,10 @@ fn contract_fields(contract: &Contract, tables: &Tables) -> Vec<Field> {
 fn operation_fields(operation: &Operation, tables: &Tables, scope: &mut Scope<'_>) -> Vec<Field> {
     let contract = scope.contract;
     let service = contract.services.get(operation.service.0 as usize);
-    let mut fields =
-        vec![("id", string(&operation.names.wire)), ("service", string(service.map_or("", |service| &service.wire)))];
+    let mut fields = vec![
+        ("id", string(&operation.names.wire)),
+        ("service", string(service.map_or("", |service| &service.wire))),
+    ];
     fields.extend(faults(operation, tables));
     if !operation.security.alternatives.is_empty() {
         fields.push(("security", security(operation, tables)));
@@ -121,8 +143,9 @@ fn operation_fields(operation: &Operation, tables: &Tables, scope: &mut Scope<'_
     }
     fields.extend(policies(operation, scope));
     fields.extend(rejects(&operation.policy, tables));
-    let problems: Vec<String> =
-        coded_problems(contract, operation).map(|(status, code)| format!("({status}, {})", string(code))).collect();
+    let problems: Vec<String> = coded_problems(contract, operation)
+        .map(|(status, code)| format!("({status}, {})", string(code)))
+        .collect();
     if !problems.is_empty() {
         fields.push(("problems", list(problems)));
     }
@@ -151,11 +174,19 @@ fn faults(operation: &Operation, tables: &Tables) -> Vec<Field> {
             let name = answer.parameter.as_deref().unwrap_or("*");
             parameters.push(format!("({}, {})", string(name), tables.response(answer.answer)));
         } else {
-            faults.push(format!("(Fault::{}, {})", fault_name(answer.fault), tables.response(answer.answer)));
+            faults.push(format!(
+                "(Fault::{}, {})",
+                fault_name(answer.fault),
+                tables.response(answer.answer)
+            ));
         }
     }
     let fields = [("faults", faults), ("parameters", parameters)];
-    fields.into_iter().filter(|(_, items)| !items.is_empty()).map(|(name, items)| (name, list(items))).collect()
+    fields
+        .into_iter()
+        .filter(|(_, items)| !items.is_empty())
+        .map(|(name, items)| (name, list(items)))
+        .collect()
 }
 
 fn security(operation: &Operation, tables: &Tables) -> String {
@@ -185,8 +216,10 @@ fn policies(operation: &Operation, scope: &mut Scope<'_>) -> Vec<Field> {
     }));
     fields.extend(policy.page.as_ref().map(|page| ("cursor", cursor(&page.cursor, scope))));
     fields.extend(policy.audit.as_ref().map(|audit| {
-        let (relation, when, place) = (string(&audit.relation), audit_when(audit.when), audit_place(audit.place));
-        let rule = format!("relation: {relation}, when: AuditWhen::{when}, place: AuditPlace::{place}");
+        let (relation, when, place) =
+            (string(&audit.relation), audit_when(audit.when), audit_place(audit.place));
+        let rule =
+            format!("relation: {relation}, when: AuditWhen::{when}, place: AuditPlace::{place}");
         ("audit", format!("AuditRule {{ {rule} }}"))
     }));
     fields.extend(policy.event.as_ref().map(|event| {
@@ -195,12 +228,16 @@ fn policies(operation: &Operation, scope: &mut Scope<'_>) -> Vec<Field> {
             Aggregate::Const(id) => format!("Aggregate::Const({})", string(id)),
             Aggregate::Event(name) => format!("Aggregate::Event({})", string(&name.wire)),
         };
-        ("event", format!("EventRule {{ name: {}, aggregate: {aggregate} }}", string(&event.name.wire)))
+        (
+            "event",
+            format!("EventRule {{ name: {}, aggregate: {aggregate} }}", string(&event.name.wire)),
+        )
     }));
     fields.into_iter().map(|(name, rule)| (name, format!("Some({rule})"))).collect()
 }
 
-/// An id that is taken from the path: as text, or as its type writes it if one value has several spellings.
+/// An id that is taken from the path: as text, or as its type writes it if one value has several
+/// spellings.
 fn path_parameter(kind: &str, name: &str, operation: &Operation, scope: &mut Scope<'_>) -> String {
     let parameter = operation.parameters.iter().find(|parameter| parameter.name.wire == name);
     match parameter.map(|parameter| &parameter.ty).filter(|ty| !scope.is_string(ty)) {
@@ -220,7 +257,8 @@ fn rejects(policy: &Policy, tables: &Tables) -> Option<Field> {
     (!policy.reject.is_empty()).then(|| ("reject", list(policy.reject.iter().map(reject))))
 }
 
-/// The JSON of every position is padded to `length` bytes, so that the length of a cursor reveals nothing about it.
+/// The JSON of every position is padded to `length` bytes, so that the length of a cursor reveals
+/// nothing about it.
 fn cursor(cursor: &Cursor, scope: &Scope<'_>) -> String {
     const NUMBER: u64 = 64;
     let longest = scope.text_of(&cursor.position).and_then(|text| text.max_length);
@@ -235,7 +273,10 @@ fn cursor(cursor: &Cursor, scope: &Scope<'_>) -> String {
         format!("Bind::{bind}")
     };
     let (parameter, bind) = (string(&cursor.parameter.wire), list(cursor.bind.iter().map(bind)));
-    format!("CursorRule {{ parameter: {parameter}, bind: {bind}, length: {} }}", integer(length.into()))
+    format!(
+        "CursorRule {{ parameter: {parameter}, bind: {bind}, length: {} }}",
+        integer(length.into())
+    )
 }
 
 fn audit_when(when: AuditWhen) -> &'static str {

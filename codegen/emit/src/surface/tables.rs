@@ -1,11 +1,14 @@
-//! The tables of prepared responses and security schemes, and the names by which operations refer to their entries.
+//! The tables of prepared responses and security schemes, and the names by which operations refer
+//! to their entries.
 //!
-//! The name of a response depends only on that response, so a new error of one operation changes no line of another.
+//! The name of a response depends only on that response, so a new error of one operation changes no
+//! line of another.
 
 use std::collections::BTreeMap;
 
 use counterpart_model::{
-    ApiKeyPlace, Contract, FaultSource, PreparedAnswer, PreparedId, Scheme, SchemeId, SchemeKind, ViolationForm,
+    ApiKeyPlace, Contract, FaultSource, PreparedAnswer, PreparedId, Scheme, SchemeId, SchemeKind,
+    ViolationForm,
 };
 
 use crate::print::Sheet;
@@ -44,9 +47,13 @@ impl Tables {
             rejection_names: BTreeMap::new(),
             schemes: Vec::new(),
         };
-        // One problem can have several prepared responses: only those to faults list violations. So operations choose
-        // their names first, and rejections have names of their own.
-        let faults = contract.operations.iter().flat_map(|operation| &operation.faults).map(|fault| fault.answer);
+        // One problem can have several prepared responses: only those to faults list violations. So
+        // operations choose their names first, and rejections have names of their own.
+        let faults = contract
+            .operations
+            .iter()
+            .flat_map(|operation| &operation.faults)
+            .map(|fault| fault.answer);
         for id in faults.chain(contract.outside.iter().map(|outside| outside.answer)) {
             if !tables.response_names.contains_key(&id.0) {
                 let name = tables.add_response(contract, id, "");
@@ -116,26 +123,31 @@ impl Tables {
         let Some(response) = contract.answers.get(id.0 as usize) else { return String::new() };
         let value = response_value(response);
         let wanted = response_name(contract, response, &value) + suffix;
-        let name = first_free(&wanted, |name| self.responses.get(name).is_some_and(|other| *other != value));
+        let name = first_free(&wanted, |name| {
+            self.responses.get(name).is_some_and(|other| *other != value)
+        });
         self.responses.insert(name.clone(), value);
         name
     }
 }
 
-/// The name of the problem, or else of the status. Operations can give one status different bodies, so a response without
-/// a code is told apart by a checksum of its `value`.
+/// The name of the problem, or else of the status. Operations can give one status different bodies,
+/// so a response without a code is told apart by a checksum of its `value`.
 fn response_name(contract: &Contract, response: &PreparedAnswer, value: &str) -> String {
     if let Some(problem) = response.problem.and_then(|id| contract.problems.get(id.0 as usize)) {
         return constant_name(&problem.rust);
     }
-    let status = status::phrase(response.status).map_or_else(|| format!("STATUS_{}", response.status), constant_name);
+    let status = status::phrase(response.status)
+        .map_or_else(|| format!("STATUS_{}", response.status), constant_name);
     let is_bare = response.media_type.is_none() && response.headers.is_empty();
     if is_bare { status } else { format!("{status}_{:04X}", checksum(value)) }
 }
 
 /// The FNV-1a hash of a text, folded to 16 bits.
 fn checksum(text: &str) -> u32 {
-    let hash = text.bytes().fold(0x811c_9dc5_u32, |hash, byte| (hash ^ u32::from(byte)).wrapping_mul(0x0100_0193));
+    let hash = text
+        .bytes()
+        .fold(0x811c_9dc5_u32, |hash, byte| (hash ^ u32::from(byte)).wrapping_mul(0x0100_0193));
     (hash >> 16) ^ (hash & 0xffff)
 }
 
@@ -163,7 +175,8 @@ fn scheme_value(scheme: &Scheme) -> String {
 
 fn response_value(answer: &PreparedAnswer) -> String {
     let text = |text: &String| string(text);
-    let headers = answer.headers.iter().map(|(name, value)| format!("({}, {})", string(name), string(value)));
+    let headers =
+        answer.headers.iter().map(|(name, value)| format!("({}, {})", string(name), string(value)));
     format!(
         "PreparedResponse {{ status: {}, code: {}, media_type: {}, members: {}, headers: {} }}",
         answer.status,
@@ -175,7 +188,11 @@ fn response_value(answer: &PreparedAnswer) -> String {
 }
 
 fn fault_members(members: &[(String, FaultSource)]) -> String {
-    list(members.iter().map(|(name, source)| format!("({}, {})", string(name), fault_source(source))))
+    list(
+        members
+            .iter()
+            .map(|(name, source)| format!("({}, {})", string(name), fault_source(source))),
+    )
 }
 
 fn fault_source(source: &FaultSource) -> String {

@@ -1,8 +1,8 @@
 //! Two operations that no request tells apart, so that only clients have the second one.
 
 use counterpart_model::{
-    Alternative, Contract, Docs, ErrorKind, Kind, Method, Name, Operation, Place, Presence, Scheme, SchemeId,
-    SchemeKind, Served, ServiceId, Shape, Status, Type, TypeId,
+    Alternative, Contract, Docs, ErrorKind, Kind, Method, Name, Operation, Place, Presence, Scheme,
+    SchemeId, SchemeKind, Served, ServiceId, Shape, Status, Type, TypeId,
 };
 
 use super::bundles::{body, case, json, operation, parameter, response};
@@ -37,13 +37,20 @@ fn put(stem: &str, method: &str, request: TypeId, answer: TypeId) -> Operation {
     put.parameters = vec![parameter("id", Place::Path, Kind::Text, string(), Presence::Required)];
     put.body = Some(body(json(Type::Named(request)), None));
     put.responses = vec![response(200, "Ok", json(Type::Named(answer)))];
-    put.errors = vec![case(Status::Exact(404), "NotFound", ErrorKind::Bare { headers: Vec::new() })];
+    put.errors =
+        vec![case(Status::Exact(404), "NotFound", ErrorKind::Bare { headers: Vec::new() })];
     put
 }
 
 fn put_of_link(link: TypeId, file: TypeId) -> Operation {
     let mut share = put("ShareFile", "share_file", link, file);
-    share.parameters.push(parameter("fields", Place::Query, Kind::Text, string(), Presence::Required));
+    share.parameters.push(parameter(
+        "fields",
+        Place::Query,
+        Kind::Text,
+        string(),
+        Presence::Required,
+    ));
     share.security.alternatives = vec![Alternative { schemes: vec![(SchemeId(0), Vec::new())] }];
     share
 }

@@ -1,15 +1,20 @@
 //! A contract with every policy: bundles that are listed, changed and deleted.
 
 use counterpart_model::{
-    Aggregate, Alternative, ApiKeyPlace, Audit, AuditPlace, AuditWhen, Bind, Content, Contract, Cursor, CursorType,
-    Effect, ErrorCase, ErrorKind, Event, Fault, FaultAnswer, FaultSource, Format, Gate, GateId, HeaderField, Kind,
-    Literal, Media, MemberSource, Method, Name, Operation, OperationNames, Outside, OutsideAnswer, Page, Parameter,
-    ParameterStyle, PathPart, PathSegment, PathTemplate, Place, Policy, PreparedAnswer, PreparedId, Presence, Problem,
-    ProblemId, ProblemMember, Reject, RejectRule, RequestBody, Response, Retry, RetryWhen, Rows, Scheme, SchemeId,
-    SchemeKind, Security, Served, ServiceId, Shape, Status, Text, Type, TypeId, ViolationForm,
+    Aggregate, Alternative, ApiKeyPlace, Audit, AuditPlace, AuditWhen, Bind, Content, Contract,
+    Cursor, CursorType, Effect, ErrorCase, ErrorKind, Event, Fault, FaultAnswer, FaultSource,
+    Format, Gate, GateId, HeaderField, Kind, Literal, Media, MemberSource, Method, Name, Operation,
+    OperationNames, Outside, OutsideAnswer, Page, Parameter, ParameterStyle, PathPart, PathSegment,
+    PathTemplate, Place, Policy, PreparedAnswer, PreparedId, Presence, Problem, ProblemId,
+    ProblemMember, Reject, RejectRule, RequestBody, Response, Retry, RetryWhen, Rows, Scheme,
+    SchemeId, SchemeKind, Security, Served, ServiceId, Shape, Status, Text, Type, TypeId,
+    ViolationForm,
 };
 
-use super::{contract, define, described, integer, name, object, optional, origin, required, service, string, text};
+use super::{
+    contract, define, described, integer, name, object, optional, origin, required, service,
+    string, text,
+};
 
 pub(crate) fn bundles() -> Contract {
     let mut contract = contract();
@@ -42,9 +47,16 @@ fn types(contract: &mut Contract) -> Types {
         unique: false,
         unique_by: Vec::new(),
     };
-    let members = vec![required("items", Type::Array(Box::new(items))), optional("next", cursor(text(0, 63)))];
+    let members = vec![
+        required("items", Type::Array(Box::new(items))),
+        optional("next", cursor(text(0, 63))),
+    ];
     let page = define(contract, "BundlePage", Shape::Object(object(members)));
-    let change = define(contract, "BundleChange", Shape::Object(object(vec![optional("name", text(1, 64))])));
+    let change = define(
+        contract,
+        "BundleChange",
+        Shape::Object(object(vec![optional("name", text(1, 64))])),
+    );
     Types { id, bundle, page, change }
 }
 
@@ -62,12 +74,18 @@ fn schemes() -> Vec<Scheme> {
         flows: counterpart_model::Flows::default(),
     };
     let key = SchemeKind::ApiKey(ApiKeyPlace::Header, "X-Key".to_owned());
-    vec![scheme("bearer", SchemeKind::Bearer), scheme("key", key), scheme("login", SchemeKind::Basic)]
+    vec![
+        scheme("bearer", SchemeKind::Bearer),
+        scheme("key", key),
+        scheme("login", SchemeKind::Basic),
+    ]
 }
 
 fn problem(rust: &str, code: &str, status: u16) -> Problem {
-    let pinned =
-        |wire: &str, value: Literal| ProblemMember { wire: wire.to_owned(), source: MemberSource::Pinned(value) };
+    let pinned = |wire: &str, value: Literal| ProblemMember {
+        wire: wire.to_owned(),
+        source: MemberSource::Pinned(value),
+    };
     let members = vec![
         pinned("title", Literal::String(rust.to_owned())),
         pinned("status", Literal::Integer(status.into())),
@@ -107,7 +125,8 @@ fn problems() -> Vec<Problem> {
         presence: Presence::Required,
     }];
     let mut stale = problem("Stale", "stale", 409);
-    stale.retry = Some(Retry { when: RetryWhen::FreshRead, after_ms: Some(1000), at_most: Some(3) });
+    stale.retry =
+        Some(Retry { when: RetryWhen::FreshRead, after_ms: Some(1000), at_most: Some(3) });
     stale.effect = Some(Effect::None);
     stale.members.push(ProblemMember {
         wire: "newer".to_owned(),
@@ -135,7 +154,11 @@ fn answers(problems: &[Problem]) -> Vec<PreparedAnswer> {
         code: Some(problem.code.clone()),
         problem: Some(ProblemId(u32::try_from(index).unwrap())),
         media_type: Some(problem.media_type.clone()),
-        members: problem.members.iter().map(|member| (member.wire.clone(), source(member))).collect(),
+        members: problem
+            .members
+            .iter()
+            .map(|member| (member.wire.clone(), source(member)))
+            .collect(),
         headers: Vec::new(),
     };
     problems.iter().enumerate().map(prepared).collect()
@@ -148,7 +171,9 @@ pub(crate) fn operation(method: Method, path: &str, stem: &str, rust: &str) -> O
         for part in segment.split_inclusive('}') {
             let (literal, parameter) = part.split_once('{').unwrap_or((part, ""));
             parts.extend((!literal.is_empty()).then(|| PathPart::Literal(literal.to_owned())));
-            parts.extend(parameter.strip_suffix('}').map(|name| PathPart::Parameter(name.to_owned())));
+            parts.extend(
+                parameter.strip_suffix('}').map(|name| PathPart::Parameter(name.to_owned())),
+            );
         }
         PathSegment { parts }
     });
@@ -165,7 +190,11 @@ pub(crate) fn operation(method: Method, path: &str, stem: &str, rust: &str) -> O
         origin: origin(),
         deprecated: false,
         method,
-        path: PathTemplate { text: path.to_owned(), segments: segments.collect(), query: Vec::new() },
+        path: PathTemplate {
+            text: path.to_owned(),
+            segments: segments.collect(),
+            query: Vec::new(),
+        },
         servers: Vec::new(),
         served: Served::Itself,
         service: ServiceId(0),
@@ -180,7 +209,13 @@ pub(crate) fn operation(method: Method, path: &str, stem: &str, rust: &str) -> O
 }
 
 /// A parameter in the default style.
-pub(crate) fn parameter(wire: &str, place: Place, kind: Kind, ty: Type, presence: Presence) -> Parameter {
+pub(crate) fn parameter(
+    wire: &str,
+    place: Place,
+    kind: Kind,
+    ty: Type,
+    presence: Presence,
+) -> Parameter {
     let style = match place {
         Place::Path | Place::Header => ParameterStyle::Simple { explode: false },
         Place::Query | Place::Cookie => ParameterStyle::Form { explode: true },
@@ -201,7 +236,12 @@ pub(crate) fn parameter(wire: &str, place: Place, kind: Kind, ty: Type, presence
 }
 
 pub(crate) fn media(media_type: &str, rust: &str, content: Content) -> Media {
-    Media { media_type: media_type.to_owned(), rust: rust.to_owned(), content, ends_with_done: false }
+    Media {
+        media_type: media_type.to_owned(),
+        rust: rust.to_owned(),
+        content,
+        ends_with_done: false,
+    }
 }
 
 pub(crate) fn json(ty: Type) -> Vec<Media> {
@@ -236,8 +276,9 @@ pub(crate) fn case(status: Status, rust: &str, kind: ErrorKind) -> ErrorCase {
 }
 
 fn coded(problems: &[(u32, u16, &str)]) -> Vec<ErrorCase> {
-    let one =
-        |(id, status, rust): &(u32, u16, &str)| case(Status::Exact(*status), rust, ErrorKind::Coded(ProblemId(*id)));
+    let one = |(id, status, rust): &(u32, u16, &str)| {
+        case(Status::Exact(*status), rust, ErrorKind::Coded(ProblemId(*id)))
+    };
     problems.iter().map(one).collect()
 }
 
@@ -259,10 +300,17 @@ fn list(types: &Types) -> Operation {
     let position = text(0, 63);
     list.parameters = vec![
         parameter("cursor", Place::Query, Kind::Text, cursor(position.clone()), Presence::Optional),
-        parameter("limit", Place::Query, Kind::Whole, integer(1, 200), Presence::Defaulted(Literal::Integer(50))),
+        parameter(
+            "limit",
+            Place::Query,
+            Kind::Whole,
+            integer(1, 200),
+            Presence::Defaulted(Literal::Integer(50)),
+        ),
     ];
     list.responses = vec![response(200, "Ok", json(Type::Named(types.page)))];
-    list.errors = coded(&[(3, 400, "InvalidBundle"), (0, 401, "Unauthenticated"), (6, 500, "Internal")]);
+    list.errors =
+        coded(&[(3, 400, "InvalidBundle"), (0, 401, "Unauthenticated"), (6, 500, "Internal")]);
     list.faults.push(FaultAnswer {
         fault: Fault::Parameter,
         parameter: Some("limit".to_owned()),
@@ -279,7 +327,11 @@ fn list(types: &Types) -> Operation {
         next: name("next"),
         item: Type::Named(types.bundle),
         limit: Some(name("limit")),
-        cursor: Cursor { parameter: name("cursor"), position, bind: vec![Bind::Caller, Bind::Operation, Bind::Path] },
+        cursor: Cursor {
+            parameter: name("cursor"),
+            position,
+            bind: vec![Bind::Caller, Bind::Operation, Bind::Path],
+        },
     });
     list.policy.audit = Some(Audit {
         relation: "bundle.read".to_owned(),
@@ -303,7 +355,8 @@ fn patch(types: &Types) -> Operation {
     let mut patch = operation(Method::Patch, "/v1/bundles/{id}", "PatchBundle", "patch_bundle");
     secured(&mut patch);
     gated(&mut patch);
-    patch.parameters = vec![parameter("id", Place::Path, Kind::Text, Type::Named(types.id), Presence::Required)];
+    patch.parameters =
+        vec![parameter("id", Place::Path, Kind::Text, Type::Named(types.id), Presence::Required)];
     patch.body = Some(body(json(Type::Named(types.change)), None));
     patch.responses = vec![response(200, "Ok", json(Type::Named(types.bundle)))];
     patch.errors = coded(&[
@@ -343,7 +396,8 @@ fn delete(types: &Types) -> Operation {
     let mut delete = operation(Method::Delete, "/v1/bundles/{id}", "DeleteBundle", "delete_bundle");
     secured(&mut delete);
     gated(&mut delete);
-    delete.parameters = vec![parameter("id", Place::Path, Kind::Text, Type::Named(types.id), Presence::Required)];
+    delete.parameters =
+        vec![parameter("id", Place::Path, Kind::Text, Type::Named(types.id), Presence::Required)];
     delete.responses = vec![response(204, "NoContent", Vec::new())];
     delete.errors = coded(&[
         (0, 401, "Unauthenticated"),

@@ -6,8 +6,9 @@ pub(crate) mod pets;
 
 use counterpart_diagnostic::{Sources, Span};
 use counterpart_model::{
-    Additional, Assertion, Contract, ContractName, Definition, Direction, Docs, Integer, IntegerRepr, Literal, Member,
-    Name, Object, Origin, Phase, Presence, Service, Shape, Text, Type, TypeId, Types, Version,
+    Additional, Assertion, Contract, ContractName, Definition, Direction, Docs, Integer,
+    IntegerRepr, Literal, Member, Name, Object, Origin, Phase, Presence, Service, Shape, Text,
+    Type, TypeId, Types, Version,
 };
 
 use crate::options::{Enums, Evolution, Layout, Membership, Options, Package, Runtime, Sides};
@@ -30,7 +31,11 @@ pub(crate) fn name(text: &str) -> Name {
 /// A contract with one service, but without types and operations.
 pub(crate) fn contract() -> Contract {
     Contract {
-        name: ContractName { wire: "shapes".to_owned(), snake: "shapes".to_owned(), pascal: "Shapes".to_owned() },
+        name: ContractName {
+            wire: "shapes".to_owned(),
+            snake: "shapes".to_owned(),
+            pascal: "Shapes".to_owned(),
+        },
         title: "Shapes".to_owned(),
         docs: described("Shapes of every kind."),
         origin: origin(),
@@ -82,7 +87,12 @@ pub(crate) fn define(contract: &mut Contract, rust: &str, shape: Shape) -> TypeI
     define_with(contract, rust, shape, Vec::new())
 }
 
-pub(crate) fn define_with(contract: &mut Contract, rust: &str, shape: Shape, assertions: Vec<Assertion>) -> TypeId {
+pub(crate) fn define_with(
+    contract: &mut Contract,
+    rust: &str,
+    shape: Shape,
+    assertions: Vec<Assertion>,
+) -> TypeId {
     contract.types.add(Definition {
         name: name(rust),
         docs: described(&format!("The type {rust}.")),
@@ -142,7 +152,14 @@ pub(crate) fn text(min: u64, max: u64) -> Type {
 }
 
 pub(crate) fn integer(minimum: i128, maximum: i128) -> Type {
-    Type::Integer(Integer { repr: IntegerRepr::I32, minimum, maximum, multiple_of: None, quoted: false, own: None })
+    Type::Integer(Integer {
+        repr: IntegerRepr::I32,
+        minimum,
+        maximum,
+        multiple_of: None,
+        quoted: false,
+        own: None,
+    })
 }
 
 /// Options for a crate with client and server.

@@ -17,14 +17,20 @@ pub(crate) fn asserted(ty: &Type) -> Vec<Assertion> {
         Type::Map(map) => self::map(map),
         Type::Named(id) | Type::Boxed(id) => vec![Assertion::Named(*id)],
         Type::Nullable(inner) => {
-            vec![Assertion::AnyOf(vec![vec![Assertion::Types(vec![JsonType::Null])], asserted(inner)])]
+            vec![Assertion::AnyOf(vec![
+                vec![Assertion::Types(vec![JsonType::Null])],
+                asserted(inner),
+            ])]
         }
         Type::Cursor(cursor) => text(&cursor.text),
     }
 }
 
 fn integer(integer: &Integer) -> Vec<Assertion> {
-    #[expect(clippy::cast_precision_loss, reason = "limits beyond 2^53 are those of the type itself")]
+    #[expect(
+        clippy::cast_precision_loss,
+        reason = "limits beyond 2^53 are those of the type itself"
+    )]
     let bound = |value: i128| counterpart_model::Bound { value: value as f64, exclusive: false };
     let mut all = vec![
         Assertion::Types(vec![JsonType::Integer]),

@@ -7,7 +7,8 @@ use crate::own::needs_view;
 use crate::print::literal::{list, string};
 use crate::scope::Scope;
 
-/// The rules of a definition. Most assertions of the model are one of the runtime, some are several.
+/// The rules of a definition. Most assertions of the model are one of the runtime, some are
+/// several.
 pub(crate) fn rules(assertions: &[Assertion], scope: &mut Scope<'_>) -> Vec<String> {
     assertions.iter().flat_map(|assertion| variants(assertion, scope)).collect()
 }
@@ -28,7 +29,9 @@ fn variants(assertion: &Assertion, scope: &mut Scope<'_>) -> Vec<String> {
     let name = scope.import("counterpart::Assertion");
     let variants = match assertion {
         Assertion::Items { prefix, rest } => items(prefix, rest, scope),
-        Assertion::Members { named, patterns, additional } => members(named, patterns, additional, scope),
+        Assertion::Members { named, patterns, additional } => {
+            members(named, patterns, additional, scope)
+        }
         _ => vec![with_rules(assertion, scope)],
     };
     variants.into_iter().map(|variant| format!("{name}::{variant}")).collect()
@@ -39,11 +42,17 @@ fn with_rules(assertion: &Assertion, scope: &mut Scope<'_>) -> String {
     let (variant, content) = match assertion {
         Assertion::Contains { items, min, max } => {
             let (min, max) = (length_limit(Some(*min), "0"), length_limit(*max, "usize::MAX"));
-            return format!("Contains {{ rules: {}, min: {min}, max: {max} }}", rule_list(items, scope));
+            return format!(
+                "Contains {{ rules: {}, min: {min}, max: {max} }}",
+                rule_list(items, scope)
+            );
         }
         Assertion::If { condition, then, otherwise } => {
-            let [condition, then, otherwise] = [condition, then, otherwise].map(|rules| rule_list(rules, scope));
-            return format!("If {{ condition: {condition}, then: {then}, otherwise: {otherwise} }}");
+            let [condition, then, otherwise] =
+                [condition, then, otherwise].map(|rules| rule_list(rules, scope));
+            return format!(
+                "If {{ condition: {condition}, then: {then}, otherwise: {otherwise} }}"
+            );
         }
         Assertion::Dependent(name, rules) => {
             ("DependentSchemas", format!("&[({}, {})]", string(name), rule_list(rules, scope)))
@@ -89,20 +98,27 @@ fn members(
 ) -> Vec<String> {
     let mut variants = Vec::new();
     if !named.is_empty() {
-        let pairs: Vec<String> =
-            named.iter().map(|(name, rules)| format!("({}, {})", string(name), rule_list(rules, scope))).collect();
+        let pairs: Vec<String> = named
+            .iter()
+            .map(|(name, rules)| format!("({}, {})", string(name), rule_list(rules, scope)))
+            .collect();
         variants.push(format!("Properties({})", list(pairs)));
     }
-    let statics: Vec<String> = patterns.iter().map(|(pattern, _)| self::pattern(pattern, scope)).collect();
+    let statics: Vec<String> =
+        patterns.iter().map(|(pattern, _)| self::pattern(pattern, scope)).collect();
     if !patterns.is_empty() {
         let rules = patterns.iter().map(|(_, rules)| rule_list(rules, scope)).collect::<Vec<_>>();
-        let pairs = statics.iter().zip(rules).map(|(pattern, rules)| format!("({pattern}, {rules})"));
+        let pairs =
+            statics.iter().zip(rules).map(|(pattern, rules)| format!("({pattern}, {rules})"));
         variants.push(format!("PatternProperties({})", list(pairs)));
     }
     if !additional.is_empty() {
-        let (named, rules) = (list(named.iter().map(|(name, _)| string(name))), rule_list(additional, scope));
+        let (named, rules) =
+            (list(named.iter().map(|(name, _)| string(name))), rule_list(additional, scope));
         let patterns = list(statics);
-        variants.push(format!("AdditionalProperties {{ named: {named}, patterns: {patterns}, rules: {rules} }}"));
+        variants.push(format!(
+            "AdditionalProperties {{ named: {named}, patterns: {patterns}, rules: {rules} }}"
+        ));
     }
     variants
 }
@@ -115,7 +131,9 @@ fn with_values(assertion: &Assertion, scope: &mut Scope<'_>) -> String {
             ("Types", list(types.iter().map(|ty| format!("{name}::{}", json_type(*ty)))))
         }
         Assertion::Const(value) => ("Const", string(&value.to_json())),
-        Assertion::Enum(values) => ("Enum", list(values.iter().map(|value| string(&value.to_json())))),
+        Assertion::Enum(values) => {
+            ("Enum", list(values.iter().map(|value| string(&value.to_json()))))
+        }
         Assertion::Minimum(bound) => return number_limit("Minimum", bound),
         Assertion::Maximum(bound) => return number_limit("Maximum", bound),
         Assertion::MultipleOf(text) => ("MultipleOf", string(text)),
@@ -152,7 +170,11 @@ fn strings(texts: &[String]) -> String {
 
 fn number_limit(variant: &str, bound: &Bound) -> String {
     let exclusive = if bound.exclusive { "Exclusive" } else { "" };
-    let text = if bound.value.abs() < 1e15 { bound.value.to_string() } else { format!("{:e}", bound.value) };
+    let text = if bound.value.abs() < 1e15 {
+        bound.value.to_string()
+    } else {
+        format!("{:e}", bound.value)
+    };
     format!("{exclusive}{variant}({})", string(&text))
 }
 

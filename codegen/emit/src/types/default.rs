@@ -11,13 +11,20 @@ use crate::scope::{Scope, repr};
 pub(crate) fn typed_value(value: &Literal, ty: &Type, scope: &mut Scope<'_>) -> (String, String) {
     if needs_view(&scope.contract.types, ty) {
         let (json, read) = (string(&value.to_json()), decode_value(ty, scope).closure());
-        return (scope.ty(ty), format!("counterpart::__private::from_contract_with({json}, {read})"));
+        return (
+            scope.ty(ty),
+            format!("counterpart::__private::from_contract_with({json}, {read})"),
+        );
     }
     let resolved = scope.resolved(ty).clone();
     let simple = match (&resolved, value) {
         (Type::Boolean, Literal::Boolean(value)) => Some(("bool".to_owned(), value.to_string())),
-        (Type::Integer(number), Literal::Integer(value)) => Some((repr(number.repr).to_owned(), integer(*value))),
-        (Type::Text(text), Literal::String(value)) if text.is_string() => Some(("&str".to_owned(), string(value))),
+        (Type::Integer(number), Literal::Integer(value)) => {
+            Some((repr(number.repr).to_owned(), integer(*value)))
+        }
+        (Type::Text(text), Literal::String(value)) if text.is_string() => {
+            Some(("&str".to_owned(), string(value)))
+        }
         (Type::Named(id), value) => enum_variant(*id, value, scope),
         _ => None,
     };

@@ -8,12 +8,19 @@ use crate::print::declaration::{Declaration, Entry};
 use crate::print::literal::{integer, string};
 use crate::scope::Scope;
 
-/// Declares an enumeration of strings, of integers, or of any JSON values. The last kind is always closed.
-pub(crate) fn declare_enum(definition: &Definition, set: &Enum, enums: Enums, scope: &mut Scope<'_>) -> Declaration {
+/// Declares an enumeration of strings, of integers, or of any JSON values. The last kind is always
+/// closed.
+pub(crate) fn declare_enum(
+    definition: &Definition,
+    set: &Enum,
+    enums: Enums,
+    scope: &mut Scope<'_>,
+) -> Declaration {
     let all = |is: fn(&Literal) -> bool| set.variants.iter().all(|variant| is(&variant.value));
     let keyword = if all(|value| matches!(value, Literal::String(_))) {
         "string_enum"
-    } else if all(|value| matches!(value, Literal::Integer(value) if i64::try_from(*value).is_ok())) {
+    } else if all(|value| matches!(value, Literal::Integer(value) if i64::try_from(*value).is_ok()))
+    {
         "integer_enum"
     } else {
         "literal_enum"
@@ -30,7 +37,11 @@ pub(crate) fn declare_enum(definition: &Definition, set: &Enum, enums: Enums, sc
             ("integer_enum", Literal::Integer(value)) => integer(*value),
             (_, value) => string(&value.to_json()),
         };
-        Entry::new(value_docs(&variant.docs, &variant.value, &variant.rust), variant.rust.clone(), wire)
+        Entry::new(
+            value_docs(&variant.docs, &variant.value, &variant.rust),
+            variant.rust.clone(),
+            wire,
+        )
     });
     Declaration {
         keyword: declared,
@@ -43,7 +54,10 @@ pub(crate) fn declare_enum(definition: &Definition, set: &Enum, enums: Enums, sc
 }
 
 /// Declares a union of any string with listed ones, which the arrangement has flattened.
-pub(crate) fn declare_listed_strings(definition: &Definition, union: &UntaggedUnion) -> Declaration {
+pub(crate) fn declare_listed_strings(
+    definition: &Definition,
+    union: &UntaggedUnion,
+) -> Declaration {
     let entries = union.variants.iter().filter_map(|variant| {
         let Type::Literal(value) = &variant.ty else { return None };
         let docs = value_docs(&variant.docs, value, &variant.rust);

@@ -29,8 +29,8 @@ pub(crate) use default::{pinned_value, typed_value};
 pub(crate) use object::property;
 pub(crate) use traits::always_has_serde;
 
-/// Types, properties and variants in a file. With more of them the module is split: long files are slow in editors and in
-/// reviews.
+/// Types, properties and variants in a file. With more of them the module is split: long files are
+/// slow in editors and in reviews.
 const MOST_ENTRIES: usize = 1_000;
 
 /// Properties of type files that are the same for all of them.
@@ -45,9 +45,11 @@ pub(crate) struct Around<'a> {
     pub sides: Sides,
 }
 
-/// `types.rs`, and the files below it if there are many types. There are none if the contract names no type.
+/// `types.rs`, and the files below it if there are many types. There are none if the contract names
+/// no type.
 pub(crate) fn type_files(contract: &Contract, around: Around<'_>) -> Vec<File> {
-    let definitions: Vec<&Definition> = contract.types.iter().map(|(_, definition)| definition).collect();
+    let definitions: Vec<&Definition> =
+        contract.types.iter().map(|(_, definition)| definition).collect();
     if definitions.is_empty() {
         return Vec::new();
     }
@@ -69,7 +71,8 @@ fn entries(definition: &Definition) -> usize {
 }
 
 fn file_docs(contract: &Contract, around: Around<'_>) -> Paragraphs {
-    Paragraphs::sentence(format!("Types of the contract `{}`.", contract.name.wire)).and_line(around.header)
+    Paragraphs::sentence(format!("Types of the contract `{}`.", contract.name.wire))
+        .and_line(around.header)
 }
 
 fn file_text(contract: &Contract, around: Around<'_>, definitions: &[&Definition]) -> String {
@@ -96,21 +99,23 @@ fn file_text(contract: &Contract, around: Around<'_>, definitions: &[&Definition
     if around.has_serde {
         implementations.print_serde_feature(&mut sheet);
     }
-    let own: BTreeSet<&str> = definitions.iter().map(|definition| definition.name.rust.as_str()).collect();
+    let own: BTreeSet<&str> =
+        definitions.iter().map(|definition| definition.name.rust.as_str()).collect();
     if scope.names().any(|name| !own.contains(name)) {
         scope.glob("super");
     }
     scope.file_text(&file_docs(contract, around), sheet)
 }
 
-/// Returns true if a definition becomes a type alias. One with assertions needs a type of its own, which checks them.
+/// Returns true if a definition becomes a type alias. One with assertions needs a type of its own,
+/// which checks them.
 pub(crate) fn is_alias(definition: &Definition) -> bool {
     let is_alias = matches!(&definition.shape, Shape::Alias(ty) if !matches!(ty, Type::Tuple(_)));
     is_alias && definition.assertions.is_empty()
 }
 
-/// A file for each first letter, or several if there are many types. Within a file types are in the order of the contract,
-/// so that a new type moves few others.
+/// A file for each first letter, or several if there are many types. Within a file types are in the
+/// order of the contract, so that a new type moves few others.
 fn split_files(contract: &Contract, around: Around<'_>, definitions: &[&Definition]) -> Vec<File> {
     let mut modules: BTreeMap<String, Vec<&Definition>> = BTreeMap::new();
     // The last module of each letter: its number, and the entries in it.
@@ -144,12 +149,20 @@ fn first_letter(name: &str) -> String {
 }
 
 /// `None` for an alias.
-pub(crate) fn declare(definition: &Definition, enums: Enums, scope: &mut Scope<'_>) -> Option<Declaration> {
+pub(crate) fn declare(
+    definition: &Definition,
+    enums: Enums,
+    scope: &mut Scope<'_>,
+) -> Option<Declaration> {
     Some(match &definition.shape {
         Shape::Object(object) => object::declare_object(definition, object, scope),
-        Shape::Untagged(union) if lists_strings(union) => enumeration::declare_listed_strings(definition, union),
+        Shape::Untagged(union) if lists_strings(union) => {
+            enumeration::declare_listed_strings(definition, union)
+        }
         Shape::Enum(set) => enumeration::declare_enum(definition, set, enums, scope),
-        Shape::Untagged(union) if union.is_of_events() => events::declare_events(definition, union, enums, scope),
+        Shape::Untagged(union) if union.is_of_events() => {
+            events::declare_events(definition, union, enums, scope)
+        }
         Shape::Tagged(union) => union::declare_tagged_union(definition, union, enums, scope),
         Shape::Untagged(union) => union::declare_untagged_union(definition, union, enums, scope),
         Shape::Alias(_) if is_alias(definition) => return None,
@@ -165,8 +178,8 @@ fn definition_docs(definition: &Definition) -> Paragraphs {
     named_docs(&definition.docs, &definition.name)
 }
 
-/// The documentation of the contract. Without any, it is the name on the wire, unless the Rust name only spells it in
-/// another case.
+/// The documentation of the contract. Without any, it is the name on the wire, unless the Rust name
+/// only spells it in another case.
 pub(crate) fn named_docs(docs: &Docs, name: &Name) -> Paragraphs {
     if spells(&name.rust, &name.wire) {
         Paragraphs::of(docs)
@@ -175,7 +188,8 @@ pub(crate) fn named_docs(docs: &Docs, name: &Name) -> Paragraphs {
     }
 }
 
-/// The documentation of a value. Without any, it is the value itself, unless the Rust name spells it.
+/// The documentation of a value. Without any, it is the value itself, unless the Rust name spells
+/// it.
 fn value_docs(docs: &Docs, value: &Literal, rust: &str) -> Paragraphs {
     let text = match value {
         Literal::String(text) => text.clone(),
@@ -184,11 +198,15 @@ fn value_docs(docs: &Docs, value: &Literal, rust: &str) -> Paragraphs {
     if spells(rust, &text) { Paragraphs::of(docs) } else { Paragraphs::of_or(docs, code(&text)) }
 }
 
-/// Returns true if a Rust name has the letters and digits of a name on the wire, in any case: `ItemCount` and
-/// `item_count`.
+/// Returns true if a Rust name has the letters and digits of a name on the wire, in any case:
+/// `ItemCount` and `item_count`.
 fn spells(rust: &str, wire: &str) -> bool {
-    let letters =
-        |name: &str| name.chars().filter(|c| c.is_alphanumeric()).flat_map(char::to_lowercase).collect::<String>();
+    let letters = |name: &str| {
+        name.chars()
+            .filter(|c| c.is_alphanumeric())
+            .flat_map(char::to_lowercase)
+            .collect::<String>()
+    };
     letters(rust.trim_start_matches("r#")) == letters(wire)
 }
 

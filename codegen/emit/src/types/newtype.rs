@@ -11,7 +11,11 @@ use crate::print::docs::Paragraphs;
 use crate::scope::Scope;
 
 /// Declares a type whose values are checked when they are made.
-pub(crate) fn declare_newtype(definition: &Definition, ty: &Type, scope: &mut Scope<'_>) -> Declaration {
+pub(crate) fn declare_newtype(
+    definition: &Definition,
+    ty: &Type,
+    scope: &mut Scope<'_>,
+) -> Declaration {
     if let Type::Tuple(tuple) = ty {
         return declare_tuple(definition, tuple, scope);
     }
@@ -22,7 +26,9 @@ pub(crate) fn declare_newtype(definition: &Definition, ty: &Type, scope: &mut Sc
     let secret = matches!(&resolved, Type::Text(text) if text.secret);
     let tail = if secret { ", secret" } else { "" }.to_owned();
     let (keyword, head) = match &resolved {
-        Type::Text(text) if text.is_string() => ("text_type", format!("pub struct {name} = {decoding}")),
+        Type::Text(text) if text.is_string() => {
+            ("text_type", format!("pub struct {name} = {decoding}"))
+        }
         _ => ("newtype", format!("pub struct {name}({}) = {decoding}", Declared::new(ty, scope))),
     };
     let attributes = if keyword == "newtype" { derives(&resolved) } else { Vec::new() };
@@ -44,17 +50,25 @@ fn derives(ty: &Type) -> Vec<String> {
 
 fn declare_tuple(definition: &Definition, tuple: &Tuple, scope: &mut Scope<'_>) -> Declaration {
     let mut assertions = definition.assertions.clone();
-    let limit = tuple.max_items.filter(|max| tuple.rest.is_some() || *max < tuple.prefix.len() as u64);
+    let limit =
+        tuple.max_items.filter(|max| tuple.rest.is_some() || *max < tuple.prefix.len() as u64);
     assertions.extend(limit.map(Assertion::MaxItems));
     let rules = assertion::rules(&assertions, scope);
     let end = if tuple.rest.is_some() { "open" } else { "closed" };
     let mut entries: Vec<Entry> = Vec::new();
     for (index, ty) in tuple.prefix.iter().enumerate() {
         let written = Declared::new(ty, scope);
-        let (presence, written) =
-            if index < tuple.required { ("required", written) } else { ("optional", written.within("Option", scope)) };
+        let (presence, written) = if index < tuple.required {
+            ("required", written)
+        } else {
+            ("optional", written.within("Option", scope))
+        };
         let decoding = format!("{presence} {}", decode_value(ty, scope).declared());
-        entries.push(Entry::new(Paragraphs::default(), format!("pub item_{index}: {written}"), decoding));
+        entries.push(Entry::new(
+            Paragraphs::default(),
+            format!("pub item_{index}: {written}"),
+            decoding,
+        ));
     }
     if let Some(rest) = &tuple.rest {
         let written = Declared::new(rest, scope).within("Vec", scope);
@@ -74,7 +88,8 @@ fn declare_tuple(definition: &Definition, tuple: &Tuple, scope: &mut Scope<'_>) 
 
 pub(crate) fn print_alias(definition: &Definition, scope: &mut Scope<'_>, sheet: &mut Sheet) {
     let Shape::Alias(ty) = &definition.shape else { return };
-    let target = definition.choices.own.as_ref().map_or_else(|| scope.ty(ty), |own| own.path.clone());
+    let target =
+        definition.choices.own.as_ref().map_or_else(|| scope.ty(ty), |own| own.path.clone());
     sheet.blank();
     sheet.docs(&definition_docs(definition));
     sheet.code(format!("pub type {} = {target};", definition.name.rust));

@@ -13,26 +13,35 @@ use crate::print::literal::{joined, string};
 use crate::scope::Scope;
 
 /// Declares a struct whose fields are the properties of an object.
-pub(crate) fn declare_object(definition: &Definition, object: &Object, scope: &mut Scope<'_>) -> Declaration {
+pub(crate) fn declare_object(
+    definition: &Definition,
+    object: &Object,
+    scope: &mut Scope<'_>,
+) -> Declaration {
     let rules = assertion::rules(&assertions(definition, object), scope);
     let mut head = format!("pub struct {}, {}", definition.name.rust, end(object));
     let pins = object.pins.iter().filter(|pin| pin.required);
-    let pins = joined(pins.map(|pin| format!("{} = {}", string(&pin.wire), pinned_value(&pin.value))));
+    let pins =
+        joined(pins.map(|pin| format!("{} = {}", string(&pin.wire), pinned_value(&pin.value))));
     if !pins.is_empty() {
         head = format!("{head}, pins({pins})");
     }
     if object.min_members.is_some() || object.max_members.is_some() {
-        let (min, max) = (length_limit(object.min_members, "0"), length_limit(object.max_members, "usize::MAX"));
+        let (min, max) =
+            (length_limit(object.min_members, "0"), length_limit(object.max_members, "usize::MAX"));
         head = format!("{head}, members({min}, {max})");
     }
-    let mut entries: Vec<Entry> = object.members.iter().map(|member| property(member, scope)).collect();
+    let mut entries: Vec<Entry> =
+        object.members.iter().map(|member| property(member, scope)).collect();
     for (entry, member) in entries.iter_mut().zip(&object.members) {
         // A caller cannot leave out a required property of a request.
         let is_avoidable = !(entry.required && definition.direction.request);
-        entry.deprecated = member.deprecated && is_avoidable && crate::deprecation::marks_fields(scope);
+        entry.deprecated =
+            member.deprecated && is_avoidable && crate::deprecation::marks_fields(scope);
     }
     entries.extend(additional_properties(object, scope));
-    // Only values in requests are made by callers. Servers have to decide about each new property of a response.
+    // Only values in requests are made by callers. Servers have to decide about each new property
+    // of a response.
     let clause = if definition.direction.request { constructor(&entries, |_| ()) } else { None };
     Declaration {
         keyword: "object",
@@ -45,7 +54,8 @@ pub(crate) fn declare_object(definition: &Definition, object: &Object, scope: &m
     }
 }
 
-/// The macro's word for the treatment of unknown properties. With `patternProperties` the rules check them.
+/// The macro's word for the treatment of unknown properties. With `patternProperties` the rules
+/// check them.
 fn end(object: &Object) -> &'static str {
     match object.additional {
         Additional::Closed if object.patterns.is_empty() => "closed",
@@ -59,12 +69,17 @@ fn assertions(definition: &Definition, object: &Object) -> Vec<Assertion> {
     let optional = object.pins.iter().filter(|pin| !pin.required);
     let mut named: Vec<(String, Vec<Assertion>)> =
         optional.map(|pin| (pin.wire.clone(), vec![Assertion::Const(pin.value.clone())])).collect();
-    let patterns: Vec<_> =
-        object.patterns.iter().map(|members| (members.pattern.clone(), asserted(&members.values))).collect();
+    let patterns: Vec<_> = object
+        .patterns
+        .iter()
+        .map(|members| (members.pattern.clone(), asserted(&members.values)))
+        .collect();
     let mut additional = Vec::new();
     if object.additional == Additional::Closed && !patterns.is_empty() {
         named.extend(object.members.iter().map(|member| (member.name.wire.clone(), Vec::new())));
-        named.extend(object.pins.iter().filter(|pin| pin.required).map(|pin| (pin.wire.clone(), Vec::new())));
+        named.extend(
+            object.pins.iter().filter(|pin| pin.required).map(|pin| (pin.wire.clone(), Vec::new())),
+        );
         additional.push(Assertion::Never);
     }
     if !named.is_empty() || !patterns.is_empty() {

@@ -1,14 +1,15 @@
 //! A snapshot for each construct.
 
 use counterpart_model::{
-    Additional, Array, Assertion, Bound, Contract, CursorType, Enum, Format, JsonType, Literal, Map, Name, Number,
-    Object, Pattern, PatternMembers, Pin, Shape, TaggedUnion, Text, Tuple, Type, UnionRule, UnionVariant,
-    UntaggedUnion, Variant,
+    Additional, Array, Assertion, Bound, Contract, CursorType, Enum, Format, JsonType, Literal,
+    Map, Name, Number, Object, Pattern, PatternMembers, Pin, Shape, TaggedUnion, Text, Tuple, Type,
+    UnionRule, UnionVariant, UntaggedUnion, Variant,
 };
 
 use crate::options::Enums;
 use crate::testing::{
-    contract, defaulted, define, define_with, described, integer, member, object, optional, required, string, text,
+    contract, defaulted, define, define_with, described, integer, member, object, optional,
+    required, string, text,
 };
 
 /// The generated module `types`, with the definitions that `fill` adds.
@@ -39,12 +40,25 @@ fn nullable(ty: Type) -> Type {
 }
 
 fn array(items: Type, min: Option<u64>, max: Option<u64>) -> Type {
-    Type::Array(Box::new(Array { items, min_items: min, max_items: max, unique: false, unique_by: Vec::new() }))
+    Type::Array(Box::new(Array {
+        items,
+        min_items: min,
+        max_items: max,
+        unique: false,
+        unique_by: Vec::new(),
+    }))
 }
 
 fn variant(rust: &str, ty: Type, tags: &[&str], carries_tag: bool) -> UnionVariant {
     let tags = tags.iter().map(|tag| (*tag).to_owned()).collect();
-    UnionVariant { rust: rust.to_owned(), docs: described(""), ty, tags, carries_tag, requires_tag: false }
+    UnionVariant {
+        rust: rust.to_owned(),
+        docs: described(""),
+        ty,
+        tags,
+        carries_tag,
+        requires_tag: false,
+    }
 }
 
 #[test]
@@ -64,7 +78,11 @@ fn with_objects(contract: &mut Contract) {
         optional("names", array(string(), Some(1), None)),
     ]);
     whole.additional = Additional::Closed;
-    whole.pins = vec![Pin { wire: "kind".to_owned(), value: Literal::String("whole".to_owned()), required: true }];
+    whole.pins = vec![Pin {
+        wire: "kind".to_owned(),
+        value: Literal::String("whole".to_owned()),
+        required: true,
+    }];
     whole.max_members = Some(20);
     define(contract, "Whole", Shape::Object(whole));
 }
@@ -76,9 +94,17 @@ fn additional_and_pattern_properties() {
 
 fn with_additional_properties(contract: &mut Contract) {
     let kept = Additional::Kept { field: "additional".to_owned(), values: text(0, 9) };
-    define(contract, "Open", Shape::Object(Object { additional: kept, ..object(vec![required("id", string())]) }));
+    define(
+        contract,
+        "Open",
+        Shape::Object(Object { additional: kept, ..object(vec![required("id", string())]) }),
+    );
     let patterns = vec![PatternMembers { pattern: slug(), values: integer(1, 2) }];
-    let object = Object { additional: Additional::Closed, patterns, ..object(vec![required("id", string())]) };
+    let object = Object {
+        additional: Additional::Closed,
+        patterns,
+        ..object(vec![required("id", string())])
+    };
     define(contract, "Patterned", Shape::Object(object));
 }
 
@@ -103,7 +129,8 @@ fn texts_and_patterns() {
 }
 
 fn with_texts_and_patterns(contract: &mut Contract) {
-    let slugged = Text { max_length: Some(8), patterns: vec![slug()], trim: true, ..Text::default() };
+    let slugged =
+        Text { max_length: Some(8), patterns: vec![slug()], trim: true, ..Text::default() };
     define(contract, "Slug", Shape::Newtype(Type::Text(slugged.clone())));
     let other = Pattern { ecma: "^x".to_owned(), rust: "^x".to_owned() };
     let twice = Text { patterns: vec![slug(), other], ..Text::default() };
@@ -124,7 +151,10 @@ fn with_texts_and_patterns(contract: &mut Contract) {
     let free = Map { values: Type::Json, keys: None, min_members: None, max_members: None };
     let few = Map { max_members: Some(4), ..free.clone() };
     let link = Text { patterns: vec![slug()], max_length: Some(99), ..of(Format::UriReference) };
-    let next = CursorType { position: Type::Boolean, text: Text { max_length: Some(512), ..Text::default() } };
+    let next = CursorType {
+        position: Type::Boolean,
+        text: Text { max_length: Some(512), ..Text::default() },
+    };
     let members = vec![
         required("link", Type::Text(link)),
         optional("next", Type::Cursor(Box::new(next))),
@@ -146,7 +176,11 @@ fn with_numbers(contract: &mut Contract) {
         multiple_of: Some("0.01".to_owned()),
         ..Number::default()
     };
-    let ratio = Number { single: true, maximum: Some(Bound { value: 1.0, exclusive: false }), ..Number::default() };
+    let ratio = Number {
+        single: true,
+        maximum: Some(Bound { value: 1.0, exclusive: false }),
+        ..Number::default()
+    };
     define(contract, "Percent", Shape::Newtype(integer(0, 100)));
     let members = vec![
         required("price", Type::Number(open)),
@@ -172,12 +206,23 @@ fn with_enumerations(contract: &mut Contract) {
     let text = |text: &str| Literal::String(text.to_owned());
     let order = Enum { variants: vec![variant("Asc", text("asc")), variant("Desc", text("desc"))] };
     let order = define(contract, "Order", Shape::Enum(order));
-    let levels = Enum { variants: vec![variant("Low", Literal::Integer(-1)), variant("High", Literal::Integer(10))] };
+    let levels = Enum {
+        variants: vec![variant("Low", Literal::Integer(-1)), variant("High", Literal::Integer(10))],
+    };
     define(contract, "Level", Shape::Enum(levels));
-    let mixed = Enum { variants: vec![variant("Never", Literal::Boolean(false)), variant("Always", text("always"))] };
+    let mixed = Enum {
+        variants: vec![
+            variant("Never", Literal::Boolean(false)),
+            variant("Always", text("always")),
+        ],
+    };
     define(contract, "Retry", Shape::Enum(mixed));
     let sorted = defaulted("order", Type::Named(order), text("desc"));
-    let only = define(contract, "SortingOnly", Shape::Enum(Enum { variants: vec![variant("Git", text("git"))] }));
+    let only = define(
+        contract,
+        "SortingOnly",
+        Shape::Enum(Enum { variants: vec![variant("Git", text("git"))] }),
+    );
     let literal = optional("only", Type::Named(only));
     define(contract, "Sorting", Shape::Object(object(vec![sorted, literal])));
 }
@@ -195,8 +240,15 @@ fn with_unions(contract: &mut Contract) {
         variant("Tar", Type::Boxed(tar), &["tar", "archive"], false),
     ];
     define(contract, "Source", Shape::Tagged(TaggedUnion { tag: "kind".to_owned(), variants }));
-    let variants = vec![variant("Number", integer(1, 10), &[], false), variant("Text", text(1, 4), &[], false)];
-    define(contract, "Key", Shape::Untagged(UntaggedUnion { rule: UnionRule::OneOf, variants, selector: None }));
+    let variants = vec![
+        variant("Number", integer(1, 10), &[], false),
+        variant("Text", text(1, 4), &[], false),
+    ];
+    define(
+        contract,
+        "Key",
+        Shape::Untagged(UntaggedUnion { rule: UnionRule::OneOf, variants, selector: None }),
+    );
 }
 
 #[test]
@@ -216,7 +268,12 @@ fn with_arrays_maps_and_tuples(contract: &mut Contract) {
     let keys = Some(Text { patterns: vec![slug()], ..Text::default() });
     let map = Map { values: integer(0, 5), keys, min_members: Some(1), max_members: None };
     define(contract, "Keyed", Shape::Newtype(Type::Map(Box::new(map))));
-    let tuple = |rest| Tuple { prefix: vec![integer(0, 9), string()], required: 1, rest, max_items: Some(4) };
+    let tuple = |rest| Tuple {
+        prefix: vec![integer(0, 9), string()],
+        required: 1,
+        rest,
+        max_items: Some(4),
+    };
     define(contract, "Pair", Shape::Newtype(Type::Tuple(Box::new(tuple(Some(string()))))));
     let place = define(contract, "HolderPlace", Shape::Newtype(Type::Tuple(Box::new(tuple(None)))));
     let inline = required("place", Type::Named(place));
@@ -259,7 +316,11 @@ fn names_of_the_prelude() {
 
 fn with_names_of_the_prelude(contract: &mut Contract) {
     define(contract, "Vec", Shape::Object(object(Vec::new())));
-    define(contract, "Json", Shape::Object(object(vec![required("any", array(Type::Json, None, None))])));
+    define(
+        contract,
+        "Json",
+        Shape::Object(object(vec![required("any", array(Type::Json, None, None))])),
+    );
     let mut renamed = member("type", string(), counterpart_model::Presence::Required);
     renamed.name = Name::new("type", "r#type");
     define(contract, "Raw", Shape::Object(object(vec![renamed])));

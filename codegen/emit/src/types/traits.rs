@@ -1,4 +1,5 @@
-//! Traits of types besides those of the runtime's macros: the usual ones of the interface `v2`, and the user's derives.
+//! Traits of types besides those of the runtime's macros: the usual ones of the interface `v2`, and
+//! the user's derives.
 
 use std::collections::{BTreeMap, BTreeSet};
 
@@ -10,7 +11,8 @@ use crate::print::Sheet;
 use crate::print::declaration::Declaration;
 use crate::scope::Scope;
 
-/// The traits that a type has from `serde_bridge!`. A derive would neither know the names in JSON nor check values.
+/// The traits that a type has from `serde_bridge!`. A derive would neither know the names in JSON
+/// nor check values.
 const SERDE: [&str; 2] = ["Serialize", "Deserialize"];
 
 /// The types of a file whose traits come from a macro behind all declarations.
@@ -24,14 +26,23 @@ pub(super) struct Implementations<'a> {
 
 impl<'a> Implementations<'a> {
     /// Gives a type the traits that it is to have and lacks, as a derive or in a list.
-    pub(super) fn add(&mut self, definition: &'a Definition, declaration: &mut Declaration, scope: &Scope<'_>) {
+    pub(super) fn add(
+        &mut self,
+        definition: &'a Definition,
+        declaration: &mut Declaration,
+        scope: &Scope<'_>,
+    ) {
         let name = definition.name.rust.as_str();
         let leaf = leaf(&scope.contract.types, definition);
-        let usual = if scope.interface >= Interface::V2 { usual(declaration.keyword, leaf) } else { &[] };
+        let usual =
+            if scope.interface >= Interface::V2 { usual(declaration.keyword, leaf) } else { &[] };
         let chosen = definition.choices.derives.iter().map(|path| short_name(path));
         let mut derives: Vec<&str> = Vec::new();
-        for wanted in usual.iter().copied().chain(chosen).filter(|wanted| !has_trait(declaration, wanted)) {
-            let list = implementing_macro(declaration.keyword, leaf, wanted).map(|name| self.lists.entry(name));
+        for wanted in
+            usual.iter().copied().chain(chosen).filter(|wanted| !has_trait(declaration, wanted))
+        {
+            let list = implementing_macro(declaration.keyword, leaf, wanted)
+                .map(|name| self.lists.entry(name));
             match list.map(std::collections::btree_map::Entry::or_default) {
                 Some(list) if list.last() != Some(&name) => list.push(name),
                 None if !derives.contains(&wanted) => derives.push(wanted),
@@ -58,7 +69,10 @@ impl<'a> Implementations<'a> {
         if !self.without_serde.is_empty() {
             sheet.blank();
             sheet.line("#[cfg(feature = \"serde\")]");
-            sheet.code(format!("counterpart::serde_bridge! {{ {} }}", self.without_serde.join(", ")));
+            sheet.code(format!(
+                "counterpart::serde_bridge! {{ {} }}",
+                self.without_serde.join(", ")
+            ));
         }
     }
 }
@@ -75,7 +89,11 @@ fn derives_serde(definition: &Definition) -> bool {
 /// `Hash` for `std::hash::Hash`. Derives of other crates than serde keep their path.
 fn short_name(path: &str) -> &str {
     let mut parts = path.trim_start_matches("::").split("::");
-    if matches!(parts.next(), Some("std" | "core" | "serde")) { parts.last().unwrap_or(path) } else { path }
+    if matches!(parts.next(), Some("std" | "core" | "serde")) {
+        parts.last().unwrap_or(path)
+    } else {
+        path
+    }
 }
 
 /// What a newtype holds, inside of lists, maps, options and other newtypes.
@@ -119,7 +137,8 @@ fn usual(keyword: &str, leaf: Leaf) -> &'static [&'static str] {
     }
 }
 
-/// The macro of the runtime that implements a trait, if the derive would be wrong or would not compile.
+/// The macro of the runtime that implements a trait, if the derive would be wrong or would not
+/// compile.
 fn implementing_macro(keyword: &str, leaf: Leaf, wanted: &str) -> Option<&'static str> {
     let is_by_json = keyword != "newtype" || leaf == Leaf::Float;
     match wanted {
@@ -133,7 +152,8 @@ fn implementing_macro(keyword: &str, leaf: Leaf, wanted: &str) -> Option<&'stati
 
 fn has_trait(declaration: &Declaration, name: &str) -> bool {
     let keyword = declaration.keyword;
-    let is_derived = |attribute: &String| attribute.split(['(', ',', ' ', ')']).any(|word| word == name);
+    let is_derived =
+        |attribute: &String| attribute.split(['(', ',', ' ', ')']).any(|word| word == name);
     declaration.attributes.iter().any(is_derived)
         || match name {
             "Debug" | "Clone" | "PartialEq" => true,
@@ -142,7 +162,8 @@ fn has_trait(declaration: &Declaration, name: &str) -> bool {
             "Copy" => keyword.ends_with("_enum") && keyword != "open_string_enum",
             "Default" => {
                 let is_empty = declaration.entries.as_ref().is_some_and(Vec::is_empty);
-                keyword == "object" && (is_empty || declaration.clauses.iter().any(|clause| clause == "new();"))
+                keyword == "object"
+                    && (is_empty || declaration.clauses.iter().any(|clause| clause == "new();"))
             }
             _ => false,
         }

@@ -1,6 +1,8 @@
 //! Unions, with or without a discriminator.
 
-use counterpart_model::{Definition, Selector, TaggedUnion, UnionRule, UnionVariant, UntaggedUnion};
+use counterpart_model::{
+    Definition, Selector, TaggedUnion, UnionRule, UnionVariant, UntaggedUnion,
+};
 
 use super::{assertion, definition_docs};
 use crate::arrange::{Discriminator, discriminator_of};
@@ -57,7 +59,9 @@ pub(crate) fn declare_untagged_union(
     };
     let clause = match &union.selector {
         Some(selector) => format!(" by({})", selector_literal(selector, union)),
-        None if scope.interface >= Interface::V2 && scope.contract.types.has_overlapping_variants(union) => {
+        None if scope.interface >= Interface::V2
+            && scope.contract.types.has_overlapping_variants(union) =>
+        {
             format!(" or {}", free_name("Several", "Schemas", &union.variants))
         }
         None => String::new(),
@@ -80,15 +84,26 @@ pub(crate) fn declare_untagged_union(
 
 /// `counterpart::Selector::closed("op", &[&["all"], &["any"]])`
 fn selector_literal(selector: &Selector, union: &UntaggedUnion) -> String {
-    let values = list(union.variants.iter().map(|variant| list(variant.tags.iter().map(|tag| string(tag)))));
+    let values =
+        list(union.variants.iter().map(|variant| list(variant.tags.iter().map(|tag| string(tag)))));
     let constructor = if selector.is_closed { "closed" } else { "open" };
     format!("counterpart::Selector::{constructor}({}, {values})", string(&selector.property))
 }
 
 /// ` else Unrecognized`, if the union keeps values of variants that are not listed.
-fn open_clause(definition: &Definition, variants: &[UnionVariant], enums: Enums, interface: Interface) -> String {
-    let is_open = interface >= Interface::V3 && enums == Enums::Open && definition.direction.response;
-    if is_open { format!(" else {}", free_name("Unrecognized", "Value", variants)) } else { String::new() }
+fn open_clause(
+    definition: &Definition,
+    variants: &[UnionVariant],
+    enums: Enums,
+    interface: Interface,
+) -> String {
+    let is_open =
+        interface >= Interface::V3 && enums == Enums::Open && definition.direction.response;
+    if is_open {
+        format!(" else {}", free_name("Unrecognized", "Value", variants))
+    } else {
+        String::new()
+    }
 }
 
 /// The name of an added variant. It gets the suffix as long as a variant of the contract has it.

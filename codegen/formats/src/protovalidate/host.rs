@@ -9,12 +9,16 @@ use crate::ip_address::{self, is_ipv4};
 pub fn is_hostname(text: &str) -> bool {
     let name = text.strip_suffix('.').unwrap_or(text);
     let last = name.rsplit('.').next().unwrap_or(name);
-    name.len() <= 253 && name.split('.').all(is_label) && !last.bytes().all(|byte| byte.is_ascii_digit())
+    name.len() <= 253
+        && name.split('.').all(is_label)
+        && !last.bytes().all(|byte| byte.is_ascii_digit())
 }
 
-/// Whether a string is an e-mail address as HTML defines it: no quotes, and dots anywhere before the `@`.
+/// Whether a string is an e-mail address as HTML defines it: no quotes, and dots anywhere before
+/// the `@`.
 pub fn is_email(text: &str) -> bool {
-    let is_allowed = |byte: u8| byte.is_ascii_alphanumeric() || b".!#$%&'*+/=?^_`{|}~-".contains(&byte);
+    let is_allowed =
+        |byte: u8| byte.is_ascii_alphanumeric() || b".!#$%&'*+/=?^_`{|}~-".contains(&byte);
     text.split_once('@').is_some_and(|(local, domain)| {
         !local.is_empty() && local.bytes().all(is_allowed) && domain.split('.').all(is_label)
     })
@@ -37,7 +41,8 @@ pub fn is_ip(text: &str) -> bool {
 pub fn is_host_and_port(text: &str) -> bool {
     let Some((host, port)) = text.rsplit_once(':') else { return false };
     let in_brackets = host.strip_prefix('[').and_then(|rest| rest.strip_suffix(']'));
-    decimal(port).is_some() && in_brackets.map_or_else(|| is_hostname(host) || is_ipv4(host), is_ipv6)
+    decimal(port).is_some()
+        && in_brackets.map_or_else(|| is_hostname(host) || is_ipv4(host), is_ipv6)
 }
 
 /// An IP address with the length of its prefix, such as `10.1.2.3/8`.
@@ -92,14 +97,26 @@ mod tests {
 
     #[test]
     fn email() {
-        check(is_email, &["a@b", ".a..b@1"], &["", "@b", "a@", "a@b.", "a@b@c", "\"a\"@b", "a@[1.2.3.4]", "ä@b"]);
+        check(
+            is_email,
+            &["a@b", ".a..b@1"],
+            &["", "@b", "a@", "a@b.", "a@b@c", "\"a\"@b", "a@[1.2.3.4]", "ä@b"],
+        );
     }
 
     #[test]
     fn networks() {
         let is_network = |text: &str| IpNetwork::parse(text).is_some();
-        check(is_network, &["1.2.3.4/32", "::1/0"], &["1.2.3.4", "1.2.3.4/33", "::/129", "::/08", "::%a/8"]);
+        check(
+            is_network,
+            &["1.2.3.4/32", "::1/0"],
+            &["1.2.3.4", "1.2.3.4/33", "::/129", "::/08", "::%a/8"],
+        );
         let is_prefix = |text: &str| IpNetwork::parse(text).is_some_and(IpNetwork::is_prefix);
-        check(is_prefix, &["10.0.0.0/7", "1.2.3.4/32", "::/0", "::1/128"], &["10.0.0.0/6", "::1/127"]);
+        check(
+            is_prefix,
+            &["10.0.0.0/7", "1.2.3.4/32", "::/0", "::1/128"],
+            &["10.0.0.0/6", "::1/127"],
+        );
     }
 }

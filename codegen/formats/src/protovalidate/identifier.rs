@@ -7,21 +7,28 @@ pub fn is_trimmed_uuid(text: &str) -> bool {
 
 /// Whether a string is a ULID: 128 bits in Crockford's base 32.
 pub fn is_ulid(text: &str) -> bool {
-    let is_digit = |byte: u8| byte.is_ascii_alphanumeric() && !b"ILOU".contains(&byte.to_ascii_uppercase());
+    let is_digit =
+        |byte: u8| byte.is_ascii_alphanumeric() && !b"ILOU".contains(&byte.to_ascii_uppercase());
     text.len() == 26 && text.starts_with(|c| matches!(c, '0'..='7')) && text.bytes().all(is_digit)
 }
 
-/// Whether a string is a full name of Protocol Buffers without a leading dot, such as `google.protobuf.Any`.
+/// Whether a string is a full name of Protocol Buffers without a leading dot, such as
+/// `google.protobuf.Any`.
 pub fn is_protobuf_name(text: &str) -> bool {
     text.split('.').all(|part| {
-        part.starts_with(|c: char| !c.is_ascii_digit()) && part.chars().all(|c| c.is_ascii_alphanumeric() || c == '_')
+        part.starts_with(|c: char| !c.is_ascii_digit())
+            && part.chars().all(|c| c.is_ascii_alphanumeric() || c == '_')
     })
 }
 
-/// Whether a string is the name of a header or pseudo-header. Unlike HTTP, protovalidate allows commas.
+/// Whether a string is the name of a header or pseudo-header. Unlike HTTP, protovalidate allows
+/// commas.
 pub fn is_header_name(text: &str) -> bool {
     let name = text.strip_prefix(':').unwrap_or(text);
-    !name.is_empty() && name.bytes().all(|byte| byte.is_ascii_alphanumeric() || b"!#$%&'*+,-.^_|~`".contains(&byte))
+    !name.is_empty()
+        && name
+            .bytes()
+            .all(|byte| byte.is_ascii_alphanumeric() || b"!#$%&'*+,-.^_|~`".contains(&byte))
 }
 
 /// Whether a string has no ASCII control characters except for tabs.

@@ -1,4 +1,5 @@
-//! The well-known strings of [protovalidate](https://protovalidate.com), where they differ from the formats of OpenAPI.
+//! The well-known strings of [protovalidate](https://protovalidate.com), where they differ from the
+//! formats of OpenAPI.
 //!
 //! For `ipv4` and `uuid`, use [`crate::ip_address::is_ipv4`] and [`crate::uuid::is_uuid`].
 

@@ -28,7 +28,8 @@ impl Parser<'_> {
     fn number(&mut self, first: char) {
         let mut number = first.to_digit(10).unwrap_or(0) as usize;
         while let Some(digit) = self.rest.next_if(char::is_ascii_digit) {
-            number = number.saturating_mul(10).saturating_add(digit.to_digit(10).unwrap_or(0) as usize);
+            number =
+                number.saturating_mul(10).saturating_add(digit.to_digit(10).unwrap_or(0) as usize);
         }
         self.references.greatest_number = self.references.greatest_number.max(number);
     }
@@ -99,14 +100,16 @@ impl Parser<'_> {
         if self.take('{') {
             let mut code: Option<u32> = None;
             while let Some(digit) = self.rest.next_if(char::is_ascii_hexdigit) {
-                code = Some(code.unwrap_or(0).saturating_mul(16).saturating_add(digit.to_digit(16)?));
+                code =
+                    Some(code.unwrap_or(0).saturating_mul(16).saturating_add(digit.to_digit(16)?));
             }
             return code.filter(|code| *code <= 0x10_ffff && self.take('}'));
         }
         let first = self.hexadecimal(4)?;
         let mut ahead = self.rest.clone();
         if (0xd800..0xdc00).contains(&first) && ahead.by_ref().take(2).eq(['\\', 'u']) {
-            let second = (0..4).try_fold(0, |code, _| Some(code * 16 + ahead.next()?.to_digit(16)?));
+            let second =
+                (0..4).try_fold(0, |code, _| Some(code * 16 + ahead.next()?.to_digit(16)?));
             if let Some(second @ 0xdc00..0xe000) = second {
                 self.rest = ahead;
                 return Some(0x1_0000 + ((first - 0xd800) << 10) + (second - 0xdc00));
@@ -128,7 +131,8 @@ impl Parser<'_> {
                 character => character,
             };
             let can_start = matches!(character, '$' | '_') || character.is_alphabetic();
-            let can_follow = character.is_ascii_digit() || matches!(character, '\u{200c}' | '\u{200d}');
+            let can_follow =
+                character.is_ascii_digit() || matches!(character, '\u{200c}' | '\u{200d}');
             (can_start || can_follow && !name.is_empty()).then_some(())?;
             name.push(character);
         }

@@ -1,7 +1,7 @@
 //! `regex`: ECMA-262 with the flag `u`.
 //!
-//! The pattern is only parsed, never compiled. Time and memory grow linearly with its length and do not depend on how deeply
-//! groups are nested, so untrusted patterns of any size can be checked.
+//! The pattern is only parsed, never compiled. Time and memory grow linearly with its length and do
+//! not depend on how deeply groups are nested, so untrusted patterns of any size can be checked.
 
 mod atom;
 mod properties;
@@ -13,7 +13,13 @@ use std::str::Chars;
 /// Whether a string is a regular expression.
 pub fn is_regex(text: &str) -> bool {
     let (rest, references) = (text.chars().peekable(), References::default());
-    let parser = Parser { rest, enclosing: Vec::new(), group: Group::default(), capturing_groups: 0, references };
+    let parser = Parser {
+        rest,
+        enclosing: Vec::new(),
+        group: Group::default(),
+        capturing_groups: 0,
+        references,
+    };
     parser.parse().is_some()
 }
 
@@ -98,7 +104,8 @@ impl Parser<'_> {
         }
         self.group.end_alternative();
         let References { greatest_number, names } = &self.references;
-        let are_defined = *greatest_number <= self.capturing_groups && names.is_subset(&self.group.earlier_names);
+        let are_defined =
+            *greatest_number <= self.capturing_groups && names.is_subset(&self.group.earlier_names);
         (are_defined && self.enclosing.is_empty()).then_some(())
     }
 
@@ -189,18 +196,21 @@ mod tests {
     #[test]
     fn regex() {
         let valid: Vec<&str> = VALID.split_whitespace().chain(["", " ", "a b"]).collect();
-        let invalid: Vec<&str> = INVALID.split_whitespace().chain(["(?<a b>c)", "a{1, 2}"]).collect();
+        let invalid: Vec<&str> =
+            INVALID.split_whitespace().chain(["(?<a b>c)", "a{1, 2}"]).collect();
         crate::check(is_regex, &valid, &invalid);
     }
 
     #[test]
     fn long_patterns_are_parsed_in_linear_time() {
-        for (unit, end) in [("(", ")"), ("(?<=", ")"), ("|", ""), ("[a]{1,9}", ""), ("\\p{L}", "")] {
+        for (unit, end) in [("(", ")"), ("(?<=", ")"), ("|", ""), ("[a]{1,9}", ""), ("\\p{L}", "")]
+        {
             let text = unit.repeat(100_000) + &end.repeat(100_000);
             assert!(is_regex(&text), "{unit}");
             assert!(!is_regex(&(text + "(")), "{unit}");
         }
-        let nested = (0..20_000).map(|number| format!("(?<a{number}>")).collect::<Vec<_>>().concat();
+        let nested =
+            (0..20_000).map(|number| format!("(?<a{number}>")).collect::<Vec<_>>().concat();
         assert!(is_regex(&(nested + &")".repeat(20_000))));
     }
 }

@@ -59,12 +59,15 @@ static BINARY_NAMES: Names = LazyLock::new(|| BINARY.split(' ').collect());
 static CATEGORY_NAMES: Names = LazyLock::new(|| CATEGORIES.split(' ').collect());
 static SCRIPT_NAMES: Names = LazyLock::new(|| SCRIPTS.split(' ').collect());
 
-/// Whether a string is a property, or a property with a value: `Lu`, `Script=Greek`. Names are case-sensitive.
+/// Whether a string is a property, or a property with a value: `Lu`, `Script=Greek`. Names are
+/// case-sensitive.
 pub(super) fn is_property(text: &str) -> bool {
     match text.split_once('=') {
         None => BINARY_NAMES.contains(text) || CATEGORY_NAMES.contains(text),
         Some(("General_Category" | "gc", value)) => CATEGORY_NAMES.contains(value),
-        Some(("Script" | "sc" | "Script_Extensions" | "scx", value)) => SCRIPT_NAMES.contains(value),
+        Some(("Script" | "sc" | "Script_Extensions" | "scx", value)) => {
+            SCRIPT_NAMES.contains(value)
+        }
         Some(_) => false,
     }
 }

@@ -1,8 +1,8 @@
 //! Function pointers that check values against types of the model.
 //!
-//! The runtime takes a `fn` for the items of an array and for each asserted type, since generated code needs no
-//! closures. Here the function with the index `n` checks a value against the type with that index in the innermost
-//! [`with_types`].
+//! The runtime takes a `fn` for the items of an array and for each asserted type, since generated
+//! code needs no closures. Here the function with the index `n` checks a value against the type
+//! with that index in the innermost [`with_types`].
 
 use std::sync::Arc;
 

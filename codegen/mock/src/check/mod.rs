@@ -1,7 +1,7 @@
 //! Checks requests against the model.
 //!
-//! This module makes the calls of the runtime that generated types make when they are decoded. The runtime records the
-//! violations, so their pointers and messages are those of a generated server.
+//! This module makes the calls of the runtime that generated types make when they are decoded. The
+//! runtime records the violations, so their pointers and messages are those of a generated server.
 
 mod callbacks;
 mod rules;
@@ -48,12 +48,17 @@ impl Request for CheckedRequest {
 impl Read for CheckedRequest {
     fn read(reader: &mut Reader<'_>) -> Option<Self> {
         let visit = Visit::current();
-        // A rejected request only comes again if the checks are turned off, and then without its fields.
+        // A rejected request only comes again if the checks are turned off, and then without its
+        // fields.
         let Some(operation) = visit.operation().filter(|_| !visit.is_rejected()) else {
             return Some(Self { stream: None });
         };
         let parameters = operation.parameters.iter().map(|parameter| {
-            let value = if parameter.presence == Presence::Required { reader.required() } else { reader.optional() }?;
+            let value = if parameter.presence == Presence::Required {
+                reader.required()
+            } else {
+                reader.optional()
+            }?;
             Checker(&visit.document).value(&parameter.ty, value);
             copy(value)
         });
@@ -89,7 +94,10 @@ fn read_body(reader: &mut Reader<'_>) -> Option<BodyStream> {
         lock(&visit.sent).body = value.map(|value| SentBody { media: index, value });
     };
     match &media.content {
-        Content::Json(ty) | Content::Text(ty) | Content::Form { ty, .. } | Content::Xml { ty, .. } => {
+        Content::Json(ty)
+        | Content::Text(ty)
+        | Content::Form { ty, .. }
+        | Content::Xml { ty, .. } => {
             let value = reader.content()?;
             Checker(&visit.document).value(ty, value);
             keep(copy(value));
@@ -113,7 +121,12 @@ fn read_parts(reader: &mut Reader<'_>) -> Option<serde_json::Value> {
     let visit = Visit::current();
     let media = visit.operation()?.body.as_ref()?.media.get(MEDIA.get())?;
     let Content::Multipart(parts) = &media.content else { return None };
-    Some(parts.iter().filter_map(|part| Some((part.name.wire.clone(), read_part(reader, part)?))).collect())
+    Some(
+        parts
+            .iter()
+            .filter_map(|part| Some((part.name.wire.clone(), read_part(reader, part)?)))
+            .collect(),
+    )
 }
 
 /// Checks a part. Returns its value, unless it is a file or can be repeated.
@@ -139,7 +152,8 @@ fn read_part(reader: &mut Reader<'_>, part: &Part) -> Option<serde_json::Value> 
     })
 }
 
-/// It is only an attempt, because a generated server accepts what [`Json`] refuses in a property that it ignores.
+/// It is only an attempt, because a generated server accepts what [`Json`] refuses in a property
+/// that it ignores.
 fn copy(value: Value<'_>) -> Option<serde_json::Value> {
     serde_json::from_str(value.attempt(Value::value::<Json>)?.as_raw()).ok()
 }

@@ -3,7 +3,9 @@
 use std::sync::Arc;
 
 use counterpart::{Assertion as Rule, JsonType, Rules, Selector};
-use counterpart_model::{self as model, Additional, Assertion, Bound, Definition, Object, Pattern, Shape, Type};
+use counterpart_model::{
+    self as model, Additional, Assertion, Bound, Definition, Object, Pattern, Shape, Type,
+};
 
 use super::callbacks::test_of;
 use crate::statics::{list, pattern, text, texts};
@@ -23,11 +25,16 @@ impl DefinitionRules {
         let (mut rules, mut selector) = (builder.rules(&definition.assertions).to_vec(), None);
         match &definition.shape {
             Shape::Object(object) => rules.extend(builder.without_fields(object)),
-            Shape::Newtype(Type::Tuple(tuple)) => rules.extend(tuple.max_items.map(|max| Rule::MaxItems(size(max)))),
+            Shape::Newtype(Type::Tuple(tuple)) => {
+                rules.extend(tuple.max_items.map(|max| Rule::MaxItems(size(max))))
+            }
             Shape::Untagged(union) => {
                 selector = union.selector.as_ref().map(|selector| {
                     let new = if selector.is_closed { Selector::closed } else { Selector::open };
-                    new(text(&selector.property), list(union.variants.iter().map(|variant| texts(&variant.tags))))
+                    new(
+                        text(&selector.property),
+                        list(union.variants.iter().map(|variant| texts(&variant.tags))),
+                    )
                 });
             }
             _ => {}
@@ -38,7 +45,11 @@ impl DefinitionRules {
 
 /// A limit of a length. As in generated code, more than 32 bits count as unlimited.
 pub(super) fn size(limit: u64) -> usize {
-    if limit >= u64::from(u32::MAX) { usize::MAX } else { usize::try_from(limit).unwrap_or(usize::MAX) }
+    if limit >= u64::from(u32::MAX) {
+        usize::MAX
+    } else {
+        usize::try_from(limit).unwrap_or(usize::MAX)
+    }
 }
 
 struct Builder {
@@ -66,17 +77,26 @@ impl Builder {
     /// The rules for optional constants and for `patternProperties`.
     fn without_fields(&mut self, object: &Object) -> Vec<Rule> {
         let optional = object.pins.iter().filter(|pin| !pin.required);
-        let constants = optional.map(|pin| (text(&pin.wire), list([Rule::Const(text(&pin.value.to_json()))])));
+        let constants =
+            optional.map(|pin| (text(&pin.wire), list([Rule::Const(text(&pin.value.to_json()))])));
         let constants = list(constants);
-        let patterns =
-            list(object.patterns.iter().map(|one| (pattern(&one.pattern), list(self.has_type(&one.values)))));
+        let patterns = list(
+            object
+                .patterns
+                .iter()
+                .map(|one| (pattern(&one.pattern), list(self.has_type(&one.values)))),
+        );
         let mut rules = Vec::new();
         rules.extend((!constants.is_empty()).then_some(Rule::Properties(constants)));
         rules.extend((!patterns.is_empty()).then_some(Rule::PatternProperties(patterns)));
         if object.additional == Additional::Closed && !patterns.is_empty() {
-            let declared =
-                object.members.iter().map(|member| &member.name.wire).chain(object.pins.iter().map(|pin| &pin.wire));
-            let (named, patterns) = (list(declared.map(|name| text(name))), list(patterns.iter().map(|(one, _)| *one)));
+            let declared = object
+                .members
+                .iter()
+                .map(|member| &member.name.wire)
+                .chain(object.pins.iter().map(|pin| &pin.wire));
+            let (named, patterns) =
+                (list(declared.map(|name| text(name))), list(patterns.iter().map(|(one, _)| *one)));
             rules.push(Rule::AdditionalProperties { named, patterns, rules: &[Rule::Never] });
         }
         rules
@@ -86,14 +106,22 @@ impl Builder {
         let rule = match assertion {
             Assertion::Named(id) => return self.has_type(&Type::Named(*id)),
             Assertion::Items { prefix, rest } => return self.items(prefix, rest),
-            Assertion::Members { named, patterns, additional } => return self.members(named, patterns, additional),
-            Assertion::Contains { items, min, max } => {
-                Rule::Contains { rules: self.rules(items), min: size(*min), max: max.map_or(usize::MAX, size) }
+            Assertion::Members { named, patterns, additional } => {
+                return self.members(named, patterns, additional);
             }
-            Assertion::If { condition, then, otherwise } => {
-                Rule::If { condition: self.rules(condition), then: self.rules(then), otherwise: self.rules(otherwise) }
+            Assertion::Contains { items, min, max } => Rule::Contains {
+                rules: self.rules(items),
+                min: size(*min),
+                max: max.map_or(usize::MAX, size),
+            },
+            Assertion::If { condition, then, otherwise } => Rule::If {
+                condition: self.rules(condition),
+                then: self.rules(then),
+                otherwise: self.rules(otherwise),
+            },
+            Assertion::Dependent(name, rules) => {
+                Rule::DependentSchemas(list([(text(name), self.rules(rules))]))
             }
-            Assertion::Dependent(name, rules) => Rule::DependentSchemas(list([(text(name), self.rules(rules))])),
             Assertion::MemberNames(rules) => Rule::PropertyNames(self.rules(rules)),
             Assertion::Not(rules) => Rule::Not(self.rules(rules)),
             Assertion::AnyOf(lists) => Rule::Any(self.lists(lists)),
@@ -103,7 +131,9 @@ impl Builder {
             Assertion::Never => Rule::Never,
             Assertion::Types(types) => Rule::Types(list(types.iter().copied().map(json_type))),
             Assertion::Const(value) => Rule::Const(text(&value.to_json())),
-            Assertion::Enum(values) => Rule::Enum(list(values.iter().map(|value| text(&value.to_json())))),
+            Assertion::Enum(values) => {
+                Rule::Enum(list(values.iter().map(|value| text(&value.to_json()))))
+            }
             Assertion::Minimum(bound) if bound.exclusive => Rule::ExclusiveMinimum(number(bound)),
             Assertion::Minimum(bound) => Rule::Minimum(number(bound)),
             Assertion::Maximum(bound) if bound.exclusive => Rule::ExclusiveMaximum(number(bound)),
@@ -120,7 +150,9 @@ impl Builder {
             Assertion::Required(names) => Rule::Required(texts(names)),
             Assertion::MinMembers(limit) => Rule::MinProperties(size(*limit)),
             Assertion::MaxMembers(limit) => Rule::MaxProperties(size(*limit)),
-            Assertion::DependentRequired(name, others) => Rule::DependentRequired(list([(text(name), texts(others))])),
+            Assertion::DependentRequired(name, others) => {
+                Rule::DependentRequired(list([(text(name), texts(others))]))
+            }
         };
         vec![rule]
     }
@@ -128,7 +160,10 @@ impl Builder {
     fn items(&mut self, prefix: &[Vec<Assertion>], rest: &[Assertion]) -> Vec<Rule> {
         let mut rules = Vec::new();
         rules.extend((!prefix.is_empty()).then(|| Rule::PrefixItems(self.lists(prefix))));
-        rules.extend((!rest.is_empty() || prefix.is_empty()).then(|| Rule::Items(prefix.len(), self.rules(rest))));
+        rules.extend(
+            (!rest.is_empty() || prefix.is_empty())
+                .then(|| Rule::Items(prefix.len(), self.rules(rest))),
+        );
         rules
     }
 
@@ -153,7 +188,11 @@ impl Builder {
 }
 
 fn number(bound: &Bound) -> &'static str {
-    text(&if bound.value.abs() < 1e15 { bound.value.to_string() } else { format!("{:e}", bound.value) })
+    text(&if bound.value.abs() < 1e15 {
+        bound.value.to_string()
+    } else {
+        format!("{:e}", bound.value)
+    })
 }
 
 fn json_type(ty: model::JsonType) -> JsonType {

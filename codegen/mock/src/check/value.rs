@@ -2,8 +2,9 @@
 
 use counterpart::{__private as runtime, Items, Json, JsonObject, Names, Pin, Unique, Value};
 use counterpart_model::{
-    Additional, Array, Bound, Definition, Enum, Integer, Literal, Map, Member, Number, Object, OneWay, Presence, Shape,
-    TaggedUnion, Text, Tuple, Type, UnionRule, UnionVariant, UntaggedUnion, has_own_type,
+    Additional, Array, Bound, Definition, Enum, Integer, Literal, Map, Member, Number, Object,
+    OneWay, Presence, Shape, TaggedUnion, Text, Tuple, Type, UnionRule, UnionVariant,
+    UntaggedUnion, has_own_type,
 };
 
 use super::callbacks::{FIRST, with_types};
@@ -35,7 +36,9 @@ impl Checker<'_> {
             Type::Array(limits) => array(limits, value),
             Type::Tuple(tuple) => self.tuple(tuple, value),
             Type::Map(limits) => map(limits, value),
-            Type::Named(id) | Type::Boxed(id) => self.definition(self.0.contract.types.get(*id), value),
+            Type::Named(id) | Type::Boxed(id) => {
+                self.definition(self.0.contract.types.get(*id), value)
+            }
             Type::Nullable(_) if value.is_null() => Some(()),
             Type::Nullable(inner) => self.value(inner, value),
         }
@@ -51,7 +54,8 @@ impl Checker<'_> {
             Shape::Untagged(union) => self.untagged(union, &derived, value),
             Shape::Newtype(ty) | Shape::Alias(ty) => self.value(ty, value),
         }?;
-        (derived.rules.is_empty() || with_types(derived.types, || value.assert(derived.rules))).then_some(())
+        (derived.rules.is_empty() || with_types(derived.types, || value.assert(derived.rules)))
+            .then_some(())
     }
 
     fn object(self, object: &Object, value: Value<'_>) -> Option<()> {
@@ -59,10 +63,15 @@ impl Checker<'_> {
         for pinned in object.pins.iter().filter(|pin| pin.required) {
             members.pinned(statics::text(&pinned.wire), pin(&pinned.value)).then_some(())?;
         }
-        members.count(size(object.min_members.unwrap_or(0)), object.max_members.map_or(usize::MAX, size));
+        members.count(
+            size(object.min_members.unwrap_or(0)),
+            object.max_members.map_or(usize::MAX, size),
+        );
         for member in &object.members {
             let name = statics::text(&member.name.wire);
-            if let Some(found) = if is_required(member) { members.require(name) } else { members.find(name) } {
+            if let Some(found) =
+                if is_required(member) { members.require(name) } else { members.find(name) }
+            {
                 self.value(&member.ty, found);
             }
         }
@@ -77,7 +86,9 @@ impl Checker<'_> {
     fn tuple(self, tuple: &Tuple, value: Value<'_>) -> Option<()> {
         let mut items = value.tuple();
         for (index, ty) in tuple.prefix.iter().enumerate() {
-            if let Some(item) = if index < tuple.required { items.required() } else { items.optional() } {
+            if let Some(item) =
+                if index < tuple.required { items.required() } else { items.optional() }
+            {
                 self.value(ty, item);
             }
         }
@@ -102,7 +113,12 @@ impl Checker<'_> {
         }
     }
 
-    fn untagged(self, union: &UntaggedUnion, derived: &DefinitionRules, value: Value<'_>) -> Option<()> {
+    fn untagged(
+        self,
+        union: &UntaggedUnion,
+        derived: &DefinitionRules,
+        value: Value<'_>,
+    ) -> Option<()> {
         let rule = match union.rule {
             UnionRule::OneOf => runtime::UnionRule::OneOf,
             UnionRule::AnyOf => runtime::UnionRule::AnyOf,
@@ -151,12 +167,14 @@ fn pin(value: &Literal) -> Pin {
 }
 
 fn enumeration(values: &Enum, value: Value<'_>) -> Option<()> {
-    let (literals, units) = (values.variants.iter().map(|variant| &variant.value), vec![(); values.variants.len()]);
+    let (literals, units) =
+        (values.variants.iter().map(|variant| &variant.value), vec![(); values.variants.len()]);
     if let Some(names) = literals.clone().map(Literal::as_str).collect::<Option<Vec<_>>>() {
         return value.string_enum(&names, &units);
     }
-    let integer =
-        |literal: &Literal| if let Literal::Integer(number) = literal { i64::try_from(*number).ok() } else { None };
+    let integer = |literal: &Literal| {
+        if let Literal::Integer(number) = literal { i64::try_from(*number).ok() } else { None }
+    };
     if let Some(numbers) = literals.clone().map(integer).collect::<Option<Vec<_>>>() {
         return value.integer_enum(&numbers, &units);
     }
@@ -170,10 +188,15 @@ fn quoted(number: Type, value: Value<'_>) -> Option<()> {
 
 fn integer(limits: &Integer, value: Value<'_>) -> Option<()> {
     let factor = limits.multiple_of.unwrap_or(1);
-    if let (Ok(minimum), Ok(maximum)) = (i64::try_from(limits.minimum), i64::try_from(limits.maximum)) {
-        return value.i64_multiple(minimum, maximum, i64::try_from(factor).unwrap_or(i64::MAX)).map(drop);
+    if let (Ok(minimum), Ok(maximum)) =
+        (i64::try_from(limits.minimum), i64::try_from(limits.maximum))
+    {
+        return value
+            .i64_multiple(minimum, maximum, i64::try_from(factor).unwrap_or(i64::MAX))
+            .map(drop);
     }
-    let (minimum, maximum) = (limits.minimum.try_into().unwrap_or(0), limits.maximum.try_into().unwrap_or(u64::MAX));
+    let (minimum, maximum) =
+        (limits.minimum.try_into().unwrap_or(0), limits.maximum.try_into().unwrap_or(u64::MAX));
     value.u64_multiple(minimum, maximum, factor).map(drop)
 }
 
@@ -190,13 +213,20 @@ fn number(limits: &Number, value: Value<'_>) -> Option<()> {
         None => {}
     }
     number.multiple_of = limits.multiple_of.as_deref().map(statics::text);
-    if limits.single { value.f32_where(&number).map(drop) } else { value.f64_where(&number).map(drop) }
+    if limits.single {
+        value.f32_where(&number).map(drop)
+    } else {
+        value.f64_where(&number).map(drop)
+    }
 }
 
 fn string(limits: &Text, value: Value<'_>) -> Option<()> {
     // A format with a Rust type is only checked if all other limits hold.
     let typed = limits.format.filter(|format| has_own_type(*format));
-    value.text_where(&counterpart::Text { format: limits.format.filter(|_| typed.is_none()), ..text(limits) })?;
+    value.text_where(&counterpart::Text {
+        format: limits.format.filter(|_| typed.is_none()),
+        ..text(limits)
+    })?;
     let any = counterpart::Text { trim: limits.trim, ..counterpart::Text::ANY };
     for further in limits.patterns.iter().skip(1) {
         value.text_where(&counterpart::Text { pattern: Some(pattern(further)), ..any })?;
@@ -221,8 +251,11 @@ fn array(array: &Array, value: Value<'_>) -> Option<()> {
         (true, []) => Unique::Items,
         (_, names) => Unique::By(statics::texts(names)),
     };
-    let items =
-        Items { min: size(array.min_items.unwrap_or(0)), max: array.max_items.map_or(usize::MAX, size), unique };
+    let items = Items {
+        min: size(array.min_items.unwrap_or(0)),
+        max: array.max_items.map_or(usize::MAX, size),
+        unique,
+    };
     with_types([array.items.clone()], || value.array_where(&items, FIRST)).map(drop)
 }
 
@@ -232,6 +265,8 @@ fn map(map: &Map, value: Value<'_>) -> Option<()> {
     }
     let keys = map.keys.as_ref().map_or(counterpart::Text::ANY, text);
     let (min, max) = (size(map.min_members.unwrap_or(0)), map.max_members.map_or(usize::MAX, size));
-    with_types([map.values.clone()], || value.map_where(&Names { min, max, text: &keys, patterns: &[] }, FIRST))
-        .map(drop)
+    with_types([map.values.clone()], || {
+        value.map_where(&Names { min, max, text: &keys, patterns: &[] }, FIRST)
+    })
+    .map(drop)
 }

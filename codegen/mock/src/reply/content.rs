@@ -18,7 +18,8 @@ use crate::values::{Composer, Example, Examples, Place, content_type};
 const STREAM_ITEMS: usize = 3;
 
 /// One transparent pixel.
-const PNG: &[u8] = b"\x89PNG\r\n\x1a\n\0\0\0\rIHDR\0\0\0\x01\0\0\0\x01\x08\x06\0\0\0\x1f\x15\xc4\x89\
+const PNG: &[u8] =
+    b"\x89PNG\r\n\x1a\n\0\0\0\rIHDR\0\0\0\x01\0\0\0\x01\x08\x06\0\0\0\x1f\x15\xc4\x89\
     \0\0\0\x0bIDATx\x9cc`\0\x02\0\0\x05\0\x01z^\xab?\0\0\0\0IEND\xaeB`\x82";
 
 pub(super) struct Payload {
@@ -43,8 +44,11 @@ pub(super) fn media<'d>(
     let format = document.formats.of(media, || format(&document.contract.types, &media.content));
     let schema = offer.media_node().and_then(|node| node.get("schema"));
     let (place, media_type) = (Place::new("", schema), text(&media.media_type));
-    let examples = if composer.context.examples == Examples::Used { offer.examples.as_slice() } else { &[] };
-    if let Some(serialized) = examples.first().and_then(|example| serialized(&media.content, example.value)) {
+    let examples =
+        if composer.context.examples == Examples::Used { offer.examples.as_slice() } else { &[] };
+    if let Some(serialized) =
+        examples.first().and_then(|example| serialized(&media.content, example.value))
+    {
         return Ok(Payload::bytes(media_type, serialized.into()));
     }
     let data = match &media.content {
@@ -53,7 +57,10 @@ pub(super) fn media<'d>(
         {
             Data::Value(format, Json::of(placeholder(media_type)))
         }
-        Content::Json(ty) | Content::Text(ty) | Content::Form { ty, .. } | Content::Xml { ty, .. } => {
+        Content::Json(ty)
+        | Content::Text(ty)
+        | Content::Form { ty, .. }
+        | Content::Xml { ty, .. } => {
             Data::Value(format, json(&composer.compose(ty, place, examples)?)?)
         }
         Content::EventStream(ty) | Content::JsonLines(ty) => {
@@ -61,9 +68,9 @@ pub(super) fn media<'d>(
             let items = (0..count).map(|_| json(&composer.compose(ty, place, examples)?));
             Data::Items(format, items.collect::<Result<_, _>>()?)
         }
-        Content::Multipart(parts) => {
-            Data::Parts(parts.iter().map(|one| part(composer, one, schema)).collect::<Result<_, _>>()?)
-        }
+        Content::Multipart(parts) => Data::Parts(
+            parts.iter().map(|one| part(composer, one, schema)).collect::<Result<_, _>>()?,
+        ),
         Content::Bytes => return Ok(file(media_type, examples)),
         Content::Empty => Data::Bytes(Vec::new()),
     };
@@ -79,20 +86,25 @@ pub(super) fn problem<'d>(
     let example = offer.examples.first().filter(|_| composer.context.examples == Examples::Used);
     let mut members = Vec::new();
     for member in &problem.members {
-        let given = example.and_then(|example| Some(Example { value: example.value.get(&member.wire)?, ..*example }));
+        let given = example.and_then(|example| {
+            Some(Example { value: example.value.get(&member.wire)?, ..*example })
+        });
         let value = match &member.source {
             MemberSource::Pinned(value) => value.clone(),
             MemberSource::Instance => Literal::String(instance.to_owned()),
             MemberSource::Field(field) => {
                 let is_required = composer.validator().requires(field);
-                if !composer.validator().is_sent(field) || !is_required && example.is_some() && given.is_none() {
+                if !composer.validator().is_sent(field)
+                    || !is_required && example.is_some() && given.is_none()
+                {
                     continue;
                 }
                 let is_detail = problem.detail.as_ref() == Some(&member.wire);
-                let sentence = problem.docs.summary.as_ref().or(problem.title.as_ref()).filter(|_| is_detail);
+                let sentence =
+                    problem.docs.summary.as_ref().or(problem.title.as_ref()).filter(|_| is_detail);
                 let sentence = sentence.map(|sentence| Literal::String(sentence.clone()));
-                let place =
-                    Place::new(&member.wire, composer.document.node(&field.origin)).with_hint(sentence.as_ref());
+                let place = Place::new(&member.wire, composer.document.node(&field.origin))
+                    .with_hint(sentence.as_ref());
                 match composer.compose(&field.ty, place, given.as_slice()) {
                     Err(_) if !is_required => continue,
                     result => result?,
@@ -126,7 +138,11 @@ fn part<'d>(
     let media_type = text(part.media_type.split(',').next().unwrap_or_default());
     let payload = match content_type(&part.content) {
         Some(ty) => {
-            let format = if matches!(part.content, Content::Text(_)) { Format::text() } else { Format::Json };
+            let format = if matches!(part.content, Content::Text(_)) {
+                Format::text()
+            } else {
+                Format::Json
+            };
             let schema = composer.property(body, &part.name.wire).filter(|_| !part.repeated);
             let value = composer.compose(ty, Place::new(&part.name.wire, schema), &[])?;
             Payload { media_type, data: Data::Value(format, json(&value)?) }
@@ -140,7 +156,9 @@ fn part<'d>(
 fn file(media_type: &'static str, examples: &[Example<'_>]) -> Payload {
     match (media_type, examples.first()) {
         // JSON is also YAML.
-        (_, Some(example)) => Payload::bytes(media_type, counterpart_openapi::literal(example.value).to_json().into()),
+        (_, Some(example)) => {
+            Payload::bytes(media_type, counterpart_openapi::literal(example.value).to_json().into())
+        }
         ("image/*" | "image/png", None) => Payload::bytes("image/png", PNG.to_vec()),
         (range, None) if range.starts_with("multipart/") => {
             Payload { media_type, data: Data::Parts(vec![("file", file("text/plain", &[]))]) }
@@ -150,7 +168,8 @@ fn file(media_type: &'static str, examples: &[Example<'_>]) -> Payload {
 }
 
 fn placeholder(media_type: &str) -> &'static str {
-    let subtype = media_type.split(';').next().and_then(|essence| essence.rsplit(['/', '+']).next());
+    let subtype =
+        media_type.split(';').next().and_then(|essence| essence.rsplit(['/', '+']).next());
     match subtype.unwrap_or_default().trim() {
         "json" => "\"example\"",
         "html" => "<!doctype html>\n<title>Example</title>\n<p>An example page.</p>\n",
@@ -166,7 +185,8 @@ fn json(value: &Literal) -> Result<Json, String> {
 
 impl Payload {
     pub(super) fn bytes(media_type: &'static str, bytes: Vec<u8>) -> Self {
-        // The runtime sends other ranges as `application/octet-stream`. RFC 4735 reserves the subtype `example`.
+        // The runtime sends other ranges as `application/octet-stream`. RFC 4735 reserves the
+        // subtype `example`.
         let media_type = match media_type.strip_suffix("/*") {
             Some("text") => "text/plain",
             Some(main) if main != "*" && main != "application" => text(&format!("{main}/example")),
@@ -187,11 +207,15 @@ impl Payload {
                 let events: Vec<Event<Json>> = items.iter().cloned().map(Event::from).collect();
                 draft.events(media_type, *plain, &Events::new(Ready(events.into_iter())));
             }
-            Data::Items(_, items) => draft.lines(media_type, &Lines::new(Ready(items.clone().into_iter()))),
+            Data::Items(_, items) => {
+                draft.lines(media_type, &Lines::new(Ready(items.clone().into_iter())))
+            }
             Data::Parts(parts) => draft.multipart(media_type, |all| {
                 for (name, payload) in parts {
                     match &payload.data {
-                        Data::Bytes(bytes) => all.file(name, payload.media_type, &Body::from(bytes.clone())),
+                        Data::Bytes(bytes) => {
+                            all.file(name, payload.media_type, &Body::from(bytes.clone()))
+                        }
                         _ => all.part(name, |part| payload.write(part)),
                     }
                 }

@@ -16,9 +16,13 @@ pub(super) fn declared<'d>(composer: &mut Composer<'_, 'd>, offer: &Offer<'d>) -
     let mut headers = HeaderMap::new();
     for field in offer.headers {
         let Ok(name) = HeaderName::from_bytes(field.name.wire.as_bytes()) else { continue };
-        // Clients follow `Link` to the next page, which would be on the real server, and never the last one.
+        // Clients follow `Link` to the next page, which would be on the real server, and never the
+        // last one.
         let is_link = name == http::header::LINK && field.presence != Presence::Required;
-        if is_link || FRAMING.contains(&name.as_str()) || name.as_str().starts_with("access-control-") {
+        if is_link
+            || FRAMING.contains(&name.as_str())
+            || name.as_str().starts_with("access-control-")
+        {
             continue;
         }
         let node = offer.node.and_then(|node| node.get("headers")?.get(&field.name.wire));
@@ -26,7 +30,11 @@ pub(super) fn declared<'d>(composer: &mut Composer<'_, 'd>, offer: &Offer<'d>) -
         let examples = node.map(|node| examples_of(composer.resolver, node)).unwrap_or_default();
         let place = Place::new(&field.name.wire, node.and_then(|node| node.get("schema")));
         let lines = composer.compose(&field.ty, place, &examples).map(|value| lines(field, &value));
-        for line in lines.iter().flatten().filter_map(|line| HeaderValue::from_bytes(line.trim().as_bytes()).ok()) {
+        for line in lines
+            .iter()
+            .flatten()
+            .filter_map(|line| HeaderValue::from_bytes(line.trim().as_bytes()).ok())
+        {
             headers.append(&name, line);
         }
     }
@@ -39,11 +47,15 @@ fn note_unsupported<'d>(composer: &mut Composer<'_, 'd>, offer: &Offer<'d>) {
     for Member { name, value, .. } in
         offer.node.and_then(|node| node.get("headers")).into_iter().flat_map(Node::members)
     {
-        let is_required = followed(composer.resolver, value).get("required").and_then(Node::as_bool) == Some(true);
-        let is_known =
-            name.eq_ignore_ascii_case("content-type") || offer.headers.iter().any(|field| field.name.wire == name);
+        let is_required =
+            followed(composer.resolver, value).get("required").and_then(Node::as_bool)
+                == Some(true);
+        let is_known = name.eq_ignore_ascii_case("content-type")
+            || offer.headers.iter().any(|field| field.name.wire == name);
         if is_required && !is_known {
-            composer.notes.push(format!("the header `{name}` is missing, because its declaration is not supported"));
+            composer.notes.push(format!(
+                "the header `{name}` is missing, because its declaration is not supported"
+            ));
         }
     }
 }
@@ -56,7 +68,10 @@ fn lines(field: &HeaderField, value: &Literal) -> Vec<String> {
         Literal::Array(items) => items.iter().map(scalar).collect(),
         Literal::Object(members) => {
             let between = if field.explode { '=' } else { ',' };
-            members.iter().map(|(name, value)| format!("{name}{between}{}", scalar(value))).collect()
+            members
+                .iter()
+                .map(|(name, value)| format!("{name}{between}{}", scalar(value)))
+                .collect()
         }
         other => vec![scalar(other)],
     };

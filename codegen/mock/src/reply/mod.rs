@@ -33,7 +33,11 @@ pub(crate) struct Reply {
 impl Reply {
     pub(crate) fn to(visit: &Visit, call: &Call) -> Self {
         let Some(operation) = visit.operation() else {
-            let gap = if let Some(Route::Gap(index)) = visit.route { visit.document.gaps.get(index) } else { None };
+            let gap = if let Some(Route::Gap(index)) = visit.route {
+                visit.document.gaps.get(index)
+            } else {
+                None
+            };
             return Self::unavailable(visit, gap.map_or("", |gap| &gap.reason));
         };
         let resolver = visit.document.resolver();
@@ -62,7 +66,9 @@ impl Reply {
         let payload = match offer.body {
             OfferedBody::Nothing => Ok(None),
             OfferedBody::Media(media) => content::media(&mut composer, media, offer).map(Some),
-            OfferedBody::Problem(problem) => content::problem(&mut composer, problem, offer, &visit.path).map(Some),
+            OfferedBody::Problem(problem) => {
+                content::problem(&mut composer, problem, offer, &visit.path).map(Some)
+            }
         };
         let payload = match payload {
             Ok(payload) => payload,
@@ -85,13 +91,25 @@ impl Reply {
     }
 
     /// An error of the mock, which is not a response of the API.
-    fn own_problem(visit: &Visit, status: u16, title: &str, Unmet { detail, choices }: &Unmet) -> Self {
+    fn own_problem(
+        visit: &Visit,
+        status: u16,
+        title: &str,
+        Unmet { detail, choices }: &Unmet,
+    ) -> Self {
         visit.note(detail.clone());
-        let mut problem = json!({ "type": "about:blank", "title": title, "status": status, "detail": detail });
+        let mut problem =
+            json!({ "type": "about:blank", "title": title, "status": status, "detail": detail });
         if !choices.is_empty() {
             problem["choices"] = json!(choices);
         }
-        Self { status, payload: Some(Payload::bytes("application/problem+json", problem.to_string().into_bytes())) }
+        Self {
+            status,
+            payload: Some(Payload::bytes(
+                "application/problem+json",
+                problem.to_string().into_bytes(),
+            )),
+        }
     }
 }
 
@@ -99,19 +117,35 @@ impl Reply {
 fn media_note(offer: &Offer<'_>, implied: &Implied<'_>, call: &Call) -> Option<String> {
     let media_type = offer.media_type()?;
     if implied.is_stream && offer.default_status() < 300 {
-        return (!offer.is_stream()).then(|| format!("`stream` is true, but the response is `{media_type}`"));
+        return (!offer.is_stream())
+            .then(|| format!("`stream` is true, but the response is `{media_type}`"));
     }
     let is_refused = call.preferred(&[text(media_type)]).is_none();
-    is_refused.then(|| format!("no media type that `Accept` allows can be sent, so the response is `{media_type}`"))
+    is_refused.then(|| {
+        format!("no media type that `Accept` allows can be sent, so the response is `{media_type}`")
+    })
 }
 
-fn context(visit: &Visit, operation: &Operation, offer: &Offer<'_>, preferences: &Preferences, sent: &Sent) -> Context {
-    let in_place = |place: Place| sent.parameters_of(operation).filter(move |(parameter, _)| parameter.place == place);
-    let mut known: Vec<_> =
-        in_place(Place::Path).map(|(parameter, value)| (parameter.name.wire.clone(), literal(value.clone()))).collect();
+fn context(
+    visit: &Visit,
+    operation: &Operation,
+    offer: &Offer<'_>,
+    preferences: &Preferences,
+    sent: &Sent,
+) -> Context {
+    let in_place = |place: Place| {
+        sent.parameters_of(operation).filter(move |(parameter, _)| parameter.place == place)
+    };
+    let mut known: Vec<_> = in_place(Place::Path)
+        .map(|(parameter, value)| (parameter.name.wire.clone(), literal(value.clone())))
+        .collect();
     // The last segment of `/pets/{petId}` identifies the resource.
-    let ends_with = |name: &str| operation.path.text.trim_end_matches('/').ends_with(&format!("/{{{name}}}"));
-    let id = known.iter().find(|(name, _)| ends_with(name)).map(|(_, value)| ("id".to_owned(), value.clone()));
+    let ends_with =
+        |name: &str| operation.path.text.trim_end_matches('/').ends_with(&format!("/{{{name}}}"));
+    let id = known
+        .iter()
+        .find(|(name, _)| ends_with(name))
+        .map(|(_, value)| ("id".to_owned(), value.clone()));
     known.splice(0..0, id);
     let page_size = in_place(Place::Query)
         .filter(|(parameter, _)| is_page_size(&parameter.name.wire))
@@ -123,7 +157,9 @@ fn context(visit: &Visit, operation: &Operation, offer: &Offer<'_>, preferences:
         examples: if is_dynamic { Examples::Ignored } else { Examples::Used },
         known,
         // For many APIs, 0 means no limit.
-        list_length: page_size.filter(|size| *size > 0).map_or(LIST_LENGTH, |size| size.min(LIST_LENGTH)),
+        list_length: page_size
+            .filter(|size| *size > 0)
+            .map_or(LIST_LENGTH, |size| size.min(LIST_LENGTH)),
     }
 }
 
@@ -142,7 +178,8 @@ impl Response for Reply {
 }
 
 impl Read for Reply {
-    /// The service does not read responses back, since their values were validated when they were generated.
+    /// The service does not read responses back, since their values were validated when they were
+    /// generated.
     fn read(_: &mut Reader<'_>) -> Option<Self> {
         None
     }

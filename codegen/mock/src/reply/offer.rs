@@ -3,7 +3,9 @@
 use counterpart::server::Call;
 use counterpart_document::load::Node;
 use counterpart_document::resolve::Resolver;
-use counterpart_model::{Content, ErrorKind, HeaderField, Media, Operation, Origin, Problem, Status};
+use counterpart_model::{
+    Content, ErrorKind, HeaderField, Media, Operation, Origin, Problem, Status,
+};
 
 use super::pairing::{Pairing, is_placeholder};
 use crate::document::Document;
@@ -59,7 +61,11 @@ fn is_final(status: Status) -> bool {
 }
 
 /// All responses. The one for requests without preferences is first.
-pub(super) fn offers<'d>(document: &'d Document, resolver: &Resolver<'d>, operation: &'d Operation) -> Vec<Offer<'d>> {
+pub(super) fn offers<'d>(
+    document: &'d Document,
+    resolver: &Resolver<'d>,
+    operation: &'d Operation,
+) -> Vec<Offer<'d>> {
     let bare = |status, is_success, origin: &Origin| Offer {
         status,
         is_success,
@@ -70,7 +76,8 @@ pub(super) fn offers<'d>(document: &'d Document, resolver: &Resolver<'d>, operat
     };
     let mut offers = Vec::new();
     for response in operation.responses.iter().filter(|response| is_final(response.status)) {
-        let offer = Offer { headers: &response.headers, ..bare(response.status, true, &response.origin) };
+        let offer =
+            Offer { headers: &response.headers, ..bare(response.status, true, &response.origin) };
         offers.extend(offer.for_each_media(&response.media));
     }
     for case in &operation.errors {
@@ -80,15 +87,18 @@ pub(super) fn offers<'d>(document: &'d Document, resolver: &Resolver<'d>, operat
             ErrorKind::Codeless { headers, media, .. } => {
                 offers.extend(Offer { headers, ..offer }.for_each_media(media));
             }
-            ErrorKind::Coded(id) => offers.extend(document.contract.problems.get(id.0 as usize).map(|problem| Offer {
-                headers: &problem.headers,
-                body: OfferedBody::Problem(problem),
-                ..offer
-            })),
+            ErrorKind::Coded(id) => {
+                offers.extend(document.contract.problems.get(id.0 as usize).map(|problem| Offer {
+                    headers: &problem.headers,
+                    body: OfferedBody::Problem(problem),
+                    ..offer
+                }))
+            }
         }
     }
     for offer in &mut offers {
-        offer.examples = offer.media_node().map(|node| examples_of(resolver, node)).unwrap_or_default();
+        offer.examples =
+            offer.media_node().map(|node| examples_of(resolver, node)).unwrap_or_default();
         if let OfferedBody::Problem(problem) = offer.body {
             let code = |example: &Example<'d>| example.value.get(&problem.discriminator)?.as_str();
             offer.examples.retain(|example| code(example) == Some(&problem.code));
@@ -109,7 +119,9 @@ pub(super) fn choose<'d>(
     let unmet = |detail: String| Unmet::new(detail, all);
     if let Some(code) = &preferences.problem {
         offers.retain(|offer| offer.code() == Some(code));
-        offers.first().ok_or_else(|| unmet(format!("the operation declares no problem `{code}`")))?;
+        offers
+            .first()
+            .ok_or_else(|| unmet(format!("the operation declares no problem `{code}`")))?;
     }
     let subject = if preferences.problem.is_some() { "the problem" } else { "the operation" };
     if let Some(status) = preferences.status {
@@ -126,14 +138,25 @@ pub(super) fn choose<'d>(
     let paired = implied.pairing.best(names).filter(|_| !preferences.is_dynamic);
     let name = preferences.example.as_deref().or(paired);
     offers.sort_by_key(|offer| !name.is_some_and(|name| offer.has_example(name)));
-    let first = *offers.first().ok_or_else(|| unmet("the operation declares no response".to_owned()))?;
-    // `Accept` selects another status only if the first one has no acceptable media type, and never an error.
-    let same_status = acceptable(offers.iter().copied().filter(|offer| offer.status == first.status), call);
-    let is_alike = |offer: &&Offer<'d>| offer.default_status() / 100 == first.default_status() / 100;
-    let other_status =
-        || acceptable(offers.iter().copied().filter(is_alike), call).filter(|_| first.media_type().is_some());
-    // A stream wins over `Accept`: OpenAI's SDK asks for one, and still accepts only `application/json`.
-    let mut streams = offers.iter().copied().filter(is_alike).filter(|offer| implied.is_stream && offer.is_stream());
+    let first =
+        *offers.first().ok_or_else(|| unmet("the operation declares no response".to_owned()))?;
+    // `Accept` selects another status only if the first one has no acceptable media type, and never
+    // an error.
+    let same_status =
+        acceptable(offers.iter().copied().filter(|offer| offer.status == first.status), call);
+    let is_alike =
+        |offer: &&Offer<'d>| offer.default_status() / 100 == first.default_status() / 100;
+    let other_status = || {
+        acceptable(offers.iter().copied().filter(is_alike), call)
+            .filter(|_| first.media_type().is_some())
+    };
+    // A stream wins over `Accept`: OpenAI's SDK asks for one, and still accepts only
+    // `application/json`.
+    let mut streams = offers
+        .iter()
+        .copied()
+        .filter(is_alike)
+        .filter(|offer| implied.is_stream && offer.is_stream());
     let stream = acceptable(streams.clone(), call).or(streams.next());
     let mut chosen = stream.or(same_status).or_else(other_status).unwrap_or(first).clone();
     if name.is_some_and(|name| chosen.has_example(name)) {
@@ -142,8 +165,12 @@ pub(super) fn choose<'d>(
     Ok(chosen)
 }
 
-fn acceptable<'o, 'd>(mut offers: impl Iterator<Item = &'o Offer<'d>> + Clone, call: &Call) -> Option<&'o Offer<'d>> {
-    let media_types: Vec<&'static str> = offers.clone().filter_map(Offer::media_type).map(text).collect();
+fn acceptable<'o, 'd>(
+    mut offers: impl Iterator<Item = &'o Offer<'d>> + Clone,
+    call: &Call,
+) -> Option<&'o Offer<'d>> {
+    let media_types: Vec<&'static str> =
+        offers.clone().filter_map(Offer::media_type).map(text).collect();
     let preferred = call.preferred(&media_types)?;
     offers.find(|offer| offer.media_type() == Some(preferred))
 }
@@ -153,9 +180,12 @@ fn choices(offers: &[Offer<'_>]) -> Vec<String> {
     let mut choices: Vec<String> = Vec::new();
     for offer in offers {
         let selects = |status: &u16| {
-            offer.fit(*status).is_some() && offers.iter().all(|one| one.fit(*status) <= offer.fit(*status))
+            offer.fit(*status).is_some()
+                && offers.iter().all(|one| one.fit(*status) <= offer.fit(*status))
         };
-        let Some(status) = [offer.default_status()].into_iter().chain(400..600).chain(200..400).find(selects) else {
+        let Some(status) =
+            [offer.default_status()].into_iter().chain(400..600).chain(200..400).find(selects)
+        else {
             continue;
         };
         let code = format!("code={status}");
@@ -201,7 +231,13 @@ impl<'d> Offer<'d> {
     }
 
     pub(super) fn is_stream(&self) -> bool {
-        matches!(self.body, OfferedBody::Media(Media { content: Content::EventStream(_) | Content::JsonLines(_), .. }))
+        matches!(
+            self.body,
+            OfferedBody::Media(Media {
+                content: Content::EventStream(_) | Content::JsonLines(_),
+                ..
+            })
+        )
     }
 
     /// The names of the examples that the values of a request can select.
@@ -215,10 +251,14 @@ impl<'d> Offer<'d> {
     }
 
     fn is_json(&self) -> bool {
-        matches!(self.body, OfferedBody::Problem(_) | OfferedBody::Media(Media { content: Content::Json(_), .. }))
+        matches!(
+            self.body,
+            OfferedBody::Problem(_) | OfferedBody::Media(Media { content: Content::Json(_), .. })
+        )
     }
 
-    /// Greater for a more specific declaration of the status; `None` if this response does not cover it.
+    /// Greater for a more specific declaration of the status; `None` if this response does not
+    /// cover it.
     fn fit(&self, status: u16) -> Option<u8> {
         match self.status {
             Status::Exact(own) => (own == status).then_some(2),

@@ -1,4 +1,5 @@
-//! Pairs examples by name: a request that equals the examples named `second` gets the response's example `second`.
+//! Pairs examples by name: a request that equals the examples named `second` gets the response's
+//! example `second`.
 
 use std::cmp::Reverse;
 use std::collections::BTreeMap;
@@ -13,7 +14,8 @@ use crate::document::Document;
 use crate::sent::{Sent, SentBody};
 use crate::values::{Example, content_type, examples_of};
 
-/// The comparison of a request with the examples of its parameters and its body, by the names of the examples.
+/// The comparison of a request with the examples of its parameters and its body, by the names of
+/// the examples.
 #[derive(Default)]
 pub(super) struct Pairing<'d>(BTreeMap<&'d str, Tally>);
 
@@ -27,24 +29,35 @@ struct Tally {
 }
 
 impl<'d> Pairing<'d> {
-    pub(super) fn of(document: &'d Document, resolver: &Resolver<'d>, operation: &Operation, sent: &Sent) -> Self {
+    pub(super) fn of(
+        document: &'d Document,
+        resolver: &Resolver<'d>,
+        operation: &Operation,
+        sent: &Sent,
+    ) -> Self {
         let mut pairing = Self::default();
         for (parameter, value) in operation.parameters.iter().zip(&sent.parameters) {
             let Some(node) = document.node(&parameter.origin) else { continue };
-            let media = node.get("content").into_iter().flat_map(Node::members).map(|media| media.value);
-            for (name, example) in media.chain([node]).flat_map(|holder| named(examples_of(resolver, holder))) {
+            let media =
+                node.get("content").into_iter().flat_map(Node::members).map(|media| media.value);
+            for (name, example) in
+                media.chain([node]).flat_map(|holder| named(examples_of(resolver, holder)))
+            {
                 pairing.count(name, &example, value.as_ref());
             }
         }
         if let Some(body) = &sent.body {
-            for (name, example) in body_examples(document, resolver, operation, body).unwrap_or_default() {
+            for (name, example) in
+                body_examples(document, resolver, operation, body).unwrap_or_default()
+            {
                 pairing.count(name, &example, Some(&body.value));
             }
         }
         pairing
     }
 
-    /// The name whose examples describe most of the request and contradict none of it; of several, the first one.
+    /// The name whose examples describe most of the request and contradict none of it; of several,
+    /// the first one.
     pub(super) fn best(&self, names: impl Iterator<Item = &'d str>) -> Option<&'d str> {
         let tallies = names.filter_map(|name| Some((name, self.0.get(name)?)));
         let fitting = tallies.filter(|(_, tally)| tally.equal > 0 && tally.different == 0);
@@ -61,8 +74,8 @@ impl<'d> Pairing<'d> {
     }
 }
 
-/// Returns true for `default`, `example-1` and the like. Editors give these names to unrelated examples, so they must not
-/// turn a valid request into an error.
+/// Returns true for `default`, `example-1` and the like. Editors give these names to unrelated
+/// examples, so they must not turn a valid request into an error.
 pub(super) fn is_placeholder(name: &str) -> bool {
     let word = name.trim_end_matches(|found: char| !found.is_alphabetic());
     ["default", "example"].iter().any(|known| word.eq_ignore_ascii_case(known))
@@ -80,7 +93,8 @@ fn body_examples<'d>(
     let node = document.node(&body.origin)?.get("content")?.get(&media.media_type)?;
     let mut examples = named(examples_of(resolver, node));
     if let Content::Multipart(parts) = &media.content {
-        let kept = parts.iter().filter(|part| !part.repeated && content_type(&part.content).is_some());
+        let kept =
+            parts.iter().filter(|part| !part.repeated && content_type(&part.content).is_some());
         let kept: Vec<&String> = kept.map(|part| &part.name.wire).collect();
         examples.retain_mut(|(_, example)| {
             let Value::Object(properties) = example else { return false };
@@ -100,11 +114,14 @@ fn named(examples: Vec<Example<'_>>) -> Vec<(&str, Value)> {
 fn is_same(example: &Value, sent: &Value) -> bool {
     match (example, sent) {
         (Value::Array(example), Value::Array(sent)) => {
-            example.len() == sent.len() && example.iter().zip(sent).all(|(example, sent)| is_same(example, sent))
+            example.len() == sent.len()
+                && example.iter().zip(sent).all(|(example, sent)| is_same(example, sent))
         }
         (Value::Object(example), Value::Object(sent)) => {
             example.len() == sent.len()
-                && example.iter().all(|(name, example)| sent.get(name).is_some_and(|sent| is_same(example, sent)))
+                && example.iter().all(|(name, example)| {
+                    sent.get(name).is_some_and(|sent| is_same(example, sent))
+                })
         }
         (Value::Number(example), Value::Number(sent)) if example.is_f64() || sent.is_f64() => {
             example.as_f64() == sent.as_f64()

@@ -26,7 +26,10 @@ pub(super) fn parameter(operation: &model::Operation, parameter: &model::Paramet
 }
 
 pub(super) fn body(types: &Types, body: &model::RequestBody) -> Parameter {
-    let media = body.media.iter().map(|media| Media::new(text(&media.media_type), format(types, &media.content)));
+    let media = body
+        .media
+        .iter()
+        .map(|media| Media::new(text(&media.media_type), format(types, &media.content)));
     let field = Parameter::body(list(media));
     if body.required { field } else { field.optional() }
 }
@@ -34,14 +37,21 @@ pub(super) fn body(types: &Types, body: &model::RequestBody) -> Parameter {
 pub(crate) fn format(types: &Types, content: &Content) -> Format {
     match content {
         Content::Json(_) => Format::Json,
-        Content::Form { ty, fields, others } => Format::Form(form(types, ty, fields, others.as_ref())),
-        Content::Xml { xml, .. } => {
-            Format::Xml(one(xml::Document(xml_name(&xml.root), list(xml.forms.iter().map(xml_form)))))
+        Content::Form { ty, fields, others } => {
+            Format::Form(form(types, ty, fields, others.as_ref()))
         }
-        Content::Multipart(parts) => Format::Multipart(list(parts.iter().map(|one| part(types, one)))),
+        Content::Xml { xml, .. } => Format::Xml(one(xml::Document(
+            xml_name(&xml.root),
+            list(xml.forms.iter().map(xml_form)),
+        ))),
+        Content::Multipart(parts) => {
+            Format::Multipart(list(parts.iter().map(|one| part(types, one))))
+        }
         Content::Text(ty) => text_format(types, ty),
         Content::Bytes => Format::Bytes,
-        Content::EventStream(ty) => Format::Events { plain: matches!(types.behind(ty), Type::Text(_)) },
+        Content::EventStream(ty) => {
+            Format::Events { plain: matches!(types.behind(ty), Type::Text(_)) }
+        }
         Content::JsonLines(_) => Format::Lines,
         Content::Empty => Format::Empty,
     }
@@ -68,9 +78,15 @@ fn part(types: &Types, part: &model::Part) -> PartRule {
 }
 
 /// Plain text in the default style needs no description.
-fn form(types: &Types, ty: &Type, fields: &[model::Field], others: Option<&model::Kind>) -> &'static [Parameter] {
-    let is_plain =
-        |field: &model::Field| field.kind == model::Kind::Text && matches!(field.style, ParameterStyle::Form { .. });
+fn form(
+    types: &Types,
+    ty: &Type,
+    fields: &[model::Field],
+    others: Option<&model::Kind>,
+) -> &'static [Parameter] {
+    let is_plain = |field: &model::Field| {
+        field.kind == model::Kind::Text && matches!(field.style, ParameterStyle::Form { .. })
+    };
     let fields = fields.iter().filter_map(|field| {
         let described = || styled(Parameter::field(text(&field.wire)), &field.style, &field.kind);
         if field.is_never_empty(types, ty) {
@@ -91,7 +107,9 @@ fn styled(field: Parameter, style: &ParameterStyle, of: &model::Kind) -> Paramet
         (false, _) => field,
     };
     match style {
-        ParameterStyle::Simple { explode } | ParameterStyle::Form { explode } => exploded(field, explode),
+        ParameterStyle::Simple { explode } | ParameterStyle::Form { explode } => {
+            exploded(field, explode)
+        }
         ParameterStyle::Cookie { explode } => exploded(field.verbatim(), explode),
         ParameterStyle::Label { explode } => exploded(field.label(), explode),
         ParameterStyle::Matrix { explode } => exploded(field.matrix(), explode),
@@ -130,7 +148,9 @@ fn kind(of: &model::Kind) -> Kind {
 
 fn xml_name(name: &model::XmlName) -> xml::Name {
     let local = xml::Name::new(text(&name.local));
-    name.namespace.as_ref().map_or(local, |(namespace, prefix)| local.of(text(namespace), text(prefix)))
+    name.namespace
+        .as_ref()
+        .map_or(local, |(namespace, prefix)| local.of(text(namespace), text(prefix)))
 }
 
 fn xml_form(form: &model::XmlForm) -> xml::Form {

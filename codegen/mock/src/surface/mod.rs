@@ -1,4 +1,5 @@
-//! The table that drives the runtime's server. `counterpart-emit` prints the same table as Rust code.
+//! The table that drives the runtime's server. `counterpart-emit` prints the same table as Rust
+//! code.
 //!
 //! Permissions, cursors and audit entries need an application, so this table has none.
 
@@ -6,8 +7,8 @@ mod fields;
 
 use counterpart::message::{self, Parameter, RequestSpec, ResponseSpec};
 use counterpart::server::{
-    ApiKeyPlace, Fault, Form, Members, Operation, Phase, PreparedResponse, Reject, Scheme, SchemeKind, ServiceError,
-    Source, Surface,
+    ApiKeyPlace, Fault, Form, Members, Operation, Phase, PreparedResponse, Reject, Scheme,
+    SchemeKind, ServiceError, Source, Surface,
 };
 use counterpart_model as model;
 
@@ -18,7 +19,8 @@ use crate::reply::Reply;
 use crate::statics::{list, one, text, texts};
 pub(crate) use fields::format;
 
-/// The source of an entry in [`Surface::operations`]: an index into the operations of the contract, or into the gaps.
+/// The source of an entry in [`Surface::operations`]: an index into the operations of the contract,
+/// or into the gaps.
 #[derive(Debug, Clone, Copy)]
 pub(crate) enum Route {
     Operation(usize),
@@ -31,8 +33,11 @@ pub(crate) fn surface(document: &Document) -> (&'static Surface, Vec<Route>) {
     let mocked = contract.operations.iter().enumerate().filter(|(_, one)| is_mocked(one));
     let mocked = mocked.map(|(index, one)| (operation(contract, one), Route::Operation(index)));
     // Among equal paths, the first one takes the requests.
-    let gaps =
-        document.gaps.iter().enumerate().map(|(index, gap)| (accepting(&gap.method, &gap.path), Route::Gap(index)));
+    let gaps = document
+        .gaps
+        .iter()
+        .enumerate()
+        .map(|(index, gap)| (accepting(&gap.method, &gap.path), Route::Gap(index)));
     let (operations, routes): (Vec<_>, Vec<_>) = mocked.chain(gaps).unzip();
     let surface = Surface {
         contract: text("mock"),
@@ -40,14 +45,16 @@ pub(crate) fn surface(document: &Document) -> (&'static Surface, Vec<Route>) {
         phases: list(contract.phases.iter().copied().map(phase)),
         schemes: list(contract.schemes.iter().map(scheme)),
         responses: list(contract.answers.iter().map(prepared)),
-        service_errors: list(contract.outside.iter().map(|one| (service_error(one.outside), index(one.answer)))),
+        service_errors: list(
+            contract.outside.iter().map(|one| (service_error(one.outside), index(one.answer))),
+        ),
         operations: list(operations),
     };
     (one(surface), routes)
 }
 
-/// The same table with only the phases that run while a request is decoded, so that nothing is rejected before all of
-/// its values are read.
+/// The same table with only the phases that run while a request is decoded, so that nothing is
+/// rejected before all of its values are read.
 pub(crate) fn decoding_first(surface: &Surface) -> &'static Surface {
     one(Surface { phases: &[Phase::Shape, Phase::Constraint], ..*surface })
 }
@@ -60,12 +67,16 @@ pub(crate) fn unchecked(surface: &Surface) -> &'static Surface {
 fn operation(contract: &model::Contract, operation: &model::Operation) -> Operation {
     let (of_parameters, of_others): (Vec<_>, Vec<_>) =
         operation.faults.iter().partition(|answer| answer.fault == model::Fault::Parameter);
-    let parameter = |answer: &model::FaultAnswer| (answer.parameter.as_deref().map_or("*", text), index(answer.answer));
+    let parameter = |answer: &model::FaultAnswer| {
+        (answer.parameter.as_deref().map_or("*", text), index(answer.answer))
+    };
     Operation {
         id: text(&operation.names.wire),
         request: one(request(&contract.types, operation)),
         responses: list(operation.responses.iter().map(response)),
-        faults: list(of_others.into_iter().map(|answer| (fault(answer.fault), index(answer.answer)))),
+        faults: list(
+            of_others.into_iter().map(|answer| (fault(answer.fault), index(answer.answer))),
+        ),
         parameters: list(of_parameters.into_iter().map(parameter)),
         security: security(contract, &operation.security),
         body_limit: operation.policy.body_limit,
@@ -74,17 +85,21 @@ fn operation(contract: &model::Contract, operation: &model::Operation) -> Operat
     }
 }
 
-/// An operation that accepts every request. That of a gap has to, so that its response can name the reason.
+/// An operation that accepts every request. That of a gap has to, so that its response can name the
+/// reason.
 fn accepting(method: &str, path: &str) -> Operation {
     let (method, path) = (text(method), text(path));
-    let request = one(RequestSpec { name: "", method, path, rivals: &[], security: &[], fields: &[] });
+    let request =
+        one(RequestSpec { name: "", method, path, rivals: &[], security: &[], fields: &[] });
     Operation { request, security: &[&[]], ..Operation::of::<CheckedRequest, Reply>() }
 }
 
 fn request(types: &model::Types, operation: &model::Operation) -> RequestSpec {
-    let query: Vec<String> = operation.path.query.iter().map(|(name, value)| format!("{name}={value}")).collect();
+    let query: Vec<String> =
+        operation.path.query.iter().map(|(name, value)| format!("{name}={value}")).collect();
     let separator = if query.is_empty() { "" } else { "?" };
-    let parameters = operation.parameters.iter().map(|parameter| fields::parameter(operation, parameter));
+    let parameters =
+        operation.parameters.iter().map(|parameter| fields::parameter(operation, parameter));
     RequestSpec {
         name: "",
         method: operation.method.as_str(),
@@ -92,13 +107,18 @@ fn request(types: &model::Types, operation: &model::Operation) -> RequestSpec {
         // Only clients need these two.
         rivals: &[],
         security: &[],
-        fields: list(parameters.chain(operation.body.as_ref().map(|body| fields::body(types, body)))),
+        fields: list(
+            parameters.chain(operation.body.as_ref().map(|body| fields::body(types, body))),
+        ),
     }
 }
 
 /// The server only compares the media types of responses with `Accept`.
 fn response(response: &model::Response) -> ResponseSpec {
-    let media = response.media.iter().map(|media| message::Media::new(text(&media.media_type), message::Format::Bytes));
+    let media = response
+        .media
+        .iter()
+        .map(|media| message::Media::new(text(&media.media_type), message::Format::Bytes));
     ResponseSpec::plain("default", list([Parameter::body(list(media))]))
 }
 
@@ -106,11 +126,19 @@ fn security(
     contract: &model::Contract,
     security: &model::Security,
 ) -> &'static [&'static [(usize, &'static [&'static str])]] {
-    if security.alternatives.is_empty() && security.ignores_credentials && !contract.schemes.is_empty() {
+    if security.alternatives.is_empty()
+        && security.ignores_credentials
+        && !contract.schemes.is_empty()
+    {
         return &[&[]];
     }
     let scheme = |(id, scopes): &(model::SchemeId, Vec<String>)| (id.0 as usize, texts(scopes));
-    list(security.alternatives.iter().map(|alternative| list(alternative.schemes.iter().map(scheme))))
+    list(
+        security
+            .alternatives
+            .iter()
+            .map(|alternative| list(alternative.schemes.iter().map(scheme))),
+    )
 }
 
 fn reject(reject: &model::Reject) -> (Reject, usize) {

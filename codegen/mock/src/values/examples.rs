@@ -17,7 +17,8 @@ pub(crate) fn examples_of<'d>(resolver: &Resolver<'d>, node: Node<'d>) -> Vec<Ex
     let single = node.get("example").map(|value| Example { name: None, value });
     let named = node.get("examples").into_iter().flat_map(Node::members).filter_map(|member| {
         let example = followed(resolver, member.value);
-        let value = ["value", "dataValue", "serializedValue"].iter().find_map(|key| example.get(key))?;
+        let value =
+            ["value", "dataValue", "serializedValue"].iter().find_map(|key| example.get(key))?;
         Some(Example { name: Some(member.name), value })
     });
     single.into_iter().chain(named).collect()
@@ -26,21 +27,30 @@ pub(crate) fn examples_of<'d>(resolver: &Resolver<'d>, node: Node<'d>) -> Vec<Ex
 /// The examples of a schema, the nearest first.
 pub(super) fn of_schema<'d>(resolver: &Resolver<'d>, schema: Option<Node<'d>>) -> Vec<Example<'d>> {
     let own = |schema: Node<'d>| {
-        schema.get("example").into_iter().chain(schema.get("examples").into_iter().flat_map(Node::items))
+        schema
+            .get("example")
+            .into_iter()
+            .chain(schema.get("examples").into_iter().flat_map(Node::items))
     };
     chain(resolver, schema).flat_map(own).map(|value| Example { name: None, value }).collect()
 }
 
 /// The value of a keyword in a schema, or in one that it refers to.
-pub(super) fn keyword<'d>(resolver: &Resolver<'d>, schema: Option<Node<'d>>, name: &str) -> Option<Node<'d>> {
+pub(super) fn keyword<'d>(
+    resolver: &Resolver<'d>,
+    schema: Option<Node<'d>>,
+    name: &str,
+) -> Option<Node<'d>> {
     chain(resolver, schema).find_map(|schema| schema.get(name))
 }
 
 /// A schema, and those that describe the same values.
 fn chain<'d>(resolver: &Resolver<'d>, schema: Option<Node<'d>>) -> impl Iterator<Item = Node<'d>> {
     let next = |schema: &Node<'d>| target(resolver, *schema).or_else(|| only_part(*schema));
-    std::iter::successors(schema, move |schema| next(schema).filter(|_| schema.get("properties").is_none()))
-        .take(MAX_CHAIN)
+    std::iter::successors(schema, move |schema| {
+        next(schema).filter(|_| schema.get("properties").is_none())
+    })
+    .take(MAX_CHAIN)
 }
 
 /// The schema within wrappers that only add a description or `null`.
@@ -48,7 +58,8 @@ fn only_part(schema: Node<'_>) -> Option<Node<'_>> {
     let parts = ["allOf", "anyOf", "oneOf"].iter().find_map(|keyword| schema.get(keyword))?;
     let mut essential = parts.items().filter(|part| {
         let has_type = part.get("type").is_some_and(|ty| ty.scalar_text() != Some("null"));
-        has_type || ["$ref", "properties", "required"].iter().any(|keyword| part.get(keyword).is_some())
+        has_type
+            || ["$ref", "properties", "required"].iter().any(|keyword| part.get(keyword).is_some())
     });
     essential.next().filter(|_| essential.next().is_none())
 }

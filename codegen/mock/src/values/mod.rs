@@ -1,7 +1,9 @@
-//! Values for responses: examples where the document has valid ones, and generated values elsewhere.
+//! Values for responses: examples where the document has valid ones, and generated values
+//! elsewhere.
 //!
-//! A [`Composer`] is the policy of a walk over a type, and follows the schema in the document alongside. An invalid
-//! example becomes a hint: its valid parts are kept, and the others are generated.
+//! A [`Composer`] is the policy of a walk over a type, and follows the schema in the document
+//! alongside. An invalid example becomes a hint: its valid parts are kept, and the others are
+//! generated.
 
 mod examples;
 mod plausible;
@@ -96,7 +98,11 @@ pub(crate) struct Composer<'r, 'd> {
 }
 
 impl<'r, 'd> Composer<'r, 'd> {
-    pub(crate) fn new(document: &'d Document, resolver: &'r Resolver<'d>, context: Context) -> Self {
+    pub(crate) fn new(
+        document: &'d Document,
+        resolver: &'r Resolver<'d>,
+        context: Context,
+    ) -> Self {
         let sampler = Sampler::for_side(&document.contract.types, Side::Response, context.seed);
         Self {
             document,
@@ -124,7 +130,8 @@ impl<'r, 'd> Composer<'r, 'd> {
         examples::keyword(self.resolver, object, "properties")?.get(name)
     }
 
-    /// The first valid one of these examples, or else a value for the type. The error is the reason why there is none.
+    /// The first valid one of these examples, or else a value for the type. The error is the reason
+    /// why there is none.
     pub(crate) fn compose(
         &mut self,
         ty: &Type,
@@ -137,42 +144,60 @@ impl<'r, 'd> Composer<'r, 'd> {
         };
         (self.steps, self.is_lenient) = (0, false);
         let composed = self.value(ty, Part { hint: invalid.as_ref().or(place.hint), ..place });
-        if let Some(value) = composed.filter(|value| self.accepts(ty, value)).or_else(|| self.fallback(ty)) {
+        if let Some(value) =
+            composed.filter(|value| self.accepts(ty, value)).or_else(|| self.fallback(ty))
+        {
             return Ok(value);
         }
-        // A `oneOf` whose alternatives overlap may allow no value at all. Real servers respond nevertheless.
+        // A `oneOf` whose alternatives overlap may allow no value at all. Real servers respond
+        // nevertheless.
         (self.steps, self.is_lenient, self.impossible) = (0, true, None);
         let value = self.value(ty, Part { hint: invalid.as_ref(), ..place });
         let value = value.ok_or_else(|| match &self.impossible {
-            Some(name) => format!("no value was found for the property `{name}`; give it a valid example"),
+            Some(name) => {
+                format!("no value was found for the property `{name}`; give it a valid example")
+            }
             None => "no value was found that the schema of the response allows".to_owned(),
         })?;
         if let Err(violation) = self.check(ty, &value) {
-            self.notes.push(format!("no value was found that satisfies the whole schema: {violation}"));
+            self.notes
+                .push(format!("no value was found that satisfies the whole schema: {violation}"));
         }
         Ok(value)
     }
 
-    /// A value from the hint, the request or the document. The error is the first example, if there are only invalid ones.
+    /// A value from the hint, the request or the document. The error is the first example, if there
+    /// are only invalid ones.
     fn given(&mut self, ty: &Type, place: Part<'_, 'd>) -> Result<Literal, Option<Literal>> {
         let mut preferred = place.hint.cloned().into_iter().chain(self.status(place));
         if let Some(value) = preferred.find(|value| self.check(ty, value).is_ok()) {
             return Ok(value);
         }
-        self.first_valid(ty, &examples::of_schema(self.resolver, place.source.schema)).or_else(|invalid| {
-            let mut others = self.known(place).into_iter().chain(self.default(place));
-            others.find(|value| self.check(ty, value).is_ok()).ok_or(invalid)
-        })
+        self.first_valid(ty, &examples::of_schema(self.resolver, place.source.schema)).or_else(
+            |invalid| {
+                let mut others = self.known(place).into_iter().chain(self.default(place));
+                others.find(|value| self.check(ty, value).is_ok()).ok_or(invalid)
+            },
+        )
     }
 
     /// The error is the first example, if there are only invalid ones.
-    fn first_valid(&mut self, ty: &Type, examples: &[Example<'d>]) -> Result<Literal, Option<Literal>> {
+    fn first_valid(
+        &mut self,
+        ty: &Type,
+        examples: &[Example<'d>],
+    ) -> Result<Literal, Option<Literal>> {
         let mut first = None;
-        for example in examples.iter().filter(|_| self.context.examples == Examples::Used).collect::<Vec<_>>() {
+        for example in
+            examples.iter().filter(|_| self.context.examples == Examples::Used).collect::<Vec<_>>()
+        {
             let value = counterpart_openapi::literal(example.value);
             let Err(violation) = self.check(ty, &value) else { return Ok(value) };
             // Some documents have their examples as strings with JSON.
-            let parsed = value.as_str().filter(|text| text.trim_start().starts_with(['{', '['])).and_then(parse);
+            let parsed = value
+                .as_str()
+                .filter(|text| text.trim_start().starts_with(['{', '[']))
+                .and_then(parse);
             match parsed.as_ref().map_or(Err(violation), |parsed| self.check(ty, parsed)) {
                 Ok(()) => return Ok(parsed.unwrap_or(value)),
                 Err(violation) => self.note_replaced(example, &violation),
@@ -184,7 +209,10 @@ impl<'r, 'd> Composer<'r, 'd> {
 
     fn note_replaced(&mut self, example: &Example<'d>, Violation { pointer, message }: &Violation) {
         let subject = if pointer.is_empty() { "it".to_owned() } else { format!("`{pointer}`") };
-        self.note(format!("the example at `#{}` is replaced, because {subject} {message}", example.value.pointer()));
+        self.note(format!(
+            "the example at `#{}` is replaced, because {subject} {message}",
+            example.value.pointer()
+        ));
     }
 
     fn note(&mut self, note: String) {
@@ -193,23 +221,32 @@ impl<'r, 'd> Composer<'r, 'd> {
         }
     }
 
-    /// The status in the body of an error. Errors share their schema, so an example cannot be right for all of them.
+    /// The status in the body of an error. Errors share their schema, so an example cannot be right
+    /// for all of them.
     fn status(&self, place: Part<'_, 'd>) -> Option<Literal> {
-        let is_status = || ["status", "statuscode", "httpstatus"].contains(&&*Words::of(place.name).joined());
+        let is_status =
+            || ["status", "statuscode", "httpstatus"].contains(&&*Words::of(place.name).joined());
         (self.context.is_failure() && place.objects <= 1 && is_status())
             .then(|| Literal::Integer(self.context.status.into()))
     }
 
     fn known(&self, place: Part<'_, 'd>) -> Option<Literal> {
         // The path of the request identifies no item of a list.
-        let name = (place.objects == 1 && place.source.position.is_none()).then(|| Words::of(place.name).joined())?;
-        self.context.known.iter().find(|(known, _)| Words::of(known).joined() == name).map(|(_, value)| value.clone())
+        let name = (place.objects == 1 && place.source.position.is_none())
+            .then(|| Words::of(place.name).joined())?;
+        self.context
+            .known
+            .iter()
+            .find(|(known, _)| Words::of(known).joined() == name)
+            .map(|(_, value)| value.clone())
     }
 
     fn default(&self, place: Part<'_, 'd>) -> Option<Literal> {
         let default = examples::keyword(self.resolver, place.source.schema, "default");
         // A generated value is more useful than an empty one or `null`.
-        let has_content = |node: &Node<'d>| !node.is_null() && node.scalar_text().is_some_and(|text| !text.is_empty());
+        let has_content = |node: &Node<'d>| {
+            !node.is_null() && node.scalar_text().is_some_and(|text| !text.is_empty())
+        };
         default
             .filter(|node| self.context.examples == Examples::Used && has_content(node))
             .map(counterpart_openapi::literal)
@@ -219,7 +256,8 @@ impl<'r, 'd> Composer<'r, 'd> {
     fn is_omitted(&self, ty: &Type, place: Part<'_, 'd>) -> bool {
         let ty = self.types().behind(ty);
         let words = Words::of(place.name);
-        let is_misleading = words.is_next_page() || words.is_failure() && !self.context.is_failure();
+        let is_misleading =
+            words.is_next_page() || words.is_failure() && !self.context.is_failure();
         let is_misleading = matches!(ty, Type::Cursor(_)) || *ty != Type::Boolean && is_misleading;
         let is_recursive = definition_of(ty).is_some_and(|id| self.enclosing.contains(&id));
         is_misleading || is_recursive || place.objects > FULL_DEPTH || self.steps > FULL_STEPS

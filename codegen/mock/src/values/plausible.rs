@@ -14,7 +14,8 @@ const WORDS: &[&str] = &["amber", "birch", "cedar", "delta", "harbor", "maple", 
 
 /// Whether a query parameter limits the length of a list.
 pub(crate) fn is_page_size(name: &str) -> bool {
-    ["limit", "pagesize", "pagelimit", "perpage", "maxresults", "size", "top"].contains(&&*Words::of(name).joined())
+    ["limit", "pagesize", "pagelimit", "perpage", "maxresults", "size", "top"]
+        .contains(&&*Words::of(name).joined())
 }
 
 /// The words of a name in lower case: `createdAt` and `Created-At` have `created` and `at`.
@@ -38,10 +39,12 @@ impl Words {
         self.0.last().map_or("", String::as_str)
     }
 
-    /// Whether the property leads to a further page. With a value, clients would request pages forever.
+    /// Whether the property leads to a further page. With a value, clients would request pages
+    /// forever.
     pub(super) fn is_next_page(&self) -> bool {
         let is_next = self.has(&["next"])
-            && (self.0.len() == 1 || self.has(&["page", "cursor", "token", "link", "url", "uri", "marker"]));
+            && (self.0.len() == 1
+                || self.has(&["page", "cursor", "token", "link", "url", "uri", "marker"]));
         is_next || self.joined() == "continue" || self.has(&["continuation"])
     }
 
@@ -63,7 +66,17 @@ impl Words {
         if self.has(&["error", "failed"]) {
             return context.is_failure();
         }
-        !self.has(&["empty", "more", "next", "truncated", "deleted", "disabled", "archived", "locked", "deprecated"])
+        !self.has(&[
+            "empty",
+            "more",
+            "next",
+            "truncated",
+            "deleted",
+            "disabled",
+            "archived",
+            "locked",
+            "deprecated",
+        ])
     }
 
     pub(super) fn integer(&self, context: &Context, random: &mut Random) -> i128 {
@@ -90,9 +103,8 @@ impl Words {
             .filter(|format| ["int32", "int64", "uint64", "decimal", "url"].contains(format))
             .unwrap_or(self.last())
         {
-            "int32" | "int64" | "uint64" | "decimal" | "number" | "amount" | "price" | "total" | "balance" => {
-                number.to_string()
-            }
+            "int32" | "int64" | "uint64" | "decimal" | "number" | "amount" | "price" | "total"
+            | "balance" => number.to_string(),
             "msg" | "error" => "An example message.".to_owned(),
             "id" | "ids" | "key" | "token" => format!("{word}-{number}"),
             "uuid" | "guid" | "uid" => uuid(random),
@@ -104,10 +116,13 @@ impl Words {
             "name" if self.has(&["full", "display", "customer"]) => format!("{first} {last}"),
             "name" if self.has(&["file"]) => format!("{word}.txt"),
             "username" | "login" | "author" | "owner" => first.to_lowercase(),
-            "description" | "summary" | "message" | "detail" | "text" | "body" | "comment" | "title" => {
+            "description" | "summary" | "message" | "detail" | "text" | "body" | "comment"
+            | "title" => {
                 format!("An example {}.", self.last())
             }
-            "at" | "time" | "timestamp" | "created" | "updated" => "2026-01-31T12:30:00Z".to_owned(),
+            "at" | "time" | "timestamp" | "created" | "updated" => {
+                "2026-01-31T12:30:00Z".to_owned()
+            }
             "etag" => format!("\"{number}\""),
             "cookie" => format!("{word}={number}"),
             other => fixed(other).unwrap_or(word).to_owned(),

@@ -1,6 +1,8 @@
 //! The choices for objects, arrays and unions.
 
-use counterpart_model::{Array, Enum, Format, Literal, Map, Member, Shape, Type, TypeId, UnionVariant};
+use counterpart_model::{
+    Array, Enum, Format, Literal, Map, Member, Shape, Type, TypeId, UnionVariant,
+};
 use counterpart_values::Validator;
 use counterpart_values::build::{Policy, Step, walk};
 use counterpart_values::json::{literal, property};
@@ -27,7 +29,9 @@ impl<'d> Policy<'d> for Composer<'_, 'd> {
         }
         match self.given(ty, place) {
             Ok(value) => Some(value),
-            Err(invalid) => walk::value(self, ty, Part { hint: place.hint.or(invalid.as_ref()), ..place }),
+            Err(invalid) => {
+                walk::value(self, ty, Part { hint: place.hint.or(invalid.as_ref()), ..place })
+            }
         }
     }
 
@@ -98,16 +102,21 @@ impl<'d> Policy<'d> for Composer<'_, 'd> {
     fn listed(&mut self, values: &Enum, place: Part<'_, 'd>) -> Option<Literal> {
         let format = examples::keyword(self.resolver, place.source.schema, "format");
         let format = format.and_then(|name| Format::from_name(name.as_str()?));
-        let fits = |value: &&Literal| format.zip(value.as_str()).is_none_or(|(format, text)| format.is_match(text));
-        let values: Vec<&Literal> = values.variants.iter().map(|variant| &variant.value).filter(fits).collect();
+        let fits = |value: &&Literal| {
+            format.zip(value.as_str()).is_none_or(|(format, text)| format.is_match(text))
+        };
+        let values: Vec<&Literal> =
+            values.variants.iter().map(|variant| &variant.value).filter(fits).collect();
         walk::chosen(self, &values, place).copied().cloned()
     }
 
     fn order(&self, variants: &mut Vec<&UnionVariant>, tag: Option<&str>, place: Part<'_, 'd>) {
         variants.sort_by_cached_key(|variant| {
             let is_last = variant.ty == Type::Null || self.is_omitted(&variant.ty, Part::default());
-            // A property that is an id or a whole resource is usually an id, unless the caller asks for more.
-            let is_text = place.objects > 0 && matches!(self.types().behind(&variant.ty), Type::Text(_));
+            // A property that is an id or a whole resource is usually an id, unless the caller asks
+            // for more.
+            let is_text =
+                place.objects > 0 && matches!(self.types().behind(&variant.ty), Type::Text(_));
             let is_text = is_text && self.context.examples == Examples::Used;
             (std::cmp::Reverse(self.likeness(variant, tag, place.hint)), is_last, !is_text)
         });
@@ -116,7 +125,9 @@ impl<'d> Policy<'d> for Composer<'_, 'd> {
     fn note_ambiguity(&mut self, tag: &str, place: Part<'_, 'd>) {
         if let Some(schema) = examples::keyword(self.resolver, place.source.schema, "oneOf") {
             let pointer = schema.pointer();
-            self.note(format!("only the discriminator `{tag}` distinguishes the alternatives at `#{pointer}`"));
+            self.note(format!(
+                "only the discriminator `{tag}` distinguishes the alternatives at `#{pointer}`"
+            ));
         }
     }
 
@@ -128,9 +139,8 @@ impl<'d> Policy<'d> for Composer<'_, 'd> {
     fn source(&self, outer: Source<'d>, step: Step<'_>) -> Source<'d> {
         let schema = match step {
             // Equal inline schemas share a definition, so the examples of this place come first.
-            Step::Property(member) => {
-                Composer::property(self, outer.schema, &member.name.wire).or_else(|| self.document.node(&member.origin))
-            }
+            Step::Property(member) => Composer::property(self, outer.schema, &member.name.wire)
+                .or_else(|| self.document.node(&member.origin)),
             Step::Entry => examples::keyword(self.resolver, outer.schema, "additionalProperties"),
             Step::Item => examples::keyword(self.resolver, outer.schema, "items"),
             Step::Position | Step::Variant => None,

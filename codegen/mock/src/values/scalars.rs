@@ -16,24 +16,32 @@ impl<'d> Composer<'_, 'd> {
         // Examples often have a number in quotes, or lack the quotes of a string.
         let converted = place.hint.and_then(|hint| match hint {
             Literal::String(text) => super::parse(text),
-            Literal::Integer(_) | Literal::Number(_) | Literal::Boolean(_) => Some(Literal::String(hint.to_json())),
+            Literal::Integer(_) | Literal::Number(_) | Literal::Boolean(_) => {
+                Some(Literal::String(hint.to_json()))
+            }
             Literal::Null | Literal::Array(_) | Literal::Object(_) => None,
         });
         // Patterns that reject a word often describe a decimal number.
-        let digits = matches!(ty, Type::Text(text) if text.format.is_none() && !text.patterns.is_empty())
-            .then(|| Literal::String(self.sampler.random().within(10, 99).to_string()));
+        let digits =
+            matches!(ty, Type::Text(text) if text.format.is_none() && !text.patterns.is_empty())
+                .then(|| Literal::String(self.sampler.random().within(10, 99).to_string()));
         let candidates = [converted, self.plausible(ty, place), digits];
-        candidates.into_iter().flatten().find(|value| self.check(ty, value).is_ok()).or_else(|| self.readable(ty))
+        candidates
+            .into_iter()
+            .flatten()
+            .find(|value| self.check(ty, value).is_ok())
+            .or_else(|| self.readable(ty))
     }
 
     fn plausible(&mut self, ty: &Type, place: Part<'_, 'd>) -> Option<Literal> {
         let words = Words::of(place.name);
-        let format = examples::keyword(self.resolver, place.source.schema, "format").and_then(Node::as_str);
+        let format =
+            examples::keyword(self.resolver, place.source.schema, "format").and_then(Node::as_str);
         let (context, random) = (&self.context, self.sampler.random());
         Some(match ty {
-            Type::Boolean => {
-                Literal::Boolean(words.boolean(context) && (context.examples == Examples::Used || random.once_in(2)))
-            }
+            Type::Boolean => Literal::Boolean(
+                words.boolean(context) && (context.examples == Examples::Used || random.once_in(2)),
+            ),
             Type::Integer(_) if format == Some("unix-time") => {
                 Literal::Integer(Words::of("timestamp").integer(context, random))
             }
@@ -43,7 +51,9 @@ impl<'d> Composer<'_, 'd> {
             }
             Type::Integer(_) => Literal::Integer(words.integer(context, random)),
             Type::Number(_) => Literal::Number(format!("{}.5", random.within(1, 40))),
-            Type::Text(text) if text.format.is_none() => Literal::String(words.text(format, random)),
+            Type::Text(text) if text.format.is_none() => {
+                Literal::String(words.text(format, random))
+            }
             _ => return None,
         })
     }
@@ -64,12 +74,17 @@ impl<'d> Composer<'_, 'd> {
         })
     }
 
-    /// Replaces control characters and those outside ASCII, as far as the type allows. Classes such as `.` yield them.
+    /// Replaces control characters and those outside ASCII, as far as the type allows. Classes such
+    /// as `.` yield them.
     fn printable(&self, ty: &Type, text: String) -> String {
         let unusual: BTreeSet<char> = text.chars().filter(|c| !c.is_ascii_graphic()).collect();
         unusual.into_iter().fold(text, |text, character| {
-            let mut replaced = ["a", "A", "1", "-", "!", " "].into_iter().map(|other| text.replace(character, other));
-            replaced.find(|other| self.validator().check(ty, &other.as_str().into()).is_ok()).unwrap_or(text)
+            let mut replaced = ["a", "A", "1", "-", "!", " "]
+                .into_iter()
+                .map(|other| text.replace(character, other));
+            replaced
+                .find(|other| self.validator().check(ty, &other.as_str().into()).is_ok())
+                .unwrap_or(text)
         })
     }
 }

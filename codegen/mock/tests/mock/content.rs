@@ -2,7 +2,8 @@
 
 use crate::support::{mock, responding, send};
 
-const PET: &str = "{ type: object, xml: { name: pet }, properties: { name: { type: string, example: Rex } } }";
+const PET: &str =
+    "{ type: object, xml: { name: pet }, properties: { name: { type: string, example: Rex } } }";
 
 #[tokio::test]
 async fn each_kind_of_content_is_written_in_its_media_type() {
@@ -12,36 +13,55 @@ async fn each_kind_of_content_is_written_in_its_media_type() {
         ("text/csv", "{}", "text/csv", "id,name\r\n1,example\r\n"),
         ("application/octet-stream", "{ example: raw }", "application/octet-stream", "raw"),
         ("application/xml", &pet, "application/xml", "<pet><name>Rex</name></pet>"),
-        ("application/xml", &format!("{{ schema: {PET}, example: <pet/> }}"), "application/xml", "<pet/>"),
-        ("application/x-www-form-urlencoded", &pet, "application/x-www-form-urlencoded", "name=Rex"),
+        (
+            "application/xml",
+            &format!("{{ schema: {PET}, example: <pet/> }}"),
+            "application/xml",
+            "<pet/>",
+        ),
+        (
+            "application/x-www-form-urlencoded",
+            &pet,
+            "application/x-www-form-urlencoded",
+            "name=Rex",
+        ),
         ("text/event-stream", &pet, "text/event-stream", &"data: {\"name\":\"Rex\"}\n\n".repeat(3)),
         ("application/jsonl", &pet, "application/jsonl", &"{\"name\":\"Rex\"}\n".repeat(3)),
         ("video/*", "{}", "video/example", "example"),
         ("*/*", &pet, "application/json", "{\"name\":\"Rex\"}"),
         ("multipart/form-data", &pet, "multipart/form-data; boundary=", "\r\n\r\nRex\r\n"),
     ] {
-        let reply =
-            send(&responding(&format!("200: {{ description: '', content: {{ '{declared}': {media} }} }}")), "GET /")
-                .await;
+        let reply = send(
+            &responding(&format!(
+                "200: {{ description: '', content: {{ '{declared}': {media} }} }}"
+            )),
+            "GET /",
+        )
+        .await;
         assert!(
             reply.header("content-type").starts_with(sent) && reply.text().contains(body),
             "{declared}: {}",
             reply.text()
         );
     }
-    let image = send(&responding("200: { description: '', content: { image/*: {} } }"), "GET /").await;
+    let image =
+        send(&responding("200: { description: '', content: { image/*: {} } }"), "GET /").await;
     assert!(image.header("content-type") == "image/png" && image.body.starts_with(b"\x89PNG"));
 }
 
 #[tokio::test]
 async fn accept_selects_the_media_type() {
     let ok = format!(
-        "200: {{ description: '', content: {{ application/xml: {{ schema: {PET} }}, application/json: {{ schema: {PET} }} }} }}"
+        "200: {{ description: '', content: {{ application/xml: {{ schema: {PET} }}, \
+         application/json: {{ schema: {PET} }} }} }}"
     );
     let mock = responding(&ok);
-    for (accept, expected) in
-        [("*/*", "json"), ("application/xml", "xml"), ("application/json;q=0.1, */*", "xml"), ("text/html", "json")]
-    {
+    for (accept, expected) in [
+        ("*/*", "json"),
+        ("application/xml", "xml"),
+        ("application/json;q=0.1, */*", "xml"),
+        ("text/html", "json"),
+    ] {
         let reply = send(&mock, &format!("GET /\nAccept: {accept}")).await;
         assert_eq!(reply.header("content-type"), format!("application/{expected}"), "{accept}");
         assert_eq!(reply.header("mock-note").contains("`Accept`"), accept == "text/html");
@@ -72,15 +92,23 @@ async fn the_default_status_is_the_lowest_successful_one() {
 async fn declared_headers_are_sent_unless_they_would_mislead_clients() {
     let headers = "Location: { schema: { type: string }, example: /there }, X-Ids: { schema: { type: array, items: {}, example: [1, 2] } },
         X-Left: { schema: { type: integer, minimum: 70, maximum: 70 } }, Content-Encoding: { schema: { type: string } }, Link: { example: a }";
-    let reply = send(&responding(&format!("302: {{ description: '', headers: {{ {headers} }} }}")), "GET /").await;
-    let sent = ["location", "x-ids", "x-left", "content-encoding", "link"].map(|name| reply.header(name));
+    let reply = send(
+        &responding(&format!("302: {{ description: '', headers: {{ {headers} }} }}")),
+        "GET /",
+    )
+    .await;
+    let sent =
+        ["location", "x-ids", "x-left", "content-encoding", "link"].map(|name| reply.header(name));
     assert_eq!((reply.status, sent), (302, ["/there", "1,2", "70", "", ""]));
 }
 
 #[tokio::test]
 async fn head_has_the_length_of_get_and_no_body() {
-    let reply =
-        send(&responding("200: { description: '', content: { text/plain: { example: four } } }"), "HEAD /").await;
+    let reply = send(
+        &responding("200: { description: '', content: { text/plain: { example: four } } }"),
+        "HEAD /",
+    )
+    .await;
     assert_eq!((reply.status, reply.header("content-length"), reply.text()), (200, "4", ""));
 }
 
@@ -90,7 +118,9 @@ async fn streamed_requests_are_checked_to_their_end() {
         "paths: { /: { post: { responses: { 204: { description: '' } },
             requestBody: { content: { application/jsonl: { schema: { type: array, items: { type: integer } } } } } } } }",
     );
-    let post = async |body: &str| send(&mock, &format!("POST /\nContent-Type: application/jsonl\n\n{body}")).await;
+    let post = async |body: &str| {
+        send(&mock, &format!("POST /\nContent-Type: application/jsonl\n\n{body}")).await
+    };
     assert_eq!(post("[1]\n[2]\n").await.status, 204);
     assert_eq!(post("[1]\n[2,true]\n").await.json()["detail"], "/1 must be a number");
 }
@@ -98,15 +128,23 @@ async fn streamed_requests_are_checked_to_their_end() {
 #[tokio::test]
 async fn unions_of_any_size_are_checked() {
     for count in [256, 257] {
-        let variants: Vec<String> = (0..count).map(|n| format!("{{ type: object, required: [p{n}] }}")).collect();
-        let body =
-            format!("{{ content: {{ application/json: {{ schema: {{ oneOf: [{}] }} }} }} }}", variants.join(", "));
+        let variants: Vec<String> =
+            (0..count).map(|n| format!("{{ type: object, required: [p{n}] }}")).collect();
+        let body = format!(
+            "{{ content: {{ application/json: {{ schema: {{ oneOf: [{}] }} }} }} }}",
+            variants.join(", ")
+        );
         let mock = mock(&format!(
-            "paths: {{ /: {{ post: {{ requestBody: {body}, responses: {{ 204: {{ description: '' }} }} }} }} }}"
+            "paths: {{ /: {{ post: {{ requestBody: {body}, responses: {{ 204: {{ description: '' \
+             }} }} }} }} }}"
         ));
-        for (body, status) in [(r#"{"p255":1}"#, 204), (r#"{"q":1}"#, 400), (r#"{"p1":1,"p17":1}"#, 400)] {
+        for (body, status) in
+            [(r#"{"p255":1}"#, 204), (r#"{"q":1}"#, 400), (r#"{"p1":1,"p17":1}"#, 400)]
+        {
             assert_eq!(
-                send(&mock, &format!("POST /\nContent-Type: application/json\n\n{body}")).await.status,
+                send(&mock, &format!("POST /\nContent-Type: application/json\n\n{body}"))
+                    .await
+                    .status,
                 status,
                 "{body}"
             );
@@ -132,8 +170,7 @@ components:
 
 #[tokio::test]
 async fn empty_controls_and_lists_are_read_by_their_types() {
-    let media =
-        "{ schema: { type: object, properties: { day: { type: string, format: date }, color: { enum: [red, blue] },
+    let media = "{ schema: { type: object, properties: { day: { type: string, format: date }, color: { enum: [red, blue] },
         name: { type: string, minLength: 1 }, crew: { type: array,
         items: { type: object, required: [id], properties: { id: { type: integer } } } },
         rows: { type: array, items: { type: array, items: { type: integer } } } } } }";
@@ -151,10 +188,17 @@ async fn empty_controls_and_lists_are_read_by_their_types() {
     ] {
         let form = format!("application/x-www-form-urlencoded\n\n{name}={text}");
         for content in [form, multipart(name, text)] {
-            assert_eq!(send(&mock, &format!("POST /\nContent-Type: {content}")).await.status, status, "{content}");
+            assert_eq!(
+                send(&mock, &format!("POST /\nContent-Type: {content}")).await.status,
+                status,
+                "{content}"
+            );
         }
     }
-    assert_eq!(send(&mock, &format!("POST /\nContent-Type: {}", multipart("rows", "[1,2]"))).await.status, 204);
+    assert_eq!(
+        send(&mock, &format!("POST /\nContent-Type: {}", multipart("rows", "[1,2]"))).await.status,
+        204
+    );
 }
 
 fn multipart(name: &str, text: &str) -> String {

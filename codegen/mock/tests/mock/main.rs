@@ -1,4 +1,5 @@
-//! Tests of the mock server. `tests/toolkit` compares its rejections with those of generated servers.
+//! Tests of the mock server. `tests/toolkit` compares its rejections with those of generated
+//! servers.
 
 #![expect(clippy::unwrap_used, reason = "a test fails by a panic")]
 

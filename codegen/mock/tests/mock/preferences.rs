@@ -36,7 +36,11 @@ async fn preferences_select_status_example_and_problem() {
         ("GET /\nPrefer: respond-async, wait=5", 200, json!("cat")),
         ("GET /\nPrefer: example=\"a, b\"", 200, json!("two")),
         ("GET /\nPrefer: Code = 503", 503, json!({ "status": 503 })),
-        ("GET /\nPrefer: problem=sold", 409, json!({ "code": "sold", "message": "An example message." })),
+        (
+            "GET /\nPrefer: problem=sold",
+            409,
+            json!({ "code": "sold", "message": "An example message." }),
+        ),
         ("GET /\nPrefer: problem=reserved", 409, late.clone()),
         ("GET /\nPrefer: example=late", 409, late.clone()),
         ("GET /\nPrefer: code=409; example=late", 409, late.clone()),
@@ -50,9 +54,16 @@ async fn preferences_select_status_example_and_problem() {
 
 #[tokio::test]
 async fn default_covers_every_other_status() {
-    let text = |text: &str| format!("{{ description: '', content: {{ text/plain: {{ example: {text} }} }} }}");
-    let mock =
-        responding(&format!("200: {}, 404: {}, 4XX: {}, default: {}", text("a"), text("b"), text("c"), text("d")));
+    let text = |text: &str| {
+        format!("{{ description: '', content: {{ text/plain: {{ example: {text} }} }} }}")
+    };
+    let mock = responding(&format!(
+        "200: {}, 404: {}, 4XX: {}, default: {}",
+        text("a"),
+        text("b"),
+        text("c"),
+        text("d")
+    ));
     for (status, body) in [(404, "b"), (418, "c"), (502, "d")] {
         let reply = send(&mock, &format!("GET /\nPrefer: code={status}")).await;
         assert_eq!((reply.status, reply.text()), (status, body));
@@ -82,7 +93,10 @@ async fn a_preference_that_cannot_be_met_lists_the_choices() {
         ("problem=sold, code=200", "the problem has no response with the status 200"),
     ] {
         let reply = send(&mock, &format!("GET /\nPrefer: {preference}")).await;
-        assert_eq!((reply.status, &reply.json()["detail"], &reply.json()["choices"]), (400, &json!(detail), &choices));
+        assert_eq!(
+            (reply.status, &reply.json()["detail"], &reply.json()["choices"]),
+            (400, &json!(detail), &choices)
+        );
     }
 }
 
@@ -93,14 +107,21 @@ async fn invalid_requests_are_rejected_whatever_they_prefer() {
 
 #[tokio::test]
 async fn every_problem_of_a_contract_with_a_list_of_codes_can_be_selected() {
-    let mock = Mock::read(&counterpart_test_support::root().join("contracts/provider-bundles/openapi.yaml")).unwrap();
+    let mock = Mock::read(
+        &counterpart_test_support::root().join("contracts/provider-bundles/openapi.yaml"),
+    )
+    .unwrap();
     let path = "/v1/provider-bundles/0190a8b8-a0c0-7a0a-8a0a-a0a0a0a0a0a0";
     let delete = async |preference: &str| {
         send(&mock, &format!("DELETE {path}\nAuthorization: Bearer a\nPrefer: {preference}")).await
     };
     let choices = delete("problem=").await.json()["choices"].clone();
-    let codes: Vec<&str> =
-        choices.as_array().unwrap().iter().filter_map(|one| one.as_str()?.strip_prefix("problem=")).collect();
+    let codes: Vec<&str> = choices
+        .as_array()
+        .unwrap()
+        .iter()
+        .filter_map(|one| one.as_str()?.strip_prefix("problem="))
+        .collect();
     assert!(codes.len() > 3, "{choices}");
     for code in codes {
         let reply = delete(&format!("problem={code}")).await;

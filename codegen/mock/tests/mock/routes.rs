@@ -9,8 +9,7 @@ const DONE: &str = "responses: { 204: { description: '' } }";
 
 #[tokio::test]
 async fn paths_work_with_and_without_the_prefix_of_servers() {
-    let servers =
-        "[{ url: 'https://{host}/api/{v}/', variables: { host: { default: a }, v: { default: v1 } } }, { url: /beta }]";
+    let servers = "[{ url: 'https://{host}/api/{v}/', variables: { host: { default: a }, v: { default: v1 } } }, { url: /beta }]";
     let mock = mock(&format!(
         "servers: {servers}\npaths: {{ /pets: {{ get: {{ {DONE} }} }}, /beta/own: {{ get: {{ {DONE} }} }} }}"
     ));
@@ -30,7 +29,9 @@ async fn paths_work_with_and_without_the_prefix_of_servers() {
 
 #[tokio::test]
 async fn a_host_without_a_scheme_is_not_a_part_of_the_prefix() {
-    let mock = mock(&format!("servers: [{{ url: api.example/v1 }}]\npaths: {{ /pets: {{ get: {{ {DONE} }} }} }}"));
+    let mock = mock(&format!(
+        "servers: [{{ url: api.example/v1 }}]\npaths: {{ /pets: {{ get: {{ {DONE} }} }} }}"
+    ));
     assert_eq!(send(&mock, "GET /v1/pets").await.status, 204);
     assert_eq!(send(&mock, "GET /api.example/v1/pets").await.status, 404);
 }
@@ -39,7 +40,9 @@ async fn a_host_without_a_scheme_is_not_a_part_of_the_prefix() {
 async fn the_viewer_sends_its_requests_to_the_mock() {
     let servers = "servers: [{ url: 'https://api.example.com' }]";
     let id = "parameters: [{ name: id, in: path, required: true, schema: { type: string } }]";
-    let mock = mock(&format!("{servers}\npaths: {{ '/{{id}}': {{ {servers}, get: {{ {servers}, {id}, {DONE} }} }} }}"));
+    let mock = mock(&format!(
+        "{servers}\npaths: {{ '/{{id}}': {{ {servers}, get: {{ {servers}, {id}, {DONE} }} }} }}"
+    ));
     assert_eq!(mock.docs_path(), "/docs");
     assert!(send(&mock, "GET /docs").await.text().contains("swagger-ui-bundle.js"));
     assert_eq!(send(&mock, "GET /docs/swagger-ui-bundle.js").await.status, 200);
@@ -74,7 +77,10 @@ warning: GET /odd cannot be mocked: `odd` is not a valid media type (openapi.yam
     let reply = send(&mock, "GET /odd").await;
     let detail = "the operation cannot be mocked: `odd` is not a valid media type (openapi.yaml:8)";
     assert_eq!((reply.status, &reply.json()["detail"]), (501, &json!(detail)));
-    assert_eq!((send(&mock, "GET /socket").await.status, send(&mock, "GET /fine").await.status), (501, 204));
+    assert_eq!(
+        (send(&mock, "GET /socket").await.status, send(&mock, "GET /fine").await.status),
+        (501, 204)
+    );
 }
 
 #[test]
@@ -84,20 +90,26 @@ fn an_invalid_document_is_refused_with_its_place() {
 
 #[test]
 fn ignored_parts_are_listed() {
-    let typo = mock(&format!("paths:\n  /a: {{ gett: {{ {DONE} }} }}\n  /b: {{ $ref: '#/nothing' }}")).to_string();
+    let typo =
+        mock(&format!("paths:\n  /a: {{ gett: {{ {DONE} }} }}\n  /b: {{ $ref: '#/nothing' }}"))
+            .to_string();
     let expected = "Pets 1.0.0: 0 of 0 operations are mocked
 warning: target `#/nothing` does not exist (openapi.yaml:5)
 warning: `gett` is not a property of a path item (openapi.yaml:4)";
     assert_eq!(typo, expected);
     let many = mock("paths: { /a: { a: 1, b: 1, c: 1, d: 1, e: 1, f: 1, g: 1 } }").to_string();
-    assert!(many.lines().count() == 7 && many.ends_with("`counterpart check` lists them"), "{many}");
+    assert!(
+        many.lines().count() == 7 && many.ends_with("`counterpart check` lists them"),
+        "{many}"
+    );
 }
 
 #[tokio::test]
 async fn an_unknown_path_has_a_note_with_a_similar_one() {
     let id = "parameters: [{ name: id, in: path, required: true, schema: { type: string } }]";
     let mock = mock(&format!(
-        "paths: {{ /pets/: {{ get: {{ {DONE} }} }}, '/pets/{{id}}/toys': {{ get: {{ {id}, {DONE} }} }} }}"
+        "paths: {{ /pets/: {{ get: {{ {DONE} }} }}, '/pets/{{id}}/toys': {{ get: {{ {id}, {DONE} \
+         }} }} }}"
     ));
     for (path, hint) in [
         ("/pets", Some("did you mean `/pets/`?")),

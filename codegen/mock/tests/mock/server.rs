@@ -20,7 +20,8 @@ fn logging(server: Server) -> (Server, Log) {
 
 #[tokio::test]
 async fn only_local_pages_and_listed_origins_may_call() {
-    let mock = responding("204: { description: '', headers: { X-Left: { schema: { type: integer } } } }");
+    let mock =
+        responding("204: { description: '', headers: { X-Left: { schema: { type: integer } } } }");
     let server = Server::new(mock).with_origins(vec!["https://App.example.com/".parse().unwrap()]);
     let (url, client) = (format!("http://{}/", serve(server).await), client());
     let allowed = [
@@ -30,16 +31,31 @@ async fn only_local_pages_and_listed_origins_may_call() {
         "http://[::1]:80",
         "https://app.example.com",
     ];
-    let denied = ["https://example.com", "http://localhost.example.com", "http://127.0.0.1.example.com", "null"];
+    let denied = [
+        "https://example.com",
+        "http://localhost.example.com",
+        "http://127.0.0.1.example.com",
+        "null",
+    ];
     for origin in allowed.into_iter().chain(denied) {
         let preflight = client.request(Method::OPTIONS, &url).header("origin", origin);
-        let preflight =
-            preflight.header("access-control-request-method", "GET").header("access-control-request-headers", "prefer");
+        let preflight = preflight
+            .header("access-control-request-method", "GET")
+            .header("access-control-request-headers", "prefer");
         let preflight = Reply::of(preflight.send().await.unwrap()).await;
-        let reply = Reply::of(client.get(&url).header("origin", origin).send().await.unwrap()).await;
-        let (status, echo, headers) = if allowed.contains(&origin) { (204, origin, "prefer") } else { (403, "", "") };
-        assert_eq!((preflight.status, preflight.header("access-control-allow-headers")), (status, headers), "{origin}");
-        assert_eq!([&preflight, &reply].map(|one| one.header("access-control-allow-origin")), [echo, echo]);
+        let reply =
+            Reply::of(client.get(&url).header("origin", origin).send().await.unwrap()).await;
+        let (status, echo, headers) =
+            if allowed.contains(&origin) { (204, origin, "prefer") } else { (403, "", "") };
+        assert_eq!(
+            (preflight.status, preflight.header("access-control-allow-headers")),
+            (status, headers),
+            "{origin}"
+        );
+        assert_eq!(
+            [&preflight, &reply].map(|one| one.header("access-control-allow-origin")),
+            [echo, echo]
+        );
         assert_eq!(reply.header("access-control-expose-headers").contains("x-left"), status == 204);
     }
     assert!("app.example.com".parse::<AllowedOrigin>().is_err());
@@ -49,7 +65,8 @@ async fn only_local_pages_and_listed_origins_may_call() {
 async fn an_origin_is_not_allowed_for_being_equal_to_the_host() {
     let (server, log) = logging(Server::new(responding("204: { description: '' }")));
     let request = client().get(format!("http://{}/", serve(server).await));
-    let request = request.header("host", "site.example:4010").header("origin", "http://site.example:4010");
+    let request =
+        request.header("host", "site.example:4010").header("origin", "http://site.example:4010");
     let reply = Reply::of(request.send().await.unwrap()).await;
     assert_eq!((reply.status, reply.header("access-control-allow-origin")), (204, ""));
     // The page `/docs` sends such requests, and they work.
@@ -59,8 +76,9 @@ async fn an_origin_is_not_allowed_for_being_equal_to_the_host() {
 #[tokio::test]
 async fn a_large_header_section_gets_the_response_of_the_contract() {
     let outside = "x-counterpart: { notation: 1, outside: { large-headers: { status: 400 } } }";
-    let mock =
-        mock(&format!("{outside}\npaths: {{ /: {{ get: {{ responses: {{ 204: {{ description: '' }} }} }} }} }}"));
+    let mock = mock(&format!(
+        "{outside}\npaths: {{ /: {{ get: {{ responses: {{ 204: {{ description: '' }} }} }} }} }}"
+    ));
     let request = client().get(format!("http://{}/", serve(Server::new(mock)).await));
     assert_eq!(request.header("x-large", "x".repeat(70_000)).send().await.unwrap().status(), 400);
 }
@@ -82,30 +100,44 @@ async fn the_log_has_the_reason_of_a_rejection_and_no_values() {
 
 #[tokio::test]
 async fn changed_files_are_reloaded_unless_they_are_broken() {
-    let folder = Path::new(env!("CARGO_TARGET_TMPDIR")).join(format!("mock-reload-{}", std::process::id()));
+    let folder =
+        Path::new(env!("CARGO_TARGET_TMPDIR")).join(format!("mock-reload-{}", std::process::id()));
     fs::create_dir_all(&folder).unwrap();
     let save = |name: &str, text: &str| {
         fs::write(folder.join("saving"), text).unwrap();
         fs::rename(folder.join("saving"), folder.join(name)).unwrap();
     };
-    // The requests lack this parameter, so they only succeed if each version keeps the setting of the first.
-    let parameters = "parameters: [{ name: key, in: query, required: true, schema: { type: string } }]";
+    // The requests lack this parameter, so they only succeed if each version keeps the setting of
+    // the first.
+    let parameters =
+        "parameters: [{ name: key, in: query, required: true, schema: { type: string } }]";
     let root = |file: &str| {
-        format!("{HEAD}paths: {{ /: {{ get: {{ {parameters}, responses: {{ 200: {{ $ref: {file} }} }} }} }} }}\n")
+        format!(
+            "{HEAD}paths: {{ /: {{ get: {{ {parameters}, responses: {{ 200: {{ $ref: {file} }} }} }} }} }}\n"
+        )
     };
-    let response = |text: &str| format!("description: ''\ncontent: {{ text/plain: {{ example: {text} }} }}\n");
+    let response =
+        |text: &str| format!("description: ''\ncontent: {{ text/plain: {{ example: {text} }} }}\n");
     save("openapi.yaml", &root("a.yaml"));
     save("a.yaml", &response("one"));
-    let (server, log) = logging(Server::new(Mock::read(&folder.join("openapi.yaml")).unwrap().without_checks()));
+    let (server, log) =
+        logging(Server::new(Mock::read(&folder.join("openapi.yaml")).unwrap().without_checks()));
     let (url, client) = (format!("http://{}/", serve(server).await), client());
-    let responds = async |text: &str| client.get(&url).send().await.unwrap().text().await.unwrap() == text;
-    let failures = || log.lock().unwrap().iter().filter(|line| line.ends_with("is still served")).count();
+    let responds =
+        async |text: &str| client.get(&url).send().await.unwrap().text().await.unwrap() == text;
+    let failures =
+        || log.lock().unwrap().iter().filter(|line| line.ends_with("is still served")).count();
 
     fs::write(folder.join("a.yaml"), response("in-place")).unwrap();
     eventually("a referenced file is reloaded", async || responds("in-place").await).await;
-    let dangling = "description: ''\ncontent: { application/json: { schema: { $ref: '#/nothing' } } }";
-    let edits =
-        [("a.yaml", dangling), ("a.yaml", "description: ["), ("openapi.yaml", ""), ("openapi.yaml", &root("b.yaml"))];
+    let dangling =
+        "description: ''\ncontent: { application/json: { schema: { $ref: '#/nothing' } } }";
+    let edits = [
+        ("a.yaml", dangling),
+        ("a.yaml", "description: ["),
+        ("openapi.yaml", ""),
+        ("openapi.yaml", &root("b.yaml")),
+    ];
     for (name, broken) in edits {
         // A file that is read while it changes is reported twice, so the exact count varies.
         let before = failures();

@@ -22,7 +22,8 @@ async fn without_checks_an_invalid_request_gets_the_usual_response() {
     let document = CHAT.replace("[{ key: [] }, {}]", "[{ key: [] }]");
     let (strict, lenient) = (mock(&document), mock(&document).without_checks());
     let events = "data: {\"text\":\"a\"}\n\n".repeat(3);
-    let post = |media_type: &str, body: &str| format!("POST /\nContent-Type: {media_type}\n\n{body}");
+    let post =
+        |media_type: &str, body: &str| format!("POST /\nContent-Type: {media_type}\n\n{body}");
     for (request, body, notes) in [
         (post("application/json", "{}"), "\"all\"", 0),
         (post("application/json", "{"), "\"all\"", 1),
@@ -31,7 +32,11 @@ async fn without_checks_an_invalid_request_gets_the_usual_response() {
     ] {
         assert_eq!(send(&strict, &request).await.status, 401);
         let reply = send(&lenient, &request).await;
-        assert_eq!((reply.status, reply.text(), reply.notes().len()), (200, body, notes), "{request}");
+        assert_eq!(
+            (reply.status, reply.text(), reply.notes().len()),
+            (200, body, notes),
+            "{request}"
+        );
     }
     let preferring = "POST /\nPrefer: code=404\nContent-Type: text/csv\n\na";
     for (request, status) in [(preferring, 404), ("GET /", 405), ("GET /unknown", 404)] {

@@ -56,9 +56,12 @@ pub(crate) async fn send(mock: &Mock, request: &str) -> Reply {
     let mut lines = head.lines();
     let (method, target) = lines.next().unwrap().split_once(' ').unwrap();
     let headers = lines.map(|line| line.split_once(": ").unwrap());
-    let request =
-        headers.fold(Request::builder().method(method).uri(target), |all, (name, value)| all.header(name, value));
-    let (parts, body) = mock.respond(request.body(Body::from(body.to_owned())).unwrap()).await.into_parts();
+    let request = headers
+        .fold(Request::builder().method(method).uri(target), |all, (name, value)| {
+            all.header(name, value)
+        });
+    let (parts, body) =
+        mock.respond(request.body(Body::from(body.to_owned())).unwrap()).await.into_parts();
     Reply {
         status: parts.status.as_u16(),
         headers: parts.headers,
@@ -76,5 +79,9 @@ pub(crate) async fn serve(server: Server) -> SocketAddr {
 
 /// A client that talks to nothing but the address in its request.
 pub(crate) fn client() -> reqwest::Client {
-    reqwest::Client::builder().no_proxy().redirect(reqwest::redirect::Policy::none()).build().unwrap()
+    reqwest::Client::builder()
+        .no_proxy()
+        .redirect(reqwest::redirect::Policy::none())
+        .build()
+        .unwrap()
 }

@@ -5,7 +5,13 @@ use serde_json::{Value, json};
 use crate::support::{Reply, mock, responding, send};
 
 async fn of_media(media: &str) -> Reply {
-    send(&responding(&format!("200: {{ description: '', content: {{ application/json: {media} }} }}")), "GET /").await
+    send(
+        &responding(&format!(
+            "200: {{ description: '', content: {{ application/json: {media} }} }}"
+        )),
+        "GET /",
+    )
+    .await
 }
 
 async fn of_schema(schema: &str) -> Reply {
@@ -14,15 +20,19 @@ async fn of_schema(schema: &str) -> Reply {
 
 #[tokio::test]
 async fn the_nearest_example_is_sent_as_it_is_written() {
-    let schema =
-        "{ properties: { z: { type: number, example: 3 }, a: { type: array, items: { type: string, examples: [x] } } }";
+    let schema = "{ properties: { z: { type: number, example: 3 }, a: { type: array, items: { type: string, examples: [x] } } }";
     for (media, expected) in [
         (
-            format!("{{ schema: {schema}, example: {{ z: 2 }} }}, example: {{ z: 1.50, a: [] }} }}"),
+            format!(
+                "{{ schema: {schema}, example: {{ z: 2 }} }}, example: {{ z: 1.50, a: [] }} }}"
+            ),
             r#"{"z":1.50,"a":[]}"#,
         ),
         (
-            format!("{{ schema: {schema} }}, examples: {{ b: {{ value: {{ z: 1 }} }}, a: {{ value: {{}} }} }} }}"),
+            format!(
+                "{{ schema: {schema} }}, examples: {{ b: {{ value: {{ z: 1 }} }}, a: {{ value: \
+                 {{}} }} }} }}"
+            ),
             r#"{"z":1}"#,
         ),
         (format!("{{ schema: {schema}, examples: [{{ z: 2 }}] }} }}"), r#"{"z":2}"#),
@@ -40,8 +50,10 @@ async fn the_nearest_example_is_sent_as_it_is_written() {
 async fn an_invalid_example_keeps_its_valid_parts_and_has_a_note() {
     let schema = "{ type: object, required: [age], properties: { name: { type: string }, age: { type: integer, minimum: 90, maximum: 90 },
         key: { type: string, writeOnly: true }, size: { type: integer }, other: { type: string } } }";
-    let reply =
-        of_media(&format!("{{ schema: {schema}, example: {{ name: Rex, age: -1, key: k, size: '4' }} }}")).await;
+    let reply = of_media(&format!(
+        "{{ schema: {schema}, example: {{ name: Rex, age: -1, key: k, size: '4' }} }}"
+    ))
+    .await;
     assert_eq!(reply.json(), json!({ "name": "Rex", "age": 90, "size": 4 }));
     let place = "#/paths/~1/get/responses/200/content/application~1json/example";
     assert_eq!(
@@ -53,7 +65,10 @@ async fn an_invalid_example_keeps_its_valid_parts_and_has_a_note() {
 #[tokio::test]
 async fn read_only_properties_are_present_and_write_only_ones_absent() {
     let properties = "{ a: { type: string, readOnly: true }, b: { type: string, readOnly: true }, c: { type: string, writeOnly: true } }";
-    let body = of_schema(&format!("{{ type: object, required: [a, c], properties: {properties} }}")).await.json();
+    let body =
+        of_schema(&format!("{{ type: object, required: [a, c], properties: {properties} }}"))
+            .await
+            .json();
     assert_eq!(body.as_object().unwrap().keys().collect::<Vec<_>>(), ["a", "b"]);
 }
 
@@ -72,9 +87,16 @@ async fn generated_values_satisfy_their_schemas() {
         json!({ "type": "string", "format": "time", "enum": ["15:04:05", "15:04:05Z"] }),
         json!({ "oneOf": [{ "type": "integer" }, { "type": "number" }] }),
     ] {
-        let validator = jsonschema::draft202012::options().should_validate_formats(true).build(&schema).unwrap();
+        let validator = jsonschema::draft202012::options()
+            .should_validate_formats(true)
+            .build(&schema)
+            .unwrap();
         let reply = of_schema(&schema.to_string()).await;
-        assert!(reply.status == 200 && validator.is_valid(&reply.json()), "{schema}: {}", reply.text());
+        assert!(
+            reply.status == 200 && validator.is_valid(&reply.json()),
+            "{schema}: {}",
+            reply.text()
+        );
     }
 }
 
@@ -111,7 +133,9 @@ async fn values_are_plausible_and_the_same_for_the_same_request() {
 #[tokio::test]
 async fn dynamic_values_ignore_examples_and_only_repeat_with_a_seed() {
     let mock = mock(PETS);
-    let get = async |preference: &str| send(&mock, &format!("GET /pets/7\nPrefer: {preference}")).await.json();
+    let get = async |preference: &str| {
+        send(&mock, &format!("GET /pets/7\nPrefer: {preference}")).await.json()
+    };
     assert_eq!(get("dynamic=false").await["kind"], "dog");
     assert_ne!(get("dynamic=true").await["kind"], "dog");
     assert_ne!(get("dynamic=true").await, get("dynamic=true").await);
@@ -120,10 +144,14 @@ async fn dynamic_values_ignore_examples_and_only_repeat_with_a_seed() {
 
 #[tokio::test]
 async fn schemas_without_a_valid_value_are_reported() {
-    let twin = |name: &str| format!("{{ type: object, title: {name}, properties: {{ {name}: {{}} }} }}");
+    let twin =
+        |name: &str| format!("{{ type: object, title: {name}, properties: {{ {name}: {{}} }} }}");
     let overlapping = of_schema(&format!("{{ oneOf: [{}, {}] }}", twin("a"), twin("b"))).await;
     assert_eq!(overlapping.status, 200);
-    assert!(overlapping.header("mock-note").contains("must match one alternative"), "{overlapping:?}");
+    assert!(
+        overlapping.header("mock-note").contains("must match one alternative"),
+        "{overlapping:?}"
+    );
     let impossible = of_schema("{ type: string, pattern: '^a$', minLength: 2 }").await;
     assert_eq!(impossible.status, 501);
     assert!(impossible.json()["detail"].as_str().unwrap().contains("no value was found"));
@@ -132,13 +160,22 @@ async fn schemas_without_a_valid_value_are_reported() {
 #[tokio::test]
 async fn lists_have_distinct_ids_and_references_are_not_expanded() {
     let item = |id: &str| {
-        format!("{{ type: array, items: {{ type: object, properties: {{ id: {id}, name: {{ type: string }} }} }} }}")
+        format!(
+            "{{ type: array, items: {{ type: object, properties: {{ id: {id}, name: {{ type: \
+             string }} }} }} }}"
+        )
     };
     assert_eq!(of_schema(&item("{ type: integer }")).await.json().as_array().unwrap().len(), 2);
-    assert_eq!(of_schema(&item("{ type: integer, example: 1 }")).await.json().as_array().unwrap().len(), 1);
-    let owner = "{ anyOf: [{ type: object, properties: { name: { type: string } } }, { type: string }] }";
+    assert_eq!(
+        of_schema(&item("{ type: integer, example: 1 }")).await.json().as_array().unwrap().len(),
+        1
+    );
+    let owner =
+        "{ anyOf: [{ type: object, properties: { name: { type: string } } }, { type: string }] }";
     assert!(
-        of_schema(&format!("{{ type: object, properties: {{ owner: {owner} }} }}")).await.json()["owner"].is_string()
+        of_schema(&format!("{{ type: object, properties: {{ owner: {owner} }} }}")).await.json()
+            ["owner"]
+            .is_string()
     );
 }
 
@@ -148,7 +185,11 @@ async fn a_property_without_a_valid_value_is_named() {
         "{ type: object, required: [pin], properties: { pin: { type: string, pattern: '^a$', minLength: 2 } } }",
     )
     .await;
-    assert!(reply.status == 501 && reply.text().contains("for the property `pin`"), "{}", reply.text());
+    assert!(
+        reply.status == 501 && reply.text().contains("for the property `pin`"),
+        "{}",
+        reply.text()
+    );
 }
 
 #[tokio::test]
@@ -178,7 +219,10 @@ async fn only_errors_look_like_failures() {
             success: { type: boolean }, error: { type: object, properties: { code: { type: integer } } },
             errors: { type: array, items: { type: string } }, deletedAt: { type: [string, 'null'] } } } } } }",
     );
-    assert_eq!(send(&mock, "GET /").await.json(), json!({ "success": true, "errors": [], "deletedAt": null }));
+    assert_eq!(
+        send(&mock, "GET /").await.json(),
+        json!({ "success": true, "errors": [], "deletedAt": null })
+    );
     let failure = send(&mock, "GET /?__code=503").await.json();
     assert_eq!((&failure["success"], &failure["error"]), (&json!(false), &json!({ "code": 503 })));
 }
@@ -193,16 +237,25 @@ async fn a_page_agrees_with_its_limit_and_its_total() {
     for (query, length) in [("", 2), ("per_page=1", 1), ("per_page=50", 2), ("per_page=0", 2)] {
         let reply = send(&mock, &format!("GET /?{query}")).await;
         assert_eq!(reply.json()["items"].as_array().unwrap().len(), length, "{query}");
-        assert_eq!((&reply.json()["total"], reply.header("x-total-count")), (&json!(length), &*length.to_string()));
+        assert_eq!(
+            (&reply.json()["total"], reply.header("x-total-count")),
+            (&json!(length), &*length.to_string())
+        );
     }
 }
 
 #[tokio::test]
 async fn the_items_of_a_unique_array_differ_in_each_format() {
-    for format in ["date", "date-time", "time", "duration", "uri", "ipv4", "ipv6", "hostname", "json-pointer"] {
+    for format in
+        ["date", "date-time", "time", "duration", "uri", "ipv4", "ipv6", "hostname", "json-pointer"]
+    {
         let items = json!({ "type": "string", "format": format });
-        let schema = json!({ "type": "array", "minItems": 40, "uniqueItems": true, "items": items });
-        let validator = jsonschema::draft202012::options().should_validate_formats(true).build(&schema).unwrap();
+        let schema =
+            json!({ "type": "array", "minItems": 40, "uniqueItems": true, "items": items });
+        let validator = jsonschema::draft202012::options()
+            .should_validate_formats(true)
+            .build(&schema)
+            .unwrap();
         let reply = of_schema(&schema.to_string()).await;
         assert!(validator.is_valid(&reply.json()), "{format}: {}", reply.text());
     }
@@ -211,8 +264,9 @@ async fn the_items_of_a_unique_array_differ_in_each_format() {
 #[tokio::test]
 async fn strings_for_patterns_are_printable() {
     let schema = r"{ type: string, pattern: '^(?=.*[A-Z])(?=.*[^A-Za-z0-9]).{40,}$' }";
-    let mock =
-        responding(&format!("200: {{ description: '', content: {{ application/json: {{ schema: {schema} }} }} }}"));
+    let mock = responding(&format!(
+        "200: {{ description: '', content: {{ application/json: {{ schema: {schema} }} }} }}"
+    ));
     for seed in 0..5 {
         let value = send(&mock, &format!("GET /\nPrefer: seed={seed}")).await.json();
         assert!(value.as_str().unwrap().chars().all(|c| c.is_ascii_graphic()), "{value}");
@@ -223,10 +277,14 @@ async fn strings_for_patterns_are_printable() {
 async fn the_index_of_an_item_is_its_position_in_the_nearest_list() {
     let list = |more: &str| {
         format!(
-            "{{ type: array, minItems: 2, items: {{ type: object, properties: {{ index: {{ type: integer }}, {more} }} }} }}"
+            "{{ type: array, minItems: 2, items: {{ type: object, properties: {{ index: {{ type: \
+             integer }}, {more} }} }} }}"
         )
     };
     let calls = json!([{ "index": 0 }, { "index": 1 }]);
     let reply = of_schema(&list(&format!("calls: {}", list("")))).await;
-    assert_eq!(reply.json(), json!([{ "index": 0, "calls": calls }, { "index": 1, "calls": calls }]));
+    assert_eq!(
+        reply.json(),
+        json!([{ "index": 0, "calls": calls }, { "index": 1, "calls": calls }])
+    );
 }

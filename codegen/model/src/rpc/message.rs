@@ -7,7 +7,8 @@ use crate::{Docs, Name, Origin};
 pub struct TypeName {
     /// The full name: `provider.v1.Progress.Phase`.
     pub wire: String,
-    /// The path in the generated module of types, `progress::Phase`, or an absolute one that starts with `::`.
+    /// The path in the generated module of types, `progress::Phase`, or an absolute one that starts
+    /// with `::`.
     pub rust: String,
 }
 
@@ -127,7 +128,8 @@ pub struct Enum {
 
 #[derive(Debug, Clone, PartialEq, Eq)]
 pub struct EnumValue {
-    /// The value without the prefix that all values share, and its variant: `NOT_FOUND`, `NotFound`.
+    /// The value without the prefix that all values share, and its variant: `NOT_FOUND`,
+    /// `NotFound`.
     pub name: Name,
     pub number: i32,
     pub docs: Docs,

@@ -59,7 +59,8 @@ pub struct Method {
     pub pascal: String,
     /// The name of its constant: `VALIDATE_CONFIG`.
     pub upper: String,
-    /// The name under which client and server negotiate the method. It survives a renaming: `validate-config`.
+    /// The name under which client and server negotiate the method. It survives a renaming:
+    /// `validate-config`.
     pub operation: String,
     /// Major and minor version of the operation.
     pub version: (u32, u32),
@@ -94,7 +95,8 @@ pub enum Output {
     One(TypeName),
     /// A stream whose messages follow no further rules.
     Stream(TypeName),
-    /// A stream of numbered events. The first is `started`, and the last is `done`, which occurs once.
+    /// A stream of numbered events. The first is `started`, and the last is `done`, which occurs
+    /// once.
     Events(Box<Events>),
 }
 

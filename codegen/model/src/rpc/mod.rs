@@ -8,12 +8,14 @@ mod rules;
 mod standard;
 
 pub use error::{Code, Detail, OutcomeNumbers, Problems, RetryRule};
-pub use message::{Cardinality, Enum, EnumValue, Field, FieldKind, Message, Oneof, Scalar, TypeName};
+pub use message::{
+    Cardinality, Enum, EnumValue, Field, FieldKind, Message, Oneof, Scalar, TypeName,
+};
 pub use method::{Effect, EventVariant, Events, Head, Input, Method, Output, Service};
 pub use prost::{PathSetting, ProstSettings, path_matches, primitive_type};
 pub use rules::{
-    ExclusiveFields, FieldRules, Literal, MessageRules, Nested, Requirement, Rule, RuleGroup, Rules, Validation,
-    ValueRules,
+    ExclusiveFields, FieldRules, Literal, MessageRules, Nested, Requirement, Rule, RuleGroup,
+    Rules, Validation, ValueRules,
 };
 pub use standard::{DeclaredError, HttpBinding, StandardMethod, StandardService, StatusCode};
 
@@ -32,10 +34,12 @@ pub struct Contract {
     pub documents: Vec<String>,
     pub packages: Vec<Package>,
     pub extern_packages: Vec<ExternPackage>,
-    /// All messages and enums of the files that come from other crates, including the well-known ones.
+    /// All messages and enums of the files that come from other crates, including the well-known
+    /// ones.
     pub extern_types: Vec<TypeName>,
     pub prost: ProstSettings,
-    /// Services with the option `counterpart.v1.service`, whose errors have a message of the contract.
+    /// Services with the option `counterpart.v1.service`, whose errors have a message of the
+    /// contract.
     pub services: Vec<Service>,
     /// All other services. Their errors are standard statuses.
     pub standard_services: Vec<StandardService>,
@@ -56,7 +60,8 @@ pub struct Package {
     pub modules: Vec<String>,
 }
 
-/// A package whose types, and those of the packages below it, are in another crate. It can also be a single type.
+/// A package whose types, and those of the packages below it, are in another crate. It can also be
+/// a single type.
 #[derive(Debug, Clone, PartialEq, Eq)]
 pub struct ExternPackage {
     /// `google.type`

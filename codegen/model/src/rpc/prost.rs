@@ -29,12 +29,17 @@ pub struct PathSetting {
 
 /// Returns true if a path selects the item with this full name, which has no leading dot.
 ///
-/// `.` selects everything. Any other path with a leading dot is the beginning of a name, and one without is its end.
+/// `.` selects everything. Any other path with a leading dot is the beginning of a name, and one
+/// without is its end.
 pub fn path_matches(path: &str, full_name: &str) -> bool {
     match path.strip_prefix('.') {
         Some("") => true,
-        Some(start) => full_name.strip_prefix(start).is_some_and(|rest| rest.is_empty() || rest.starts_with('.')),
-        None => full_name.strip_suffix(path).is_some_and(|rest| rest.is_empty() || rest.ends_with('.')),
+        Some(start) => full_name
+            .strip_prefix(start)
+            .is_some_and(|rest| rest.is_empty() || rest.starts_with('.')),
+        None => {
+            full_name.strip_suffix(path).is_some_and(|rest| rest.is_empty() || rest.ends_with('.'))
+        }
     }
 }
 
@@ -61,10 +66,14 @@ mod tests {
 
     #[test]
     fn paths_match_whole_parts_at_either_end() {
-        for path in [".", ".shop", ".shop.Order", ".shop.Order.id", "id", "Order.id", "shop.Order.id"] {
+        for path in
+            [".", ".shop", ".shop.Order", ".shop.Order.id", "id", "Order.id", "shop.Order.id"]
+        {
             assert!(path_matches(path, "shop.Order.id"), "{path}");
         }
-        for path in ["", "..", ".sho", ".shop.", ".Order.id", "shop", "Order", "der.id", ".shop.Order.id.x"] {
+        for path in
+            ["", "..", ".sho", ".shop.", ".Order.id", "shop", "Order", "der.id", ".shop.Order.id.x"]
+        {
             assert!(!path_matches(path, "shop.Order.id"), "{path}");
         }
     }

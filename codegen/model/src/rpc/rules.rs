@@ -8,11 +8,14 @@ use super::{Message, Scalar};
 /// The rules of a contract.
 #[derive(Debug, Clone, Default, PartialEq)]
 pub struct Rules {
-    /// By full name, each message that has something to check, directly or in the messages that it contains.
+    /// By full name, each message that has something to check, directly or in the messages that it
+    /// contains.
     pub messages: BTreeMap<String, MessageRules>,
-    /// Those of these messages whose types are in other crates, so that the contract does not have them.
+    /// Those of these messages whose types are in other crates, so that the contract does not have
+    /// them.
     pub extern_messages: Vec<Message>,
-    /// CEL expressions by the full name of their message or field. They are compared between versions, but not enforced.
+    /// CEL expressions by the full name of their message or field. They are compared between
+    /// versions, but not enforced.
     pub expressions: BTreeMap<String, Vec<String>>,
 }
 
@@ -85,8 +88,8 @@ pub enum Nested {
 #[derive(Debug, Clone, PartialEq)]
 pub struct Rule {
     pub group: RuleGroup,
-    /// As in `validate.proto`, except that two bounds are one rule (`gte_lt`), and that each choice of `well_known_regex` and
-    /// `strict` has a name (`header_name`, `loose_header_name`).
+    /// As in `validate.proto`, except that two bounds are one rule (`gte_lt`), and that each choice
+    /// of `well_known_regex` and `strict` has a name (`header_name`, `loose_header_name`).
     pub name: &'static str,
     /// None for a rule such as `email`, and two for two bounds.
     pub arguments: Vec<Literal>,
@@ -139,13 +142,19 @@ impl fmt::Display for Literal {
             Self::Double(value) => write!(f, "{value}"),
             Self::Text(text) => write!(f, "{text:?}"),
             Self::Bytes(bytes) => write!(f, "\"{}\"", bytes.escape_ascii()),
-            Self::Duration { seconds, nanos: 0 } | Self::Timestamp { seconds, nanos: 0 } => write!(f, "{seconds} s"),
+            Self::Duration { seconds, nanos: 0 } | Self::Timestamp { seconds, nanos: 0 } => {
+                write!(f, "{seconds} s")
+            }
             Self::Duration { seconds, nanos } | Self::Timestamp { seconds, nanos } => {
                 write!(f, "{seconds} s {nanos} ns")
             }
-            Self::Pattern { original, translated: _ } if f.alternate() => write!(f, "\"{original}\""),
+            Self::Pattern { original, translated: _ } if f.alternate() => {
+                write!(f, "\"{original}\"")
+            }
             Self::Pattern { original, translated: _ } => write!(f, "`{original}`"),
-            Self::List(items) => write!(f, "[{}]", items.iter().map(Self::to_string).collect::<Vec<_>>().join(", ")),
+            Self::List(items) => {
+                write!(f, "[{}]", items.iter().map(Self::to_string).collect::<Vec<_>>().join(", "))
+            }
         }
     }
 }
@@ -168,7 +177,9 @@ impl RuleGroup {
 
 impl MessageRules {
     pub fn is_empty(&self) -> bool {
-        self.fields.values().all(FieldRules::is_empty) && self.required_oneofs.is_empty() && self.exclusive.is_empty()
+        self.fields.values().all(FieldRules::is_empty)
+            && self.required_oneofs.is_empty()
+            && self.exclusive.is_empty()
     }
 }
 

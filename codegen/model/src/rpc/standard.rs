@@ -1,4 +1,5 @@
-//! Services whose errors are the standard statuses of gRPC, as those of protos without our options are.
+//! Services whose errors are the standard statuses of gRPC, as those of protos without our options
+//! are.
 
 use std::time::Duration;
 
@@ -21,11 +22,13 @@ pub struct StandardService {
 pub struct StandardMethod {
     /// The method, and its handler: `LeaseGrant`, `lease_grant`.
     pub name: Name,
-    /// The function of the client. It differs from the handler if every client has a function of that name.
+    /// The function of the client. It differs from the handler if every client has a function of
+    /// that name.
     pub client_function: String,
     /// `LeaseGrantError`
     pub error_type: String,
-    /// Indices into [`Contract::errors`](super::Contract::errors), ascending. `None` allows every status.
+    /// Indices into [`Contract::errors`](super::Contract::errors), ascending. `None` allows every
+    /// status.
     pub errors: Option<Vec<usize>>,
     /// The deadline of a call, unless the caller sets another one.
     pub timeout: Option<Duration>,
@@ -41,7 +44,8 @@ pub struct StandardMethod {
     pub origin: Origin,
 }
 
-/// A valid rule of `google.api.http`, or the default of a method without one. The runtime interprets the texts.
+/// A valid rule of `google.api.http`, or the default of a method without one. The runtime
+/// interprets the texts.
 #[derive(Debug, Clone, PartialEq, Eq)]
 pub struct HttpBinding {
     pub http_method: String,
@@ -52,7 +56,8 @@ pub struct HttpBinding {
     pub response_body: String,
 }
 
-/// An error that the declarations next to the proto define: a status, and what else identifies it on the wire.
+/// An error that the declarations next to the proto define: a status, and what else identifies it
+/// on the wire.
 #[derive(Debug, Clone, PartialEq, Eq)]
 pub struct DeclaredError {
     /// The name of its struct, and of its variant in error enums.

@@ -70,7 +70,9 @@ impl<'a> Bundle<'a> {
     /// Copies a value, and adapts its references to the new document.
     pub(super) fn copy(&mut self, node: Node<'a>, place: Place) -> Literal {
         if node.is_array() {
-            return Literal::Array(node.items().map(|item| self.copy(item, place.item())).collect());
+            return Literal::Array(
+                node.items().map(|item| self.copy(item, place.item())).collect(),
+            );
         }
         if !node.is_object() {
             return literal(node);
@@ -89,7 +91,9 @@ impl<'a> Bundle<'a> {
         let mut members = Vec::new();
         for member in node.members().filter(|member| member.name != "x-counterpart") {
             let value = match place {
-                Place::One(kind) if member.name == "$ref" => self.reference(node, member.value, kind),
+                Place::One(kind) if member.name == "$ref" => {
+                    self.reference(node, member.value, kind)
+                }
                 _ => self.copy(member.value, place.member(member.name)),
             };
             members.push((member.name.to_owned(), value));
@@ -116,7 +120,9 @@ impl<'a> Bundle<'a> {
             return literal(written);
         }
         let position = if kind == Kind::Schema { Position::Schema } else { Position::Object };
-        let Some(resolved) = self.resolver.follow(holder, position, &mut self.said) else { return literal(written) };
+        let Some(resolved) = self.resolver.follow(holder, position, &mut self.said) else {
+            return literal(written);
+        };
         string(self.address(resolved.node, kind))
     }
 
@@ -140,9 +146,15 @@ impl<'a> Bundle<'a> {
     fn free_name(&mut self, section: &'static str, node: Node<'a>) -> String {
         let stem = self.resolver.workspace().path(node.source()).and_then(|path| path.file_stem());
         let written = node.key().map(str::to_owned);
-        let wanted = written.or_else(|| stem.map(|stem| stem.to_string_lossy().into_owned())).unwrap_or_default();
-        let plain = |character: char| character.is_ascii_alphanumeric() || "._-".contains(character);
-        let wanted: String = wanted.chars().map(|character| if plain(character) { character } else { '_' }).collect();
+        let wanted = written
+            .or_else(|| stem.map(|stem| stem.to_string_lossy().into_owned()))
+            .unwrap_or_default();
+        let plain =
+            |character: char| character.is_ascii_alphanumeric() || "._-".contains(character);
+        let wanted: String = wanted
+            .chars()
+            .map(|character| if plain(character) { character } else { '_' })
+            .collect();
         self.free(section, &wanted)
     }
 
@@ -168,7 +180,11 @@ impl<'a> Bundle<'a> {
     fn discriminator(&mut self, node: Node<'a>) -> Literal {
         let mut members = Vec::new();
         for member in node.members() {
-            let value = if member.name == "mapping" { self.mapping(member.value) } else { literal(member.value) };
+            let value = if member.name == "mapping" {
+                self.mapping(member.value)
+            } else {
+                literal(member.value)
+            };
             members.push((member.name.to_owned(), value));
         }
         Literal::Object(members)
@@ -180,7 +196,11 @@ impl<'a> Bundle<'a> {
             let text = member.value.as_str().unwrap_or_default();
             let own = node.source() == self.root.source();
             let holds_here = own && (text.starts_with('#') || !text.contains(['/', '#', '.']));
-            let target = if holds_here { None } else { self.resolver.resolve_mapping(member.value, &mut self.said) };
+            let target = if holds_here {
+                None
+            } else {
+                self.resolver.resolve_mapping(member.value, &mut self.said)
+            };
             let value = match target {
                 Some(target) => string(self.address(target, Kind::Schema)),
                 None => literal(member.value),

@@ -54,7 +54,8 @@ pub(super) fn get<'v>(value: &'v Literal, name: &str) -> Option<&'v Literal> {
     members.iter().find(|(known, _)| known == name).map(|(_, member)| member)
 }
 
-/// Returns an entry of an object, and adds it if it is missing. `None` if the value is not an object.
+/// Returns an entry of an object, and adds it if it is missing. `None` if the value is not an
+/// object.
 pub(super) fn entry<'v>(value: &'v mut Literal, name: &str) -> Option<&'v mut Literal> {
     let Literal::Object(members) = value else { return None };
     let at = members.iter().position(|(known, _)| known == name).unwrap_or_else(|| {

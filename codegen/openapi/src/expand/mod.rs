@@ -1,7 +1,9 @@
-//! The expanded document: the same contract in one file of standard OpenAPI, which services publish and other tools read.
+//! The expanded document: the same contract in one file of standard OpenAPI, which services publish
+//! and other tools read.
 //!
-//! References to other files are bundled, and `x-counterpart` is replaced by what it means: each problem code becomes a
-//! schema below the responses of the operations that use it. Lowering the result gives the same problems again.
+//! References to other files are bundled, and `x-counterpart` is replaced by what it means: each
+//! problem code becomes a schema below the responses of the operations that use it. Lowering the
+//! result gives the same problems again.
 
 mod bundle;
 mod json;
@@ -29,11 +31,18 @@ pub fn expand(lowered: &Lowered<'_>) -> String {
 /// Removes operations, and the paths that have no other.
 fn remove_unselected(document: &mut Literal, unselected: &[(&str, Method)]) {
     let mut methods: BTreeMap<&str, Vec<&str>> = BTreeMap::new();
-    unselected.iter().for_each(|(path, method)| methods.entry(path).or_default().push(method.as_str()));
+    unselected
+        .iter()
+        .for_each(|(path, method)| methods.entry(path).or_default().push(method.as_str()));
     let Literal::Object(sections) = document else { return };
-    let Some((_, Literal::Object(paths))) = sections.iter_mut().find(|(name, _)| name == "paths") else { return };
+    let Some((_, Literal::Object(paths))) = sections.iter_mut().find(|(name, _)| name == "paths")
+    else {
+        return;
+    };
     paths.retain_mut(|(path, item)| {
-        let (Some(removed), Literal::Object(members)) = (methods.get(path.as_str()), item) else { return true };
+        let (Some(removed), Literal::Object(members)) = (methods.get(path.as_str()), item) else {
+            return true;
+        };
         members.retain(|(name, _)| !removed.iter().any(|method| method.eq_ignore_ascii_case(name)));
         members.iter().any(|(name, _)| Method::KEYS.contains(&name.as_str()))
     });

@@ -45,7 +45,11 @@ impl Kind {
             Self::Response => "responses",
             Self::Schema => "schemas",
             Self::SecurityScheme => "securitySchemes",
-            Self::Discriminator | Self::Encoding | Self::MediaType | Self::Operation | Self::PathItem => return None,
+            Self::Discriminator
+            | Self::Encoding
+            | Self::MediaType
+            | Self::Operation
+            | Self::PathItem => return None,
         })
     }
 }
@@ -79,8 +83,10 @@ impl Place {
 }
 
 fn prose(name: &str) -> Place {
-    let data = matches!(name, "example" | "default" | "enum" | "const" | "value" | "dataValue" | "examples")
-        || name.starts_with("x-");
+    let data = matches!(
+        name,
+        "example" | "default" | "enum" | "const" | "value" | "dataValue" | "examples"
+    ) || name.starts_with("x-");
     if data { Place::Data } else { Place::Prose }
 }
 
@@ -101,7 +107,10 @@ fn component(name: &str) -> Place {
         "mediaTypes" => return Place::All(Kind::MediaType),
         _ => {}
     }
-    KINDS.iter().find(|kind| kind.section() == Some(name)).map_or_else(|| prose(name), |kind| Place::All(*kind))
+    KINDS
+        .iter()
+        .find(|kind| kind.section() == Some(name))
+        .map_or_else(|| prose(name), |kind| Place::All(*kind))
 }
 
 impl Kind {
@@ -122,10 +131,11 @@ impl Kind {
             (Self::Response | Self::Encoding, "headers") => Place::All(Self::Header),
             (Self::Response, "links") => Place::All(Self::Link),
             (Self::MediaType, "encoding") => Place::All(Self::Encoding),
-            (Self::MediaType | Self::Parameter | Self::Header, "schema") | (Self::MediaType, "itemSchema") => {
-                Place::One(Self::Schema)
+            (Self::MediaType | Self::Parameter | Self::Header, "schema")
+            | (Self::MediaType, "itemSchema") => Place::One(Self::Schema),
+            (Self::MediaType | Self::Parameter | Self::Header, "examples") => {
+                Place::All(Self::Example)
             }
-            (Self::MediaType | Self::Parameter | Self::Header, "examples") => Place::All(Self::Example),
             (Self::Schema, name) => of_schema(name),
             (_, name) => prose(name),
         }
@@ -134,8 +144,8 @@ impl Kind {
 
 fn of_schema(keyword: &str) -> Place {
     match keyword {
-        "properties" | "patternProperties" | "$defs" | "definitions" | "dependentSchemas" | "allOf" | "anyOf"
-        | "oneOf" | "prefixItems" => Place::All(Kind::Schema),
+        "properties" | "patternProperties" | "$defs" | "definitions" | "dependentSchemas"
+        | "allOf" | "anyOf" | "oneOf" | "prefixItems" => Place::All(Kind::Schema),
         "items"
         | "additionalProperties"
         | "not"

@@ -32,8 +32,10 @@ pub(super) fn write<'a>(source: &Source<'_, 'a>, bundle: &mut Bundle<'a>, docume
             let Some(node) = entry(&mut item, &method) else { continue };
             let Some(responses) = entry(node, "responses") else { continue };
             for (status, problems) in by_status(source, operation) {
-                let names: Vec<String> =
-                    problems.iter().filter_map(|id| schema(source, bundle, document, *id, &mut schemas)).collect();
+                let names: Vec<String> = problems
+                    .iter()
+                    .filter_map(|id| schema(source, bundle, document, *id, &mut schemas))
+                    .collect();
                 let answer = response(source, bundle, &problems, &names);
                 merge(responses, &status.to_string(), &answer);
             }
@@ -69,11 +71,9 @@ fn by_status(source: &Source<'_, '_>, operation: &Operation) -> Vec<(u16, Vec<us
 }
 
 fn code_entry<'s, 'a>(source: &Source<'s, 'a>, problem: &Problem) -> Option<&'s CodeEntry<'a>> {
-    source
-        .registry
-        .codes
-        .iter()
-        .find(|entry| entry.node.place() == problem.origin.span && entry.node.pointer() == problem.origin.pointer)
+    source.registry.codes.iter().find(|entry| {
+        entry.node.place() == problem.origin.span && entry.node.pointer() == problem.origin.pointer
+    })
 }
 
 /// Returns the name of the schema of a problem, and creates it at the first use.
@@ -107,7 +107,12 @@ fn schema<'a>(
 }
 
 /// The part of the schema that is specific to this problem code.
-fn pinned<'a>(source: &Source<'_, 'a>, bundle: &mut Bundle<'a>, problem: &Problem, code: &CodeEntry<'a>) -> Literal {
+fn pinned<'a>(
+    source: &Source<'_, 'a>,
+    bundle: &mut Bundle<'a>,
+    problem: &Problem,
+    code: &CodeEntry<'a>,
+) -> Literal {
     let mut properties = Vec::new();
     for member in &problem.members {
         if let MemberSource::Pinned(value) = &member.source {
@@ -142,13 +147,23 @@ fn constant(version: Version, value: &Literal) -> Literal {
 }
 
 /// A response that describes all problems with the same status.
-fn response<'a>(source: &Source<'_, 'a>, bundle: &mut Bundle<'a>, problems: &[usize], names: &[String]) -> Literal {
-    let problems: Vec<&Problem> = problems.iter().filter_map(|id| source.contract.problems.get(*id)).collect();
-    let entries: Vec<&CodeEntry<'a>> = problems.iter().filter_map(|problem| code_entry(source, problem)).collect();
-    let sentences: Vec<&str> =
-        entries.iter().map(|entry| entry.means.or(entry.title).unwrap_or(entry.code).trim()).collect();
+fn response<'a>(
+    source: &Source<'_, 'a>,
+    bundle: &mut Bundle<'a>,
+    problems: &[usize],
+    names: &[String],
+) -> Literal {
+    let problems: Vec<&Problem> =
+        problems.iter().filter_map(|id| source.contract.problems.get(*id)).collect();
+    let entries: Vec<&CodeEntry<'a>> =
+        problems.iter().filter_map(|problem| code_entry(source, problem)).collect();
+    let sentences: Vec<&str> = entries
+        .iter()
+        .map(|entry| entry.means.or(entry.title).unwrap_or(entry.code).trim())
+        .collect();
     let mut refs: Vec<Literal> = names.iter().map(|name| to_component("schemas", name)).collect();
-    let schema = if refs.len() == 1 { refs.remove(0) } else { object([("oneOf", Literal::Array(refs))]) };
+    let schema =
+        if refs.len() == 1 { refs.remove(0) } else { object([("oneOf", Literal::Array(refs))]) };
     let media = object([("schema", schema)]);
     let mut members = vec![("description".to_owned(), string(sentences.join(" ")))];
     let headers = headers(bundle, &problems, &entries);
@@ -160,10 +175,16 @@ fn response<'a>(source: &Source<'_, 'a>, bundle: &mut Bundle<'a>, problems: &[us
     Literal::Object(members)
 }
 
-/// Headers of all problems with the same status. A header is required only if every problem requires it.
-fn headers<'a>(bundle: &mut Bundle<'a>, problems: &[&Problem], entries: &[&CodeEntry<'a>]) -> Vec<(String, Literal)> {
+/// Headers of all problems with the same status. A header is required only if every problem
+/// requires it.
+fn headers<'a>(
+    bundle: &mut Bundle<'a>,
+    problems: &[&Problem],
+    entries: &[&CodeEntry<'a>],
+) -> Vec<(String, Literal)> {
     let mut headers: Vec<(String, Literal)> = Vec::new();
-    let nodes: Vec<(&'a str, Node<'a>)> = entries.iter().flat_map(|entry| entry.headers.iter().copied()).collect();
+    let nodes: Vec<(&'a str, Node<'a>)> =
+        entries.iter().flat_map(|entry| entry.headers.iter().copied()).collect();
     for (name, node) in nodes {
         if headers.iter().any(|(known, _)| known == name) {
             continue;
@@ -203,7 +224,9 @@ fn beside(own: &mut Literal, answer: &Literal) {
         let variants: Vec<Literal> =
             [get(known, "schema"), get(&media, "schema")].into_iter().flatten().cloned().collect();
         match entry(known, "schema") {
-            Some(schema) if variants.len() == 2 => *schema = object([("oneOf", Literal::Array(variants))]),
+            Some(schema) if variants.len() == 2 => {
+                *schema = object([("oneOf", Literal::Array(variants))])
+            }
             _ => *known = media,
         }
     }

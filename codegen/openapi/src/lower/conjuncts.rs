@@ -1,6 +1,7 @@
 //! Reads schemas without lowering them: which properties they have, and the value of a keyword.
 //!
-//! References and `allOf` are followed, so that a schema is a list of schemas that must all be satisfied.
+//! References and `allOf` are followed, so that a schema is a list of schemas that must all be
+//! satisfied.
 
 use super::context::{Lowering, resolved_docs};
 use counterpart_document::load::Node;
@@ -22,22 +23,27 @@ impl<'a> Lowering<'a> {
         let mut seen = HashSet::new();
         let mut waiting = vec![schema];
         while let Some(next) = waiting.pop() {
-            let Some(resolved) = self.resolver.follow(next, Position::Schema, &mut self.diagnostics) else { continue };
+            let Some(resolved) =
+                self.resolver.follow(next, Position::Schema, &mut self.diagnostics)
+            else {
+                continue;
+            };
             let own: Vec<Node<'a>> = resolved.siblings().chain([resolved.node]).collect();
             for node in own.into_iter().rev() {
                 if !seen.insert(node.identity()) {
                     continue;
                 }
                 found.push(node);
-                let parts: Vec<Node<'a>> = node.get("allOf").map(|parts| parts.items().collect()).unwrap_or_default();
+                let parts: Vec<Node<'a>> =
+                    node.get("allOf").map(|parts| parts.items().collect()).unwrap_or_default();
                 waiting.extend(parts.into_iter().rev());
             }
         }
         found
     }
 
-    /// The properties of an object schema in document order. If several schemas define a property, the last one is
-    /// returned, since it usually restricts the previous ones.
+    /// The properties of an object schema in document order. If several schemas define a property,
+    /// the last one is returned, since it usually restricts the previous ones.
     pub(super) fn properties(&mut self, schema: Node<'a>) -> Vec<Property<'a>> {
         let conjuncts = self.conjuncts(schema);
         let required: Vec<&str> = conjuncts
@@ -72,15 +78,19 @@ impl<'a> Lowering<'a> {
         self.conjuncts(schema).into_iter().find_map(|conjunct| conjunct.get(keyword))
     }
 
-    /// The schemas of a `oneOf` or `anyOf` except those of `null`; the schema itself if it has a `type` or no union.
+    /// The schemas of a `oneOf` or `anyOf` except those of `null`; the schema itself if it has a
+    /// `type` or no union.
     pub(super) fn alternatives(&mut self, schema: Node<'a>) -> Vec<Node<'a>> {
         let union = self.keyword(schema, "anyOf").or_else(|| self.keyword(schema, "oneOf"));
-        let Some(union) = union.filter(|_| self.keyword(schema, "type").is_none()) else { return vec![schema] };
+        let Some(union) = union.filter(|_| self.keyword(schema, "type").is_none()) else {
+            return vec![schema];
+        };
         union.items().filter(|variant| !self.is_null(*variant)).collect()
     }
 
     fn is_null(&mut self, schema: Node<'a>) -> bool {
-        let is_only_null = |values: Node<'a>| values.is_array() && values.items().all(Node::is_null);
+        let is_only_null =
+            |values: Node<'a>| values.is_array() && values.items().all(Node::is_null);
         self.keyword(schema, "type").and_then(Node::as_str) == Some("null")
             || self.keyword(schema, "const").is_some_and(Node::is_null)
             || self.keyword(schema, "enum").is_some_and(is_only_null)
@@ -99,7 +109,8 @@ impl<'a> Lowering<'a> {
             return true;
         }
         let alternatives = self.alternatives(schema);
-        !alternatives.is_empty() && alternatives.into_iter().all(|variant| self.has_binary_keywords(variant))
+        !alternatives.is_empty()
+            && alternatives.into_iter().all(|variant| self.has_binary_keywords(variant))
     }
 
     fn has_binary_keywords(&mut self, schema: Node<'a>) -> bool {
@@ -114,6 +125,7 @@ impl<'a> Lowering<'a> {
         }
         let encoded = self.keyword(schema, "contentEncoding").is_some();
         let media = text(self.keyword(schema, "contentMediaType"));
-        media.is_some_and(|media| !media.contains("json") && !media.starts_with("text/")) && !encoded
+        media.is_some_and(|media| !media.contains("json") && !media.starts_with("text/"))
+            && !encoded
     }
 }

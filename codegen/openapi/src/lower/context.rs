@@ -14,11 +14,13 @@ use counterpart_model::Docs;
 
 pub(super) use super::schema::{docs, origin};
 
-const EXAMPLE: &[&str] = &["summary", "description", "value", "dataValue", "serializedValue", "externalValue", "$ref"];
+const EXAMPLE: &[&str] =
+    &["summary", "description", "value", "dataValue", "serializedValue", "externalValue", "$ref"];
 
 /// A message such as "`parameters` expects an array".
 pub(super) fn expectation(node: Node<'_>, wanted: &str) -> String {
-    node.key().map_or_else(|| format!("expected {wanted}"), |name| format!("`{name}` expects {wanted}"))
+    node.key()
+        .map_or_else(|| format!("expected {wanted}"), |name| format!("`{name}` expects {wanted}"))
 }
 
 /// Returned after a diagnostic was added, to skip the operation or another part of the document.
@@ -72,7 +74,11 @@ impl<'a> Lowering<'a> {
     }
 
     /// Reads a required string.
-    pub(super) fn required_text(&mut self, node: Node<'a>, member: &str) -> Result<&'a str, Reported> {
+    pub(super) fn required_text(
+        &mut self,
+        node: Node<'a>,
+        member: &str,
+    ) -> Result<&'a str, Reported> {
         if node.get(member).is_none() {
             self.missing(node, member);
         }
@@ -81,9 +87,12 @@ impl<'a> Lowering<'a> {
 
     pub(super) fn missing(&mut self, node: Node<'a>, member: &str) {
         self.diagnostics.push(
-            Diagnostic::skipped(codes::operation::MISSING_MEMBER, format!("missing property `{member}`"))
-                .at(node.place(), "required here")
-                .help(format!("add `{member}`")),
+            Diagnostic::skipped(
+                codes::operation::MISSING_MEMBER,
+                format!("missing property `{member}`"),
+            )
+            .at(node.place(), "required here")
+            .help(format!("add `{member}`")),
         );
     }
 
@@ -112,15 +121,19 @@ impl<'a> Lowering<'a> {
     fn expect(&mut self, node: Node<'a>, holds: bool, wanted: &str) -> bool {
         if !holds {
             let message = format!("{}, found {}", expectation(node, wanted), node.described());
-            self.diagnostics
-                .push(Diagnostic::warning(codes::operation::WRONG_TYPE, message).at(node.span(), "ignored"));
+            self.diagnostics.push(
+                Diagnostic::warning(codes::operation::WRONG_TYPE, message)
+                    .at(node.span(), "ignored"),
+            );
         }
         holds
     }
 
     /// Reports properties that OpenAPI does not define for this object.
     pub(super) fn known(&mut self, node: Node<'a>, what: &str, known: &[&str]) {
-        let strange = node.members().filter(|member| !member.name.starts_with("x-") && !known.contains(&member.name));
+        let strange = node
+            .members()
+            .filter(|member| !member.name.starts_with("x-") && !known.contains(&member.name));
         for member in strange {
             let mut diagnostic = Diagnostic::unsupported(
                 codes::operation::UNKNOWN_MEMBER,
@@ -163,7 +176,10 @@ impl<'a> Lowering<'a> {
 pub(super) fn resolved_docs(resolved: &Resolved<'_>) -> Docs {
     let mut docs = docs(resolved.node);
     for beside in resolved.through.iter().rev().map(|node| super::schema::docs(*node)) {
-        docs = Docs { summary: beside.summary.or(docs.summary), description: beside.description.or(docs.description) };
+        docs = Docs {
+            summary: beside.summary.or(docs.summary),
+            description: beside.description.or(docs.description),
+        };
     }
     docs
 }

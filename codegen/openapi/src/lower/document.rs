@@ -22,7 +22,11 @@ const ROOT: &[&str] = &[
 
 /// Paths, names and properties of objects to check for unknown properties.
 const OBJECTS: &[(&[&str], &str, &[&str])] = &[
-    (&["info"], "`info`", &["title", "summary", "description", "termsOfService", "contact", "license", "version"]),
+    (
+        &["info"],
+        "`info`",
+        &["title", "summary", "description", "termsOfService", "contact", "license", "version"],
+    ),
     (&["info", "contact"], "`contact`", &["name", "url", "email"]),
     (&["info", "license"], "`license`", &["name", "identifier", "url"]),
     (
@@ -44,8 +48,16 @@ const OBJECTS: &[(&[&str], &str, &[&str])] = &[
     ),
 ];
 
-const LINK: &[&str] =
-    &["operationRef", "operationId", "parameters", "requestBody", "description", "server", "$ref", "summary"];
+const LINK: &[&str] = &[
+    "operationRef",
+    "operationId",
+    "parameters",
+    "requestBody",
+    "description",
+    "server",
+    "$ref",
+    "summary",
+];
 
 /// Supported dialects: those of OpenAPI 3.1 and 3.2, and JSON Schema 2020-12.
 const DIALECTS: &[&str] = &[
@@ -57,11 +69,15 @@ const DIALECTS: &[&str] = &[
 fn dialect(lowering: &mut Lowering<'_>) {
     let root = lowering.root;
     let Some(node) = root.get("jsonSchemaDialect") else { return };
-    let known = node.as_str().is_some_and(|dialect| DIALECTS.contains(&dialect.trim_end_matches('#')));
+    let known =
+        node.as_str().is_some_and(|dialect| DIALECTS.contains(&dialect.trim_end_matches('#')));
     if !known {
         lowering.diagnostics.push(
-            Diagnostic::unsupported(codes::operation::DIALECT, "unsupported dialect of JSON Schema")
-                .at(node.span(), "read as in OpenAPI 3.1"),
+            Diagnostic::unsupported(
+                codes::operation::DIALECT,
+                "unsupported dialect of JSON Schema",
+            )
+            .at(node.span(), "read as in OpenAPI 3.1"),
         );
     }
 }
@@ -89,9 +105,12 @@ pub(super) fn webhooks(lowering: &mut Lowering<'_>) {
     let root = lowering.root;
     for (name, webhook) in lowering.map(root, "webhooks") {
         lowering.diagnostics.push(
-            Diagnostic::unsupported(codes::operation::WEBHOOKS, format!("webhook `{name}` is not generated"))
-                .at(webhook.place(), "ignored")
-                .help(super::operation::WEBHOOKS_HELP),
+            Diagnostic::unsupported(
+                codes::operation::WEBHOOKS,
+                format!("webhook `{name}` is not generated"),
+            )
+            .at(webhook.place(), "ignored")
+            .help(super::operation::WEBHOOKS_HELP),
         );
     }
 }
@@ -117,7 +136,11 @@ pub(crate) fn version(text: &str) -> Version {
             rust.push(character);
         } else if character.is_ascii_alphabetic() {
             let starts = !before.is_ascii_alphabetic();
-            rust.push(if starts { character.to_ascii_uppercase() } else { character.to_ascii_lowercase() });
+            rust.push(if starts {
+                character.to_ascii_uppercase()
+            } else {
+                character.to_ascii_lowercase()
+            });
         }
         before = character;
     }
@@ -152,8 +175,21 @@ mod tests {
 
     #[test]
     fn versions() {
-        let shown = ["1.4.0", "v1", "2020-08-27", "master", "1.0.0-rc.1+5", "1.0.0-rc1", "", "v0.1.0-wip", "…"]
-            .map(|text| version(text).rust);
-        assert_eq!(shown.join(" "), "V1_4_0 V1 V2020_08_27 VMaster V1_0_0Rc1_5 V1_0_0Rc1 V0 V0_1_0Wip V0");
+        let shown = [
+            "1.4.0",
+            "v1",
+            "2020-08-27",
+            "master",
+            "1.0.0-rc.1+5",
+            "1.0.0-rc1",
+            "",
+            "v0.1.0-wip",
+            "…",
+        ]
+        .map(|text| version(text).rust);
+        assert_eq!(
+            shown.join(" "),
+            "V1_4_0 V1 V2020_08_27 VMaster V1_0_0Rc1_5 V1_0_0Rc1 V0 V0_1_0Wip V0"
+        );
     }
 }

@@ -21,7 +21,10 @@ pub(super) fn essence(text: &str) -> Option<String> {
     let essence = text.split(';').next().unwrap_or_default().trim().to_ascii_lowercase();
     let (kind, subtype) = essence.split_once('/')?;
     let token = |text: &str| {
-        !text.is_empty() && text.bytes().all(|byte| byte.is_ascii_alphanumeric() || b"!#$%&'*+-.^_`|~".contains(&byte))
+        !text.is_empty()
+            && text
+                .bytes()
+                .all(|byte| byte.is_ascii_alphanumeric() || b"!#$%&'*+-.^_`|~".contains(&byte))
     };
     (token(kind) && token(subtype)).then_some(essence)
 }
@@ -33,14 +36,17 @@ pub(super) fn family(essence: &str) -> Family {
         ("application", "x-www-form-urlencoded") => Family::Form,
         ("multipart", _) => Family::Multipart,
         ("text", "event-stream") => Family::EventStream,
-        ("application" | "text", "jsonl" | "x-ndjson" | "ndjson" | "json-seq" | "x-jsonlines" | "jsonlines") => {
-            Family::JsonLines
-        }
+        (
+            "application" | "text",
+            "jsonl" | "x-ndjson" | "ndjson" | "json-seq" | "x-jsonlines" | "jsonlines",
+        ) => Family::JsonLines,
         ("application" | "text", "xml") => Family::Xml,
         ("*" | "application", "*") => Family::Any,
         (_, subtype) if subtype.ends_with("+json") => Family::Json,
         (_, subtype) if subtype.ends_with("+xml") && kind != "image" => Family::Xml,
-        ("text", _) | ("application", "yaml" | "x-yaml" | "javascript" | "graphql" | "sql") => Family::Text,
+        ("text", _) | ("application", "yaml" | "x-yaml" | "javascript" | "graphql" | "sql") => {
+            Family::Text
+        }
         (_, subtype) if subtype.ends_with("+yaml") => Family::Text,
         _ => Family::Bytes,
     }

@@ -1,6 +1,7 @@
 //! Lowering: translates OpenAPI documents into the model that all later stages share.
 //!
-//! Later stages never read a document. Whatever the model cannot express is reported here, with its position.
+//! Later stages never read a document. Whatever the model cannot express is reported here, with its
+//! position.
 
 mod body;
 mod conjuncts;
@@ -29,7 +30,9 @@ use context::{Lowering, docs, origin};
 use counterpart_diagnostic::{Diagnostic, Diagnostics, SourceId, codes};
 use counterpart_document::load::Identity;
 use counterpart_document::resolve::Resolver;
-use counterpart_model::{Contract, Method, Operation, Shape, Type, TypeId, Types, Webhooks, references};
+use counterpart_model::{
+    Contract, Method, Operation, Shape, Type, TypeId, Types, Webhooks, references,
+};
 use operation::{Draft, Site};
 use paging::{PageOptions, PageReport};
 pub use pattern::Dialect;
@@ -50,26 +53,34 @@ pub struct Settings {
 /// Choices about how a document is lowered.
 #[derive(Debug, Clone, Default, PartialEq, Eq)]
 #[non_exhaustive]
-#[expect(clippy::struct_excessive_bools, reason = "each is a choice of its own, which callers set by name")]
+#[expect(
+    clippy::struct_excessive_bools,
+    reason = "each is a choice of its own, which callers set by name"
+)]
 pub struct Options {
     /// The operations to lower. Unless it is empty, the contract only has the types that they use.
     pub selection: Selection,
-    /// True if the conventions of frameworks such as FastAPI and ASP.NET are recognized. This changes names and types.
+    /// True if the conventions of frameworks such as FastAPI and ASP.NET are recognized. This
+    /// changes names and types.
     pub knows_frameworks: bool,
     /// The Rust types of strings and numbers, by their `format`.
     pub format_types: std::collections::BTreeMap<String, counterpart_model::OwnType>,
-    /// True if webhooks and callbacks are lowered, which adds types and can change others. Otherwise they are reported.
+    /// True if webhooks and callbacks are lowered, which adds types and can change others.
+    /// Otherwise they are reported.
     pub has_webhooks: bool,
     /// True if the model has the shapes and names of the interface `v3`.
     pub is_v3: bool,
-    /// True if types also hold the valid values that those of earlier interfaces lack, as they do with `is_v3`. It is for
-    /// tools that generate no code, which also get the operations with `style: cookie`.
+    /// True if types also hold the valid values that those of earlier interfaces lack, as they do
+    /// with `is_v3`. It is for tools that generate no code, which also get the operations with
+    /// `style: cookie`.
     pub holds_all_values: bool,
     /// The rules that give operations a pager.
     pub pages: PageOptions,
-    /// True if only the schemas of the root document are lowered. It need not be an OpenAPI document then.
+    /// True if only the schemas of the root document are lowered. It need not be an OpenAPI
+    /// document then.
     pub only_schemas: bool,
-    /// The files whose types come from other crates. The subtypes of a schema are also looked for in them.
+    /// The files whose types come from other crates. The subtypes of a schema are also looked for
+    /// in them.
     pub schema_files: Vec<SourceId>,
 }
 
@@ -93,9 +104,12 @@ pub struct Lowered<'w> {
 
 /// Lowers the resolver's root document.
 ///
-/// Operations that cannot be generated are skipped and reported. There is no contract at all if the root document is not
-/// an object.
-pub fn lower<'w>(resolver: &'w Resolver<'w>, settings: &Settings) -> (Option<Lowered<'w>>, Diagnostics) {
+/// Operations that cannot be generated are skipped and reported. There is no contract at all if the
+/// root document is not an object.
+pub fn lower<'w>(
+    resolver: &'w Resolver<'w>,
+    settings: &Settings,
+) -> (Option<Lowered<'w>>, Diagnostics) {
     lower_with_options(resolver, settings, &Options::default())
 }
 
@@ -114,10 +128,16 @@ pub fn lower_with_patterns<'w>(
     settings: &Settings,
     dialect: Dialect,
 ) -> (Option<Lowered<'w>>, Diagnostics) {
-    lower_document(Lowering::new(resolver, Patterns::of_dialect(dialect), Options::default()), settings)
+    lower_document(
+        Lowering::new(resolver, Patterns::of_dialect(dialect), Options::default()),
+        settings,
+    )
 }
 
-fn lower_document<'w>(mut lowering: Lowering<'w>, settings: &Settings) -> (Option<Lowered<'w>>, Diagnostics) {
+fn lower_document<'w>(
+    mut lowering: Lowering<'w>,
+    settings: &Settings,
+) -> (Option<Lowered<'w>>, Diagnostics) {
     if lowering.object(lowering.root).is_none() {
         return (None, lowering.diagnostics);
     }
@@ -136,7 +156,8 @@ fn lower_document<'w>(mut lowering: Lowering<'w>, settings: &Settings) -> (Optio
     let unknown_selections = lowering.options.selection.unknown(&sites, &webhooks);
     let (selected, others) = lowering.options.selection.split(sites);
     let unselected = others.iter().map(|site| (site.path, site.method)).collect();
-    let mut drafts: Vec<_> = selected.iter().flat_map(|site| operation::lower(&mut lowering, site)).collect();
+    let mut drafts: Vec<_> =
+        selected.iter().flat_map(|site| operation::lower(&mut lowering, site)).collect();
     long_running(&mut lowering, &mut drafts);
     lowering.problems.before_webhooks = lowering.problems.all().len();
     let shared = problem::vocabulary::scan(&mut lowering, &webhooks);
@@ -147,7 +168,15 @@ fn lower_document<'w>(mut lowering: Lowering<'w>, settings: &Settings) -> (Optio
     let (mut lowered, diagnostics) = contract(lowering, drafts, settings);
     let sites: Vec<Site<'w>> = selected.into_iter().chain(others).collect();
     lowered.pages = paging::apply(&page_options, &sites, &mut lowered.contract);
-    (Some(Lowered { unknown_selections, unselected, selected_webhooks: webhooks.len(), ..lowered }), diagnostics)
+    (
+        Some(Lowered {
+            unknown_selections,
+            unselected,
+            selected_webhooks: webhooks.len(),
+            ..lowered
+        }),
+        diagnostics,
+    )
 }
 
 struct Sites<'a> {
@@ -158,15 +187,21 @@ struct Sites<'a> {
 /// Finds and names all operations. Their names do not depend on the selection.
 fn sites<'a>(lowering: &mut Lowering<'a>) -> Sites<'a> {
     let sites = operation::sites(lowering);
-    let webhooks = if lowering.options.has_webhooks { operation::webhooks(lowering, &sites) } else { Vec::new() };
+    let webhooks = if lowering.options.has_webhooks {
+        operation::webhooks(lowering, &sites)
+    } else {
+        Vec::new()
+    };
     if sites.is_empty() && webhooks.is_empty() {
         let root = lowering.root;
-        let place = root.get("paths").map_or_else(|| root.span(), counterpart_document::load::Node::place);
+        let place =
+            root.get("paths").map_or_else(|| root.span(), counterpart_document::load::Node::place);
         lowering.diagnostics.push(
-            Diagnostic::warning(codes::operation::NO_OPERATIONS, "the document has no operations").at(
-                counterpart_diagnostic::Span::new(place.source, place.start, place.start),
-                "no operations in `paths`",
-            ),
+            Diagnostic::warning(codes::operation::NO_OPERATIONS, "the document has no operations")
+                .at(
+                    counterpart_diagnostic::Span::new(place.source, place.start, place.start),
+                    "no operations in `paths`",
+                ),
         );
     }
     lowering.problems.shared = problem::vocabulary::scan(lowering, &sites);
@@ -179,7 +214,9 @@ fn long_running<'a>(lowering: &mut Lowering<'a>, drafts: &mut [Draft<'a>]) {
     let operations: Vec<&Operation> = drafts.iter().map(|draft| &draft.operation).collect();
     for (at, draft) in drafts.iter().enumerate() {
         let Some(pending) = &draft.pending.long_running else { continue };
-        found.extend(policy::finish_long_running(lowering, pending, &operations).map(|work| (at, work)));
+        found.extend(
+            policy::finish_long_running(lowering, pending, &operations).map(|work| (at, work)),
+        );
     }
     for (at, work) in found {
         if let Some(draft) = drafts.get_mut(at) {
@@ -188,7 +225,11 @@ fn long_running<'a>(lowering: &mut Lowering<'a>, drafts: &mut [Draft<'a>]) {
     }
 }
 
-fn contract<'a>(mut lowering: Lowering<'a>, drafts: Vec<Draft<'a>>, settings: &Settings) -> (Lowered<'a>, Diagnostics) {
+fn contract<'a>(
+    mut lowering: Lowering<'a>,
+    drafts: Vec<Draft<'a>>,
+    settings: &Settings,
+) -> (Lowered<'a>, Diagnostics) {
     let (root, resolver) = (lowering.root, lowering.resolver);
     let info = root.get("info").unwrap_or(root);
     let name = document::name(&settings.name);
@@ -198,18 +239,37 @@ fn contract<'a>(mut lowering: Lowering<'a>, drafts: Vec<Draft<'a>>, settings: &S
     let servers = document::servers(&mut lowering, root);
     let declared = service::declared(&mut lowering);
     let [tags, webhook_tags] = [false, true].map(|is_webhook| -> Vec<Option<&str>> {
-        drafts.iter().filter(|draft| draft.is_webhook == is_webhook).map(|draft| draft.tag).collect()
+        drafts
+            .iter()
+            .filter(|draft| draft.is_webhook == is_webhook)
+            .map(|draft| draft.tag)
+            .collect()
     });
     let compact = lowering.notation.registry.is_some();
     let phases = lowering.notation.order.take().unwrap_or_else(x_counterpart::default_order);
-    let docs =
-        counterpart_model::Docs { summary: docs(info).summary.filter(|summary| *summary != title), ..docs(info) };
+    let docs = counterpart_model::Docs {
+        summary: docs(info).summary.filter(|summary| *summary != title),
+        ..docs(info)
+    };
     let schemes = std::mem::take(&mut lowering.schemes.all);
     let is_whole = lowering.options.selection.is_empty();
     let (problems, finished) = finish(lowering, drafts);
-    let Finished { types, mut operations, mut webhooks, answers, outside, registry, unenforced, diagnostics } =
-        finished;
-    let services = service::services(&declared, &Untagged { name: &name, summary: &title }, &mut operations, &tags);
+    let Finished {
+        types,
+        mut operations,
+        mut webhooks,
+        answers,
+        outside,
+        registry,
+        unenforced,
+        diagnostics,
+    } = finished;
+    let services = service::services(
+        &declared,
+        &Untagged { name: &name, summary: &title },
+        &mut operations,
+        &tags,
+    );
     let receivers = service::receivers(&declared, &mut webhooks, &webhook_tags);
     let mut contract = Contract {
         name,
@@ -238,7 +298,16 @@ fn contract<'a>(mut lowering: Lowering<'a>, drafts: Vec<Draft<'a>>, settings: &S
     let omissions = Omissions::new(unenforced, &diagnostics, is_whole);
     let (selected_webhooks, pages) = (0, PageReport::default());
     (
-        Lowered { contract, unknown_selections, unselected, selected_webhooks, pages, omissions, resolver, registry },
+        Lowered {
+            contract,
+            unknown_selections,
+            unselected,
+            selected_webhooks,
+            pages,
+            omissions,
+            resolver,
+            registry,
+        },
         diagnostics,
     )
 }
@@ -265,25 +334,38 @@ struct Finished<'a> {
 }
 
 /// Completes types, problems and responses to faults after all operations are lowered.
-fn finish<'a>(mut lowering: Lowering<'a>, drafts: Vec<Draft<'a>>) -> (Vec<counterpart_model::Problem>, Finished<'a>) {
+fn finish<'a>(
+    mut lowering: Lowering<'a>,
+    drafts: Vec<Draft<'a>>,
+) -> (Vec<counterpart_model::Problem>, Finished<'a>) {
     let mut diagnostics = std::mem::take(&mut lowering.diagnostics);
     let registered = |code: &str| lowering.problems.registered(code);
-    let schema::FinishedSchemas { mut types, unenforced } = lowering.schemas.finish(&mut diagnostics);
+    let schema::FinishedSchemas { mut types, unenforced } =
+        lowering.schemas.finish(&mut diagnostics);
     let main = main_names(&types, lowering.root.source());
     let use_main = &mut |id: &mut TypeId| *id = main.get(id).copied().unwrap_or(*id);
     let cursors: Vec<_> = drafts.iter().filter_map(|draft| draft.pending.cursor.as_ref()).collect();
     policy::apply_cursors(&cursors, &mut types, use_main, &mut diagnostics);
     let mut problems = lowering.problems.all().to_vec();
-    // Error types are compared across operations, so they use the main name of a type that has several.
+    // Error types are compared across operations, so they use the main name of a type that has
+    // several.
     problems.iter_mut().for_each(|problem| references::in_problem(problem, use_main));
     problem::naming::problems(&mut problems, lowering.problems.before_webhooks);
-    let listed: Vec<&str> = lowering.notation.registry.iter().flat_map(x_counterpart::Registry::listed).collect();
+    let listed: Vec<&str> =
+        lowering.notation.registry.iter().flat_map(x_counterpart::Registry::listed).collect();
     let broken = |code: &str| listed.contains(&code) && registered(code).is_none();
-    let known = faults::Known { problems: &problems, types: &types, registered: &registered, broken: &broken };
-    let mut prepared = faults::Prepared { violations: lowering.notation.violations, ..Default::default() };
+    let known = faults::Known {
+        problems: &problems,
+        types: &types,
+        registered: &registered,
+        broken: &broken,
+    };
+    let mut prepared =
+        faults::Prepared { violations: lowering.notation.violations, ..Default::default() };
     let (mut operations, mut webhooks) = (Vec::new(), Vec::new());
     for draft in drafts {
-        let root = lowering.notation.faults.as_deref().filter(|_| !draft.is_webhook).unwrap_or_default();
+        let root =
+            lowering.notation.faults.as_deref().filter(|_| !draft.is_webhook).unwrap_or_default();
         let answers = faults::answers(&known, &draft, root, &mut prepared, &mut diagnostics);
         let rejects = faults::rejects(&known, &draft, &mut prepared, &mut diagnostics);
         let mut operation = draft.operation;
@@ -296,7 +378,8 @@ fn finish<'a>(mut lowering: Lowering<'a>, drafts: Vec<Draft<'a>>) -> (Vec<counte
     }
     problem::naming::choices(&mut operations);
     problem::naming::choices(&mut webhooks);
-    let outside = faults::outside(&known, &lowering.notation.outside, &mut prepared, &mut diagnostics);
+    let outside =
+        faults::outside(&known, &lowering.notation.outside, &mut prepared, &mut diagnostics);
     // Operations outside a selection may use these.
     if lowering.options.selection.is_empty() {
         problem::compact::unused(&lowering.notation, &operations, &registered, &mut diagnostics);
@@ -306,5 +389,17 @@ fn finish<'a>(mut lowering: Lowering<'a>, drafts: Vec<Draft<'a>>) -> (Vec<counte
     faults::report_gaps(&prepared.gaps, &mut diagnostics);
     diagnostics.sort();
     let (answers, registry) = (prepared.all, lowering.notation.registry);
-    (problems, Finished { types, operations, webhooks, answers, outside, registry, unenforced, diagnostics })
+    (
+        problems,
+        Finished {
+            types,
+            operations,
+            webhooks,
+            answers,
+            outside,
+            registry,
+            unenforced,
+            diagnostics,
+        },
+    )
 }

@@ -24,7 +24,11 @@ pub(crate) fn parse(text: &str) -> Result<Parsed, Fault> {
     let (path, query) = cut(rest, '?');
     let inner = path.strip_prefix('/').ok_or(Fault::Relative)?;
     let segments = inner.split('/').map(segment).collect::<Result<_, _>>()?;
-    let template = PathTemplate { text: path.to_owned(), segments, query: query.map(pairs).unwrap_or_default() };
+    let template = PathTemplate {
+        text: path.to_owned(),
+        segments,
+        query: query.map(pairs).unwrap_or_default(),
+    };
     Ok(Parsed { template, fragment: fragment.map(str::to_owned) })
 }
 
@@ -111,7 +115,8 @@ pub(super) fn parameters(template: &PathTemplate) -> impl Iterator<Item = &str> 
     })
 }
 
-/// The template without the names of its parameters. It is the same for paths that a server cannot distinguish.
+/// The template without the names of its parameters. It is the same for paths that a server cannot
+/// distinguish.
 pub(super) fn shape(template: &PathTemplate) -> String {
     let mut shape = String::new();
     for segment in &template.segments {
@@ -136,13 +141,17 @@ pub(super) fn shape(template: &PathTemplate) -> String {
 mod tests {
     use super::*;
 
-    /// Compares the parts of a path. Parameters are in braces, and `|` separates the parts of a segment.
+    /// Compares the parts of a path. Parameters are in braces, and `|` separates the parts of a
+    /// segment.
     fn check(text: &str, expected: &str) {
         let shown = match parse(text) {
             Ok(Parsed { template, fragment }) => {
                 let segments: Vec<String> = template.segments.iter().map(show).collect();
-                let query: Vec<String> =
-                    template.query.iter().map(|(name, value)| format!(" ?{name}={value}")).collect();
+                let query: Vec<String> = template
+                    .query
+                    .iter()
+                    .map(|(name, value)| format!(" ?{name}={value}"))
+                    .collect();
                 let fragment = fragment.map(|fragment| format!(" #{fragment}")).unwrap_or_default();
                 format!("/{}{}{fragment}", segments.join("/"), query.concat())
             }

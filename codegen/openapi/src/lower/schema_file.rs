@@ -15,16 +15,22 @@ const LISTS: [&str; 3] = ["/components/schemas", "/$defs", "/definitions"];
 /// A file with one of these at its top is a schema itself.
 const KEYWORDS: [&str; 7] = ["$ref", "allOf", "anyOf", "enum", "oneOf", "properties", "type"];
 
-/// The schemas that a file lists with their names: in `components`, `$defs` or `definitions`, or else at its top.
+/// The schemas that a file lists with their names: in `components`, `$defs` or `definitions`, or
+/// else at its top.
 pub(super) fn listed_schemas(root: Node<'_>) -> Vec<(&str, Node<'_>)> {
     let mut lists: Vec<Node<'_>> = LISTS.iter().filter_map(|pointer| root.at(pointer)).collect();
-    if lists.is_empty() && root.get("openapi").is_none() && root.get("components").is_none() && !is_schema(root) {
+    if lists.is_empty()
+        && root.get("openapi").is_none()
+        && root.get("components").is_none()
+        && !is_schema(root)
+    {
         lists.push(root);
     }
     let members = lists.into_iter().flat_map(Node::members);
     // At the top of a file, there can also be `$schema` and extensions.
     let schemas = members.filter(|member| {
-        member.value.parent() != Some(root) || member.value.is_object() && !member.name.starts_with("x-")
+        member.value.parent() != Some(root)
+            || member.value.is_object() && !member.name.starts_with("x-")
     });
     schemas.map(|member| (member.name, member.value)).collect()
 }

@@ -5,7 +5,9 @@ use super::names::fields;
 use super::operation::Site;
 use counterpart_diagnostic::{Diagnostic, codes};
 use counterpart_document::load::Node;
-use counterpart_model::{Alternative, ApiKeyPlace, Flows, Name, Scheme, SchemeId, SchemeKind, Security};
+use counterpart_model::{
+    Alternative, ApiKeyPlace, Flows, Name, Scheme, SchemeId, SchemeKind, Security,
+};
 
 #[derive(Debug, Default)]
 pub(super) struct Schemes {
@@ -39,7 +41,13 @@ pub(super) fn schemes(lowering: &mut Lowering<'_>) -> Schemes {
         match kind(lowering, node) {
             Ok(kind) => {
                 let name = Name::new(name, "");
-                schemes.all.push(Scheme { name, docs: docs(node), origin: origin(node), kind, flows });
+                schemes.all.push(Scheme {
+                    name,
+                    docs: docs(node),
+                    origin: origin(node),
+                    kind,
+                    flows,
+                });
             }
             Err(Reported) => schemes.unsupported.push(name.to_owned()),
         }
@@ -52,7 +60,8 @@ pub(super) fn schemes(lowering: &mut Lowering<'_>) -> Schemes {
 /// The names of OAuth flows. Those that issue refresh tokens come first.
 const FLOWS: &[&str] = &["authorizationCode", "password", "clientCredentials", "implicit"];
 
-const FLOW: &[&str] = &["authorizationUrl", "deviceAuthorizationUrl", "tokenUrl", "refreshUrl", "scopes"];
+const FLOW: &[&str] =
+    &["authorizationUrl", "deviceAuthorizationUrl", "tokenUrl", "refreshUrl", "scopes"];
 
 fn flows<'a>(lowering: &mut Lowering<'a>, scheme: Node<'a>) -> Flows {
     let Some(flows) = scheme.get("flows") else { return Flows::default() };
@@ -61,14 +70,18 @@ fn flows<'a>(lowering: &mut Lowering<'a>, scheme: Node<'a>) -> Flows {
     for flow in flows.members().filter(|flow| !flow.name.starts_with("x-")) {
         lowering.known(flow.value, "a flow", FLOW);
     }
-    let url = |flow: Node<'a>, name: &str| flow.get(name)?.as_str().filter(|url| !url.is_empty()).map(str::to_owned);
+    let url = |flow: Node<'a>, name: &str| {
+        flow.get(name)?.as_str().filter(|url| !url.is_empty()).map(str::to_owned)
+    };
     let client_credentials = flows.get("clientCredentials");
-    let scopes = client_credentials.and_then(|flow| flow.get("scopes")).into_iter().flat_map(Node::members);
+    let scopes =
+        client_credentials.and_then(|flow| flow.get("scopes")).into_iter().flat_map(Node::members);
     let mut in_order = FLOWS.iter().filter_map(|name| flows.get(name));
     Flows {
         token_url: client_credentials.and_then(|flow| url(flow, "tokenUrl")),
         scopes: scopes.map(|scope| scope.name.to_owned()).collect(),
-        refresh_url: in_order.find_map(|flow| url(flow, "refreshUrl").or_else(|| url(flow, "tokenUrl"))),
+        refresh_url: in_order
+            .find_map(|flow| url(flow, "refreshUrl").or_else(|| url(flow, "tokenUrl"))),
     }
 }
 
@@ -90,11 +103,21 @@ fn kind<'a>(lowering: &mut Lowering<'a>, node: Node<'a>) -> Result<SchemeKind, R
                 "query" => ApiKeyPlace::Query,
                 "header" => ApiKeyPlace::Header,
                 "cookie" => ApiKeyPlace::Cookie,
-                other => return Err(unsupported(lowering, node, &format!("an API key cannot be `in: {other}`"))),
+                other => {
+                    return Err(unsupported(
+                        lowering,
+                        node,
+                        &format!("an API key cannot be `in: {other}`"),
+                    ));
+                }
             };
             Ok(SchemeKind::ApiKey(place, name))
         }
-        other => Err(unsupported(lowering, node, &format!("unknown type `{other}` of a security scheme"))),
+        other => Err(unsupported(
+            lowering,
+            node,
+            &format!("unknown type `{other}` of a security scheme"),
+        )),
     }
 }
 
@@ -106,10 +129,18 @@ fn unsupported(lowering: &mut Lowering<'_>, node: Node<'_>, message: &str) -> Re
 }
 
 /// The requirements of an operation, or of the whole document.
-pub(super) fn requirements<'a>(lowering: &mut Lowering<'a>, site: &Site<'a>) -> Result<Security, Reported> {
+pub(super) fn requirements<'a>(
+    lowering: &mut Lowering<'a>,
+    site: &Site<'a>,
+) -> Result<Security, Reported> {
     let operation = site.operation;
-    // The document's `security` names credentials that callers send. The owner of the API does not send them back.
-    let holder = if operation.get("security").is_some() || site.webhook.is_some() { operation } else { lowering.root };
+    // The document's `security` names credentials that callers send. The owner of the API does not
+    // send them back.
+    let holder = if operation.get("security").is_some() || site.webhook.is_some() {
+        operation
+    } else {
+        lowering.root
+    };
     let mut alternatives = Vec::new();
     let mut failed = false;
     for node in lowering.list(holder, "security") {
@@ -123,7 +154,11 @@ pub(super) fn requirements<'a>(lowering: &mut Lowering<'a>, site: &Site<'a>) -> 
     if failed { Err(Reported) } else { Ok(Security { alternatives, ignores_credentials }) }
 }
 
-fn alternative<'a>(lowering: &mut Lowering<'a>, operation: Node<'a>, node: Node<'a>) -> Result<Alternative, Reported> {
+fn alternative<'a>(
+    lowering: &mut Lowering<'a>,
+    operation: Node<'a>,
+    node: Node<'a>,
+) -> Result<Alternative, Reported> {
     let mut schemes = Vec::new();
     let node = lowering.object(node).ok_or(Reported)?;
     for member in node.members() {

@@ -6,7 +6,8 @@ use counterpart_document::load::Node;
 use counterpart_model::Served;
 use std::collections::BTreeSet;
 
-/// The operations and webhooks with one of the tags, and the named ones, with their callbacks. An empty selection has all.
+/// The operations and webhooks with one of the tags, and the named ones, with their callbacks. An
+/// empty selection has all.
 #[derive(Debug, Clone, Default, PartialEq, Eq)]
 #[non_exhaustive]
 pub struct Selection {
@@ -28,7 +29,10 @@ impl Selection {
         let mut waiting: Vec<&Site<'a>> = sites.iter().filter(|site| self.contains(site)).collect();
         while let Some(site) = waiting.pop() {
             if selected.insert(site.names.wire.clone()) {
-                waiting.extend(needed(site).filter_map(|name| sites.iter().find(|other| other.names.wire == name)));
+                waiting.extend(
+                    needed(site)
+                        .filter_map(|name| sites.iter().find(|other| other.names.wire == name)),
+                );
             }
         }
         sites.into_iter().partition(|site| selected.contains(&site.names.wire))
@@ -37,7 +41,9 @@ impl Selection {
     /// Returns true if a webhook is selected, or an operation that has it as a callback.
     pub(super) fn has_webhook(&self, site: &Site<'_>, selected: &[Site<'_>]) -> bool {
         let mut callers = site.webhook.iter().flat_map(|webhook| &webhook.callers);
-        self.contains(site) || callers.any(|caller| selected.iter().any(|operation| operation.names.wire == *caller))
+        self.contains(site)
+            || callers
+                .any(|caller| selected.iter().any(|operation| operation.names.wire == *caller))
     }
 
     /// A message for each tag and name that selects nothing.
@@ -46,10 +52,13 @@ impl Selection {
         let tags: BTreeSet<&str> = sites.clone().flat_map(tags).collect();
         let operations: BTreeSet<&str> = sites.flat_map(names).collect();
         let mut messages = Vec::new();
-        for (kind, given, known) in [("tag", &self.tags, tags), ("name", &self.operations, operations)] {
+        for (kind, given, known) in
+            [("tag", &self.tags, tags), ("name", &self.operations, operations)]
+        {
             for name in given.iter().filter(|name| !known.contains(name.as_str())) {
                 let nearest = nearest_name(name, known.iter().copied());
-                let hint = nearest.map(|meant| format!("; did you mean `{meant}`?")).unwrap_or_default();
+                let hint =
+                    nearest.map(|meant| format!("; did you mean `{meant}`?")).unwrap_or_default();
                 messages.push(format!("no operation has the {kind} `{name}`{hint}"));
             }
         }
@@ -73,11 +82,14 @@ fn names<'s>(site: &'s Site<'_>) -> impl Iterator<Item = &'s str> {
     id.into_iter().chain(webhook).chain([site.names.wire.as_str(), site.names.method.as_str()])
 }
 
-/// The operation that handles the requests of this one, and the one that reports the progress of its work.
+/// The operation that handles the requests of this one, and the one that reports the progress of
+/// its work.
 fn needed<'s>(site: &'s Site<'_>) -> impl Iterator<Item = &'s str> {
     let serving = match &site.served {
         Served::By(other) => Some(other.as_str()),
         Served::Itself => None,
     };
-    serving.into_iter().chain(site.operation.at("/x-counterpart/long-running/poll/operation").and_then(Node::as_str))
+    serving.into_iter().chain(
+        site.operation.at("/x-counterpart/long-running/poll/operation").and_then(Node::as_str),
+    )
 }

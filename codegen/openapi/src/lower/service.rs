@@ -1,5 +1,5 @@
-//! Creates the traits of the server: one for each tag, and one for operations without a tag, which is named after the
-//! contract.
+//! Creates the traits of the server: one for each tag, and one for operations without a tag, which
+//! is named after the contract.
 
 use super::context::{Lowering, docs};
 use super::names::{Claim, MODULES, Scope, TRAITS};
@@ -13,7 +13,8 @@ pub(super) struct Untagged<'u> {
     pub(super) summary: &'u str,
 }
 
-/// Returns the traits in the order of the declared tags, and assigns each operation to that of its first tag in `tags`.
+/// Returns the traits in the order of the declared tags, and assigns each operation to that of its
+/// first tag in `tags`.
 pub(super) fn services(
     declared: &[(&str, Node<'_>)],
     untagged: &Untagged<'_>,
@@ -37,9 +38,11 @@ pub(super) fn services(
         rust,
         field,
         docs: match tag {
-            Some(tag) => {
-                declared.iter().find(|(known, _)| *known == tag).map(|(_, node)| docs(*node)).unwrap_or_default()
-            }
+            Some(tag) => declared
+                .iter()
+                .find(|(known, _)| *known == tag)
+                .map(|(_, node)| docs(*node))
+                .unwrap_or_default(),
             None => Docs { summary: Some(summary.to_owned()), description: None },
         },
     };
@@ -61,7 +64,10 @@ pub(super) fn receivers(
     // Routers tell traits apart by their tag, so a tag with this name cannot have another trait.
     let default = tags.contains(&Some(NAME)).then_some(NAME);
     let tags: Vec<Option<&str>> = tags.iter().map(|tag| tag.or(default)).collect();
-    let untagged = Untagged { name: &super::document::name(NAME), summary: "Handlers of webhooks and callbacks." };
+    let untagged = Untagged {
+        name: &super::document::name(NAME),
+        summary: "Handlers of webhooks and callbacks.",
+    };
     services(declared, &untagged, webhooks, &tags)
 }
 
@@ -71,7 +77,11 @@ pub(super) fn declared<'a>(lowering: &mut Lowering<'a>) -> Vec<(&'a str, Node<'a
     let mut declared: Vec<(&'a str, Node<'a>)> = Vec::new();
     let mut seen = BTreeSet::new();
     for node in lowering.list(root, "tags") {
-        lowering.known(node, "a tag", &["name", "summary", "description", "externalDocs", "parent", "kind"]);
+        lowering.known(
+            node,
+            "a tag",
+            &["name", "summary", "description", "externalDocs", "parent", "kind"],
+        );
         lowering.known_aside(node);
         let Some(name) = lowering.text(node, "name") else { continue };
         if seen.insert(name) {

@@ -34,7 +34,9 @@ pub(super) fn text(status: Status) -> String {
 /// The name of an enum variant for this status.
 pub(super) fn variant(status: Status) -> String {
     let name = match status {
-        Status::Exact(status) => return reason(status).map_or_else(|| format!("Status{status}"), camel),
+        Status::Exact(status) => {
+            return reason(status).map_or_else(|| format!("Status{status}"), camel);
+        }
         Status::Range(1) => "Informational",
         Status::Range(2) => "Success",
         Status::Range(3) => "Redirection",
@@ -51,7 +53,10 @@ fn camel(reason: &str) -> String {
     let words = plain.split([' ', '-']).map(|word| {
         let mut characters = word.chars();
         let first = characters.next().map(|first| first.to_ascii_uppercase());
-        first.into_iter().chain(characters.map(|character| character.to_ascii_lowercase())).collect::<String>()
+        first
+            .into_iter()
+            .chain(characters.map(|character| character.to_ascii_lowercase()))
+            .collect::<String>()
     });
     words.collect()
 }
@@ -148,10 +153,12 @@ mod tests {
 
     #[test]
     fn variants() {
-        let shown = [200, 203, 405, 418, 414, 299, 505].map(|status| variant(Status::Exact(status)));
+        let shown =
+            [200, 203, 405, 418, 414, 299, 505].map(|status| variant(Status::Exact(status)));
         assert_eq!(
             shown.join(" "),
-            "Ok NonAuthoritativeInformation MethodNotAllowed ImATeapot UriTooLong Status299 HttpVersionNotSupported"
+            "Ok NonAuthoritativeInformation MethodNotAllowed ImATeapot UriTooLong Status299 \
+             HttpVersionNotSupported"
         );
     }
 }

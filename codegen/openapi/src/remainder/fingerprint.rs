@@ -10,11 +10,21 @@ use counterpart_document::resolve::{Position, Resolver};
 use super::targets;
 
 /// Properties without an effect on requests and responses.
-const IGNORED: &[&str] =
-    &["description", "summary", "title", "example", "examples", "externalDocs", "tags", "operationId", "$comment"];
+const IGNORED: &[&str] = &[
+    "description",
+    "summary",
+    "title",
+    "example",
+    "examples",
+    "externalDocs",
+    "tags",
+    "operationId",
+    "$comment",
+];
 
 /// Properties whose own properties are names that the author chose.
-const MAPS: &[&str] = &["properties", "patternProperties", "headers", "mapping", "encoding", "dependentSchemas"];
+const MAPS: &[&str] =
+    &["properties", "patternProperties", "headers", "mapping", "encoding", "dependentSchemas"];
 
 pub(super) struct Fingerprints<'r, 'w> {
     resolver: &'r Resolver<'w>,
@@ -59,12 +69,15 @@ impl<'r, 'w> Fingerprints<'r, 'w> {
 
     /// The loader limits the depth of a document, and with it this recursion.
     fn write(&self, node: Node<'w>, hasher: &mut DefaultHasher, found: &mut Vec<Node<'w>>) {
-        (node.is_object(), node.is_array(), node.as_str().is_some(), node.scalar_text()).hash(hasher);
+        (node.is_object(), node.is_array(), node.as_str().is_some(), node.scalar_text())
+            .hash(hasher);
         if node.get("$ref").is_some() {
             found.extend(targets(self.resolver, node, Position::Schema));
         }
         let is_map = node.key().is_some_and(|key| MAPS.contains(&key));
-        let counts = |member: &Member<'_>| is_map || !(IGNORED.contains(&member.name) || is_extension(member.name));
+        let counts = |member: &Member<'_>| {
+            is_map || !(IGNORED.contains(&member.name) || is_extension(member.name))
+        };
         let mut members: Vec<Member<'w>> = node.members().filter(counts).collect();
         members.sort_by_key(|member| member.name);
         (members.len(), node.items().count()).hash(hasher);
@@ -77,5 +90,7 @@ impl<'r, 'w> Fingerprints<'r, 'w> {
 }
 
 fn is_extension(name: &str) -> bool {
-    name.starts_with("x-") && !matches!(name, "x-counterpart" | "x-extensible-enum") && !name.contains('/')
+    name.starts_with("x-")
+        && !matches!(name, "x-counterpart" | "x-extensible-enum")
+        && !name.contains('/')
 }

@@ -11,8 +11,9 @@ use crate::literal;
 const MOST_SCHEMAS: usize = 256;
 
 impl<'w> Reader<'_, 'w> {
-    /// The keywords of a property, parameter, body or response. The search follows references, so it does not matter
-    /// where a schema is written. It stops at `properties`, which have their own details.
+    /// The keywords of a property, parameter, body or response. The search follows references, so
+    /// it does not matter where a schema is written. It stops at `properties`, which have their own
+    /// details.
     pub(super) fn keywords(&mut self, start: Node<'w>) -> Details {
         let mut details = Details::default();
         let (mut seen, mut waiting) = (Vec::new(), vec![start]);
@@ -27,7 +28,12 @@ impl<'w> Reader<'_, 'w> {
         details
     }
 
-    fn read_keywords(&mut self, schema: Node<'w>, details: &mut Details, inner: &mut Vec<Node<'w>>) {
+    fn read_keywords(
+        &mut self,
+        schema: Node<'w>,
+        details: &mut Details,
+        inner: &mut Vec<Node<'w>>,
+    ) {
         for member in schema.members() {
             let (name, value) = (member.name, member.value);
             let is_about_content = matches!(name, "contentMediaType" | "contentSchema");
@@ -37,15 +43,20 @@ impl<'w> Reader<'_, 'w> {
                 details.unenforced.insert(format!("{name}: {shown}"));
                 continue;
             }
-            // Generated code accepts the values of identical schemas, but other validators reject all of them.
+            // Generated code accepts the values of identical schemas, but other validators reject
+            // all of them.
             if name == "oneOf" && self.omissions.merged_unions.contains(&value.place()) {
                 details.unenforced.insert("oneOf: identical schemas".to_owned());
             }
             match name {
-                "x-extensible-enum" => details.known_values.extend(value.items().map(|item| literal(item).to_json())),
+                "x-extensible-enum" => {
+                    details.known_values.extend(value.items().map(|item| literal(item).to_json()))
+                }
                 "schema" | "items" | "additionalProperties" => inner.push(value),
                 "allOf" | "anyOf" | "oneOf" | "prefixItems" => inner.extend(value.items()),
-                "content" | "headers" | "patternProperties" => inner.extend(value.members().map(|entry| entry.value)),
+                "content" | "headers" | "patternProperties" => {
+                    inner.extend(value.members().map(|entry| entry.value))
+                }
                 _ => {}
             }
         }

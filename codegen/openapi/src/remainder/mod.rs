@@ -40,10 +40,17 @@ pub(crate) struct Omissions {
 }
 
 impl Omissions {
-    pub(crate) fn new(unenforced: HashSet<Identity>, diagnostics: &Diagnostics, is_whole: bool) -> Self {
-        let gaps = diagnostics.iter().filter(|found| GAPS.iter().any(|code| code.id == found.code.id));
-        let gaps = gaps.filter_map(|found| Some((found.labels.first()?.span, found.message.clone())));
-        let merged = diagnostics.iter().filter(|found| found.code.id == codes::lower::IDENTICAL_VARIANTS.id);
+    pub(crate) fn new(
+        unenforced: HashSet<Identity>,
+        diagnostics: &Diagnostics,
+        is_whole: bool,
+    ) -> Self {
+        let gaps =
+            diagnostics.iter().filter(|found| GAPS.iter().any(|code| code.id == found.code.id));
+        let gaps =
+            gaps.filter_map(|found| Some((found.labels.first()?.span, found.message.clone())));
+        let merged =
+            diagnostics.iter().filter(|found| found.code.id == codes::lower::IDENTICAL_VARIANTS.id);
         let merged_unions = merged.filter_map(|found| Some(found.labels.first()?.span)).collect();
         Self { unenforced, merged_unions, gaps: gaps.collect(), is_whole }
     }
@@ -93,10 +100,11 @@ impl<'w> Reader<'_, 'w> {
 
     fn properties(&mut self) {
         let contract = self.contract;
-        let of_objects = contract.types.iter().flat_map(|(_, definition)| match &definition.shape {
-            Shape::Object(object) => object.members.as_slice(),
-            _ => &[],
-        });
+        let of_objects =
+            contract.types.iter().flat_map(|(_, definition)| match &definition.shape {
+                Shape::Object(object) => object.members.as_slice(),
+                _ => &[],
+            });
         let of_problems = contract.problems.iter().flat_map(|problem| &problem.members);
         let of_problems = of_problems.filter_map(|member| match &member.source {
             MemberSource::Field(member) => Some(&**member),
@@ -104,11 +112,13 @@ impl<'w> Reader<'_, 'w> {
         });
         // `allOf` copies a property into many objects.
         let mut seen = HashSet::new();
-        for member in of_objects.chain(of_problems).filter(|member| seen.insert(member.origin.span)) {
+        for member in of_objects.chain(of_problems).filter(|member| seen.insert(member.origin.span))
+        {
             let Some(node) = self.node(&member.origin) else { continue };
             let mut details = self.keywords(node);
             let mut schemas = targets(self.resolver, node, Position::Schema).into_iter();
-            details.is_read_only = schemas.any(|schema| schema.get("readOnly").and_then(Node::as_bool) == Some(true));
+            details.is_read_only =
+                schemas.any(|schema| schema.get("readOnly").and_then(Node::as_bool) == Some(true));
             self.keep(&member.origin, details);
         }
     }
@@ -122,7 +132,8 @@ impl<'w> Reader<'_, 'w> {
             }
             for flow in entries(node, "flows") {
                 for keyword in ["authorizationUrl", "tokenUrl", "refreshUrl"] {
-                    let words = format!("`{keyword}` of the flow `{}`", flow.key().unwrap_or_default());
+                    let words =
+                        format!("`{keyword}` of the flow `{}`", flow.key().unwrap_or_default());
                     facts.extend(text(flow, keyword).map(|url| (words, url.to_owned())));
                 }
             }
@@ -140,13 +151,20 @@ fn servers(holder: Node<'_>) -> BTreeSet<String> {
         let Some(template) = text(server, "url") else { continue };
         let variables: Vec<Node<'_>> = entries(server, "variables").take(MOST_VARIABLES).collect();
         let with_defaults = |url: String| {
-            let default = |variable: &Node<'_>| text(*variable, "default").unwrap_or_default().to_owned();
-            let url = variables.iter().fold(url, |url, variable| fill(&url, *variable, &default(variable)));
+            let default =
+                |variable: &Node<'_>| text(*variable, "default").unwrap_or_default().to_owned();
+            let url = variables
+                .iter()
+                .fold(url, |url, variable| fill(&url, *variable, &default(variable)));
             if url == "/" { url } else { url.trim_end_matches('/').to_owned() }
         };
         urls.insert(with_defaults(template.to_owned()));
         for variable in &variables {
-            let values = variable.get("enum").into_iter().flat_map(Node::items).filter_map(Node::scalar_text);
+            let values = variable
+                .get("enum")
+                .into_iter()
+                .flat_map(Node::items)
+                .filter_map(Node::scalar_text);
             urls.extend(values.map(|value| with_defaults(fill(template, *variable, value))));
         }
     }
@@ -155,11 +173,14 @@ fn servers(holder: Node<'_>) -> BTreeSet<String> {
 
 fn fill(url: &str, variable: Node<'_>, value: &str) -> String {
     // Values with braces could multiply the length with each variable.
-    url.replace(&format!("{{{}}}", variable.key().unwrap_or_default()), &value.replace(['{', '}'], ""))
+    url.replace(
+        &format!("{{{}}}", variable.key().unwrap_or_default()),
+        &value.replace(['{', '}'], ""),
+    )
 }
 
-/// The end of a reference, after the objects on the way whose other properties count. Lowering has reported broken
-/// references.
+/// The end of a reference, after the objects on the way whose other properties count. Lowering has
+/// reported broken references.
 fn targets<'w>(resolver: &Resolver<'w>, node: Node<'w>, position: Position) -> Vec<Node<'w>> {
     let found = resolver.follow(node, position, &mut Diagnostics::default());
     found.map(|found| found.siblings().chain([found.node]).collect()).unwrap_or_default()

@@ -6,15 +6,25 @@ use counterpart_diagnostic::Span;
 use counterpart_document::load::Node;
 use counterpart_document::resolve::Position;
 use counterpart_model::{
-    Content, Details, ErrorKind, Fingerprint, HeaderField, Media, Method, Operation, Origin, PathPart,
-    SkippedOperation, Type, UnreadPart,
+    Content, Details, ErrorKind, Fingerprint, HeaderField, Media, Method, Operation, Origin,
+    PathPart, SkippedOperation, Type, UnreadPart,
 };
 
 use super::{Reader, entries, servers, targets, text};
 use crate::literal;
 
-const RESTRICTIONS: &[&str] =
-    &["properties", "items", "allOf", "anyOf", "oneOf", "enum", "const", "pattern", "minLength", "maxLength"];
+const RESTRICTIONS: &[&str] = &[
+    "properties",
+    "items",
+    "allOf",
+    "anyOf",
+    "oneOf",
+    "enum",
+    "const",
+    "pattern",
+    "minLength",
+    "maxLength",
+];
 
 /// A media type of the contract.
 struct KnownMedia<'c> {
@@ -26,32 +36,51 @@ struct KnownMedia<'c> {
 impl<'w> Reader<'_, 'w> {
     pub(super) fn skipped_operations(&mut self) {
         let root = self.resolver.workspace().root();
-        let generated: HashSet<Span> = self.contract.all_operations().map(|operation| operation.origin.span).collect();
+        let generated: HashSet<Span> =
+            self.contract.all_operations().map(|operation| operation.origin.span).collect();
         let webhooks = if root.get("webhooks").is_some() { "webhooks" } else { "x-webhooks" };
         for (section, is_webhook) in [("paths", false), (webhooks, true)] {
             for item in entries(root, section) {
                 let key = item.key().unwrap_or_default();
                 let path = if is_webhook { format!("/{key}") } else { key.to_owned() };
                 let items = targets(self.resolver, item, Position::PathItem);
-                let members = items.iter().flat_map(|item| item.members()).filter(|_| !path.starts_with("x-"));
-                let operations = members.filter(|member| Method::KEYS.contains(&member.name) || member.name == "query");
-                for member in operations.filter(|member| !generated.contains(&member.value.place())) {
+                let members = items
+                    .iter()
+                    .flat_map(|item| item.members())
+                    .filter(|_| !path.starts_with("x-"));
+                let operations = members
+                    .filter(|member| Method::KEYS.contains(&member.name) || member.name == "query");
+                for member in operations.filter(|member| !generated.contains(&member.value.place()))
+                {
                     let (node, method) = (member.value, member.name.to_ascii_uppercase());
-                    let name = text(node, "operationId").map_or_else(|| format!("{method} {key}"), str::to_owned);
+                    let name = text(node, "operationId")
+                        .map_or_else(|| format!("{method} {key}"), str::to_owned);
                     let content = self.operation_fingerprint(node, &items);
                     let mut details = Details::default();
                     details.sunset = sunset(node);
                     self.keep(&Origin { span: node.place(), pointer: node.pointer() }, details);
-                    self.found.skipped.push(SkippedOperation { name, method, path: path.clone(), is_webhook, content });
+                    self.found.skipped.push(SkippedOperation {
+                        name,
+                        method,
+                        path: path.clone(),
+                        is_webhook,
+                        content,
+                    });
                 }
             }
         }
     }
 
     /// Includes the parameters, servers and security that the operation inherits.
-    fn operation_fingerprint(&mut self, operation: Node<'w>, path_items: &[Node<'w>]) -> Fingerprint {
-        let shared = path_items.iter().flat_map(|item| [item.get("parameters"), item.get("servers")]);
-        let security = operation.get("security").or_else(|| self.resolver.workspace().root().get("security"));
+    fn operation_fingerprint(
+        &mut self,
+        operation: Node<'w>,
+        path_items: &[Node<'w>],
+    ) -> Fingerprint {
+        let shared =
+            path_items.iter().flat_map(|item| [item.get("parameters"), item.get("servers")]);
+        let security =
+            operation.get("security").or_else(|| self.resolver.workspace().root().get("security"));
         let nodes: Vec<Node<'w>> = shared.chain([security, Some(operation)]).flatten().collect();
         Fingerprint { hash: self.fingerprints.of(&nodes), span: operation.place() }
     }
@@ -71,7 +100,10 @@ impl<'w> Reader<'_, 'w> {
             let (media, headers) = match &case.kind {
                 ErrorKind::Coded(id) => {
                     let Some(problem) = self.contract.problems.get(id.0 as usize) else { continue };
-                    (vec![KnownMedia { name: &problem.media_type, is_opaque: false }], &problem.headers)
+                    (
+                        vec![KnownMedia { name: &problem.media_type, is_opaque: false }],
+                        &problem.headers,
+                    )
                 }
                 ErrorKind::Codeless { media, headers, .. } => (known(media), headers),
                 ErrorKind::Bare { headers } => (Vec::new(), headers),
@@ -89,7 +121,10 @@ impl<'w> Reader<'_, 'w> {
 
     fn operation_details(&mut self, operation: &Operation, node: Node<'w>) -> Details {
         let mut details = Details::default();
-        let holder = [Some(node), node.parent()].into_iter().flatten().find(|holder| holder.get("servers").is_some());
+        let holder = [Some(node), node.parent()]
+            .into_iter()
+            .flatten()
+            .find(|holder| holder.get("servers").is_some());
         details.servers = holder.map(servers).unwrap_or_default();
         details.sunset = sunset(node);
         if let Some(body) = node.get("requestBody").filter(|_| operation.body.is_none()) {
@@ -97,19 +132,26 @@ impl<'w> Reader<'_, 'w> {
         }
         for callback in entries(node, "callbacks") {
             let name = callback.key().unwrap_or_default();
-            let urls = targets(self.resolver, callback, Position::Object).into_iter().flat_map(Node::members);
+            let urls = targets(self.resolver, callback, Position::Object)
+                .into_iter()
+                .flat_map(Node::members);
             let urls = urls.filter(|url| !url.name.starts_with("x-"));
             details.callbacks.extend(urls.map(|url| (name.to_owned(), url.name.to_owned())));
             if !self.has_webhook(name) {
-                details.unread.push((UnreadPart::Callback(name.to_owned()), self.fingerprint(callback)));
+                details
+                    .unread
+                    .push((UnreadPart::Callback(name.to_owned()), self.fingerprint(callback)));
             }
         }
         details
     }
 
     fn has_webhook(&self, name: &str) -> bool {
-        let segments = self.contract.webhooks.operations.iter().flat_map(|webhook| &webhook.path.segments);
-        segments.flat_map(|segment| &segment.parts).any(|part| matches!(part, PathPart::Literal(own) if own == name))
+        let segments =
+            self.contract.webhooks.operations.iter().flat_map(|webhook| &webhook.path.segments);
+        segments
+            .flat_map(|segment| &segment.parts)
+            .any(|part| matches!(part, PathPart::Literal(own) if own == name))
     }
 
     /// Reads the details of a request body or response.
@@ -120,22 +162,33 @@ impl<'w> Reader<'_, 'w> {
         for media in entries(node, "content").filter(|_| !known.is_empty()) {
             let name = media.key().unwrap_or_default();
             let is_copy_of = |other: &KnownMedia<'_>| {
-                let other = media.parent().and_then(|content| content.get(other.name)).filter(|_| !other.is_opaque);
+                let other = media
+                    .parent()
+                    .and_then(|content| content.get(other.name))
+                    .filter(|_| !other.is_opaque);
                 other.is_some_and(|other| literal(other) == literal(media))
             };
             let fingerprint = match known.iter().find(|known| known.name == name) {
-                Some(known) if known.is_opaque && self.has_structure(media) => self.fingerprint(media),
+                Some(known) if known.is_opaque && self.has_structure(media) => {
+                    self.fingerprint(media)
+                }
                 Some(_) => continue,
                 // Its changes are judged at the other media type.
-                None if known.iter().any(is_copy_of) => Fingerprint { hash: 0, span: media.place() },
+                None if known.iter().any(is_copy_of) => {
+                    Fingerprint { hash: 0, span: media.place() }
+                }
                 None => self.fingerprint(media),
             };
             details.unread.push((UnreadPart::Media(name.to_owned()), fingerprint));
         }
         for header in entries(node, "headers") {
             let name = header.key().unwrap_or_default();
-            if headers.iter().all(|known| known.name.wire != name) && !name.eq_ignore_ascii_case("content-type") {
-                details.unread.push((UnreadPart::Header(name.to_owned()), self.fingerprint(header)));
+            if headers.iter().all(|known| known.name.wire != name)
+                && !name.eq_ignore_ascii_case("content-type")
+            {
+                details
+                    .unread
+                    .push((UnreadPart::Header(name.to_owned()), self.fingerprint(header)));
             }
         }
         self.keep(origin, details);
@@ -143,7 +196,10 @@ impl<'w> Reader<'_, 'w> {
 
     /// Returns true if the schema of a media type describes more than any string.
     fn has_structure(&self, media: Node<'w>) -> bool {
-        let schemas = media.get("schema").into_iter().flat_map(|node| targets(self.resolver, node, Position::Schema));
+        let schemas = media
+            .get("schema")
+            .into_iter()
+            .flat_map(|node| targets(self.resolver, node, Position::Schema));
         schemas.flat_map(Node::members).any(|member| match member.name {
             "type" => member.value.as_str() != Some("string"),
             name => RESTRICTIONS.contains(&name),
@@ -164,5 +220,8 @@ fn known(media: &[Media]) -> Vec<KnownMedia<'_>> {
         Content::Text(Type::Text(text)) => text.is_plain(),
         content => *content == Content::Bytes,
     };
-    media.iter().map(|media| KnownMedia { name: &media.media_type, is_opaque: is_opaque(&media.content) }).collect()
+    media
+        .iter()
+        .map(|media| KnownMedia { name: &media.media_type, is_opaque: is_opaque(&media.content) })
+        .collect()
 }

@@ -96,7 +96,10 @@ nonsense: {}",
 
 #[test]
 fn operations_without_supported_media_types_are_skipped() {
-    content("operations_without_supported_media_types_are_skipped", "application/xml: { schema: { type: string } }");
+    content(
+        "operations_without_supported_media_types_are_skipped",
+        "application/xml: { schema: { type: string } }",
+    );
 }
 
 #[test]
@@ -113,9 +116,18 @@ application/x-www-form-urlencoded:
       names: { oneOf: [{ type: string }, { type: array, items: { type: string } }] }
   encoding: { metadata: { style: deepObject, explode: true }, items: { style: deepObject, explode: true } }",
     );
-    content("multipart_as_bytes", "multipart/form-data: { schema: { type: string, format: binary } }");
-    content("forms_without_fields", "application/x-www-form-urlencoded: { schema: { type: string } }");
-    content("parts_without_names", "multipart/form-data: { schema: { type: array, items: { type: string } } }");
+    content(
+        "multipart_as_bytes",
+        "multipart/form-data: { schema: { type: string, format: binary } }",
+    );
+    content(
+        "forms_without_fields",
+        "application/x-www-form-urlencoded: { schema: { type: string } }",
+    );
+    content(
+        "parts_without_names",
+        "multipart/form-data: { schema: { type: array, items: { type: string } } }",
+    );
     content(
         "form_field_without_serialization",
         "\
@@ -206,9 +218,13 @@ components:
 
 #[test]
 fn item_schemas() {
-    let event = |data: &str| format!("{{ type: object, properties: {{ id: {{ type: string }}, data: {data} }} }}");
+    let event = |data: &str| {
+        format!("{{ type: object, properties: {{ id: {{ type: string }}, data: {data} }} }}")
+    };
     let json = |schema: &str| {
-        event(&format!("{{ type: string, contentMediaType: application/json, contentSchema: {schema} }}"))
+        event(&format!(
+            "{{ type: string, contentMediaType: application/json, contentSchema: {schema} }}"
+        ))
     };
     let streams = [
         ("lines", "application/jsonl", "{ $ref: '#/components/schemas/Tick' }".to_owned()),
@@ -221,7 +237,9 @@ fn item_schemas() {
         ),
     ];
     let paths = streams.map(|(name, media_type, items)| {
-        format!("  /{name}: {{ get: {{ responses: {{ '200': {{ content: {{ {media_type}: {{ itemSchema: {items} }} }} }} }} }} }}\n")
+        format!(
+            "  /{name}: {{ get: {{ responses: {{ '200': {{ content: {{ {media_type}: {{ itemSchema: {items} }} }} }} }} }} }}\n"
+        )
     });
     let head = "openapi: 3.2.0\ninfo: { title: Test, version: 1.0.0 }";
     let components = "components: { schemas: { Tick: { properties: { at: { type: integer } } } } }";
@@ -230,8 +248,12 @@ fn item_schemas() {
 
 #[test]
 fn rules_for_undeclared_parts_are_reported() {
-    for (rule, is_reported) in [("false", true), ("{ type: string }", true), ("true", false), ("{}", false)] {
-        let text = multipart(&format!("properties: {{ a: {{ type: string }} }}, additionalProperties: {rule}"));
+    for (rule, is_reported) in
+        [("false", true), ("{ type: string }", true), ("true", false), ("{}", false)]
+    {
+        let text = multipart(&format!(
+            "properties: {{ a: {{ type: string }} }}, additionalProperties: {rule}"
+        ));
         assert_eq!(text.contains("`additionalProperties` is not enforced"), is_reported, "{text}");
     }
 }
@@ -248,14 +270,21 @@ fn rules_for_lists_of_parts_are_reported() {
         let list = format!("{{ type: array, items: {{ type: string }}, {rule} }}");
         for schema in [format!("{{ anyOf: [{list}, {{ type: 'null' }}] }}"), list] {
             let text = multipart(&format!("properties: {{ a: {schema} }}"));
-            assert_eq!(text.matches("is not enforced for multipart bodies").count(), count, "{schema}: {text}");
+            assert_eq!(
+                text.matches("is not enforced for multipart bodies").count(),
+                count,
+                "{schema}: {text}"
+            );
         }
     }
 }
 
 /// Lowers a multipart body whose object has these keywords.
 fn multipart(keywords: &str) -> String {
-    let body = format!("{{ content: {{ multipart/form-data: {{ schema: {{ type: object, {keywords} }} }} }} }}");
-    let operation = format!("{{ requestBody: {body}, responses: {{ '204': {{ description: Done. }} }} }}");
+    let body = format!(
+        "{{ content: {{ multipart/form-data: {{ schema: {{ type: object, {keywords} }} }} }} }}"
+    );
+    let operation =
+        format!("{{ requestBody: {body}, responses: {{ '204': {{ description: Done. }} }} }}");
     super::lowered(&super::document(&format!("paths: {{ /x: {{ post: {operation} }} }}"))).text()
 }

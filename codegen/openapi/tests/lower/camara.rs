@@ -12,7 +12,8 @@ fn pinned(contract: &Contract) -> BTreeSet<(String, u16, String)> {
     for operation in &contract.operations {
         for case in &operation.errors {
             if let ErrorKind::Coded(id) = case.kind {
-                let problem = contract.problems.get(id.0 as usize).expect("a problem of the contract");
+                let problem =
+                    contract.problems.get(id.0 as usize).expect("a problem of the contract");
                 found.insert((operation.names.wire.clone(), problem.status, problem.code.clone()));
             }
         }
@@ -25,7 +26,8 @@ fn all_codes_are_found() {
     let Some(folder) = component("COUNTERPART_CAMARA") else { return };
     let folder = Path::new(&folder);
     let list = std::fs::read_to_string(folder.join("TRIPLES.tsv")).expect("the list of triples");
-    let rows: Vec<Vec<&str>> = list.lines().skip(1).map(|line| line.split('\t').collect()).collect();
+    let rows: Vec<Vec<&str>> =
+        list.lines().skip(1).map(|line| line.split('\t').collect()).collect();
     let documents: BTreeSet<&str> = rows.iter().filter_map(|row| row.first().copied()).collect();
     assert_eq!((documents.len(), rows.len()), (25, 814));
     let mut wrong = Vec::new();
@@ -38,12 +40,19 @@ fn all_codes_are_found() {
             .map(|row| (row[1].to_owned(), row[2].parse().expect("a status"), row[3].to_owned()))
             .collect();
         let found = pinned(contract);
-        wrong.extend(expected.difference(&found).map(|triple| format!("{document}: {triple:?} is missing")));
-        wrong.extend(found.difference(&expected).map(|triple| format!("{document}: {triple:?} is too much")));
+        wrong.extend(
+            expected.difference(&found).map(|triple| format!("{document}: {triple:?} is missing")),
+        );
+        wrong.extend(
+            found.difference(&expected).map(|triple| format!("{document}: {triple:?} is too much")),
+        );
         let expanded = super::lowered(lowered.expanded.as_deref().expect("an expanded document"));
         let again = pinned(expanded.contract.as_ref().expect("a contract"));
-        wrong
-            .extend(found.symmetric_difference(&again).map(|triple| format!("{document}: {triple:?} after expansion")));
+        wrong.extend(
+            found
+                .symmetric_difference(&again)
+                .map(|triple| format!("{document}: {triple:?} after expansion")),
+        );
     }
     assert!(wrong.is_empty(), "{}", wrong.join("\n"));
 }

@@ -1,4 +1,5 @@
-//! For each code of operations and `x-counterpart`, a document that causes it and the complete output.
+//! For each code of operations and `x-counterpart`, a document that causes it and the complete
+//! output.
 
 use counterpart_diagnostic::codes;
 use std::path::Path;
@@ -8,7 +9,8 @@ fn every_code_fires() {
     let folder = Path::new(env!("CARGO_MANIFEST_DIR")).join("tests/lower/snapshots");
     let mut snapshots = String::new();
     for entry in std::fs::read_dir(folder).expect("the snapshots") {
-        snapshots.push_str(&std::fs::read_to_string(entry.expect("a snapshot").path()).expect("text"));
+        snapshots
+            .push_str(&std::fs::read_to_string(entry.expect("a snapshot").path()).expect("text"));
     }
     let silent: Vec<&str> = codes::operation::ALL
         .iter()

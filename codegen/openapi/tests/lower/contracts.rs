@@ -1,4 +1,5 @@
-//! Tests with the contracts of this repository, and with a document that uses all of `x-counterpart`.
+//! Tests with the contracts of this repository, and with a document that uses all of
+//! `x-counterpart`.
 
 use super::{lowered_file, print};
 use counterpart_model::{Contract, ErrorKind, Status};
@@ -12,12 +13,16 @@ fn contracts() -> PathBuf {
 fn codes(contract: &Contract) -> Vec<(String, usize)> {
     let coded = |case: &&counterpart_model::ErrorCase| matches!(case.kind, ErrorKind::Coded(_));
     let operations = contract.operations.iter();
-    operations.map(|one| (one.names.wire.clone(), one.errors.iter().filter(coded).count())).collect()
+    operations
+        .map(|one| (one.names.wire.clone(), one.errors.iter().filter(coded).count()))
+        .collect()
 }
 
 #[test]
 fn the_notation() {
-    let lowered = lowered_file(&Path::new(env!("CARGO_MANIFEST_DIR")).join("tests/lower/fixtures/notation.yaml"));
+    let lowered = lowered_file(
+        &Path::new(env!("CARGO_MANIFEST_DIR")).join("tests/lower/fixtures/notation.yaml"),
+    );
     insta::assert_snapshot!("the_notation", lowered.text());
 }
 
@@ -49,7 +54,11 @@ fn provisioner() {
     assert_eq!(lowered.errors(), "");
     let contract = lowered.contract.expect("a contract");
     assert!(codes(&contract).iter().all(|(_, count)| *count == 0));
-    let poll = contract.operations.iter().find(|one| one.names.wire == "GetOperation").expect("the operation");
+    let poll = contract
+        .operations
+        .iter()
+        .find(|one| one.names.wire == "GetOperation")
+        .expect("the operation");
     let missing = poll.errors.iter().find(|case| case.status == Status::Exact(404)).expect("404");
     assert!(matches!(missing.kind, ErrorKind::Bare { .. }));
     assert!(!print::contract(&contract).is_empty());

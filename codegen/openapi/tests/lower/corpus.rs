@@ -29,7 +29,8 @@ fn every_document_is_lowered() {
         );
         written += operations;
         lowered_operations += contract.operations.len();
-        for diagnostic in lowered.diagnostics.iter().filter(|one| one.severity <= Severity::Skipped) {
+        for diagnostic in lowered.diagnostics.iter().filter(|one| one.severity <= Severity::Skipped)
+        {
             *skipped.entry(diagnostic.code.id).or_default() += 1;
         }
         // Larger documents take long in a build without optimisation.
@@ -38,21 +39,36 @@ fn every_document_is_lowered() {
         }
         let again = super::lowered(text);
         let count = again.contract.as_ref().map(|contract| contract.operations.len());
-        assert_eq!(count, Some(contract.operations.len()), "{} after expansion: {}", path.display(), again.errors());
+        assert_eq!(
+            count,
+            Some(contract.operations.len()),
+            "{} after expansion: {}",
+            path.display(),
+            again.errors()
+        );
     }
     println!("{lowered_operations} of {written} operations; skipped {skipped:?}");
-    assert!(lowered_operations * 100 >= written * 90, "{lowered_operations} of {written} operations are lowered");
+    assert!(
+        lowered_operations * 100 >= written * 90,
+        "{lowered_operations} of {written} operations are lowered"
+    );
 }
 
 /// The number of operations under `paths`.
 fn operations(text: &str) -> usize {
     let document: serde_json::Value = serde_json::from_str(text).expect("JSON");
     let paths = document.get("paths").and_then(serde_json::Value::as_object);
-    let items = paths.into_iter().flat_map(serde_json::Map::values).filter_map(serde_json::Value::as_object);
+    let items = paths
+        .into_iter()
+        .flat_map(serde_json::Map::values)
+        .filter_map(serde_json::Value::as_object);
     items
         .flat_map(serde_json::Map::keys)
         .filter(|key| {
-            matches!(key.as_str(), "get" | "put" | "post" | "delete" | "options" | "head" | "patch" | "trace")
+            matches!(
+                key.as_str(),
+                "get" | "put" | "post" | "delete" | "options" | "head" | "patch" | "trace"
+            )
         })
         .count()
 }

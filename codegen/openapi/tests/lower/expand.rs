@@ -1,5 +1,5 @@
-//! Tests for the expanded document. It must be valid OpenAPI in a single file, and have the same problem codes as the
-//! original.
+//! Tests for the expanded document. It must be valid OpenAPI in a single file, and have the same
+//! problem codes as the original.
 
 use super::{Lowered, document, lowered, lowered_file, lowered_from};
 use counterpart_model::{Contract, ErrorKind};
@@ -12,7 +12,9 @@ fn taxonomy(contract: &Contract) -> BTreeSet<(String, String, String)> {
     for operation in &contract.operations {
         for case in &operation.errors {
             let what = match case.kind {
-                ErrorKind::Coded(id) => contract.problems.get(id.0 as usize).expect("a problem").code.clone(),
+                ErrorKind::Coded(id) => {
+                    contract.problems.get(id.0 as usize).expect("a problem").code.clone()
+                }
                 ErrorKind::Codeless { .. } => "a body".to_owned(),
                 ErrorKind::Bare { .. } => "nothing".to_owned(),
             };
@@ -92,7 +94,10 @@ components:
     );
     let lowered = lowered(&text);
     same(&lowered);
-    insta::assert_snapshot!("problems_become_responses", lowered.expanded.expect("an expanded document"));
+    insta::assert_snapshot!(
+        "problems_become_responses",
+        lowered.expanded.expect("an expanded document")
+    );
 }
 
 #[test]
@@ -150,9 +155,14 @@ definitions:
 ",
         ),
     ];
-    let files: BTreeMap<PathBuf, Vec<u8>> =
-        files.into_iter().map(|(name, text)| (PathBuf::from(name), text.as_bytes().to_vec())).collect();
+    let files: BTreeMap<PathBuf, Vec<u8>> = files
+        .into_iter()
+        .map(|(name, text)| (PathBuf::from(name), text.as_bytes().to_vec()))
+        .collect();
     let lowered = lowered_from(Path::new("openapi.yaml"), &files);
     same(&lowered);
-    insta::assert_snapshot!("several_files_become_one", lowered.expanded.expect("an expanded document"));
+    insta::assert_snapshot!(
+        "several_files_become_one",
+        lowered.expanded.expect("an expanded document")
+    );
 }

@@ -209,7 +209,11 @@ fn order_of_phases() {
 responses: { '204': { description: Done. } }
 x-counterpart: { problems: [invalid_id, invalid_query, invalid_body, too_large, internal] }";
     around("invalid_order", &text("[constraint, shape, shape, speed, unreadable]"), operation);
-    around("incomplete_invalid_order", &text("[constraint, unreadable, gate, parameter]"), operation);
+    around(
+        "incomplete_invalid_order",
+        &text("[constraint, unreadable, gate, parameter]"),
+        operation,
+    );
 }
 
 #[test]

@@ -26,7 +26,8 @@ components:
 
 #[test]
 fn recursive_schemas() {
-    let circle = "    S0: { type: object, properties: { a: { $ref: '#/components/schemas/S0' } } }\n";
+    let circle =
+        "    S0: { type: object, properties: { a: { $ref: '#/components/schemas/S0' } } }\n";
     assert_eq!(lowered(&both(circle)).contract.map(|contract| contract.operations.len()), Some(1));
     let union = "    S0: { oneOf: [{ $ref: '#/components/schemas/S0' }, { $ref: '#/components/schemas/S0' }] }\n";
     assert!(lowered(&both(union)).contract.is_some());
@@ -38,11 +39,17 @@ fn exponentially_large_schemas() {
     for level in 0..12 {
         let next = format!("{{ $ref: '#/components/schemas/S{}' }}", level + 1);
         let members: Vec<String> = (0..12).map(|member| format!("m{member}: {next}")).collect();
-        let _ = writeln!(objects, "    S{level}: {{ type: object, properties: {{ {} }} }}", members.join(", "));
+        let _ = writeln!(
+            objects,
+            "    S{level}: {{ type: object, properties: {{ {} }} }}",
+            members.join(", ")
+        );
         let _ = writeln!(unions, "    S{level}: {{ oneOf: [{}] }}", vec![next; 12].join(", "));
     }
     objects.push_str("    S12: { type: string }\n");
-    unions.push_str("    S12: { type: object, required: [code], properties: { code: { const: A } } }\n");
+    unions.push_str(
+        "    S12: { type: object, required: [code], properties: { code: { const: A } } }\n",
+    );
     assert!(lowered(&both(&objects)).contract.is_some());
     assert!(lowered(&both(&unions)).contract.is_some());
 }
@@ -53,7 +60,8 @@ fn ten_thousand_equal_names() {
     for number in 0..10_000 {
         let _ = writeln!(
             paths,
-            "  /p{number}: {{ get: {{ operationId: x, tags: [t{number}], responses: {{ '204': {{ description: Done. }} }} }} }}"
+            "  /p{number}: {{ get: {{ operationId: x, tags: [t{number}], responses: {{ '204': {{ \
+             description: Done. }} }} }} }}"
         );
     }
     let contract = lowered(&document(&paths)).contract.expect("a contract");

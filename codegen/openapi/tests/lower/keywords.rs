@@ -1,4 +1,5 @@
-//! Checks that every property of OpenAPI 3.1 objects is modelled, reported, or known to have no effect.
+//! Checks that every property of OpenAPI 3.1 objects is modelled, reported, or known to have no
+//! effect.
 //!
 //! Properties of schemas have a table of their own in the tests of their module.
 
@@ -69,13 +70,19 @@ components:
 ";
 
 /// Objects in block style, with their indentation. Inserted properties need lines of their own.
-const BLOCKS: &[&str] = &["requestBody", "response", "responses", "operation", "pathItem", "components", "root"];
+const BLOCKS: &[&str] =
+    &["requestBody", "response", "responses", "operation", "pathItem", "components", "root"];
 
-/// The object, properties and their effect. Properties that the document already uses are not listed.
+/// The object, properties and their effect. Properties that the document already uses are not
+/// listed.
 const MEMBERS: &[(&str, &str, Becomes)] = &[
     ("root", "jsonSchemaDialect: https://spec.openapis.org/oas/3.1/dialect/base", Aside),
     ("root", "jsonSchemaDialect: https://else.example", Reported),
-    ("root", "webhooks: { made: { post: { responses: { '200': { description: Seen. } } } } }", Reported),
+    (
+        "root",
+        "webhooks: { made: { post: { responses: { '200': { description: Seen. } } } } }",
+        Reported,
+    ),
     ("root", "swagger: '2.0'", Reported),
     ("info", "summary: S", Aside),
     ("info", "description: D", Modelled),
@@ -213,7 +220,9 @@ fn with(place: &str, members: &str) -> String {
     for line in DOCUMENT.lines() {
         let block = BLOCKS.iter().find(|block| line.trim() == format!("‹{block}›"));
         match block {
-            Some(block) if *block == place => text.push_str(&line.replace(&format!("‹{block}›"), members)),
+            Some(block) if *block == place => {
+                text.push_str(&line.replace(&format!("‹{block}›"), members))
+            }
             Some(_) => continue,
             None => text.push_str(&line.replace(&format!(" ‹{place}›"), &format!(", {members}"))),
         }
@@ -225,9 +234,11 @@ fn with(place: &str, members: &str) -> String {
 /// The model without positions, and the diagnostics without line numbers.
 fn model_and_diagnostics(text: &str) -> (String, String) {
     let lowered = lowered(text);
-    let contract = lowered.contract.as_ref().map(|contract| format!("{contract:#?}")).unwrap_or_default();
+    let contract =
+        lowered.contract.as_ref().map(|contract| format!("{contract:#?}")).unwrap_or_default();
     let places = Regex::new(r"(start|end): \d+|pointer: .*").expect("a pattern");
-    let said: Vec<String> = lowered.diagnostics.iter().map(|one| format!("{} {}", one.code, one.message)).collect();
+    let said: Vec<String> =
+        lowered.diagnostics.iter().map(|one| format!("{} {}", one.code, one.message)).collect();
     (places.replace_all(&contract, "").into_owned(), said.join("\n"))
 }
 

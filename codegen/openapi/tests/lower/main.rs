@@ -1,4 +1,5 @@
-//! Tests that lower a part of a document, and compare the model and the diagnostics with a snapshot.
+//! Tests that lower a part of a document, and compare the model and the diagnostics with a
+//! snapshot.
 
 mod bodies;
 mod camara;
@@ -49,7 +50,9 @@ impl Lowered {
     /// Everything that stops the run, as text.
     fn errors(&self) -> String {
         let mut errors = Diagnostics::default();
-        for diagnostic in self.diagnostics.iter().filter(|diagnostic| diagnostic.severity == Severity::Error) {
+        for diagnostic in
+            self.diagnostics.iter().filter(|diagnostic| diagnostic.severity == Severity::Error)
+        {
             errors.push(diagnostic.clone());
         }
         print::diagnostics(&errors, &self.sources)
@@ -64,13 +67,16 @@ fn lowered_from(path: &Path, files: &dyn Files) -> Lowered {
 fn lowered_with(path: &Path, files: &dyn Files, options: &Options) -> Lowered {
     let (mut sources, mut diagnostics) = (Sources::default(), Diagnostics::default());
     let workspace = Workspace::load(path, files, &mut sources, &mut diagnostics);
-    let Some(workspace) = workspace else { return Lowered { contract: None, diagnostics, sources, expanded: None } };
+    let Some(workspace) = workspace else {
+        return Lowered { contract: None, diagnostics, sources, expanded: None };
+    };
     let Some(version) = Version::of(workspace.root(), &mut diagnostics) else {
         return Lowered { contract: None, diagnostics, sources, expanded: None };
     };
     let resolver = Resolver::new(&workspace, version);
     let stem = path.file_stem().unwrap_or_default().to_string_lossy().into_owned();
-    let (lowered, found) = lower_with_options(&resolver, &Settings { name: stem, version: None }, options);
+    let (lowered, found) =
+        lower_with_options(&resolver, &Settings { name: stem, version: None }, options);
     let expanded = lowered.as_ref().map(counterpart_openapi::expand);
     diagnostics.extend(found);
     Lowered { contract: lowered.map(|lowered| lowered.contract), diagnostics, sources, expanded }

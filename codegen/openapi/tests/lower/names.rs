@@ -1,11 +1,12 @@
-//! Names of a contract: they depend neither on the order of the document nor on unrelated parts of it, and names that are
-//! published are kept.
+//! Names of a contract: they depend neither on the order of the document nor on unrelated parts of
+//! it, and names that are published are kept.
 
 use super::lowered;
 use counterpart_diagnostic::{Diagnostics, Sources};
 use counterpart_document::load::{Disk, Kind, Node, Workspace};
 use counterpart_model::{
-    Additional, Content, Contract, ErrorKind, Media, MemberSource, Shape, Type, TypeId, UnionVariant,
+    Additional, Content, Contract, ErrorKind, Media, MemberSource, Shape, Type, TypeId,
+    UnionVariant,
 };
 use counterpart_openapi::keep_names;
 use counterpart_test_support::corpus::documents_up_to;
@@ -14,7 +15,8 @@ use serde_json::Value;
 use std::collections::{BTreeMap, BTreeSet};
 use std::path::{Path, PathBuf};
 
-/// Every name that code can refer to, with the thing that it belongs to: `GetPetOk property id: id`.
+/// Every name that code can refer to, with the thing that it belongs to:
+/// `GetPetOk property id: id`.
 fn names(contract: &Contract) -> BTreeSet<String> {
     let mut names = Names { contract, all: BTreeSet::new(), same: BTreeMap::new() };
     for (id, definition) in contract.types.iter() {
@@ -35,14 +37,19 @@ fn names(contract: &Contract) -> BTreeSet<String> {
     }
     for operation in &contract.operations {
         let own = &operation.names;
-        let service = contract.services.get(operation.service.0 as usize).map_or("", |service| &service.rust);
+        let service =
+            contract.services.get(operation.service.0 as usize).map_or("", |service| &service.rust);
         names.add(format!("operation {}: {service}::{} {}", own.wire, own.method, own.stem));
         for parameter in &operation.parameters {
-            let place = format!("{} parameter {:?} {}", own.wire, parameter.place, parameter.name.wire);
+            let place =
+                format!("{} parameter {:?} {}", own.wire, parameter.place, parameter.name.wire);
             names.add(format!("{place}: {}", parameter.name.rust));
             names.place(&place, &parameter.ty);
         }
-        operation.body.iter().for_each(|body| names.media(&format!("{} body", own.wire), &body.media));
+        operation
+            .body
+            .iter()
+            .for_each(|body| names.media(&format!("{} body", own.wire), &body.media));
         for response in &operation.responses {
             names.media(&format!("{} {:?}", own.wire, response.status), &response.media);
         }
@@ -50,7 +57,8 @@ fn names(contract: &Contract) -> BTreeSet<String> {
             let place = format!("{} {:?}", own.wire, case.status);
             match &case.kind {
                 ErrorKind::Coded(id) => {
-                    let code = contract.problems.get(id.0 as usize).map_or("", |problem| &problem.code);
+                    let code =
+                        contract.problems.get(id.0 as usize).map_or("", |problem| &problem.code);
                     names.add(format!("{place} {code}: {}", case.rust));
                 }
                 ErrorKind::Codeless { media, .. } => names.media(&place, media),
@@ -96,7 +104,9 @@ impl Names<'_> {
             }
             Shape::Enum(values) => {
                 let values = values.variants.iter();
-                values.for_each(|value| self.add(format!("{owner} value {}: {}", value.value.to_json(), value.rust)));
+                values.for_each(|value| {
+                    self.add(format!("{owner} value {}: {}", value.value.to_json(), value.rust))
+                });
             }
             Shape::Tagged(union) => self.variants(owner, &union.variants),
             Shape::Untagged(union) => self.variants(owner, &union.variants),
@@ -105,7 +115,9 @@ impl Names<'_> {
     }
 
     fn variants(&mut self, owner: &str, variants: &[UnionVariant]) {
-        variants.iter().for_each(|variant| self.place(&format!("{owner} variant {}", variant.rust), &variant.ty));
+        variants.iter().for_each(|variant| {
+            self.place(&format!("{owner} variant {}", variant.rust), &variant.ty)
+        });
     }
 
     /// Adds every name of the type at a place: code can use any of them.
@@ -131,23 +143,31 @@ fn target(contract: &Contract, id: TypeId) -> TypeId {
 }
 
 /// Lists whose order has no meaning.
-const UNORDERED: &[&str] = &["required", "enum", "type", "oneOf", "anyOf", "allOf", "parameters", "security", "codes"];
+const UNORDERED: &[&str] =
+    &["required", "enum", "type", "oneOf", "anyOf", "allOf", "parameters", "security", "codes"];
 
-/// The document as JSON, with the members of all objects and the items of unordered lists in a random order.
+/// The document as JSON, with the members of all objects and the items of unordered lists in a
+/// random order.
 fn shuffled(value: &Value, is_unordered: bool, random: &mut Random) -> String {
     match value {
         Value::Object(members) => {
             let is_parallel = members.keys().any(|name| name.starts_with("x-enum"));
             let mut texts: Vec<String> = Vec::new();
             for (name, value) in members {
-                let is_unordered = UNORDERED.contains(&name.as_str()) && !(name == "enum" && is_parallel);
-                texts.push(format!("{}:{}", Value::from(name.as_str()), shuffled(value, is_unordered, random)));
+                let is_unordered =
+                    UNORDERED.contains(&name.as_str()) && !(name == "enum" && is_parallel);
+                texts.push(format!(
+                    "{}:{}",
+                    Value::from(name.as_str()),
+                    shuffled(value, is_unordered, random)
+                ));
             }
             random.shuffle(&mut texts);
             format!("{{{}}}", texts.join(","))
         }
         Value::Array(items) => {
-            let mut texts: Vec<String> = items.iter().map(|item| shuffled(item, false, random)).collect();
+            let mut texts: Vec<String> =
+                items.iter().map(|item| shuffled(item, false, random)).collect();
             if is_unordered {
                 random.shuffle(&mut texts);
             }
@@ -163,7 +183,9 @@ fn lower(text: &str) -> Contract {
 
 fn to_value(node: Node<'_>) -> Value {
     match node.kind() {
-        Kind::Object => node.members().map(|member| (member.name.to_owned(), to_value(member.value))).collect(),
+        Kind::Object => {
+            node.members().map(|member| (member.name.to_owned(), to_value(member.value))).collect()
+        }
         Kind::Array => node.items().map(to_value).collect(),
         Kind::String(text) => Value::from(text),
         Kind::Number(text) => text.parse().map_or_else(|_| Value::from(text), Value::Number),
@@ -186,8 +208,10 @@ const MAX_BYTES: u64 = 300_000;
 /// Our contracts, a document with names that clash, and the documents below `COUNTERPART_CORPUS`.
 fn documents() -> Vec<(String, Value)> {
     let contracts = Path::new(env!("CARGO_MANIFEST_DIR")).join("../../contracts");
-    let mut paths: Vec<PathBuf> =
-        ["provider-bundles", "provisioner"].iter().map(|name| contracts.join(name).join("openapi.yaml")).collect();
+    let mut paths: Vec<PathBuf> = ["provider-bundles", "provisioner"]
+        .iter()
+        .map(|name| contracts.join(name).join("openapi.yaml"))
+        .collect();
     paths.extend(documents_up_to(MAX_BYTES));
     let read = |path: &PathBuf| Some((path.display().to_string(), read(path)?));
     let clashes = serde_json::from_str(CLASHES).expect("valid JSON");
@@ -236,7 +260,8 @@ fn extend(document: &mut Value) {
         if let Some(Value::Object(properties)) = value.get_mut("properties") {
             // An object without properties is a map, and one with properties a struct.
             if !properties.is_empty() {
-                properties.insert("aaaUnrelated".to_owned(), serde_json::json!({ "type": "string" }));
+                properties
+                    .insert("aaaUnrelated".to_owned(), serde_json::json!({ "type": "string" }));
             }
         }
         match value {
@@ -254,7 +279,11 @@ fn extend(document: &mut Value) {
         }
         document["paths"][format!("/aaa{path}")] = item;
     }
-    let schemas = document.pointer("/components/schemas").and_then(Value::as_object).cloned().unwrap_or_default();
+    let schemas = document
+        .pointer("/components/schemas")
+        .and_then(Value::as_object)
+        .cloned()
+        .unwrap_or_default();
     // A copy of a subtype would have the same discriminator value as the subtype.
     for (name, schema) in schemas.into_iter().filter(|(_, schema)| schema.get("allOf").is_none()) {
         document["components"]["schemas"][format!("Aaa-{name}")] = schema;
@@ -279,7 +308,12 @@ fn compete(document: &mut Value, contract: &Contract) {
     let mut fields: BTreeMap<&str, &str> = BTreeMap::new();
     for (_, definition) in contract.types.iter() {
         if let Shape::Object(object) = &definition.shape {
-            fields.extend(object.members.iter().map(|member| (member.name.wire.as_str(), member.name.rust.as_str())));
+            fields.extend(
+                object
+                    .members
+                    .iter()
+                    .map(|member| (member.name.wire.as_str(), member.name.rust.as_str())),
+            );
         }
         let schema = serde_json::json!({ "type": "object", "properties": { "competes": { "type": "boolean" } } });
         let schemas = &mut document["components"]["schemas"];
@@ -306,7 +340,9 @@ fn add_fields(value: &mut Value, fields: &BTreeMap<&str, &str>) {
         }
     }
     match value {
-        Value::Object(members) => members.values_mut().for_each(|member| add_fields(member, fields)),
+        Value::Object(members) => {
+            members.values_mut().for_each(|member| add_fields(member, fields))
+        }
         Value::Array(items) => items.iter_mut().for_each(|item| add_fields(item, fields)),
         _ => {}
     }
@@ -323,7 +359,8 @@ fn published_names_are_kept() {
         keep_names(&mut next, &published);
         let (before, after) = (names(&published), names(&next));
         report(&name, before.difference(&after), &mut failures);
-        let types: BTreeSet<&String> = next.types.iter().map(|(_, definition)| &definition.name.rust).collect();
+        let types: BTreeSet<&String> =
+            next.types.iter().map(|(_, definition)| &definition.name.rust).collect();
         assert_eq!(types.len(), next.types.len(), "{name}: two types have one name");
     }
     assert!(failures.is_empty(), "{failures}");
@@ -354,16 +391,19 @@ fn an_inline_schema_that_becomes_a_component_has_both_names() {
         )
     };
     let published = lower(&document(inline, ""));
-    let mut next = lower(&document(r##"{ "$ref": "#/components/schemas/X" }"##, &format!(r#""X": {inline}"#)));
+    let mut next =
+        lower(&document(r##"{ "$ref": "#/components/schemas/X" }"##, &format!(r#""X": {inline}"#)));
     keep_names(&mut next, &published);
-    let types: Vec<String> = next.types.iter().map(|(_, definition)| definition.name.rust.clone()).collect();
+    let types: Vec<String> =
+        next.types.iter().map(|(_, definition)| definition.name.rust.clone()).collect();
     assert_eq!(types, ["X", "GetXOk"]);
 }
 
 /// The names of all types of a document with these paths and components.
 fn types(fragment: &str) -> String {
     let contract = lower(&super::document(fragment));
-    let names: BTreeSet<&str> = contract.types.iter().map(|(_, definition)| definition.name.rust.as_str()).collect();
+    let names: BTreeSet<&str> =
+        contract.types.iter().map(|(_, definition)| definition.name.rust.as_str()).collect();
     names.into_iter().collect::<Vec<_>>().join(" ")
 }
 
@@ -396,7 +436,10 @@ fn a_new_operation_with_the_same_response_renames_no_type() {
         )
     };
     assert_eq!(types(&format!("paths:\n{}", operation("login"))), "LoginOk");
-    assert_eq!(types(&format!("paths:\n{}{}", operation("add"), operation("login"))), "AddOk LoginOk");
+    assert_eq!(
+        types(&format!("paths:\n{}{}", operation("add"), operation("login"))),
+        "AddOk LoginOk"
+    );
 }
 
 #[test]
@@ -407,7 +450,10 @@ paths:
   /b: { get: { operationId: b, tags: [client], responses: { '204': { description: x } } } }
 ";
     let contract = lower(&super::document(fragment));
-    let services: Vec<String> =
-        contract.services.iter().map(|service| format!("{} {}", service.rust, service.field)).collect();
+    let services: Vec<String> = contract
+        .services
+        .iter()
+        .map(|service| format!("{} {}", service.rust, service.field))
+        .collect();
     assert_eq!(services, ["RouterService router", "Client client_"]);
 }

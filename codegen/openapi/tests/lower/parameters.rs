@@ -4,7 +4,8 @@ use super::check;
 
 /// Checks an operation with these parameters.
 fn parameters(name: &str, path: &str, parameters: &[&str]) {
-    let lines: String = parameters.iter().flat_map(|parameter| ["        - ", parameter, "\n"]).collect();
+    let lines: String =
+        parameters.iter().flat_map(|parameter| ["        - ", parameter, "\n"]).collect();
     check(
         name,
         &format!(
@@ -145,11 +146,23 @@ fn ambiguous_alternatives() {
         query("bars", "style: pipeDelimited", "{ type: integer }", OBJECT),
         query("open", "explode: true", MAP, "{ type: integer }"),
         query("a", "explode: true", OBJECT, "{ type: integer }"),
-        query("nested", "explode: true", "{ type: object, properties: { b: { type: object } } }", "{ type: string }"),
-        query("shared", "style: deepObject", OBJECT, "{ type: object, properties: { a: { type: integer } } }"),
+        query(
+            "nested",
+            "explode: true",
+            "{ type: object, properties: { b: { type: object } } }",
+            "{ type: string }",
+        ),
+        query(
+            "shared",
+            "style: deepObject",
+            OBJECT,
+            "{ type: object, properties: { a: { type: integer } } }",
+        ),
         query("numbers", "style: deepObject", MAP, LIST),
-        "{ name: brackets, in: query, style: deepObject, schema: { type: object, properties: { 'a[]': { type: string } } } }".to_owned(),
-        "{ name: endless, in: query, style: deepObject, schema: { $ref: '#/components/schemas/Tree' } }".to_owned(),
+        "{ name: brackets, in: query, style: deepObject, schema: { type: object, properties: { 'a[]': { type: string } } } }"
+            .to_owned(),
+        "{ name: endless, in: query, style: deepObject, schema: { $ref: '#/components/schemas/Tree' } }"
+            .to_owned(),
     ];
     let lines: String = all.iter().flat_map(|parameter| ["        - ", parameter, "\n"]).collect();
     check(

@@ -27,7 +27,8 @@ fn contract(fragment: &str, options: &Options) -> Contract {
     lowered_with(Path::new("test.yaml"), &files, options).contract.expect("a contract")
 }
 
-/// The media types that remain of this `content`. They are the same in the request and in the response.
+/// The media types that remain of this `content`. They are the same in the request and in the
+/// response.
 fn kept(content: &str, options: &Options) -> Vec<String> {
     let fragment = format!(
         "
@@ -36,14 +37,16 @@ paths:
 components: {{ schemas: {{ Pet: {{ properties: {{ name: {{ type: string }} }} }} }} }}"
     );
     let operation = operations(&fragment, options).remove(0);
-    let [request, response] = [&operation.body.as_ref().expect("a body").media, &operation.responses[0].media]
-        .map(|media| media.iter().map(|media| media.media_type.clone()).collect::<Vec<_>>());
+    let [request, response] =
+        [&operation.body.as_ref().expect("a body").media, &operation.responses[0].media]
+            .map(|media| media.iter().map(|media| media.media_type.clone()).collect::<Vec<_>>());
     assert_eq!(request, response);
     response
 }
 
 fn with_one_schema(names: &[&str], schema: &str) -> String {
-    let entries: Vec<String> = names.iter().map(|name| format!("'{name}': {{ schema: {schema} }}")).collect();
+    let entries: Vec<String> =
+        names.iter().map(|name| format!("'{name}': {{ schema: {schema} }}")).collect();
     format!("{{ {} }}", entries.join(", "))
 }
 
@@ -89,14 +92,16 @@ fn other_content_is_kept() {
     ] {
         assert_eq!(kept(&with_one_schema(&names, schema), &v3()), names, "{schema}");
     }
-    let page = format!("{{ {JSON}: {{ schema: {PET} }}, text/html: {{ schema: {{ type: object }} }} }}");
+    let page =
+        format!("{{ {JSON}: {{ schema: {PET} }}, text/html: {{ schema: {{ type: object }} }} }}");
     assert_eq!(kept(&page, &v3()), [JSON, "text/html"]);
 }
 
 #[test]
 fn a_webhook_keeps_the_notations_that_its_sender_may_choose() {
     let names = [JSON, "application/x-www-form-urlencoded"];
-    let content = with_one_schema(&names, "{ type: object, properties: { name: { type: string } } }");
+    let content =
+        with_one_schema(&names, "{ type: object, properties: { name: { type: string } } }");
     let fragment = format!(
         "
 paths: {{}}
@@ -107,7 +112,13 @@ webhooks:
     options.has_webhooks = true;
     let webhook = contract(&fragment, &options).webhooks.operations.remove(0);
     assert_eq!(
-        webhook.body.expect("a body").media.into_iter().map(|media| media.media_type).collect::<Vec<_>>(),
+        webhook
+            .body
+            .expect("a body")
+            .media
+            .into_iter()
+            .map(|media| media.media_type)
+            .collect::<Vec<_>>(),
         names
     );
 }

@@ -134,7 +134,10 @@ fn required_cursors() {
         paged("defaulted", "schema: { type: string, default: first }", "{ type: string }"),
         paged("defaultedNext", plain, "{ type: string, default: last }"),
     ];
-    check("required_cursors", &format!("x-counterpart: {{ notation: 1 }}\npaths:\n{}", operations.concat()));
+    check(
+        "required_cursors",
+        &format!("x-counterpart: {{ notation: 1 }}\npaths:\n{}", operations.concat()),
+    );
 }
 
 #[test]
@@ -180,12 +183,14 @@ paths:
 #[test]
 fn invalid_pass_through() {
     let operation = |path: &str, parameter: &str, policies: &str, more: &str| {
-        let parameters = format!("parameters: [{{ name: p, in: path, required: true, {parameter} }}]");
-        format!("  {path}:\n    post: {{ {parameters}, {more}, x-counterpart: {{ {policies} }} }}\n")
+        let parameters =
+            format!("parameters: [{{ name: p, in: path, required: true, {parameter} }}]");
+        format!(
+            "  {path}:\n    post: {{ {parameters}, {more}, x-counterpart: {{ {policies} }} }}\n"
+        )
     };
     let (string, rest) = ("schema: { type: string }", "pass-through: { rest: p }");
-    let empty =
-        "responses: { '200': { description: Any. }, '403': { description: No. }, '503': { description: Later. } }";
+    let empty = "responses: { '200': { description: Any. }, '403': { description: No. }, '503': { description: Later. } }";
     let content = "content: { text/plain: {} }";
     let operations = [
         operation("/unknown/{p}", string, "pass-through: { rest: q }", empty),
@@ -202,7 +207,12 @@ fn invalid_pass_through() {
             &format!("{rest}, gate: {{ object: o, id: {{ path: p }}, permission: use }}"),
             empty,
         ),
-        operation("/audit/{p}", string, &format!("{rest}, audit: {{ relation: r, when: always, in: adapter }}"), empty),
+        operation(
+            "/audit/{p}",
+            string,
+            &format!("{rest}, audit: {{ relation: r, when: always, in: adapter }}"),
+            empty,
+        ),
         operation("/body/{p}", string, rest, &format!("{empty}, requestBody: {{ {content} }}")),
         operation(
             "/content/{p}",

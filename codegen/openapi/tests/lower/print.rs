@@ -11,13 +11,17 @@ use std::fmt::Write;
 pub(crate) fn contract(contract: &Contract) -> String {
     let mut out = String::new();
     let name = &contract.name;
-    let _ =
-        writeln!(out, "contract {} ({}) {} ({})", name.wire, name.pascal, contract.version.text, contract.version.rust);
+    let _ = writeln!(
+        out,
+        "contract {} ({}) {} ({})",
+        name.wire, name.pascal, contract.version.text, contract.version.rust
+    );
     for server in &contract.servers {
         let _ = writeln!(out, "server {} {:?}", server.url, server.variables);
     }
     for scheme in &contract.schemes {
-        let _ = writeln!(out, "scheme {} ({}): {:?}", scheme.name.wire, scheme.name.rust, scheme.kind);
+        let _ =
+            writeln!(out, "scheme {} ({}): {:?}", scheme.name.wire, scheme.name.rust, scheme.kind);
     }
     for service in &contract.services {
         let _ = writeln!(out, "service {} ({}, {})", service.wire, service.rust, service.field);

@@ -5,7 +5,10 @@ use super::{check, indented};
 /// Checks an operation with these responses.
 fn responses(name: &str, responses: &str) {
     let lines = indented(responses, 8);
-    check(name, &format!("paths:\n  /x:\n    get:\n      operationId: getX\n      responses:\n{lines}"));
+    check(
+        name,
+        &format!("paths:\n  /x:\n    get:\n      operationId: getX\n      responses:\n{lines}"),
+    );
 }
 
 #[test]
@@ -95,7 +98,10 @@ paths:
 #[test]
 fn any_content() {
     responses("no_schema", "'200': { description: Any JSON., content: { application/json: {} } }");
-    responses("wildcard", "'200': { description: A thing., content: { '*/*': { schema: { type: object } } } }");
+    responses(
+        "wildcard",
+        "'200': { description: A thing., content: { '*/*': { schema: { type: object } } } }",
+    );
     responses(
         "binary_json",
         "'200': { description: A file., content: { application/json: { schema: { type: string, format: binary } } } }",

@@ -53,7 +53,10 @@ Trees: { type: array, items: { $ref: '#/components/schemas/Tree' } }",
 
 #[test]
 fn binary_xml() {
-    check("xml_of_bytes", &document("{ type: string, format: binary }", "    A: { type: string }\n"));
+    check(
+        "xml_of_bytes",
+        &document("{ type: string, format: binary }", "    A: { type: string }\n"),
+    );
 }
 
 #[test]
@@ -68,7 +71,10 @@ fn schemas_without_xml_representation() {
             "{ type: object, properties: { a: { type: array, prefixItems: [{ type: string }], items: false } } }",
         ),
         ("any_value", "{ type: object, properties: { a: {} } }"),
-        ("any_others", "{ type: object, properties: { a: { type: string } }, additionalProperties: { } }"),
+        (
+            "any_others",
+            "{ type: object, properties: { a: { type: string } }, additionalProperties: { } }",
+        ),
         (
             "an_attribute_with_members",
             "{ type: object, properties: { a: { type: object, properties: { b: { type: string } }, xml: { attribute: true } } } }",
@@ -82,7 +88,10 @@ fn schemas_without_xml_representation() {
             "{ type: object, properties: { a: { type: string, xml: { name: b } }, b: { type: string } } }",
         ),
         ("no_name", "{ type: object, properties: { a: { type: string, xml: { name: 'a b' } } } }"),
-        ("a_list_or_null", "{ type: object, properties: { a: { type: [array, 'null'], items: { type: string } } } }"),
+        (
+            "a_list_or_null",
+            "{ type: object, properties: { a: { type: [array, 'null'], items: { type: string } } } }",
+        ),
         (
             "names_by_patterns",
             "{ type: object, patternProperties: { '^a': { type: string } }, additionalProperties: false }",

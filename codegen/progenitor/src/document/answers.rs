@@ -21,7 +21,8 @@ enum Body<'a> {
 }
 
 impl<'a> Schemas<'a> {
-    /// The successful responses; `None` if they have different types, in which case the operation is skipped.
+    /// The successful responses; `None` if they have different types, in which case the operation
+    /// is skipped.
     pub(super) fn successes(&mut self, operation: &'a Operation) -> Option<openapiv3::Responses> {
         let mut answers = openapiv3::Responses::default();
         let mut first: Option<(Body<'a>, Content)> = None;
@@ -36,7 +37,8 @@ impl<'a> Schemas<'a> {
             };
             first = Some((body, content.clone()));
             let description = make::prose(&response.docs).unwrap_or_else(|| response.rust.clone());
-            let answer = openapiv3::Response { description, content, ..openapiv3::Response::default() };
+            let answer =
+                openapiv3::Response { description, content, ..openapiv3::Response::default() };
             answers.responses.insert(status, ReferenceOr::Item(answer));
         }
         Some(answers)
@@ -45,12 +47,19 @@ impl<'a> Schemas<'a> {
     fn refuse_second<T>(&mut self, operation: &Operation, response: &Response) -> Option<T> {
         let message = format!("`{}` succeeds with different bodies", operation.names.wire);
         let diagnostic = Diagnostic::skipped(codes::progenitor::SUCCESS_BODIES, message);
-        let diagnostic = diagnostic.at(response.origin.span, "has a different body from the first response");
-        self.diagnostics.push(diagnostic.help("use the same body for every successful status, or none"));
+        let diagnostic =
+            diagnostic.at(response.origin.span, "has a different body from the first response");
+        self.diagnostics
+            .push(diagnostic.help("use the same body for every successful status, or none"));
         None
     }
 
-    fn success_content(&mut self, operation: &Operation, response: &'a Response, body: Body<'a>) -> Option<Content> {
+    fn success_content(
+        &mut self,
+        operation: &Operation,
+        response: &'a Response,
+        body: Body<'a>,
+    ) -> Option<Content> {
         let name = pascal(&format!("{}-response", operation.names.wire));
         let place = Place { name, origin: &response.origin, sent: false };
         Some(match body {
@@ -58,27 +67,36 @@ impl<'a> Schemas<'a> {
                 Ok(schema) => json(schema),
                 Err(reason) => return self.skip_for_type(operation, &place, reason),
             },
-            Body::Bytes(media_type) => iter::once((media_type.to_owned(), MediaType::default())).collect(),
+            Body::Bytes(media_type) => {
+                iter::once((media_type.to_owned(), MediaType::default())).collect()
+            }
             Body::Empty => Content::new(),
         })
     }
 
     fn success_status(&mut self, operation: &Operation, response: &Response) -> Option<StatusCode> {
         match response.status {
-            Status::Exact(status) if (200..=299).contains(&status) => Some(StatusCode::Code(status)),
+            Status::Exact(status) if (200..=299).contains(&status) => {
+                Some(StatusCode::Code(status))
+            }
             Status::Range(2) | Status::Default => Some(StatusCode::Range(2)),
             Status::Exact(_) | Status::Range(_) => {
-                let message =
-                    format!("`{}` of `{}` is not a success for progenitor", response.rust, operation.names.wire);
+                let message = format!(
+                    "`{}` of `{}` is not a success for progenitor",
+                    response.rust, operation.names.wire
+                );
                 let diagnostic = Diagnostic::unsupported(codes::progenitor::STATUS, message);
-                self.diagnostics.push(diagnostic.at(response.origin.span, "returned as `Error::UnexpectedResponse`"));
+                self.diagnostics.push(
+                    diagnostic.at(response.origin.span, "returned as `Error::UnexpectedResponse`"),
+                );
                 None
             }
         }
     }
 
     fn header_loss(&mut self, operation: &Operation, response: &Response) {
-        let names: Vec<&str> = response.headers.iter().map(|header| header.name.wire.as_str()).collect();
+        let names: Vec<&str> =
+            response.headers.iter().map(|header| header.name.wire.as_str()).collect();
         if !names.is_empty() {
             let message = format!(
                 "header fields `{}` of `{}` have no type in progenitor's client",
@@ -94,7 +112,8 @@ impl<'a> Schemas<'a> {
         if operation.method == Method::Head {
             return Some(Body::Empty);
         }
-        let media = response.media.iter().find(|media| is_json(media)).or_else(|| response.media.first());
+        let media =
+            response.media.iter().find(|media| is_json(media)).or_else(|| response.media.first());
         let Some(media) = media else { return Some(Body::Empty) };
         let (name, written) = (&operation.names.wire, media.media_type.as_str());
         let mut say = |diagnostic: Diagnostic, label: &str| {
@@ -102,7 +121,10 @@ impl<'a> Schemas<'a> {
         };
         if response.media.len() > 1 {
             let message = format!("progenitor's client only accepts `{written}` from `{name}`");
-            say(Diagnostic::unsupported(codes::progenitor::MEDIA_IGNORED, message), "other media types are ignored");
+            say(
+                Diagnostic::unsupported(codes::progenitor::MEDIA_IGNORED, message),
+                "other media types are ignored",
+            );
         }
         Some(match &media.content {
             Sent::Json(ty) if is_json(media) => Body::Json(ty),
@@ -111,18 +133,30 @@ impl<'a> Schemas<'a> {
                 say(
                     Diagnostic::skipped(
                         codes::progenitor::STREAM,
-                        format!("`{name}` responds with a stream (`{written}`), which progenitor does not support"),
+                        format!(
+                            "`{name}` responds with a stream (`{written}`), which progenitor does \
+                             not support"
+                        ),
                     ),
                     "a stream",
                 );
                 return None;
             }
             // Without a schema, progenitor breaks at what it takes for JSON.
-            Sent::Bytes if essence(written) == "application/json" => Body::Bytes("application/octet-stream"),
+            Sent::Bytes if essence(written) == "application/json" => {
+                Body::Bytes("application/octet-stream")
+            }
             Sent::Bytes => Body::Bytes(written),
-            Sent::Json(_) | Sent::Text(_) | Sent::Form { .. } | Sent::Xml { .. } | Sent::Multipart(_) => {
+            Sent::Json(_)
+            | Sent::Text(_)
+            | Sent::Form { .. }
+            | Sent::Xml { .. }
+            | Sent::Multipart(_) => {
                 let message = format!("`{name}` returns `{written}` as undecoded bytes");
-                say(Diagnostic::unsupported(codes::progenitor::BYTES, message), "not `application/json`");
+                say(
+                    Diagnostic::unsupported(codes::progenitor::BYTES, message),
+                    "not `application/json`",
+                );
                 Body::Bytes(written)
             }
         })
@@ -135,8 +169,10 @@ impl<'a> Schemas<'a> {
         place: &Place<'_>,
         reason: UnsupportedType,
     ) -> Option<T> {
-        let message = format!("progenitor cannot express a type that `{}` uses", operation.names.wire);
-        let diagnostic = Diagnostic::skipped(codes::progenitor::TYPE, message).at(place.origin.span, reason.0);
+        let message =
+            format!("progenitor cannot express a type that `{}` uses", operation.names.wire);
+        let diagnostic =
+            Diagnostic::skipped(codes::progenitor::TYPE, message).at(place.origin.span, reason.0);
         self.diagnostics.push(diagnostic);
         None
     }

@@ -3,8 +3,12 @@
 use std::iter;
 
 use counterpart_diagnostic::{Diagnostic, codes};
-use counterpart_model::{Additional, Content, Media, Object, Operation, ParameterStyle, RequestBody, Type};
-use openapiv3::{MediaType, ReferenceOr, Schema, StringFormat, StringType, VariantOrUnknownOrEmpty};
+use counterpart_model::{
+    Additional, Content, Media, Object, Operation, ParameterStyle, RequestBody, Type,
+};
+use openapiv3::{
+    MediaType, ReferenceOr, Schema, StringFormat, StringType, VariantOrUnknownOrEmpty,
+};
 
 use super::make;
 use super::schemas::{Place, Resolved, Schemas, UnsupportedType};
@@ -22,13 +26,14 @@ impl<'a> Schemas<'a> {
         let mut candidates: Vec<&Media> = body.media.iter().collect();
         candidates.sort_by_key(|media| !matches!(media.content, Content::Json(_)));
         let mut skipped = Vec::new();
-        let mut sendable = candidates.into_iter().filter_map(|media| match self.sendable(media, &place) {
-            Ok(sendable) => Some((media, sendable)),
-            Err(UnsupportedType(why)) => {
-                skipped.push(why);
-                None
-            }
-        });
+        let mut sendable =
+            candidates.into_iter().filter_map(|media| match self.sendable(media, &place) {
+                Ok(sendable) => Some((media, sendable)),
+                Err(UnsupportedType(why)) => {
+                    skipped.push(why);
+                    None
+                }
+            });
         let Some((media, (media_type, schema))) = sendable.next() else {
             drop(sendable);
             self.unsendable(operation, body, &skipped.join("; "));
@@ -36,29 +41,45 @@ impl<'a> Schemas<'a> {
         };
         drop(sendable);
         self.body_losses(operation, body, media);
-        let content = iter::once((media_type, MediaType { schema: Some(schema), ..MediaType::default() })).collect();
+        let content =
+            iter::once((media_type, MediaType { schema: Some(schema), ..MediaType::default() }))
+                .collect();
         let description = make::prose(&body.docs);
-        Some(openapiv3::RequestBody { description, content, required: true, extensions: iter::empty().collect() })
+        Some(openapiv3::RequestBody {
+            description,
+            content,
+            required: true,
+            extensions: iter::empty().collect(),
+        })
     }
 
     fn unsendable(&mut self, operation: &Operation, body: &RequestBody, why: &str) {
         let types: Vec<&str> = body.media.iter().map(|media| media.media_type.as_str()).collect();
-        let message = format!("progenitor cannot send `{}` to `{}`", types.join("`, `"), operation.names.wire);
-        let streams =
-            body.media.iter().any(|media| matches!(media.content, Content::EventStream(_) | Content::JsonLines(_)));
-        let code = if streams { codes::progenitor::STREAM } else { codes::progenitor::REQUEST_MEDIA };
+        let message = format!(
+            "progenitor cannot send `{}` to `{}`",
+            types.join("`, `"),
+            operation.names.wire
+        );
+        let streams = body
+            .media
+            .iter()
+            .any(|media| matches!(media.content, Content::EventStream(_) | Content::JsonLines(_)));
+        let code =
+            if streams { codes::progenitor::STREAM } else { codes::progenitor::REQUEST_MEDIA };
         self.diagnostics.push(Diagnostic::skipped(code, message).at(body.origin.span, why));
     }
 
     fn body_losses(&mut self, operation: &Operation, body: &RequestBody, taken: &Media) {
         let name = &operation.names.wire;
         if body.media.len() > 1 {
-            let message = format!("progenitor's client only sends `{}` to `{name}`", taken.media_type);
+            let message =
+                format!("progenitor's client only sends `{}` to `{name}`", taken.media_type);
             let ignored = Diagnostic::unsupported(codes::progenitor::MEDIA_IGNORED, message);
             self.diagnostics.push(ignored.at(body.origin.span, "other media types are ignored"));
         }
         if !body.required {
-            let message = format!("progenitor's client requires the optional request body of `{name}`");
+            let message =
+                format!("progenitor's client requires the optional request body of `{name}`");
             let demanded = Diagnostic::unsupported(codes::progenitor::BODY_OPTIONAL, message);
             self.diagnostics.push(demanded.at(body.origin.span, "optional here"));
         }
@@ -72,7 +93,9 @@ impl<'a> Schemas<'a> {
         let written = media.media_type.as_str();
         let essence = essence(written);
         match &media.content {
-            Content::Json(ty) if essence == "application/json" => Ok((essence, self.schema(ty, place)?)),
+            Content::Json(ty) if essence == "application/json" => {
+                Ok((essence, self.schema(ty, place)?))
+            }
             Content::Form { ty, fields, .. } if essence == "application/x-www-form-urlencoded" => {
                 let plain = |style: &ParameterStyle| matches!(style, ParameterStyle::Form { .. });
                 let flat = self.object_of(ty).is_some_and(|object| self.is_plain(object));
@@ -85,8 +108,14 @@ impl<'a> Schemas<'a> {
                 match self.resolved(ty) {
                     Resolved::Type(Type::Text(text)) => {
                         if !text.is_plain() {
-                            let message = "the constraints of this string are not checked by progenitor's types";
-                            self.unsupported(codes::progenitor::NOT_CHECKED, message, place, "this string");
+                            let message = "the constraints of this string are not checked by \
+                                           progenitor's types";
+                            self.unsupported(
+                                codes::progenitor::NOT_CHECKED,
+                                message,
+                                place,
+                                "this string",
+                            );
                         }
                         Ok((essence, make::typed(openapiv3::Type::String(StringType::default()))))
                     }

@@ -7,8 +7,14 @@ use super::make;
 use super::schemas::{Place, Resolved, Schemas};
 
 impl<'a> Schemas<'a> {
-    /// The default value of a property, if the type that progenitor generates for it can hold the value.
-    pub(super) fn default(&mut self, value: &Literal, ty: &'a Type, place: &Place<'_>) -> Option<serde_json::Value> {
+    /// The default value of a property, if the type that progenitor generates for it can hold the
+    /// value.
+    pub(super) fn default(
+        &mut self,
+        value: &Literal,
+        ty: &'a Type,
+        place: &Place<'_>,
+    ) -> Option<serde_json::Value> {
         if self.holds(ty, value) {
             return Some(make::value(value));
         }
@@ -21,7 +27,8 @@ impl<'a> Schemas<'a> {
         match (self.resolved(ty), value) {
             (Resolved::Shape(Shape::Enum(set)), Literal::String(_)) => {
                 let mut values = set.variants.iter().map(|variant| &variant.value);
-                values.clone().all(|value| value.as_str().is_some()) && values.any(|known| known == value)
+                values.clone().all(|value| value.as_str().is_some())
+                    && values.any(|known| known == value)
             }
             (Resolved::Type(Type::Boolean), Literal::Boolean(_)) => true,
             (Resolved::Type(Type::Integer(limits)), Literal::Integer(value)) => {

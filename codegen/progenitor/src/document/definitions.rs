@@ -1,7 +1,9 @@
 //! Named types as schemas under `components`.
 
 use counterpart_diagnostic::codes;
-use counterpart_model::{Additional, Definition, Enum, Literal, Member, Object, Presence, Shape, TaggedUnion, Type};
+use counterpart_model::{
+    Additional, Definition, Enum, Literal, Member, Object, Presence, Shape, TaggedUnion, Type,
+};
 use openapiv3::{AdditionalProperties, ObjectType, ReferenceOr, Schema};
 
 use super::make;
@@ -20,8 +22,10 @@ impl<'a> Schemas<'a> {
             Shape::Enum(values) => self.closed_set(values, place),
             Shape::Tagged(union) => self.tagged(union, place),
             Shape::Untagged(union) => {
-                let variants =
-                    union.variants.iter().map(|variant| self.schema(&variant.ty, &place.part(&variant.rust)));
+                let variants = union
+                    .variants
+                    .iter()
+                    .map(|variant| self.schema(&variant.ty, &place.part(&variant.rust)));
                 Ok(make::one_of(variants.collect::<Result<_, _>>()?))
             }
             Shape::Newtype(Type::Nullable(inner)) | Shape::Alias(Type::Nullable(inner)) => {
@@ -31,7 +35,8 @@ impl<'a> Schemas<'a> {
         }
     }
 
-    /// An object. If it is a variant of a tagged union and does not declare the tag itself, the tag is added.
+    /// An object. If it is a variant of a tagged union and does not declare the tag itself, the tag
+    /// is added.
     pub(super) fn object(
         &mut self,
         object: &'a Object,
@@ -55,10 +60,15 @@ impl<'a> Schemas<'a> {
             ty.properties.insert(pin.wire.clone(), make::boxed(schema));
             ty.required.extend(pin.required.then(|| pin.wire.clone()));
         }
-        for member in object.members.iter().filter(|member| tag.is_none_or(|(wire, _)| wire != member.name.wire)) {
+        for member in object
+            .members
+            .iter()
+            .filter(|member| tag.is_none_or(|(wire, _)| wire != member.name.wire))
+        {
             let schema = self.member(member, place)?;
             ty.properties.insert(member.name.wire.clone(), make::boxed(schema));
-            ty.required.extend((member.presence == Presence::Required).then(|| member.name.wire.clone()));
+            ty.required
+                .extend((member.presence == Presence::Required).then(|| member.name.wire.clone()));
         }
         fields_differ(&ty)?;
         Ok(make::typed(openapiv3::Type::Object(ty)))
@@ -74,7 +84,9 @@ impl<'a> Schemas<'a> {
             self.unsupported(codes::progenitor::NOT_CHECKED, message, place, "declared here");
         }
         Ok(match &object.additional {
-            Additional::Closed if object.patterns.is_empty() => Some(AdditionalProperties::Any(false)),
+            Additional::Closed if object.patterns.is_empty() => {
+                Some(AdditionalProperties::Any(false))
+            }
             Additional::Closed | Additional::Ignored => None,
             Additional::Kept { values, .. } => {
                 let values = self.schema(values, &place.part("ExtraValue"))?;
@@ -83,13 +95,19 @@ impl<'a> Schemas<'a> {
         })
     }
 
-    fn member(&mut self, member: &'a Member, object: &Place<'a>) -> Result<ReferenceOr<Schema>, UnsupportedType> {
+    fn member(
+        &mut self,
+        member: &'a Member,
+        object: &Place<'a>,
+    ) -> Result<ReferenceOr<Schema>, UnsupportedType> {
         let wire = &member.name.wire;
         let place = object.member(wire, &member.origin);
         let schema = self.schema(&member.ty, &place)?;
         let is_text = matches!(&member.ty, Type::Text(text) if text.secret);
         if member.secret && !is_text {
-            let message = format!("the `Debug` output of progenitor's types contains the secret property `{wire}`");
+            let message = format!(
+                "the `Debug` output of progenitor's types contains the secret property `{wire}`"
+            );
             self.unsupported(codes::progenitor::SECRET, message, &place, "this secret");
         }
         let default = match &member.presence {
@@ -101,7 +119,10 @@ impl<'a> Schemas<'a> {
             Presence::Defaulted(value) => self.default(value, &member.ty, &place),
         };
         let description = make::prose(&member.docs);
-        Ok(make::remarked(schema, make::Remarks { description, default, deprecated: member.deprecated }))
+        Ok(make::remarked(
+            schema,
+            make::Remarks { description, default, deprecated: member.deprecated },
+        ))
     }
 
     /// Reports optional properties whose default or `null` progenitor does not send.
@@ -110,13 +131,18 @@ impl<'a> Schemas<'a> {
         match &member.ty {
             _ if !place.sent => {}
             Type::Nullable(_) => {
-                let message = format!("progenitor's client cannot send `null` for property `{wire}`");
+                let message =
+                    format!("progenitor's client cannot send `null` for property `{wire}`");
                 self.unsupported(codes::progenitor::NULL, message, place, "optional and nullable");
             }
-            Type::Array(array) if !array.unique && array.min_items.is_none_or(|least| least == 0) => {
+            Type::Array(array)
+                if !array.unique && array.min_items.is_none_or(|least| least == 0) =>
+            {
                 self.empty(wire, place);
             }
-            Type::Map(map) if map.min_members.is_none_or(|least| least == 0) => self.empty(wire, place),
+            Type::Map(map) if map.min_members.is_none_or(|least| least == 0) => {
+                self.empty(wire, place)
+            }
             _ => {}
         }
     }
@@ -137,13 +163,21 @@ impl<'a> Schemas<'a> {
         Ok(if named { self.hoist(&place.name, schema) } else { schema })
     }
 
-    fn closed_set(&mut self, values: &Enum, place: &Place<'_>) -> Result<ReferenceOr<Schema>, UnsupportedType> {
-        let values: Vec<Literal> = values.variants.iter().map(|variant| variant.value.clone()).collect();
+    fn closed_set(
+        &mut self,
+        values: &Enum,
+        place: &Place<'_>,
+    ) -> Result<ReferenceOr<Schema>, UnsupportedType> {
+        let values: Vec<Literal> =
+            values.variants.iter().map(|variant| variant.value.clone()).collect();
         let strings = values.iter().filter_map(Literal::as_str);
-        distinct_variants(strings).ok_or_else(|| UnsupportedType::new("two values get one name in Rust"))?;
+        distinct_variants(strings)
+            .ok_or_else(|| UnsupportedType::new("two values get one name in Rust"))?;
         let mut groups: Vec<Vec<Literal>> = Vec::new();
         for value in values {
-            let fits = |group: &&mut Vec<Literal>| group.first().is_some_and(|first| kind(first) == kind(&value));
+            let fits = |group: &&mut Vec<Literal>| {
+                group.first().is_some_and(|first| kind(first) == kind(&value))
+            };
             match groups.iter_mut().find(fits) {
                 Some(group) => group.push(value),
                 None => groups.push(vec![value]),
@@ -165,7 +199,11 @@ impl<'a> Schemas<'a> {
     }
 
     /// Variants that declare the tag stay as they are; the others become objects with the tag.
-    fn tagged(&mut self, union: &'a TaggedUnion, place: &Place<'a>) -> Result<ReferenceOr<Schema>, UnsupportedType> {
+    fn tagged(
+        &mut self,
+        union: &'a TaggedUnion,
+        place: &Place<'a>,
+    ) -> Result<ReferenceOr<Schema>, UnsupportedType> {
         let mut variants = Vec::new();
         for variant in &union.variants {
             let Some(object) = self.object_of(&variant.ty) else {
@@ -205,9 +243,16 @@ fn kind(value: &Literal) -> &'static str {
     }
 }
 
-/// progenitor turns properties into fields and collects the undeclared ones in a field called `extra`.
+/// progenitor turns properties into fields and collects the undeclared ones in a field called
+/// `extra`.
 fn fields_differ(ty: &ObjectType) -> Result<(), UnsupportedType> {
-    let extra = matches!(ty.additional_properties, Some(AdditionalProperties::Schema(_))) && !ty.properties.is_empty();
-    let fields = ty.properties.keys().map(|wire| snake(wire)).chain(extra.then(|| "extra".to_owned()));
-    if distinct(fields) { Ok(()) } else { Err(UnsupportedType::new("two members get one name in Rust")) }
+    let extra = matches!(ty.additional_properties, Some(AdditionalProperties::Schema(_)))
+        && !ty.properties.is_empty();
+    let fields =
+        ty.properties.keys().map(|wire| snake(wire)).chain(extra.then(|| "extra".to_owned()));
+    if distinct(fields) {
+        Ok(())
+    } else {
+        Err(UnsupportedType::new("two members get one name in Rust"))
+    }
 }

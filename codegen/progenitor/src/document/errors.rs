@@ -3,7 +3,9 @@
 use std::iter;
 
 use counterpart_diagnostic::{Diagnostic, codes};
-use counterpart_model::{Content as Sent, ErrorCase, ErrorKind, Media, Method, Operation, Problem, Status, Type};
+use counterpart_model::{
+    Content as Sent, ErrorCase, ErrorKind, Media, Method, Operation, Problem, Status, Type,
+};
 use openapiv3::{Content, MediaType, ReferenceOr, StatusCode};
 
 use super::answers::{is_json, json};
@@ -21,13 +23,21 @@ pub(super) enum ErrorBody<'a> {
 }
 
 impl<'a> Schemas<'a> {
-    /// Adds the error responses. If all of them have a JSON body, one schema covers `4XX` and `5XX`. Otherwise each
-    /// status is listed, because progenitor must not try to read a body where there is none. `None` if no common type
-    /// exists.
-    pub(super) fn failures(&mut self, operation: &'a Operation, answers: &mut openapiv3::Responses) -> Option<()> {
-        let cases: Vec<(&ErrorCase, ErrorBody<'a>)> =
-            operation.errors.iter().map(|case| (case, self.error_body(operation, &case.kind))).collect();
-        let typed: Vec<ErrorBody<'a>> = cases.iter().map(|(_, body)| *body).filter(is_typed).collect();
+    /// Adds the error responses. If all of them have a JSON body, one schema covers `4XX` and
+    /// `5XX`. Otherwise each status is listed, because progenitor must not try to read a body where
+    /// there is none. `None` if no common type exists.
+    pub(super) fn failures(
+        &mut self,
+        operation: &'a Operation,
+        answers: &mut openapiv3::Responses,
+    ) -> Option<()> {
+        let cases: Vec<(&ErrorCase, ErrorBody<'a>)> = operation
+            .errors
+            .iter()
+            .map(|case| (case, self.error_body(operation, &case.kind)))
+            .collect();
+        let typed: Vec<ErrorBody<'a>> =
+            cases.iter().map(|(_, body)| *body).filter(is_typed).collect();
         let (content, statuses) = if typed.is_empty() {
             (self.untyped(operation, &cases), BOTH.to_vec())
         } else {
@@ -43,7 +53,8 @@ impl<'a> Schemas<'a> {
         }
         for status in statuses {
             let description = "Every problem of the operation.".to_owned();
-            let answer = openapiv3::Response { description, content: content.clone(), ..Default::default() };
+            let answer =
+                openapiv3::Response { description, content: content.clone(), ..Default::default() };
             answers.responses.insert(status, ReferenceOr::Item(answer));
         }
         Some(())
@@ -58,12 +69,18 @@ impl<'a> Schemas<'a> {
             }
             ErrorKind::Codeless { media, .. } => {
                 let json = |media: &'a Media| match &media.content {
-                    Sent::Json(ty) if is_json(media) || essence(&media.media_type).ends_with("+json") => Some(ty),
+                    Sent::Json(ty)
+                        if is_json(media) || essence(&media.media_type).ends_with("+json") =>
+                    {
+                        Some(ty)
+                    }
                     _ => None,
                 };
                 match (media.iter().find_map(json), media.first()) {
                     (Some(ty), _) => ErrorBody::Json(ty),
-                    (None, Some(media)) if media.content != Sent::Empty => ErrorBody::Other(&media.media_type),
+                    (None, Some(media)) if media.content != Sent::Empty => {
+                        ErrorBody::Other(&media.media_type)
+                    }
                     (None, _) => ErrorBody::Empty,
                 }
             }
@@ -75,23 +92,33 @@ impl<'a> Schemas<'a> {
     fn media_types(&self, kind: &'a ErrorKind) -> Vec<&'a str> {
         let all: Vec<&str> = match kind {
             ErrorKind::Coded(id) => {
-                let problem = usize::try_from(id.0).ok().and_then(|index| self.contract.problems.get(index));
+                let problem =
+                    usize::try_from(id.0).ok().and_then(|index| self.contract.problems.get(index));
                 problem.map(|problem| problem.media_type.as_str()).into_iter().collect()
             }
-            ErrorKind::Codeless { media, .. } => media.iter().map(|media| media.media_type.as_str()).collect(),
+            ErrorKind::Codeless { media, .. } => {
+                media.iter().map(|media| media.media_type.as_str()).collect()
+            }
             ErrorKind::Bare { .. } => Vec::new(),
         };
-        if all.iter().any(|media_type| essence(media_type) == "application/json") { Vec::new() } else { all }
+        if all.iter().any(|media_type| essence(media_type) == "application/json") {
+            Vec::new()
+        } else {
+            all
+        }
     }
 
-    /// Reports that progenitor sends `Accept: application/json` although errors have a more specific media type.
+    /// Reports that progenitor sends `Accept: application/json` although errors have a more
+    /// specific media type.
     pub(super) fn accepted(&mut self) {
         if self.error_media.is_empty() {
             return;
         }
         let types: Vec<&str> = self.error_media.iter().copied().collect();
-        let message =
-            format!("progenitor's client sends `Accept: application/json`, but errors are `{}`", types.join("`, `"));
+        let message = format!(
+            "progenitor's client sends `Accept: application/json`, but errors are `{}`",
+            types.join("`, `")
+        );
         let diagnostic = Diagnostic::unsupported(codes::progenitor::ACCEPT, message);
         self.diagnostics.push(diagnostic.at(self.contract.origin.span, "this contract"));
     }
@@ -101,21 +128,31 @@ impl<'a> Schemas<'a> {
         let mut content = Content::new();
         for (case, body) in cases {
             if let ErrorBody::Other(media_type) = body {
-                let message =
-                    format!("an error of `{}` is returned as undecoded bytes (`{media_type}`)", operation.names.wire);
+                let message = format!(
+                    "an error of `{}` is returned as undecoded bytes (`{media_type}`)",
+                    operation.names.wire
+                );
                 let diagnostic = Diagnostic::unsupported(codes::progenitor::BYTES, message);
                 self.diagnostics.push(diagnostic.at(case.origin.span, "not JSON"));
-                let called =
-                    if essence(media_type) == "application/json" { "application/octet-stream" } else { media_type };
+                let called = if essence(media_type) == "application/json" {
+                    "application/octet-stream"
+                } else {
+                    media_type
+                };
                 content = iter::once((called.to_owned(), MediaType::default())).collect();
             }
         }
         content
     }
 
-    fn typed_statuses(&mut self, operation: &Operation, cases: &[(&ErrorCase, ErrorBody<'_>)]) -> Vec<StatusCode> {
+    fn typed_statuses(
+        &mut self,
+        operation: &Operation,
+        cases: &[(&ErrorCase, ErrorBody<'_>)],
+    ) -> Vec<StatusCode> {
         let without = || cases.iter().filter(|(_, body)| !is_typed(body));
-        let with: Vec<Status> = cases.iter().filter(|(_, body)| is_typed(body)).map(|(case, _)| case.status).collect();
+        let with: Vec<Status> =
+            cases.iter().filter(|(_, body)| is_typed(body)).map(|(case, _)| case.status).collect();
         let exact: Option<Vec<StatusCode>> = with.iter().copied().map(exactly).collect();
         let own = exact.filter(|_| without().next().is_some());
         for (case, _) in without() {
@@ -124,8 +161,10 @@ impl<'a> Schemas<'a> {
                 Some(_) => (codes::progenitor::STATUS, "an unexpected response"),
                 None => (codes::progenitor::ERROR_BODIES, "a payload that cannot be read"),
             };
-            let diagnostic =
-                Diagnostic::unsupported(code, format!("error `{variant}` of `{name}` is returned as {how}"));
+            let diagnostic = Diagnostic::unsupported(
+                code,
+                format!("error `{variant}` of `{name}` is returned as {how}"),
+            );
             self.diagnostics.push(diagnostic.at(case.origin.span, "has no JSON body"));
         }
         let mut statuses = own.unwrap_or_else(|| BOTH.to_vec());

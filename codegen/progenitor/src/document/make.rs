@@ -1,7 +1,10 @@
 //! Short constructors for the pieces of an OpenAPI 3.0 document.
 
 use counterpart_model::{Docs, Literal};
-use openapiv3::{AnySchema, ReferenceOr, Schema, SchemaData, SchemaKind, StringFormat, Type, VariantOrUnknownOrEmpty};
+use openapiv3::{
+    AnySchema, ReferenceOr, Schema, SchemaData, SchemaKind, StringFormat, Type,
+    VariantOrUnknownOrEmpty,
+};
 
 pub(super) fn item(kind: SchemaKind) -> ReferenceOr<Schema> {
     ReferenceOr::Item(Schema { schema_data: SchemaData::default(), schema_kind: kind })
@@ -25,8 +28,8 @@ pub(super) fn null() -> ReferenceOr<Schema> {
     item(SchemaKind::Any(AnySchema { enumeration, ..AnySchema::default() }))
 }
 
-/// A union as `oneOf`, never `anyOf`: progenitor tries the variants of a `oneOf` in order, but merges those of an
-/// `anyOf` into one struct.
+/// A union as `oneOf`, never `anyOf`: progenitor tries the variants of a `oneOf` in order, but
+/// merges those of an `anyOf` into one struct.
 pub(super) fn one_of(variants: Vec<ReferenceOr<Schema>>) -> ReferenceOr<Schema> {
     item(SchemaKind::OneOf { one_of: variants })
 }
@@ -93,7 +96,8 @@ pub(super) fn value(literal: &Literal) -> serde_json::Value {
     serde_json::from_str(&literal.to_json()).unwrap_or_default()
 }
 
-/// A length limit as `usize`. One that does not fit is dropped, since no value in memory can exceed it.
+/// A length limit as `usize`. One that does not fit is dropped, since no value in memory can exceed
+/// it.
 pub(super) fn limit(limit: Option<u64>) -> Option<usize> {
     limit.and_then(|limit| u32::try_from(limit).ok()).and_then(|limit| usize::try_from(limit).ok())
 }

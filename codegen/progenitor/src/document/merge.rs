@@ -1,7 +1,9 @@
 //! Merging the bodies of all errors of an operation into one object.
 
 use counterpart_diagnostic::codes;
-use counterpart_model::{Additional, Format, Literal, MemberSource, Operation, Presence, Problem, Text, Type};
+use counterpart_model::{
+    Additional, Format, Literal, MemberSource, Operation, Presence, Problem, Text, Type,
+};
 use openapiv3::{BooleanType, IntegerType, ObjectType, ReferenceOr, Schema, StringType};
 
 use super::errors::ErrorBody;
@@ -34,17 +36,25 @@ impl<'a> Schemas<'a> {
         operation: &'a Operation,
         bodies: &[ErrorBody<'a>],
     ) -> Option<ReferenceOr<Schema>> {
-        let place = Place { name: operation.names.error.clone(), origin: &operation.origin, sent: false };
+        let place =
+            Place { name: operation.names.error.clone(), origin: &operation.origin, sent: false };
         let lowered = if let Some(ty) = only(bodies) {
             self.schema(ty, &place)
-        } else if let Some(bodies) = bodies.iter().map(|body| self.parts(*body)).collect::<Option<Vec<_>>>() {
+        } else if let Some(bodies) =
+            bodies.iter().map(|body| self.parts(*body)).collect::<Option<Vec<_>>>()
+        {
             self.merged(&bodies, &place)
         } else {
             let message = format!(
                 "the errors of `{}` have no common type and are returned as any JSON value",
                 operation.names.wire
             );
-            self.unsupported(codes::progenitor::ERROR_BODIES, message, &place, "not every error body is an object");
+            self.unsupported(
+                codes::progenitor::ERROR_BODIES,
+                message,
+                &place,
+                "not every error body is an object",
+            );
             Ok(make::any())
         };
         lowered.map_or_else(|reason| self.skip_for_type(operation, &place, reason), Some)
@@ -54,8 +64,9 @@ impl<'a> Schemas<'a> {
         match body {
             ErrorBody::Problem(problem) => Some(problem_parts(problem)),
             ErrorBody::Json(ty) => {
-                let object =
-                    self.object_of(ty).filter(|object| !matches!(object.additional, Additional::Kept { .. }))?;
+                let object = self
+                    .object_of(ty)
+                    .filter(|object| !matches!(object.additional, Additional::Kept { .. }))?;
                 let pins = object.pins.iter().map(|pin| {
                     let holds = Holds::Pinned(&pin.value);
                     Part { wire: &pin.wire, holds, required: pin.required }
@@ -70,8 +81,13 @@ impl<'a> Schemas<'a> {
         }
     }
 
-    /// An object with the properties of all bodies. A property is required if it is required in each of them.
-    fn merged(&mut self, bodies: &[Vec<Part<'a>>], place: &Place<'a>) -> Result<ReferenceOr<Schema>, UnsupportedType> {
+    /// An object with the properties of all bodies. A property is required if it is required in
+    /// each of them.
+    fn merged(
+        &mut self,
+        bodies: &[Vec<Part<'a>>],
+        place: &Place<'a>,
+    ) -> Result<ReferenceOr<Schema>, UnsupportedType> {
         let mut names: Vec<&str> = Vec::new();
         for part in bodies.iter().flatten() {
             if !names.contains(&part.wire) {
@@ -86,7 +102,8 @@ impl<'a> Schemas<'a> {
             let find = |body: &Vec<Part<'a>>| body.iter().find(|part| part.wire == wire).copied();
             let parts: Vec<Option<Part<'a>>> = bodies.iter().map(find).collect();
             let required = parts.iter().all(|part| part.is_some_and(|part| part.required));
-            let holds: Vec<Holds<'a>> = parts.into_iter().flatten().map(|part| part.holds).collect();
+            let holds: Vec<Holds<'a>> =
+                parts.into_iter().flatten().map(|part| part.holds).collect();
             let schema = self.unified(&holds, &place.member(wire, place.origin), wire)?;
             ty.properties.insert(wire.to_owned(), make::boxed(schema));
             ty.required.extend(required.then(|| wire.to_owned()));
@@ -110,7 +127,9 @@ impl<'a> Schemas<'a> {
         }
         let literals: Vec<&Literal> = holds.iter().filter_map(literal).collect();
         let types: Vec<&'a Type> = holds.iter().filter_map(typed).collect();
-        if types.iter().all(|ty| is_text(ty)) && literals.iter().all(|value| value.as_str().is_some()) {
+        if types.iter().all(|ty| is_text(ty))
+            && literals.iter().all(|value| value.as_str().is_some())
+        {
             return Ok(make::typed(openapiv3::Type::String(StringType::default())));
         }
         if let ([], [first, others @ ..]) = (literals.as_slice(), types.as_slice())
@@ -126,8 +145,10 @@ impl<'a> Schemas<'a> {
         if types.iter().all(|ty| **ty == Type::Boolean) && literals.iter().all(truth) {
             return Ok(make::typed(openapiv3::Type::Boolean(BooleanType::default())));
         }
-        let message =
-            format!("error property `{wire}` is returned as any JSON value, because its type differs between errors");
+        let message = format!(
+            "error property `{wire}` is returned as any JSON value, because its type differs \
+             between errors"
+        );
         self.unsupported(codes::progenitor::ERROR_BODIES, message, place, "has these errors");
         Ok(make::any())
     }
@@ -135,7 +156,8 @@ impl<'a> Schemas<'a> {
 
 /// The common type, if all bodies have the same.
 fn only<'a>(bodies: &[ErrorBody<'a>]) -> Option<&'a Type> {
-    let mut types = bodies.iter().map(|body| if let ErrorBody::Json(ty) = body { Some(*ty) } else { None });
+    let mut types =
+        bodies.iter().map(|body| if let ErrorBody::Json(ty) = body { Some(*ty) } else { None });
     let first = types.next()??;
     types.all(|ty| ty == Some(first)).then_some(first)
 }
@@ -147,7 +169,9 @@ fn problem_parts(problem: &Problem) -> Vec<Part<'_>> {
             MemberSource::Pinned(value) if wire == problem.discriminator => {
                 Part { wire, holds: Holds::Code(value), required: true }
             }
-            MemberSource::Pinned(value) => Part { wire, holds: Holds::Pinned(value), required: false },
+            MemberSource::Pinned(value) => {
+                Part { wire, holds: Holds::Pinned(value), required: false }
+            }
             MemberSource::Instance => Part { wire, holds: Holds::Type(TEXT), required: false },
             MemberSource::Field(field) => {
                 let required = field.presence == Presence::Required;
@@ -193,5 +217,9 @@ fn typed<'a>(holds: &Holds<'a>) -> Option<&'a Type> {
 /// Whether the type is a string. Limits do not matter here: responses satisfy them anyway.
 fn is_text(ty: &Type) -> bool {
     let Type::Text(text) = ty else { return false };
-    text.is_string() || matches!(text.format, Some(Format::Base64 | Format::Duration | Format::Time | Format::Uri))
+    text.is_string()
+        || matches!(
+            text.format,
+            Some(Format::Base64 | Format::Duration | Format::Time | Format::Uri)
+        )
 }

@@ -29,7 +29,8 @@ pub(crate) use spelling::pascal;
 pub struct Lowered {
     /// OpenAPI 3.0.3, with one success type and one error type for each operation.
     pub document: OpenAPI,
-    /// Operations, parameters and constraints that progenitor does not support, in the order of the contract.
+    /// Operations, parameters and constraints that progenitor does not support, in the order of the
+    /// contract.
     pub omitted: Diagnostics,
 }
 
@@ -56,13 +57,16 @@ pub fn document(contract: &Contract) -> Lowered {
     Lowered { document, omitted }
 }
 
-/// progenitor sends the version in a header field with every request, so it must consist of printable ASCII.
+/// progenitor sends the version in a header field with every request, so it must consist of
+/// printable ASCII.
 fn info(contract: &Contract, omitted: &mut Diagnostics) -> Info {
     let plain = contract.version.text.chars().filter(|character| (' '..='~').contains(character));
     let version = plain.collect::<String>().trim().to_owned();
     if version != contract.version.text {
-        let message =
-            format!("version `{}` contains characters that are not allowed in a header field", contract.version.text);
+        let message = format!(
+            "version `{}` contains characters that are not allowed in a header field",
+            contract.version.text
+        );
         let diagnostic = Diagnostic::unsupported(codes::progenitor::VERSION, message);
         omitted.push(diagnostic.at(contract.origin.span, format!("sent as `{version}`")));
     }

@@ -2,12 +2,14 @@
 
 use counterpart_model::{Integer, IntegerRepr, Literal, Number};
 use openapiv3::{
-    IntegerFormat, IntegerType, NumberFormat, NumberType, ReferenceOr, Schema, Type, VariantOrUnknownOrEmpty,
+    IntegerFormat, IntegerType, NumberFormat, NumberType, ReferenceOr, Schema, Type,
+    VariantOrUnknownOrEmpty,
 };
 
 use super::make;
 
-/// An integer with the narrowest format that covers its range. Limits that the format already implies are omitted.
+/// An integer with the narrowest format that covers its range. Limits that the format already
+/// implies are omitted.
 pub(super) fn integer(limits: &Integer) -> IntegerType {
     let (format, least, most) = match limits.repr {
         IntegerRepr::I32 => signed32(),
@@ -20,8 +22,12 @@ pub(super) fn integer(limits: &Integer) -> IntegerType {
     IntegerType {
         format,
         multiple_of: limits.multiple_of.and_then(|factor| i64::try_from(factor).ok()),
-        minimum: (limits.minimum > least).then_some(limits.minimum).and_then(|limit| i64::try_from(limit).ok()),
-        maximum: (limits.maximum < most).then_some(limits.maximum).and_then(|limit| i64::try_from(limit).ok()),
+        minimum: (limits.minimum > least)
+            .then_some(limits.minimum)
+            .and_then(|limit| i64::try_from(limit).ok()),
+        maximum: (limits.maximum < most)
+            .then_some(limits.maximum)
+            .and_then(|limit| i64::try_from(limit).ok()),
         ..IntegerType::default()
     }
 }
@@ -29,11 +35,19 @@ pub(super) fn integer(limits: &Integer) -> IntegerType {
 type Range = (VariantOrUnknownOrEmpty<IntegerFormat>, i128, i128);
 
 fn signed32() -> Range {
-    (VariantOrUnknownOrEmpty::Item(IntegerFormat::Int32), i128::from(i32::MIN), i128::from(i32::MAX))
+    (
+        VariantOrUnknownOrEmpty::Item(IntegerFormat::Int32),
+        i128::from(i32::MIN),
+        i128::from(i32::MAX),
+    )
 }
 
 fn signed64() -> Range {
-    (VariantOrUnknownOrEmpty::Item(IntegerFormat::Int64), i128::from(i64::MIN), i128::from(i64::MAX))
+    (
+        VariantOrUnknownOrEmpty::Item(IntegerFormat::Int64),
+        i128::from(i64::MIN),
+        i128::from(i64::MAX),
+    )
 }
 
 fn other(word: &str) -> VariantOrUnknownOrEmpty<IntegerFormat> {
@@ -60,11 +74,13 @@ pub(super) fn number(limits: &Number) -> NumberType {
 /// Numeric constants as an `enum`, of integers if all values are integers that fit.
 pub(super) fn whole(values: &[Literal]) -> Option<ReferenceOr<Schema>> {
     if values.iter().all(|value| matches!(value, Literal::Integer(_))) {
-        let all: Option<Vec<_>> = values.iter().map(|value| make::value(value).as_i64().map(Some)).collect();
+        let all: Option<Vec<_>> =
+            values.iter().map(|value| make::value(value).as_i64().map(Some)).collect();
         let (format, _, _) = signed64();
         let ty = IntegerType { format, enumeration: all?, ..IntegerType::default() };
         return Some(make::typed(Type::Integer(ty)));
     }
-    let all: Option<Vec<_>> = values.iter().map(|value| make::value(value).as_f64().map(Some)).collect();
+    let all: Option<Vec<_>> =
+        values.iter().map(|value| make::value(value).as_f64().map(Some)).collect();
     Some(make::typed(Type::Number(NumberType { enumeration: all?, ..NumberType::default() })))
 }

@@ -47,14 +47,18 @@ impl<'a> Schemas<'a> {
             let own = std::mem::replace(&mut self.diagnostics, earlier);
             if let Some((path, lowered)) = lowered {
                 self.diagnostics.extend(own);
-                let item = paths.paths.entry(path).or_insert_with(|| ReferenceOr::Item(PathItem::default()));
+                let item = paths
+                    .paths
+                    .entry(path)
+                    .or_insert_with(|| ReferenceOr::Item(PathItem::default()));
                 if let ReferenceOr::Item(item) = item {
                     place(item, operation.method, lowered);
                 }
             } else {
                 self.take_back();
                 // What is said about the parts of an operation that is not there helps nobody.
-                let skipped = own.iter().filter(|diagnostic| diagnostic.severity == Severity::Skipped);
+                let skipped =
+                    own.iter().filter(|diagnostic| diagnostic.severity == Severity::Skipped);
                 skipped.for_each(|diagnostic| self.diagnostics.push(diagnostic.clone()));
             }
         }
@@ -95,7 +99,13 @@ impl<'a> Schemas<'a> {
     }
 
     /// Skips an operation.
-    fn refuse<T>(&mut self, code: &'static Code, operation: &Operation, message: &str, label: &str) -> Option<T> {
+    fn refuse<T>(
+        &mut self,
+        code: &'static Code,
+        operation: &Operation,
+        message: &str,
+        label: &str,
+    ) -> Option<T> {
         let message = format!("{message} `{}`", operation.names.wire);
         self.diagnostics.push(Diagnostic::skipped(code, message).at(operation.origin.span, label));
         None
@@ -111,31 +121,52 @@ impl<'a> Schemas<'a> {
         }
     }
 
-    /// The path, if progenitor can write it: it merges consecutive slashes, and has no place for a query in the path.
-    /// Paths that differ only in parameter names are the same path to it.
+    /// The path, if progenitor can write it: it merges consecutive slashes, and has no place for a
+    /// query in the path. Paths that differ only in parameter names are the same path to it.
     fn path(&mut self, operation: &Operation) -> Option<String> {
         if let Served::By(serving) = &operation.served {
             let label = format!("the same as that of `{serving}`");
-            return self.refuse(codes::progenitor::PATH, operation, "progenitor cannot write the path of", &label);
+            return self.refuse(
+                codes::progenitor::PATH,
+                operation,
+                "progenitor cannot write the path of",
+                &label,
+            );
         }
         if let Some(passing) = &operation.policy.pass_through {
             let label = format!("`{}` has any number of segments", passing.rest);
-            return self.refuse(codes::progenitor::PATH, operation, "progenitor cannot write the path of", &label);
+            return self.refuse(
+                codes::progenitor::PATH,
+                operation,
+                "progenitor cannot write the path of",
+                &label,
+            );
         }
         let template = &operation.path;
         let parts = || template.segments.iter().flat_map(|segment| &segment.parts);
         let named: BTreeSet<&str> = parts().filter_map(parameter).collect();
         let declared = operation.parameters.iter().filter(|parameter| parameter.place == In::Path);
-        let declared: BTreeSet<&str> = declared.map(|parameter| parameter.name.wire.as_str()).collect();
+        let declared: BTreeSet<&str> =
+            declared.map(|parameter| parameter.name.wire.as_str()).collect();
         let braces = |text: &str| text.contains(['{', '}', '/']);
         let odd = parts().any(|part| match part {
             PathPart::Literal(text) | PathPart::Parameter(text) => braces(text),
         });
-        let plain = |text: &str| text.bytes().all(|byte| byte.is_ascii_alphanumeric() || b"-._~".contains(&byte));
+        let plain = |text: &str| {
+            text.bytes().all(|byte| byte.is_ascii_alphanumeric() || b"-._~".contains(&byte))
+        };
         let query = template.query.iter();
-        if odd || template.text.contains("//") || named != declared || !query.clone().all(|(k, v)| plain(k) && plain(v))
+        if odd
+            || template.text.contains("//")
+            || named != declared
+            || !query.clone().all(|(k, v)| plain(k) && plain(v))
         {
-            return self.refuse(codes::progenitor::PATH, operation, "progenitor cannot write the path of", "this path");
+            return self.refuse(
+                codes::progenitor::PATH,
+                operation,
+                "progenitor cannot write the path of",
+                "this path",
+            );
         }
         let segments = template.segments.iter().map(|segment| {
             let parts = segment.parts.iter().map(|part| match part {
@@ -157,15 +188,18 @@ impl<'a> Schemas<'a> {
             return Some(());
         }
         let label = if used { "the client uses it itself" } else { "an earlier operation has it" };
-        let message = format!("progenitor's client already has a method `{method}`, which is the name of");
+        let message =
+            format!("progenitor's client already has a method `{method}`, which is the name of");
         self.refuse(codes::progenitor::OPERATION_NAME, operation, &message, label)
     }
 
     /// Skips the operation if a schema that it refers to had to be dropped.
     fn complete(&mut self, operation: &Operation, lowered: &openapiv3::Operation) -> Option<()> {
         let schemas = &self.components.schemas;
-        let missing: Vec<String> =
-            reach::of_operation(lowered).into_iter().filter(|key| !schemas.contains_key(key)).collect();
+        let missing: Vec<String> = reach::of_operation(lowered)
+            .into_iter()
+            .filter(|key| !schemas.contains_key(key))
+            .collect();
         if missing.is_empty() {
             return Some(());
         }
@@ -197,7 +231,8 @@ impl<'a> Schemas<'a> {
     }
 
     pub(super) fn services(&self) -> Vec<openapiv3::Tag> {
-        let tagged = self.contract.services.iter().filter(|service| service.wire != self.contract.name.wire);
+        let tagged =
+            self.contract.services.iter().filter(|service| service.wire != self.contract.name.wire);
         let tags = tagged.map(|service| openapiv3::Tag {
             name: service.wire.clone(),
             description: make::prose(&service.docs),

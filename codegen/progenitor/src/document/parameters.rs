@@ -4,10 +4,12 @@ use std::iter;
 
 use counterpart_diagnostic::{Code, Diagnostic, codes};
 use counterpart_model::{
-    Additional, Format, Literal, Object, Operation, Parameter, ParameterStyle, Place as In, Presence, Shape, Type,
+    Additional, Format, Literal, Object, Operation, Parameter, ParameterStyle, Place as In,
+    Presence, Shape, Type,
 };
 use openapiv3::{
-    HeaderStyle, ParameterData, ParameterSchemaOrContent, PathStyle, QueryStyle, ReferenceOr, Schema, StringType,
+    HeaderStyle, ParameterData, ParameterSchemaOrContent, PathStyle, QueryStyle, ReferenceOr,
+    Schema, StringType,
 };
 
 use super::make;
@@ -18,9 +20,12 @@ use super::spelling::{distinct, pascal, snake};
 const USED: &[&str] = &["body_map", "encode_path", "header_map", "new", "send"];
 
 impl<'a> Schemas<'a> {
-    /// Every parameter that progenitor can write; `None` if it cannot write a required one, in which case the operation
-    /// is skipped.
-    pub(super) fn parameters(&mut self, operation: &'a Operation) -> Option<Vec<ReferenceOr<openapiv3::Parameter>>> {
+    /// Every parameter that progenitor can write; `None` if it cannot write a required one, in
+    /// which case the operation is skipped.
+    pub(super) fn parameters(
+        &mut self,
+        operation: &'a Operation,
+    ) -> Option<Vec<ReferenceOr<openapiv3::Parameter>>> {
         let mut all = Some(Vec::new());
         let mut names = Vec::new();
         for parameter in &operation.parameters {
@@ -30,11 +35,19 @@ impl<'a> Schemas<'a> {
                     all.iter_mut().for_each(|all| all.push(ReferenceOr::Item(lowered.clone())));
                 }
                 Err(left_out) if parameter.presence == Presence::Required => {
-                    self.diagnostics.push(left_out.diagnostic(Diagnostic::skipped, operation, parameter));
+                    self.diagnostics.push(left_out.diagnostic(
+                        Diagnostic::skipped,
+                        operation,
+                        parameter,
+                    ));
                     all = None;
                 }
                 Err(left_out) => {
-                    self.diagnostics.push(left_out.diagnostic(Diagnostic::unsupported, operation, parameter));
+                    self.diagnostics.push(left_out.diagnostic(
+                        Diagnostic::unsupported,
+                        operation,
+                        parameter,
+                    ));
                 }
             }
         }
@@ -48,16 +61,25 @@ impl<'a> Schemas<'a> {
         if used.is_none() && distinct(spelled.chain(body)) {
             return false;
         }
-        let message = format!("two parameters of `{}` get the same name in progenitor's client", operation.names.wire);
-        let label =
-            used.map_or_else(|| "two get one name".to_owned(), |name| format!("`{name}` is used by the client"));
-        let diagnostic =
-            Diagnostic::skipped(codes::progenitor::PARAMETER_NAME, message).at(operation.origin.span, label);
+        let message = format!(
+            "two parameters of `{}` get the same name in progenitor's client",
+            operation.names.wire
+        );
+        let label = used.map_or_else(
+            || "two get one name".to_owned(),
+            |name| format!("`{name}` is used by the client"),
+        );
+        let diagnostic = Diagnostic::skipped(codes::progenitor::PARAMETER_NAME, message)
+            .at(operation.origin.span, label);
         self.diagnostics.push(diagnostic);
         true
     }
 
-    fn parameter(&mut self, operation: &Operation, parameter: &'a Parameter) -> Result<openapiv3::Parameter, LeftOut> {
+    fn parameter(
+        &mut self,
+        operation: &Operation,
+        parameter: &'a Parameter,
+    ) -> Result<openapiv3::Parameter, LeftOut> {
         let name = pascal(&format!("{}-{}", operation.names.wire, parameter.name.wire));
         let place = Place { name, origin: &parameter.origin, sent: true };
         let schema = match parameter.place {
@@ -87,37 +109,67 @@ impl<'a> Schemas<'a> {
     ) -> openapiv3::Parameter {
         match parameter.place {
             In::Path => openapiv3::Parameter::Path { parameter_data, style: PathStyle::Simple },
-            In::Header => openapiv3::Parameter::Header { parameter_data, style: HeaderStyle::Simple },
+            In::Header => {
+                openapiv3::Parameter::Header { parameter_data, style: HeaderStyle::Simple }
+            }
             In::Query | In::Cookie => {
                 if parameter.allow_reserved {
-                    let message =
-                        format!("progenitor percent-encodes reserved characters in `{}`", parameter.name.wire);
-                    self.unsupported(codes::progenitor::RESERVED, message, place, "`allowReserved` is set here");
+                    let message = format!(
+                        "progenitor percent-encodes reserved characters in `{}`",
+                        parameter.name.wire
+                    );
+                    self.unsupported(
+                        codes::progenitor::RESERVED,
+                        message,
+                        place,
+                        "`allowReserved` is set here",
+                    );
                 }
-                let (style, allow_empty_value) = (QueryStyle::Form, parameter.allow_empty.then_some(true));
+                let (style, allow_empty_value) =
+                    (QueryStyle::Form, parameter.allow_empty.then_some(true));
                 let allow_reserved = parameter.allow_reserved;
-                openapiv3::Parameter::Query { parameter_data, allow_reserved, style, allow_empty_value }
+                openapiv3::Parameter::Query {
+                    parameter_data,
+                    allow_reserved,
+                    style,
+                    allow_empty_value,
+                }
             }
         }
     }
 
     /// A single value in a path or a header. progenitor writes it with `Display`.
-    fn simple(&mut self, parameter: &'a Parameter, place: &Place<'a>) -> Result<ReferenceOr<Schema>, LeftOut> {
-        let ParameterStyle::Simple { .. } = parameter.style else { return Err(LeftOut::Style(word(&parameter.style))) };
+    fn simple(
+        &mut self,
+        parameter: &'a Parameter,
+        place: &Place<'a>,
+    ) -> Result<ReferenceOr<Schema>, LeftOut> {
+        let ParameterStyle::Simple { .. } = parameter.style else {
+            return Err(LeftOut::Style(word(&parameter.style)));
+        };
         let wire = parameter.name.wire.as_str();
-        if parameter.place == In::Header && (!is_token(wire) || wire.eq_ignore_ascii_case("api-version")) {
+        if parameter.place == In::Header
+            && (!is_token(wire) || wire.eq_ignore_ascii_case("api-version"))
+        {
             return Err(LeftOut::Style("a header of this name"));
         }
         let ty = not_null(&parameter.ty);
         match self.scalar(ty) {
             None => Err(LeftOut::Style("several values")),
-            // `Display` of the type for `date-time` is not what RFC 3339 says, so it stays a string.
-            Some(Scalar::DateTime) => Ok(make::typed(openapiv3::Type::String(StringType::default()))),
+            // `Display` of the type for `date-time` is not what RFC 3339 says, so it stays a
+            // string.
+            Some(Scalar::DateTime) => {
+                Ok(make::typed(openapiv3::Type::String(StringType::default())))
+            }
             Some(Scalar::Plain) => self.schema(ty, place).map_err(LeftOut::Type),
         }
     }
 
-    fn query(&mut self, parameter: &'a Parameter, place: &Place<'a>) -> Result<ReferenceOr<Schema>, LeftOut> {
+    fn query(
+        &mut self,
+        parameter: &'a Parameter,
+        place: &Place<'a>,
+    ) -> Result<ReferenceOr<Schema>, LeftOut> {
         let ParameterStyle::Form { explode } = parameter.style else {
             return Err(LeftOut::Style(word(&parameter.style)));
         };
@@ -130,7 +182,8 @@ impl<'a> Schemas<'a> {
         }
         match self.resolved(ty) {
             Resolved::Type(Type::Array(array)) if self.scalar(&array.items).is_some() => {
-                // Without a greatest number of items: an array of one length is written in another way than a list.
+                // Without a greatest number of items: an array of one length is written in another
+                // way than a list.
                 self.list(array, place).map_err(LeftOut::Type)
             }
             Resolved::Type(Type::Map(map)) if self.scalar(&map.values).is_some() => {
@@ -155,7 +208,9 @@ impl<'a> Schemas<'a> {
     /// The kind of plain value that a type is; `None` for lists, objects and unions.
     pub(super) fn scalar(&self, ty: &'a Type) -> Option<Scalar> {
         match self.resolved(ty) {
-            Resolved::Type(Type::Text(text)) if text.format == Some(Format::DateTime) => Some(Scalar::DateTime),
+            Resolved::Type(Type::Text(text)) if text.format == Some(Format::DateTime) => {
+                Some(Scalar::DateTime)
+            }
             Resolved::Type(
                 Type::Boolean
                 | Type::Integer(_)
@@ -177,7 +232,8 @@ impl<'a> Schemas<'a> {
 
 #[derive(Clone, Copy)]
 pub(super) enum Scalar {
-    /// A date and time. Its `Display` differs from the text that is sent, so progenitor can only write it as a string.
+    /// A date and time. Its `Display` differs from the text that is sent, so progenitor can only
+    /// write it as a string.
     DateTime,
     Plain,
 }
@@ -203,8 +259,12 @@ impl LeftOut {
         };
         let (wire, name) = (&parameter.name.wire, &operation.names.wire);
         let message = match parameter.presence {
-            Presence::Required => format!("progenitor cannot write `{wire}`, which `{name}` demands"),
-            Presence::Optional | Presence::Defaulted(_) => format!("progenitor cannot write `{wire}` of `{name}`"),
+            Presence::Required => {
+                format!("progenitor cannot write `{wire}`, which `{name}` demands")
+            }
+            Presence::Optional | Presence::Defaulted(_) => {
+                format!("progenitor cannot write `{wire}` of `{name}`")
+            }
         };
         severity(code, message).at(parameter.origin.span, label)
     }

@@ -1,4 +1,5 @@
-//! The schemas under `components`: one for each named type, and one for each inline type that progenitor has to name.
+//! The schemas under `components`: one for each named type, and one for each inline type that
+//! progenitor has to name.
 
 use std::collections::BTreeSet;
 
@@ -54,13 +55,16 @@ pub(super) struct Schemas<'a> {
 }
 
 impl<'a> Schemas<'a> {
-    /// Adds every named type. Types that progenitor cannot express are dropped, with everything that refers to them.
+    /// Adds every named type. Types that progenitor cannot express are dropped, with everything
+    /// that refers to them.
     pub(super) fn new(contract: &'a Contract) -> Self {
         let mut claims = Claims::default();
-        let keys = contract.types.iter().map(|(_, definition)| claims.claim(key(definition))).collect();
+        let keys =
+            contract.types.iter().map(|(_, definition)| claims.claim(key(definition))).collect();
         let (components, diagnostics) = (Components::default(), Diagnostics::default());
         let (error_media, hoisted) = (BTreeSet::new(), Vec::new());
-        let mut schemas = Self { contract, components, diagnostics, error_media, claims, keys, hoisted };
+        let mut schemas =
+            Self { contract, components, diagnostics, error_media, claims, keys, hoisted };
         for (id, definition) in contract.types.iter() {
             schemas.add(id, definition);
         }
@@ -75,18 +79,26 @@ impl<'a> Schemas<'a> {
         let place = Place { name: key.clone(), origin: &definition.origin, sent };
         match self.definition(definition, &place) {
             Ok(schema) => {
-                let remarks = make::Remarks { description: make::prose(&definition.docs), ..Default::default() };
+                let remarks = make::Remarks {
+                    description: make::prose(&definition.docs),
+                    ..Default::default()
+                };
                 self.components.schemas.insert(key, make::remarked(schema, remarks));
             }
             Err(UnsupportedType(why)) => {
                 self.take_back();
-                let message = format!("progenitor cannot express schema `{}`", definition.name.wire);
-                let diagnostic = Diagnostic::skipped(codes::progenitor::TYPE, message).at(definition.origin.span, why);
+                let message =
+                    format!("progenitor cannot express schema `{}`", definition.name.wire);
+                let diagnostic = Diagnostic::skipped(codes::progenitor::TYPE, message)
+                    .at(definition.origin.span, why);
                 self.diagnostics.push(diagnostic);
             }
         }
         if !definition.assertions.is_empty() {
-            let message = format!("progenitor's client does not check all constraints of `{}`", definition.name.wire);
+            let message = format!(
+                "progenitor's client does not check all constraints of `{}`",
+                definition.name.wire
+            );
             self.unsupported(
                 codes::progenitor::NOT_CHECKED,
                 message,
@@ -100,10 +112,14 @@ impl<'a> Schemas<'a> {
     fn drop_dangling(&mut self) {
         loop {
             let schemas = &self.components.schemas;
-            let dangles =
-                |schema: &ReferenceOr<Schema>| reach::references(schema).iter().any(|key| !schemas.contains_key(key));
-            let dangling: Vec<String> =
-                schemas.iter().filter(|(_, schema)| dangles(schema)).map(|(key, _)| key.clone()).collect();
+            let dangles = |schema: &ReferenceOr<Schema>| {
+                reach::references(schema).iter().any(|key| !schemas.contains_key(key))
+            };
+            let dangling: Vec<String> = schemas
+                .iter()
+                .filter(|(_, schema)| dangles(schema))
+                .map(|(key, _)| key.clone())
+                .collect();
             if dangling.is_empty() {
                 return;
             }
@@ -139,7 +155,8 @@ impl<'a> Schemas<'a> {
         reference
     }
 
-    /// Starts recording, so that [`take_back`](Self::take_back) can undo the schemas of an operation that fails.
+    /// Starts recording, so that [`take_back`](Self::take_back) can undo the schemas of an
+    /// operation that fails.
     pub(super) fn begin(&mut self) -> Diagnostics {
         self.hoisted.clear();
         std::mem::take(&mut self.diagnostics)

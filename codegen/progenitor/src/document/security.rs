@@ -1,5 +1,5 @@
-//! Security schemes and the header fields of problems. progenitor's clients send no credentials of their own: callers
-//! configure the `reqwest::Client`.
+//! Security schemes and the header fields of problems. progenitor's clients send no credentials of
+//! their own: callers configure the `reqwest::Client`.
 
 use std::iter;
 
@@ -14,12 +14,17 @@ impl Schemas<'_> {
     /// Adds every scheme that OpenAPI 3.0 supports.
     pub(super) fn security_schemes(&mut self) {
         for scheme in &self.contract.schemes {
-            let message = format!("progenitor's client does not send the credentials of `{}`", scheme.name.wire);
+            let message = format!(
+                "progenitor's client does not send the credentials of `{}`",
+                scheme.name.wire
+            );
             let diagnostic = Diagnostic::unsupported(codes::progenitor::CREDENTIALS, message);
             let help = "set them as default headers of the `reqwest::Client`, or in a hook";
             self.diagnostics.push(diagnostic.at(scheme.origin.span, "this scheme").help(help));
             if let Some(lowered) = security_scheme(scheme) {
-                self.components.security_schemes.insert(scheme.name.wire.clone(), ReferenceOr::Item(lowered));
+                self.components
+                    .security_schemes
+                    .insert(scheme.name.wire.clone(), ReferenceOr::Item(lowered));
             }
         }
     }
@@ -27,7 +32,8 @@ impl Schemas<'_> {
     /// Reports header fields of problems, to which progenitor gives no type.
     pub(super) fn problem_headers(&mut self) {
         for problem in &self.contract.problems {
-            let names: Vec<&str> = problem.headers.iter().map(|header| header.name.wire.as_str()).collect();
+            let names: Vec<&str> =
+                problem.headers.iter().map(|header| header.name.wire.as_str()).collect();
             if !names.is_empty() {
                 let message = format!(
                     "header fields `{}` of problem `{}` have no type in progenitor's client",

@@ -28,11 +28,14 @@ fn spell(text: &str, case: impl Fn(&str) -> String, prefix: &str) -> String {
     if KEYWORDS.contains(&spelled.as_str()) { format!("{spelled}_") } else { spelled }
 }
 
-/// Checks that the variants of an enum get distinct names. progenitor replaces each character that it would drop by `X`
-/// if two variants collide; `None` if they collide even then.
+/// Checks that the variants of an enum get distinct names. progenitor replaces each character that
+/// it would drop by `X` if two variants collide; `None` if they collide even then.
 pub(super) fn distinct_variants<'a>(values: impl Iterator<Item = &'a str> + Clone) -> Option<()> {
     let marked = |text: &str| {
-        pascal(&text.replace(|character| character == '_' || !unicode_ident::is_xid_continue(character), "X"))
+        pascal(&text.replace(
+            |character| character == '_' || !unicode_ident::is_xid_continue(character),
+            "X",
+        ))
     };
     (distinct(values.clone().map(pascal)) || distinct(values.map(marked))).then_some(())
 }
@@ -49,10 +52,12 @@ pub(super) struct Claims {
 }
 
 impl Claims {
-    /// Reserves a name, with a number appended if it is taken. Characters that are not allowed in keys of `components`
-    /// are replaced.
+    /// Reserves a name, with a number appended if it is taken. Characters that are not allowed in
+    /// keys of `components` are replaced.
     pub(super) fn claim(&mut self, wanted: &str) -> String {
-        let plain = wanted.chars().all(|character| character.is_ascii_alphanumeric() || "._-".contains(character));
+        let plain = wanted
+            .chars()
+            .all(|character| character.is_ascii_alphanumeric() || "._-".contains(character));
         let wanted = if plain && !wanted.is_empty() { wanted.to_owned() } else { pascal(wanted) };
         if self.taken.insert(pascal(&wanted)) {
             return wanted;
@@ -69,11 +74,11 @@ impl Claims {
 
 /// Rust keywords, to which progenitor appends an underscore.
 const KEYWORDS: &[&str] = &[
-    "_", "abstract", "as", "async", "await", "become", "box", "break", "const", "continue", "crate", "do", "dyn",
-    "else", "enum", "extern", "false", "final", "fn", "for", "gen", "if", "impl", "in", "let", "loop", "macro",
-    "match", "mod", "move", "mut", "override", "priv", "pub", "ref", "return", "Self", "self", "static", "struct",
-    "super", "trait", "true", "try", "type", "typeof", "unsafe", "unsized", "use", "virtual", "where", "while",
-    "yield",
+    "_", "abstract", "as", "async", "await", "become", "box", "break", "const", "continue",
+    "crate", "do", "dyn", "else", "enum", "extern", "false", "final", "fn", "for", "gen", "if",
+    "impl", "in", "let", "loop", "macro", "match", "mod", "move", "mut", "override", "priv", "pub",
+    "ref", "return", "Self", "self", "static", "struct", "super", "trait", "true", "try", "type",
+    "typeof", "unsafe", "unsized", "use", "virtual", "where", "while", "yield",
 ];
 
 #[cfg(test)]

@@ -3,8 +3,8 @@
 use counterpart_diagnostic::codes;
 use counterpart_model::{Array, Format, Literal, Map, Pattern, Text, Tuple, Type};
 use openapiv3::{
-    AdditionalProperties, ArrayType, ObjectType, ReferenceOr, Schema, SchemaKind, StringFormat, StringType,
-    VariantOrUnknownOrEmpty,
+    AdditionalProperties, ArrayType, ObjectType, ReferenceOr, Schema, SchemaKind, StringFormat,
+    StringType, VariantOrUnknownOrEmpty,
 };
 
 use super::make;
@@ -15,22 +15,35 @@ use super::schemas::{Place, Schemas, UnsupportedType};
 const LONGEST_ARRAY: usize = 32;
 
 impl<'a> Schemas<'a> {
-    /// The schema of a type. If progenitor would have to invent a name, the schema is moved to `components`.
-    pub(super) fn schema(&mut self, ty: &'a Type, place: &Place<'a>) -> Result<ReferenceOr<Schema>, UnsupportedType> {
+    /// The schema of a type. If progenitor would have to invent a name, the schema is moved to
+    /// `components`.
+    pub(super) fn schema(
+        &mut self,
+        ty: &'a Type,
+        place: &Place<'a>,
+    ) -> Result<ReferenceOr<Schema>, UnsupportedType> {
         let bare = self.bare(ty, place)?;
         Ok(if needs_name(&bare) { self.hoist(&place.name, bare) } else { bare })
     }
 
     /// The schema of a type without moving it to `components`.
-    pub(super) fn bare(&mut self, ty: &'a Type, place: &Place<'a>) -> Result<ReferenceOr<Schema>, UnsupportedType> {
+    pub(super) fn bare(
+        &mut self,
+        ty: &'a Type,
+        place: &Place<'a>,
+    ) -> Result<ReferenceOr<Schema>, UnsupportedType> {
         Ok(match ty {
             Type::Json => make::any(),
             Type::Null => make::null(),
-            Type::Boolean => make::typed(openapiv3::Type::Boolean(openapiv3::BooleanType::default())),
+            Type::Boolean => {
+                make::typed(openapiv3::Type::Boolean(openapiv3::BooleanType::default()))
+            }
             Type::Integer(limits) => make::typed(openapiv3::Type::Integer(integer(limits))),
             Type::Number(limits) => make::typed(openapiv3::Type::Number(number(limits))),
             Type::Text(text) => make::typed(openapiv3::Type::String(self.text(text, place))),
-            Type::Cursor(cursor) => make::typed(openapiv3::Type::String(self.text(&cursor.text, place))),
+            Type::Cursor(cursor) => {
+                make::typed(openapiv3::Type::String(self.text(&cursor.text, place)))
+            }
             Type::Literal(value) => constants(std::slice::from_ref(value))?,
             Type::Array(array) => self.array(array, place)?,
             Type::Tuple(tuple) => self.tuple(tuple, place),
@@ -55,9 +68,11 @@ impl<'a> Schemas<'a> {
     }
 
     fn pattern(&mut self, patterns: &[Pattern], place: &Place<'_>) -> Option<String> {
-        let (used, unsupported): (Vec<_>, Vec<_>) = patterns.iter().partition(|pattern| means_the_same(&pattern.ecma));
+        let (used, unsupported): (Vec<_>, Vec<_>) =
+            patterns.iter().partition(|pattern| means_the_same(&pattern.ecma));
         for pattern in unsupported {
-            let message = format!("pattern `{}` is not checked by progenitor's types", pattern.ecma);
+            let message =
+                format!("pattern `{}` is not checked by progenitor's types", pattern.ecma);
             self.unsupported(codes::progenitor::PATTERN, message, place, "this pattern");
         }
         match used.as_slice() {
@@ -70,13 +85,22 @@ impl<'a> Schemas<'a> {
         }
     }
 
-    /// A list in a query. `maxItems` is omitted, because progenitor would generate a fixed-size array.
-    pub(super) fn list(&mut self, array: &'a Array, place: &Place<'a>) -> Result<ReferenceOr<Schema>, UnsupportedType> {
+    /// A list in a query. `maxItems` is omitted, because progenitor would generate a fixed-size
+    /// array.
+    pub(super) fn list(
+        &mut self,
+        array: &'a Array,
+        place: &Place<'a>,
+    ) -> Result<ReferenceOr<Schema>, UnsupportedType> {
         let items = self.schema(&array.items, &place.part("Item"))?;
         Ok(array_of(items, (make::limit(array.min_items), None), array.unique))
     }
 
-    fn array(&mut self, array: &'a Array, place: &Place<'a>) -> Result<ReferenceOr<Schema>, UnsupportedType> {
+    fn array(
+        &mut self,
+        array: &'a Array,
+        place: &Place<'a>,
+    ) -> Result<ReferenceOr<Schema>, UnsupportedType> {
         if !array.unique_by.is_empty() {
             let message = format!(
                 "uniqueness of items by `{}` is not checked by progenitor's types",
@@ -92,7 +116,8 @@ impl<'a> Schemas<'a> {
         Ok(array_of(items, limits, array.unique))
     }
 
-    /// progenitor turns `minItems` equal to `maxItems` into a Rust array, which only works for short ones.
+    /// progenitor turns `minItems` equal to `maxItems` into a Rust array, which only works for
+    /// short ones.
     fn array_limits(&mut self, limits: Limits, place: &Place<'_>) -> Limits {
         match limits {
             (Some(min), Some(max)) if min == max && max > LONGEST_ARRAY => {
@@ -114,7 +139,11 @@ impl<'a> Schemas<'a> {
         array_of(make::any(), self.array_limits((least, most), place), false)
     }
 
-    fn map(&mut self, map: &'a Map, place: &Place<'a>) -> Result<ReferenceOr<Schema>, UnsupportedType> {
+    fn map(
+        &mut self,
+        map: &'a Map,
+        place: &Place<'a>,
+    ) -> Result<ReferenceOr<Schema>, UnsupportedType> {
         if map.keys.as_ref().is_some_and(|keys| !keys.is_plain()) {
             let message = "`propertyNames` is not supported by OpenAPI 3.0 and ignored";
             self.unsupported(codes::progenitor::NOT_CHECKED, message, place, "declared here");
@@ -131,7 +160,11 @@ impl<'a> Schemas<'a> {
 
 type Limits = (Option<usize>, Option<usize>);
 
-fn array_of(items: ReferenceOr<Schema>, (min_items, max_items): Limits, unique_items: bool) -> ReferenceOr<Schema> {
+fn array_of(
+    items: ReferenceOr<Schema>,
+    (min_items, max_items): Limits,
+    unique_items: bool,
+) -> ReferenceOr<Schema> {
     let items = Some(make::boxed(items));
     make::typed(openapiv3::Type::Array(ArrayType { items, min_items, max_items, unique_items }))
 }
@@ -163,8 +196,8 @@ fn format(text: &Text) -> VariantOrUnknownOrEmpty<StringFormat> {
     }
 }
 
-/// progenitor's regular expressions run without the `u` flag that JSON Schema requires. Patterns that change their
-/// meaning without it are dropped.
+/// progenitor's regular expressions run without the `u` flag that JSON Schema requires. Patterns
+/// that change their meaning without it are dropped.
 fn means_the_same(pattern: &str) -> bool {
     let unicode = [r"\p", r"\P", r"\u{"].iter().any(|escape| pattern.contains(escape));
     !unicode && pattern.chars().all(|character| u32::from(character) <= 0xFFFF)
@@ -172,11 +205,13 @@ fn means_the_same(pattern: &str) -> bool {
 
 /// Constants of one JSON type as an `enum`.
 pub(super) fn constants(values: &[Literal]) -> Result<ReferenceOr<Schema>, UnsupportedType> {
-    let mismatch = || UnsupportedType::new("values that are neither strings nor numbers that Rust holds");
+    let mismatch =
+        || UnsupportedType::new("values that are neither strings nor numbers that Rust holds");
     match values.first() {
         Some(Literal::Null) => Ok(make::null()),
         Some(Literal::String(_)) => {
-            let enumeration = values.iter().map(|value| value.as_str().map(str::to_owned)).collect();
+            let enumeration =
+                values.iter().map(|value| value.as_str().map(str::to_owned)).collect();
             let ty = openapiv3::Type::String(StringType { enumeration, ..StringType::default() });
             Ok(make::typed(ty))
         }
@@ -194,7 +229,8 @@ fn needs_name(schema: &ReferenceOr<Schema>) -> bool {
     let ReferenceOr::Item(schema) = schema else { return false };
     match &schema.schema_kind {
         SchemaKind::Type(openapiv3::Type::String(text)) => {
-            let limited = text.pattern.is_some() || text.min_length.is_some() || text.max_length.is_some();
+            let limited =
+                text.pattern.is_some() || text.min_length.is_some() || text.max_length.is_some();
             !text.enumeration.is_empty() || (limited && !is_native(&text.format))
         }
         SchemaKind::Type(openapiv3::Type::Integer(number)) => !number.enumeration.is_empty(),
@@ -206,8 +242,12 @@ fn needs_name(schema: &ReferenceOr<Schema>) -> bool {
 /// Whether strings of this format use an existing Rust type, such as `Uuid`.
 pub(super) fn is_native(format: &VariantOrUnknownOrEmpty<StringFormat>) -> bool {
     match format {
-        VariantOrUnknownOrEmpty::Item(format) => matches!(format, StringFormat::Date | StringFormat::DateTime),
-        VariantOrUnknownOrEmpty::Unknown(format) => ["uuid", "ipv4", "ipv6"].contains(&format.as_str()),
+        VariantOrUnknownOrEmpty::Item(format) => {
+            matches!(format, StringFormat::Date | StringFormat::DateTime)
+        }
+        VariantOrUnknownOrEmpty::Unknown(format) => {
+            ["uuid", "ipv4", "ipv6"].contains(&format.as_str())
+        }
         VariantOrUnknownOrEmpty::Empty => false,
     }
 }

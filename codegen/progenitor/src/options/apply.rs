@@ -1,4 +1,5 @@
-//! Translates options to progenitor's settings. Rust code in them is parsed first, since progenitor would panic.
+//! Translates options to progenitor's settings. Rust code in them is parsed first, since progenitor
+//! would panic.
 
 use std::str::FromStr;
 
@@ -21,7 +22,9 @@ impl ProgenitorOptions {
         self.apply_types(settings)?;
         self.apply_crates(settings)?;
         if !self.cli && !self.cli_bounds.is_empty() {
-            return Err("`cli-bounds` in `[progenitor]` has no effect without `cli = true`".to_owned());
+            return Err(
+                "`cli-bounds` in `[progenitor]` has no effect without `cli = true`".to_owned()
+            );
         }
         for bound in &self.cli_bounds {
             settings.with_cli_bounds(checked::<Path>("cli-bounds", bound, PATH)?);
@@ -89,9 +92,12 @@ impl ProgenitorOptions {
         }
         for conversion in &self.convert {
             let path = checked::<TypePath>("convert", &conversion.path, TYPE)?;
-            let schema = serde_json::from_value(conversion.schema.clone().into()).map_err(|error| {
-                format!("`convert` in `[progenitor]`: the `schema` for `{path}` is invalid: {error}")
-            })?;
+            let schema =
+                serde_json::from_value(conversion.schema.clone().into()).map_err(|error| {
+                    format!(
+                        "`convert` in `[progenitor]`: the `schema` for `{path}` is invalid: {error}"
+                    )
+                })?;
             settings.with_conversion(schema, path, impls(&conversion.impls));
         }
         Ok(())
@@ -99,9 +105,12 @@ impl ProgenitorOptions {
 
     fn apply_crates(&self, settings: &mut GenerationSettings) -> Result<(), String> {
         for (name, value) in &self.crates {
-            let (original, version) = value.split_once('@').unwrap_or((name.as_str(), value.as_str()));
-            let expected = "a version such as `1.2.0`, `*` or `!`, optionally after `original-name@`";
-            let version = CrateVers::parse(version).ok_or_else(|| wrong(&format!("crates.{name}"), value, expected))?;
+            let (original, version) =
+                value.split_once('@').unwrap_or((name.as_str(), value.as_str()));
+            let expected =
+                "a version such as `1.2.0`, `*` or `!`, optionally after `original-name@`";
+            let version = CrateVers::parse(version)
+                .ok_or_else(|| wrong(&format!("crates.{name}"), value, expected))?;
             settings.with_crate(original, version, (original != name).then_some(name));
         }
         Ok(())
@@ -146,5 +155,9 @@ fn tokens<S: Parse, T: FromStr>(key: &str, text: &str, expected: &str) -> Result
 }
 
 fn wrong(key: &str, text: &str, expected: &str) -> String {
-    format!("`{}` in `[progenitor]`: `{}` is not {expected}", key.escape_debug(), text.escape_debug())
+    format!(
+        "`{}` in `[progenitor]`: `{}` is not {expected}",
+        key.escape_debug(),
+        text.escape_debug()
+    )
 }

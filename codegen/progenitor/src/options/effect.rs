@@ -1,4 +1,5 @@
-//! Finds the options that had no effect. progenitor ignores a misspelled name, and the type would stay as it is.
+//! Finds the options that had no effect. progenitor ignores a misspelled name, and the type would
+//! stay as it is.
 
 use counterpart_diagnostic::nearest_name;
 use openapiv3::OpenAPI;
@@ -9,7 +10,11 @@ use crate::document::pascal;
 
 impl ProgenitorOptions {
     /// The error has a line for each patch, replacement and conversion that matches nothing.
-    pub(crate) fn check_effect(&self, document: &OpenAPI, generated: &Generated) -> Result<(), String> {
+    pub(crate) fn check_effect(
+        &self,
+        document: &OpenAPI,
+        generated: &Generated,
+    ) -> Result<(), String> {
         let keys = document.components.iter().flat_map(|components| components.schemas.keys());
         let schemas: Vec<String> = keys.map(|key| pascal(key)).collect();
         let mut messages = Vec::new();
@@ -25,7 +30,9 @@ impl ProgenitorOptions {
             // The arguments of a generic type can be spread over several lines.
             let path = conversion.path.split('<').next().unwrap_or_default().replace(' ', "");
             if !generated.client.text.contains(&path) {
-                messages.push(format!("`convert` in `[progenitor]`: no schema equals the `schema` for `{path}`"));
+                messages.push(format!(
+                    "`convert` in `[progenitor]`: no schema equals the `schema` for `{path}`"
+                ));
             }
         }
         if messages.is_empty() { Ok(()) } else { Err(messages.join("\n")) }

@@ -7,10 +7,11 @@ use std::collections::BTreeMap;
 
 use serde::{Deserialize, Serialize};
 
-/// The table `[progenitor]` of `counterpart.toml`: progenitor's settings as data, and what is generated besides the
-/// client.
+/// The table `[progenitor]` of `counterpart.toml`: progenitor's settings as data, and what is
+/// generated besides the client.
 ///
-/// Only the latter has methods, because a program can use [`GenerationSettings`](crate::GenerationSettings) for the rest.
+/// Only the latter has methods, because a program can use
+/// [`GenerationSettings`](crate::GenerationSettings) for the rest.
 ///
 /// ```
 /// use counterpart_progenitor::ProgenitorOptions;
@@ -49,8 +50,8 @@ impl ProgenitorOptions {
         Self::default()
     }
 
-    /// Also generates progenitor's commands for clap, as `cli.rs`. They need the builder interface, and the types then
-    /// derive `schemars::JsonSchema`.
+    /// Also generates progenitor's commands for clap, as `cli.rs`. They need the builder interface,
+    /// and the types then derive `schemars::JsonSchema`.
     #[must_use]
     pub fn cli(self) -> Self {
         Self { cli: true, ..self }
@@ -68,8 +69,8 @@ impl ProgenitorOptions {
         Self { extra: true, ..self }
     }
 
-    /// Sets the module in which `cli.rs` and `mock.rs` find the client, if they are generated as modules. The default is
-    /// `crate`.
+    /// Sets the module in which `cli.rs` and `mock.rs` find the client, if they are generated as
+    /// modules. The default is `crate`.
     #[must_use]
     pub fn client_path(self, path: impl Into<String>) -> Self {
         Self { client_path: Some(path.into()), ..self }
@@ -92,7 +93,12 @@ impl ProgenitorOptions {
         let derives = self.patch.values().flat_map(|patch| &patch.derives);
         let replacements = self.replace.values().map(|replacement| &replacement.path);
         let conversions = self.convert.iter().map(|conversion| &conversion.path);
-        single.chain(&self.cli_bounds).chain(derives).chain(replacements).chain(conversions).map(String::as_str)
+        single
+            .chain(&self.cli_bounds)
+            .chain(derives)
+            .chain(replacements)
+            .chain(conversions)
+            .map(String::as_str)
     }
 }
 

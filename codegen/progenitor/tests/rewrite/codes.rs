@@ -4,17 +4,21 @@ use std::collections::BTreeSet;
 
 use counterpart_diagnostic::{Diagnostics, codes};
 use counterpart_model::{
-    Additional, ApiKeyPlace, Array, Assertion, Content, Contract, Docs, ErrorKind, Method, Object, ParameterStyle,
-    Pattern, Place, Presence, Scheme, SchemeKind, Shape, TaggedUnion, Text, Type, UnionVariant,
+    Additional, ApiKeyPlace, Array, Assertion, Content, Contract, Docs, ErrorKind, Method, Object,
+    ParameterStyle, Pattern, Place, Presence, Scheme, SchemeKind, Shape, TaggedUnion, Text, Type,
+    UnionVariant,
 };
 use counterpart_progenitor::{GenerationSettings, TagStyle, adapted_client};
 
 use crate::support::{
-    body, case, codeless, contract, define, header, int64, json, limited, lines, media, member, object, operation,
-    optional, parameter, problem, required, response, set, text,
+    body, case, codeless, contract, define, header, int64, json, limited, lines, media, member,
+    object, operation, optional, parameter, problem, required, response, set, text,
 };
 
-fn one(method: Method, change: impl FnOnce(&mut Contract, &mut counterpart_model::Operation)) -> Contract {
+fn one(
+    method: Method,
+    change: impl FnOnce(&mut Contract, &mut counterpart_model::Operation),
+) -> Contract {
     let mut contract = contract(Vec::new());
     let mut operation = operation(method, "/things", "AskThings");
     change(&mut contract, &mut operation);
@@ -46,10 +50,14 @@ fn every_code_fires() {
         fired.extend(diagnostics.iter().map(|diagnostic| diagnostic.code.id));
         report.extend([name, "\n    ", &lines(diagnostics).join("\n    "), "\n"]);
     };
-    for (name, contract) in parameters().into_iter().chain(operations()).chain(answers()).chain(types()).chain(others())
+    for (name, contract) in
+        parameters().into_iter().chain(operations()).chain(answers()).chain(types()).chain(others())
     {
         let diagnostics = adapted_client(&contract, &GenerationSettings::default()).omitted;
-        assert!(diagnostics.iter().all(|diagnostic| !diagnostic.labels.is_empty()), "{name} has a place");
+        assert!(
+            diagnostics.iter().all(|diagnostic| !diagnostic.labels.is_empty()),
+            "{name} has a place"
+        );
         note(name, &diagnostics);
     }
     let mut settings = GenerationSettings::new();
@@ -57,7 +65,10 @@ fn every_code_fires() {
     let client = adapted_client(&one(Method::Get, |_, _| {}), &settings);
     let diagnostics = client.omitted;
     assert_eq!(client.text, "", "progenitor has no positional style with a trait a tag");
-    assert!(diagnostics.iter().all(|diagnostic| !diagnostic.labels.is_empty()), "driving has a place");
+    assert!(
+        diagnostics.iter().all(|diagnostic| !diagnostic.labels.is_empty()),
+        "driving has a place"
+    );
     note("driving", &diagnostics);
     insta::with_settings!({ omit_expression => true }, { insta::assert_snapshot!("codes", report) });
     let all: BTreeSet<&str> = codes::progenitor::ALL.iter().map(|code| code.id).collect();
@@ -77,7 +88,13 @@ fn parameters() -> Fixtures {
         parameter.style = style;
         asking(parameter)
     };
-    let list = Array { items: text(), min_items: None, max_items: None, unique: false, unique_by: Vec::new() };
+    let list = Array {
+        items: text(),
+        min_items: None,
+        max_items: None,
+        unique: false,
+        unique_by: Vec::new(),
+    };
     let list = || Type::Array(Box::new(list.clone()));
     let mut joined = demanded(Place::Query, list());
     joined.style = ParameterStyle::Form { explode: false };
@@ -89,7 +106,10 @@ fn parameters() -> Fixtures {
         ("deep", styled(ParameterStyle::DeepObject)),
         ("spaces", styled(ParameterStyle::SpaceDelimited)),
         ("pipes", styled(ParameterStyle::PipeDelimited)),
-        ("content", styled(ParameterStyle::Content(Box::new(media("text/plain", Content::Text(text())))))),
+        (
+            "content",
+            styled(ParameterStyle::Content(Box::new(media("text/plain", Content::Text(text()))))),
+        ),
         ("joined", asking(joined)),
         ("header_list", asking(demanded(Place::Header, list()))),
         ("header_name", asking(parameter(Place::Header, "api-version", text()))),
@@ -105,9 +125,15 @@ fn operations() -> Fixtures {
     twice.operations.push(operation(Method::Put, "/things", "ask_things"));
     let mut alike = one(Method::Get, |_, _| {});
     let served = counterpart_model::Served::By("AskThings".to_owned());
-    alike.operations.push(counterpart_model::Operation { served, ..operation(Method::Get, "/things", "ListThings") });
-    let named = |name: &str| one(Method::Get, |_, operation| name.clone_into(&mut operation.names.wire));
-    let sent = |all: Vec<counterpart_model::Media>| one(Method::Post, |_, operation| operation.body = Some(body(all)));
+    alike.operations.push(counterpart_model::Operation {
+        served,
+        ..operation(Method::Get, "/things", "ListThings")
+    });
+    let named =
+        |name: &str| one(Method::Get, |_, operation| name.clone_into(&mut operation.names.wire));
+    let sent = |all: Vec<counterpart_model::Media>| {
+        one(Method::Post, |_, operation| operation.body = Some(body(all)))
+    };
     let patch = || media("application/merge-patch+json", Content::Json(Type::Json));
     let mut may_be_missing = sent(json(Type::Json));
     may_be_missing.operations[0].body.iter_mut().for_each(|body| body.required = false);
@@ -132,23 +158,39 @@ fn operations() -> Fixtures {
 }
 
 fn answers() -> Fixtures {
-    let answering = |all: Vec<counterpart_model::Response>| one(Method::Get, |_, operation| operation.responses = all);
+    let answering = |all: Vec<counterpart_model::Response>| {
+        one(Method::Get, |_, operation| operation.responses = all)
+    };
     let mut located = response(201, Vec::new());
     located.headers = vec![header("Location")];
-    let failing = |cases: Vec<counterpart_model::ErrorCase>| one(Method::Get, |_, operation| operation.errors = cases);
+    let failing = |cases: Vec<counterpart_model::ErrorCase>| {
+        one(Method::Get, |_, operation| operation.errors = cases)
+    };
     let bare = || case(404, ErrorKind::Bare { headers: Vec::new() });
     let mut ranged = case(400, codeless(json(text())));
     ranged.status = counterpart_model::Status::Range(4);
     vec![
         ("two_bodies", answering(vec![response(200, json(text())), response(204, Vec::new())])),
-        ("events", answering(vec![response(200, vec![media("text/event-stream", Content::EventStream(text()))])])),
+        (
+            "events",
+            answering(vec![response(
+                200,
+                vec![media("text/event-stream", Content::EventStream(text()))],
+            )]),
+        ),
         ("text", answering(vec![response(200, vec![media("text/plain", Content::Text(text()))])])),
         ("redirection", answering(vec![response(200, Vec::new()), response(303, Vec::new())])),
         ("headers", answering(vec![located])),
         ("bare_beside_body", failing(vec![case(400, codeless(json(text()))), bare()])),
         ("bare_beside_range", failing(vec![ranged, bare()])),
-        ("text_errors", failing(vec![case(400, codeless(vec![media("text/plain", Content::Text(text()))]))])),
-        ("errors_disagree", failing(vec![case(400, codeless(json(text()))), case(409, codeless(json(int64())))])),
+        (
+            "text_errors",
+            failing(vec![case(400, codeless(vec![media("text/plain", Content::Text(text()))]))]),
+        ),
+        (
+            "errors_disagree",
+            failing(vec![case(400, codeless(json(text()))), case(409, codeless(json(int64())))]),
+        ),
     ]
 }
 
@@ -157,8 +199,15 @@ fn types() -> Fixtures {
         let pattern = Pattern { ecma: ecma.to_owned(), rust: ecma.to_owned() };
         Type::Text(Text { patterns: vec![pattern], ..Text::default() })
     };
-    let list = Array { items: text(), min_items: None, max_items: None, unique: false, unique_by: Vec::new() };
-    let by_member = Array { unique_by: vec!["source".to_owned()], min_items: Some(1), ..list.clone() };
+    let list = Array {
+        items: text(),
+        min_items: None,
+        max_items: None,
+        unique: false,
+        unique_by: Vec::new(),
+    };
+    let by_member =
+        Array { unique_by: vec!["source".to_owned()], min_items: Some(1), ..list.clone() };
     let list = Type::Array(Box::new(list));
     let mut secret = required("what", int64());
     secret.secret = true;
@@ -205,8 +254,12 @@ fn others() -> Fixtures {
     let mut version = one(Method::Get, |_, _| {});
     "1.0 \u{3b2}\n".clone_into(&mut version.version.text);
     let challenged = one(Method::Get, |contract, operation| {
-        operation.errors = vec![problem(contract, "unauthenticated", 401, vec![required("why", limited(1, 2))])];
-        contract.problems.iter_mut().for_each(|problem| problem.headers = vec![header("WWW-Authenticate")]);
+        operation.errors =
+            vec![problem(contract, "unauthenticated", 401, vec![required("why", limited(1, 2))])];
+        contract
+            .problems
+            .iter_mut()
+            .for_each(|problem| problem.headers = vec![header("WWW-Authenticate")]);
     });
     vec![("credentials", keyed), ("version", version), ("problem_headers", challenged)]
 }

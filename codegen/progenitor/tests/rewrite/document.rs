@@ -5,7 +5,9 @@ use counterpart_model::{
 };
 use counterpart_progenitor::{Client, GenerationSettings, adapted_client, document};
 
-use crate::support::{body, contract, define_id, json, lines, object, operation, required, response, samples};
+use crate::support::{
+    body, contract, define_id, json, lines, object, operation, required, response, samples,
+};
 
 /// Records the derived document, and checks that progenitor generates a client from it.
 fn check(contract: &Contract) {
@@ -14,14 +16,22 @@ fn check(contract: &Contract) {
     insta::with_settings!({ omit_expression => true }, {
         insta::assert_json_snapshot!(contract.name.snake.as_str(), (&lowered.document, omitted));
     });
-    let Client { text, omitted: diagnostics, .. } = adapted_client(contract, &GenerationSettings::default());
+    let Client { text, omitted: diagnostics, .. } =
+        adapted_client(contract, &GenerationSettings::default());
     assert!(!diagnostics.has_errors(), "{:?}", lines(&diagnostics));
-    assert_eq!(lines(&diagnostics), lines(&lowered.omitted), "progenitor refuses nothing of what is lowered");
+    assert_eq!(
+        lines(&diagnostics),
+        lines(&lowered.omitted),
+        "progenitor refuses nothing of what is lowered"
+    );
     syn::parse_file(&text).expect("the client is Rust");
     for operation in &contract.operations {
         let id = &operation.names.wire;
         assert!(
-            text.contains(&format!("operation_id: \"{}\"", heck::ToSnakeCase::to_snake_case(id.as_str()))),
+            text.contains(&format!(
+                "operation_id: \"{}\"",
+                heck::ToSnakeCase::to_snake_case(id.as_str())
+            )),
             "{id} is missing"
         );
     }
@@ -37,9 +47,17 @@ fn samples_as_documents() {
 fn circles() {
     let boxed = |id: TypeId| Type::Boxed(id);
     let list = |items: Type| {
-        Type::Array(Box::new(Array { items, min_items: None, max_items: None, unique: false, unique_by: Vec::new() }))
+        Type::Array(Box::new(Array {
+            items,
+            min_items: None,
+            max_items: None,
+            unique: false,
+            unique_by: Vec::new(),
+        }))
     };
-    let map = |values: Type| Type::Map(Box::new(Map { values, keys: None, min_members: None, max_members: None }));
+    let map = |values: Type| {
+        Type::Map(Box::new(Map { values, keys: None, min_members: None, max_members: None }))
+    };
     let union = |ty: Type| {
         let variant = UnionVariant {
             rust: "Own".to_owned(),
@@ -71,7 +89,8 @@ fn circles() {
         operation.body = Some(body(json(Type::Named(id))));
         operation.responses = vec![response(200, json(Type::Named(id)))];
         contract.operations.push(operation);
-        let Client { text, omitted: diagnostics, .. } = adapted_client(&contract, &GenerationSettings::default());
+        let Client { text, omitted: diagnostics, .. } =
+            adapted_client(&contract, &GenerationSettings::default());
         assert!(text.contains("pub async fn post_thing"), "{name}: {:?}", lines(&diagnostics));
     }
 }

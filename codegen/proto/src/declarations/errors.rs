@@ -11,7 +11,8 @@ use super::undefined;
 /// Longer messages are shortened when they are sent, and would no longer identify their error.
 const LONGEST_MESSAGE: usize = 1024;
 
-/// The messages of `google.rpc` that the runtime has. Errors can name them although no proto imports them.
+/// The messages of `google.rpc` that the runtime has. Errors can name them although no proto
+/// imports them.
 const STANDARD_DETAILS: [&str; 10] = [
     "google.rpc.BadRequest",
     "google.rpc.DebugInfo",
@@ -46,7 +47,8 @@ pub(crate) struct Identity {
 impl Identity {
     /// A server sends a reason without a domain under the name of its service.
     pub(super) fn is_sent_like(&self, other: &Self, service: &str) -> bool {
-        let has_same_domain = self.domain.as_deref().unwrap_or(service) == other.domain.as_deref().unwrap_or(service);
+        let has_same_domain =
+            self.domain.as_deref().unwrap_or(service) == other.domain.as_deref().unwrap_or(service);
         has_same_domain
             && (self.status, &self.reason) == (other.status, &other.reason)
             && (&self.detail, &self.message) == (&other.detail, &other.message)
@@ -68,11 +70,18 @@ impl ErrorDefinition {
         Some(Self { identity, docs: Docs::default(), span })
     }
 
-    /// Reports what is wrong with an entry, and still returns it, so that its uses are not reported too.
-    pub(super) fn resolve(file: &Parsed, name: &Text, pool: &DescriptorPool, diagnostics: &mut Diagnostics) -> Self {
+    /// Reports what is wrong with an entry, and still returns it, so that its uses are not reported
+    /// too.
+    pub(super) fn resolve(
+        file: &Parsed,
+        name: &Text,
+        pool: &DescriptorPool,
+        diagnostics: &mut Diagnostics,
+    ) -> Self {
         let entry = &file.content.errors[name];
         check_texts(file, name, entry, diagnostics);
-        let status = StatusCode::ALL.into_iter().find(|status| status.wire == entry.status.get_ref());
+        let status =
+            StatusCode::ALL.into_iter().find(|status| status.wire == entry.status.get_ref());
         if status.is_none() {
             let known = StatusCode::ALL.map(|status| status.wire);
             let diagnostic = undefined("status code of an error", file, &entry.status, known);
@@ -83,16 +92,27 @@ impl ErrorDefinition {
             status: status.unwrap_or(StatusCode::ALL[0]),
             reason: text(&entry.reason),
             domain: text(&entry.domain),
-            detail: entry.detail.as_ref().and_then(|detail| resolve_detail(file, detail, pool, diagnostics)),
+            detail: entry
+                .detail
+                .as_ref()
+                .and_then(|detail| resolve_detail(file, detail, pool, diagnostics)),
             message: text(&entry.message),
         };
-        Self { identity, docs: Docs { summary: None, description: entry.description.clone() }, span: file.span(name) }
+        Self {
+            identity,
+            docs: Docs { summary: None, description: entry.description.clone() },
+            span: file.span(name),
+        }
     }
 }
 
 fn check_texts(file: &Parsed, name: &Text, entry: &ErrorEntry, diagnostics: &mut Diagnostics) {
     let mut report = |text: &Text, message: String, help: &str| {
-        diagnostics.push(Diagnostic::error(codes::proto::DECLARATIONS, message).at(file.span(text), "here").help(help));
+        diagnostics.push(
+            Diagnostic::error(codes::proto::DECLARATIONS, message)
+                .at(file.span(text), "here")
+                .help(help),
+        );
     };
     let written = name.get_ref();
     let is_type_name = written.starts_with(|first: char| first.is_ascii_uppercase())
@@ -103,20 +123,41 @@ fn check_texts(file: &Parsed, name: &Text, entry: &ErrorEntry, diagnostics: &mut
         report(name, format!("`{written}` cannot be the name of an error"), help);
     }
     if let (Some(domain), None) = (&entry.domain, &entry.reason) {
-        report(domain, format!("the error `{written}` has a `domain`, but no `reason`"), "add `reason`");
+        report(
+            domain,
+            format!("the error `{written}` has a `domain`, but no `reason`"),
+            "add `reason`",
+        );
     }
-    if let Some(message) = entry.message.as_ref().filter(|message| message.get_ref().len() > LONGEST_MESSAGE) {
-        report(message, format!("the `message` of `{written}` is longer than {LONGEST_MESSAGE} bytes"), "shorten it");
+    if let Some(message) =
+        entry.message.as_ref().filter(|message| message.get_ref().len() > LONGEST_MESSAGE)
+    {
+        report(
+            message,
+            format!("the `message` of `{written}` is longer than {LONGEST_MESSAGE} bytes"),
+            "shorten it",
+        );
     }
-    if let Some(detail) = entry.detail.as_ref().filter(|detail| detail.get_ref() == "google.rpc.ErrorInfo")
+    if let Some(detail) =
+        entry.detail.as_ref().filter(|detail| detail.get_ref() == "google.rpc.ErrorInfo")
         && entry.reason.is_some()
     {
-        report(detail, format!("the `reason` of `{written}` is sent as this detail already"), "remove `detail`");
+        report(
+            detail,
+            format!("the `reason` of `{written}` is sent as this detail already"),
+            "remove `detail`",
+        );
     }
 }
 
-fn resolve_detail(file: &Parsed, name: &Text, pool: &DescriptorPool, diagnostics: &mut Diagnostics) -> Option<Detail> {
-    if let Some(standard) = STANDARD_DETAILS.into_iter().find(|standard| standard == name.get_ref()) {
+fn resolve_detail(
+    file: &Parsed,
+    name: &Text,
+    pool: &DescriptorPool,
+    diagnostics: &mut Diagnostics,
+) -> Option<Detail> {
+    if let Some(standard) = STANDARD_DETAILS.into_iter().find(|standard| standard == name.get_ref())
+    {
         return Some(Detail::Standard(standard));
     }
     let found = pool.get_message_by_name(name.get_ref()).filter(|message| !message.is_map_entry());
@@ -124,7 +165,9 @@ fn resolve_detail(file: &Parsed, name: &Text, pool: &DescriptorPool, diagnostics
         let messages: Vec<MessageDescriptor> = pool.all_messages().collect();
         let known = messages.iter().map(MessageDescriptor::full_name).chain(STANDARD_DETAILS);
         let diagnostic = undefined("message", file, name, known);
-        diagnostics.push(diagnostic.note("its file must be among the inputs, or be imported by one of them"));
+        diagnostics.push(
+            diagnostic.note("its file must be among the inputs, or be imported by one of them"),
+        );
     }
     found.map(Detail::Message)
 }

@@ -73,9 +73,14 @@ pub(super) struct Parsed {
 
 impl Parsed {
     pub(super) fn new(file: &DeclarationFile) -> Result<Self, Box<Diagnostic>> {
-        let content: Content = toml::from_str(&file.text).map_err(|error| malformed(file, &error))?;
+        let content: Content =
+            toml::from_str(&file.text).map_err(|error| malformed(file, &error))?;
         // The version and the errors are those of the other contract.
-        let content = if file.is_imported { Content { fields: content.fields, ..Content::default() } } else { content };
+        let content = if file.is_imported {
+            Content { fields: content.fields, ..Content::default() }
+        } else {
+            content
+        };
         Ok(Self { source: file.source, content, is_imported: file.is_imported })
     }
 
@@ -88,11 +93,14 @@ fn malformed(file: &DeclarationFile, error: &toml::de::Error) -> Diagnostic {
     let range = error.span().unwrap_or_default();
     let diagnostic = Diagnostic::error(codes::proto::DECLARATIONS, error.message().trim());
     let diagnostic = diagnostic.at(span(file.source, range.clone()), "here");
-    let line_start = file.text.get(..range.start).and_then(|before| before.rfind('\n')).map_or(0, |at| at + 1);
+    let line_start =
+        file.text.get(..range.start).and_then(|before| before.rfind('\n')).map_or(0, |at| at + 1);
     let line = file.text.get(line_start..).and_then(|rest| rest.lines().next()).unwrap_or_default();
     let key = line.split('=').next().unwrap_or_default();
     if line.contains(['\u{a0}', '“', '”']) {
-        diagnostic.help("this line has a no-break space or typographic quotes; replace them with plain ones")
+        diagnostic.help(
+            "this line has a no-break space or typographic quotes; replace them with plain ones",
+        )
     } else if !key.contains(['"', '\'']) && (key.contains('/') || key.contains('.')) {
         diagnostic.help("put full names in quotes: `[methods.\"shop.v1.Shop/GetOrder\"]`")
     } else {

@@ -1,4 +1,5 @@
-//! Declarations: what a TOML file next to the protos adds to them, so that the protos stay unchanged.
+//! Declarations: what a TOML file next to the protos adds to them, so that the protos stay
+//! unchanged.
 //!
 //! ```toml
 //! version = "1.0.0"
@@ -13,7 +14,8 @@
 //! "etcdserverpb.AuthenticateRequest.password" = { secret = true }
 //! ```
 //!
-//! All files of a contract share their errors. Every name is checked, since a typo would silently declare nothing.
+//! All files of a contract share their errors. Every name is checked, since a typo would silently
+//! declare nothing.
 
 mod errors;
 mod file;
@@ -21,7 +23,9 @@ mod file;
 use std::collections::{BTreeMap, BTreeSet};
 
 use counterpart_diagnostic::{Diagnostic, Diagnostics, Severity, Span, codes, nearest_name};
-use prost_reflect::{DescriptorPool, FieldDescriptor, MessageDescriptor, MethodDescriptor, ServiceDescriptor};
+use prost_reflect::{
+    DescriptorPool, FieldDescriptor, MessageDescriptor, MethodDescriptor, ServiceDescriptor,
+};
 
 pub(crate) use self::errors::{Detail, ErrorDefinition};
 use self::file::{FieldEntry, MethodEntry, Parsed, Text, ValidationEntry};
@@ -46,7 +50,11 @@ pub(crate) struct DeclaredVersion {
 
 impl Declarations {
     /// `services` are those for which errors can be declared.
-    pub(crate) fn read(compiled: &Compiled, services: &[ServiceDescriptor], diagnostics: &mut Diagnostics) -> Self {
+    pub(crate) fn read(
+        compiled: &Compiled,
+        services: &[ServiceDescriptor],
+        diagnostics: &mut Diagnostics,
+    ) -> Self {
         let parsed = compiled.declarations.iter().map(Parsed::new);
         let files: Vec<Parsed> =
             parsed.filter_map(|file| file.map_err(|error| diagnostics.push(*error)).ok()).collect();
@@ -60,8 +68,10 @@ impl Declarations {
             declarations.add_errors(file, &compiled.pool, diagnostics);
             declarations.add_fields(file, &compiled.pool, diagnostics);
         }
-        let service_names: Vec<String> = services.iter().map(|service| service.full_name().to_owned()).collect();
-        let methods: Vec<MethodDescriptor> = services.iter().flat_map(ServiceDescriptor::methods).collect();
+        let service_names: Vec<String> =
+            services.iter().map(|service| service.full_name().to_owned()).collect();
+        let methods: Vec<MethodDescriptor> =
+            services.iter().flat_map(ServiceDescriptor::methods).collect();
         let method_names: Vec<String> = methods.iter().map(method_key).collect();
         for file in &files {
             for (key, list) in &file.content.services {
@@ -82,7 +92,10 @@ impl Declarations {
 
     /// The errors of a method and of its service, sorted. `None` if neither lists any.
     pub(crate) fn errors_of(&self, method: &MethodDescriptor) -> Option<BTreeSet<&str>> {
-        let lists = [self.lists.get(method.parent_service().full_name()), self.lists.get(&method_key(method))];
+        let lists = [
+            self.lists.get(method.parent_service().full_name()),
+            self.lists.get(&method_key(method)),
+        ];
         let names = || lists.into_iter().flatten().flatten().map(String::as_str).collect();
         lists.iter().any(Option::is_some).then(names)
     }
@@ -124,10 +137,13 @@ impl Declarations {
             let definition = ErrorDefinition::resolve(file, name, pool, diagnostics);
             match self.errors.get(name.get_ref()) {
                 Some(first) if first.identity != definition.identity => diagnostics.push(
-                    Diagnostic::error(codes::proto::DECLARATIONS, format!("the error `{name}` has two definitions"))
-                        .at(definition.span, "this one")
-                        .at(first.span, "and this one")
-                        .help("the files of a contract share their errors; rename or remove one"),
+                    Diagnostic::error(
+                        codes::proto::DECLARATIONS,
+                        format!("the error `{name}` has two definitions"),
+                    )
+                    .at(definition.span, "this one")
+                    .at(first.span, "and this one")
+                    .help("the files of a contract share their errors; rename or remove one"),
                 ),
                 Some(_) => {}
                 None => drop(self.errors.insert(name.get_ref().clone(), definition)),
@@ -138,11 +154,18 @@ impl Declarations {
     fn add_fields(&mut self, file: &Parsed, pool: &DescriptorPool, diagnostics: &mut Diagnostics) {
         for (name, entry) in &file.content.fields {
             let (message, field) = name.get_ref().rsplit_once('.').unwrap_or_default();
-            if pool.get_message_by_name(message).and_then(|message| message.get_field_by_name(field)).is_none() {
-                let fields: Vec<_> = pool.all_messages().flat_map(|one| one.fields().collect::<Vec<_>>()).collect();
-                let mut diagnostic = undefined("field", file, name, fields.iter().map(FieldDescriptor::full_name));
+            if pool
+                .get_message_by_name(message)
+                .and_then(|message| message.get_field_by_name(field))
+                .is_none()
+            {
+                let fields: Vec<_> =
+                    pool.all_messages().flat_map(|one| one.fields().collect::<Vec<_>>()).collect();
+                let mut diagnostic =
+                    undefined("field", file, name, fields.iter().map(FieldDescriptor::full_name));
                 if file.is_imported {
-                    // The field can be in a file of the other contract that this one does not import.
+                    // The field can be in a file of the other contract that this one does not
+                    // import.
                     diagnostic.severity = Severity::Warning;
                 }
                 diagnostics.push(diagnostic);
@@ -153,7 +176,13 @@ impl Declarations {
         }
     }
 
-    fn add_method(&mut self, file: &Parsed, key: &Text, entry: &MethodEntry, diagnostics: &mut Diagnostics) {
+    fn add_method(
+        &mut self,
+        file: &Parsed,
+        key: &Text,
+        entry: &MethodEntry,
+        diagnostics: &mut Diagnostics,
+    ) {
         if let Some(errors) = &entry.errors {
             self.add_list(file, key, errors, diagnostics);
         } else if entry.validation.is_none() {
@@ -168,7 +197,13 @@ impl Declarations {
         }
     }
 
-    fn add_list(&mut self, file: &Parsed, key: &Text, errors: &[Text], diagnostics: &mut Diagnostics) {
+    fn add_list(
+        &mut self,
+        file: &Parsed,
+        key: &Text,
+        errors: &[Text],
+        diagnostics: &mut Diagnostics,
+    ) {
         errors.iter().for_each(|name| self.require_error(file, name, diagnostics));
         let names = errors.iter().map(|name| name.get_ref().clone());
         self.lists.entry(key.get_ref().clone()).or_default().extend(names);
@@ -183,9 +218,16 @@ impl Declarations {
             return;
         }
         let statuses = counterpart_model::rpc::StatusCode::ALL.map(|status| status.rust);
-        let diagnostic =
-            undefined("declared error", file, name, self.errors.keys().map(String::as_str).chain(statuses));
-        diagnostics.push(diagnostic.note("errors are defined in `[errors]`, or named after a status: `NotFound`"));
+        let diagnostic = undefined(
+            "declared error",
+            file,
+            name,
+            self.errors.keys().map(String::as_str).chain(statuses),
+        );
+        diagnostics.push(
+            diagnostic
+                .note("errors are defined in `[errors]`, or named after a status: `NotFound`"),
+        );
     }
 
     /// Reports each pair of errors once that a client of some method could not tell apart.
@@ -194,14 +236,22 @@ impl Declarations {
         for method in methods {
             let service = method.parent_service();
             let names = self.errors_of(method).unwrap_or_default();
-            let errors: Vec<_> = names.into_iter().filter_map(|name| self.errors.get_key_value(name)).collect();
+            let errors: Vec<_> =
+                names.into_iter().filter_map(|name| self.errors.get_key_value(name)).collect();
             for (index, (name, error)) in errors.iter().enumerate() {
                 let mut earlier = errors.iter().take(index);
-                let twin = earlier.find(|(_, other)| other.identity.is_sent_like(&error.identity, service.full_name()));
-                let Some((twin_name, twin)) = twin.filter(|(twin, _)| reported.insert([*twin, *name])) else {
+                let twin = earlier.find(|(_, other)| {
+                    other.identity.is_sent_like(&error.identity, service.full_name())
+                });
+                let Some((twin_name, twin)) =
+                    twin.filter(|(twin, _)| reported.insert([*twin, *name]))
+                else {
                     continue;
                 };
-                let message = format!("callers of `{}` cannot tell `{name}` from `{twin_name}`", method_key(method));
+                let message = format!(
+                    "callers of `{}` cannot tell `{name}` from `{twin_name}`",
+                    method_key(method)
+                );
                 diagnostics.push(
                     Diagnostic::error(codes::proto::ALIKE_ERRORS, message)
                         .at(error.span, "this error")
@@ -214,11 +264,17 @@ impl Declarations {
 }
 
 /// Reports a key of the table `services` or `methods` that is not among the `known` ones.
-fn require_standard(kind: &str, file: &Parsed, key: &Text, known: &[String], diagnostics: &mut Diagnostics) {
+fn require_standard(
+    kind: &str,
+    file: &Parsed,
+    key: &Text,
+    known: &[String],
+    diagnostics: &mut Diagnostics,
+) {
     if !known.contains(key.get_ref()) {
         diagnostics.push(undefined(kind, file, key, known.iter().map(String::as_str)).note(
-            "errors can be declared for the services of the input files, unless they have the option \
-             `counterpart.v1.service`",
+            "errors can be declared for the services of the input files, unless they have the \
+             option `counterpart.v1.service`",
         ));
     }
 }
@@ -227,14 +283,26 @@ fn method_key(method: &MethodDescriptor) -> String {
     format!("{}/{}", method.parent_service().full_name(), method.name())
 }
 
-fn undefined<'k>(kind: &str, file: &Parsed, name: &Text, known: impl IntoIterator<Item = &'k str>) -> Diagnostic {
+fn undefined<'k>(
+    kind: &str,
+    file: &Parsed,
+    name: &Text,
+    known: impl IntoIterator<Item = &'k str>,
+) -> Diagnostic {
     let written = name.get_ref();
-    let diagnostic = Diagnostic::error(codes::proto::UNDEFINED_NAME, format!("`{written}` is not a {kind}"));
+    let diagnostic =
+        Diagnostic::error(codes::proto::UNDEFINED_NAME, format!("`{written}` is not a {kind}"));
     let diagnostic = diagnostic.at(file.span(name), "not found");
     let known: Vec<&str> = known.into_iter().collect();
     // The most common mistake is a name without its package.
-    let lacks_prefix = |full: &&str| full.strip_suffix(written).is_some_and(|prefix| prefix.ends_with(['.', '/']));
-    match known.iter().copied().find(lacks_prefix).or_else(|| nearest_name(written, known.iter().copied())) {
+    let lacks_prefix =
+        |full: &&str| full.strip_suffix(written).is_some_and(|prefix| prefix.ends_with(['.', '/']));
+    match known
+        .iter()
+        .copied()
+        .find(lacks_prefix)
+        .or_else(|| nearest_name(written, known.iter().copied()))
+    {
         Some(nearest) => diagnostic.help(format!("did you mean `{nearest}`?")),
         None => diagnostic,
     }

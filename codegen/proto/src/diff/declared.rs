@@ -1,8 +1,11 @@
-//! Counterpart's additions to protos: the options of strict services, declared errors, events and secret fields.
+//! Counterpart's additions to protos: the options of strict services, declared errors, events and
+//! secret fields.
 
 use std::collections::BTreeMap;
 
-use counterpart_model::rpc::{self, Contract, Effect, Method, Output, Service, StandardMethod, Validation};
+use counterpart_model::rpc::{
+    self, Contract, Effect, Method, Output, Service, StandardMethod, Validation,
+};
 use prost_reflect::{MessageDescriptor, MethodDescriptor, ServiceDescriptor};
 
 use super::difference::{Difference, Subject};
@@ -31,12 +34,20 @@ pub(super) fn service_differences(
             differences.extend(versions(subject, [old.protocol, new.protocol]));
             differences.extend(protocol("error domain", [from.domain.clone(), to.domain.clone()]));
             // The name of the message is sent, in the URL of its type.
-            differences.extend(protocol("error detail", [from, to].map(|one| one.detail.message.wire.clone())));
-            let codes = [matching.new_name(&from.code_enum.wire).to_owned(), to.code_enum.wire.clone()];
+            differences.extend(protocol(
+                "error detail",
+                [from, to].map(|one| one.detail.message.wire.clone()),
+            ));
+            let codes =
+                [matching.new_name(&from.code_enum.wire).to_owned(), to.code_enum.wire.clone()];
             differences.extend(protocol("enum of error codes", codes));
         }
         services => {
-            differences.extend(subject.became(&rules::PROTOCOL_CHANGED, "strict", services.map(|one| one.is_some())));
+            differences.extend(subject.became(
+                &rules::PROTOCOL_CHANGED,
+                "strict",
+                services.map(|one| one.is_some()),
+            ));
         }
     }
     if before.full_name() == after.full_name() {
@@ -53,25 +64,44 @@ pub(super) fn method_differences(
 ) -> Vec<Difference> {
     let (old, new) = (comparison.old.contract, comparison.new.contract);
     let mut differences = Vec::new();
-    let (timeouts, errors) = if let Some((from, to)) = strict_method(old, before).zip(strict_method(new, after)) {
+    let (timeouts, errors) = if let Some((from, to)) =
+        strict_method(old, before).zip(strict_method(new, after))
+    {
         differences.extend(strict_options(subject, [from.1, to.1]));
-        differences.extend(validation(comparison, subject, [before, after], [from.1.validation, to.1.validation]));
+        differences.extend(validation(
+            comparison,
+            subject,
+            [before, after],
+            [from.1.validation, to.1.validation],
+        ));
         let errors = [strict_errors(from, &comparison.old), strict_errors(to, &comparison.new)];
         ([Some(from.1.timeout), Some(to.1.timeout)], errors.map(Some))
     } else if let Some((from, to)) = standard_method(old, before).zip(standard_method(new, after)) {
-        differences.extend(validation(comparison, subject, [before, after], [from.validation, to.validation]));
-        ([from.timeout, to.timeout], [standard_errors(old, from, subject), standard_errors(new, to, subject)])
+        differences.extend(validation(
+            comparison,
+            subject,
+            [before, after],
+            [from.validation, to.validation],
+        ));
+        (
+            [from.timeout, to.timeout],
+            [standard_errors(old, from, subject), standard_errors(new, to, subject)],
+        )
     } else {
         return differences;
     };
-    let timeouts =
-        timeouts.map(|timeout| timeout.map_or("none".to_owned(), |timeout| format!("{} s", timeout.as_secs())));
+    let timeouts = timeouts.map(|timeout| {
+        timeout.map_or("none".to_owned(), |timeout| format!("{} s", timeout.as_secs()))
+    });
     differences.extend(subject.changed(&rules::DEADLINE_CHANGED, "deadline", timeouts));
     match errors {
         [Some(old), Some(new)] => differences.extend(error_differences(subject, &old, &new)),
-        [Some(_), None] => differences.push(subject.is(&rules::ERROR_ADDED, "can now fail with any status")),
+        [Some(_), None] => {
+            differences.push(subject.is(&rules::ERROR_ADDED, "can now fail with any status"))
+        }
         [None, Some(_)] => {
-            differences.push(subject.is(&rules::ERROR_REMOVED, "can now fail only with declared errors"));
+            differences
+                .push(subject.is(&rules::ERROR_REMOVED, "can now fail only with declared errors"));
         }
         [None, None] => {}
     }
@@ -86,11 +116,21 @@ fn validation(
     validations: [Validation; 2],
 ) -> Option<Difference> {
     match validations {
-        [Validation::Server, Validation::Handler] if old.contract.has_rules(before.input().full_name()) => {
-            Some(subject.is(&rules::VALIDATION_WIDENED, "now leaves the validation of requests to its handler"))
+        [Validation::Server, Validation::Handler]
+            if old.contract.has_rules(before.input().full_name()) =>
+        {
+            Some(subject.is(
+                &rules::VALIDATION_WIDENED,
+                "now leaves the validation of requests to its handler",
+            ))
         }
-        [Validation::Handler, Validation::Server] if new.contract.has_rules(after.input().full_name()) => {
-            Some(subject.is(&rules::VALIDATION_NARROWED, "no longer leaves the validation of requests to its handler"))
+        [Validation::Handler, Validation::Server]
+            if new.contract.has_rules(after.input().full_name()) =>
+        {
+            Some(subject.is(
+                &rules::VALIDATION_NARROWED,
+                "no longer leaves the validation of requests to its handler",
+            ))
         }
         _ => None,
     }
@@ -101,14 +141,18 @@ pub(super) fn field_differences(
     [before, after]: [&MessageDescriptor; 2],
     fields: [&Field; 2],
 ) -> Vec<Difference> {
-    let (old, new) = (lowered(&comparison.old, before, fields[0]), lowered(&comparison.new, after, fields[1]));
+    let (old, new) =
+        (lowered(&comparison.old, before, fields[0]), lowered(&comparison.new, after, fields[1]));
     let Some((old, new)) = old.zip(new) else { return Vec::new() };
     let subject = subject_of(fields[1]);
-    let keeps_type = fields[0].written_type() == fields[1].written_type() && fields[0].label == fields[1].label;
+    let keeps_type =
+        fields[0].written_type() == fields[1].written_type() && fields[0].label == fields[1].label;
     let differences = [
         subject.became(&rules::HANDLING_CHANGED, "secret", [old.secret, new.secret]),
         subject.became(&rules::HANDLING_CHANGED, "opaque", [old.opaque, new.opaque]),
-        subject.became(&rules::BOXING_CHANGED, "in a `Box`", [old.boxed, new.boxed]).filter(|_| keeps_type),
+        subject
+            .became(&rules::BOXING_CHANGED, "in a `Box`", [old.boxed, new.boxed])
+            .filter(|_| keeps_type),
     ];
     differences.into_iter().flatten().collect()
 }
@@ -121,36 +165,57 @@ pub(super) fn added_event(
 ) -> Option<Difference> {
     let mut methods = comparison.old.contract.services.iter().flat_map(|service| &service.methods);
     let sends_it = |method: &Method| matches!(&method.output, Output::Events(events) if events.message.wire == message.full_name());
-    (field.oneof.is_some() && methods.any(sends_it))
-        .then(|| subject_of(field).is(&rules::EVENT_ADDED, "is a new kind of event").only_backward())
+    (field.oneof.is_some() && methods.any(sends_it)).then(|| {
+        subject_of(field).is(&rules::EVENT_ADDED, "is a new kind of event").only_backward()
+    })
 }
 
-fn lowered<'m>(version: &Version<'m>, message: &MessageDescriptor, field: &Field) -> Option<&'m rpc::Field> {
-    version.messages.get(message.full_name())?.fields.iter().find(|lowered| lowered.number == field.number)
+fn lowered<'m>(
+    version: &Version<'m>,
+    message: &MessageDescriptor,
+    field: &Field,
+) -> Option<&'m rpc::Field> {
+    version
+        .messages
+        .get(message.full_name())?
+        .fields
+        .iter()
+        .find(|lowered| lowered.number == field.number)
 }
 
 fn strict_service<'c>(contract: &'c Contract, service: &ServiceDescriptor) -> Option<&'c Service> {
     contract.services.iter().find(|strict| strict.name.wire == service.full_name())
 }
 
-fn strict_method<'c>(contract: &'c Contract, method: &MethodDescriptor) -> Option<(&'c Service, &'c Method)> {
+fn strict_method<'c>(
+    contract: &'c Contract,
+    method: &MethodDescriptor,
+) -> Option<(&'c Service, &'c Method)> {
     let service = strict_service(contract, method.parent_service())?;
     Some((service, service.methods.iter().find(|strict| strict.name.wire == method.name())?))
 }
 
-fn standard_method<'c>(contract: &'c Contract, method: &MethodDescriptor) -> Option<&'c StandardMethod> {
-    let service = contract.standard_services.iter().find(|one| one.name.wire == method.parent_service().full_name())?;
+fn standard_method<'c>(
+    contract: &'c Contract,
+    method: &MethodDescriptor,
+) -> Option<&'c StandardMethod> {
+    let service = contract
+        .standard_services
+        .iter()
+        .find(|one| one.name.wire == method.parent_service().full_name())?;
     service.methods.iter().find(|standard| standard.name.wire == method.name())
 }
 
 fn module<'c>(contract: &'c Contract, service: &ServiceDescriptor) -> &'c str {
-    let standard = contract.standard_services.iter().find(|one| one.name.wire == service.full_name());
+    let standard =
+        contract.standard_services.iter().find(|one| one.name.wire == service.full_name());
     let strict = || strict_service(contract, service).map(|strict| strict.snake.as_str());
     standard.map(|standard| standard.name.rust.as_str()).or_else(strict).unwrap_or_default()
 }
 
 fn versions(subject: &Subject, versions @ [old, new]: [(u32, u32); 2]) -> Option<Difference> {
-    let rule = if old.0 == new.0 { &rules::MINOR_VERSION_CHANGED } else { &rules::PROTOCOL_CHANGED };
+    let rule =
+        if old.0 == new.0 { &rules::MINOR_VERSION_CHANGED } else { &rules::PROTOCOL_CHANGED };
     subject.changed(rule, "version", versions.map(|(major, minor)| format!("{major}.{minor}")))
 }
 
@@ -160,14 +225,24 @@ fn strict_options(subject: &Subject, methods @ [old, new]: [&Method; 2]) -> Vec<
         Effect::Read => 1,
         Effect::Negotiate => 2,
     };
-    let effect = if promise(new) < promise(old) { &rules::IDEMPOTENCY_LOWERED } else { &rules::IDEMPOTENCY_RAISED };
+    let effect = if promise(new) < promise(old) {
+        &rules::IDEMPOTENCY_LOWERED
+    } else {
+        &rules::IDEMPOTENCY_RAISED
+    };
     let are_streams = methods.iter().all(|method| !matches!(method.output, Output::One(_)));
     let events = methods.map(|method| matches!(method.output, Output::Events(_)));
     let differences = [
-        subject.changed(&rules::PROTOCOL_CHANGED, "operation name", [&old.operation, &new.operation]),
+        subject.changed(
+            &rules::PROTOCOL_CHANGED,
+            "operation name",
+            [&old.operation, &new.operation],
+        ),
         versions(subject, [old.version, new.version]),
         subject.changed(effect, "effect", methods.map(|method| method.effect.word())),
-        subject.became(&rules::STREAMING_CHANGED, "a stream of events", events).filter(|_| are_streams),
+        subject
+            .became(&rules::STREAMING_CHANGED, "a stream of events", events)
+            .filter(|_| are_streams),
     ];
     differences.into_iter().flatten().collect()
 }
@@ -177,22 +252,31 @@ type Errors = BTreeMap<String, Error>;
 
 struct Error {
     subject: Subject,
-    /// The properties by which a client recognizes and treats the error. Those of all errors of a service have one order.
+    /// The properties by which a client recognizes and treats the error. Those of all errors of a
+    /// service have one order.
     properties: Vec<(&'static str, String)>,
 }
 
 fn strict_errors((service, method): (&Service, &Method), version: &Version<'_>) -> Errors {
     let error = |code: &rpc::Code| {
         let name = format!("{}.{}", service.problems.code_enum.wire, code.name.wire);
-        let subject = Subject { noun: "error", name, position: version.position_at(code.origin.span) };
-        let properties = vec![("gRPC status", code.status.to_string()), ("retry rule", code.retry.word().to_owned())];
+        let subject =
+            Subject { noun: "error", name, position: version.position_at(code.origin.span) };
+        let properties = vec![
+            ("gRPC status", code.status.to_string()),
+            ("retry rule", code.retry.word().to_owned()),
+        ];
         (code.name.wire.clone(), Error { subject, properties })
     };
     service.codes(method).map(error).collect()
 }
 
 /// `None` if the method allows every status.
-fn standard_errors(contract: &Contract, method: &StandardMethod, subject: &Subject) -> Option<Errors> {
+fn standard_errors(
+    contract: &Contract,
+    method: &StandardMethod,
+    subject: &Subject,
+) -> Option<Errors> {
     let error = |rpc::DeclaredError { name, status, reason, domain, detail, message, docs: _ }: &rpc::DeclaredError| {
         let detail = detail.as_ref().map(|detail| detail.wire.clone());
         let optional = [("reason", reason), ("domain", domain), ("detail", &detail), ("message", message)];
@@ -203,35 +287,55 @@ fn standard_errors(contract: &Contract, method: &StandardMethod, subject: &Subje
             Error { subject: Subject { noun: "error", name: name.clone(), position: subject.position }, properties },
         )
     };
-    Some(method.errors.as_ref()?.iter().filter_map(|index| contract.errors.get(*index)).map(error).collect())
+    Some(
+        method
+            .errors
+            .as_ref()?
+            .iter()
+            .filter_map(|index| contract.errors.get(*index))
+            .map(error)
+            .collect(),
+    )
 }
 
 fn error_differences(method: &Subject, old: &Errors, new: &Errors) -> Vec<Difference> {
-    let mut added: Vec<(&String, &Error)> = new.iter().filter(|(name, _)| !old.contains_key(*name)).collect();
+    let mut added: Vec<(&String, &Error)> =
+        new.iter().filter(|(name, _)| !old.contains_key(*name)).collect();
     let mut differences = Vec::new();
     for (name, before) in old {
         if let Some(after) = new.get(name) {
             for ((property, from), (_, to)) in before.properties.iter().zip(&after.properties) {
                 let changed = after.subject.changed(&rules::ERROR_CHANGED, property, [from, to]);
-                differences.extend(changed.map(|changed| changed.values(format!("{property} {from}"), to)));
+                differences.extend(
+                    changed.map(|changed| changed.values(format!("{property} {from}"), to)),
+                );
             }
             continue;
         }
         // The name of a strict code is sent, so only declared errors can be renamed.
         let is_declared = before.subject.name == *name;
-        match added.iter().position(|(_, after)| is_declared && after.properties == before.properties) {
+        match added
+            .iter()
+            .position(|(_, after)| is_declared && after.properties == before.properties)
+        {
             Some(index) => {
                 let (to, after) = added.remove(index);
                 differences.push(
-                    after.subject.is(&rules::ERROR_RENAMED, format!("was renamed from `{name}`")).values(name, to),
+                    after
+                        .subject
+                        .is(&rules::ERROR_RENAMED, format!("was renamed from `{name}`"))
+                        .values(name, to),
                 );
             }
-            None => differences
-                .push(method.is(&rules::ERROR_REMOVED, format!("can no longer fail with `{name}`")).values(name, "")),
+            None => differences.push(
+                method
+                    .is(&rules::ERROR_REMOVED, format!("can no longer fail with `{name}`"))
+                    .values(name, ""),
+            ),
         }
     }
-    let added = added
-        .into_iter()
-        .map(|(name, _)| method.is(&rules::ERROR_ADDED, format!("can now fail with `{name}`")).values("", name));
+    let added = added.into_iter().map(|(name, _)| {
+        method.is(&rules::ERROR_ADDED, format!("can now fail with `{name}`")).values("", name)
+    });
     differences.into_iter().chain(added).collect()
 }

@@ -7,7 +7,8 @@ use counterpart_check::verdict::{Breaks, Change, Position, Rule};
 use super::usage::Usage;
 use super::version::Type;
 
-/// The ways in which data can stop fitting. `CALLERS` is data that decodes, but is refused or misunderstood.
+/// The ways in which data can stop fitting. `CALLERS` is data that decodes, but is refused or
+/// misunderstood.
 const ON_DATA: [Breaks; 3] = [Breaks::CALLERS, Breaks::BINARY, Breaks::JSON];
 
 pub(super) struct Difference {
@@ -52,8 +53,10 @@ impl Effect {
 
     /// Old callers write requests and read responses; old implementations do the opposite.
     fn verdict(self, usage: &Usage) -> Breaks {
-        let only_if = |condition: bool, formats: Breaks| if condition { formats } else { Breaks::NOTHING };
-        let callers = only_if(usage.in_requests, self.forward).and(only_if(usage.in_responses, self.backward));
+        let only_if =
+            |condition: bool, formats: Breaks| if condition { formats } else { Breaks::NOTHING };
+        let callers = only_if(usage.in_requests, self.forward)
+            .and(only_if(usage.in_responses, self.backward));
         if callers != Breaks::NOTHING {
             return self.always.and(callers).and(Breaks::CALLERS);
         }
@@ -63,9 +66,17 @@ impl Effect {
 
 impl Difference {
     /// A difference with the effect of its rule, in both directions.
-    pub(super) fn new(rule: &'static Rule, place: impl Into<String>, sentence: impl Into<String>) -> Self {
+    pub(super) fn new(
+        rule: &'static Rule,
+        place: impl Into<String>,
+        sentence: impl Into<String>,
+    ) -> Self {
         let among = |parties: &[Breaks]| {
-            parties.iter().copied().filter(|party| rule.breaks.intersects(*party)).fold(Breaks::NOTHING, Breaks::and)
+            parties
+                .iter()
+                .copied()
+                .filter(|party| rule.breaks.intersects(*party))
+                .fold(Breaks::NOTHING, Breaks::and)
         };
         let always = among(&[Breaks::IMPLEMENTATIONS, Breaks::SOURCE]);
         Self {
@@ -109,7 +120,8 @@ impl Difference {
 
     pub(super) fn into_change(self, usage: &Usage) -> Change {
         let breaks = self.effect.verdict(usage);
-        let mut change = Change::new(self.rule, self.place, self.sentence).operations(&usage.methods);
+        let mut change =
+            Change::new(self.rule, self.place, self.sentence).operations(&usage.methods);
         change.position = self.position;
         if let Some([old, new]) = self.values {
             change = change.values(old, new);
@@ -129,7 +141,8 @@ pub(super) struct Subject {
 impl Subject {
     /// `predicate` continues the subject: "is now deprecated".
     pub(super) fn is(&self, rule: &'static Rule, predicate: impl Display) -> Difference {
-        Difference::new(rule, &self.name, format!("{} `{}` {predicate}", self.noun, self.name)).at(self.position)
+        Difference::new(rule, &self.name, format!("{} `{}` {predicate}", self.noun, self.name))
+            .at(self.position)
     }
 
     /// `clause` follows a colon: "rule `uuid` was added".
@@ -148,11 +161,18 @@ impl Subject {
         let [from, to] = [&old, &new]
             .map(ToString::to_string)
             .map(|text| if text.is_empty() { "none".into() } else { format!("`{text}`") });
-        (old != new).then(|| self.has(rule, format!("{property} changed from {from} to {to}")).values(old, new))
+        (old != new).then(|| {
+            self.has(rule, format!("{property} changed from {from} to {to}")).values(old, new)
+        })
     }
 
     /// "is now secret" or "is no longer secret", unless the state is the same.
-    pub(super) fn became(&self, rule: &'static Rule, state: &str, [old, new]: [bool; 2]) -> Option<Difference> {
+    pub(super) fn became(
+        &self,
+        rule: &'static Rule,
+        state: &str,
+        [old, new]: [bool; 2],
+    ) -> Option<Difference> {
         let time = if new { "now" } else { "no longer" };
         (old != new).then(|| self.is(rule, format!("is {time} {state}")).values(state, new))
     }

@@ -12,7 +12,11 @@ use super::{Comparison, reserved, rules};
 use crate::name;
 use crate::options::flag;
 
-pub(super) fn differences(comparison: &Comparison<'_>, old: &EnumDescriptor, new: &EnumDescriptor) -> Vec<Difference> {
+pub(super) fn differences(
+    comparison: &Comparison<'_>,
+    old: &EnumDescriptor,
+    new: &EnumDescriptor,
+) -> Vec<Difference> {
     let (before, after) = (Values::new(old, &comparison.old), Values::new(new, &comparison.new));
     let reserved = [before.reserved(), after.reserved()];
     let mut unnamed: BTreeMap<i32, Vec<&EnumValueDescriptor>> = BTreeMap::new();
@@ -24,16 +28,29 @@ pub(super) fn differences(comparison: &Comparison<'_>, old: &EnumDescriptor, new
     for value in &before.all {
         if let Some(same) = new.get_value_by_name(value.name()) {
             let subject = after.subject(&same);
-            differences.extend(subject.changed(&rules::VALUE_RENUMBERED, "number", [value.number(), same.number()]));
+            differences.extend(subject.changed(
+                &rules::VALUE_RENUMBERED,
+                "number",
+                [value.number(), same.number()],
+            ));
             let deprecated = [value, &same].map(|value| flag(&value.options(), "deprecated"));
-            differences.extend(subject.became(&rules::DEPRECATION_CHANGED, "deprecated", deprecated));
-        } else if let Some(names) = unnamed.get_mut(&value.number()).filter(|names| !names.is_empty()) {
+            differences.extend(subject.became(
+                &rules::DEPRECATION_CHANGED,
+                "deprecated",
+                deprecated,
+            ));
+        } else if let Some(names) =
+            unnamed.get_mut(&value.number()).filter(|names| !names.is_empty())
+        {
             differences.push(after.renamed(value, names.remove(0)));
         } else {
             differences.push(before.removed(value, new, &reserved[1]));
         }
     }
-    let added = unnamed.into_values().flatten().filter(|value| !reserved[0].has_number(value.number().into()));
+    let added = unnamed
+        .into_values()
+        .flatten()
+        .filter(|value| !reserved[0].has_number(value.number().into()));
     differences.extend(added.map(|value| after.numbered(value, &rules::VALUE_ADDED, "was added")));
     differences.extend(preferred_aliases(&before, &after));
 
@@ -45,13 +62,21 @@ pub(super) fn differences(comparison: &Comparison<'_>, old: &EnumDescriptor, new
     differences
 }
 
-/// JSON has the first name of a number, and so does Rust. Old readers know that name only if it is not new.
+/// JSON has the first name of a number, and so does Rust. Old readers know that name only if it is
+/// not new.
 fn preferred_aliases(old: &Values<'_>, new: &Values<'_>) -> Vec<Difference> {
     let mut differences = Vec::new();
     let [old_firsts, new_firsts] = [old, new].map(Values::first_names);
     for (number, after) in new_firsts {
-        let Some(before) = old_firsts.get(&number).filter(|before| before.name() != after.name()) else { continue };
-        if new.enumeration.get_value_by_name(before.name()).is_some_and(|alias| alias.number() == number) {
+        let Some(before) = old_firsts.get(&number).filter(|before| before.name() != after.name())
+        else {
+            continue;
+        };
+        if new
+            .enumeration
+            .get_value_by_name(before.name())
+            .is_some_and(|alias| alias.number() == number)
+        {
             let renamed = new.renamed(before, after).only_backward();
             let is_known = old.enumeration.get_value_by_name(after.name()).is_some();
             differences.push(if is_known { renamed.on_data(Effect::NONE) } else { renamed });
@@ -76,7 +101,11 @@ impl<'a> Values<'a> {
 
     fn first_names(&self) -> BTreeMap<i32, &EnumValueDescriptor> {
         let mut seen = BTreeSet::new();
-        self.all.iter().filter(|value| seen.insert(value.number())).map(|value| (value.number(), value)).collect()
+        self.all
+            .iter()
+            .filter(|value| seen.insert(value.number()))
+            .map(|value| (value.number(), value))
+            .collect()
     }
 
     fn reserved(&self) -> Reserved {
@@ -90,37 +119,65 @@ impl<'a> Values<'a> {
 
     fn subject(&self, value: &EnumValueDescriptor) -> Subject {
         let name = format!("{}.{}", self.enumeration.full_name(), value.name());
-        Subject { noun: "enum value", name, position: self.version.position(&value.parent_file(), value.path()) }
+        Subject {
+            noun: "enum value",
+            name,
+            position: self.version.position(&value.parent_file(), value.path()),
+        }
     }
 
-    fn numbered(&self, value: &EnumValueDescriptor, rule: &'static Rule, predicate: &str) -> Difference {
-        self.subject(value).is(rule, format!("= {} {predicate}", value.number())).values(value.number(), "")
+    fn numbered(
+        &self,
+        value: &EnumValueDescriptor,
+        rule: &'static Rule,
+        predicate: &str,
+    ) -> Difference {
+        self.subject(value)
+            .is(rule, format!("= {} {predicate}", value.number()))
+            .values(value.number(), "")
     }
 
     fn renamed(&self, old: &EnumValueDescriptor, new: &EnumValueDescriptor) -> Difference {
         let predicate = format!("was renamed from `{}`", old.name());
-        let difference = self.numbered(new, &rules::VALUE_RENAMED, &predicate).values(old.name(), new.name());
+        let difference =
+            self.numbered(new, &rules::VALUE_RENAMED, &predicate).values(old.name(), new.name());
         // `COLOR_RED` and `RED` are both `Color::Red`.
-        let [before, after] = [old, new].map(|value| name::variant(value.parent_enum().name(), value.name()));
+        let [before, after] =
+            [old, new].map(|value| name::variant(value.parent_enum().name(), value.name()));
         if before == after { difference.without_source() } else { difference }
     }
 
-    fn removed(&self, value: &EnumValueDescriptor, new: &EnumDescriptor, reserved: &Reserved) -> Difference {
+    fn removed(
+        &self,
+        value: &EnumValueDescriptor,
+        new: &EnumDescriptor,
+        reserved: &Reserved,
+    ) -> Difference {
         let old_alias = |other: &EnumValueDescriptor| {
             let before = self.enumeration.get_value_by_name(other.name());
-            other.number() == value.number() && before.is_none_or(|before| before.number() == value.number())
+            other.number() == value.number()
+                && before.is_none_or(|before| before.number() == value.number())
         };
-        let keeps_number = reserved.has_number(value.number().into()) || new.values().any(|other| old_alias(&other));
+        let keeps_number = reserved.has_number(value.number().into())
+            || new.values().any(|other| old_alias(&other));
         match (keeps_number, reserved.has_name(value.name())) {
             (false, has_name) => {
                 let json = if has_name { Breaks::NOTHING } else { Breaks::JSON };
-                self.numbered(value, &rules::VALUE_REMOVED, "was removed, and its number is not reserved")
-                    .on_data(Effect::both_ways(Breaks::BINARY.and(json)))
+                self.numbered(
+                    value,
+                    &rules::VALUE_REMOVED,
+                    "was removed, and its number is not reserved",
+                )
+                .on_data(Effect::both_ways(Breaks::BINARY.and(json)))
             }
-            (true, false) => {
-                self.numbered(value, &rules::VALUE_NAME_FREED, "was removed, and its name is not reserved")
+            (true, false) => self.numbered(
+                value,
+                &rules::VALUE_NAME_FREED,
+                "was removed, and its name is not reserved",
+            ),
+            (true, true) => {
+                self.numbered(value, &rules::VALUE_RETIRED, "was removed, and is reserved")
             }
-            (true, true) => self.numbered(value, &rules::VALUE_RETIRED, "was removed, and is reserved"),
         }
     }
 }

@@ -3,7 +3,9 @@
 use std::collections::BTreeMap;
 
 use counterpart_check::verdict::Position;
-use prost_reflect::{Cardinality, ExtensionDescriptor, FieldDescriptor, Kind, MessageDescriptor, Value};
+use prost_reflect::{
+    Cardinality, ExtensionDescriptor, FieldDescriptor, Kind, MessageDescriptor, Value,
+};
 
 use super::version::Version;
 use crate::options::flag;
@@ -124,11 +126,15 @@ pub(super) struct Pairs<'f> {
     pub(super) added: Vec<&'f Field>,
 }
 
-/// Pairs fields by number. A name that both versions have wins, since swapped numbers are worse than two new names.
+/// Pairs fields by number. A name that both versions have wins, since swapped numbers are worse
+/// than two new names.
 pub(super) fn pair_fields<'f>(old: &'f [Field], new: &'f [Field]) -> Pairs<'f> {
-    let mut by_name: BTreeMap<&str, &Field> = new.iter().map(|field| (field.name.as_str(), field)).collect();
-    let named: Vec<Option<&Field>> = old.iter().map(|field| by_name.remove(field.name.as_str())).collect();
-    let mut by_number: BTreeMap<u32, &Field> = by_name.into_values().map(|field| (field.number, field)).collect();
+    let mut by_name: BTreeMap<&str, &Field> =
+        new.iter().map(|field| (field.name.as_str(), field)).collect();
+    let named: Vec<Option<&Field>> =
+        old.iter().map(|field| by_name.remove(field.name.as_str())).collect();
+    let mut by_number: BTreeMap<u32, &Field> =
+        by_name.into_values().map(|field| (field.number, field)).collect();
     let (mut kept, mut removed) = (Vec::new(), Vec::new());
     for (field, named) in old.iter().zip(named) {
         match named.or_else(|| by_number.remove(&field.number)) {

@@ -30,19 +30,28 @@ pub(super) fn difference(
     [old, new]: [&Field; 2],
 ) -> Option<Difference> {
     let fits = match (old.entry(), new.entry()) {
-        (Some(before), Some(after)) => before.iter().zip(&after).map(|(old, new)| fit(comparison, old, new)).collect(),
-        _ if old.is_group != new.is_group => vec![Fit::Different(Effect::both_ways(Breaks::BINARY))],
+        (Some(before), Some(after)) => {
+            before.iter().zip(&after).map(|(old, new)| fit(comparison, old, new)).collect()
+        }
+        _ if old.is_group != new.is_group => {
+            vec![Fit::Different(Effect::both_ways(Breaks::BINARY))]
+        }
         _ => vec![fit(comparison, &old.kind, &new.kind)],
     };
     let rule = match () {
         () if fits.iter().any(|fit| matches!(fit, Fit::Different(_))) => &rules::FIELD_TYPE_CHANGED,
-        () if fits.iter().any(|fit| matches!(fit, Fit::Converted(_))) => &rules::FIELD_TYPE_CONVERTED,
-        () if fits.iter().any(|fit| matches!(fit, Fit::Replaced(..))) => &rules::FIELD_TYPE_REPLACED,
+        () if fits.iter().any(|fit| matches!(fit, Fit::Converted(_))) => {
+            &rules::FIELD_TYPE_CONVERTED
+        }
+        () if fits.iter().any(|fit| matches!(fit, Fit::Replaced(..))) => {
+            &rules::FIELD_TYPE_REPLACED
+        }
         () => return None,
     };
     let (from, to) = (old.written_type(), new.written_type());
     // A message can become an enum of the same name.
-    let now = Type::of(new.value_kind()).filter(|_| from == to).map(|one| format!("the {} ", one.noun()));
+    let now =
+        Type::of(new.value_kind()).filter(|_| from == to).map(|one| format!("the {} ", one.noun()));
     let clause = format!("type changed from `{from}` to {}`{to}`", now.unwrap_or_default());
     let difference = subject.has(rule, clause).values(from, to).on_data(Effect::NONE);
     Some(fits.into_iter().fold(difference, |difference, fit| fit.add_to(difference)))
@@ -69,15 +78,23 @@ pub(super) fn fit(comparison: &Comparison<'_>, old: &Kind, new: &Kind) -> Fit {
             if comparison.matching.new_name(old.full_name()) == new.full_name() {
                 return Fit::Same;
             }
-            let json = if has_special_json(&old) || has_special_json(&new) { Breaks::JSON } else { Breaks::NOTHING };
+            let json = if has_special_json(&old) || has_special_json(&new) {
+                Breaks::JSON
+            } else {
+                Breaks::NOTHING
+            };
             Fit::Replaced(Effect::both_ways(json), [old, new])
         }
         (None, None) if old == new => Fit::Same,
         _ => {
-            let effect = Effect { forward: misread(old, new), backward: misread(new, old), always: Breaks::NOTHING };
+            let effect = Effect {
+                forward: misread(old, new),
+                backward: misread(new, old),
+                always: Breaks::NOTHING,
+            };
             let is_bytes = *old == Kind::Bytes || *new == Kind::Bytes;
-            let is_converted =
-                Encoding::of(old) == Encoding::of(new) && (Encoding::of(old) != Encoding::Length || is_bytes);
+            let is_converted = Encoding::of(old) == Encoding::of(new)
+                && (Encoding::of(old) != Encoding::Length || is_bytes);
             if is_converted { Fit::Converted(effect) } else { Fit::Different(effect) }
         }
     }
@@ -87,21 +104,25 @@ pub(super) fn fit(comparison: &Comparison<'_>, old: &Kind, new: &Kind) -> Fit {
 fn has_special_json(one: &Type) -> bool {
     let special = ["Any", "Duration", "FieldMask", "Struct", "Timestamp"];
     let name = one.full_name().strip_prefix("google.protobuf.");
-    name.is_some_and(|name| special.contains(&name) || (name.ends_with("Value") && name != "EnumValue"))
+    name.is_some_and(|name| {
+        special.contains(&name) || (name.ends_with("Value") && name != "EnumValue")
+    })
 }
 
 /// The formats in which some value of `writer` is refused by `reader`, or read as another value.
 fn misread(writer: &Kind, reader: &Kind) -> Breaks {
-    let holds_all = values(writer)
-        .zip(values(reader))
-        .is_some_and(|(written, read)| read.contains(written.start()) && read.contains(written.end()));
+    let holds_all = values(writer).zip(values(reader)).is_some_and(|(written, read)| {
+        read.contains(written.start()) && read.contains(written.end())
+    });
     // A closed enum drops the numbers that it does not list.
-    let is_closed = reader.as_enum().is_some_and(|one| one.parent_file().syntax() == Syntax::Proto2);
-    let binary = Encoding::of(writer) == Encoding::of(reader) && ((holds_all && !is_closed) || *reader == Kind::Bytes);
+    let is_closed =
+        reader.as_enum().is_some_and(|one| one.parent_file().syntax() == Syntax::Proto2);
+    let binary = Encoding::of(writer) == Encoding::of(reader)
+        && ((holds_all && !is_closed) || *reader == Kind::Bytes);
     // Parsers of JSON accept each integer as a number and as a string.
     let is_number = |kind: &Kind| !matches!(kind, Kind::Bool | Kind::Enum(_));
-    let json =
-        (holds_all && is_number(writer) && is_number(reader)) || (*writer == Kind::Float && *reader == Kind::Double);
+    let json = (holds_all && is_number(writer) && is_number(reader))
+        || (*writer == Kind::Float && *reader == Kind::Double);
     match (binary, json) {
         (true, true) => Breaks::NOTHING,
         (true, false) => Breaks::JSON,
@@ -124,7 +145,12 @@ enum Encoding {
 impl Encoding {
     fn of(kind: &Kind) -> Self {
         match kind {
-            Kind::Int32 | Kind::Int64 | Kind::Uint32 | Kind::Uint64 | Kind::Bool | Kind::Enum(_) => Self::Varint,
+            Kind::Int32
+            | Kind::Int64
+            | Kind::Uint32
+            | Kind::Uint64
+            | Kind::Bool
+            | Kind::Enum(_) => Self::Varint,
             Kind::Sint32 | Kind::Sint64 => Self::ZigZag,
             Kind::Fixed32 | Kind::Sfixed32 => Self::Fixed32,
             Kind::Fixed64 | Kind::Sfixed64 => Self::Fixed64,
@@ -139,7 +165,9 @@ impl Encoding {
 fn values(kind: &Kind) -> Option<RangeInclusive<i128>> {
     Some(match kind {
         Kind::Bool => 0..=1,
-        Kind::Int32 | Kind::Sint32 | Kind::Sfixed32 | Kind::Enum(_) => i32::MIN.into()..=i32::MAX.into(),
+        Kind::Int32 | Kind::Sint32 | Kind::Sfixed32 | Kind::Enum(_) => {
+            i32::MIN.into()..=i32::MAX.into()
+        }
         Kind::Int64 | Kind::Sint64 | Kind::Sfixed64 => i64::MIN.into()..=i64::MAX.into(),
         Kind::Uint32 | Kind::Fixed32 => 0..=u32::MAX.into(),
         Kind::Uint64 | Kind::Fixed64 => 0..=u64::MAX.into(),

@@ -15,11 +15,13 @@ pub(super) fn differences(
     old: &MessageDescriptor,
     new: &MessageDescriptor,
 ) -> Vec<Difference> {
-    let (before, after) = (Field::all_of(old, &comparison.old), Field::all_of(new, &comparison.new));
+    let (before, after) =
+        (Field::all_of(old, &comparison.old), Field::all_of(new, &comparison.new));
     let pairs = pair_fields(&before, &after);
     let position = comparison.new.position(&new.parent_file(), new.path());
     let subject = Subject { noun: "message", name: new.full_name().to_owned(), position };
-    let reserved = [Reserved::of_message(old, members(&before)), Reserved::of_message(new, members(&after))];
+    let reserved =
+        [Reserved::of_message(old, members(&before)), Reserved::of_message(new, members(&after))];
 
     let mut differences = Vec::new();
     for fields in &pairs.kept {
@@ -31,7 +33,9 @@ pub(super) fn differences(
     for field in &pairs.added {
         // The reuse of a reserved number has a sentence already.
         if !reserved[0].has_number(field.number.into()) || field.label == Label::Required {
-            differences.push(declared::added_event(comparison, old, field).unwrap_or_else(|| added(field)));
+            differences.push(
+                declared::added_event(comparison, old, field).unwrap_or_else(|| added(field)),
+            );
         }
     }
     differences.extend(reserved::differences(&subject, &reserved));
@@ -51,17 +55,20 @@ pub(super) fn extension_differences(comparison: &Comparison<'_>) -> Vec<(String,
     let mut by_message: BTreeMap<String, Extended> = BTreeMap::new();
     for extension in &comparison.old.extensions {
         let name = extension.containing_message().full_name().to_owned();
-        let extended = by_message.entry(comparison.matching.new_name(&name).to_owned()).or_default();
+        let extended =
+            by_message.entry(comparison.matching.new_name(&name).to_owned()).or_default();
         extended.old.push(Field::of_extension(extension, &comparison.old));
         extended.old_name = name;
     }
     for extension in &comparison.new.extensions {
-        let extended = by_message.entry(extension.containing_message().full_name().to_owned()).or_default();
+        let extended =
+            by_message.entry(extension.containing_message().full_name().to_owned()).or_default();
         extended.new.push(Field::of_extension(extension, &comparison.new));
     }
     let compare = |Extended { old_name, old, new }: Extended| {
         let pairs = pair_fields(&old, &new);
-        let mut differences: Vec<_> = pairs.kept.iter().flat_map(|fields| of_field(comparison, *fields)).collect();
+        let mut differences: Vec<_> =
+            pairs.kept.iter().flat_map(|fields| of_field(comparison, *fields)).collect();
         for field in pairs.removed {
             let removed = numbered(field, &rules::EXTENSION_REMOVED, "was removed");
             // Options are not sent.
@@ -79,8 +86,11 @@ pub(super) fn subject_of(field: &Field) -> Subject {
 }
 
 fn members(fields: &[Field]) -> Vec<Member> {
-    let member =
-        |field: &Field| Member { number: field.number.into(), name: field.name.clone(), subject: subject_of(field) };
+    let member = |field: &Field| Member {
+        number: field.number.into(),
+        name: field.name.clone(),
+        subject: subject_of(field),
+    };
     fields.iter().map(member).collect()
 }
 
@@ -90,38 +100,58 @@ fn numbered(field: &Field, rule: &'static Rule, predicate: &str) -> Difference {
 
 fn added(field: &Field) -> Difference {
     if field.label == Label::Required {
-        numbered(field, &rules::REQUIRED_ADDED, "was added with the label `required`").only_forward()
+        numbered(field, &rules::REQUIRED_ADDED, "was added with the label `required`")
+            .only_forward()
     } else {
         numbered(field, &rules::FIELD_ADDED, "was added")
     }
 }
 
 fn removed(field: &Field, reserved: &Reserved) -> Difference {
-    let (has_number, has_name) = (reserved.has_number(field.number.into()), reserved.has_name(&field.name));
+    let (has_number, has_name) =
+        (reserved.has_number(field.number.into()), reserved.has_name(&field.name));
     let json = if has_name { Breaks::NOTHING } else { Breaks::JSON };
     match (has_number, has_name) {
-        (false, _) => numbered(field, &rules::FIELD_REMOVED, "was removed, and its number is not reserved")
-            .on_data(Effect::both_ways(Breaks::BINARY.and(json))),
+        (false, _) => {
+            numbered(field, &rules::FIELD_REMOVED, "was removed, and its number is not reserved")
+                .on_data(Effect::both_ways(Breaks::BINARY.and(json)))
+        }
         _ if field.label == Label::Required => {
-            let effect = Effect { forward: json, ..Effect::both_ways(Breaks::BINARY.and(Breaks::JSON)) };
-            numbered(field, &rules::REQUIRED_REMOVED, "with the label `required` was removed").on_data(effect)
+            let effect =
+                Effect { forward: json, ..Effect::both_ways(Breaks::BINARY.and(Breaks::JSON)) };
+            numbered(field, &rules::REQUIRED_REMOVED, "with the label `required` was removed")
+                .on_data(effect)
         }
-        (true, false) => {
-            numbered(field, &rules::FIELD_NAME_FREED, "was removed; its number is reserved, but not its name")
+        (true, false) => numbered(
+            field,
+            &rules::FIELD_NAME_FREED,
+            "was removed; its number is reserved, but not its name",
+        ),
+        (true, true) => {
+            numbered(field, &rules::FIELD_RETIRED, "was removed; its number and name are reserved")
         }
-        (true, true) => numbered(field, &rules::FIELD_RETIRED, "was removed; its number and name are reserved"),
     }
 }
 
 fn of_field(comparison: &Comparison<'_>, fields @ [old, new]: [&Field; 2]) -> Vec<Difference> {
     let subject = subject_of(new);
     let mut differences = Vec::new();
-    differences.extend(subject.changed(&rules::FIELD_RENUMBERED, "number", [old.number, new.number]));
+    differences.extend(subject.changed(
+        &rules::FIELD_RENUMBERED,
+        "number",
+        [old.number, new.number],
+    ));
     if old.name == new.name {
-        differences.extend(subject.changed(&rules::JSON_NAME_CHANGED, "JSON name", [&old.json_name, &new.json_name]));
+        differences.extend(subject.changed(
+            &rules::JSON_NAME_CHANGED,
+            "JSON name",
+            [&old.json_name, &new.json_name],
+        ));
     } else {
-        // An unchanged `json_name` does not help: parsers also accept the name, and some programs write it.
-        let renamed = subject.is(&rules::FIELD_RENAMED, format!("= {} was renamed from `{}`", new.number, old.name));
+        // An unchanged `json_name` does not help: parsers also accept the name, and some programs
+        // write it.
+        let renamed = subject
+            .is(&rules::FIELD_RENAMED, format!("= {} was renamed from `{}`", new.number, old.name));
         differences.push(renamed.values(&old.name, &new.name));
     }
     let retyped = field_types::difference(comparison, &subject, fields);
@@ -130,7 +160,11 @@ fn of_field(comparison: &Comparison<'_>, fields @ [old, new]: [&Field; 2]) -> Ve
     differences.extend(label(&subject, fields));
     differences.extend(default(&subject, fields));
     if !is_retyped && old.label == new.label {
-        differences.extend(subject.became(&rules::PACKING_CHANGED, "packed", [old.is_packed, new.is_packed]));
+        differences.extend(subject.became(
+            &rules::PACKING_CHANGED,
+            "packed",
+            [old.is_packed, new.is_packed],
+        ));
     }
     differences.extend(subject.became(
         &rules::DEPRECATION_CHANGED,
@@ -148,18 +182,32 @@ fn label(subject: &Subject, [old, new]: [&Field; 2]) -> Option<Difference> {
         return Some(cardinality(subject, [old.label, new.label]));
     }
     match (old.label, new.label) {
-        (_, Label::Required) => Some(subject.is(&rules::REQUIRED_ADDED, "now has the label `required`").only_forward()),
-        (Label::Required, _) => {
-            Some(subject.is(&rules::REQUIRED_REMOVED, "no longer has the label `required`").only_backward())
+        (_, Label::Required) => {
+            Some(subject.is(&rules::REQUIRED_ADDED, "now has the label `required`").only_forward())
         }
-        // Messages and the fields of a `oneof` always have presence, so their change implies this one.
-        _ if old.oneof != new.oneof || old.kind.as_message().or(new.kind.as_message()).is_some() => None,
-        _ => subject.became(&rules::PRESENCE_CHANGED, "optional", [old, new].map(|one| one.label == Label::Optional)),
+        (Label::Required, _) => Some(
+            subject
+                .is(&rules::REQUIRED_REMOVED, "no longer has the label `required`")
+                .only_backward(),
+        ),
+        // Messages and the fields of a `oneof` always have presence, so their change implies this
+        // one.
+        _ if old.oneof != new.oneof
+            || old.kind.as_message().or(new.kind.as_message()).is_some() =>
+        {
+            None
+        }
+        _ => subject.became(
+            &rules::PRESENCE_CHANGED,
+            "optional",
+            [old, new].map(|one| one.label == Label::Optional),
+        ),
     }
 }
 
 fn cardinality(subject: &Subject, labels @ [old, new]: [Label; 2]) -> Difference {
-    // In the binary format, a list can read a single value and the entries of a map. The reverse loses values.
+    // In the binary format, a list can read a single value and the entries of a map. The reverse
+    // loses values.
     let misread = |reader: Label| match reader {
         Label::List => Breaks::JSON,
         _ => Breaks::JSON.and(Breaks::BINARY),
@@ -170,7 +218,10 @@ fn cardinality(subject: &Subject, labels @ [old, new]: [Label; 2]) -> Difference
         Label::Map => "a map",
         _ => "a single value",
     });
-    subject.is(&rules::CARDINALITY_CHANGED, format!("changed from {from} to {to}")).values(from, to).on_data(effect)
+    subject
+        .is(&rules::CARDINALITY_CHANGED, format!("changed from {from} to {to}"))
+        .values(from, to)
+        .on_data(effect)
 }
 
 fn default(subject: &Subject, [old, new]: [&Field; 2]) -> Option<Difference> {
@@ -182,7 +233,8 @@ fn default(subject: &Subject, [old, new]: [&Field; 2]) -> Option<Difference> {
     subject.changed(&rules::DEFAULT_CHANGED, "default", [before, after])
 }
 
-/// A form that is the same for all types that can hold the value. An enum has its number, so renaming a value has no effect.
+/// A form that is the same for all types that can hold the value. An enum has its number, so
+/// renaming a value has no effect.
 fn default_text(field: &Field) -> Option<String> {
     Some(match &field.default {
         Value::Bool(value) => value.to_string(),

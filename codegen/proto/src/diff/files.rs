@@ -16,7 +16,11 @@ const SYNTAX: i32 = 12;
 
 pub(super) fn differences(comparison: &Comparison<'_>) -> Vec<Difference> {
     let Comparison { old, new, .. } = comparison;
-    let defining = old.types.values().map(Type::file).chain(old.services.iter().map(ServiceDescriptor::parent_file));
+    let defining = old
+        .types
+        .values()
+        .map(Type::file)
+        .chain(old.services.iter().map(ServiceDescriptor::parent_file));
     let entries = old.roots.iter().filter_map(|root| old.pool.get_file_by_name(root));
     let files: BTreeMap<String, FileDescriptor> =
         defining.chain(entries).map(|file| (file.name().to_owned(), file)).collect();
@@ -24,23 +28,32 @@ pub(super) fn differences(comparison: &Comparison<'_>) -> Vec<Difference> {
     for before in files.values() {
         let Some(after) = successor_file(before, old, new) else { continue };
         differences.extend(package(comparison, before, &after));
-        let [from, to] = [before, &after].map(|file| if file.syntax() == Syntax::Proto2 { "proto2" } else { "proto3" });
-        let subject =
-            Subject { noun: "file", name: after.name().to_owned(), position: new.position(&after, &[SYNTAX]) };
+        let [from, to] = [before, &after]
+            .map(|file| if file.syntax() == Syntax::Proto2 { "proto2" } else { "proto3" });
+        let subject = Subject {
+            noun: "file",
+            name: after.name().to_owned(),
+            position: new.position(&after, &[SYNTAX]),
+        };
         differences.extend(subject.changed(&rules::SYNTAX_CHANGED, "syntax", [from, to]));
     }
     differences.extend(moves(comparison));
     differences
 }
 
-fn package(comparison: &Comparison<'_>, old: &FileDescriptor, new: &FileDescriptor) -> Option<Difference> {
+fn package(
+    comparison: &Comparison<'_>,
+    old: &FileDescriptor,
+    new: &FileDescriptor,
+) -> Option<Difference> {
     let (from, to) = (old.package_name(), new.package_name());
     if from == to {
         return None;
     }
     let sentence = format!("file `{}`: package changed from `{from}` to `{to}`", new.name());
     let position = comparison.new.position(new, &[PACKAGE]);
-    let difference = Difference::new(&rules::PACKAGE_CHANGED, from, sentence).values(from, to).at(position);
+    let difference =
+        Difference::new(&rules::PACKAGE_CHANGED, from, sentence).values(from, to).at(position);
     let mut types = comparison.old.types.values().filter(|one| one.file() == *old);
     let is_sent = old.services().len() > 0 || types.any(|one| comparison.old.is_payload(one));
     Some(if is_sent { difference } else { difference.on_data(Effect::NONE) })
@@ -50,8 +63,13 @@ fn package(comparison: &Comparison<'_>, old: &FileDescriptor, new: &FileDescript
 fn moves(Comparison { old, new, matching, .. }: &Comparison<'_>) -> Vec<Difference> {
     let mut moved: BTreeMap<[String; 2], Vec<(&str, Position)>> = BTreeMap::new();
     let mut add = |name, from: FileDescriptor, to: FileDescriptor, position| {
-        if from.package_name() == to.package_name() && successor_file(&from, old, new).as_ref() != Some(&to) {
-            moved.entry([from.name().to_owned(), to.name().to_owned()]).or_default().push((name, position));
+        if from.package_name() == to.package_name()
+            && successor_file(&from, old, new).as_ref() != Some(&to)
+        {
+            moved
+                .entry([from.name().to_owned(), to.name().to_owned()])
+                .or_default()
+                .push((name, position));
         }
     };
     for before in &old.services {
@@ -67,9 +85,14 @@ fn moves(Comparison { old, new, matching, .. }: &Comparison<'_>) -> Vec<Differen
     }
     let describe = |([from, to], definitions): ([String; 2], Vec<(&str, Position)>)| {
         let ((first, position), others) = definitions.split_first()?;
-        let more = if others.is_empty() { String::new() } else { format!(" and {} more", others.len()) };
+        let more =
+            if others.is_empty() { String::new() } else { format!(" and {} more", others.len()) };
         let sentence = format!("`{first}`{more} moved from `{from}` to `{to}`");
-        Some(Difference::new(&rules::DEFINITIONS_MOVED, *first, sentence).values(from, to).at(*position))
+        Some(
+            Difference::new(&rules::DEFINITIONS_MOVED, *first, sentence)
+                .values(from, to)
+                .at(*position),
+        )
     };
     moved.into_iter().filter_map(describe).collect()
 }

@@ -1,7 +1,8 @@
 //! Decides which messages, enums and services of the two versions are versions of each other.
 //!
-//! Most have the same full name. A type that vanished was renamed to one that appeared if the new one is in the same file
-//! after a change of its package, is used in its place, or is the only one with its members.
+//! Most have the same full name. A type that vanished was renamed to one that appeared if the new
+//! one is in the same file after a change of its package, is used in its place, or is the only one
+//! with its members.
 
 use std::collections::{BTreeMap, BTreeSet};
 
@@ -27,8 +28,11 @@ impl Matching {
     pub(super) fn new(old: &Version<'_>, new: &Version<'_>) -> Self {
         let mut matching = Self::default();
         for file in old.pool.files() {
-            let successor = successor_file(&file, old, new).filter(|new| new.package_name() != file.package_name());
-            matching.packages.extend(successor.map(|new| (file.name().to_owned(), new.package_name().to_owned())));
+            let successor = successor_file(&file, old, new)
+                .filter(|new| new.package_name() != file.package_name());
+            matching.packages.extend(
+                successor.map(|new| (file.name().to_owned(), new.package_name().to_owned())),
+            );
         }
         for (name, one) in &old.types {
             if let Some(same) = new.types.get(name).filter(|same| same.noun() == one.noun()) {
@@ -44,9 +48,18 @@ impl Matching {
         for service in &old.services {
             let Some(successor) = matching.service(service, new) else { continue };
             for method in service.methods() {
-                let Some(same) = successor.methods().find(|same| same.name() == method.name()) else { continue };
-                for [before, after] in [[method.input(), same.input()], [method.output(), same.output()]] {
-                    matching.rename(versions, Some(&Type::Message(before)), Some(&Type::Message(after)));
+                let Some(same) = successor.methods().find(|same| same.name() == method.name())
+                else {
+                    continue;
+                };
+                for [before, after] in
+                    [[method.input(), same.input()], [method.output(), same.output()]]
+                {
+                    matching.rename(
+                        versions,
+                        Some(&Type::Message(before)),
+                        Some(&Type::Message(after)),
+                    );
                 }
             }
         }
@@ -69,18 +82,26 @@ impl Matching {
         self.successors.get(old).map_or(old, Type::full_name)
     }
 
-    pub(super) fn service<'v>(&self, old: &ServiceDescriptor, new: &'v Version<'_>) -> Option<&'v ServiceDescriptor> {
+    pub(super) fn service<'v>(
+        &self,
+        old: &ServiceDescriptor,
+        new: &'v Version<'_>,
+    ) -> Option<&'v ServiceDescriptor> {
         let named = |name: &str| new.services.iter().find(|service| service.full_name() == name);
-        named(old.full_name()).or_else(|| named(&self.name_in_new_package(&old.parent_file(), old.full_name())?))
+        named(old.full_name())
+            .or_else(|| named(&self.name_in_new_package(&old.parent_file(), old.full_name())?))
     }
 
-    /// Returns true if a full name changed only because that of the outer message or of the package did.
+    /// Returns true if a full name changed only because that of the outer message or of the package
+    /// did.
     pub(super) fn follows_its_scope(&self, old: &Type, new: &Type) -> bool {
         match (old.parent(), new.parent()) {
             (Some(before), Some(after)) => {
                 old.name() == new.name() && self.new_name(before.full_name()) == after.full_name()
             }
-            _ => self.name_in_new_package(&old.file(), old.full_name()).is_some_and(|name| name == new.full_name()),
+            _ => self
+                .name_in_new_package(&old.file(), old.full_name())
+                .is_some_and(|name| name == new.full_name()),
         }
     }
 
@@ -97,8 +118,15 @@ impl Matching {
     }
 
     /// Pairs two types if the old one has vanished and the new one has appeared.
-    fn rename(&mut self, [before, after]: [&Version<'_>; 2], old: Option<&Type>, new: Option<&Type>) {
-        let Some((old, new)) = old.zip(new).filter(|(old, new)| old.noun() == new.noun()) else { return };
+    fn rename(
+        &mut self,
+        [before, after]: [&Version<'_>; 2],
+        old: Option<&Type>,
+        new: Option<&Type>,
+    ) {
+        let Some((old, new)) = old.zip(new).filter(|(old, new)| old.noun() == new.noun()) else {
+            return;
+        };
         let is_free = self.successor(old).is_none() && !self.has_predecessor(new);
         if is_free && exists_only_in(old, before, after) && exists_only_in(new, after, before) {
             self.pair(old, new);
@@ -109,12 +137,20 @@ impl Matching {
         while let Some([old, new]) = self.waiting.pop() {
             let children = new.children();
             for child in old.children() {
-                self.rename(versions, Some(&child), children.iter().find(|same| same.name() == child.name()));
+                self.rename(
+                    versions,
+                    Some(&child),
+                    children.iter().find(|same| same.name() == child.name()),
+                );
             }
             let (Type::Message(old), Type::Message(new)) = (old, new) else { continue };
             let (old, new) = (Field::all_of(&old, versions[0]), Field::all_of(&new, versions[1]));
             for [old, new] in pair_fields(&old, &new).kept {
-                self.rename(versions, Type::of(old.value_kind()).as_ref(), Type::of(new.value_kind()).as_ref());
+                self.rename(
+                    versions,
+                    Type::of(old.value_kind()).as_ref(),
+                    Type::of(new.value_kind()).as_ref(),
+                );
             }
         }
     }
@@ -135,8 +171,13 @@ impl Matching {
     }
 }
 
-/// The file of the same name. If each version is a single file, their names do not matter: `old.proto`, `new.proto`.
-pub(super) fn successor_file(file: &FileDescriptor, old: &Version<'_>, new: &Version<'_>) -> Option<FileDescriptor> {
+/// The file of the same name. If each version is a single file, their names do not matter:
+/// `old.proto`, `new.proto`.
+pub(super) fn successor_file(
+    file: &FileDescriptor,
+    old: &Version<'_>,
+    new: &Version<'_>,
+) -> Option<FileDescriptor> {
     match (old.roots, new.roots) {
         ([before], [after]) if before == file.name() => new.pool.get_file_by_name(after),
         _ => new.pool.get_file_by_name(file.name()),
@@ -146,14 +187,19 @@ pub(super) fn successor_file(file: &FileDescriptor, old: &Version<'_>, new: &Ver
 /// Types of libraries such as `google.type` come and go with their imports, and are never renamed.
 fn exists_only_in(one: &Type, own: &Version<'_>, other: &Version<'_>) -> bool {
     let file = one.file();
-    let is_library = library::is_shared(file.name()) && !own.roots.iter().any(|root| root == file.name());
-    own.types.contains_key(one.full_name()) && !is_library && Type::named(other.pool, one.full_name()).is_none()
+    let is_library =
+        library::is_shared(file.name()) && !own.roots.iter().any(|root| root == file.name());
+    own.types.contains_key(one.full_name())
+        && !is_library
+        && Type::named(other.pool, one.full_name()).is_none()
 }
 
 /// The numbers and names of the fields or values. Values lack the prefix of their enum.
 fn members(one: &Type) -> Vec<(i64, String)> {
     match one {
-        Type::Message(message) => message.fields().map(|one| (one.number().into(), one.name().to_owned())).collect(),
+        Type::Message(message) => {
+            message.fields().map(|one| (one.number().into(), one.name().to_owned())).collect()
+        }
         Type::Enum(enumeration) => {
             let short = |value: &str| name::short_value(enumeration.name(), value);
             enumeration.values().map(|value| (value.number().into(), short(value.name()))).collect()

@@ -1,12 +1,15 @@
 //! Verdicts on the changes between two versions of protos.
 //!
 //! 1. `matching` pairs the messages and enums of both versions, including renamed ones.
-//! 2. `services`, `fields`, `enums` and their neighbours list the [`Difference`]s of each pair. A difference records the
-//!    direction in which data no longer fits: a wider integer can read old values, but not the other way round.
-//! 3. `usage` finds out whether the type is in requests or in responses, which decides whether callers are hurt.
+//! 2. `services`, `fields`, `enums` and their neighbours list the [`Difference`]s of each pair. A
+//!    difference records the direction in which data no longer fits: a wider integer can read old
+//!    values, but not the other way round.
+//! 3. `usage` finds out whether the type is in requests or in responses, which decides whether
+//!    callers are hurt.
 //!
-//! The comparison for published versions in `counterpart-check` decides whether an implementation must be reviewed,
-//! so it reports only changes that methods reach. If it finds one, the report here is not empty either.
+//! The comparison for published versions in `counterpart-check` decides whether an implementation
+//! must be reviewed, so it reports only changes that methods reach. If it finds one, the report
+//! here is not empty either.
 
 mod declared;
 mod difference;
@@ -62,7 +65,8 @@ pub fn judge(old: &Model, new: &Model) -> Report {
     let mut report = Report::default();
     report.changes = changes.all;
     report.not_compared = comparison.not_compared();
-    report.scopes = [comparison.old.pool, comparison.new.pool].into_iter().flat_map(scopes::of_pool).collect();
+    report.scopes =
+        [comparison.old.pool, comparison.new.pool].into_iter().flat_map(scopes::of_pool).collect();
     report
 }
 
@@ -76,12 +80,19 @@ struct Comparison<'m> {
 impl<'m> Comparison<'m> {
     fn new(old: &'m Model, new: &'m Model) -> Self {
         let (old, new) = (Version::new(old, Side::Old), Version::new(new, Side::New));
-        Self { matching: Matching::new(&old, &new), packages: Packages::new(old.pool, new.pool), old, new }
+        Self {
+            matching: Matching::new(&old, &new),
+            packages: Packages::new(old.pool, new.pool),
+            old,
+            new,
+        }
     }
 
     /// The differences of a message or enum of the old version.
     fn type_differences(&self, old: &Type) -> Vec<Difference> {
-        let Some(new) = self.matching.successor(old) else { return self.removed_type(old).into_iter().collect() };
+        let Some(new) = self.matching.successor(old) else {
+            return self.removed_type(old).into_iter().collect();
+        };
         self.renamed_type(old, new).into_iter().chain(self.content_differences(old, new)).collect()
     }
 
@@ -94,7 +105,8 @@ impl<'m> Comparison<'m> {
     }
 
     fn removed_type(&self, old: &Type) -> Option<Difference> {
-        let is_in_removed = old.parent().is_some_and(|parent| self.matching.successor(&parent).is_none());
+        let is_in_removed =
+            old.parent().is_some_and(|parent| self.matching.successor(&parent).is_none());
         if is_in_removed || !self.old.generates(old) {
             return None;
         }
@@ -111,16 +123,25 @@ impl<'m> Comparison<'m> {
         let (noun, from, to) = (old.noun(), old.full_name(), new.full_name());
         let (rule, sentence, values) = if from == to {
             let (before, after) = (self.old.rust_path(old)?, self.new.rust_path(new)?);
-            let sentence = format!("{noun} `{from}`: path in Rust changed from `{before}` to `{after}`");
+            let sentence =
+                format!("{noun} `{from}`: path in Rust changed from `{before}` to `{after}`");
             (before != after).then_some((&rules::RUST_PATH_CHANGED, sentence, [before, after]))?
         } else if self.matching.follows_its_scope(old, new) {
             return None;
         } else if self.old.is_payload(old) {
-            (&rules::PAYLOAD_RENAMED, format!("{noun} `{from}` was renamed to `{to}`{PAYLOAD}"), [from, to])
+            (
+                &rules::PAYLOAD_RENAMED,
+                format!("{noun} `{from}` was renamed to `{to}`{PAYLOAD}"),
+                [from, to],
+            )
         } else {
             (&rules::TYPE_RENAMED, format!("{noun} `{from}` was renamed to `{to}`"), [from, to])
         };
-        Some(Difference::new(rule, from, sentence).values(values[0], values[1]).at(self.new.position_of(new)))
+        Some(
+            Difference::new(rule, from, sentence)
+                .values(values[0], values[1])
+                .at(self.new.position_of(new)),
+        )
     }
 
     fn added_types(&self) -> Vec<Difference> {
@@ -128,12 +149,17 @@ impl<'m> Comparison<'m> {
         let added = self.new.types.values().filter(|new| is_new(new) && self.new.generates(new));
         let describe = |new: &Type| {
             let sentence = format!("{} `{}` was added", new.noun(), new.full_name());
-            Difference::new(&rules::TYPE_ADDED, new.full_name(), sentence).at(self.new.position_of(new))
+            Difference::new(&rules::TYPE_ADDED, new.full_name(), sentence)
+                .at(self.new.position_of(new))
         };
-        added.filter(|new| !new.parent().is_some_and(|parent| is_new(&parent))).map(describe).collect()
+        added
+            .filter(|new| !new.parent().is_some_and(|parent| is_new(&parent)))
+            .map(describe)
+            .collect()
     }
 
-    /// Adds the effect of a type that takes the place of another: that of all their differences, at any depth.
+    /// Adds the effect of a type that takes the place of another: that of all their differences, at
+    /// any depth.
     fn resolve(&self, mut difference: Difference) -> Difference {
         let (mut waiting, mut seen) = (std::mem::take(&mut difference.replaced), BTreeSet::new());
         let mut reason = None;
@@ -157,11 +183,13 @@ impl<'m> Comparison<'m> {
         difference
     }
 
-    /// Changes without an effect that `publish` still refuses under the same version, such as `optional` on a message.
+    /// Changes without an effect that `publish` still refuses under the same version, such as
+    /// `optional` on a message.
     fn notation(&self, changes: &[evolution::Change]) -> Vec<Difference> {
         let file = self.new.roots.first().and_then(|root| self.new.pool.get_file_by_name(root));
         let describe = |change: &evolution::Change| {
-            let difference = Difference::new(&rules::NOTATION_CHANGED, change.to_string(), change.to_string());
+            let difference =
+                Difference::new(&rules::NOTATION_CHANGED, change.to_string(), change.to_string());
             Some(difference.at(self.new.position(file.as_ref()?, &[])))
         };
         changes.iter().filter_map(describe).collect()
@@ -169,16 +197,23 @@ impl<'m> Comparison<'m> {
 
     fn not_compared(&self) -> Vec<NotCompared> {
         let gap = |position: Position| NotCompared {
-            sentence: "rules of protoc-gen-validate and predefined rules of protovalidate".to_owned(),
+            sentence: "rules of protoc-gen-validate and predefined rules of protovalidate"
+                .to_owned(),
             position: Some(position),
         };
-        self.new.first_foreign_rule().or_else(|| self.old.first_foreign_rule()).map(gap).into_iter().collect()
+        self.new
+            .first_foreign_rule()
+            .or_else(|| self.old.first_foreign_rule())
+            .map(gap)
+            .into_iter()
+            .collect()
     }
 }
 
 const PAYLOAD: &str = "; no method or field uses it, so it may be sent in an `Any`, under its name";
 
-/// Changes with unique ids. One that several methods share, such as that of an error, is listed once.
+/// Changes with unique ids. One that several methods share, such as that of an error, is listed
+/// once.
 #[derive(Default)]
 struct Changes {
     all: Vec<Change>,

@@ -30,8 +30,14 @@ impl Reserved {
     }
 
     pub(super) fn of_enum(enumeration: &EnumDescriptor, members: Vec<Member>) -> Self {
-        let numbers = enumeration.reserved_ranges().map(|range| (*range.start()).into()..i64::from(*range.end()) + 1);
-        Self { numbers: numbers.collect(), names: enumeration.reserved_names().map(str::to_owned).collect(), members }
+        let numbers = enumeration
+            .reserved_ranges()
+            .map(|range| (*range.start()).into()..i64::from(*range.end()) + 1);
+        Self {
+            numbers: numbers.collect(),
+            names: enumeration.reserved_names().map(str::to_owned).collect(),
+            members,
+        }
     }
 
     pub(super) fn has_number(&self, number: i64) -> bool {
@@ -49,7 +55,9 @@ impl Reserved {
     }
 
     fn names_free_in<'r>(&'r self, other: &'r Self) -> impl Iterator<Item = &'r String> {
-        self.names.difference(&other.names).filter(|name| other.members.iter().all(|member| member.name != **name))
+        self.names
+            .difference(&other.names)
+            .filter(|name| other.members.iter().all(|member| member.name != **name))
     }
 }
 
@@ -57,12 +65,15 @@ pub(super) fn differences(owner: &Subject, [old, new]: &[Reserved; 2]) -> Vec<Di
     let mut differences = Vec::new();
     for Member { number, name, subject } in &new.members {
         if old.has_number(*number) {
-            let reused =
-                subject.is(&rules::RESERVED_NUMBER_REUSED, format!("has the number {number}, which was reserved"));
+            let reused = subject.is(
+                &rules::RESERVED_NUMBER_REUSED,
+                format!("has the number {number}, which was reserved"),
+            );
             differences.push(reused.values(number, ""));
         }
         if old.has_name(name) {
-            differences.push(subject.is(&rules::RESERVED_NAME_REUSED, "has a name that was reserved"));
+            differences
+                .push(subject.is(&rules::RESERVED_NAME_REUSED, "has a name that was reserved"));
         }
     }
     differences.extend(of_numbers(
@@ -71,28 +82,56 @@ pub(super) fn differences(owner: &Subject, [old, new]: &[Reserved; 2]) -> Vec<Di
         old.numbers_free_in(new),
         "no longer reserved",
     ));
-    differences.extend(of_numbers(owner, &rules::RESERVATION_ADDED, new.numbers_free_in(old), "now reserved"));
-    let of_name =
-        |rule, name: &String, state| owner.has(rule, format!("the name `{name}` is {state}")).values(name, "");
-    differences
-        .extend(old.names_free_in(new).map(|name| of_name(&rules::RESERVED_NAME_FREED, name, "no longer reserved")));
-    differences.extend(new.names_free_in(old).map(|name| of_name(&rules::RESERVATION_ADDED, name, "now reserved")));
+    differences.extend(of_numbers(
+        owner,
+        &rules::RESERVATION_ADDED,
+        new.numbers_free_in(old),
+        "now reserved",
+    ));
+    let of_name = |rule, name: &String, state| {
+        owner.has(rule, format!("the name `{name}` is {state}")).values(name, "")
+    };
+    differences.extend(
+        old.names_free_in(new)
+            .map(|name| of_name(&rules::RESERVED_NAME_FREED, name, "no longer reserved")),
+    );
+    differences.extend(
+        new.names_free_in(old).map(|name| of_name(&rules::RESERVATION_ADDED, name, "now reserved")),
+    );
     differences
 }
 
-pub(super) fn extension_ranges(owner: &Subject, messages: [&MessageDescriptor; 2]) -> Vec<Difference> {
-    let [old, new] = messages.map(|message| message.extension_ranges().map(widened).collect::<Vec<_>>());
+pub(super) fn extension_ranges(
+    owner: &Subject,
+    messages: [&MessageDescriptor; 2],
+) -> Vec<Difference> {
+    let [old, new] =
+        messages.map(|message| message.extension_ranges().map(widened).collect::<Vec<_>>());
     let (closed, opened) = (without(old.clone(), new.clone()), without(new, old));
-    let mut differences = of_numbers(owner, &rules::EXTENSION_RANGE_REMOVED, closed, "no longer open to extensions");
-    differences.extend(of_numbers(owner, &rules::EXTENSION_RANGE_ADDED, opened, "now open to extensions"));
+    let mut differences =
+        of_numbers(owner, &rules::EXTENSION_RANGE_REMOVED, closed, "no longer open to extensions");
+    differences.extend(of_numbers(
+        owner,
+        &rules::EXTENSION_RANGE_ADDED,
+        opened,
+        "now open to extensions",
+    ));
     differences
 }
 
-fn of_numbers(owner: &Subject, rule: &'static Rule, ranges: Vec<Range<i64>>, state: &str) -> Vec<Difference> {
+fn of_numbers(
+    owner: &Subject,
+    rule: &'static Rule,
+    ranges: Vec<Range<i64>>,
+    state: &str,
+) -> Vec<Difference> {
     let describe = |range: Range<i64>| {
         let (first, last) = (range.start, range.end - 1);
-        let numbers =
-            if first == last { format!("the number {first} is") } else { format!("the numbers {first} to {last} are") };
+        let numbers = if first == last {
+            format!("the number {first} is")
+        } else {
+            format!("the numbers {first} to {last} are")
+        };
         owner.has(rule, format!("{numbers} {state}")).values(first, last)
     };
     ranges.into_iter().map(describe).collect()

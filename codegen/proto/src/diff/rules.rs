@@ -1,7 +1,7 @@
 //! The kinds of changes to protos.
 //!
-//! A rule has the verdict for a message that is in both requests and responses. If callers only send it, or only receive
-//! it, the change may be one that just implementations have to follow.
+//! A rule has the verdict for a message that is in both requests and responses. If callers only
+//! send it, or only receive it, the change may be one that just implementations have to follow.
 
 use counterpart_check::verdict::{Breaks, Rule};
 

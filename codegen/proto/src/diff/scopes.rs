@@ -24,8 +24,9 @@ impl Packages {
         Self { names, by_file }
     }
 
-    /// A change reaches its own package, and those of the messages and methods that use the changed part. So a change in an
-    /// experimental package is not exempt if a stable one contains or sends its messages.
+    /// A change reaches its own package, and those of the messages and methods that use the changed
+    /// part. So a change in an experimental package is not exempt if a stable one contains or sends
+    /// its messages.
     pub(super) fn scopes(&self, place: &str, usage: &Usage) -> Vec<Scope> {
         let own = self.by_file.get(place).map(String::as_str).or_else(|| self.package_of(place));
         let mut sent: BTreeSet<Option<&str>> = own.into_iter().map(Some).collect();
@@ -37,12 +38,19 @@ impl Packages {
         if usage.methods.is_empty() {
             outside_methods.insert(own);
         }
-        let scope = |path, package: Option<&str>| Scope { path, package: package.map(str::to_owned), sunset: None };
-        let mut scopes: Vec<Scope> = outside_methods.into_iter().map(|package| scope(None, package)).collect();
+        let scope = |path, package: Option<&str>| Scope {
+            path,
+            package: package.map(str::to_owned),
+            sunset: None,
+        };
+        let mut scopes: Vec<Scope> =
+            outside_methods.into_iter().map(|package| scope(None, package)).collect();
         for method in &usage.methods {
             let mut packages = sent.clone();
             packages.insert(self.package_of(method));
-            scopes.extend(packages.into_iter().map(|package| scope(Some(format!("/{method}")), package)));
+            scopes.extend(
+                packages.into_iter().map(|package| scope(Some(format!("/{method}")), package)),
+            );
         }
         scopes
     }
@@ -59,7 +67,9 @@ pub(super) fn of_pool(pool: &DescriptorPool) -> Vec<Scope> {
     for file in pool.files() {
         let package = Scope { package: Some(file.package_name().to_owned()), ..Scope::default() };
         for service in file.services() {
-            let paths = service.methods().map(|method| format!("/{}/{}", service.full_name(), method.name()));
+            let paths = service
+                .methods()
+                .map(|method| format!("/{}/{}", service.full_name(), method.name()));
             scopes.extend(paths.map(|path| Scope { path: Some(path), ..package.clone() }));
         }
         scopes.push(package);

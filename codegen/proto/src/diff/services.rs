@@ -2,7 +2,9 @@
 
 use std::collections::BTreeSet;
 
-use prost_reflect::{DynamicMessage, Kind, MessageDescriptor, MethodDescriptor, ServiceDescriptor, Value};
+use prost_reflect::{
+    DynamicMessage, Kind, MessageDescriptor, MethodDescriptor, ServiceDescriptor, Value,
+};
 
 use super::difference::{Difference, Effect, Subject};
 use super::field_types::{Fit, fit};
@@ -17,17 +19,31 @@ pub(super) fn differences(comparison: &Comparison<'_>) -> Vec<(Usage, Vec<Differ
     let Comparison { old, new, matching, .. } = comparison;
     let (mut groups, mut kept) = (Vec::new(), BTreeSet::new());
     for before in &old.services {
-        let usage = Usage { methods: before.methods().map(|method| path(&method)).collect(), ..Usage::unknown() };
+        let usage = Usage {
+            methods: before.methods().map(|method| path(&method)).collect(),
+            ..Usage::unknown()
+        };
         let Some(after) = matching.service(before, new) else {
-            groups.push((usage, vec![service_subject(before, old).is(&rules::SERVICE_REMOVED, "was removed")]));
+            groups.push((
+                usage,
+                vec![service_subject(before, old).is(&rules::SERVICE_REMOVED, "was removed")],
+            ));
             continue;
         };
         kept.insert(after.full_name());
-        groups.push((usage, declared::service_differences(comparison, &service_subject(after, new), [before, after])));
+        groups.push((
+            usage,
+            declared::service_differences(
+                comparison,
+                &service_subject(after, new),
+                [before, after],
+            ),
+        ));
         groups.extend(methods(comparison, before, after));
     }
     let added = new.services.iter().filter(|service| !kept.contains(service.full_name()));
-    let added = added.map(|service| service_subject(service, new).is(&rules::SERVICE_ADDED, "was added"));
+    let added =
+        added.map(|service| service_subject(service, new).is(&rules::SERVICE_ADDED, "was added"));
     groups.push((Usage::unknown(), added.collect()));
     groups
 }
@@ -43,21 +59,29 @@ fn methods(
         let Some(after) = new.methods().find(|after| after.name() == before.name()) else {
             groups.push((
                 usage,
-                vec![method_subject(&before, &comparison.old).is(&rules::METHOD_REMOVED, "was removed")],
+                vec![
+                    method_subject(&before, &comparison.old)
+                        .is(&rules::METHOD_REMOVED, "was removed"),
+                ],
             ));
             continue;
         };
         let subject = method_subject(&after, &comparison.new);
         let request = message(comparison, &subject, "request", [before.input(), after.input()]);
-        groups.push((Usage { in_responses: false, ..usage.clone() }, request.into_iter().collect()));
+        groups
+            .push((Usage { in_responses: false, ..usage.clone() }, request.into_iter().collect()));
         let response = message(comparison, &subject, "response", [before.output(), after.output()]);
-        groups.push((Usage { in_requests: false, ..usage.clone() }, response.into_iter().collect()));
+        groups
+            .push((Usage { in_requests: false, ..usage.clone() }, response.into_iter().collect()));
         let mut differences = options(&subject, [&before, &after]);
         differences.extend(declared::method_differences(comparison, &subject, [&before, &after]));
         groups.push((usage, differences));
     }
-    for added in new.methods().filter(|after| old.methods().all(|before| before.name() != after.name())) {
-        let difference = method_subject(&added, &comparison.new).is(&rules::METHOD_ADDED, "was added");
+    for added in
+        new.methods().filter(|after| old.methods().all(|before| before.name() != after.name()))
+    {
+        let difference =
+            method_subject(&added, &comparison.new).is(&rules::METHOD_ADDED, "was added");
         groups.push((Usage::of_method(&path(&added)), vec![difference]));
     }
     groups
@@ -73,7 +97,11 @@ fn service_subject(service: &ServiceDescriptor, version: &Version<'_>) -> Subjec
 }
 
 fn method_subject(method: &MethodDescriptor, version: &Version<'_>) -> Subject {
-    Subject { noun: "method", name: path(method), position: version.position(&method.parent_file(), method.path()) }
+    Subject {
+        noun: "method",
+        name: path(method),
+        position: version.position(&method.parent_file(), method.path()),
+    }
 }
 
 fn message(
@@ -87,7 +115,8 @@ fn message(
     if matches!(fit, Fit::Same) {
         return None;
     }
-    let difference = subject.has(&rules::METHOD_TYPE_CHANGED, format!("{role} changed from `{from}` to `{to}`"));
+    let difference =
+        subject.has(&rules::METHOD_TYPE_CHANGED, format!("{role} changed from `{from}` to `{to}`"));
     Some(fit.add_to(difference.values(format!("{role} {from}"), to).on_data(Effect::NONE)))
 }
 
@@ -97,27 +126,40 @@ fn options(subject: &Subject, methods: [&MethodDescriptor; 2]) -> Vec<Difference
     let responses = methods.map(MethodDescriptor::is_server_streaming);
     for (role, [old, new]) in [("request", requests), ("response", responses)] {
         let clause = format!("{role} is {} a stream", if new { "now" } else { "no longer" });
-        differences.extend((old != new).then(|| subject.has(&rules::STREAMING_CHANGED, clause).values(role, new)));
+        differences.extend(
+            (old != new).then(|| subject.has(&rules::STREAMING_CHANGED, clause).values(role, new)),
+        );
     }
 
     let [(old_rank, old_level), (new_rank, new_level)] = methods.map(idempotency);
-    let rule = if new_rank < old_rank { &rules::IDEMPOTENCY_LOWERED } else { &rules::IDEMPOTENCY_RAISED };
+    let rule =
+        if new_rank < old_rank { &rules::IDEMPOTENCY_LOWERED } else { &rules::IDEMPOTENCY_RAISED };
     differences.extend(subject.changed(rule, "idempotency level", [old_level, new_level]));
 
     let [old, new] = methods.map(routes);
-    let route = |rule, route: &String, verb| subject.has(rule, format!("route `{route}` was {verb}")).values(route, "");
-    differences.extend(old.difference(&new).map(|one| route(&rules::HTTP_ROUTE_REMOVED, one, "removed")));
-    differences.extend(new.difference(&old).map(|one| route(&rules::HTTP_ROUTE_ADDED, one, "added")));
+    let route = |rule, route: &String, verb| {
+        subject.has(rule, format!("route `{route}` was {verb}")).values(route, "")
+    };
+    differences
+        .extend(old.difference(&new).map(|one| route(&rules::HTTP_ROUTE_REMOVED, one, "removed")));
+    differences
+        .extend(new.difference(&old).map(|one| route(&rules::HTTP_ROUTE_ADDED, one, "added")));
 
-    let deprecated = methods
-        .map(|method| flag(&method.options(), "deprecated") || flag(&method.parent_service().options(), "deprecated"));
+    let deprecated = methods.map(|method| {
+        flag(&method.options(), "deprecated")
+            || flag(&method.parent_service().options(), "deprecated")
+    });
     differences.extend(subject.became(&rules::DEPRECATION_CHANGED, "deprecated", deprecated));
     differences
 }
 
 /// The level, and a rank that grows with what it promises.
 fn idempotency(method: &MethodDescriptor) -> (u8, &'static str) {
-    match method.options().get_field_by_name("idempotency_level").and_then(|level| level.as_enum_number()) {
+    match method
+        .options()
+        .get_field_by_name("idempotency_level")
+        .and_then(|level| level.as_enum_number())
+    {
         Some(1) => (2, "NO_SIDE_EFFECTS"),
         Some(2) => (1, "IDEMPOTENT"),
         _ => (0, "IDEMPOTENCY_UNKNOWN"),
@@ -131,22 +173,34 @@ fn routes(method: &MethodDescriptor) -> BTreeSet<String> {
         return BTreeSet::new();
     };
     let more = first.get_field_by_name("additional_bindings");
-    let more = more.as_deref().and_then(Value::as_list).unwrap_or_default().iter().filter_map(Value::as_message);
+    let more = more
+        .as_deref()
+        .and_then(Value::as_list)
+        .unwrap_or_default()
+        .iter()
+        .filter_map(Value::as_message);
     more.chain([first]).map(route).collect()
 }
 
 fn route(rule: &DynamicMessage) -> String {
     let text = |message: &DynamicMessage, name: &str| {
-        message.get_field_by_name(name).and_then(|value| value.as_str().map(str::to_owned)).unwrap_or_default()
+        message
+            .get_field_by_name(name)
+            .and_then(|value| value.as_str().map(str::to_owned))
+            .unwrap_or_default()
     };
     let (mut target, mut bodies) = (String::new(), String::new());
     for (field, value) in rule.fields() {
         match (field.name(), value) {
-            ("body" | "response_body", Value::String(body)) => bodies.push_str(&format!(", {}: {body}", field.name())),
+            ("body" | "response_body", Value::String(body)) => {
+                bodies.push_str(&format!(", {}: {body}", field.name()))
+            }
             ("get" | "put" | "post" | "delete" | "patch", Value::String(path)) => {
                 target = format!("{} {path}", field.name().to_uppercase());
             }
-            ("custom", Value::Message(custom)) => target = format!("{} {}", text(custom, "kind"), text(custom, "path")),
+            ("custom", Value::Message(custom)) => {
+                target = format!("{} {}", text(custom, "kind"), text(custom, "path"))
+            }
             _ => {}
         }
     }

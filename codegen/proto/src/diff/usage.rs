@@ -13,7 +13,8 @@ pub(super) struct Usage {
     pub(super) in_responses: bool,
     /// `shop.v1.Shop/Buy`
     pub(super) methods: BTreeSet<String>,
-    /// The type and the messages that contain it at any depth, each with true if a method reaches it.
+    /// The type and the messages that contain it at any depth, each with true if a method reaches
+    /// it.
     pub(super) containers: BTreeMap<String, bool>,
 }
 
@@ -40,7 +41,11 @@ pub(super) struct Uses {
 }
 
 impl Uses {
-    pub(super) fn new(contract: &Contract, types: &BTreeMap<String, Type>, extensions: &[ExtensionDescriptor]) -> Self {
+    pub(super) fn new(
+        contract: &Contract,
+        types: &BTreeMap<String, Type>,
+        extensions: &[ExtensionDescriptor],
+    ) -> Self {
         let mut uses = Self::default();
         for service in &contract.services {
             for method in &service.methods {
@@ -54,8 +59,11 @@ impl Uses {
         }
         for service in &contract.standard_services {
             for method in &service.methods {
-                let errors = method.errors.iter().flatten().filter_map(|index| contract.errors.get(*index));
-                let responses = errors.filter_map(|error| error.detail.as_ref()).chain([method.output.message()]);
+                let errors =
+                    method.errors.iter().flatten().filter_map(|index| contract.errors.get(*index));
+                let responses = errors
+                    .filter_map(|error| error.detail.as_ref())
+                    .chain([method.output.message()]);
                 uses.add_method(
                     &format!("{}/{}", service.name.wire, method.name.wire),
                     method.input.message(),
@@ -83,7 +91,12 @@ impl Uses {
         uses
     }
 
-    fn add_method<'n>(&mut self, path: &str, request: &TypeName, responses: impl IntoIterator<Item = &'n TypeName>) {
+    fn add_method<'n>(
+        &mut self,
+        path: &str,
+        request: &TypeName,
+        responses: impl IntoIterator<Item = &'n TypeName>,
+    ) {
         let usage = self.direct.entry(request.wire.clone()).or_default();
         usage.in_requests = true;
         usage.methods.insert(path.to_owned());
@@ -98,7 +111,8 @@ impl Uses {
         self.direct.contains_key(name) || self.holders.contains_key(name)
     }
 
-    /// A type in a message that no method reaches, such as an event, counts as being sent both ways.
+    /// A type in a message that no method reaches, such as an event, counts as being sent both
+    /// ways.
     pub(super) fn of(&self, name: &str) -> Usage {
         let (mut usage, mut waiting, mut seen) = (Usage::default(), vec![name], BTreeSet::new());
         while let Some(name) = waiting.pop() {

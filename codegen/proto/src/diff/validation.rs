@@ -1,7 +1,7 @@
 //! Validation rules of two versions of a message.
 //!
-//! A server refuses requests that violate them, and responses are not validated. So only a narrower rule in a request hurts
-//! callers.
+//! A server refuses requests that violate them, and responses are not validated. So only a narrower
+//! rule in a request hurts callers.
 
 use std::cmp::Ordering;
 use std::collections::{BTreeMap, BTreeSet};
@@ -17,7 +17,8 @@ use super::fields::subject_of;
 use super::version::Version;
 use super::{Comparison, rules};
 
-/// The demands on a field or message, by a key that is the same for comparable ones, such as `gt` and `gte`.
+/// The demands on a field or message, by a key that is the same for comparable ones, such as `gt`
+/// and `gte`.
 type Demands = BTreeMap<String, Demand>;
 
 struct Demand {
@@ -58,16 +59,20 @@ pub(super) fn differences(
         let demands = old.as_ref().map(|old| old.of_field(before)).unwrap_or_default();
         differences.extend(compare(&subject_of(after), &demands, &new.of_field(after)));
         let lost_presence = before.label == Label::Optional && after.label == Label::Implicit;
-        let had_value = old.as_ref().is_some_and(|old| old.is_required(before) && old.refuses_zero(before));
+        let had_value =
+            old.as_ref().is_some_and(|old| old.is_required(before) && old.refuses_zero(before));
         if lost_presence && !had_value && new.refuses_absence(after) {
-            let predicate = "no longer has presence, so its rules refuse both an unset field and zero";
-            differences.push(subject_of(after).is(&rules::VALIDATION_NARROWED, predicate).only_forward());
+            let predicate =
+                "no longer has presence, so its rules refuse both an unset field and zero";
+            differences
+                .push(subject_of(after).is(&rules::VALIDATION_NARROWED, predicate).only_forward());
         }
     }
     for added in &pairs.added {
         if new.refuses_absence(added) {
             let predicate = "was added with rules that refuse a message without it";
-            differences.push(subject_of(added).is(&rules::VALIDATION_NARROWED, predicate).only_forward());
+            differences
+                .push(subject_of(added).is(&rules::VALIDATION_NARROWED, predicate).only_forward());
         }
     }
     differences
@@ -78,14 +83,20 @@ fn compare(subject: &Subject, old: &Demands, new: &Demands) -> Vec<Difference> {
     let describe = |key: &String| {
         let (before, after) = (old.get(key), new.get(key));
         let (is_narrower, clause) = match (before, after) {
-            (Some(before), Some(after)) if before.text != after.text => {
-                (after.strength.refuses_more_than(&before.strength), format!("{} became {}", before.text, after.text))
+            (Some(before), Some(after)) if before.text != after.text => (
+                after.strength.refuses_more_than(&before.strength),
+                format!("{} became {}", before.text, after.text),
+            ),
+            (Some(gone), None) => {
+                (matches!(gone.strength, Strength::Exemption), format!("{} was removed", gone.text))
             }
-            (Some(gone), None) => (matches!(gone.strength, Strength::Exemption), format!("{} was removed", gone.text)),
-            (None, Some(come)) => (!matches!(come.strength, Strength::Exemption), format!("{} was added", come.text)),
+            (None, Some(come)) => {
+                (!matches!(come.strength, Strength::Exemption), format!("{} was added", come.text))
+            }
             _ => return None,
         };
-        let rule = if is_narrower { &rules::VALIDATION_NARROWED } else { &rules::VALIDATION_WIDENED };
+        let rule =
+            if is_narrower { &rules::VALIDATION_NARROWED } else { &rules::VALIDATION_WIDENED };
         let [from, to] = [before, after].map(|demand| demand.map_or("", |demand| &demand.text));
         Some(subject.has(rule, clause).values(from, to).only_forward())
     };
@@ -104,9 +115,11 @@ impl Strength {
             ) => {
                 if let (Literal::Integer(from), Literal::Integer(to)) = (from, limit) {
                     // `gt: 0` and `gte: 1` are the same.
-                    let inclusive =
-                        |limit: i128, is_exclusive: bool| limit + *stricter as i128 * i128::from(is_exclusive);
-                    return inclusive(*to, *is_exclusive).cmp(&inclusive(*from, *was_exclusive)) == *stricter;
+                    let inclusive = |limit: i128, is_exclusive: bool| {
+                        limit + *stricter as i128 * i128::from(is_exclusive)
+                    };
+                    return inclusive(*to, *is_exclusive).cmp(&inclusive(*from, *was_exclusive))
+                        == *stricter;
                 }
                 match order(limit, from) {
                     Some(Ordering::Equal) => *is_exclusive && !was_exclusive,
@@ -124,10 +137,14 @@ fn order(one: &Literal, other: &Literal) -> Option<Ordering> {
         (Literal::Integer(one), Literal::Integer(other)) => Some(one.cmp(other)),
         (Literal::Float(one), Literal::Float(other)) => one.partial_cmp(other),
         (Literal::Double(one), Literal::Double(other)) => one.partial_cmp(other),
-        (Literal::Duration { seconds, nanos }, Literal::Duration { seconds: other, nanos: other_nanos })
-        | (Literal::Timestamp { seconds, nanos }, Literal::Timestamp { seconds: other, nanos: other_nanos }) => {
-            Some((seconds, nanos).cmp(&(other, other_nanos)))
-        }
+        (
+            Literal::Duration { seconds, nanos },
+            Literal::Duration { seconds: other, nanos: other_nanos },
+        )
+        | (
+            Literal::Timestamp { seconds, nanos },
+            Literal::Timestamp { seconds: other, nanos: other_nanos },
+        ) => Some((seconds, nanos).cmp(&(other, other_nanos))),
         _ => None,
     }
 }
@@ -142,11 +159,16 @@ struct Validated<'a> {
 impl<'a> Validated<'a> {
     fn new(version: &'a Version<'a>, descriptor: &MessageDescriptor) -> Option<Self> {
         let message = *version.messages.get(descriptor.full_name())?;
-        Some(Self { version, message, rules: version.contract.rules.messages.get(descriptor.full_name()) })
+        Some(Self {
+            version,
+            message,
+            rules: version.contract.rules.messages.get(descriptor.full_name()),
+        })
     }
 
     fn rules_of(&self, field: &Field) -> Option<&'a FieldRules> {
-        let index = self.message.fields.iter().position(|lowered| lowered.number == field.number)?;
+        let index =
+            self.message.fields.iter().position(|lowered| lowered.number == field.number)?;
         self.rules?.fields.get(&index)
     }
 
@@ -173,24 +195,38 @@ impl<'a> Validated<'a> {
 
     fn of_message(&self, pairs: &Pairs<'_>) -> Demands {
         let mut demands = self.expressions(&self.message.name.wire);
-        let Some(MessageRules { required_oneofs, exclusive, fields: _ }) = self.rules else { return demands };
-        for (oneof, requirement) in
-            required_oneofs.iter().filter_map(|(at, one)| Some((self.message.oneofs.get(*at)?, one)))
+        let Some(MessageRules { required_oneofs, exclusive, fields: _ }) = self.rules else {
+            return demands;
+        };
+        for (oneof, requirement) in required_oneofs
+            .iter()
+            .filter_map(|(at, one)| Some((self.message.oneofs.get(*at)?, one)))
         {
             let name = &oneof.name.wire;
-            demands.insert(format!("oneof {name}"), required(*requirement, &format!(" of the oneof `{name}`")));
+            demands.insert(
+                format!("oneof {name}"),
+                required(*requirement, &format!(" of the oneof `{name}`")),
+            );
         }
         for rule in exclusive {
             let fields = || rule.fields.iter().filter_map(|index| self.message.fields.get(*index));
-            let names: BTreeSet<String> = fields().map(|field| format!("`{}`", field.name.wire)).collect();
+            let names: BTreeSet<String> =
+                fields().map(|field| format!("`{}`", field.name.wire)).collect();
             let count = if rule.required { "exactly" } else { "at most" };
-            let text = format!("the rule \"{count} one of {}\"", names.into_iter().collect::<Vec<_>>().join(", "));
+            let text = format!(
+                "the rule \"{count} one of {}\"",
+                names.into_iter().collect::<Vec<_>>().join(", ")
+            );
             // Old callers do not set new fields, so these may join the rule.
             let is_new = |name: &str| pairs.added.iter().any(|added| added.name == name);
-            let known: BTreeSet<&str> =
-                fields().map(|field| field.name.wire.as_str()).filter(|name| !is_new(name)).collect();
-            demands
-                .insert(format!("one of {known:?}"), Demand { text, strength: Strength::Rank(rule.required.into()) });
+            let known: BTreeSet<&str> = fields()
+                .map(|field| field.name.wire.as_str())
+                .filter(|name| !is_new(name))
+                .collect();
+            demands.insert(
+                format!("one of {known:?}"),
+                Demand { text, strength: Strength::Rank(rule.required.into()) },
+            );
         }
         demands
     }
@@ -202,19 +238,23 @@ impl<'a> Validated<'a> {
         let has_inner_rules = lowered.is_some_and(
             |one| matches!(&one.kind, FieldKind::Message(inner) if self.version.contract.has_rules(&inner.wire)),
         );
-        // The rules of the inner message are compared there. Here it only counts whether they apply.
+        // The rules of the inner message are compared there. Here it only counts whether they
+        // apply.
         let exemption = match rules.and_then(|rules| rules.value.nested.or(rules.elements.nested)) {
             None if has_inner_rules => Some("the exemption from the rules of its message"),
             Some(Nested::Partial) => Some("the exemption from the required fields of its message"),
             _ => None,
         };
-        demands.extend(
-            exemption.map(|text| (text.to_owned(), Demand { text: text.to_owned(), strength: Strength::Exemption })),
-        );
-        let Some(FieldRules { required: requirement, value, keys, elements, is_group: _ }) = rules else {
+        demands.extend(exemption.map(|text| {
+            (text.to_owned(), Demand { text: text.to_owned(), strength: Strength::Exemption })
+        }));
+        let Some(FieldRules { required: requirement, value, keys, elements, is_group: _ }) = rules
+        else {
             return demands;
         };
-        demands.extend(requirement.map(|requirement| ("required".to_owned(), required(requirement, ""))));
+        demands.extend(
+            requirement.map(|requirement| ("required".to_owned(), required(requirement, ""))),
+        );
         for (kind, rules) in [("rule", value), ("key rule", keys), ("element rule", elements)] {
             add_value_rules(kind, rules, &mut demands);
         }
@@ -223,7 +263,8 @@ impl<'a> Validated<'a> {
 }
 
 fn required(requirement: Requirement, owner: &str) -> Demand {
-    let (option, rank) = if requirement == Requirement::Always { ("required", 1) } else { ("REQUIRED", 0) };
+    let (option, rank) =
+        if requirement == Requirement::Always { ("required", 1) } else { ("REQUIRED", 0) };
     Demand { text: format!("rule `{option}`{owner}"), strength: Strength::Rank(rank) }
 }
 
@@ -231,7 +272,11 @@ fn unordered(text: String) -> (String, Demand) {
     (text.clone(), Demand { text, strength: Strength::Unordered })
 }
 
-fn add_value_rules(kind: &str, ValueRules { skip_zero, rules, nested: _ }: &ValueRules, demands: &mut Demands) {
+fn add_value_rules(
+    kind: &str,
+    ValueRules { skip_zero, rules, nested: _ }: &ValueRules,
+    demands: &mut Demands,
+) {
     if *skip_zero {
         let text = format!("{kind} `ignore`");
         demands.insert(text.clone(), Demand { text, strength: Strength::Exemption });
@@ -241,7 +286,10 @@ fn add_value_rules(kind: &str, ValueRules { skip_zero, rules, nested: _ }: &Valu
             let (key, strength) = strength(name, argument);
             let text = match (&strength, argument) {
                 (Strength::Allowed(values) | Strength::Refused(values), _) => {
-                    format!("{kind} `{name} = [{}]`", values.iter().cloned().collect::<Vec<_>>().join(", "))
+                    format!(
+                        "{kind} `{name} = [{}]`",
+                        values.iter().cloned().collect::<Vec<_>>().join(", ")
+                    )
                 }
                 (_, Some(argument)) => format!("{kind} `{name} = {argument:#}`"),
                 (_, None) => format!("{kind} `{name}`"),
@@ -249,7 +297,9 @@ fn add_value_rules(kind: &str, ValueRules { skip_zero, rules, nested: _ }: &Valu
             demands.insert(format!("{kind} {key}"), Demand { text, strength });
         };
         match (name.split_once('_'), arguments.as_slice()) {
-            (Some((lower, upper)), [low, high]) if order(low, high).is_some_and(Ordering::is_le) => {
+            (Some((lower, upper)), [low, high])
+                if order(low, high).is_some_and(Ordering::is_le) =>
+            {
                 add(lower, Some(low));
                 add(upper, Some(high));
             }
@@ -262,7 +312,11 @@ fn add_value_rules(kind: &str, ValueRules { skip_zero, rules, nested: _ }: &Valu
 
 fn strength<'n>(name: &'n str, argument: Option<&Literal>) -> (&'n str, Strength) {
     let Some(argument) = argument else { return (name, Strength::Unordered) };
-    let bound = |is_exclusive, stricter| Strength::Bound { limit: argument.clone(), is_exclusive, stricter };
+    let bound = |is_exclusive, stricter| Strength::Bound {
+        limit: argument.clone(),
+        is_exclusive,
+        stricter,
+    };
     let items = |items: &[Literal]| items.iter().map(ToString::to_string).collect();
     match (name, argument) {
         ("gt" | "gte", _) => ("lower bound", bound(name == "gt", Ordering::Greater)),
@@ -301,7 +355,9 @@ pub(crate) fn accepts_zero(Rule { name, arguments, group: _ }: &Rule) -> bool {
         ("in", [Literal::List(values)]) => values.iter().any(is_zero),
         ("not_in", [Literal::List(values)]) => !values.iter().any(is_zero),
         _ if name.starts_with("max_") => true,
-        _ if name.starts_with("gt") || name.starts_with("lt") => name.split('_').zip(arguments).all(allows),
+        _ if name.starts_with("gt") || name.starts_with("lt") => {
+            name.split('_').zip(arguments).all(allows)
+        }
         (_, [argument]) => is_zero(argument),
         _ => false,
     }

@@ -6,8 +6,8 @@ use counterpart_check::verdict::{Position, Side};
 use counterpart_diagnostic::Span;
 use counterpart_model::rpc::{Contract, Message};
 use prost_reflect::{
-    DescriptorPool, EnumDescriptor, ExtensionDescriptor, FieldDescriptor, FileDescriptor, Kind, MessageDescriptor,
-    ServiceDescriptor, Value,
+    DescriptorPool, EnumDescriptor, ExtensionDescriptor, FieldDescriptor, FileDescriptor, Kind,
+    MessageDescriptor, ServiceDescriptor, Value,
 };
 
 use super::usage::Uses;
@@ -23,7 +23,8 @@ pub(super) struct Version<'m> {
     /// The names of the entry files.
     pub(super) roots: &'m [String],
     pub(super) services: Vec<ServiceDescriptor>,
-    /// Generated types and all that they use, by full name. Without well-known types and the entries of maps.
+    /// Generated types and all that they use, by full name. Without well-known types and the
+    /// entries of maps.
     pub(super) types: BTreeMap<String, Type>,
     /// Those of the entry files, and those of the compared messages.
     pub(super) extensions: Vec<ExtensionDescriptor>,
@@ -46,20 +47,30 @@ impl<'m> Version<'m> {
         let pool = &compiled.pool;
         let strict = contract.services.iter().map(|service| &service.name);
         let services = strict.chain(contract.standard_services.iter().map(|service| &service.name));
-        let services: Vec<_> = services.filter_map(|name| pool.get_service_by_name(&name.wire)).collect();
-        let names = contract.messages.iter().map(|one| &one.name).chain(contract.enums.iter().map(|one| &one.name));
-        let rust_paths: BTreeMap<&str, &str> = names.map(|name| (name.wire.as_str(), name.rust.as_str())).collect();
+        let services: Vec<_> =
+            services.filter_map(|name| pool.get_service_by_name(&name.wire)).collect();
+        let names = contract
+            .messages
+            .iter()
+            .map(|one| &one.name)
+            .chain(contract.enums.iter().map(|one| &one.name));
+        let rust_paths: BTreeMap<&str, &str> =
+            names.map(|name| (name.wire.as_str(), name.rust.as_str())).collect();
 
-        let is_in_entry =
-            |one: &ExtensionDescriptor| compiled.roots.iter().any(|root| root == one.parent_file().name());
+        let is_in_entry = |one: &ExtensionDescriptor| {
+            compiled.roots.iter().any(|root| root == one.parent_file().name())
+        };
         let is_compared = |one: &ExtensionDescriptor| {
             is_in_entry(one) || rust_paths.contains_key(one.containing_message().full_name())
         };
         let extensions: Vec<_> = pool.all_extensions().filter(is_compared).collect();
 
-        let mut starts: Vec<Type> = rust_paths.keys().filter_map(|name| Type::named(pool, name)).collect();
+        let mut starts: Vec<Type> =
+            rust_paths.keys().filter_map(|name| Type::named(pool, name)).collect();
         let methods = services.iter().flat_map(ServiceDescriptor::methods);
-        starts.extend(methods.flat_map(|method| [method.input(), method.output()]).map(Type::Message));
+        starts.extend(
+            methods.flat_map(|method| [method.input(), method.output()]).map(Type::Message),
+        );
         starts.extend(extensions.iter().filter_map(|extension| Type::of(extension.kind())));
         let types = closure(starts);
         Self {
@@ -71,9 +82,16 @@ impl<'m> Version<'m> {
             services,
             types,
             extensions,
-            messages: contract.messages.iter().map(|message| (message.name.wire.as_str(), message)).collect(),
+            messages: contract
+                .messages
+                .iter()
+                .map(|message| (message.name.wire.as_str(), message))
+                .collect(),
             rust_paths,
-            places: pool.files().map(|file| (file.name().to_owned(), compiled.places.of(&file))).collect(),
+            places: pool
+                .files()
+                .map(|file| (file.name().to_owned(), compiled.places.of(&file)))
+                .collect(),
         }
     }
 
@@ -85,7 +103,8 @@ impl<'m> Version<'m> {
         self.rust_paths.get(one.full_name()).copied()
     }
 
-    /// Returns true for a message of an entry file that nothing refers to. It can only be sent in an `Any`, or outside gRPC.
+    /// Returns true for a message of an entry file that nothing refers to. It can only be sent in
+    /// an `Any`, or outside gRPC.
     pub(super) fn is_payload(&self, one: &Type) -> bool {
         let Type::Message(message) = one else { return false };
         let is_namespace = message.fields().len() == 0 && !one.children().is_empty();
@@ -94,7 +113,9 @@ impl<'m> Version<'m> {
     }
 
     pub(super) fn position(&self, file: &FileDescriptor, path: &[i32]) -> Position {
-        self.position_at(self.places.get(file.name()).expect("every file of the pool has places").span(path))
+        self.position_at(
+            self.places.get(file.name()).expect("every file of the pool has places").span(path),
+        )
     }
 
     pub(super) fn position_of(&self, one: &Type) -> Position {
@@ -110,10 +131,14 @@ impl<'m> Version<'m> {
         let has_foreign_rule = |field: &FieldDescriptor| {
             let options = field.options();
             let rules = option_value(&options, "buf.validate.field").and_then(Value::as_message);
-            let mut groups = rules.into_iter().flat_map(|rules| rules.fields().filter_map(|(_, one)| one.as_message()));
-            option_value(&options, "validate.rules").is_some() || groups.any(|one| one.extensions().next().is_some())
+            let mut groups = rules
+                .into_iter()
+                .flat_map(|rules| rules.fields().filter_map(|(_, one)| one.as_message()));
+            option_value(&options, "validate.rules").is_some()
+                || groups.any(|one| one.extensions().next().is_some())
         };
-        let mut messages = self.messages.keys().filter_map(|name| self.pool.get_message_by_name(name));
+        let mut messages =
+            self.messages.keys().filter_map(|name| self.pool.get_message_by_name(name));
         let field = messages.find_map(|message| message.fields().find(has_foreign_rule))?;
         Some(self.position(&field.parent_file(), field.path()))
     }
@@ -149,7 +174,9 @@ impl Type {
     }
 
     pub(super) fn named(pool: &DescriptorPool, name: &str) -> Option<Self> {
-        pool.get_message_by_name(name).map(Self::Message).or_else(|| pool.get_enum_by_name(name).map(Self::Enum))
+        pool.get_message_by_name(name)
+            .map(Self::Message)
+            .or_else(|| pool.get_enum_by_name(name).map(Self::Enum))
     }
 
     pub(super) fn noun(&self) -> &'static str {
@@ -195,7 +222,8 @@ impl Type {
     /// The types that are defined inside, without the entries of maps.
     pub(super) fn children(&self) -> Vec<Self> {
         let Self::Message(message) = self else { return Vec::new() };
-        let messages = message.child_messages().filter(|child| !child.is_map_entry()).map(Self::Message);
+        let messages =
+            message.child_messages().filter(|child| !child.is_map_entry()).map(Self::Message);
         messages.chain(message.child_enums().map(Self::Enum)).collect()
     }
 

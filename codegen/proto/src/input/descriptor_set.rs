@@ -43,22 +43,43 @@ struct ImageExtension {
     is_import: bool,
 }
 
-pub(super) fn decode(path: &Path, bytes: Vec<u8>, sources: &mut Sources) -> Result<DescriptorSet, Box<Diagnostic>> {
+pub(super) fn decode(
+    path: &Path,
+    bytes: Vec<u8>,
+    sources: &mut Sources,
+) -> Result<DescriptorSet, Box<Diagnostic>> {
     let shown = path.display().to_string();
     let encoded = EncodedSet::decode(bytes.as_slice()).unwrap_or_default().files;
-    let decoded = encoded.iter().map(|file| File::decode_file_descriptor_proto(file.as_slice()).ok());
+    let decoded =
+        encoded.iter().map(|file| File::decode_file_descriptor_proto(file.as_slice()).ok());
     let decoded: Vec<File> = decoded.collect::<Option<_>>().unwrap_or_default();
     if decoded.is_empty() || decoded.iter().any(|file| file.name().is_empty()) {
-        let diagnostic = Diagnostic::error(codes::proto::DESCRIPTOR_SET, format!("`{shown}` is not a descriptor set"))
-            .at(Span::at(sources.add(shown, ""), 0), "expected a binary `FileDescriptorSet` with at least one file")
-            .help("write it with `protoc --descriptor_set_out` or `buf build --output`, or name the `.proto` files");
+        let diagnostic = Diagnostic::error(
+            codes::proto::DESCRIPTOR_SET,
+            format!("`{shown}` is not a descriptor set"),
+        )
+        .at(
+            Span::at(sources.add(shown, ""), 0),
+            "expected a binary `FileDescriptorSet` with at least one file",
+        )
+        .help(
+            "write it with `protoc --descriptor_set_out` or `buf build --output`, or name the \
+             `.proto` files",
+        );
         return Err(Box::new(diagnostic));
     }
     let roots = entries_of_image(&decoded, &encoded).unwrap_or_else(|| likely_entries(&decoded));
     let files = decoded.into_iter().map(|file| {
         let name = file.name().to_owned();
         let shown = format!("{shown}: {name}");
-        (name, Arc::new(Document { shown, text: Text::default(), content: Content::Parsed(file.into()) }))
+        (
+            name,
+            Arc::new(Document {
+                shown,
+                text: Text::default(),
+                content: Content::Parsed(file.into()),
+            }),
+        )
     });
     let name = path.file_name().unwrap_or_default().to_string_lossy().into_owned();
     let file = InputFile { name, path: Some(path.to_owned()), bytes, role: Role::Entry };
@@ -73,13 +94,16 @@ fn entries_of_image(files: &[File], encoded: &[Vec<u8>]) -> Option<Vec<String>> 
     Some(without_libraries(own.map(|(file, _)| file).collect())).filter(|names| !names.is_empty())
 }
 
-/// protoc does not record its arguments. They were probably the files that no other imports, the rest of their packages,
-/// and the files with services.
+/// protoc does not record its arguments. They were probably the files that no other imports, the
+/// rest of their packages, and the files with services.
 fn likely_entries(files: &[File]) -> Vec<String> {
     let descriptors = || files.iter().map(File::file_descriptor_proto);
-    let imported: BTreeSet<&str> = descriptors().flat_map(|file| &file.dependency).map(String::as_str).collect();
-    let packages: BTreeSet<&str> =
-        descriptors().filter(|file| !imported.contains(file.name())).map(FileDescriptorProto::package).collect();
+    let imported: BTreeSet<&str> =
+        descriptors().flat_map(|file| &file.dependency).map(String::as_str).collect();
+    let packages: BTreeSet<&str> = descriptors()
+        .filter(|file| !imported.contains(file.name()))
+        .map(FileDescriptorProto::package)
+        .collect();
     let is_entry = |file: &&File| {
         let file = file.file_descriptor_proto();
         // Without a file at the top, the imports form a cycle, which the compiler reports.
@@ -90,7 +114,8 @@ fn likely_entries(files: &[File]) -> Vec<String> {
 
 /// The names of the user's own files. If there are none, the user means the library.
 fn without_libraries(files: Vec<&File>) -> Vec<String> {
-    let (shared, own): (Vec<&File>, Vec<&File>) = files.into_iter().partition(|file| library::is_shared(file.name()));
+    let (shared, own): (Vec<&File>, Vec<&File>) =
+        files.into_iter().partition(|file| library::is_shared(file.name()));
     let entries = if own.is_empty() { shared } else { own };
     entries.into_iter().map(|file| file.name().to_owned()).collect()
 }

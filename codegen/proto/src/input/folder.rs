@@ -43,14 +43,17 @@ impl Folder {
 
 /// Sorted, and without hidden files such as the `._shop.proto` of macOS.
 pub(super) fn visible_entries(folder: &Path) -> io::Result<Vec<PathBuf>> {
-    let mut paths = std::fs::read_dir(folder)?.map(|entry| Ok(entry?.path())).collect::<io::Result<Vec<_>>>()?;
+    let mut paths = std::fs::read_dir(folder)?
+        .map(|entry| Ok(entry?.path()))
+        .collect::<io::Result<Vec<_>>>()?;
     paths.retain(|path| !path.file_name().unwrap_or_default().as_encoded_bytes().starts_with(b"."));
     paths.sort();
     Ok(paths)
 }
 
-/// Folders with copies of protos: build output, installed packages and published versions. They are recognised by their
-/// content, since `target` and `published` can also be parts of a package's name.
+/// Folders with copies of protos: build output, installed packages and published versions. They are
+/// recognised by their content, since `target` and `published` can also be parts of a package's
+/// name.
 fn is_passed_over(folder: &Path) -> bool {
     let is_next_to = |name: &str| folder.with_file_name(name).exists();
     folder.join("CACHEDIR.TAG").exists()

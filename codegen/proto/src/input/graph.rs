@@ -1,7 +1,8 @@
 //! The entry files and all that they import, each read once.
 //!
-//! A file can be reached under several names: `-I . -I shop` makes `shop/types.proto` and `types.proto` the same file.
-//! It is compiled under one of them, and each other name becomes a file that only forwards to it with `import public`.
+//! A file can be reached under several names: `-I . -I shop` makes `shop/types.proto` and
+//! `types.proto` the same file. It is compiled under one of them, and each other name becomes a
+//! file that only forwards to it with `import public`.
 
 use std::collections::BTreeMap;
 use std::io;
@@ -50,7 +51,14 @@ enum Origin {
 impl<'a> Graph<'a> {
     pub(super) fn new(includes: &'a [Include]) -> Self {
         let (by_name, by_identity) = (BTreeMap::new(), BTreeMap::new());
-        Self { includes, implied_roots: Vec::new(), nodes: Vec::new(), by_name, by_identity, sets: Vec::new() }
+        Self {
+            includes,
+            implied_roots: Vec::new(),
+            nodes: Vec::new(),
+            by_name,
+            by_identity,
+            sets: Vec::new(),
+        }
     }
 
     pub(super) fn add_file(&mut self, path: &Path) {
@@ -62,13 +70,16 @@ impl<'a> Graph<'a> {
         self.sets.push(set);
     }
 
-    /// Adds the files of a folder, without libraries: well-known ones, and those in an include folder inside it.
+    /// Adds the files of a folder, without libraries: well-known ones, and those in an include
+    /// folder inside it.
     pub(super) fn add_folder(&mut self, folder: &Path, protos: &[PathBuf]) {
         let root = identity(folder);
-        let is_inside =
-            |include: &&Include| identity(include.folder()).starts_with(&root) && identity(include.folder()) != root;
+        let is_inside = |include: &&Include| {
+            identity(include.folder()).starts_with(&root) && identity(include.folder()) != root
+        };
         let inner: Vec<&Include> = self.includes.iter().filter(is_inside).collect();
-        let is_included = |path: &&PathBuf| inner.iter().any(|include| include.name_of(path).is_some());
+        let is_included =
+            |path: &&PathBuf| inner.iter().any(|include| include.name_of(path).is_some());
         let (included, own): (Vec<&PathBuf>, Vec<&PathBuf>) = protos.iter().partition(is_included);
         let first = self.nodes.len();
         for path in if own.is_empty() { included } else { own } {
@@ -92,7 +103,8 @@ impl<'a> Graph<'a> {
         let mut node = Node::read(path, &name, Origin::Entry, has_implied_root);
         let mut name = name;
         if has_implied_root {
-            let root = naming::implied_root(path, &node.document).unwrap_or_else(|| identity(fallback));
+            let root =
+                naming::implied_root(path, &node.document).unwrap_or_else(|| identity(fallback));
             name = name_below(&root, path).unwrap_or(name);
             if !self.implied_roots.contains(&root) {
                 self.implied_roots.push(root);
@@ -106,7 +118,8 @@ impl<'a> Graph<'a> {
     fn free_name(&self, name: String, path: &Path) -> String {
         let location = naming::location(path);
         let roots = location.ancestors().skip(1 + name.split('/').count());
-        let mut names = std::iter::once(name.clone()).chain(roots.filter_map(|root| name_below(root, &location)));
+        let mut names = std::iter::once(name.clone())
+            .chain(roots.filter_map(|root| name_below(root, &location)));
         names.find(|name| !self.by_name.contains_key(name)).unwrap_or(name)
     }
 
@@ -120,9 +133,16 @@ impl<'a> Graph<'a> {
 
     /// Follows all imports.
     fn link(&mut self, diagnostics: &mut Diagnostics) {
-        let of_sets = self.sets.iter().flat_map(|set| set.files.values()).flat_map(|document| document.imports());
-        let mut open: Vec<(Option<usize>, String)> = of_sets.map(|name| (None, name.clone())).collect();
-        for (index, node) in self.nodes.iter().enumerate().filter(|(_, node)| node.origin == Origin::Entry) {
+        let of_sets = self
+            .sets
+            .iter()
+            .flat_map(|set| set.files.values())
+            .flat_map(|document| document.imports());
+        let mut open: Vec<(Option<usize>, String)> =
+            of_sets.map(|name| (None, name.clone())).collect();
+        for (index, node) in
+            self.nodes.iter().enumerate().filter(|(_, node)| node.origin == Origin::Entry)
+        {
             open.extend(node.document.imports().iter().map(|name| (Some(index), name.clone())));
         }
         while let Some((importer, name)) = open.pop() {
@@ -143,7 +163,8 @@ impl<'a> Graph<'a> {
     /// The file that an import means. `None` if it is missing, built in, or in a descriptor set.
     fn resolve(&mut self, name: &str, importer: Option<usize>) -> Option<usize> {
         let is_in_set = self.sets.iter().any(|set| set.files.contains_key(name));
-        if is_in_set || !naming::is_relative_name(name) || library::well_known_file(name).is_some() {
+        if is_in_set || !naming::is_relative_name(name) || library::well_known_file(name).is_some()
+        {
             return None;
         }
         if let Some(index) = self.by_name.get(name) {
@@ -152,30 +173,42 @@ impl<'a> Graph<'a> {
         let included = self.included(name);
         let has_implied_root = included.is_none();
         let path = included.or_else(|| {
-            let importer = importer.map(|index| &self.nodes[index]).filter(|node| node.has_implied_root);
+            let importer =
+                importer.map(|index| &self.nodes[index]).filter(|node| node.has_implied_root);
             let above = importer.and_then(|node| naming::root_above(&node.path, name));
-            let root = above.iter().chain(&self.implied_roots).find(|root| root.join(name).is_file())?;
+            let root =
+                above.iter().chain(&self.implied_roots).find(|root| root.join(name).is_file())?;
             Some(naming::shortened(&root.join(name)))
         })?;
         let known = self.by_identity.get(&identity(&path)).copied();
-        let index = known.unwrap_or_else(|| self.insert(Node::read(&path, name, Origin::Import, has_implied_root)));
+        let index = known.unwrap_or_else(|| {
+            self.insert(Node::read(&path, name, Origin::Import, has_implied_root))
+        });
         self.by_name.insert(name.to_owned(), index);
         Some(index)
     }
 
     /// The file of this name in the first include folder that has one.
     fn included(&self, name: &str) -> Option<PathBuf> {
-        self.includes.iter().filter_map(|include| include.locate(Path::new(name))).find(|path| path.is_file())
+        self.includes
+            .iter()
+            .filter_map(|include| include.locate(Path::new(name)))
+            .find(|path| path.is_file())
     }
 
-    /// Reports an import whose name another file has taken, since its importer would silently get the wrong types.
+    /// Reports an import whose name another file has taken, since its importer would silently get
+    /// the wrong types.
     fn ambiguity(&self, name: &str, importer: Option<usize>, chosen: usize) -> Option<Diagnostic> {
         let (importer, chosen) = (&self.nodes[importer?], &self.nodes[chosen]);
         let meant = self.included(name).or_else(|| {
-            // Any folder above the importer can be the root, so a file in one of them is no mistake.
+            // Any folder above the importer can be the root, so a file in one of them is no
+            // mistake.
             let location = naming::location(&importer.path);
-            let is_above = location.ancestors().any(|root| identity(&root.join(name)) == identity(&chosen.path));
-            let root = naming::root_above(&importer.path, name).filter(|_| importer.has_implied_root && !is_above)?;
+            let is_above = location
+                .ancestors()
+                .any(|root| identity(&root.join(name)) == identity(&chosen.path));
+            let root = naming::root_above(&importer.path, name)
+                .filter(|_| importer.has_implied_root && !is_above)?;
             Some(naming::shortened(&root.join(name)))
         })?;
         if identity(&meant) == identity(&chosen.path)
@@ -184,13 +217,21 @@ impl<'a> Graph<'a> {
         {
             return None;
         }
-        let (importer, meant, chosen) = (importer.path.display(), meant.display(), chosen.path.display());
-        let message = format!("`{importer}` imports `{name}`, which is the name of both `{meant}` and `{chosen}`");
-        let help = "import the files by paths below one include folder, or generate a crate for each folder";
+        let (importer, meant, chosen) =
+            (importer.path.display(), meant.display(), chosen.path.display());
+        let message = format!(
+            "`{importer}` imports `{name}`, which is the name of both `{meant}` and `{chosen}`"
+        );
+        let help = "import the files by paths below one include folder, or generate a crate for \
+                    each folder";
         Some(Diagnostic::error(codes::proto::IMPORT, message).help(help))
     }
 
-    pub(super) fn into_input(mut self, folders: Vec<PathBuf>, diagnostics: &mut Diagnostics) -> Input {
+    pub(super) fn into_input(
+        mut self,
+        folders: Vec<PathBuf>,
+        diagnostics: &mut Diagnostics,
+    ) -> Input {
         self.link(diagnostics);
         let (mut roots, mut documents, mut files) = (Vec::new(), Files::new(), Vec::new());
         for set in self.sets {
@@ -199,19 +240,32 @@ impl<'a> Graph<'a> {
             files.push(set.file);
         }
         for mut node in self.nodes.into_iter().filter(Node::is_used) {
-            if let Some(name) = node.imported_as.iter().min().filter(|_| !node.imported_as.contains(&node.name)) {
+            if let Some(name) =
+                node.imported_as.iter().min().filter(|_| !node.imported_as.contains(&node.name))
+            {
                 node.rename(name.clone());
             }
             for alias in node.imported_as.iter().filter(|name| **name != node.name) {
                 let bytes = node.forwarding_text().into_bytes();
-                documents.insert(alias.clone(), Arc::new(Document::parse(alias, alias.clone(), &bytes)));
-                files.push(InputFile { name: alias.clone(), path: None, bytes, role: Role::Import });
+                documents
+                    .insert(alias.clone(), Arc::new(Document::parse(alias, alias.clone(), &bytes)));
+                files.push(InputFile {
+                    name: alias.clone(),
+                    path: None,
+                    bytes,
+                    role: Role::Import,
+                });
             }
             let Node { path, name, content, document, origin, .. } = node;
             let role = if origin == Origin::Entry { Role::Entry } else { Role::Import };
             roots.extend((role == Role::Entry).then(|| name.clone()));
             documents.insert(name.clone(), Arc::new(document));
-            files.push(InputFile { name, path: Some(path), bytes: content.unwrap_or_default(), role });
+            files.push(InputFile {
+                name,
+                path: Some(path),
+                bytes: content.unwrap_or_default(),
+                role,
+            });
         }
         // The order of the arguments has no effect on generated code.
         roots.sort();

@@ -1,4 +1,5 @@
-//! Include folders, whose files can be imported behind a prefix, as with `protoc`: `-I example.com/mall=.`.
+//! Include folders, whose files can be imported behind a prefix, as with `protoc`:
+//! `-I example.com/mall=.`.
 
 use std::path::{Path, PathBuf};
 

@@ -1,7 +1,8 @@
 //! From the paths that a user names to the files of a contract.
 //!
-//! A path is a `.proto` file, a folder of them, or a descriptor set. They give the *entry files*, whose services are
-//! generated. `naming` decides under which name the compiler knows each of them, and `graph` follows their imports.
+//! A path is a `.proto` file, a folder of them, or a descriptor set. They give the *entry files*,
+//! whose services are generated. `naming` decides under which name the compiler knows each of them,
+//! and `graph` follows their imports.
 
 mod declarations;
 mod descriptor_set;
@@ -29,13 +30,15 @@ pub struct Search {
     declarations: Option<Vec<PathBuf>>,
 }
 
-/// The result of [`Search::run`]. `roots` and `documents` are those of a [`Request`](crate::Request).
+/// The result of [`Search::run`]. `roots` and `documents` are those of a
+/// [`Request`](crate::Request).
 #[derive(Debug)]
 #[non_exhaustive]
 pub struct Input {
     pub roots: Vec<String>,
     pub documents: Documents,
-    /// All files except the built-in ones, entry files first. Copied into one folder, they need nothing outside it.
+    /// All files except the built-in ones, entry files first. Copied into one folder, they need
+    /// nothing outside it.
     pub files: Vec<InputFile>,
     /// The folders in which a new file can change the result.
     pub folders: Vec<PathBuf>,
@@ -47,7 +50,12 @@ impl Input {
         let files = self.documents.with_imports(&self.roots);
         let imports = files.values().flat_map(|document| document.imports());
         let built_in = imports.filter(|name| name.starts_with("google/rpc/")).map(|_| "google.rpc");
-        files.values().map(|document| document.package()).chain(built_in).map(str::to_owned).collect()
+        files
+            .values()
+            .map(|document| document.package())
+            .chain(built_in)
+            .map(str::to_owned)
+            .collect()
     }
 }
 
@@ -55,7 +63,8 @@ impl Input {
 #[derive(Debug, Clone)]
 #[non_exhaustive]
 pub struct InputFile {
-    /// Its path in a copy of the contract. For a proto, this is the name under which it is imported.
+    /// Its path in a copy of the contract. For a proto, this is the name under which it is
+    /// imported.
     pub name: String,
     /// `None` for a file that only forwards a second name of another one.
     pub path: Option<PathBuf>,
@@ -84,12 +93,15 @@ pub fn has_protos(folder: &Path) -> bool {
 }
 
 fn has_extension(path: &Path, extensions: &[&str]) -> bool {
-    path.extension().is_some_and(|found| extensions.iter().any(|extension| found.eq_ignore_ascii_case(extension)))
+    path.extension().is_some_and(|found| {
+        extensions.iter().any(|extension| found.eq_ignore_ascii_case(extension))
+    })
 }
 
 impl Search {
-    /// `paths` are `.proto` files, folders and descriptor sets. Imports are looked up in `includes`, in order. For an
-    /// entry file that is in none of them, they are also looked up in its folder and in those above it.
+    /// `paths` are `.proto` files, folders and descriptor sets. Imports are looked up in
+    /// `includes`, in order. For an entry file that is in none of them, they are also looked up in
+    /// its folder and in those above it.
     pub fn new(paths: Vec<PathBuf>, includes: Vec<PathBuf>) -> Self {
         Self { paths, includes, declarations: None }
     }
@@ -103,7 +115,8 @@ impl Search {
 
     /// Reads all files. Problems of their content are reported later, by [`load`](crate::load).
     pub fn run(&self, sources: &mut Sources, diagnostics: &mut Diagnostics) -> Input {
-        let includes: Vec<Include> = self.includes.iter().map(|argument| Include::new(argument)).collect();
+        let includes: Vec<Include> =
+            self.includes.iter().map(|argument| Include::new(argument)).collect();
         let mut graph = Graph::new(&includes);
         let (mut folders, mut declared) = (Vec::new(), Vec::new());
         for path in &self.paths {
@@ -135,7 +148,12 @@ impl Search {
         folders.dedup();
         let mut input = graph.into_input(folders, diagnostics);
         declared.extend(declarations::of_imports(&input));
-        declarations::add(self.declarations.as_ref().unwrap_or(&declared), &mut input, sources, diagnostics);
+        declarations::add(
+            self.declarations.as_ref().unwrap_or(&declared),
+            &mut input,
+            sources,
+            diagnostics,
+        );
         if self.declarations.is_none() {
             declarations::report_strays(&input, sources, diagnostics);
         }

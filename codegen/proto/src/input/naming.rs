@@ -1,7 +1,8 @@
 //! The names of entry files, and the places where their imports are looked up.
 //!
-//! The compiler knows a file by its path below a root: `shop/v1/shop.proto`. An include folder is such a root. For a
-//! file outside all of them, the root follows from the file itself, and never from the working directory.
+//! The compiler knows a file by its path below a root: `shop/v1/shop.proto`. An include folder is
+//! such a root. For a file outside all of them, the root follows from the file itself, and never
+//! from the working directory.
 
 use std::path::{Component, Path, PathBuf};
 
@@ -34,21 +35,28 @@ pub(super) fn name_below(root: &Path, path: &Path) -> Option<String> {
     };
     // First as written, because a folder below the root can be a symbolic link.
     let written = std::path::absolute(root).ok().zip(std::path::absolute(path).ok());
-    written.and_then(|(root, path)| below(&root, &path)).or_else(|| below(&identity(root), &location(path)))
+    written
+        .and_then(|(root, path)| below(&root, &path))
+        .or_else(|| below(&identity(root), &location(path)))
 }
 
-/// The root that a file implies: the one where its imports are, or else the one where its package begins.
+/// The root that a file implies: the one where its imports are, or else the one where its package
+/// begins.
 pub(super) fn implied_root(path: &Path, document: &Document) -> Option<PathBuf> {
     let own_imports = document.imports().iter().filter(|name| !library::is_shared(name));
-    let of_imports = own_imports.filter_map(|name| root_above(path, name)).min_by_key(|root| root.iter().count());
+    let of_imports = own_imports
+        .filter_map(|name| root_above(path, name))
+        .min_by_key(|root| root.iter().count());
     of_imports.or_else(|| root_of_package(path, document.package()))
 }
 
-/// The nearest folder above a file in which an import exists. It does not lead out of the file's repository.
+/// The nearest folder above a file in which an import exists. It does not lead out of the file's
+/// repository.
 pub(super) fn root_above(path: &Path, import: &str) -> Option<PathBuf> {
     let location = location(path);
     let repository = repository(&location).unwrap_or(Path::new(""));
-    let has_import = |root: &&Path| root.join(import).starts_with(repository) && root.join(import).is_file();
+    let has_import =
+        |root: &&Path| root.join(import).starts_with(repository) && root.join(import).is_file();
     location.ancestors().skip(1).find(has_import).map(Path::to_owned)
 }
 
@@ -75,7 +83,8 @@ fn repository(location: &Path) -> Option<&Path> {
     location.ancestors().find(|folder| folder.join(".git").exists())
 }
 
-/// Whether an import stays below the root that it is looked up in. Only a descriptor set can have other ones.
+/// Whether an import stays below the root that it is looked up in. Only a descriptor set can have
+/// other ones.
 pub(super) fn is_relative_name(name: &str) -> bool {
     Path::new(name).components().all(|part| matches!(part, Component::Normal(_)))
 }

@@ -18,21 +18,40 @@ pub(super) fn lower(lowering: &Lowering<'_>, method: &MethodDescriptor) -> Vec<H
             Body::Whole => "*".to_owned(),
             Body::Field(field) => field.name().to_owned(),
         },
-        response_body: binding.response_body.as_ref().map(FieldDescriptor::name).unwrap_or_default().to_owned(),
+        response_body: binding
+            .response_body
+            .as_ref()
+            .map(FieldDescriptor::name)
+            .unwrap_or_default()
+            .to_owned(),
     };
-    lowering.rest.bindings.iter().filter(|binding| binding.method == *method).map(lower_binding).collect()
+    lowering
+        .rest
+        .bindings
+        .iter()
+        .filter(|binding| binding.method == *method)
+        .map(lower_binding)
+        .collect()
 }
 
 pub(super) fn report(lowering: &Lowering<'_>, diagnostics: &mut Diagnostics) {
-    let span = |method: &MethodDescriptor| lowering.places(&method.parent_file()).span_of(method.path(), http::OPTION);
+    let span = |method: &MethodDescriptor| {
+        lowering.places(&method.parent_file()).span_of(method.path(), http::OPTION)
+    };
     for Invalid { method, reason } in &lowering.rest.invalid {
         let message = format!("a rule of `{}` is invalid: {reason}", method.name());
-        diagnostics
-            .push(Diagnostic::unsupported(codes::proto::HTTP_RULE, message).at(span(method), "not served as REST"));
+        diagnostics.push(
+            Diagnostic::unsupported(codes::proto::HTTP_RULE, message)
+                .at(span(method), "not served as REST"),
+        );
     }
     for Conflict { binding, earlier } in &lowering.rest.conflicts {
-        let (request, name) = (format!("{} {}", binding.http_method, binding.template.text), binding.method.name());
-        let message = format!("`{request}` of `{name}` matches the same requests as a rule of `{}`", earlier.name());
+        let (request, name) =
+            (format!("{} {}", binding.http_method, binding.template.text), binding.method.name());
+        let message = format!(
+            "`{request}` of `{name}` matches the same requests as a rule of `{}`",
+            earlier.name()
+        );
         diagnostics.push(
             Diagnostic::unsupported(codes::proto::HTTP_CONFLICT, message)
                 .at(span(&binding.method), "not served as REST")

@@ -8,7 +8,8 @@ use counterpart_model::rpc::{Cardinality, Enum, Field, FieldKind, Message, Packa
 use super::scope::Scope;
 
 /// Types that prost declares inside `Debug::fmt`, where they hide an enum of the same module.
-const DEBUG_WRAPPERS: [&str; 5] = ["Inner", "KeyWrapper", "MapWrapper", "ScalarWrapper", "ValueWrapper"];
+const DEBUG_WRAPPERS: [&str; 5] =
+    ["Inner", "KeyWrapper", "MapWrapper", "ScalarWrapper", "ValueWrapper"];
 
 /// The parts of `descriptor.proto` that `prost-types` lacks, with the types inside them.
 const NOT_IN_PROST: [&str; 11] = [
@@ -25,7 +26,12 @@ const NOT_IN_PROST: [&str; 11] = [
     "SymbolVisibility",
 ];
 
-pub(super) fn check(messages: &[Message], enums: &[Enum], packages: &[Package], diagnostics: &mut Diagnostics) {
+pub(super) fn check(
+    messages: &[Message],
+    enums: &[Enum],
+    packages: &[Package],
+    diagnostics: &mut Diagnostics,
+) {
     let mut types = Scope::default();
     for message in messages {
         types.take(&message.name.rust, &message.name.wire, message.origin.span, diagnostics);
@@ -36,7 +42,12 @@ pub(super) fn check(messages: &[Message], enums: &[Enum], packages: &[Package], 
         }
     }
     for enumeration in enums {
-        types.take(&enumeration.name.rust, &enumeration.name.wire, enumeration.origin.span, diagnostics);
+        types.take(
+            &enumeration.name.rust,
+            &enumeration.name.wire,
+            enumeration.origin.span,
+            diagnostics,
+        );
         check_values(enumeration, diagnostics);
     }
     for message in messages {
@@ -51,7 +62,8 @@ pub(super) fn check(messages: &[Message], enums: &[Enum], packages: &[Package], 
 }
 
 fn check_members(message: &Message, diagnostics: &mut Diagnostics) {
-    let (mut members, mut variants, mut functions) = (Scope::default(), Scope::default(), Scope::default());
+    let (mut members, mut variants, mut functions) =
+        (Scope::default(), Scope::default(), Scope::default());
     for field in &message.fields {
         let (wire, span) = (&field.name.wire, field.origin.span);
         if let Some(oneof) = field.oneof.and_then(|at| message.oneofs.get(at)) {
@@ -83,14 +95,20 @@ fn accessors(field: &Field) -> Vec<String> {
 fn check_enum_field(message: &Message, field: &Field, diagnostics: &mut Diagnostics) {
     let FieldKind::Enum(enumeration) = &field.kind else { return };
     let mut refuse = |name: &str, span: Span| {
-        let text = format!("prost cannot generate the field `{}.{}`", message.name.wire, field.name.wire);
+        let text =
+            format!("prost cannot generate the field `{}.{}`", message.name.wire, field.name.wire);
         let help = format!("rename `{name}`; the binary format does not depend on names");
-        diagnostics.push(Diagnostic::error(codes::proto::MESSAGES, text).at(span, "this field").help(help));
+        diagnostics.push(
+            Diagnostic::error(codes::proto::MESSAGES, text).at(span, "this field").help(help),
+        );
     };
     if matches!(field.cardinality, Cardinality::Map(_)) && field.name.rust.starts_with("r#") {
         refuse(&field.name.wire, field.origin.span);
     }
-    let holder = field.oneof.and_then(|at| message.oneofs.get(at)).map_or(&message.name.rust, |oneof| &oneof.rust);
+    let holder = field
+        .oneof
+        .and_then(|at| message.oneofs.get(at))
+        .map_or(&message.name.rust, |oneof| &oneof.rust);
     let (module, name) = split_path(&enumeration.rust);
     if module == split_path(holder).0 && DEBUG_WRAPPERS.contains(&name) {
         refuse(&enumeration.wire, field.origin.span);
@@ -101,12 +119,18 @@ fn check_well_known(field: &Field, diagnostics: &mut Diagnostics) {
     let (FieldKind::Enum(name) | FieldKind::Message(name)) = &field.kind else { return };
     let Some(inside) = name.wire.strip_prefix("google.protobuf.") else { return };
     if name.rust.starts_with("::prost_types::")
-        && NOT_IN_PROST.iter().any(|lacking| format!("{inside}.").starts_with(&format!("{lacking}.")))
+        && NOT_IN_PROST
+            .iter()
+            .any(|lacking| format!("{inside}.").starts_with(&format!("{lacking}.")))
     {
         let text = format!("the crate `prost-types` has no type for `{}`", name.wire);
-        let help = "use `bytes` in place of a message and `int32` in place of an enum; the binary format is the same";
-        diagnostics
-            .push(Diagnostic::error(codes::proto::MESSAGES, text).at(field.origin.span, "this field").help(help));
+        let help = "use `bytes` in place of a message and `int32` in place of an enum; the binary \
+                    format is the same";
+        diagnostics.push(
+            Diagnostic::error(codes::proto::MESSAGES, text)
+                .at(field.origin.span, "this field")
+                .help(help),
+        );
     }
 }
 
@@ -118,7 +142,8 @@ fn check_values(enumeration: &Enum, diagnostics: &mut Diagnostics) {
     }
 }
 
-/// A message with nested types has a module. Modules and types share their scope, and `_1` can be the name of either.
+/// A message with nested types has a module. Modules and types share their scope, and `_1` can be
+/// the name of either.
 fn check_modules(
     messages: &[Message],
     enums: &[Enum],
@@ -126,15 +151,28 @@ fn check_modules(
     types: &mut Scope,
     diagnostics: &mut Diagnostics,
 ) {
-    let nested = messages.iter().map(|message| &message.name).chain(enums.iter().map(|one| &one.name));
-    let outer: BTreeSet<&str> = nested.filter_map(|name| Some(name.wire.rsplit_once('.')?.0)).collect();
-    for message in messages.iter().filter(|one| !one.oneofs.is_empty() || outer.contains(one.name.wire.as_str())) {
+    let nested =
+        messages.iter().map(|message| &message.name).chain(enums.iter().map(|one| &one.name));
+    let outer: BTreeSet<&str> =
+        nested.filter_map(|name| Some(name.wire.rsplit_once('.')?.0)).collect();
+    for message in messages
+        .iter()
+        .filter(|one| !one.oneofs.is_empty() || outer.contains(one.name.wire.as_str()))
+    {
         let wire = format!("{}.*", message.name.wire);
-        types.take(&super::types::module_of(&message.name), &wire, message.origin.span, diagnostics);
+        types.take(
+            &super::types::module_of(&message.name),
+            &wire,
+            message.origin.span,
+            diagnostics,
+        );
     }
     for package in packages {
-        let mut modules = (1..=package.modules.len()).map(|depth| package.modules[..depth].join("::"));
-        if let Some((span, module)) = modules.find_map(|module| Some((types.span_of(&module)?, module))) {
+        let mut modules =
+            (1..=package.modules.len()).map(|depth| package.modules[..depth].join("::"));
+        if let Some((span, module)) =
+            modules.find_map(|module| Some((types.span_of(&module)?, module)))
+        {
             diagnostics.push(
                 Diagnostic::error(
                     codes::proto::NAME_CLASH,

@@ -28,18 +28,21 @@ pub(super) fn lower(
         );
         return None;
     };
-    let missing = missing(&message, lowering.compiled.pool.get_enum_by_name(&option.errors_from).as_ref());
+    let missing =
+        missing(&message, lowering.compiled.pool.get_enum_by_name(&option.errors_from).as_ref());
     let outcomes = outcome(&message).and_then(|enumeration| numbers(&enumeration));
     let grouped = message.oneofs().any(|oneof| !types::is_synthetic(&oneof));
     let (true, Some(outcomes), false) = (missing.is_empty(), outcomes, grouped) else {
         let text = format!("`{}` is not an error message", option.error_detail);
-        let mut diagnostic = Diagnostic::error(codes::proto::ERROR_DETAIL, text).at(span, "used here");
+        let mut diagnostic =
+            Diagnostic::error(codes::proto::ERROR_DETAIL, text).at(span, "used here");
         for member in missing {
             diagnostic = diagnostic.note(format!("missing field `{member}`"));
         }
         if outcomes.is_none() {
-            diagnostic =
-                diagnostic.note("`outcome` needs the values `NOTHING_CHANGED`, `PARTLY_CHANGED` and `UNKNOWN`");
+            diagnostic = diagnostic.note(
+                "`outcome` needs the values `NOTHING_CHANGED`, `PARTLY_CHANGED` and `UNKNOWN`",
+            );
         }
         if grouped {
             diagnostic = diagnostic.note("a `oneof` is not supported here");
@@ -67,18 +70,26 @@ fn missing(message: &MessageDescriptor, codes: Option<&EnumDescriptor>) -> Vec<S
         field.is_some_and(|field: FieldDescriptor| types::is_plain(&field) && fits(&field.kind()))
     };
     // If `errors_from` is missing, this is reported elsewhere. Any enum is accepted here.
-    let is_codes = |kind: &Kind| matches!(kind, Kind::Enum(found) if codes.is_none_or(|codes| found == codes));
+    let is_codes =
+        |kind: &Kind| matches!(kind, Kind::Enum(found) if codes.is_none_or(|codes| found == codes));
     let codes = codes.map_or("an enumeration", EnumDescriptor::full_name);
-    let is_duration =
-        |kind: &Kind| matches!(kind, Kind::Message(found) if found.full_name() == "google.protobuf.Duration");
+    let is_duration = |kind: &Kind| matches!(kind, Kind::Message(found) if found.full_name() == "google.protobuf.Duration");
     let wanted: [(&str, String, bool); 5] = [
         ("code", codes.to_owned(), holds("code", &is_codes)),
         ("message", "string".to_owned(), holds("message", &|kind| *kind == Kind::String)),
         ("retryable", "bool".to_owned(), holds("retryable", &|kind| *kind == Kind::Bool)),
         ("retry_after", "google.protobuf.Duration".to_owned(), holds("retry_after", &is_duration)),
-        ("outcome", "an enumeration".to_owned(), holds("outcome", &|kind| matches!(kind, Kind::Enum(_)))),
+        (
+            "outcome",
+            "an enumeration".to_owned(),
+            holds("outcome", &|kind| matches!(kind, Kind::Enum(_))),
+        ),
     ];
-    wanted.into_iter().filter(|(_, _, there)| !there).map(|(name, kind, _)| format!("{kind} {name}")).collect()
+    wanted
+        .into_iter()
+        .filter(|(_, _, there)| !there)
+        .map(|(name, kind, _)| format!("{kind} {name}"))
+        .collect()
 }
 
 fn outcome(message: &MessageDescriptor) -> Option<EnumDescriptor> {
@@ -91,7 +102,9 @@ fn outcome(message: &MessageDescriptor) -> Option<EnumDescriptor> {
 fn numbers(enumeration: &EnumDescriptor) -> Option<OutcomeNumbers> {
     let number = |short: &str| {
         let mut values = enumeration.values();
-        values.find(|value| name::short_value(enumeration.name(), value.name()) == short).map(|value| value.number())
+        values
+            .find(|value| name::short_value(enumeration.name(), value.name()) == short)
+            .map(|value| value.number())
     };
     Some(OutcomeNumbers {
         nothing_changed: number("NOTHING_CHANGED")?,

@@ -19,11 +19,16 @@ pub(super) fn lower(
     let mut lacks = Vec::new();
     let head = head(lowering, message);
     if head.is_none() {
-        lacks.push("a message field `head` with `uint64 sequence` and `google.protobuf.Timestamp at`");
+        lacks.push(
+            "a message field `head` with `uint64 sequence` and `google.protobuf.Timestamp at`",
+        );
     }
     let happened = happened(lowering, message);
     let find = |name: &str| {
-        let field = happened.iter().flat_map(|(_, variants)| variants).find(|variant| variant.name.wire == name);
+        let field = happened
+            .iter()
+            .flat_map(|(_, variants)| variants)
+            .find(|variant| variant.name.wire == name);
         field.filter(|variant| matches!(variant.kind, FieldKind::Message(_)))
     };
     let (started, done) = (find("started"), find("done"));
@@ -36,10 +41,12 @@ pub(super) fn lower(
     let lowered = assemble(lowering, message, head, happened.as_ref(), done);
     if !lacks.is_empty() {
         let text = format!("`{}` is not a valid event message", message.full_name());
-        let mut diagnostic = Diagnostic::error(codes::proto::EVENT_SHAPE, text).at(place, "event stream");
+        let mut diagnostic =
+            Diagnostic::error(codes::proto::EVENT_SHAPE, text).at(place, "event stream");
         if is_own(message.parent_file().name()) {
             let places = lowering.places(&message.parent_file());
-            diagnostic = diagnostic.at(places.span_of(message.path(), message.name()), "this message");
+            diagnostic =
+                diagnostic.at(places.span_of(message.path(), message.name()), "this message");
         }
         diagnostics.push(diagnostic.help(format!("add {}", lacks.join(", "))));
     }
@@ -85,12 +92,13 @@ fn happened(
 }
 
 fn head(lowering: &Lowering<'_>, message: &MessageDescriptor) -> Option<Head> {
-    let singular = |message: &MessageDescriptor, name: &str| message.get_field_by_name(name).filter(types::is_plain);
+    let singular = |message: &MessageDescriptor, name: &str| {
+        message.get_field_by_name(name).filter(types::is_plain)
+    };
     let field = singular(message, "head")?;
     let Kind::Message(head) = field.kind() else { return None };
     let sequence = singular(&head, "sequence").filter(|field| field.kind() == Kind::Uint64)?;
-    let is_time =
-        |kind: &Kind| matches!(kind, Kind::Message(found) if found.full_name() == "google.protobuf.Timestamp");
+    let is_time = |kind: &Kind| matches!(kind, Kind::Message(found) if found.full_name() == "google.protobuf.Timestamp");
     let at = singular(&head, "at").filter(|field| is_time(&field.kind()))?;
     let member = |field: &FieldDescriptor| Name::new(field.name(), name::snake(field.name()));
     Some(Head {

@@ -1,4 +1,5 @@
-//! Reports standard options and constructs that have no effect on generated code, once for each kind.
+//! Reports standard options and constructs that have no effect on generated code, once for each
+//! kind.
 
 use counterpart_diagnostic::{Diagnostic, Diagnostics, Span, codes};
 use counterpart_model::rpc::{Cardinality, Message};
@@ -14,41 +15,70 @@ const METHOD_OPTIONS: [(&str, &str); 2] = [
     ("idempotency_level", "clients never repeat a call by themselves"),
 ];
 
-pub(super) fn report(lowering: &Lowering<'_>, entries: &Entries, messages: &[Message], diagnostics: &mut Diagnostics) {
+pub(super) fn report(
+    lowering: &Lowering<'_>,
+    entries: &Entries,
+    messages: &[Message],
+    diagnostics: &mut Diagnostics,
+) {
     let services = entries.strict.iter().chain(&entries.standard);
     let methods: Vec<MethodDescriptor> = services.flat_map(ServiceDescriptor::methods).collect();
     for (option, consequence) in METHOD_OPTIONS {
         let uses = methods.iter().filter(|method| has_option(method, option));
-        let spans = uses.map(|method| lowering.places(&method.parent_file()).span_of(method.path(), option));
-        report_uses(&format!("the option `{option}` has no effect"), consequence, spans, diagnostics);
+        let spans = uses
+            .map(|method| lowering.places(&method.parent_file()).span_of(method.path(), option));
+        report_uses(
+            &format!("the option `{option}` has no effect"),
+            consequence,
+            spans,
+            diagnostics,
+        );
     }
 
     let strict = entries.strict.iter().flat_map(ServiceDescriptor::methods);
     let uses = strict.filter(|method| has_option(method, http::OPTION));
-    let spans = uses.map(|method| lowering.places(&method.parent_file()).span_of(method.path(), http::OPTION));
-    let consequence = "strict services are not served as REST; a gateway in front of the server can do that";
+    let spans = uses
+        .map(|method| lowering.places(&method.parent_file()).span_of(method.path(), http::OPTION));
+    let consequence =
+        "strict services are not served as REST; a gateway in front of the server can do that";
     report_uses("the option `google.api.http` has no effect", consequence, spans, diagnostics);
 
     let fields = messages.iter().flat_map(|message| &message.fields);
-    let required = fields.filter(|field| field.cardinality == Cardinality::Required).map(|field| field.origin.span);
+    let required = fields
+        .filter(|field| field.cardinality == Cardinality::Required)
+        .map(|field| field.origin.span);
     let consequence = "as in prost, a missing field is read as its default value";
     report_uses("the label `required` is not enforced", consequence, required, diagnostics);
 
     let extensions = entries.files.iter().flat_map(FileDescriptor::extensions);
-    let of_data = extensions.filter(|one| !one.containing_message().full_name().starts_with("google.protobuf."));
-    let spans = of_data.map(|extension| lowering.places(&extension.parent_file()).span(extension.path()));
+    let of_data = extensions
+        .filter(|one| !one.containing_message().full_name().starts_with("google.protobuf."));
+    let spans =
+        of_data.map(|extension| lowering.places(&extension.parent_file()).span(extension.path()));
     let consequence = "as in prost, their values are dropped when a message is decoded";
     report_uses("extension fields are not generated", consequence, spans, diagnostics);
 }
 
 fn has_option(method: &MethodDescriptor, name: &str) -> bool {
     let options = method.options();
-    options.has_field_by_name(name) || options.extensions().any(|(extension, _)| extension.full_name() == name)
+    options.has_field_by_name(name)
+        || options.extensions().any(|(extension, _)| extension.full_name() == name)
 }
 
-fn report_uses(message: &str, consequence: &str, spans: impl Iterator<Item = Span>, diagnostics: &mut Diagnostics) {
+fn report_uses(
+    message: &str,
+    consequence: &str,
+    spans: impl Iterator<Item = Span>,
+    diagnostics: &mut Diagnostics,
+) {
     let spans: Vec<Span> = spans.collect();
     let Some(first) = spans.first() else { return };
-    let label = if spans.len() == 1 { "here".to_owned() } else { format!("the first of {} uses", spans.len()) };
-    diagnostics.push(Diagnostic::unsupported(codes::proto::IGNORED, message).at(*first, label).note(consequence));
+    let label = if spans.len() == 1 {
+        "here".to_owned()
+    } else {
+        format!("the first of {} uses", spans.len())
+    };
+    diagnostics.push(
+        Diagnostic::unsupported(codes::proto::IGNORED, message).at(*first, label).note(consequence),
+    );
 }

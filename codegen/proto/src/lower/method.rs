@@ -38,7 +38,11 @@ pub(super) fn lower(
             format!("method `{}` has no option `counterpart.v1.method`", method.name()),
         );
         let said = said.at(context.span_of(method.name()), "this method");
-        diagnostics.push(said.help("add `option (counterpart.v1.method) = { operation: … effect: … error: … };`"));
+        diagnostics.push(
+            said.help(
+                "add `option (counterpart.v1.method) = { operation: … effect: … error: … };`",
+            ),
+        );
         return None;
     };
     let errors = known.map(|known| context.errors(&option, known, diagnostics)).unwrap_or_default();
@@ -65,43 +69,65 @@ pub(super) fn lower(
 }
 
 impl Context<'_, '_> {
-    /// The position of a word in the option of the method, or the position of the method if the word does not occur.
+    /// The position of a word in the option of the method, or the position of the method if the
+    /// word does not occur.
     fn span_of(&self, word: &str) -> counterpart_diagnostic::Span {
         self.lowering.places(&self.method.parent_service().parent_file()).span_of(&self.at, word)
     }
 
-    fn errors(&self, option: &MethodOption, known_codes: &Known, diagnostics: &mut Diagnostics) -> Vec<usize> {
+    fn errors(
+        &self,
+        option: &MethodOption,
+        known_codes: &Known,
+        diagnostics: &mut Diagnostics,
+    ) -> Vec<usize> {
         let mut errors = Vec::new();
         for code in &option.errors {
             let place = self.span_of(&format!("\"{code}\""));
             match known_codes.codes.iter().position(|known| known.name.wire == *code) {
                 None => diagnostics.push(self.unknown_code(code, known_codes, place)),
                 Some(known) if errors.contains(&known) => diagnostics.push(
-                    Diagnostic::error(codes::proto::CODE_TWICE, format!("duplicate error code `{code}`"))
-                        .at(place, "in this list")
-                        .help("remove one of them"),
+                    Diagnostic::error(
+                        codes::proto::CODE_TWICE,
+                        format!("duplicate error code `{code}`"),
+                    )
+                    .at(place, "in this list")
+                    .help("remove one of them"),
                 ),
                 Some(known) => errors.push(known),
             }
         }
-        let missing = BY_ITSELF.into_iter().filter(|code| !option.errors.iter().any(|listed| listed == code));
+        let missing =
+            BY_ITSELF.into_iter().filter(|code| !option.errors.iter().any(|listed| listed == code));
         for code in missing {
-            let message = format!("method `{}` does not list the error code `{code}`", self.method.name());
+            let message =
+                format!("method `{}` does not list the error code `{code}`", self.method.name());
             diagnostics.push(
                 Diagnostic::error(codes::proto::MISSING_CODE, message)
                     .at(self.span_of("error"), "in this list")
-                    .help(format!("add `\"{code}\"`: generated code can return it from every method")),
+                    .help(format!(
+                        "add `\"{code}\"`: generated code can return it from every method"
+                    )),
             );
         }
         errors
     }
 
-    fn unknown_code(&self, code: &str, among: &Known, place: counterpart_diagnostic::Span) -> Diagnostic {
-        let known: Vec<_> = among.codes.iter().map(|known| format!("`{}`", known.name.wire)).collect();
-        Diagnostic::error(codes::proto::UNKNOWN_CODE, format!("`{code}` is not a value of `{}`", among.code_enum.wire))
-            .at(place, format!("listed by method `{}`", self.method.name()))
-            .note(format!("the codes are {}", known.join(", ")))
-            .help("correct the code, or add it to the enum")
+    fn unknown_code(
+        &self,
+        code: &str,
+        among: &Known,
+        place: counterpart_diagnostic::Span,
+    ) -> Diagnostic {
+        let known: Vec<_> =
+            among.codes.iter().map(|known| format!("`{}`", known.name.wire)).collect();
+        Diagnostic::error(
+            codes::proto::UNKNOWN_CODE,
+            format!("`{code}` is not a value of `{}`", among.code_enum.wire),
+        )
+        .at(place, format!("listed by method `{}`", self.method.name()))
+        .note(format!("the codes are {}", known.join(", ")))
+        .help("correct the code, or add it to the enum")
     }
 
     fn effect(&self, option: &MethodOption, diagnostics: &mut Diagnostics) -> Option<Effect> {
@@ -119,11 +145,15 @@ impl Context<'_, '_> {
     /// Checks the stable name and the timeout.
     fn check_stated(&self, option: &MethodOption, diagnostics: &mut Diagnostics) {
         if option.operation.is_empty() {
-            let message = format!("method `{}` does not specify its operation name", self.method.name());
+            let message =
+                format!("method `{}` does not specify its operation name", self.method.name());
             diagnostics.push(
                 Diagnostic::error(codes::proto::OPERATION, message)
                     .at(self.span_of("operation"), "no `operation`")
-                    .help(format!("add `operation: \"{}\"`", self.method.name().to_snake_case().replace('_', "-"))),
+                    .help(format!(
+                        "add `operation: \"{}\"`",
+                        self.method.name().to_snake_case().replace('_', "-")
+                    )),
             );
         }
         if option.timeout_seconds == 0 {
@@ -148,8 +178,10 @@ impl Context<'_, '_> {
             (true, false) => Some(Output::Stream(name)),
             (false, false) => Some(Output::One(name)),
             (false, true) => {
-                let message =
-                    format!("method `{}` returns a single message, not a stream of events", self.method.name());
+                let message = format!(
+                    "method `{}` returns a single message, not a stream of events",
+                    self.method.name()
+                );
                 diagnostics.push(
                     Diagnostic::error(codes::proto::EVENT_STREAM, message)
                         .at(self.span_of("event_stream"), "event stream")

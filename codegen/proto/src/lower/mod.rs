@@ -47,7 +47,11 @@ struct Lowering<'a> {
 }
 
 /// Lowers a contract. Invalid parts are reported and skipped.
-pub(crate) fn lower(request: &Request<'_>, compiled: &Compiled, diagnostics: &mut Diagnostics) -> Contract {
+pub(crate) fn lower(
+    request: &Request<'_>,
+    compiled: &Compiled,
+    diagnostics: &mut Diagnostics,
+) -> Contract {
     let options = Options::new(&compiled.pool);
     let entries = Entries::new(compiled, &options);
     let declarations = Declarations::read(compiled, &entries.standard, diagnostics);
@@ -56,7 +60,11 @@ pub(crate) fn lower(request: &Request<'_>, compiled: &Compiled, diagnostics: &mu
         compiled,
         options,
         declarations,
-        files: compiled.pool.files().map(|file| (file.name().to_owned(), compiled.places.of(&file))).collect(),
+        files: compiled
+            .pool
+            .files()
+            .map(|file| (file.name().to_owned(), compiled.places.of(&file)))
+            .collect(),
         paths: Paths::new(&selected, entries.is_compact(), &compiled.extern_packages),
         service_names: service_names(&entries),
         rest: crate::http::served(&entries.standard),
@@ -67,8 +75,16 @@ pub(crate) fn lower(request: &Request<'_>, compiled: &Compiled, diagnostics: &mu
     clashes::check(&messages, &enums, &lowering.paths.packages, diagnostics);
     bindings::report(&lowering, diagnostics);
     ignored::report(&lowering, &entries, &messages, diagnostics);
-    let services = entries.strict.iter().filter_map(|one| service::lower(&lowering, one, diagnostics)).collect();
-    let standard = entries.standard.iter().map(|one| standard::lower_service(&lowering, one, diagnostics)).collect();
+    let services = entries
+        .strict
+        .iter()
+        .filter_map(|one| service::lower(&lowering, one, diagnostics))
+        .collect();
+    let standard = entries
+        .standard
+        .iter()
+        .map(|one| standard::lower_service(&lowering, one, diagnostics))
+        .collect();
     if lowering.service_names.is_empty() && messages.is_empty() && enums.is_empty() {
         diagnostics.push(nothing_to_generate(&lowering));
     }
@@ -92,22 +108,30 @@ pub(crate) fn lower(request: &Request<'_>, compiled: &Compiled, diagnostics: &mu
 }
 
 fn nothing_to_generate(lowering: &Lowering<'_>) -> Diagnostic {
-    let diagnostic = Diagnostic::error(codes::proto::NO_SERVICE, "the contract has no service, message or enum");
+    let diagnostic =
+        Diagnostic::error(codes::proto::NO_SERVICE, "the contract has no service, message or enum");
     let document = lowering.compiled.roots.first().and_then(|root| lowering.files.get(root));
     let diagnostic = match document {
         Some(places) => diagnostic.at(places.span(&[]), "nothing is generated from this file"),
         None => diagnostic,
     };
-    diagnostic.help("name the files that define them: imported files contribute only the types that are used")
+    diagnostic.help(
+        "name the files that define them: imported files contribute only the types that are used",
+    )
 }
 
 fn contract_name(wire: &str) -> ContractName {
-    ContractName { wire: wire.to_owned(), snake: wire.to_snake_case(), pascal: wire.to_upper_camel_case() }
+    ContractName {
+        wire: wire.to_owned(),
+        snake: wire.to_snake_case(),
+        pascal: wire.to_upper_camel_case(),
+    }
 }
 
 /// Version `1.4.0` becomes the type `V1_4_0`.
 fn version(text: &str) -> Version {
-    let letters = text.chars().map(|letter| if letter.is_ascii_alphanumeric() { letter } else { '_' });
+    let letters =
+        text.chars().map(|letter| if letter.is_ascii_alphanumeric() { letter } else { '_' });
     Version { text: text.to_owned(), rust: format!("V{}", letters.collect::<String>()) }
 }
 

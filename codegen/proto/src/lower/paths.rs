@@ -1,5 +1,5 @@
-//! The paths of types in the code that prost generates. It has a module for each part of a package, and one for each
-//! outer message.
+//! The paths of types in the code that prost generates. It has a module for each part of a package,
+//! and one for each outer message.
 
 use std::collections::BTreeSet;
 
@@ -17,8 +17,13 @@ pub(super) struct Paths<'a> {
 }
 
 impl<'a> Paths<'a> {
-    pub(super) fn new(selected: &Selected, is_compact: bool, extern_packages: &'a [ExternPackage]) -> Self {
-        let names: BTreeSet<String> = selected.files().map(|file| file.package_name().to_owned()).collect();
+    pub(super) fn new(
+        selected: &Selected,
+        is_compact: bool,
+        extern_packages: &'a [ExternPackage],
+    ) -> Self {
+        let names: BTreeSet<String> =
+            selected.files().map(|file| file.package_name().to_owned()).collect();
         let has_modules = !is_compact || names.len() > 1;
         let package = |name: String| {
             let parts = name.split('.').filter(|part| has_modules && !part.is_empty());
@@ -27,9 +32,11 @@ impl<'a> Paths<'a> {
         Self { packages: names.into_iter().map(package).collect(), extern_packages }
     }
 
-    /// Returns true if the options assign a type to another crate, unless it is a well-known one, which has no rules.
+    /// Returns true if the options assign a type to another crate, unless it is a well-known one,
+    /// which has no rules.
     pub(super) fn is_extern(&self, full_name: &str) -> bool {
-        below(WELL_KNOWN, full_name).is_none() && in_other_crate(self.extern_packages, full_name).is_some()
+        below(WELL_KNOWN, full_name).is_none()
+            && in_other_crate(self.extern_packages, full_name).is_some()
     }
 
     /// The name of a message or enum.
@@ -52,7 +59,8 @@ pub(super) fn is_foreign(extern_packages: &[ExternPackage], full_name: &str) -> 
 /// The path of a type that comes from another crate.
 fn foreign_path(packages: &[ExternPackage], package: &str, full_name: &str) -> Option<String> {
     let chosen = in_other_crate(packages, full_name);
-    // As in prost, a choice for `google` does not replace the more specific default for `google.protobuf`.
+    // As in prost, a choice for `google` does not replace the more specific default for
+    // `google.protobuf`.
     if let Some(inside) = below(WELL_KNOWN, full_name)
         && chosen.is_none_or(|chosen| chosen.name.len() < WELL_KNOWN.len())
     {
@@ -65,22 +73,30 @@ fn foreign_path(packages: &[ExternPackage], package: &str, full_name: &str) -> O
     let is_message = chosen.name.len() > package.len();
     Some(match path.rsplit_once("::").filter(|_| is_message) {
         // The nested types of a message are in a module next to it.
-        Some((outer, message)) => format!("{outer}::{}::{}", name::snake(message), nested_path(inside)),
+        Some((outer, message)) => {
+            format!("{outer}::{}::{}", name::snake(message), nested_path(inside))
+        }
         None => format!("{path}::{}", nested_path(inside)),
     })
 }
 
 /// The most specific choice that names a type, or a package or message around it.
 fn in_other_crate<'p>(packages: &'p [ExternPackage], full_name: &str) -> Option<&'p ExternPackage> {
-    let covers = |package: &&ExternPackage| package.name == full_name || below(&package.name, full_name).is_some();
+    let covers = |package: &&ExternPackage| {
+        package.name == full_name || below(&package.name, full_name).is_some()
+    };
     packages.iter().filter(covers).max_by_key(|package| package.name.len())
 }
 
-/// As in prost, a module can be written as `type` instead of `r#type`. Every other name keeps its spelling.
+/// As in prost, a module can be written as `type` instead of `r#type`. Every other name keeps its
+/// spelling.
 fn with_escaped_keywords(path: &str) -> String {
-    let may_be_keyword =
-        |part: &str| !matches!(part, "" | "crate") && part.bytes().all(|letter| letter.is_ascii_lowercase());
-    let parts = path.split("::").map(|part| if may_be_keyword(part) { name::snake(part) } else { part.to_owned() });
+    let may_be_keyword = |part: &str| {
+        !matches!(part, "" | "crate") && part.bytes().all(|letter| letter.is_ascii_lowercase())
+    };
+    let parts = path
+        .split("::")
+        .map(|part| if may_be_keyword(part) { name::snake(part) } else { part.to_owned() });
     parts.collect::<Vec<_>>().join("::")
 }
 

@@ -22,8 +22,15 @@ impl Scope {
     }
 
     /// Adds a name. If it is already used, reports it and returns false.
-    pub(super) fn take(&mut self, rust: &str, wire: &str, span: Span, diagnostics: &mut Diagnostics) -> bool {
-        let Some(other) = self.taken.insert(rust.to_owned(), Owner { wire: wire.to_owned(), span }) else {
+    pub(super) fn take(
+        &mut self,
+        rust: &str,
+        wire: &str,
+        span: Span,
+        diagnostics: &mut Diagnostics,
+    ) -> bool {
+        let Some(other) = self.taken.insert(rust.to_owned(), Owner { wire: wire.to_owned(), span })
+        else {
             return true;
         };
         let message = format!("`{wire}` and `{}` are both named `{rust}` in Rust", other.wire);

@@ -28,7 +28,8 @@ pub(super) fn lower(
     }
     check_unique(&methods, diagnostics);
     let Known { code_enum, codes } = known?;
-    let domain = if option.error_domain.is_empty() { service.package_name() } else { &option.error_domain };
+    let domain =
+        if option.error_domain.is_empty() { service.package_name() } else { &option.error_domain };
     let problems = Problems { code_enum, domain: domain.to_owned(), detail: detail?, codes };
     let names = lowering.service_name(service);
     Some(Service {
@@ -77,7 +78,8 @@ fn lower_codes(
     };
     // The value with the number zero means that the code is not specified.
     let values = enumeration.values().filter(|value| value.number() != 0);
-    let mut codes: Vec<_> = values.map(|value| lower_code(lowering, &enumeration, &value, diagnostics)).collect();
+    let mut codes: Vec<_> =
+        values.map(|value| lower_code(lowering, &enumeration, &value, diagnostics)).collect();
     codes.sort_by_key(|code| code.origin.span);
     Some(Known { code_enum: lowering.enum_name(&enumeration), codes })
 }
@@ -94,11 +96,15 @@ fn lower_code(
     let said = option.and_then(|option| Some((option.status, option.retry?)));
     let said = said.filter(|(status, _)| (1..=16).contains(status));
     if said.is_none() {
-        let message = format!("error code `{short}` does not specify its gRPC status and retry rule");
+        let message =
+            format!("error code `{short}` does not specify its gRPC status and retry rule");
         diagnostics.push(
-            Diagnostic::error(codes::proto::CODE_OPTION, message).at(places.span(value.path()), "this code").help(
-                "add `[(counterpart.v1.code) = {grpc_status: 13 retry: RETRY_RULE_NEVER}]`; the status is 1 to 16",
-            ),
+            Diagnostic::error(codes::proto::CODE_OPTION, message)
+                .at(places.span(value.path()), "this code")
+                .help(
+                    "add `[(counterpart.v1.code) = {grpc_status: 13 retry: RETRY_RULE_NEVER}]`; \
+                     the status is 1 to 16",
+                ),
         );
     }
     let (status, retry) = said.unwrap_or((2, RetryRule::Never));
@@ -115,19 +121,26 @@ fn lower_code(
 
 /// Reports methods with the same stable name or the same Rust name.
 fn check_unique(methods: &[Method], diagnostics: &mut Diagnostics) {
-    let (mut operations, mut functions): (BTreeMap<&str, Span>, BTreeMap<&str, Span>) = Default::default();
+    let (mut operations, mut functions): (BTreeMap<&str, Span>, BTreeMap<&str, Span>) =
+        Default::default();
     for method in methods {
         let span = method.origin.span;
-        if let Some(there) = operations.insert(&method.operation, span).filter(|_| !method.operation.is_empty()) {
+        if let Some(there) =
+            operations.insert(&method.operation, span).filter(|_| !method.operation.is_empty())
+        {
             let message = format!("`{}` is the operation name of two methods", method.operation);
             diagnostics.push(
-                Diagnostic::error(codes::proto::OPERATION, message).at(span, "this one").at(there, "and this one"),
+                Diagnostic::error(codes::proto::OPERATION, message)
+                    .at(span, "this one")
+                    .at(there, "and this one"),
             );
         }
         if let Some(there) = functions.insert(&method.name.rust, span) {
             let message = format!("two methods are named `{}` in Rust", method.name.rust);
             diagnostics.push(
-                Diagnostic::error(codes::proto::NAME_CLASH, message).at(span, "this one").at(there, "and this one"),
+                Diagnostic::error(codes::proto::NAME_CLASH, message)
+                    .at(span, "this one")
+                    .at(there, "and this one"),
             );
         }
     }

@@ -7,13 +7,21 @@ use super::Lowering;
 use super::selection::{Entries, Selected};
 use crate::place::FilePlaces;
 
-pub(super) fn check(lowering: &Lowering<'_>, entries: &Entries, selected: &Selected, diagnostics: &mut Diagnostics) {
+pub(super) fn check(
+    lowering: &Lowering<'_>,
+    entries: &Entries,
+    selected: &Selected,
+    diagnostics: &mut Diagnostics,
+) {
     let mut files: Vec<FileDescriptor> = selected.files().collect();
     files.sort_by(|one, other| one.name().cmp(other.name()));
     files.dedup();
     for file in &files {
         let mut check = Check { places: lowering.places(file), diagnostics };
-        file.package_name().split('.').filter(|part| !part.is_empty()).for_each(|part| check.name(part, &[2]));
+        file.package_name()
+            .split('.')
+            .filter(|part| !part.is_empty())
+            .for_each(|part| check.name(part, &[2]));
     }
     for service in entries.strict.iter().chain(&entries.standard) {
         let mut check = Check { places: lowering.places(&service.parent_file()), diagnostics };
@@ -24,7 +32,8 @@ pub(super) fn check(lowering: &Lowering<'_>, entries: &Entries, selected: &Selec
         Check { places: lowering.places(&message.parent_file()), diagnostics }.message(message);
     }
     for enumeration in &selected.enums {
-        Check { places: lowering.places(&enumeration.parent_file()), diagnostics }.enumeration(enumeration);
+        Check { places: lowering.places(&enumeration.parent_file()), diagnostics }
+            .enumeration(enumeration);
     }
 }
 

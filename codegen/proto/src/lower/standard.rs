@@ -4,7 +4,9 @@ use std::time::Duration;
 
 use counterpart_diagnostic::{Diagnostic, Diagnostics, codes};
 use counterpart_model::Name;
-use counterpart_model::rpc::{DeclaredError, Input, Output, StandardMethod, StandardService, TypeName, Validation};
+use counterpart_model::rpc::{
+    DeclaredError, Input, Output, StandardMethod, StandardService, TypeName, Validation,
+};
 use prost_reflect::{MethodDescriptor, ServiceDescriptor};
 
 use super::scope::Scope;
@@ -19,12 +21,19 @@ pub(super) fn lower_service(
     diagnostics: &mut Diagnostics,
 ) -> StandardService {
     check_method_options(lowering, service, diagnostics);
-    let methods: Vec<StandardMethod> = service.methods().map(|method| lower_method(lowering, &method)).collect();
+    let methods: Vec<StandardMethod> =
+        service.methods().map(|method| lower_method(lowering, &method)).collect();
     let (mut functions, mut errors) = (Scope::default(), Scope::default());
     for method in &methods {
         // One diagnostic for each pair of methods is enough.
-        let _ = functions.take(&method.name.rust, &method.name.wire, method.origin.span, diagnostics)
-            && errors.take(&method.error_type, &method.name.wire, method.origin.span, diagnostics);
+        let _ =
+            functions.take(&method.name.rust, &method.name.wire, method.origin.span, diagnostics)
+                && errors.take(
+                    &method.error_type,
+                    &method.name.wire,
+                    method.origin.span,
+                    diagnostics,
+                );
     }
     let places = lowering.places(&service.parent_file());
     let names = lowering.service_name(service);
@@ -38,15 +47,26 @@ pub(super) fn lower_service(
 }
 
 /// Error codes and events of a method have no meaning without the option of its service.
-fn check_method_options(lowering: &Lowering<'_>, service: &ServiceDescriptor, diagnostics: &mut Diagnostics) {
-    let mut options = service.methods().filter_map(|method| lowering.options.method(&method.options()));
+fn check_method_options(
+    lowering: &Lowering<'_>,
+    service: &ServiceDescriptor,
+    diagnostics: &mut Diagnostics,
+) {
+    let mut options =
+        service.methods().filter_map(|method| lowering.options.method(&method.options()));
     if options.any(|option| !option.errors.is_empty() || option.event_stream) {
         let places = lowering.places(&service.parent_file());
-        let message = format!("service `{}` has no option `counterpart.v1.service`", service.name());
+        let message =
+            format!("service `{}` has no option `counterpart.v1.service`", service.name());
         diagnostics.push(
             Diagnostic::error(codes::proto::SERVICE_OPTION, message)
-                .at(places.span_of(service.path(), service.name()), "its methods have `error` or `event_stream`")
-                .help("add `option (counterpart.v1.service) = { errors_from: … error_detail: … };`"),
+                .at(
+                    places.span_of(service.path(), service.name()),
+                    "its methods have `error` or `event_stream`",
+                )
+                .help(
+                    "add `option (counterpart.v1.service) = { errors_from: … error_detail: … };`",
+                ),
         );
     }
 }
@@ -59,16 +79,29 @@ fn lower_method(lowering: &Lowering<'_>, method: &MethodDescriptor) -> StandardM
     let option = lowering.options.method(&method.options());
     let seconds = option.as_ref().map(|option| option.timeout_seconds);
     let validation = option.map_or(Validation::Server, |option| option.validation);
-    let (input, output) = (lowering.message_name(&method.input()), lowering.message_name(&method.output()));
+    let (input, output) =
+        (lowering.message_name(&method.input()), lowering.message_name(&method.output()));
     StandardMethod {
         name: Name::new(method.name(), name::snake(method.name())),
         client_function: name::client_function(method.name()),
         error_type: format!("{}Error", name::type_prefix(method.name())),
-        errors: declarations.errors_of(method).map(|names| names.into_iter().filter_map(index).collect()),
-        timeout: seconds.filter(|seconds| *seconds > 0).map(|seconds| Duration::from_secs(seconds.into())),
-        validation: if declarations.is_validated_by_handler(method) { Validation::Handler } else { validation },
+        errors: declarations
+            .errors_of(method)
+            .map(|names| names.into_iter().filter_map(index).collect()),
+        timeout: seconds
+            .filter(|seconds| *seconds > 0)
+            .map(|seconds| Duration::from_secs(seconds.into())),
+        validation: if declarations.is_validated_by_handler(method) {
+            Validation::Handler
+        } else {
+            validation
+        },
         input: if method.is_client_streaming() { Input::Stream(input) } else { Input::One(input) },
-        output: if method.is_server_streaming() { Output::Stream(output) } else { Output::One(output) },
+        output: if method.is_server_streaming() {
+            Output::Stream(output)
+        } else {
+            Output::One(output)
+        },
         bindings: bindings::lower(lowering, method),
         deprecated: flag(&method.options(), "deprecated") || flag(&service.options(), "deprecated"),
         docs: places.docs(method.path()),

@@ -3,8 +3,12 @@
 use std::collections::BTreeSet;
 
 use counterpart_model::Name;
-use counterpart_model::rpc::{Cardinality, Enum, EnumValue, Field, FieldKind, Message, Oneof, Scalar, TypeName};
-use prost_reflect::{EnumDescriptor, FieldDescriptor, Kind, MessageDescriptor, OneofDescriptor, Syntax};
+use counterpart_model::rpc::{
+    Cardinality, Enum, EnumValue, Field, FieldKind, Message, Oneof, Scalar, TypeName,
+};
+use prost_reflect::{
+    EnumDescriptor, FieldDescriptor, Kind, MessageDescriptor, OneofDescriptor, Syntax,
+};
 
 use super::Lowering;
 use super::paths::is_foreign;
@@ -24,7 +28,8 @@ pub(super) fn lower(lowering: &Lowering<'_>, selected: &Selected) -> (Vec<Messag
 pub(super) fn extern_types(lowering: &Lowering<'_>) -> Vec<TypeName> {
     let pool = &lowering.compiled.pool;
     let messages = pool.all_messages().map(|message| lowering.message_name(&message));
-    let names = messages.chain(pool.all_enums().map(|enumeration| lowering.enum_name(&enumeration)));
+    let names =
+        messages.chain(pool.all_enums().map(|enumeration| lowering.enum_name(&enumeration)));
     names.filter(|name| is_foreign(&lowering.compiled.extern_packages, &name.wire)).collect()
 }
 
@@ -43,7 +48,8 @@ impl Types<'_, '_> {
         }
         self.messages.push(lower_message(lowering, message));
         message.child_messages().for_each(|inner| self.add_message(&inner));
-        let enums = message.child_enums().filter(|inner| !lowering.paths.is_extern(inner.full_name()));
+        let enums =
+            message.child_enums().filter(|inner| !lowering.paths.is_extern(inner.full_name()));
         self.enums.extend(enums.map(|inner| lower_enum(lowering, &inner)));
     }
 }
@@ -74,8 +80,13 @@ pub(super) fn is_synthetic(oneof: &OneofDescriptor) -> bool {
     oneof.fields().all(|field| field.field_descriptor_proto().proto3_optional())
 }
 
-pub(super) fn lower_oneof(lowering: &Lowering<'_>, message: &MessageDescriptor, oneof: &OneofDescriptor) -> Oneof {
-    let inner: Vec<String> = message.child_messages().map(|inner| name::pascal(inner.name())).collect();
+pub(super) fn lower_oneof(
+    lowering: &Lowering<'_>,
+    message: &MessageDescriptor,
+    oneof: &OneofDescriptor,
+) -> Oneof {
+    let inner: Vec<String> =
+        message.child_messages().map(|inner| name::pascal(inner.name())).collect();
     let inner_enums = message.child_enums().map(|inner| name::pascal(inner.name()));
     let mut rust = name::pascal(oneof.name());
     if inner.contains(&rust) || inner_enums.into_iter().any(|inner| inner == rust) {
@@ -85,9 +96,14 @@ pub(super) fn lower_oneof(lowering: &Lowering<'_>, message: &MessageDescriptor, 
     Oneof { name: Name::new(oneof.name(), name::snake(oneof.name())), rust: path }
 }
 
-fn lower_field(lowering: &Lowering<'_>, oneofs: &[OneofDescriptor], field: &FieldDescriptor) -> Field {
+fn lower_field(
+    lowering: &Lowering<'_>,
+    oneofs: &[OneofDescriptor],
+    field: &FieldDescriptor,
+) -> Field {
     let places = lowering.places(&field.parent_file());
-    let oneof = field.containing_oneof().and_then(|own| oneofs.iter().position(|oneof| *oneof == own));
+    let oneof =
+        field.containing_oneof().and_then(|own| oneofs.iter().position(|oneof| *oneof == own));
     let option = lowering.options.field(&field.options());
     let declared = lowering.declarations.field(field.full_name());
     let (cardinality, kind) = lower_type(lowering, field);
@@ -108,10 +124,12 @@ fn lower_field(lowering: &Lowering<'_>, oneofs: &[OneofDescriptor], field: &Fiel
     }
 }
 
-/// Whether the value of a field can contain the message that has the field, lists and maps not counted.
+/// Whether the value of a field can contain the message that has the field, lists and maps not
+/// counted.
 fn is_recursive(field: &FieldDescriptor) -> bool {
-    let single_message =
-        |field: &FieldDescriptor| field.kind().as_message().filter(|_| !field.is_list() && !field.is_map()).cloned();
+    let single_message = |field: &FieldDescriptor| {
+        field.kind().as_message().filter(|_| !field.is_list() && !field.is_map()).cloned()
+    };
     let mut waiting: Vec<MessageDescriptor> = single_message(field).into_iter().collect();
     let mut seen = BTreeSet::new();
     while let Some(message) = waiting.pop() {
@@ -120,8 +138,12 @@ fn is_recursive(field: &FieldDescriptor) -> bool {
         }
         if seen.insert(message.full_name().to_owned()) {
             // prost does not look into groups.
-            waiting
-                .extend(message.fields().filter(|inner| !inner.is_group()).filter_map(|inner| single_message(&inner)));
+            waiting.extend(
+                message
+                    .fields()
+                    .filter(|inner| !inner.is_group())
+                    .filter_map(|inner| single_message(&inner)),
+            );
         }
     }
     false
@@ -132,13 +154,18 @@ fn lower_type(lowering: &Lowering<'_>, field: &FieldDescriptor) -> (Cardinality,
         && let Kind::Message(entry) = field.kind()
         && let FieldKind::Scalar(key) = lower_kind(lowering, &entry.map_entry_key_field().kind())
     {
-        return (Cardinality::Map(key), lower_kind(lowering, &entry.map_entry_value_field().kind()));
+        return (
+            Cardinality::Map(key),
+            lower_kind(lowering, &entry.map_entry_value_field().kind()),
+        );
     }
     let cardinality = match () {
         () if field.is_list() => Cardinality::Repeated,
         () if field.field_descriptor_proto().proto3_optional() => Cardinality::Optional,
         () if field.cardinality() == prost_reflect::Cardinality::Required => Cardinality::Required,
-        () if field.parent_file().syntax() == Syntax::Proto2 && field.containing_oneof().is_none() => {
+        () if field.parent_file().syntax() == Syntax::Proto2
+            && field.containing_oneof().is_none() =>
+        {
             Cardinality::Optional
         }
         () => Cardinality::Implicit,
@@ -190,14 +217,19 @@ fn lower_enum(lowering: &Lowering<'_>, enumeration: &EnumDescriptor) -> Enum {
     }
 }
 
-/// Returns true if a field is as proto3 has it without a label: prost makes a message an `Option`, and nothing else.
+/// Returns true if a field is as proto3 has it without a label: prost makes a message an `Option`,
+/// and nothing else.
 pub(super) fn is_plain(field: &FieldDescriptor) -> bool {
     let is_message = field.kind().as_message().is_some();
     !field.is_list() && !field.is_required() && field.supports_presence() == is_message
 }
 
 /// All fields of a message except for the given ones.
-pub(super) fn others(lowering: &Lowering<'_>, message: &MessageDescriptor, named: &[&str]) -> Vec<Field> {
+pub(super) fn others(
+    lowering: &Lowering<'_>,
+    message: &MessageDescriptor,
+    named: &[&str],
+) -> Vec<Field> {
     let oneofs: Vec<_> = message.oneofs().filter(|oneof| !is_synthetic(oneof)).collect();
     let others = message.fields().filter(|field| !named.contains(&field.name()));
     let mut others: Vec<_> = others.map(|field| lower_field(lowering, &oneofs, &field)).collect();

@@ -1,7 +1,8 @@
 //! The error responses of a method.
 //!
-//! Each error has a schema that requires what identifies it: the code, and a reason, detail or message. Errors that share
-//! an HTTP status are an `anyOf`, from which clients take the first match, so the most specific one is listed first.
+//! Each error has a schema that requires what identifies it: the code, and a reason, detail or
+//! message. Errors that share an HTTP status are an `anyOf`, from which clients take the first
+//! match, so the most specific one is listed first.
 
 use std::cmp::Reverse;
 use std::collections::BTreeMap;
@@ -14,7 +15,8 @@ use super::schemas::{Schemas, Use};
 use super::{any_of, content, described};
 use crate::Model;
 
-/// The codes that a generated server or its authenticator sends, whether or not a method declares them.
+/// The codes that a generated server or its authenticator sends, whether or not a method declares
+/// them.
 const EVERYWHERE: [&str; 7] = [
     "INVALID_ARGUMENT",
     "DEADLINE_EXCEEDED",
@@ -26,7 +28,8 @@ const EVERYWHERE: [&str; 7] = [
 ];
 
 /// The HTTP status for each of [`StatusCode::ALL`], as `google/rpc/code.proto` specifies it.
-const HTTP_STATUSES: [u16; 16] = [499, 500, 400, 504, 404, 409, 403, 429, 400, 409, 400, 501, 500, 503, 500, 401];
+const HTTP_STATUSES: [u16; 16] =
+    [499, 500, 400, 504, 404, 409, 403, 429, 400, 409, 400, 501, 500, 503, 500, 401];
 
 pub(super) struct Errors<'a> {
     model: &'a Model,
@@ -39,7 +42,11 @@ impl<'a> Errors<'a> {
         Self { model, shared: Map::new() }
     }
 
-    pub(super) fn responses(&mut self, method: &StandardMethod, schemas: &mut Schemas<'_>) -> Map<String, Value> {
+    pub(super) fn responses(
+        &mut self,
+        method: &StandardMethod,
+        schemas: &mut Schemas<'_>,
+    ) -> Map<String, Value> {
         let mut by_status: BTreeMap<u16, Vec<DeclaredError>> = BTreeMap::new();
         for error in self.of_method(method) {
             let status = HTTP_STATUSES.get(index(error.status)).copied().unwrap_or(500);
@@ -47,8 +54,11 @@ impl<'a> Errors<'a> {
         }
         let is_stream = matches!(method.output, Output::Stream(_));
         let response = |(status, errors): (u16, Vec<DeclaredError>)| {
-            let response =
-                if is_stream { self.stream_response(&errors, schemas) } else { self.response(&errors, schemas) };
+            let response = if is_stream {
+                self.stream_response(&errors, schemas)
+            } else {
+                self.response(&errors, schemas)
+            };
             (status.to_string(), response)
         };
         by_status.into_iter().map(response).collect()
@@ -65,11 +75,15 @@ impl<'a> Errors<'a> {
 
     fn of_method(&self, method: &StandardMethod) -> Vec<DeclaredError> {
         let all = &self.model.contract().errors;
-        let mut errors: Vec<_> = method.errors.iter().flatten().filter_map(|at| all.get(*at)).cloned().collect();
+        let mut errors: Vec<_> =
+            method.errors.iter().flatten().filter_map(|at| all.get(*at)).cloned().collect();
         for status in StatusCode::ALL {
-            let can_be_cut_off = status.wire == "ABORTED" && matches!(method.input, Input::Stream(_));
-            let is_possible = method.errors.is_none() || EVERYWHERE.contains(&status.wire) || can_be_cut_off;
-            if is_possible && !errors.iter().any(|error| error.status == status && is_plain(error)) {
+            let can_be_cut_off =
+                status.wire == "ABORTED" && matches!(method.input, Input::Stream(_));
+            let is_possible =
+                method.errors.is_none() || EVERYWHERE.contains(&status.wire) || can_be_cut_off;
+            if is_possible && !errors.iter().any(|error| error.status == status && is_plain(error))
+            {
                 let (name, docs) = (status.rust.to_owned(), Docs::default());
                 errors.push(DeclaredError {
                     name,
@@ -94,18 +108,24 @@ impl<'a> Errors<'a> {
     /// An error before the first message of a stream has the same form as a later one.
     fn stream_response(&mut self, errors: &[DeclaredError], schemas: &mut Schemas<'_>) -> Value {
         let properties = json!({ "error": self.any_of(errors, schemas) });
-        self.share(errors, json!({ "type": "object", "required": ["error"], "properties": properties }), "OfStream")
+        self.share(
+            errors,
+            json!({ "type": "object", "required": ["error"], "properties": properties }),
+            "OfStream",
+        )
     }
 
     fn any_of(&self, errors: &[DeclaredError], schemas: &mut Schemas<'_>) -> Value {
         any_of(errors.iter().map(|error| self.schema(error, schemas)).collect())
     }
 
-    /// Returns the response with this schema, or a reference to it if other methods can have the same.
+    /// Returns the response with this schema, or a reference to it if other methods can have the
+    /// same.
     fn share(&mut self, errors: &[DeclaredError], schema: Value, suffix: &str) -> Value {
         let names: Vec<&str> = errors.iter().map(|error| error.name.as_str()).collect();
         let description = format!("`{}`", names.join("`, `"));
-        let response = json!({ "description": description, "content": content("application/json", schema) });
+        let response =
+            json!({ "description": description, "content": content("application/json", schema) });
         if errors.iter().any(|error| error.name != error.status.rust) {
             return response;
         }
@@ -134,7 +154,8 @@ impl<'a> Errors<'a> {
             demands.push(demand);
         }
         let mut details = json!({ "type": "array", "items": schemas.any() });
-        // Without an example, mocks invent details. That of a declared detail would need a value for each of its fields.
+        // Without an example, mocks invent details. That of a declared detail would need a value
+        // for each of its fields.
         if error.detail.is_none() {
             details["examples"] = json!([example]);
         }
@@ -156,7 +177,10 @@ impl<'a> Errors<'a> {
 }
 
 /// The properties of a detail with this type and these values.
-fn with_type(full_name: &str, mut values: Vec<(&'static str, String)>) -> Vec<(&'static str, String)> {
+fn with_type(
+    full_name: &str,
+    mut values: Vec<(&'static str, String)>,
+) -> Vec<(&'static str, String)> {
     values.insert(0, ("@type", format!("type.googleapis.com/{full_name}")));
     values
 }
@@ -164,7 +188,8 @@ fn with_type(full_name: &str, mut values: Vec<(&'static str, String)>) -> Vec<(&
 /// The schema of an object with these values.
 fn object_with(values: &[(&str, String)]) -> Value {
     let required: Vec<&str> = values.iter().map(|(name, _)| *name).collect();
-    let properties: Value = values.iter().map(|(name, value)| (*name, json!({ "const": value }))).collect();
+    let properties: Value =
+        values.iter().map(|(name, value)| (*name, json!({ "const": value }))).collect();
     json!({ "type": "object", "required": required, "properties": properties })
 }
 
@@ -174,7 +199,12 @@ fn index(status: StatusCode) -> usize {
 
 /// The order is that in which gRPC clients choose an error.
 fn specificity(error: &DeclaredError) -> [bool; 4] {
-    [error.reason.is_some(), error.detail.is_some(), error.message.is_some(), error.domain.is_some()]
+    [
+        error.reason.is_some(),
+        error.detail.is_some(),
+        error.message.is_some(),
+        error.domain.is_some(),
+    ]
 }
 
 fn is_plain(error: &DeclaredError) -> bool {

@@ -1,4 +1,5 @@
-//! The integers that rules allow, as keywords for numbers and as patterns for the strings of 64-bit integers.
+//! The integers that rules allow, as keywords for numbers and as patterns for the strings of 64-bit
+//! integers.
 
 use counterpart_model::rpc::{Literal, Rule, ValueRules};
 use serde_json::{Value, json};
@@ -34,11 +35,18 @@ impl Integers {
 
     pub(super) fn number_schema(&self) -> Value {
         let bounds = |low, high| json!({ "minimum": number(low), "maximum": number(high) });
-        let Some((first, last)) = self.0.first().zip(self.0.last()) else { return json!({ "not": {} }) };
+        let Some((first, last)) = self.0.first().zip(self.0.last()) else {
+            return json!({ "not": {} });
+        };
         let mut schema = bounds(first.low, last.high);
         schema["type"] = "integer".into();
-        let gaps = self.0.iter().zip(self.0.iter().skip(1)).filter(|(before, after)| before.high + 1 < after.low);
-        let gaps: Vec<Value> = gaps.map(|(before, after)| bounds(before.high + 1, after.low - 1)).collect();
+        let gaps = self
+            .0
+            .iter()
+            .zip(self.0.iter().skip(1))
+            .filter(|(before, after)| before.high + 1 < after.low);
+        let gaps: Vec<Value> =
+            gaps.map(|(before, after)| bounds(before.high + 1, after.low - 1)).collect();
         if !gaps.is_empty() {
             schema["not"] = super::any_of(gaps);
         }
@@ -62,8 +70,12 @@ impl Integers {
         let from = |low| Span { low, high: i128::MAX };
         let up_to = |high| Span { low: i128::MIN, high };
         match rule.name {
-            "const" | "in" | "defined_only" => self.within(values.iter().map(|at| Span { low: *at, high: *at })),
-            "not_in" => values.iter().fold(self, |rest, at| rest.within([up_to(at - 1), from(at + 1)].into_iter())),
+            "const" | "in" | "defined_only" => {
+                self.within(values.iter().map(|at| Span { low: *at, high: *at }))
+            }
+            "not_in" => values
+                .iter()
+                .fold(self, |rest, at| rest.within([up_to(at - 1), from(at + 1)].into_iter())),
             name => {
                 let sides = name.split('_').zip(&values).map(|(bound, limit)| match bound {
                     "gt" => from(limit + 1),
@@ -82,7 +94,10 @@ impl Integers {
     }
 
     fn within(&self, spans: impl Iterator<Item = Span>) -> Self {
-        let overlap = |own: &Span, other: Span| Span { low: own.low.max(other.low), high: own.high.min(other.high) };
+        let overlap = |own: &Span, other: Span| Span {
+            low: own.low.max(other.low),
+            high: own.high.min(other.high),
+        };
         let overlaps = spans.flat_map(|other| self.0.iter().map(move |own| overlap(own, other)));
         let mut overlaps: Vec<Span> = overlaps.filter(|span| span.low <= span.high).collect();
         overlaps.sort_unstable();
@@ -110,7 +125,8 @@ fn digit_patterns(mut low: i128, high: i128) -> Vec<String> {
     let mut patterns = Vec::new();
     while low <= high {
         let fits = |size: i128| low != 0 && low % size == 0 && low + size - 1 <= high;
-        let free_digits = (1..20).take_while(|digits| fits(10_i128.pow(*digits))).last().unwrap_or(0);
+        let free_digits =
+            (1..20).take_while(|digits| fits(10_i128.pow(*digits))).last().unwrap_or(0);
         let size = 10_i128.pow(free_digits);
         let complete_length = (high + 1).ilog10();
         if low == size && complete_length > free_digits {
@@ -121,7 +137,8 @@ fn digit_patterns(mut low: i128, high: i128) -> Vec<String> {
         let (prefix, first) = (low / size / 10, low / size % 10);
         let count = ((high - low + 1) / size).min(10 - first);
         let prefix = if prefix == 0 { String::new() } else { prefix.to_string() };
-        let digit = if count == 1 { first.to_string() } else { format!("[{first}-{}]", first + count - 1) };
+        let digit =
+            if count == 1 { first.to_string() } else { format!("[{first}-{}]", first + count - 1) };
         let rest = if free_digits == 0 { String::new() } else { format!("[0-9]{{{free_digits}}}") };
         patterns.push(format!("{prefix}{digit}{rest}"));
         low += count * size;
@@ -143,7 +160,10 @@ mod tests {
 
     #[test]
     fn patterns_have_exactly_the_allowed_numbers() {
-        assert_eq!(allowed("gt", &[0]).pattern(), "([1-9][0-9]{0,2}|1[0-1][0-9]{2}|12[0-2][0-9]{1}|123[0-4])");
+        assert_eq!(
+            allowed("gt", &[0]).pattern(),
+            "([1-9][0-9]{0,2}|1[0-1][0-9]{2}|12[0-2][0-9]{1}|123[0-4])"
+        );
         assert_eq!(allowed("lte", &[3]).pattern(), "(-([1-9][0-9]{0,0}|1[0-9]{1}|20)|[0-3])");
         assert_eq!(allowed("gte_lt", &[98, 102]).pattern(), "(9[8-9]|10[0-1])");
     }

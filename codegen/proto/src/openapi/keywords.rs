@@ -17,7 +17,8 @@ pub(super) fn add(schema: &mut Value, keyword: &str, value: Value) {
     }
 }
 
-/// Adds the keywords of rules to a schema. Its description lists the rules that keywords cannot express in full.
+/// Adds the keywords of rules to a schema. Its description lists the rules that keywords cannot
+/// express in full.
 pub(super) fn restricted(mut schema: Value, rules: &ValueRules) -> Value {
     let zero = match schema.get("type").and_then(Value::as_str) {
         Some("string") => json!(""),
@@ -30,7 +31,10 @@ pub(super) fn restricted(mut schema: Value, rules: &ValueRules) -> Value {
     let (mut unless_zero, mut further) = (json!({}), Vec::new());
     for rule in &rules.rules {
         let keywords = keywords(rule);
-        if keywords.is_empty() || rule.group == RuleGroup::Scalar(Scalar::Bytes) || rule.name.ends_with("_bytes") {
+        if keywords.is_empty()
+            || rule.group == RuleGroup::Scalar(Scalar::Bytes)
+            || rule.name.ends_with("_bytes")
+        {
             further.push(rule);
         }
         for (keyword, value) in keywords {
@@ -45,9 +49,15 @@ pub(super) fn restricted(mut schema: Value, rules: &ValueRules) -> Value {
 }
 
 /// Returns rules as a list in Markdown, or `None` if there are none.
-pub(super) fn listed<'r>(heading: &str, rules: impl IntoIterator<Item = &'r Rule>) -> Option<String> {
+pub(super) fn listed<'r>(
+    heading: &str,
+    rules: impl IntoIterator<Item = &'r Rule>,
+) -> Option<String> {
     let line = |rule: &Rule| {
-        let arguments = rule.arguments.iter().fold(String::new(), |text, argument| format!("{text} {argument:#}"));
+        let arguments = rule
+            .arguments
+            .iter()
+            .fold(String::new(), |text, argument| format!("{text} {argument:#}"));
         format!("- `` {}.{}{arguments} ``", rule.group.word(), rule.name)
     };
     let lines: Vec<String> = rules.into_iter().map(line).collect();
@@ -58,15 +68,16 @@ pub(super) fn listed<'r>(heading: &str, rules: impl IntoIterator<Item = &'r Rule
 pub(super) fn accepts_zero(rule: &Rule) -> bool {
     match (rule.name, rule.arguments.as_slice()) {
         ("uri_ref" | "header_value" | "loose_header_value", _) => true,
-        (_, [Literal::Pattern { translated, .. }]) => {
-            regex_syntax::parse(translated).is_ok_and(|pattern| pattern.properties().minimum_len() == Some(0))
-        }
+        (_, [Literal::Pattern { translated, .. }]) => regex_syntax::parse(translated)
+            .is_ok_and(|pattern| pattern.properties().minimum_len() == Some(0)),
         _ => crate::diff::accepts_zero(rule),
     }
 }
 
 fn keywords(rule: &Rule) -> Vec<(&'static str, Value)> {
-    let Some(arguments) = rule.arguments.iter().map(value).collect::<Option<Vec<_>>>() else { return Vec::new() };
+    let Some(arguments) = rule.arguments.iter().map(value).collect::<Option<Vec<_>>>() else {
+        return Vec::new();
+    };
     let first = arguments.first().cloned().unwrap_or_default();
     let keyword = match (rule.group, rule.name) {
         (RuleGroup::Repeated, "min_items") => ("minItems", first),
@@ -74,13 +85,19 @@ fn keywords(rule: &Rule) -> Vec<(&'static str, Value)> {
         (RuleGroup::Repeated, "unique") => ("uniqueItems", json!(true)),
         (RuleGroup::Map, "min_pairs") => ("minProperties", first),
         (RuleGroup::Map, "max_pairs") => ("maxProperties", first),
-        (RuleGroup::Scalar(Scalar::Bytes), "len" | "min_len") if first != 0 => ("minLength", json!(1)),
+        (RuleGroup::Scalar(Scalar::Bytes), "len" | "min_len") if first != 0 => {
+            ("minLength", json!(1))
+        }
         (RuleGroup::Scalar(Scalar::Bytes), _) => return Vec::new(),
         (RuleGroup::Scalar(_), "const") => ("const", first),
         (RuleGroup::Scalar(_), "in") => ("enum", first),
         (RuleGroup::Scalar(_), "not_in") => ("not", json!({ "enum": first })),
-        (RuleGroup::Scalar(Scalar::String), "len") => return vec![("minLength", first.clone()), ("maxLength", first)],
-        (RuleGroup::Scalar(Scalar::String), name) => return text_keyword(name, first).into_iter().collect(),
+        (RuleGroup::Scalar(Scalar::String), "len") => {
+            return vec![("minLength", first.clone()), ("maxLength", first)];
+        }
+        (RuleGroup::Scalar(Scalar::String), name) => {
+            return text_keyword(name, first).into_iter().collect();
+        }
         (RuleGroup::Scalar(_), name) => return bounds(name, arguments),
         _ => return Vec::new(),
     };
@@ -125,23 +142,31 @@ fn value(literal: &Literal) -> Option<Value> {
     match literal {
         Literal::Bool(value) => Some((*value).into()),
         Literal::Integer(value) => Some(number(*value)),
-        // The digits of an `f32` are those that callers write, unlike the digits of the equal `f64`.
-        Literal::Float(_) | Literal::Double(_) => literal.to_string().parse().ok().map(Value::Number),
+        // The digits of an `f32` are those that callers write, unlike the digits of the equal
+        // `f64`.
+        Literal::Float(_) | Literal::Double(_) => {
+            literal.to_string().parse().ok().map(Value::Number)
+        }
         Literal::Text(text) | Literal::Pattern { original: text, .. } => Some(text.as_str().into()),
         Literal::List(items) => items.iter().map(value).collect(),
         Literal::Bytes(_) | Literal::Duration { .. } | Literal::Timestamp { .. } => None,
     }
 }
 
-/// Returns false if a pattern has syntax of RE2 that ECMA-262 lacks, or that many validators do not know.
+/// Returns false if a pattern has syntax of RE2 that ECMA-262 lacks, or that many validators do not
+/// know.
 fn is_portable(pattern: &str) -> bool {
     let plain = pattern.replace(r"\\", "").replace("(?:", "");
-    let own_syntax =
-        ["(?", "[:", "[]", "[^]", "{,", r"\A", r"\C", r"\P", r"\Q", r"\a", r"\p", r"\x{", r"\z", r"\0", r"\1"];
+    let own_syntax = [
+        "(?", "[:", "[]", "[^]", "{,", r"\A", r"\C", r"\P", r"\Q", r"\a", r"\p", r"\x{", r"\z",
+        r"\0", r"\1",
+    ];
     !own_syntax.iter().any(|syntax| plain.contains(syntax))
 }
 
 fn escaped(text: &str) -> String {
-    let escape = |letter: char| r"\^$.*+?()[]{}|".contains(letter).then_some('\\').into_iter().chain([letter]);
+    let escape = |letter: char| {
+        r"\^$.*+?()[]{}|".contains(letter).then_some('\\').into_iter().chain([letter])
+    };
     text.chars().flat_map(escape).collect()
 }

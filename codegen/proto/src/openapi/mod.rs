@@ -27,15 +27,18 @@ pub const MARKER: &str = "x-generated-from-protos";
 pub enum Forms {
     /// One form for each value, which gives clients plain types.
     Canonical,
-    /// Also the other forms that servers accept: `null` for an unset field, and numbers for enums and 64-bit integers.
+    /// Also the other forms that servers accept: `null` for an unset field, and numbers for enums
+    /// and 64-bit integers.
     Accepted,
 }
 
-/// Returns the document as JSON, or `None` if no method is served as REST. `origin` becomes the value of [`MARKER`].
+/// Returns the document as JSON, or `None` if no method is served as REST. `origin` becomes the
+/// value of [`MARKER`].
 pub fn document(model: &Model, forms: Forms, origin: &str) -> Option<String> {
     let contract = model.contract();
     let find = |name: &str| model.compiled.pool.get_service_by_name(name);
-    let services: Vec<_> = contract.standard_services.iter().filter_map(|service| find(&service.name.wire)).collect();
+    let services: Vec<_> =
+        contract.standard_services.iter().filter_map(|service| find(&service.name.wire)).collect();
     let bindings = http::served(&services).bindings;
     if bindings.is_empty() {
         return None;
@@ -44,9 +47,11 @@ pub fn document(model: &Model, forms: Forms, origin: &str) -> Option<String> {
     let (mut errors, mut paths) = (Errors::new(model), Paths::default());
     for (index, binding) in bindings.iter().enumerate() {
         let Some(route) = paths.claim(binding) else { continue };
-        let earlier = bindings.iter().take(index).filter(|other| other.method == binding.method).count();
+        let earlier =
+            bindings.iter().take(index).filter(|other| other.method == binding.method).count();
         let id = operation_id(binding, earlier, &services);
-        let operation = Operation { binding, route: &route, schemas: &mut schemas }.describe(&id, &mut errors);
+        let operation =
+            Operation { binding, route: &route, schemas: &mut schemas }.describe(&id, &mut errors);
         paths.insert(&route, operation);
     }
     let document = json!({
@@ -60,17 +65,26 @@ pub fn document(model: &Model, forms: Forms, origin: &str) -> Option<String> {
     Some(format!("{document:#}\n"))
 }
 
-/// `GetBook`, and `GetBook-2` for its second binding. A name that several services have is qualified.
-fn operation_id(binding: &Binding, earlier_bindings: usize, services: &[ServiceDescriptor]) -> String {
+/// `GetBook`, and `GetBook-2` for its second binding. A name that several services have is
+/// qualified.
+fn operation_id(
+    binding: &Binding,
+    earlier_bindings: usize,
+    services: &[ServiceDescriptor],
+) -> String {
     let method = &binding.method;
-    let namesakes = services.iter().flat_map(ServiceDescriptor::methods).filter(|other| other.name() == method.name());
+    let namesakes = services
+        .iter()
+        .flat_map(ServiceDescriptor::methods)
+        .filter(|other| other.name() == method.name());
     let name = if namesakes.count() == 1 { method.name() } else { method.full_name() };
     if earlier_bindings == 0 { name.to_owned() } else { format!("{name}-{}", earlier_bindings + 1) }
 }
 
 fn tags(contract: &Contract) -> Vec<Value> {
     let services = contract.standard_services.iter();
-    let tags = services.map(|one| described(json!({ "name": one.name.wire }), one.docs.description.as_deref()));
+    let tags = services
+        .map(|one| described(json!({ "name": one.name.wire }), one.docs.description.as_deref()));
     tags.collect()
 }
 

@@ -25,9 +25,12 @@ impl Operation<'_, '_> {
         let (binding, contract) = (self.binding, self.schemas.contract);
         let service = binding.method.parent_service().full_name().to_owned();
         let services = contract.standard_services.iter().filter(|one| one.name.wire == service);
-        let method = services.flat_map(|one| &one.methods).find(|one| one.name.wire == binding.method.name());
+        let method = services
+            .flat_map(|one| &one.methods)
+            .find(|one| one.name.wire == binding.method.name());
         let method = method.expect("the bindings are those of the contract's methods");
-        let usage = if method.validation == Validation::Server { Use::Request } else { Use::Unchecked };
+        let usage =
+            if method.validation == Validation::Server { Use::Request } else { Use::Unchecked };
 
         let mut responses = errors.responses(method, self.schemas);
         responses.insert("200".to_owned(), self.success(method, errors));
@@ -50,19 +53,25 @@ impl Operation<'_, '_> {
         for (position, name) in &self.route.names {
             let mut parameter = json!({ "name": name, "in": "path", "required": true, "schema": { "type": "string" } });
             if binding.template.segments.get(*position) == Some(&Segment::Many) {
-                parameter["description"] = "Can be several segments, whose slashes must not be encoded.".into();
+                parameter["description"] =
+                    "Can be several segments, whose slashes must not be encoded.".into();
             }
             let mut variables = binding.template.variables.iter().zip(&binding.path_fields);
-            if let Some((variable, fields)) = variables.find(|(variable, _)| variable.segments.contains(position))
+            if let Some((variable, fields)) =
+                variables.find(|(variable, _)| variable.segments.contains(position))
                 && let Some((field, outer)) = fields.split_last()
             {
-                let usage = outer.iter().fold(usage, |usage, outer| self.schemas.inner_use(outer, usage));
+                let usage =
+                    outer.iter().fold(usage, |usage, outer| self.schemas.inner_use(outer, usage));
                 if variable.segments.len() == 1 {
                     parameter["schema"] = self.schemas.field(field, usage, Syntax::Text);
                 } else {
                     // A keyword would apply to this segment only.
                     let rules = self.schemas.rules(field, usage).value.rules;
-                    parameter = described(parameter, listed("The server checks the whole field", &rules).as_deref());
+                    parameter = described(
+                        parameter,
+                        listed("The server checks the whole field", &rules).as_deref(),
+                    );
                 }
                 let part = if variable.segments.len() == 1 { "The" } else { "A segment of the" };
                 let about = format!("{part} field `{}`.", variable.field);
@@ -85,11 +94,13 @@ impl Operation<'_, '_> {
         let mut parameters = query::parameters(&request, usage, omitted, self.schemas);
         // The server derives a missing update mask from the body.
         if binding.http_method == "PATCH" && binding.body != Body::None {
-            let is_mask =
-                |kind: Kind| kind.as_message().is_some_and(|one| one.full_name() == "google.protobuf.FieldMask");
+            let is_mask = |kind: Kind| {
+                kind.as_message().is_some_and(|one| one.full_name() == "google.protobuf.FieldMask")
+            };
             let masks: Vec<_> = request.fields().filter(|field| is_mask(field.kind())).collect();
             if let [mask] = masks.as_slice()
-                && let Some(parameter) = parameters.iter_mut().find(|one| one["name"] == mask.json_name())
+                && let Some(parameter) =
+                    parameters.iter_mut().find(|one| one["name"] == mask.json_name())
             {
                 parameter["required"] = false.into();
             }
@@ -106,7 +117,8 @@ impl Operation<'_, '_> {
             Body::Whole => {
                 let object = self.schemas.object(&request, usage, &omitted);
                 let is_required = object.get("required").is_some();
-                let schema = if omitted.is_empty() { self.schemas.message(&request, usage) } else { object };
+                let schema =
+                    if omitted.is_empty() { self.schemas.message(&request, usage) } else { object };
                 (Kind::Message(request), schema, is_required)
             }
             Body::Field(field) => {
@@ -119,18 +131,25 @@ impl Operation<'_, '_> {
                     _ => self.schemas.field(field, usage, Syntax::Json),
                 };
                 let is_required = self.schemas.is_required(field, usage);
-                (field.kind(), if is_lenient && !is_required { nullable(schema) } else { schema }, is_required)
+                (
+                    field.kind(),
+                    if is_lenient && !is_required { nullable(schema) } else { schema },
+                    is_required,
+                )
             }
         };
-        let media_type = if binding.method.is_client_streaming() { LINES } else { "application/json" };
+        let media_type =
+            if binding.method.is_client_streaming() { LINES } else { "application/json" };
         let content = raw_content(&kind).unwrap_or_else(|| content(media_type, schema));
         Some(json!({ "required": is_required || !is_lenient, "content": content }))
     }
 
     fn success(&mut self, method: &StandardMethod, errors: &Errors<'_>) -> Value {
         let (binding, response) = (self.binding, self.binding.method.output());
-        let kind =
-            binding.response_body.as_ref().map_or_else(|| Kind::Message(response.clone()), FieldDescriptor::kind);
+        let kind = binding
+            .response_body
+            .as_ref()
+            .map_or_else(|| Kind::Message(response.clone()), FieldDescriptor::kind);
         let content = raw_content(&kind).unwrap_or_else(|| {
             let schema = match &binding.response_body {
                 Some(field) => self.schemas.field(field, Use::Response, Syntax::Json),
@@ -139,9 +158,13 @@ impl Operation<'_, '_> {
             if !binding.method.is_server_streaming() {
                 return content("application/json", schema);
             }
-            let properties = json!({ "result": schema, "error": errors.union(method, self.schemas) });
+            let properties =
+                json!({ "result": schema, "error": errors.union(method, self.schemas) });
             let about = "A message in `result`, or the `error` that ends the stream.";
-            content(LINES, json!({ "type": "object", "description": about, "properties": properties }))
+            content(
+                LINES,
+                json!({ "type": "object", "description": about, "properties": properties }),
+            )
         });
         json!({ "description": format!("`{}`", response.name()), "content": content })
     }
@@ -153,6 +176,7 @@ fn path_fields(binding: &Binding) -> Vec<&[FieldDescriptor]> {
 
 /// A `google.api.HttpBody` is sent as its bytes, with its own media type.
 fn raw_content(kind: &Kind) -> Option<Value> {
-    let is_raw = kind.as_message().is_some_and(|message| message.full_name() == "google.api.HttpBody");
+    let is_raw =
+        kind.as_message().is_some_and(|message| message.full_name() == "google.api.HttpBody");
     is_raw.then(|| content("*/*", json!({ "type": "string", "format": "binary" })))
 }

@@ -22,22 +22,31 @@ pub(super) struct Route {
 #[derive(Default)]
 pub(super) struct Paths {
     items: Map<String, Value>,
-    /// OpenAPI forbids paths that differ only in the names of their parameters, so the first binding decides these.
+    /// OpenAPI forbids paths that differ only in the names of their parameters, so the first
+    /// binding decides these.
     names_by_shape: BTreeMap<String, BTreeMap<usize, String>>,
     omitted: Vec<String>,
 }
 
 impl Paths {
-    /// Returns `None` if OpenAPI lacks the HTTP method, or cannot tell the path from that of an earlier binding.
+    /// Returns `None` if OpenAPI lacks the HTTP method, or cannot tell the path from that of an
+    /// earlier binding.
     pub(super) fn claim(&mut self, binding: &Binding) -> Option<Route> {
         let shape = path(binding, &BTreeMap::new());
-        let names = self.names_by_shape.entry(shape).or_insert_with(|| parameter_names(binding)).clone();
+        let names =
+            self.names_by_shape.entry(shape).or_insert_with(|| parameter_names(binding)).clone();
         let method = if binding.http_method == "*" { "POST" } else { binding.http_method.as_str() };
         let route = Route { path: path(binding, &names), method: method.to_lowercase(), names };
-        if METHODS.contains(&method) && self.items.get(&route.path).and_then(|item| item.get(&route.method)).is_none() {
+        if METHODS.contains(&method)
+            && self.items.get(&route.path).and_then(|item| item.get(&route.method)).is_none()
+        {
             return Some(route);
         }
-        self.omitted.push(format!("- `{method} {}` of `{}`", binding.template.text, binding.method.full_name()));
+        self.omitted.push(format!(
+            "- `{method} {}` of `{}`",
+            binding.template.text,
+            binding.method.full_name()
+        ));
         None
     }
 
@@ -51,7 +60,10 @@ impl Paths {
         if self.omitted.is_empty() {
             return about.to_owned();
         }
-        format!("{about}\n\nThe server also has routes that OpenAPI cannot describe:\n\n{}", self.omitted.join("\n"))
+        format!(
+            "{about}\n\nThe server also has routes that OpenAPI cannot describe:\n\n{}",
+            self.omitted.join("\n")
+        )
     }
 
     pub(super) fn into_items(self) -> Map<String, Value> {
@@ -64,13 +76,16 @@ fn path(binding: &Binding, names: &BTreeMap<usize, String>) -> String {
     for (position, segment) in binding.template.segments.iter().enumerate() {
         path += &match segment {
             Segment::Literal(text) => format!("/{text}"),
-            Segment::One | Segment::Many => format!("/{{{}}}", names.get(&position).map_or("", String::as_str)),
+            Segment::One | Segment::Many => {
+                format!("/{{{}}}", names.get(&position).map_or("", String::as_str))
+            }
         };
     }
     binding.template.verb.iter().fold(path, |path, verb| format!("{path}:{verb}"))
 }
 
-/// A segment that is a whole variable has the name of its field. Others are named after the text before them.
+/// A segment that is a whole variable has the name of its field. Others are named after the text
+/// before them.
 fn parameter_names(binding: &Binding) -> BTreeMap<usize, String> {
     let template = &binding.template;
     let mut names: BTreeMap<usize, String> = BTreeMap::new();
@@ -81,8 +96,10 @@ fn parameter_names(binding: &Binding) -> BTreeMap<usize, String> {
             continue;
         }
         let mut variables = template.variables.iter();
-        let whole = variables.find(|variable| variable.segments.start == position && variable.segments.len() == 1);
-        let base = whole.map_or_else(|| format!("{collection}_id"), |variable| variable.field.clone());
+        let whole = variables
+            .find(|variable| variable.segments.start == position && variable.segments.len() == 1);
+        let base =
+            whole.map_or_else(|| format!("{collection}_id"), |variable| variable.field.clone());
         let mut name = base.to_lower_camel_case();
         if name.is_empty() || names.values().any(|taken| *taken == name) {
             name = format!("{name}_{position}");

@@ -1,4 +1,5 @@
-//! Query parameters: the fields of a request that are neither in its path nor in its body, as in `author.givenName`.
+//! Query parameters: the fields of a request that are neither in its path nor in its body, as in
+//! `author.givenName`.
 
 use prost_reflect::{FieldDescriptor, Kind, MessageDescriptor, OneofDescriptor};
 use serde_json::{Value, json};
@@ -28,7 +29,13 @@ pub(super) fn parameters(
     omitted: Vec<&[FieldDescriptor]>,
     schemas: &mut Schemas<'_>,
 ) -> Vec<Value> {
-    let level = Level { messages: vec![request.clone()], prefix: String::new(), usage, is_required: true, omitted };
+    let level = Level {
+        messages: vec![request.clone()],
+        prefix: String::new(),
+        usage,
+        is_required: true,
+        omitted,
+    };
     level.of_message(request, schemas)
 }
 
@@ -44,11 +51,16 @@ impl Level<'_> {
         parameters
     }
 
-    /// Only an object can specify that parameters exclude each other. Its properties are sent as parameters of their own.
+    /// Only an object can specify that parameters exclude each other. Its properties are sent as
+    /// parameters of their own.
     fn of_oneof(&self, oneof: &OneofDescriptor, schemas: &mut Schemas<'_>) -> Vec<Value> {
-        let members: Vec<Vec<Value>> = oneof.fields().map(|field| self.of_field(&field, schemas)).collect();
-        let is_scalar = |parameter: &Value| !matches!(parameter["schema"]["type"].as_str(), Some("array" | "object"));
-        let is_simple = members.iter().all(|member| member.len() <= 1 && member.iter().all(is_scalar));
+        let members: Vec<Vec<Value>> =
+            oneof.fields().map(|field| self.of_field(&field, schemas)).collect();
+        let is_scalar = |parameter: &Value| {
+            !matches!(parameter["schema"]["type"].as_str(), Some("array" | "object"))
+        };
+        let is_simple =
+            members.iter().all(|member| member.len() <= 1 && member.iter().all(is_scalar));
         let members = members.concat();
         if !is_simple || members.len() < 2 {
             return members;
@@ -60,7 +72,9 @@ impl Level<'_> {
         let properties: Value = members.iter().map(property).collect();
         let schema = json!({ "type": "object", "properties": properties, "maxProperties": 1 });
         let name = format!("{}{}", self.prefix, oneof.name());
-        vec![json!({ "name": name, "in": "query", "style": "form", "explode": true, "schema": schema })]
+        vec![
+            json!({ "name": name, "in": "query", "style": "form", "explode": true, "schema": schema }),
+        ]
     }
 
     fn of_field(&self, field: &FieldDescriptor, schemas: &mut Schemas<'_>) -> Vec<Value> {
@@ -74,7 +88,11 @@ impl Level<'_> {
         };
         if let Some(inner) = value_kind.as_message().filter(|inner| !has_text_form(inner)) {
             let is_too_deep = self.messages.len() == MAX_DEPTH || self.messages.contains(inner);
-            if field.is_list() || field.is_map() || is_too_deep || inner.package_name() == "google.protobuf" {
+            if field.is_list()
+                || field.is_map()
+                || is_too_deep
+                || inner.package_name() == "google.protobuf"
+            {
                 return Vec::new();
             }
             let level = Level {
@@ -86,8 +104,7 @@ impl Level<'_> {
             };
             return level.of_message(inner, schemas);
         }
-        let mut parameter =
-            json!({ "name": name, "in": "query", "schema": schemas.field(field, self.usage, Syntax::Text) });
+        let mut parameter = json!({ "name": name, "in": "query", "schema": schemas.field(field, self.usage, Syntax::Text) });
         if is_required {
             parameter["required"] = true.into();
         }

@@ -1,14 +1,17 @@
 //! The schemas of messages and their fields.
 //!
-//! A message has one schema for responses and others for requests. Servers write every field, and check rules only in
-//! requests, so a client must not find these in the schema of a response.
+//! A message has one schema for responses and others for requests. Servers write every field, and
+//! check rules only in requests, so a client must not find these in the schema of a response.
 
 use std::collections::BTreeMap;
 
 use counterpart_model::rpc::{
-    Contract, FieldRules, Literal, Message, MessageRules, Nested, Requirement, Rule, RuleGroup, Scalar, ValueRules,
+    Contract, FieldRules, Literal, Message, MessageRules, Nested, Requirement, Rule, RuleGroup,
+    Scalar, ValueRules,
 };
-use prost_reflect::{DescriptorPool, EnumDescriptor, FieldDescriptor, Kind, MessageDescriptor, ServiceDescriptor};
+use prost_reflect::{
+    DescriptorPool, EnumDescriptor, FieldDescriptor, Kind, MessageDescriptor, ServiceDescriptor,
+};
 use serde_json::{Map, Value, json};
 
 use super::integers::Integers;
@@ -56,7 +59,8 @@ impl<'a> Schemas<'a> {
     pub(super) fn new(model: &'a Model, services: &[ServiceDescriptor], forms: Forms) -> Self {
         let (pool, places) = (&model.compiled.pool, &model.compiled.places);
         let package = services.first().map(ServiceDescriptor::package_name);
-        let package = package.filter(|first| services.iter().all(|service| service.package_name() == *first));
+        let package =
+            package.filter(|first| services.iter().all(|service| service.package_name() == *first));
         Self {
             contract: model.contract(),
             forms,
@@ -73,15 +77,18 @@ impl<'a> Schemas<'a> {
         while let Some((message, usage)) = self.waiting.pop() {
             let object = self.object(&message, usage, &[]);
             let docs = self.docs(message.parent_file().name(), message.path());
-            self.components.insert(self.message_name(&message, usage), described(object, docs.as_deref()));
+            self.components
+                .insert(self.message_name(&message, usage), described(object, docs.as_deref()));
         }
         self.components
     }
 
     /// Adds the schema of an error, and returns a reference to it.
     pub(super) fn error(&mut self, name: &str, schema: Value) -> Value {
-        let is_type =
-            |name: &str| self.pool.get_message_by_name(name).is_some() || self.pool.get_enum_by_name(name).is_some();
+        let is_type = |name: &str| {
+            self.pool.get_message_by_name(name).is_some()
+                || self.pool.get_enum_by_name(name).is_some()
+        };
         let is_taken = is_type(name) || is_type(&format!("{}{name}", self.prefix));
         self.component(if is_taken { format!("{name}-Error") } else { name.to_owned() }, schema)
     }
@@ -104,7 +111,9 @@ impl<'a> Schemas<'a> {
                 json!({ "type": "string", "pattern": format!(r"^-?{seconds}(\.[0-9]{{1,9}})?s$"), "examples": ["1.5s"] })
             }
             "Empty" => json!({ "type": "object" }),
-            "FieldMask" => json!({ "type": "string", "description": "Paths of fields, separated by commas." }),
+            "FieldMask" => {
+                json!({ "type": "string", "description": "Paths of fields, separated by commas." })
+            }
             "ListValue" => json!({ "type": "array", "items": {} }),
             "Struct" => json!({ "type": "object", "additionalProperties": true }),
             "Timestamp" => json!({ "type": "string", "format": "date-time" }),
@@ -113,7 +122,8 @@ impl<'a> Schemas<'a> {
                 if let Some(kind) = wrapped(message) {
                     return self.single(&kind, &ValueRules::default(), usage, Syntax::Json);
                 }
-                let has_variants = usage == Use::Response || self.contract.has_rules(message.full_name());
+                let has_variants =
+                    usage == Use::Response || self.contract.has_rules(message.full_name());
                 let usage = if has_variants { usage } else { Use::Request };
                 let name = self.message_name(message, usage);
                 if !self.components.contains_key(&name) {
@@ -125,13 +135,20 @@ impl<'a> Schemas<'a> {
     }
 
     /// The schema of a message without some fields, which are given as paths.
-    pub(super) fn object(&mut self, message: &MessageDescriptor, usage: Use, omitted: &[&[FieldDescriptor]]) -> Value {
+    pub(super) fn object(
+        &mut self,
+        message: &MessageDescriptor,
+        usage: Use,
+        omitted: &[&[FieldDescriptor]],
+    ) -> Value {
         let (mut properties, mut required) = (Map::new(), Vec::new());
         for field in message.fields() {
             let below = paths_below(omitted, &field);
             let schema = match field.kind() {
                 _ if below.iter().any(|path| path.is_empty()) => continue,
-                Kind::Message(inner) if !below.is_empty() => self.object(&inner, self.inner_use(&field, usage), &below),
+                Kind::Message(inner) if !below.is_empty() => {
+                    self.object(&inner, self.inner_use(&field, usage), &below)
+                }
                 _ => self.field(&field, usage, Syntax::Json),
             };
             let is_required = below.is_empty() && self.is_required(&field, usage);
@@ -147,7 +164,8 @@ impl<'a> Schemas<'a> {
         if !required.is_empty() {
             object["required"] = required.into();
         }
-        // Clients need no check of a response's `oneof`, but a mock would otherwise set all of its fields.
+        // Clients need no check of a response's `oneof`, but a mock would otherwise set all of its
+        // fields.
         if usage != Use::Response || self.forms == Forms::Accepted {
             self.add_choices(&mut object, message, usage);
         }
@@ -165,7 +183,8 @@ impl<'a> Schemas<'a> {
         let inner = self.inner_use(field, usage);
         match field.kind() {
             Kind::Message(entry) if field.is_map() => {
-                let values = self.single(&entry.map_entry_value_field().kind(), &elements, inner, syntax);
+                let values =
+                    self.single(&entry.map_entry_value_field().kind(), &elements, inner, syntax);
                 let mut map = json!({ "type": "object", "additionalProperties": values });
                 let names = key_schema(&entry.map_entry_key_field().kind(), &keys);
                 if usage != Use::Response && names != json!({ "type": "string" }) {
@@ -215,9 +234,13 @@ impl<'a> Schemas<'a> {
     }
 
     fn single(&mut self, kind: &Kind, rules: &ValueRules, usage: Use, syntax: Syntax) -> Value {
-        let is_lenient = self.forms == Forms::Accepted && usage != Use::Response && syntax == Syntax::Json;
+        let is_lenient =
+            self.forms == Forms::Accepted && usage != Use::Response && syntax == Syntax::Json;
         let schema = match (kind, range(kind)) {
-            (Kind::Int32 | Kind::Sint32 | Kind::Sfixed32 | Kind::Uint32 | Kind::Fixed32, Some(range)) => {
+            (
+                Kind::Int32 | Kind::Sint32 | Kind::Sfixed32 | Kind::Uint32 | Kind::Fixed32,
+                Some(range),
+            ) => {
                 let mut schema = range.allowed_by(rules).number_schema();
                 schema["format"] = if range.contains(-1) { "int32" } else { "int64" }.into();
                 return schema;
@@ -230,10 +253,17 @@ impl<'a> Schemas<'a> {
                 let text = json!({ "type": "string", "pattern": format!("^{pattern}$") });
                 return if is_lenient { any_of(vec![text, allowed.number_schema()]) } else { text };
             }
-            (Kind::Enum(enumeration), _) if is_lenient => return self.lenient_enumeration(enumeration, rules),
-            (Kind::Enum(enumeration), _) if self.forms == Forms::Accepted && usage == Use::Response => {
+            (Kind::Enum(enumeration), _) if is_lenient => {
+                return self.lenient_enumeration(enumeration, rules);
+            }
+            (Kind::Enum(enumeration), _)
+                if self.forms == Forms::Accepted && usage == Use::Response =>
+            {
                 // A value that the enum lacks is written as its number.
-                return any_of(vec![self.enumeration(enumeration, rules), json!({ "type": "integer" })]);
+                return any_of(vec![
+                    self.enumeration(enumeration, rules),
+                    json!({ "type": "integer" }),
+                ]);
             }
             (Kind::Enum(enumeration), _) => return self.enumeration(enumeration, rules),
             (Kind::Message(message), _) => match wrapped(message) {
@@ -254,10 +284,15 @@ impl<'a> Schemas<'a> {
             return json!({ "type": "null" });
         }
         let allowed = Integers::between(i32::MIN, i32::MAX).allowed_by(rules);
-        let values: Vec<_> = enumeration.values().filter(|value| allowed.contains(value.number())).collect();
-        let names: Vec<&str> = values.iter().map(prost_reflect::EnumValueDescriptor::name).collect();
+        let values: Vec<_> =
+            enumeration.values().filter(|value| allowed.contains(value.number())).collect();
+        let names: Vec<&str> =
+            values.iter().map(prost_reflect::EnumValueDescriptor::name).collect();
         let file = enumeration.parent_file();
-        let texts: Vec<_> = values.iter().map(|one| self.docs(file.name(), one.path()).unwrap_or_default()).collect();
+        let texts: Vec<_> = values
+            .iter()
+            .map(|one| self.docs(file.name(), one.path()).unwrap_or_default())
+            .collect();
         let mut schema = json!({ "type": "string", "enum": names });
         if texts.iter().any(|text| !text.is_empty()) {
             schema["x-enum-descriptions"] = texts.into();
@@ -274,7 +309,8 @@ impl<'a> Schemas<'a> {
         let mut forms = vec![self.enumeration(enumeration, rules), allowed.number_schema()];
         if allowed.contains(0) {
             // A name that the enum lacks leaves the field unset.
-            let names: Vec<String> = enumeration.values().map(|value| value.name().to_owned()).collect();
+            let names: Vec<String> =
+                enumeration.values().map(|value| value.name().to_owned()).collect();
             forms.push(json!({ "type": "string", "not": { "enum": names } }));
         }
         any_of(forms)
@@ -286,23 +322,34 @@ impl<'a> Schemas<'a> {
         let mut choices: Vec<(Vec<FieldDescriptor>, bool)> = Vec::new();
         for oneof in message.oneofs() {
             let requirement = own.and_then(|(model, rules)| {
-                rules.required_oneofs.get(&model.oneofs.iter().position(|one| one.name.wire == oneof.name())?)
+                rules
+                    .required_oneofs
+                    .get(&model.oneofs.iter().position(|one| one.name.wire == oneof.name())?)
             });
-            choices.push((oneof.fields().collect(), requirement.is_some_and(|one| applies(*one, usage))));
+            choices.push((
+                oneof.fields().collect(),
+                requirement.is_some_and(|one| applies(*one, usage)),
+            ));
         }
         if let Some((model, rules)) = own {
             let field = |at: &usize| message.get_field(model.fields.get(*at)?.number);
             let exclusive = rules.exclusive.iter();
-            choices.extend(exclusive.map(|rule| (rule.fields.iter().filter_map(field).collect(), rule.required)));
+            choices.extend(
+                exclusive
+                    .map(|rule| (rule.fields.iter().filter_map(field).collect(), rule.required)),
+            );
         }
         for (fields, is_required) in choices {
             // A field that the path sets has no property.
-            let is_complete = fields.iter().all(|field| object["properties"].get(field.json_name()).is_some());
+            let is_complete =
+                fields.iter().all(|field| object["properties"].get(field.json_name()).is_some());
             if is_complete && (is_required || fields.len() > 1) {
-                let mut alternatives: Vec<Value> = fields.iter().map(|field| self.presence(field)).collect();
+                let mut alternatives: Vec<Value> =
+                    fields.iter().map(|field| self.presence(field)).collect();
                 let none = json!({ "not": { "anyOf": alternatives } });
                 alternatives.extend((!is_required).then_some(none));
-                // Next to `properties`, generators would take a `oneOf` for the variants of a union.
+                // Next to `properties`, generators would take a `oneOf` for the variants of a
+                // union.
                 add(object, "not", json!({ "not": { "oneOf": alternatives } }));
             }
         }
@@ -312,7 +359,9 @@ impl<'a> Schemas<'a> {
     fn presence(&self, field: &FieldDescriptor) -> Value {
         let name = field.json_name();
         let unset = match field.kind() {
-            _ if field.supports_presence() && self.forms == Forms::Canonical => return json!({ "required": [name] }),
+            _ if field.supports_presence() && self.forms == Forms::Canonical => {
+                return json!({ "required": [name] });
+            }
             _ if field.supports_presence() => json!([null]),
             _ if field.is_list() || field.is_map() => json!([null, [], {}]),
             Kind::Enum(enumeration) => json!([null, 0, enumeration.default_value().name()]),
@@ -322,9 +371,17 @@ impl<'a> Schemas<'a> {
         json!({ "required": [name], "properties": { name: { "not": { "enum": unset } } } })
     }
 
-    fn message_rules(&self, message: &MessageDescriptor, usage: Use) -> Option<(&'a Message, &'a MessageRules)> {
+    fn message_rules(
+        &self,
+        message: &MessageDescriptor,
+        usage: Use,
+    ) -> Option<(&'a Message, &'a MessageRules)> {
         let (contract, name) = (self.contract, message.full_name());
-        let rules = contract.rules.messages.get(name).filter(|_| matches!(usage, Use::Request | Use::Partial))?;
+        let rules = contract
+            .rules
+            .messages
+            .get(name)
+            .filter(|_| matches!(usage, Use::Request | Use::Partial))?;
         let mut models = contract.messages.iter().chain(&contract.rules.extern_messages);
         Some((models.find(|model| model.name.wire == name)?, rules))
     }
@@ -355,8 +412,10 @@ impl<'a> Schemas<'a> {
     }
 
     fn short_name<'n>(&self, full_name: &'n str) -> &'n str {
-        let is_free =
-            |name: &&str| self.pool.get_message_by_name(name).is_none() && self.pool.get_enum_by_name(name).is_none();
+        let is_free = |name: &&str| {
+            self.pool.get_message_by_name(name).is_none()
+                && self.pool.get_enum_by_name(name).is_none()
+        };
         full_name.strip_prefix(&self.prefix).filter(is_free).unwrap_or(full_name)
     }
 
@@ -366,8 +425,15 @@ impl<'a> Schemas<'a> {
 }
 
 /// The remainders of the paths that begin with a field.
-pub(super) fn paths_below<'p>(paths: &[&'p [FieldDescriptor]], field: &FieldDescriptor) -> Vec<&'p [FieldDescriptor]> {
-    paths.iter().copied().filter_map(|path| path.strip_prefix(std::slice::from_ref(field))).collect()
+pub(super) fn paths_below<'p>(
+    paths: &[&'p [FieldDescriptor]],
+    field: &FieldDescriptor,
+) -> Vec<&'p [FieldDescriptor]> {
+    paths
+        .iter()
+        .copied()
+        .filter_map(|path| path.strip_prefix(std::slice::from_ref(field)))
+        .collect()
 }
 
 pub(super) fn nullable(schema: Value) -> Value {
@@ -399,7 +465,9 @@ fn range(kind: &Kind) -> Option<Integers> {
 
 fn key_schema(kind: &Kind, rules: &ValueRules) -> Value {
     match range(kind) {
-        Some(range) => json!({ "type": "string", "pattern": format!("^{}$", range.allowed_by(rules).pattern()) }),
+        Some(range) => {
+            json!({ "type": "string", "pattern": format!("^{}$", range.allowed_by(rules).pattern()) })
+        }
         None if *kind == Kind::Bool => json!({ "type": "string", "pattern": "^(true|false)$" }),
         None => restricted(json!({ "type": "string" }), rules),
     }
@@ -410,9 +478,13 @@ fn not_zero(field: &FieldDescriptor) -> Rule {
     let (group, name, argument) = match field.kind() {
         _ if field.is_map() => (RuleGroup::Map, "min_pairs", Literal::Integer(1)),
         _ if field.is_list() => (RuleGroup::Repeated, "min_items", Literal::Integer(1)),
-        Kind::String | Kind::Bytes => (RuleGroup::Scalar(Scalar::String), "min_len", Literal::Integer(1)),
+        Kind::String | Kind::Bytes => {
+            (RuleGroup::Scalar(Scalar::String), "min_len", Literal::Integer(1))
+        }
         Kind::Bool => (RuleGroup::Scalar(Scalar::Bool), "const", Literal::Bool(true)),
-        _ => (RuleGroup::Scalar(Scalar::Double), "not_in", Literal::List(vec![Literal::Integer(0)])),
+        _ => {
+            (RuleGroup::Scalar(Scalar::Double), "not_in", Literal::List(vec![Literal::Integer(0)]))
+        }
     };
     Rule { group, name, arguments: vec![argument] }
 }

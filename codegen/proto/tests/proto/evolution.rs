@@ -54,11 +54,15 @@ fn changes_are_reported_in_the_words_of_the_document() {
         ("effect", &[("EFFECT_READ", "EFFECT_MUTATE")]),
         ("type of a field", &[("string article = 1;", "bytes article = 1;")]),
         ("number of a field", &[("string article = 1;", "string article = 7;")]),
-        ("field added", &[("uint64 price = 1;", "uint64 price = 1;\n  repeated string units = 2;")]),
+        (
+            "field added",
+            &[("uint64 price = 1;", "uint64 price = 1;\n  repeated string units = 2;")],
+        ),
         ("event added", &[("    Bought done = 3;", "    Bought done = 3;\n    Bought kept = 4;")]),
         ("value added", &[("OUTCOME_UNKNOWN = 3;", "OUTCOME_UNKNOWN = 3;\n  OUTCOME_UNDONE = 4;")]),
     ];
-    let report = |(name, edits): &(&str, &[Edit])| format!("{name}\n  {}\n", changes(edits).join("\n  "));
+    let report =
+        |(name, edits): &(&str, &[Edit])| format!("{name}\n  {}\n", changes(edits).join("\n  "));
     insta::assert_snapshot!(ROWS.iter().map(report).collect::<Vec<_>>().concat());
 }
 
@@ -75,7 +79,8 @@ fn versions_without_a_difference_are_accepted() {
     let edited = base().replace("timeout_seconds: 5\n", "timeout_seconds: 6\n");
     let published = [contract("1.0.0", &base()), contract("1.1.0", &edited)];
     for one in evolution(&contract("1.2.0", &edited), &published) {
-        let accepted: Vec<&str> = one.accepted.iter().map(|version| version.text.as_str()).collect();
+        let accepted: Vec<&str> =
+            one.accepted.iter().map(|version| version.text.as_str()).collect();
         assert_eq!(accepted, ["1.1.0"]);
         assert_eq!(one.changes.len(), 1);
     }
@@ -86,11 +91,26 @@ fn methods_of_the_same_name_belong_to_their_services() {
     let both = "syntax = \"proto3\"; package a; message M {} message N {}
         service Other { rpc Get(M) returns (M); } service Shop { rpc Get(N) returns (N); rpc Put(N) returns (N); }";
     let changes = |text: &str| -> Vec<String> {
-        contract("1.1.0", text).changes_since(&contract("1.0.0", both)).iter().map(ToString::to_string).collect()
+        contract("1.1.0", text)
+            .changes_since(&contract("1.0.0", both))
+            .iter()
+            .map(ToString::to_string)
+            .collect()
     };
     assert_eq!(changes(both), [""; 0]);
-    assert_eq!(changes(&both.replace("rpc Get(M) returns (M);", "")), ["a.Other/Get: operation was removed"]);
-    assert_eq!(changes(&both.replace("rpc Put(N) returns (N);", "")), ["Put: operation was removed"]);
-    let moved = both.replace("rpc Put(N) returns (N);", "").replace("Other {", "Other { rpc Put(N) returns (N);");
-    assert_eq!(changes(&moved), ["a.Other/Put: operation was added", "a.Shop/Put: operation was removed"]);
+    assert_eq!(
+        changes(&both.replace("rpc Get(M) returns (M);", "")),
+        ["a.Other/Get: operation was removed"]
+    );
+    assert_eq!(
+        changes(&both.replace("rpc Put(N) returns (N);", "")),
+        ["Put: operation was removed"]
+    );
+    let moved = both
+        .replace("rpc Put(N) returns (N);", "")
+        .replace("Other {", "Other { rpc Put(N) returns (N);");
+    assert_eq!(
+        changes(&moved),
+        ["a.Other/Put: operation was added", "a.Shop/Put: operation was removed"]
+    );
 }

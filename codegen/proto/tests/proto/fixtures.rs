@@ -9,7 +9,8 @@ use counterpart_proto::{Documents, Loaded, Request};
 
 /// Loads a fixture. Returns the codes and the text of the diagnostics.
 fn load(name: &str) -> (Option<Loaded>, Vec<&'static str>, String) {
-    let path = Path::new(env!("CARGO_MANIFEST_DIR")).join("tests/fixtures").join(format!("{name}.proto"));
+    let path =
+        Path::new(env!("CARGO_MANIFEST_DIR")).join("tests/fixtures").join(format!("{name}.proto"));
     let text = std::fs::read_to_string(path).expect("a fixture");
     load_text(&text)
 }
@@ -28,11 +29,15 @@ fn load_text(text: &str) -> (Option<Loaded>, Vec<&'static str>, String) {
 fn printed(diagnostics: &Diagnostics, sources: &Sources) -> String {
     let mut out = String::new();
     for diagnostic in diagnostics {
-        writeln!(out, "{}: {}", diagnostic.code, diagnostic.message).expect("a string takes everything");
+        writeln!(out, "{}: {}", diagnostic.code, diagnostic.message)
+            .expect("a string takes everything");
         for label in &diagnostic.labels {
             let source = sources.get(label.span.source);
             let at = source.position(label.span.start);
-            let said = source.text().get(label.span.start as usize..label.span.end as usize).unwrap_or_default();
+            let said = source
+                .text()
+                .get(label.span.start as usize..label.span.end as usize)
+                .unwrap_or_default();
             let said = said.lines().next().unwrap_or_default();
             let place = format!("{}:{}:{}", source.name(), at.line, at.column);
             writeln!(out, "  {place} `{said}`: {}", label.text).expect("a string takes everything");
@@ -51,8 +56,9 @@ fn names() -> Vec<String> {
     let folder = Path::new(env!("CARGO_MANIFEST_DIR")).join("tests/fixtures");
     let entries = std::fs::read_dir(folder).expect("a folder of fixtures");
     let names = entries.map(|entry| entry.expect("a readable folder").path());
-    let mut names: Vec<_> =
-        names.map(|path| path.file_stem().unwrap_or_default().to_string_lossy().into_owned()).collect();
+    let mut names: Vec<_> = names
+        .map(|path| path.file_stem().unwrap_or_default().to_string_lossy().into_owned())
+        .collect();
     names.sort();
     names
 }
@@ -64,7 +70,11 @@ fn every_fixture_causes_only_its_own_diagnostic() {
         let code = name.split('_').next().expect("a name has a first part");
         let (loaded, codes, printed) = load(name);
         // Rules that are not enforced or not served are no errors.
-        assert_eq!(loaded.is_some(), matches!(code, "CP5063" | "CP5064" | "CP5070" | "CP5071"), "{name}");
+        assert_eq!(
+            loaded.is_some(),
+            matches!(code, "CP5063" | "CP5064" | "CP5070" | "CP5071"),
+            "{name}"
+        );
         assert!(!codes.is_empty() && codes.iter().all(|found| *found == code), "{name}: {printed}");
         writeln!(shown, "--- {name}\n{printed}").expect("a string takes everything");
     }
@@ -76,7 +86,8 @@ fn every_code_has_a_fixture() {
     let names = names();
     let fired: BTreeSet<&str> = names.iter().filter_map(|name| name.split('_').next()).collect();
     // The codes that depend on further files have their fixtures in `tests/toolkit/diagnostics`.
-    let of_content = codes::proto::ALL.iter().filter(|code| !("CP5032"..="CP5044").contains(&code.id));
+    let of_content =
+        codes::proto::ALL.iter().filter(|code| !("CP5032"..="CP5044").contains(&code.id));
     let without = of_content.filter(|code| !fired.contains(code.id));
     // The version is part of the settings, so no file can lack it.
     assert_eq!(without.map(|code| code.id).collect::<Vec<_>>(), [codes::proto::NO_VERSION.id]);
@@ -116,7 +127,8 @@ fn every_truncation_ends_with_a_diagnostic() {
 
 #[test]
 fn hostile_documents_end_with_a_diagnostic() {
-    let nested = format!("syntax = \"proto3\";{}{}", "message A {".repeat(100_000), "}".repeat(100_000));
+    let nested =
+        format!("syntax = \"proto3\";{}{}", "message A {".repeat(100_000), "}".repeat(100_000));
     let braces = format!("syntax = \"proto3\"; option (a) = {}", "{ a: ".repeat(100_000));
     let circle = "syntax = \"proto3\"; import \"shop.proto\";";
     for text in [&nested, &braces, circle, "\u{0}", "[[[[", ""] {

@@ -1,4 +1,5 @@
-//! Finding and reading files: names of entry files, imports, folders, descriptor sets, encodings and declarations.
+//! Finding and reading files: names of entry files, imports, folders, descriptor sets, encodings
+//! and declarations.
 
 #![expect(clippy::unwrap_used, reason = "a test fails by a panic")]
 
@@ -44,18 +45,32 @@ impl Tree {
 
     /// `line` is like `a.proto -Ifolder`.
     fn load(&self, line: &str) -> Outcome {
-        let (includes, paths): (Vec<&str>, Vec<&str>) = line.split(' ').partition(|word| word.starts_with("-I"));
-        let inside = |words: Vec<&str>| words.iter().map(|word| self.0.join(word.trim_start_matches("-I"))).collect();
+        let (includes, paths): (Vec<&str>, Vec<&str>) =
+            line.split(' ').partition(|word| word.starts_with("-I"));
+        let inside = |words: Vec<&str>| {
+            words.iter().map(|word| self.0.join(word.trim_start_matches("-I"))).collect()
+        };
         let (mut sources, mut diagnostics) = (Sources::default(), Diagnostics::default());
-        let input = Search::new(inside(paths), inside(includes)).run(&mut sources, &mut diagnostics);
-        let others = input.files.iter().filter(|file| file.role != Role::Entry).map(|file| file.name.as_str());
-        let files: Vec<&str> = input.roots.iter().map(String::as_str).chain(["|"]).chain(others).collect();
+        let input =
+            Search::new(inside(paths), inside(includes)).run(&mut sources, &mut diagnostics);
+        let others = input
+            .files
+            .iter()
+            .filter(|file| file.role != Role::Entry)
+            .map(|file| file.name.as_str());
+        let files: Vec<&str> =
+            input.roots.iter().map(String::as_str).chain(["|"]).chain(others).collect();
         let files = files.join(" ");
-        let request = Request { name: "api", version: "0.0.0", roots: &input.roots, documents: input.documents };
-        let loaded =
-            (!diagnostics.has_errors()).then(|| counterpart_proto::load(&request, &mut sources, &mut diagnostics));
-        let diagnostics =
-            render::text(&diagnostics, &sources, Style::Plain).replace(&format!("{}/", self.0.display()), "");
+        let request = Request {
+            name: "api",
+            version: "0.0.0",
+            roots: &input.roots,
+            documents: input.documents,
+        };
+        let loaded = (!diagnostics.has_errors())
+            .then(|| counterpart_proto::load(&request, &mut sources, &mut diagnostics));
+        let diagnostics = render::text(&diagnostics, &sources, Style::Plain)
+            .replace(&format!("{}/", self.0.display()), "");
         Outcome { files, loaded: loaded.flatten(), diagnostics }
     }
 
@@ -91,16 +106,22 @@ fn without_include_folders_the_files_imply_their_root() {
 fn imports_are_not_guessed_outside_the_repository_or_the_include_folders() {
     let tree = Tree::new("bounds", &["money.proto: m", "inner/p/api.proto: shop money.proto"]);
     tree.check("inner/p/api.proto", "inner/p/api.proto | money.proto");
-    assert!(tree.load("inner/p/api.proto -Iinner").diagnostics.contains("import `money.proto` not found"));
+    assert!(
+        tree.load("inner/p/api.proto -Iinner")
+            .diagnostics
+            .contains("import `money.proto` not found")
+    );
     tree.write("inner/.git", "");
     assert!(tree.load("inner/p/api.proto").diagnostics.contains("import `money.proto` not found"));
 }
 
 #[test]
 fn the_first_include_folder_with_a_file_wins() {
-    let tree = Tree::new("order", &["api.proto: shop t.proto", "a/t.proto: first", "b/t.proto: second"]);
+    let tree =
+        Tree::new("order", &["api.proto: shop t.proto", "a/t.proto: first", "b/t.proto: second"]);
     for (line, package) in [("api.proto -Ia -Ib", "first"), ("api.proto -Ib -Ia", "second")] {
-        let set = FileDescriptorSet::decode(&*tree.check(line, "api.proto | t.proto").descriptors).unwrap();
+        let set = FileDescriptorSet::decode(&*tree.check(line, "api.proto | t.proto").descriptors)
+            .unwrap();
         assert_eq!(set.file[0].package(), package);
     }
 }
@@ -108,11 +129,20 @@ fn the_first_include_folder_with_a_file_wins() {
 #[test]
 fn a_file_with_two_names_is_defined_once() {
     let tree = Tree::new("names", &["s/t.proto: shop", "s/short.proto: shop t.proto"]);
-    tree.write("s/long.proto", "syntax = \"proto3\"; package x; import \"s/t.proto\"; message L { shop.M0 m = 1; }");
+    tree.write(
+        "s/long.proto",
+        "syntax = \"proto3\"; package x; import \"s/t.proto\"; message L { shop.M0 m = 1; }",
+    );
     // The entry file takes the name under which it is imported.
     tree.check("s/t.proto s/short.proto -I. -Is", "s/short.proto t.proto |");
-    let loaded = tree.check("s/long.proto s/short.proto -I. -Is", "s/long.proto s/short.proto | s/t.proto t.proto");
-    assert_eq!(loaded.contract.messages.iter().filter(|message| message.name.wire == "shop.M0").count(), 1);
+    let loaded = tree.check(
+        "s/long.proto s/short.proto -I. -Is",
+        "s/long.proto s/short.proto | s/t.proto t.proto",
+    );
+    assert_eq!(
+        loaded.contract.messages.iter().filter(|message| message.name.wire == "shop.M0").count(),
+        1
+    );
 }
 
 #[test]
@@ -129,22 +159,31 @@ fn a_folder_has_its_own_protos_only() {
         "node_modules/x/api.proto: shop",
     ];
     let tree = Tree::new("folder", &protos);
-    for file in ["published/1.0.0/published.toml", "Cargo.toml", "shop/._api.proto", "shop/README.md"] {
+    for file in
+        ["published/1.0.0/published.toml", "Cargo.toml", "shop/._api.proto", "shop/README.md"]
+    {
         tree.write(file, "?");
     }
     #[cfg(unix)]
     std::os::unix::fs::symlink("..", tree.0.join("shop/loop")).unwrap();
-    tree.check(". -Ivendor", "blog/published/target/post.proto shop/api.proto | google/type/date.proto lib/used.proto");
+    tree.check(
+        ". -Ivendor",
+        "blog/published/target/post.proto shop/api.proto | google/type/date.proto lib/used.proto",
+    );
     tree.check("third_party", "google/type/date.proto google/type/money.proto |");
 }
 
 #[test]
 fn google_rpc_is_built_in_and_other_libraries_name_their_source() {
-    let tree =
-        Tree::new("libraries", &["missing.proto: shop google/api/http.proto buf/validate/validate.proto my/own.proto"]);
-    let imports =
-        ["status", "code", "error_details"].map(|name| format!("import \"google/rpc/{name}.proto\";")).concat();
-    let fields = "google.rpc.Status status = 1; google.rpc.Code code = 2; google.rpc.BadRequest bad = 3;";
+    let tree = Tree::new(
+        "libraries",
+        &["missing.proto: shop google/api/http.proto buf/validate/validate.proto my/own.proto"],
+    );
+    let imports = ["status", "code", "error_details"]
+        .map(|name| format!("import \"google/rpc/{name}.proto\";"))
+        .concat();
+    let fields =
+        "google.rpc.Status status = 1; google.rpc.Code code = 2; google.rpc.BadRequest bad = 3;";
     tree.write("api.proto", format!("syntax = \"proto3\"; {imports} message M {{ {fields} }}"));
     let contract = tree.check("api.proto", "api.proto |").contract;
     let codes = &contract.enumeration("google.rpc.Code").unwrap().values;
@@ -157,7 +196,11 @@ fn google_rpc_is_built_in_and_other_libraries_name_their_source() {
 
 #[test]
 fn a_descriptor_set_needs_neither_positions_nor_imports() {
-    let protos = ["api.proto: shop t.proto lib.proto google/protobuf/empty.proto", "t.proto: shop", "lib.proto: lib"];
+    let protos = [
+        "api.proto: shop t.proto lib.proto google/protobuf/empty.proto",
+        "t.proto: shop",
+        "lib.proto: lib",
+    ];
     let tree = Tree::new("sets", &protos);
     let whole = tree.check("api.proto", "api.proto | lib.proto t.proto").descriptors;
     tree.write("sets/whole.binpb", &whole);
@@ -171,8 +214,11 @@ fn a_descriptor_set_needs_neither_positions_nor_imports() {
 
     // An image of buf, in which only `lib.proto` is no import.
     let image = set.file.iter().flat_map(|file| {
-        let file =
-            [file.encode_to_vec(), vec![0xD2, 0xF6, 0x03, 2, 0x08, u8::from(file.name() != "lib.proto")]].concat();
+        let file = [
+            file.encode_to_vec(),
+            vec![0xD2, 0xF6, 0x03, 2, 0x08, u8::from(file.name() != "lib.proto")],
+        ]
+        .concat();
         let mut field = Vec::new();
         prost::encoding::bytes::encode(1, &file, &mut field);
         field
@@ -189,20 +235,28 @@ fn a_descriptor_set_needs_neither_positions_nor_imports() {
     set.file[0].dependency = vec!["../t.proto".to_owned()];
     tree.write("sets/wrong.protoset", set.encode_to_vec());
     let wrong = tree.load("sets/wrong.protoset -Isets").diagnostics;
-    assert!(wrong.contains("uses editions") && wrong.contains("import `../t.proto` not found"), "{wrong}");
+    assert!(
+        wrong.contains("uses editions") && wrong.contains("import `../t.proto` not found"),
+        "{wrong}"
+    );
     for content in [b"".as_slice(), b"syntax = \"proto3\";", &whole[..whole.len() - 1]] {
         tree.write("sets/broken.pb", content);
-        assert!(tree.load("sets/broken.pb").diagnostics.contains("`sets/broken.pb` is not a descriptor set"));
+        assert!(
+            tree.load("sets/broken.pb")
+                .diagnostics
+                .contains("`sets/broken.pb` is not a descriptor set")
+        );
     }
 }
 
-const COMMENTED: &str =
-    "syntax = \"proto2\";\n// Größe\n// in cm\nmessage M { optional string s = 1 [default = \"//é\"]; }\n";
+const COMMENTED: &str = "syntax = \"proto2\";\n// Größe\n// in cm\nmessage M { optional string s = 1 [default = \"//é\"]; }\n";
 
 #[test]
 fn a_file_reads_the_same_however_it_was_saved() {
     let tree = Tree::new("encodings", &[]);
-    let utf16 = |text: &str, unit: fn(u16) -> [u8; 2]| text.encode_utf16().flat_map(unit).collect::<Vec<u8>>();
+    let utf16 = |text: &str, unit: fn(u16) -> [u8; 2]| {
+        text.encode_utf16().flat_map(unit).collect::<Vec<u8>>()
+    };
     let windows = format!("\u{feff}{}", COMMENTED.replace('\n', "\r\n"));
     let variants = [
         COMMENTED.into(),
@@ -224,21 +278,33 @@ fn a_file_reads_the_same_however_it_was_saved() {
 fn bytes_that_are_not_utf8_are_tolerated_in_comments_only() {
     let tree = Tree::new("latin1", &[]);
     let load = |text: &str| {
-        tree.write("api.proto", text.chars().map(|letter| u8::try_from(letter).unwrap()).collect::<Vec<u8>>());
+        tree.write(
+            "api.proto",
+            text.chars().map(|letter| u8::try_from(letter).unwrap()).collect::<Vec<u8>>(),
+        );
         tree.load("api.proto")
     };
     let in_comment = load(&COMMENTED.replace('é', "e"));
     assert!(in_comment.diagnostics.starts_with("warning[CP5041]") && in_comment.loaded.is_some());
     let in_string = load(COMMENTED);
-    assert!(in_string.diagnostics.starts_with("error[CP5041]") && in_string.diagnostics.contains("api.proto:4:49"));
+    assert!(
+        in_string.diagnostics.starts_with("error[CP5041]")
+            && in_string.diagnostics.contains("api.proto:4:49")
+    );
 }
 
 #[test]
 fn declarations_belong_to_an_entry_file_or_a_folder() {
-    let tree = Tree::new("declarations", &["p/api.proto: shop t.proto", "p/t.proto: shop", "p/other.proto: other"]);
+    let tree = Tree::new(
+        "declarations",
+        &["p/api.proto: shop t.proto", "p/t.proto: shop", "p/other.proto: other"],
+    );
     tree.write("p/api.counterpart.toml", "\u{feff}version = \"1.2.0\"\r\n");
     tree.write("p/other.counterpart.toml", "");
-    assert_eq!(tree.check("p/api.proto", "api.proto | t.proto api.counterpart.toml").contract.version.text, "1.2.0");
+    assert_eq!(
+        tree.check("p/api.proto", "api.proto | t.proto api.counterpart.toml").contract.version.text,
+        "1.2.0"
+    );
 
     tree.write("p/t.counterpart.toml", "");
     tree.write("p/apj.counterpart.toml", "");
@@ -249,11 +315,19 @@ fn declarations_belong_to_an_entry_file_or_a_folder() {
 
 #[test]
 fn an_import_that_can_mean_two_files_is_refused() {
-    let protos = ["a/a.proto: a types.proto", "a/types.proto: t", "b/b.proto: b types.proto", "b/types.proto: t"];
+    let protos = [
+        "a/a.proto: a types.proto",
+        "a/types.proto: t",
+        "b/b.proto: b types.proto",
+        "b/types.proto: t",
+    ];
     let tree = Tree::new("ambiguous", &protos);
     for line in ["a/a.proto b/b.proto", "a/a.proto b/types.proto -Ia -Ib"] {
         let Outcome { loaded, diagnostics, .. } = tree.load(line);
-        assert!(loaded.is_none() && diagnostics.contains("which is the name of both"), "{line}: {diagnostics}");
+        assert!(
+            loaded.is_none() && diagnostics.contains("which is the name of both"),
+            "{line}: {diagnostics}"
+        );
     }
     // Two copies of one file are no conflict.
     tree.write("b/types.proto", fs::read(tree.0.join("a/types.proto")).unwrap());
@@ -262,8 +336,12 @@ fn an_import_that_can_mean_two_files_is_refused() {
 
 #[test]
 fn depths_that_would_overflow_the_stack_are_errors() {
-    let chain: Vec<String> = (0..1002).map(|index| format!("f{index}.proto: a f{}.proto", index + 1)).collect();
-    let tree = Tree::new("depths", &chain.iter().map(String::as_str).chain(["f1002.proto: a"]).collect::<Vec<_>>());
+    let chain: Vec<String> =
+        (0..1002).map(|index| format!("f{index}.proto: a f{}.proto", index + 1)).collect();
+    let tree = Tree::new(
+        "depths",
+        &chain.iter().map(String::as_str).chain(["f1002.proto: a"]).collect::<Vec<_>>(),
+    );
     assert!(tree.load("f1.proto").diagnostics.contains("more than 1000 imports follow each other"));
     std::thread::scope(|scope| {
         let like_main = std::thread::Builder::new().stack_size(8 << 20);
@@ -271,7 +349,8 @@ fn depths_that_would_overflow_the_stack_are_errors() {
     });
 
     let load = |option: &str| {
-        let head = "syntax = 'proto3'; package a; import 'google/protobuf/descriptor.proto'; message O { O a = 1; }";
+        let head = "syntax = 'proto3'; package a; import 'google/protobuf/descriptor.proto'; \
+                    message O { O a = 1; }";
         let extension = "extend google.protobuf.MessageOptions { O x = 50000; }";
         tree.write("option.proto", format!("{head} {extension} message M {{ option {option}; }}"));
         tree.load("option.proto")

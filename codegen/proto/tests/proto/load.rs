@@ -30,7 +30,12 @@ fn methods_are_lowered_with_their_options() {
     let lines = service.methods.iter().zip(kinds).map(|(method, kind)| {
         let codes: Vec<_> = service.codes(method).map(|code| code.name.wire.as_str()).collect();
         let seconds = method.timeout.as_secs();
-        format!("{} {kind} {} {seconds} s: {}", method.operation, method.effect.word(), codes.join(" "))
+        format!(
+            "{} {kind} {} {seconds} s: {}",
+            method.operation,
+            method.effect.word(),
+            codes.join(" ")
+        )
     });
     insta::assert_snapshot!(lines.collect::<Vec<_>>().join("\n"));
 }
@@ -41,13 +46,20 @@ fn names_in_rust() {
     let service = &contract.services[0];
     assert_eq!(service.name.wire, "provider.v1.Provider");
     assert_eq!(contract.version.rust, "V1_0_0");
-    assert_eq!(contract.message("provider.v1.ResourceChange").unwrap().fields[1].name.rust, "r#type");
-    assert_eq!(contract.enumeration("provider.v1.Progress.Phase").unwrap().name.rust, "progress::Phase");
+    assert_eq!(
+        contract.message("provider.v1.ResourceChange").unwrap().fields[1].name.rust,
+        "r#type"
+    );
+    assert_eq!(
+        contract.enumeration("provider.v1.Progress.Phase").unwrap().name.rust,
+        "progress::Phase"
+    );
     let apply = service.methods.iter().find(|method| method.operation == "apply").unwrap();
     assert_eq!(apply.effect, Effect::Mutate);
     let Output::Events(events) = &apply.output else { panic!("apply answers with events") };
     assert_eq!(events.kind, "apply_event::Event");
-    let variants: Vec<_> = events.variants.iter().map(|variant| variant.name.rust.as_str()).collect();
+    let variants: Vec<_> =
+        events.variants.iter().map(|variant| variant.name.rust.as_str()).collect();
     assert_eq!(variants, ["started", "progress", "log"]);
     assert!(matches!(&events.done.kind, FieldKind::Message(name) if name.rust == "StackResult"));
 }
@@ -56,8 +68,13 @@ fn names_in_rust() {
 fn secret_fields_are_marked() {
     let contract = contract();
     let fields = contract.messages.iter().flat_map(|message| &message.fields);
-    let secret: Vec<_> = fields.filter(|field| field.secret).map(|field| field.origin.pointer.as_str()).collect();
-    let expected = ["provider.v1.ProviderState.content", "provider.v1.Secret.value", "provider.v1.SecretOutput.value"];
+    let secret: Vec<_> =
+        fields.filter(|field| field.secret).map(|field| field.origin.pointer.as_str()).collect();
+    let expected = [
+        "provider.v1.ProviderState.content",
+        "provider.v1.Secret.value",
+        "provider.v1.SecretOutput.value",
+    ];
     assert_eq!(secret, expected);
 }
 
@@ -89,18 +106,23 @@ fn options_in_the_contract_equal_the_built_in_ones() {
 fn missing_mandatory_codes_are_reported_at_the_list() {
     let folder = Path::new(env!("CARGO_MANIFEST_DIR")).join("../../contracts/plugin");
     let read = |name: &str| std::fs::read_to_string(folder.join(name)).unwrap();
-    let parts = ["common", "describe", "error", "event", "operate", "outputs", "plan", "recovery", "stack"];
-    let others: Vec<(String, String)> =
-        parts.map(|part| format!("provider/v1/{part}.proto")).map(|name| (name.clone(), read(&name))).into();
+    let parts =
+        ["common", "describe", "error", "event", "operate", "outputs", "plan", "recovery", "stack"];
+    let others: Vec<(String, String)> = parts
+        .map(|part| format!("provider/v1/{part}.proto"))
+        .map(|name| (name.clone(), read(&name)))
+        .into();
     let root = "provider/v1/provider.proto";
     let whole = read(root);
     let mut refused = 0;
     for code in ["\"TIMEOUT\", ", "\"CANCELLED\", ", ", \"INTERNAL\""] {
         for (at, _) in whole.match_indices(code) {
             let text = format!("{}{}", &whole[..at], &whole[at + code.len()..]);
-            let documents = Documents::texts(others.iter().cloned().chain([(root.to_owned(), text.clone())]));
+            let documents =
+                Documents::texts(others.iter().cloned().chain([(root.to_owned(), text.clone())]));
             let (mut sources, mut diagnostics) = (Sources::default(), Diagnostics::default());
-            let request = Request { name: "plugin", version: "1.0.0", roots: &[root.to_owned()], documents };
+            let request =
+                Request { name: "plugin", version: "1.0.0", roots: &[root.to_owned()], documents };
             assert!(counterpart_proto::load(&request, &mut sources, &mut diagnostics).is_none());
             let said: Vec<_> = diagnostics.iter().collect();
             assert_eq!(said.len(), 1, "{said:#?}");

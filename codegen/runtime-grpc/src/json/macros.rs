@@ -9,7 +9,8 @@ macro_rules! proto_json {
         messages: [$($message:ty = $message_name:literal,)*],
         enums: [$($enumeration:ty = $enum_name:literal,)*],
     ) => {
-        /// Gives ProtoJSON to a well-known type that is not inside a message, such as `Timestamp`, `Any` or `()`.
+        /// Gives ProtoJSON to a well-known type that is not inside a message, such as `Timestamp`,
+        /// `Any` or `()`.
         ///
         /// These types belong to other crates, so they cannot implement serde's traits themselves.
         #[derive(Debug, Clone, Default, PartialEq)]

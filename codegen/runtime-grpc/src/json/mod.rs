@@ -1,8 +1,9 @@
 //! [ProtoJSON](https://protobuf.dev/programming-guides/json/), the canonical JSON of messages.
 //!
-//! Generated types implement serde's traits by way of their encoding and a dynamic message of prost-reflect. That crate
-//! reads and writes the well-known types with a syntax of their own. The rest is in `read` and `write`, because
-//! prost-reflect 0.16 departs from the specification there; `tests.rs` has the cases.
+//! Generated types implement serde's traits by way of their encoding and a dynamic message of
+//! prost-reflect. That crate reads and writes the well-known types with a syntax of their own. The
+//! rest is in `read` and `write`, because prost-reflect 0.16 departs from the specification there;
+//! `tests.rs` has the cases.
 
 mod macros;
 mod read;
@@ -37,7 +38,12 @@ impl Descriptors {
     }
 
     /// Writes a message, given its full name.
-    pub fn serialize<S: Serializer>(&self, name: &str, value: &impl Message, serializer: S) -> Result<S::Ok, S::Error> {
+    pub fn serialize<S: Serializer>(
+        &self,
+        name: &str,
+        value: &impl Message,
+        serializer: S,
+    ) -> Result<S::Ok, S::Error> {
         let descriptor = self.message(name).map_err(ser::Error::custom)?;
         let message = DynamicMessage::decode(descriptor, value.encode_to_vec().as_slice());
         MessageJson::new(&message.map_err(ser::Error::custom)?, Unset::Omit).serialize(serializer)
@@ -51,7 +57,8 @@ impl Descriptors {
     ) -> Result<M, D::Error> {
         let descriptor = self.message(name).map_err(de::Error::custom)?;
         let json = serde_json::Value::deserialize(deserializer)?;
-        let message = read_message(&descriptor, &json, Unknown::Reject).map_err(de::Error::custom)?;
+        let message =
+            read_message(&descriptor, &json, Unknown::Reject).map_err(de::Error::custom)?;
         message.transcode_to().map_err(de::Error::custom)
     }
 
@@ -78,13 +85,15 @@ impl Descriptors {
     }
 }
 
-/// Decodes a `FileDescriptorSet`, and adds the types that an `Any` can contain although no proto imports them: the
-/// well-known types, `google.rpc.Status` and the standard error details.
+/// Decodes a `FileDescriptorSet`, and adds the types that an `Any` can contain although no proto
+/// imports them: the well-known types, `google.rpc.Status` and the standard error details.
 pub fn pool(file_descriptor_set: &[u8]) -> Result<DescriptorPool, DescriptorError> {
     let mut pool = DescriptorPool::decode(file_descriptor_set)?;
     let global = DescriptorPool::global();
-    let well_known = global.file_descriptor_protos().filter(|file| file.package() == "google.protobuf").cloned();
-    let missing: Vec<_> = well_known.chain(rpc_files()).filter(|file| !overlaps(&pool, file)).collect();
+    let well_known =
+        global.file_descriptor_protos().filter(|file| file.package() == "google.protobuf").cloned();
+    let missing: Vec<_> =
+        well_known.chain(rpc_files()).filter(|file| !overlaps(&pool, file)).collect();
     pool.add_file_descriptor_protos(missing)?;
     Ok(pool)
 }
@@ -92,14 +101,20 @@ pub fn pool(file_descriptor_set: &[u8]) -> Result<DescriptorPool, DescriptorErro
 fn rpc_files() -> impl Iterator<Item = FileDescriptorProto> {
     let set = FileDescriptorSet::decode(tonic_types::pb::FILE_DESCRIPTOR_SET).unwrap_or_default();
     let files = set.file.into_iter().filter(|file| file.package() == "google.rpc");
-    // tonic-types names its files without their folder, so they could have the name of one of the user's.
-    files.map(|file| FileDescriptorProto { name: Some(format!("google/rpc/{}", file.name())), ..file })
+    // tonic-types names its files without their folder, so they could have the name of one of the
+    // user's.
+    files.map(|file| FileDescriptorProto {
+        name: Some(format!("google/rpc/{}", file.name())),
+        ..file
+    })
 }
 
 /// Returns true if the pool has a copy of the file, under any name.
 fn overlaps(pool: &DescriptorPool, file: &FileDescriptorProto) -> bool {
-    let mut names = file.message_type.iter().map(|message| format!("{}.{}", file.package(), message.name()));
-    pool.get_file_by_name(file.name()).is_some() || names.any(|name| pool.get_message_by_name(&name).is_some())
+    let mut names =
+        file.message_type.iter().map(|message| format!("{}.{}", file.package(), message.name()));
+    pool.get_file_by_name(file.name()).is_some()
+        || names.any(|name| pool.get_message_by_name(&name).is_some())
 }
 
 /// How a message appears in JSON.
@@ -118,10 +133,12 @@ impl Form {
     fn of(message: &MessageDescriptor) -> Self {
         match message.full_name().strip_prefix("google.protobuf.") {
             Some("Any") => Self::Any,
-            Some("Duration" | "FieldMask" | "ListValue" | "Struct" | "Timestamp" | "Value") => Self::Special,
+            Some("Duration" | "FieldMask" | "ListValue" | "Struct" | "Timestamp" | "Value") => {
+                Self::Special
+            }
             Some(
-                "BoolValue" | "BytesValue" | "DoubleValue" | "FloatValue" | "Int32Value" | "Int64Value" | "StringValue"
-                | "UInt32Value" | "UInt64Value",
+                "BoolValue" | "BytesValue" | "DoubleValue" | "FloatValue" | "Int32Value"
+                | "Int64Value" | "StringValue" | "UInt32Value" | "UInt64Value",
             ) => Self::Wrapper,
             _ => Self::Fields,
         }

@@ -8,7 +8,8 @@ use base64::Engine as _;
 use base64::engine::{DecodePaddingMode, GeneralPurpose, GeneralPurposeConfig};
 use prost::Message as _;
 use prost_reflect::{
-    DynamicMessage, EnumDescriptor, FieldDescriptor, Kind, MapKey, MessageDescriptor, ReflectMessage as _, Value,
+    DynamicMessage, EnumDescriptor, FieldDescriptor, Kind, MapKey, MessageDescriptor,
+    ReflectMessage as _, Value,
 };
 use serde_json::{Map, Number, Value as Json};
 
@@ -62,7 +63,9 @@ pub fn read_message(
     match Form::of(descriptor) {
         Form::Fields => read_fields(descriptor, object(json)?.iter(), unknown),
         Form::Any => read_any(descriptor, object(json)?, unknown),
-        Form::Special => DynamicMessage::deserialize(descriptor.clone(), json).map_err(ReadError::new),
+        Form::Special => {
+            DynamicMessage::deserialize(descriptor.clone(), json).map_err(ReadError::new)
+        }
         Form::Wrapper => {
             let mut wrapper = DynamicMessage::new(descriptor.clone());
             if let Some(field) = descriptor.get_field(1)
@@ -76,7 +79,11 @@ pub fn read_message(
 }
 
 /// Reads the value of a field. Returns `None` if the field stays unset.
-pub fn read_field(field: &FieldDescriptor, json: &Json, unknown: Unknown) -> Result<Option<Value>, ReadError> {
+pub fn read_field(
+    field: &FieldDescriptor,
+    json: &Json,
+    unknown: Unknown,
+) -> Result<Option<Value>, ReadError> {
     match field.kind() {
         Kind::Message(entry) if field.is_map() => read_map(&entry, json, unknown),
         kind if field.is_list() => read_list(&kind, json, unknown),
@@ -105,8 +112,13 @@ fn read_fields<'j>(
     let mut message = DynamicMessage::new(descriptor.clone());
     let mut seen = BTreeSet::new();
     for (name, json) in properties {
-        let result = match descriptor.get_field_by_json_name(name).or_else(|| descriptor.get_field_by_name(name)) {
-            Some(field) if seen.insert(field.number()) => set_field(&mut message, &field, json, unknown),
+        let result = match descriptor
+            .get_field_by_json_name(name)
+            .or_else(|| descriptor.get_field_by_name(name))
+        {
+            Some(field) if seen.insert(field.number()) => {
+                set_field(&mut message, &field, json, unknown)
+            }
             Some(_) => Err(ReadError::new("the field is given under both of its names")),
             None => set_extension(&mut message, name, json, unknown),
         };
@@ -125,15 +137,27 @@ fn set_field(
     if let Some(oneof) = field.containing_oneof()
         && oneof.fields().any(|other| message.has_field(&other))
     {
-        return Err(ReadError::new(format_args!("another field of `{}` is set already", oneof.name())));
+        return Err(ReadError::new(format_args!(
+            "another field of `{}` is set already",
+            oneof.name()
+        )));
     }
     message.set_field(field, value);
     Ok(())
 }
 
-fn set_extension(message: &mut DynamicMessage, name: &str, json: &Json, unknown: Unknown) -> Result<(), ReadError> {
+fn set_extension(
+    message: &mut DynamicMessage,
+    name: &str,
+    json: &Json,
+    unknown: Unknown,
+) -> Result<(), ReadError> {
     let Some(extension) = message.descriptor().get_extension_by_json_name(name) else {
-        return if unknown == Unknown::Ignore { Ok(()) } else { Err(ReadError::new("unknown field")) };
+        return if unknown == Unknown::Ignore {
+            Ok(())
+        } else {
+            Err(ReadError::new("unknown field"))
+        };
     };
     let read = if extension.is_list() { read_list } else { read_optional };
     if let Some(value) = read(&extension.kind(), json, unknown)? {
@@ -153,16 +177,22 @@ fn read_any(
         None if properties.is_empty() || unknown == Unknown::Ignore => return Ok(any),
         _ => return Err(ReadError::new("expected a string").inside("@type")),
     };
-    let packed = packed_type(descriptor, type_url).ok_or_else(|| ReadError::new("unknown type").inside("@type"))?;
+    let packed = packed_type(descriptor, type_url)
+        .ok_or_else(|| ReadError::new("unknown type").inside("@type"))?;
     // Go writes `Empty` in the property `value`, and other languages write no property.
-    let is_empty_in_value = packed.full_name() == "google.protobuf.Empty" && properties.contains_key("value");
+    let is_empty_in_value =
+        packed.full_name() == "google.protobuf.Empty" && properties.contains_key("value");
     let mut others = properties.iter().filter(|(name, _)| *name != "@type");
     let message = if Form::of(&packed) == Form::Fields && !is_empty_in_value {
         read_fields(&packed, others, unknown)?
-    } else if let Some((name, _)) = others.find(|(name, _)| *name != "value" && unknown == Unknown::Reject) {
+    } else if let Some((name, _)) =
+        others.find(|(name, _)| *name != "value" && unknown == Unknown::Reject)
+    {
         return Err(ReadError::new("unknown field").inside(name));
     } else {
-        let json = properties.get("value").ok_or_else(|| ReadError::new("expected the property `value`"))?;
+        let json = properties
+            .get("value")
+            .ok_or_else(|| ReadError::new("expected the property `value`"))?;
         read_message(&packed, json, unknown).map_err(|error| error.inside("value"))?
     };
     any.set_field_by_number(1, Value::String(type_url.clone()));
@@ -182,14 +212,20 @@ fn read_list(kind: &Kind, json: &Json, unknown: Unknown) -> Result<Option<Value>
     Ok(Some(Value::List(values)))
 }
 
-fn read_map(entry: &MessageDescriptor, json: &Json, unknown: Unknown) -> Result<Option<Value>, ReadError> {
+fn read_map(
+    entry: &MessageDescriptor,
+    json: &Json,
+    unknown: Unknown,
+) -> Result<Option<Value>, ReadError> {
     if json.is_null() {
         return Ok(None);
     }
-    let (key_kind, value_kind) = (entry.map_entry_key_field().kind(), entry.map_entry_value_field().kind());
+    let (key_kind, value_kind) =
+        (entry.map_entry_key_field().kind(), entry.map_entry_value_field().kind());
     let mut values = HashMap::new();
     for (name, item) in object(json)? {
-        let key = map_key(&key_kind, name).ok_or_else(|| ReadError::new("invalid key").inside(name))?;
+        let key =
+            map_key(&key_kind, name).ok_or_else(|| ReadError::new("invalid key").inside(name))?;
         let value = read_single(&value_kind, item, unknown).map_err(|error| error.inside(name))?;
         if value.and_then(|value| values.insert(key, value)).is_some() {
             return Err(ReadError::new("the key is given twice").inside(name));
@@ -222,20 +258,37 @@ fn read_optional(kind: &Kind, json: &Json, unknown: Unknown) -> Result<Option<Va
 /// Returns `None` for the name of an enum value that is ignored.
 fn read_single(kind: &Kind, json: &Json, unknown: Unknown) -> Result<Option<Value>, ReadError> {
     let (value, expected) = match kind {
-        Kind::Message(message) => return read_message(message, json, unknown).map(Value::Message).map(Some),
+        Kind::Message(message) => {
+            return read_message(message, json, unknown).map(Value::Message).map(Some);
+        }
         Kind::Enum(enumeration) => match enum_number(enumeration, json) {
             None if json.is_string() && unknown == Unknown::Ignore => return Ok(None),
             number => (number.map(Value::EnumNumber), "a value of the enum"),
         },
-        Kind::Double => (float(json, f64::is_finite).map(Value::F64), "a 64-bit floating-point number"),
-        Kind::Float => (float(json, f32::is_finite).map(Value::F32), "a 32-bit floating-point number"),
-        Kind::Int32 | Kind::Sint32 | Kind::Sfixed32 => (integer(json).map(Value::I32), "a 32-bit integer"),
-        Kind::Int64 | Kind::Sint64 | Kind::Sfixed64 => (integer(json).map(Value::I64), "a 64-bit integer"),
-        Kind::Uint32 | Kind::Fixed32 => (integer(json).map(Value::U32), "an unsigned 32-bit integer"),
-        Kind::Uint64 | Kind::Fixed64 => (integer(json).map(Value::U64), "an unsigned 64-bit integer"),
+        Kind::Double => {
+            (float(json, f64::is_finite).map(Value::F64), "a 64-bit floating-point number")
+        }
+        Kind::Float => {
+            (float(json, f32::is_finite).map(Value::F32), "a 32-bit floating-point number")
+        }
+        Kind::Int32 | Kind::Sint32 | Kind::Sfixed32 => {
+            (integer(json).map(Value::I32), "a 32-bit integer")
+        }
+        Kind::Int64 | Kind::Sint64 | Kind::Sfixed64 => {
+            (integer(json).map(Value::I64), "a 64-bit integer")
+        }
+        Kind::Uint32 | Kind::Fixed32 => {
+            (integer(json).map(Value::U32), "an unsigned 32-bit integer")
+        }
+        Kind::Uint64 | Kind::Fixed64 => {
+            (integer(json).map(Value::U64), "an unsigned 64-bit integer")
+        }
         Kind::Bool => (json.as_bool().map(Value::Bool), "a boolean"),
         Kind::String => (json.as_str().map(|text| Value::String(text.to_owned())), "a string"),
-        Kind::Bytes => (json.as_str().and_then(decode_base64).map(|bytes| Value::Bytes(bytes.into())), "Base64"),
+        Kind::Bytes => (
+            json.as_str().and_then(decode_base64).map(|bytes| Value::Bytes(bytes.into())),
+            "Base64",
+        ),
     };
     value.map(Some).ok_or_else(|| ReadError::new(format_args!("expected {expected}")))
 }
@@ -255,7 +308,9 @@ fn integer<T: TryFrom<i128>>(json: &Json) -> Option<T> {
     // `1e3` and `1.0` are integers too. Rust prints them as `1000` and `1`.
     let from_float = || {
         let printed = number.as_f64()?.to_string();
-        let is_rounded = json.as_str().is_some_and(|text| significant_digits(text) != significant_digits(&printed));
+        let is_rounded = json
+            .as_str()
+            .is_some_and(|text| significant_digits(text) != significant_digits(&printed));
         if is_rounded { None } else { printed.parse().ok() }
     };
     T::try_from(exact.or_else(from_float)?).ok()

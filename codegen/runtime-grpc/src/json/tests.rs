@@ -3,7 +3,9 @@
 use prost::Message as _;
 use prost_reflect::{DescriptorPool, DynamicMessage};
 use prost_types::field_descriptor_proto::{Label, Type};
-use prost_types::{Any, DescriptorProto, Duration, FieldDescriptorProto, FileDescriptorProto, Timestamp};
+use prost_types::{
+    Any, DescriptorProto, Duration, FieldDescriptorProto, FileDescriptorProto, Timestamp,
+};
 
 use super::{Descriptors, MessageJson, Unknown, Unset, pool, read_message};
 
@@ -17,7 +19,11 @@ fn types() -> DescriptorPool {
         type_name: Some(".google.protobuf.Value".to_owned()),
         ..FieldDescriptorProto::default()
     };
-    let row = DescriptorProto { name: Some("Row".to_owned()), field: vec![cells], ..DescriptorProto::default() };
+    let row = DescriptorProto {
+        name: Some("Row".to_owned()),
+        field: vec![cells],
+        ..DescriptorProto::default()
+    };
     let file = FileDescriptorProto {
         name: Some("status.proto".to_owned()),
         dependency: vec!["google/protobuf/struct.proto".to_owned()],
@@ -34,7 +40,8 @@ fn rewritten(name: &str, json: &str, unknown: Unknown, unset: Unset) -> String {
     let descriptor = types().get_message_by_name(name).unwrap();
     match read_message(&descriptor, &serde_json::from_str(json).unwrap(), unknown) {
         Ok(message) => {
-            let decoded = DynamicMessage::decode(descriptor, message.encode_to_vec().as_slice()).unwrap();
+            let decoded =
+                DynamicMessage::decode(descriptor, message.encode_to_vec().as_slice()).unwrap();
             serde_json::to_string(&MessageJson::new(&decoded, unset)).unwrap()
         }
         Err(error) => error.to_string(),
@@ -54,7 +61,11 @@ fn json_is_read_and_written_as_specified() {
         ("google.protobuf.Int64Value", r#""9007199254740993.0""#, "expected a 64-bit integer"),
         ("google.protobuf.Int64Value", "-9223372036854775809", "expected a 64-bit integer"),
         ("google.protobuf.UInt64Value", "18446744073709551615", r#""18446744073709551615""#),
-        ("google.protobuf.UInt64Value", "18446744073709551616", "expected an unsigned 64-bit integer"),
+        (
+            "google.protobuf.UInt64Value",
+            "18446744073709551616",
+            "expected an unsigned 64-bit integer",
+        ),
         ("google.protobuf.BytesValue", r#""-_8""#, r#""+/8=""#),
         ("google.protobuf.Any", "{}", "{}"),
         (
@@ -63,8 +74,16 @@ fn json_is_read_and_written_as_specified() {
             r#"{"@type":"/google.protobuf.Empty"}"#,
         ),
         ("google.protobuf.Any", r#"{"@type":"/nowhere.Note"}"#, "@type: unknown type"),
-        ("google.rpc.ErrorInfo", r#"{"metadata":{"b":"","c":"","a":""}}"#, r#"{"metadata":{"a":"","b":"","c":""}}"#),
-        ("google.rpc.BadRequest", r#"{"field_violations":[{"x":1}]}"#, "field_violations.0.x: unknown field"),
+        (
+            "google.rpc.ErrorInfo",
+            r#"{"metadata":{"b":"","c":"","a":""}}"#,
+            r#"{"metadata":{"a":"","b":"","c":""}}"#,
+        ),
+        (
+            "google.rpc.BadRequest",
+            r#"{"field_violations":[{"x":1}]}"#,
+            "field_violations.0.x: unknown field",
+        ),
         (
             "google.rpc.RetryInfo",
             r#"{"retryDelay":"1s","retry_delay":"2s"}"#,
@@ -96,10 +115,25 @@ fn the_largest_float_can_be_read() {
 #[test]
 fn values_without_json_are_errors() {
     fn error(name: &str, message: &impl prost::Message) -> String {
-        Descriptors::new(&[]).serialize(name, message, serde_json::value::Serializer).unwrap_err().to_string()
+        Descriptors::new(&[])
+            .serialize(name, message, serde_json::value::Serializer)
+            .unwrap_err()
+            .to_string()
     }
-    assert_eq!(error("google.protobuf.Timestamp", &Timestamp { seconds: 1, nanos: -1 }), "`nanos` is out of range");
-    assert_eq!(error("google.protobuf.Duration", &Duration { seconds: 1, nanos: -1 }), "`nanos` is out of range");
-    let pack = |inner: Any, _| Any { type_url: "/google.protobuf.Any".to_owned(), value: inner.encode_to_vec() };
-    assert_eq!(error("google.protobuf.Any", &(0..200).fold(Any::default(), pack)), "the message is nested too deeply");
+    assert_eq!(
+        error("google.protobuf.Timestamp", &Timestamp { seconds: 1, nanos: -1 }),
+        "`nanos` is out of range"
+    );
+    assert_eq!(
+        error("google.protobuf.Duration", &Duration { seconds: 1, nanos: -1 }),
+        "`nanos` is out of range"
+    );
+    let pack = |inner: Any, _| Any {
+        type_url: "/google.protobuf.Any".to_owned(),
+        value: inner.encode_to_vec(),
+    };
+    assert_eq!(
+        error("google.protobuf.Any", &(0..200).fold(Any::default(), pack)),
+        "the message is nested too deeply"
+    );
 }

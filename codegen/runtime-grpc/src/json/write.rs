@@ -2,13 +2,16 @@
 
 use base64::display::Base64Display;
 use base64::engine::general_purpose::STANDARD;
-use prost_reflect::{DynamicMessage, EnumDescriptor, FieldDescriptor, Kind, MapKey, ReflectMessage as _, Value};
+use prost_reflect::{
+    DynamicMessage, EnumDescriptor, FieldDescriptor, Kind, MapKey, ReflectMessage as _, Value,
+};
 use serde::ser::{Error, SerializeMap};
 use serde::{Serialize, Serializer};
 
 use super::{Form, packed_type};
 
-/// prost's limit for nested messages. It starts anew inside each `Any`, so the writer has to count too.
+/// prost's limit for nested messages. It starts anew inside each `Any`, so the writer has to count
+/// too.
 const MAX_DEPTH: u8 = 100;
 
 const NANOS_PER_SECOND: i32 = 1_000_000_000;
@@ -18,8 +21,8 @@ const NANOS_PER_SECOND: i32 = 1_000_000_000;
 pub enum Unset {
     /// They have no property, which is the canonical form.
     Omit,
-    /// As in grpc-gateway, they are `null` if they have presence, and else their default. Fields of a `oneof` and
-    /// `optional` fields of proto3 are omitted.
+    /// As in grpc-gateway, they are `null` if they have presence, and else their default. Fields of
+    /// a `oneof` and `optional` fields of proto3 are omitted.
     Write,
 }
 
@@ -51,12 +54,17 @@ impl Serialize for MessageJson<'_> {
         let (message, style) = (self.message, Style { depth: self.style.depth + 1, ..self.style });
         let descriptor = message.descriptor();
         match (Form::of(&descriptor), descriptor.get_field(1)) {
-            (Form::Wrapper, Some(field)) => FieldJson { message, field: &field, style }.serialize(serializer),
-            (Form::Special, _) if has_invalid_nanos(message) => Err(S::Error::custom("`nanos` is out of range")),
+            (Form::Wrapper, Some(field)) => {
+                FieldJson { message, field: &field, style }.serialize(serializer)
+            }
+            (Form::Special, _) if has_invalid_nanos(message) => {
+                Err(S::Error::custom("`nanos` is out of range"))
+            }
             (Form::Special, _) => message.serialize(serializer),
             (form, _) => {
                 let mut map = serializer.serialize_map(None)?;
-                let write = if form == Form::Any { write_any::<S::SerializeMap> } else { write_fields };
+                let write =
+                    if form == Form::Any { write_any::<S::SerializeMap> } else { write_fields };
                 write(message, style, &mut map)?;
                 map.end()
             }
@@ -90,7 +98,11 @@ impl Serialize for FieldJson<'_> {
     }
 }
 
-fn write_fields<M: SerializeMap>(message: &DynamicMessage, style: Style, map: &mut M) -> Result<(), M::Error> {
+fn write_fields<M: SerializeMap>(
+    message: &DynamicMessage,
+    style: Style,
+    map: &mut M,
+) -> Result<(), M::Error> {
     let descriptor = message.descriptor();
     for field in descriptor.fields() {
         let is_wanted = style.unset == Unset::Write && field.containing_oneof().is_none();
@@ -101,20 +113,29 @@ fn write_fields<M: SerializeMap>(message: &DynamicMessage, style: Style, map: &m
         }
     }
     for (extension, value) in message.extensions() {
-        map.serialize_entry(extension.json_name(), &ValueJson { value, kind: &extension.kind(), style })?;
+        map.serialize_entry(
+            extension.json_name(),
+            &ValueJson { value, kind: &extension.kind(), style },
+        )?;
     }
     Ok(())
 }
 
-fn write_any<M: SerializeMap>(message: &DynamicMessage, style: Style, map: &mut M) -> Result<(), M::Error> {
+fn write_any<M: SerializeMap>(
+    message: &DynamicMessage,
+    style: Style,
+    map: &mut M,
+) -> Result<(), M::Error> {
     let any: prost_types::Any = message.transcode_to().map_err(M::Error::custom)?;
     if any.type_url.is_empty() && any.value.is_empty() {
         return Ok(());
     }
-    let descriptor = packed_type(&message.descriptor(), &any.type_url)
-        .ok_or_else(|| M::Error::custom(format_args!("the type `{}` of an `Any` is unknown", any.type_url)))?;
+    let descriptor = packed_type(&message.descriptor(), &any.type_url).ok_or_else(|| {
+        M::Error::custom(format_args!("the type `{}` of an `Any` is unknown", any.type_url))
+    })?;
     let form = Form::of(&descriptor);
-    let packed = DynamicMessage::decode(descriptor, any.value.as_slice()).map_err(M::Error::custom)?;
+    let packed =
+        DynamicMessage::decode(descriptor, any.value.as_slice()).map_err(M::Error::custom)?;
     map.serialize_entry("@type", &any.type_url)?;
     if form == Form::Fields {
         write_fields(&packed, style, map)
@@ -159,12 +180,16 @@ impl Serialize for ValueJson<'_> {
             Value::Bytes(bytes) => serializer.collect_str(&Base64Display::new(bytes, &STANDARD)),
             Value::EnumNumber(number) => write_enum(kind.as_enum(), *number, serializer),
             Value::Message(message) => MessageJson { message, style }.serialize(serializer),
-            Value::List(items) => serializer.collect_seq(items.iter().map(|value| ValueJson { value, kind, style })),
+            Value::List(items) => {
+                serializer.collect_seq(items.iter().map(|value| ValueJson { value, kind, style }))
+            }
             Value::Map(entries) => {
                 // The same message always has the same text.
                 let mut entries: Vec<_> = entries.iter().collect();
                 entries.sort_unstable_by_key(|(key, _)| *key);
-                let entries = entries.into_iter().map(|(key, value)| (key_text(key), ValueJson { value, kind, style }));
+                let entries = entries
+                    .into_iter()
+                    .map(|(key, value)| (key_text(key), ValueJson { value, kind, style }));
                 serializer.collect_map(entries)
             }
         }
@@ -180,7 +205,8 @@ fn write_enum<S: Serializer>(
         return serializer.serialize_unit();
     }
     // Of several aliases, the one that is declared first is written.
-    let mut values = descriptor.into_iter().flat_map(|descriptor| &descriptor.enum_descriptor_proto().value);
+    let mut values =
+        descriptor.into_iter().flat_map(|descriptor| &descriptor.enum_descriptor_proto().value);
     match values.find(|value| value.number() == number) {
         Some(value) => serializer.serialize_str(value.name()),
         None => serializer.serialize_i32(number),

@@ -1,6 +1,7 @@
 //! `Debug` for messages with secret fields.
 
-/// Implements `Debug` for a message, a `oneof` or an enum; fields marked `secret` are printed as `[redacted]`.
+/// Implements `Debug` for a message, a `oneof` or an enum; fields marked `secret` are printed as
+/// `[redacted]`.
 #[doc(hidden)]
 #[macro_export]
 macro_rules! redacted {

@@ -14,16 +14,18 @@ use tower_layer::{Identity, Stack};
 use super::RestLayer;
 use crate::RestBindings;
 
-/// Returns a builder with the settings of [`standard::server`](crate::standard::server()), for gRPC and REST.
+/// Returns a builder with the settings of [`standard::server`](crate::standard::server()), for gRPC
+/// and REST.
 pub fn server(bindings: RestBindings) -> Builder {
     let transport = crate::standard::server().accept_http1(true);
     Builder { transport, rest: RestLayer::new(bindings), layers: Identity::new() }
 }
 
-/// Takes the place of tonic's builder, whose `timeout` and `load_shed` act in front of all layers: a REST caller would
-/// receive their refusals as an empty response with the HTTP status 200.
+/// Takes the place of tonic's builder, whose `timeout` and `load_shed` act in front of all layers:
+/// a REST caller would receive their refusals as an empty response with the HTTP status 200.
 ///
-/// To shed load, pass tower's `LoadShedLayer` and then its `GlobalConcurrencyLimitLayer` to [`Builder::layer`].
+/// To shed load, pass tower's `LoadShedLayer` and then its `GlobalConcurrencyLimitLayer` to
+/// [`Builder::layer`].
 #[derive(Debug, Clone)]
 #[must_use]
 pub struct Builder<L = Identity> {
@@ -60,12 +62,19 @@ impl<L> Builder<L> {
 
     /// Adds a layer, which sees only gRPC. Earlier layers receive a request first.
     pub fn layer<N>(self, layer: N) -> Builder<Stack<N, L>> {
-        Builder { transport: self.transport, rest: self.rest, layers: Stack::new(layer, self.layers) }
+        Builder {
+            transport: self.transport,
+            rest: self.rest,
+            layers: Stack::new(layer, self.layers),
+        }
     }
 
     /// Serves both protocols over TLS.
     #[cfg(feature = "tls")]
-    pub fn tls_config(self, config: tonic::transport::ServerTlsConfig) -> Result<Self, tonic::transport::Error> {
+    pub fn tls_config(
+        self,
+        config: tonic::transport::ServerTlsConfig,
+    ) -> Result<Self, tonic::transport::Error> {
         Ok(Self { transport: self.transport.tls_config(config)?, ..self })
     }
 

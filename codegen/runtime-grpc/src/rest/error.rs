@@ -56,20 +56,25 @@ fn status_json(status: &Status, details: Vec<Json>) -> Json {
     json
 }
 
-/// A detail of a type that the protos do not have stays encoded, so that the error itself still arrives.
+/// A detail of a type that the protos do not have stays encoded, so that the error itself still
+/// arrives.
 fn detail_json(detail: &Any, pool: &DescriptorPool) -> Json {
     let readable = pool.get_message_by_name("google.protobuf.Any").and_then(|any| {
         let any = DynamicMessage::decode(any, detail.encode_to_vec().as_slice()).ok()?;
         serde_json::to_value(MessageJson::new(&any, Unset::Write)).ok()
     });
-    readable.unwrap_or_else(|| json!({ "@type": detail.type_url, "value": STANDARD.encode(&detail.value) }))
+    readable.unwrap_or_else(
+        || json!({ "@type": detail.type_url, "value": STANDARD.encode(&detail.value) }),
+    )
 }
 
 /// The mapping in `google/rpc/code.proto`.
 fn http_status(code: Code) -> StatusCode {
     match code {
         Code::Ok => StatusCode::OK,
-        Code::InvalidArgument | Code::FailedPrecondition | Code::OutOfRange => StatusCode::BAD_REQUEST,
+        Code::InvalidArgument | Code::FailedPrecondition | Code::OutOfRange => {
+            StatusCode::BAD_REQUEST
+        }
         Code::Unauthenticated => StatusCode::UNAUTHORIZED,
         Code::PermissionDenied => StatusCode::FORBIDDEN,
         Code::NotFound => StatusCode::NOT_FOUND,

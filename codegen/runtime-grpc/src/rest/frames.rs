@@ -61,7 +61,8 @@ impl Messages {
                 Some(Err(status)) => return Poll::Ready(Received::End(status)),
                 None => HeaderMap::new(),
             };
-            let status = Status::from_header_map(&trailers).unwrap_or_else(|| internal("the response has no status"));
+            let status = Status::from_header_map(&trailers)
+                .unwrap_or_else(|| internal("the response has no status"));
             return Poll::Ready(Received::End(status));
         }
     }

@@ -23,13 +23,15 @@ pub(super) struct Source<'a> {
 }
 
 impl Source<'_> {
-    /// Returns the body of the gRPC request. For a request stream, each JSON value in `body` is a message.
+    /// Returns the body of the gRPC request. For a request stream, each JSON value in `body` is a
+    /// message.
     pub(super) fn encode(&self, body: Vec<u8>) -> Result<Vec<u8>, Status> {
         let route = &self.matched.route;
         let (request, mut encoded) = (route.method.input(), Vec::new());
         let mut append = |message: DynamicMessage, json: Option<&Json>| {
             frames::append(&self.complete(message, json)?, &mut encoded)?;
-            // The parameters are repeated in each message, so the result can be much larger than the body.
+            // The parameters are repeated in each message, so the result can be much larger than
+            // the body.
             if encoded.len().saturating_sub(frames::HEADER_SIZE) > self.limit {
                 return Err(too_large(self.limit));
             }
@@ -39,8 +41,11 @@ impl Source<'_> {
             Some(part) if part.is_raw(&request) => append(self.read_raw(part, body), None)?,
             Some(part) if route.method.is_client_streaming() => {
                 let parameters_size = self.parameters_size();
-                for (index, json) in serde_json::Deserializer::from_slice(&body).into_iter::<Json>().enumerate() {
-                    // Each message reads the parameters again, including those that add nothing to its size.
+                for (index, json) in
+                    serde_json::Deserializer::from_slice(&body).into_iter::<Json>().enumerate()
+                {
+                    // Each message reads the parameters again, including those that add nothing to
+                    // its size.
                     if index.saturating_mul(parameters_size) > self.limit {
                         return Err(too_large(self.limit));
                     }
@@ -58,7 +63,8 @@ impl Source<'_> {
     }
 
     fn parameters_size(&self) -> usize {
-        let query = if matches!(self.matched.route.body, Some(Part::Whole)) { "" } else { self.query };
+        let query =
+            if matches!(self.matched.route.body, Some(Part::Whole)) { "" } else { self.query };
         query.len() + self.matched.variables.iter().map(String::len).sum::<usize>()
     }
 
@@ -87,12 +93,19 @@ impl Source<'_> {
         Ok(message)
     }
 
-    /// Adds what is not in the body. The path comes last, so that a check of the URL also holds for the message.
-    fn complete(&self, mut message: DynamicMessage, json: Option<&Json>) -> Result<DynamicMessage, Status> {
+    /// Adds what is not in the body. The path comes last, so that a check of the URL also holds for
+    /// the message.
+    fn complete(
+        &self,
+        mut message: DynamicMessage,
+        json: Option<&Json>,
+    ) -> Result<DynamicMessage, Status> {
         let route = &self.matched.route;
         parameters::apply_query(route, self.query, &mut message)?;
         parameters::apply_path(self.matched, &mut message)?;
-        if let (Some(mask), Some(Part::Field(body)), Some(json)) = (&route.update_mask, &route.body, json) {
+        if let (Some(mask), Some(Part::Field(body)), Some(json)) =
+            (&route.update_mask, &route.body, json)
+        {
             update_mask::fill(message.get_field_mut(mask), body, json, self.limit)?;
         }
         if message.fields().any(|(_, value)| is_deeper_than(value, MAX_DEPTH)) {
@@ -105,7 +118,9 @@ impl Source<'_> {
 fn is_deeper_than(value: &Value, levels: usize) -> bool {
     match value {
         Value::Message(_) | Value::Map(_) if levels == 0 => true,
-        Value::Message(message) => message.fields().any(|(_, value)| is_deeper_than(value, levels - 1)),
+        Value::Message(message) => {
+            message.fields().any(|(_, value)| is_deeper_than(value, levels - 1))
+        }
         // Each entry is a message on the wire.
         Value::Map(entries) => entries.values().any(|value| is_deeper_than(value, levels - 1)),
         Value::List(items) => items.iter().any(|value| is_deeper_than(value, levels)),

@@ -8,9 +8,10 @@
 //! # }
 //! ```
 //!
-//! The layer turns each HTTP request into a gRPC request for the service behind it, so authenticators, interceptors and
-//! later layers see only gRPC. The message is read when the service asks for it: after authentication, and within the
-//! deadline. Responses have the form that grpc-gateway gives them.
+//! The layer turns each HTTP request into a gRPC request for the service behind it, so
+//! authenticators, interceptors and later layers see only gRPC. The message is read when the
+//! service asks for it: after authentication, and within the deadline. Responses have the form that
+//! grpc-gateway gives them.
 
 mod builder;
 mod error;
@@ -41,7 +42,8 @@ use crate::RestBindings;
 
 /// The layer that [`server`] adds. Use it directly to put a layer such as CORS in front of it.
 ///
-/// Then do not set `timeout` or `load_shed` of tonic's builder; [`Builder`] gives the reason and the alternatives.
+/// Then do not set `timeout` or `load_shed` of tonic's builder; [`Builder`] gives the reason and
+/// the alternatives.
 #[derive(Debug, Clone)]
 pub struct RestLayer {
     routes: Arc<Routes>,
@@ -52,10 +54,12 @@ pub struct RestLayer {
 impl RestLayer {
     /// Takes `REST_BINDINGS` of a generated crate.
     pub fn new(bindings: RestBindings) -> Self {
-        Self { routes: Arc::default(), body_timeout: Duration::from_secs(30), timeout: None }.with_bindings(bindings)
+        Self { routes: Arc::default(), body_timeout: Duration::from_secs(30), timeout: None }
+            .with_bindings(bindings)
     }
 
-    /// Adds the routes of another contract. Of two routes that match the same requests, the earlier one is served.
+    /// Adds the routes of another contract. Of two routes that match the same requests, the earlier
+    /// one is served.
     #[must_use]
     pub fn with_bindings(mut self, bindings: RestBindings) -> Self {
         Arc::make_mut(&mut self.routes).add(bindings);
@@ -68,7 +72,8 @@ impl RestLayer {
         Self { body_timeout, ..self }
     }
 
-    /// Limits the time until a service begins its response, for gRPC and REST. The error is `DEADLINE_EXCEEDED`.
+    /// Limits the time until a service begins its response, for gRPC and REST. The error is
+    /// `DEADLINE_EXCEEDED`.
     #[must_use]
     pub fn timeout(self, timeout: Duration) -> Self {
         Self { timeout: Some(timeout), ..self }
@@ -83,7 +88,8 @@ impl<S> Layer<S> for RestLayer {
     }
 }
 
-/// A gRPC service that also responds to REST. Requests with a media type of gRPC or gRPC-Web pass unchanged.
+/// A gRPC service that also responds to REST. Requests with a media type of gRPC or gRPC-Web pass
+/// unchanged.
 #[derive(Debug, Clone)]
 pub struct Rest<S> {
     inner: S,
@@ -113,16 +119,19 @@ where
         if is_grpc(request.headers()) {
             return Box::pin(within(self.layer.timeout, self.inner.call(request)));
         }
-        let accepted = self.layer.routes.find(request.method(), request.uri().path()).and_then(|matched| {
-            // tonic's server starts a timer after this call, and would report its expiry with the HTTP status 200.
-            request::deadline(request.headers()).map(|deadline| (matched, deadline))
-        });
+        let accepted =
+            self.layer.routes.find(request.method(), request.uri().path()).and_then(|matched| {
+                // tonic's server starts a timer after this call, and would report its expiry with
+                // the HTTP status 200.
+                request::deadline(request.headers()).map(|deadline| (matched, deadline))
+            });
         let (matched, deadline) = match accepted {
             Ok(accepted) => accepted,
             Err(status) => return Box::pin(std::future::ready(Ok(error::refusal(&status)))),
         };
         let reply = Reply::new(Arc::clone(&matched.route), request.headers());
-        let responding = self.inner.call(request::to_grpc(request, matched, self.layer.body_timeout));
+        let responding =
+            self.inner.call(request::to_grpc(request, matched, self.layer.body_timeout));
         let responding = within(self.layer.timeout, responding);
         Box::pin(async move {
             let converting = async {
@@ -131,13 +140,18 @@ where
             };
             let Some(deadline) = deadline else { return Ok(converting.await) };
             let response = tokio::time::timeout_at(deadline, converting).await;
-            Ok(response.unwrap_or_else(|_| reply.failure(&Status::deadline_exceeded("the deadline has passed"))))
+            Ok(response.unwrap_or_else(|_| {
+                reply.failure(&Status::deadline_exceeded("the deadline has passed"))
+            }))
         })
     }
 }
 
 /// Waits for the head of a gRPC response, but no longer than the timeout of the server.
-async fn within<F, B, E>(timeout: Option<Duration>, responding: F) -> Result<http::Response<Body>, E>
+async fn within<F, B, E>(
+    timeout: Option<Duration>,
+    responding: F,
+) -> Result<http::Response<Body>, E>
 where
     F: Future<Output = Result<http::Response<B>, E>>,
     B: HttpBody<Data = Bytes> + Send + 'static,
@@ -147,12 +161,18 @@ where
         None => responding.await,
         Some(timeout) => match tokio::time::timeout(timeout, responding).await {
             Ok(result) => result,
-            Err(_) => return Ok(Status::deadline_exceeded("the timeout of the server has passed").into_http()),
+            Err(_) => {
+                return Ok(
+                    Status::deadline_exceeded("the timeout of the server has passed").into_http()
+                );
+            }
         },
     };
     result.map(|response| response.map(Body::new))
 }
 
 fn is_grpc(headers: &http::HeaderMap) -> bool {
-    headers.get(http::header::CONTENT_TYPE).is_some_and(|value| value.as_bytes().starts_with(b"application/grpc"))
+    headers
+        .get(http::header::CONTENT_TYPE)
+        .is_some_and(|value| value.as_bytes().starts_with(b"application/grpc"))
 }

@@ -23,16 +23,25 @@ enum Place {
 
 pub(super) fn apply_path(matched: &Matched, message: &mut DynamicMessage) -> Result<(), Status> {
     let Route { template, path_fields, .. } = &*matched.route;
-    for ((variable, fields), text) in template.variables.iter().zip(path_fields).zip(&matched.variables) {
-        let place = if template.has_several_segments(variable) { Place::Segments } else { Place::Segment };
+    for ((variable, fields), text) in
+        template.variables.iter().zip(path_fields).zip(&matched.variables)
+    {
+        let place =
+            if template.has_several_segments(variable) { Place::Segments } else { Place::Segment };
         let result = decode(text, place).and_then(|text| set(message, fields, None, &text));
-        result.map_err(|reason| invalid(format!("invalid path parameter `{}`: {reason}", variable.field)))?;
+        result.map_err(|reason| {
+            invalid(format!("invalid path parameter `{}`: {reason}", variable.field))
+        })?;
     }
     Ok(())
 }
 
 /// Parameters that name no field, or one of the path or the body, are ignored.
-pub(super) fn apply_query(route: &Route, query: &str, message: &mut DynamicMessage) -> Result<(), Status> {
+pub(super) fn apply_query(
+    route: &Route,
+    query: &str,
+    message: &mut DynamicMessage,
+) -> Result<(), Status> {
     if query.is_empty() || matches!(route.body, Some(Part::Whole)) {
         return Ok(());
     }
@@ -40,32 +49,49 @@ pub(super) fn apply_query(route: &Route, query: &str, message: &mut DynamicMessa
     let mut seen = HashSet::new();
     for pair in query.split('&') {
         let (encoded_name, text) = pair.split_once('=').unwrap_or((pair, ""));
-        let refusal = |reason: String| invalid(format!("invalid query parameter `{encoded_name}`: {reason}"));
+        let refusal =
+            |reason: String| invalid(format!("invalid query parameter `{encoded_name}`: {reason}"));
         let name = decode(encoded_name, Place::Query).map_err(refusal)?;
         let (path, key) = match name.strip_suffix(']').and_then(|name| name.split_once('[')) {
             Some((path, key)) => (path, Some(key)),
             None => (&*name, None),
         };
-        let Some(fields) = fields_along(&request, path).filter(|fields| !is_bound(route, fields)) else { continue };
+        let Some(fields) = fields_along(&request, path).filter(|fields| !is_bound(route, fields))
+        else {
+            continue;
+        };
         if fields.len() > MAX_DEPTH {
             return Err(nested_too_deeply());
         }
         let numbers: Vec<u32> = fields.iter().map(FieldDescriptor::number).collect();
-        if !fields.last().is_some_and(FieldDescriptor::is_list) && !seen.insert((numbers, key.map(str::to_owned))) {
+        if !fields.last().is_some_and(FieldDescriptor::is_list)
+            && !seen.insert((numbers, key.map(str::to_owned)))
+        {
             return Err(refusal("it is given more than once".to_owned()));
         }
-        decode(text, Place::Query).and_then(|text| set(message, &fields, key, &text)).map_err(refusal)?;
+        decode(text, Place::Query)
+            .and_then(|text| set(message, &fields, key, &text))
+            .map_err(refusal)?;
     }
     Ok(())
 }
 
 fn is_bound(route: &Route, fields: &[FieldDescriptor]) -> bool {
     let is_in_body = matches!(&route.body, Some(Part::Field(body)) if fields.first() == Some(body));
-    is_in_body || route.path_fields.iter().any(|bound| fields.starts_with(bound) || bound.starts_with(fields))
+    is_in_body
+        || route
+            .path_fields
+            .iter()
+            .any(|bound| fields.starts_with(bound) || bound.starts_with(fields))
 }
 
 /// Sets the last of the fields. A list or a map gets one more value.
-fn set(message: &mut DynamicMessage, fields: &[FieldDescriptor], key: Option<&str>, text: &str) -> Result<(), String> {
+fn set(
+    message: &mut DynamicMessage,
+    fields: &[FieldDescriptor],
+    key: Option<&str>,
+    text: &str,
+) -> Result<(), String> {
     let Some((field, inner)) = fields.split_first() else { return Ok(()) };
     if let Some(oneof) = field.containing_oneof()
         && oneof.fields().any(|other| other != *field && message.has_field(&other))
@@ -73,7 +99,10 @@ fn set(message: &mut DynamicMessage, fields: &[FieldDescriptor], key: Option<&st
         return Err(format!("another field of `{}` is set", oneof.name()));
     }
     if !inner.is_empty() {
-        return message.get_field_mut(field).as_message_mut().map_or(Ok(()), |nested| set(nested, inner, key, text));
+        return message
+            .get_field_mut(field)
+            .as_message_mut()
+            .map_or(Ok(()), |nested| set(nested, inner, key, text));
     }
     let Some(value) = parse(field, key, text)? else { return Ok(()) };
     match (message.get_field_mut(field), value) {
@@ -85,7 +114,8 @@ fn set(message: &mut DynamicMessage, fields: &[FieldDescriptor], key: Option<&st
 }
 
 fn parse(field: &FieldDescriptor, key: Option<&str>, text: &str) -> Result<Option<Value>, String> {
-    let mask = single_message(field).filter(|message| message.full_name() == "google.protobuf.FieldMask");
+    let mask =
+        single_message(field).filter(|message| message.full_name() == "google.protobuf.FieldMask");
     let json = match (field.kind(), key, mask) {
         (Kind::Message(entry), Some(key), _) if field.is_map() => {
             let value = to_json(&entry.map_entry_value_field().kind(), text)?;
@@ -102,7 +132,8 @@ fn parse(field: &FieldDescriptor, key: Option<&str>, text: &str) -> Result<Optio
 
 /// Most values have the text that they have as a string in ProtoJSON.
 fn to_json(kind: &Kind, text: &str) -> Result<Json, String> {
-    let well_known = kind.as_message().and_then(|message| message.full_name().strip_prefix("google.protobuf."));
+    let well_known =
+        kind.as_message().and_then(|message| message.full_name().strip_prefix("google.protobuf."));
     match (kind, well_known) {
         (Kind::Bool, _) | (_, Some("BoolValue")) => match text {
             "true" | "True" | "TRUE" | "t" | "T" | "1" => Ok(Json::Bool(true)),
@@ -112,15 +143,19 @@ fn to_json(kind: &Kind, text: &str) -> Result<Json, String> {
         (Kind::Enum(enumeration), _) => {
             let numbered = text.parse().ok().and_then(|number| enumeration.get_value(number));
             let value = enumeration.get_value_by_name(text).or(numbered);
-            let value = value.ok_or_else(|| format!("expected a value of `{}`", enumeration.name()))?;
+            let value =
+                value.ok_or_else(|| format!("expected a value of `{}`", enumeration.name()))?;
             Ok(value.number().into())
         }
-        (_, Some("Struct" | "Value")) => serde_json::from_str(text).map_err(|error| error.to_string()),
+        (_, Some("Struct" | "Value")) => {
+            serde_json::from_str(text).map_err(|error| error.to_string())
+        }
         _ => Ok(text.into()),
     }
 }
 
-/// Accepts the names of JSON, which ProtoJSON requires, and those of the proto, which grpc-gateway requires.
+/// Accepts the names of JSON, which ProtoJSON requires, and those of the proto, which grpc-gateway
+/// requires.
 fn field_mask(descriptor: MessageDescriptor, text: &str) -> Value {
     let snake_case = |path: &str| {
         let mut name = String::new();
@@ -131,7 +166,10 @@ fn field_mask(descriptor: MessageDescriptor, text: &str) -> Value {
         Value::String(name)
     };
     let mut mask = DynamicMessage::new(descriptor);
-    mask.set_field_by_name("paths", Value::List(text.split_terminator(',').map(snake_case).collect()));
+    mask.set_field_by_name(
+        "paths",
+        Value::List(text.split_terminator(',').map(snake_case).collect()),
+    );
     Value::Message(mask)
 }
 

@@ -20,7 +20,8 @@ use crate::timeout::parse_timeout;
 /// tonic's default for a received message.
 const DEFAULT_LIMIT: usize = 4 << 20;
 
-/// An extension of each translated request, in which the service leaves its limit for messages before it reads one.
+/// An extension of each translated request, in which the service leaves its limit for messages
+/// before it reads one.
 #[derive(Debug, Clone, Default)]
 pub(crate) struct BodyLimit(Arc<OnceLock<usize>>);
 
@@ -33,15 +34,22 @@ impl BodyLimit {
 pub(super) fn deadline(headers: &HeaderMap) -> Result<Option<Instant>, Status> {
     let Some(value) = headers.get("grpc-timeout") else { return Ok(None) };
     let timeout = value.to_str().ok().and_then(parse_timeout);
-    let timeout = timeout.ok_or_else(|| Status::invalid_argument("the header `grpc-timeout` is invalid"))?;
+    let timeout =
+        timeout.ok_or_else(|| Status::invalid_argument("the header `grpc-timeout` is invalid"))?;
     Ok(Instant::now().checked_add(timeout))
 }
 
-/// The headers become the metadata. The body is not read until the service polls that of the gRPC request.
-pub(super) fn to_grpc(request: Request<Body>, matched: Matched, body_timeout: Duration) -> Request<Body> {
+/// The headers become the metadata. The body is not read until the service polls that of the gRPC
+/// request.
+pub(super) fn to_grpc(
+    request: Request<Body>,
+    matched: Matched,
+    body_timeout: Duration,
+) -> Request<Body> {
     let (mut parts, body) = request.into_parts();
     let uri = std::mem::replace(&mut parts.uri, matched.route.grpc_uri.clone());
-    let content_type = parts.headers.insert(header::CONTENT_TYPE, HeaderValue::from_static("application/grpc"));
+    let content_type =
+        parts.headers.insert(header::CONTENT_TYPE, HeaderValue::from_static("application/grpc"));
     // The messages between this layer and the service are never compressed.
     for name in ["content-length", "grpc-encoding", "grpc-accept-encoding"] {
         parts.headers.remove(name);
@@ -54,15 +62,26 @@ pub(super) fn to_grpc(request: Request<Body>, matched: Matched, body_timeout: Du
         let limit = limit.0.get().copied().unwrap_or(DEFAULT_LIMIT);
         let body = if matched.route.body.is_some() {
             let timed = tokio::time::timeout(body_timeout, read_body(body, limit)).await;
-            timed.map_err(|_| Status::deadline_exceeded("the request body did not arrive in time"))??
+            timed.map_err(|_| {
+                Status::deadline_exceeded("the request body did not arrive in time")
+            })??
         } else {
             Vec::new()
         };
-        let content_type = content_type.as_ref().and_then(|value| value.to_str().ok()).unwrap_or_default();
-        let source = Source { matched: &matched, query: uri.query().unwrap_or_default(), content_type, limit };
+        let content_type =
+            content_type.as_ref().and_then(|value| value.to_str().ok()).unwrap_or_default();
+        let source = Source {
+            matched: &matched,
+            query: uri.query().unwrap_or_default(),
+            content_type,
+            limit,
+        };
         source.encode(body).map(|frames| Frame::data(Bytes::from(frames)))
     };
-    Request::from_parts(parts, Body::new(StreamBody::new(tokio_stream::once(reading).then(std::convert::identity))))
+    Request::from_parts(
+        parts,
+        Body::new(StreamBody::new(tokio_stream::once(reading).then(std::convert::identity))),
+    )
 }
 
 async fn read_body(mut body: Body, limit: usize) -> Result<Vec<u8>, Status> {

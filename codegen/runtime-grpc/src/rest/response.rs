@@ -1,6 +1,7 @@
 //! Turns a gRPC response into an HTTP response.
 //!
-//! A stream has a line of JSON for each message, `{"result": …}`, and ends with `{"error": …}` if it fails.
+//! A stream has a line of JSON for each message, `{"result": …}`, and ends with `{"error": …}` if
+//! it fails.
 
 use std::pin::Pin;
 use std::sync::Arc;
@@ -36,16 +37,26 @@ struct Content {
 
 impl Reply {
     pub(super) fn new(route: Arc<Route>, headers: &HeaderMap) -> Self {
-        let mut codings = headers.get_all(header::TE).iter().filter_map(|value| value.to_str().ok());
-        Self { route, accepts_trailers: codings.any(|coding| coding.to_ascii_lowercase().contains("trailers")) }
+        let mut codings =
+            headers.get_all(header::TE).iter().filter_map(|value| value.to_str().ok());
+        Self {
+            route,
+            accepts_trailers: codings
+                .any(|coding| coding.to_ascii_lowercase().contains("trailers")),
+        }
     }
 
-    pub(super) async fn convert(&self, response: Result<Response<Body>, StdError>) -> Response<Body> {
+    pub(super) async fn convert(
+        &self,
+        response: Result<Response<Body>, StdError>,
+    ) -> Response<Body> {
         let (parts, body) = match response {
             Ok(response) if super::is_grpc(response.headers()) => response.into_parts(),
             // A layer in front of the service has responded in its own way.
             Ok(response) => return response,
-            Err(error) => return self.failure(&Status::try_from_error(error).unwrap_or_else(internal)),
+            Err(error) => {
+                return self.failure(&Status::try_from_error(error).unwrap_or_else(internal));
+            }
         };
         let mut messages = Messages::new(body);
         let (first, headers) = match Status::from_header_map(&parts.headers) {
@@ -67,10 +78,16 @@ impl Reply {
         self.finish(error::head(status), error_bytes(&self.route, status), status)
     }
 
-    async fn single(&self, first: Received, mut messages: Messages) -> Result<Response<Body>, Status> {
+    async fn single(
+        &self,
+        first: Received,
+        mut messages: Messages,
+    ) -> Result<Response<Body>, Status> {
         let message = match first {
             Received::Message(message) => message,
-            Received::End(status) if status.code() == Code::Ok => return Err(internal("the response has no message")),
+            Received::End(status) if status.code() == Code::Ok => {
+                return Err(internal("the response has no message"));
+            }
             Received::End(status) => return Err(status),
         };
         let status = match messages.receive().await {
@@ -87,12 +104,14 @@ impl Reply {
         let Content { media_type, bytes } = match first {
             Received::Message(message) => content(&self.route, message)?,
             Received::End(status) if status.code() == Code::Ok => {
-                let media_type = if is_raw(&self.route) { bytes_media_type() } else { lines_media_type() };
+                let media_type =
+                    if is_raw(&self.route) { bytes_media_type() } else { lines_media_type() };
                 return Ok(success(media_type).map(|()| Body::empty()));
             }
             Received::End(status) => return Err(status),
         };
-        let chunks = Chunks { route: Arc::clone(&self.route), first: Some(bytes), messages: Some(messages) };
+        let chunks =
+            Chunks { route: Arc::clone(&self.route), first: Some(bytes), messages: Some(messages) };
         Ok(success(media_type).map(|()| Body::new(StreamBody::new(chunks))))
     }
 
@@ -100,7 +119,11 @@ impl Reply {
     fn finish(&self, mut head: Response<()>, bytes: Bytes, status: &Status) -> Response<Body> {
         let mut trailers = HeaderMap::new();
         if self.accepts_trailers {
-            append_metadata(&mut trailers, "grpc-trailer-", &status.metadata().clone().into_headers());
+            append_metadata(
+                &mut trailers,
+                "grpc-trailer-",
+                &status.metadata().clone().into_headers(),
+            );
         }
         if trailers.is_empty() {
             return head.map(|()| Body::new(Full::new(bytes)));
@@ -140,7 +163,8 @@ impl Stream for Chunks {
         this.messages = None;
         Poll::Ready(match status.code() {
             Code::Ok => None,
-            // JSON at the end of a download would pass for a part of the file, so the response is cut off.
+            // JSON at the end of a download would pass for a part of the file, so the response is
+            // cut off.
             _ if is_raw(&this.route) => Some(Err(status)),
             _ => Some(Ok(Frame::data(error_bytes(&this.route, &status)))),
         })
@@ -154,23 +178,29 @@ fn content(route: &Route, encoded: Bytes) -> Result<Content, Status> {
             Part::Whole => raw_content(&message),
             Part::Field(field) => message.get_field(field).as_message().and_then(raw_content),
         };
-        return raw.ok_or_else(|| internal("the `content_type` of an `HttpBody` is no valid header"));
+        return raw
+            .ok_or_else(|| internal("the `content_type` of an `HttpBody` is no valid header"));
     }
-    let (before, after) = if route.method.is_server_streaming() { ("{\"result\":", "}\n") } else { ("", "") };
+    let (before, after) =
+        if route.method.is_server_streaming() { ("{\"result\":", "}\n") } else { ("", "") };
     let mut bytes = Vec::with_capacity(512);
     bytes.extend_from_slice(before.as_bytes());
     let written = match &route.response_body {
         Part::Whole => serde_json::to_writer(&mut bytes, &MessageJson::new(&message, Unset::Write)),
-        Part::Field(field) => serde_json::to_writer(&mut bytes, &FieldJson::new(&message, field, Unset::Write)),
+        Part::Field(field) => {
+            serde_json::to_writer(&mut bytes, &FieldJson::new(&message, field, Unset::Write))
+        }
     };
     written.map_err(internal)?;
     bytes.extend_from_slice(after.as_bytes());
-    let media_type = if route.method.is_server_streaming() { lines_media_type() } else { json_media_type() };
+    let media_type =
+        if route.method.is_server_streaming() { lines_media_type() } else { json_media_type() };
     Ok(Content { media_type, bytes: bytes.into() })
 }
 
 fn raw_content(body: &DynamicMessage) -> Option<Content> {
-    let (content_type, data) = (body.get_field_by_name("content_type")?, body.get_field_by_name("data")?);
+    let (content_type, data) =
+        (body.get_field_by_name("content_type")?, body.get_field_by_name("data")?);
     let media_type = match content_type.as_str()? {
         "" => bytes_media_type(),
         text => HeaderValue::from_str(text).ok()?,
@@ -210,7 +240,8 @@ fn success(media_type: HeaderValue) -> Response<()> {
 fn append_metadata(target: &mut HeaderMap, prefix: &str, source: &HeaderMap) {
     for (name, value) in source {
         let name = name.as_str();
-        let is_protocol = name.starts_with("grpc-") || matches!(name, "content-type" | "content-length");
+        let is_protocol =
+            name.starts_with("grpc-") || matches!(name, "content-type" | "content-length");
         if !is_protocol && let Ok(name) = HeaderName::try_from(format!("{prefix}{name}")) {
             target.append(name, value.clone());
         }

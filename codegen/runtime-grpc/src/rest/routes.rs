@@ -46,21 +46,32 @@ pub(super) struct Matched {
 
 impl Routes {
     pub(super) fn add(&mut self, contract: RestBindings) {
-        let pool = crate::json::pool(contract.file_descriptor_set).expect("the generator has compiled the protos");
-        let route = |binding| Arc::new(Route::new(binding, &pool).expect("the generator has checked the rule"));
+        let pool = crate::json::pool(contract.file_descriptor_set)
+            .expect("the generator has compiled the protos");
+        let route = |binding| {
+            Arc::new(Route::new(binding, &pool).expect("the generator has checked the rule"))
+        };
         self.0.extend(contract.bindings.iter().map(route));
-        self.0.sort_by_cached_key(|route| (route.template.precedence(), route.http_method == ANY_METHOD));
+        self.0.sort_by_cached_key(|route| {
+            (route.template.precedence(), route.http_method == ANY_METHOD)
+        });
     }
 
     pub(super) fn find(&self, method: &Method, path: &str) -> Result<Matched, Status> {
-        for route in self.0.iter().filter(|route| [method.as_str(), ANY_METHOD].contains(&route.http_method)) {
+        for route in
+            self.0.iter().filter(|route| [method.as_str(), ANY_METHOD].contains(&route.http_method))
+        {
             if let Some(variables) = route.template.capture(path) {
                 let variables = variables.into_iter().map(str::to_owned).collect();
                 return Ok(Matched { route: Arc::clone(route), variables });
             }
         }
         let is_known = self.0.iter().any(|route| route.template.capture(path).is_some());
-        Err(if is_known { Status::unimplemented("Method Not Allowed") } else { Status::not_found("Not Found") })
+        Err(if is_known {
+            Status::unimplemented("Method Not Allowed")
+        } else {
+            Status::not_found("Not Found")
+        })
     }
 }
 
@@ -70,16 +81,29 @@ impl Route {
         let service = pool.get_service_by_name(service)?;
         let method = service.methods().find(|method| method.name() == name)?;
         let (request, template) = (method.input(), PathTemplate::parse(binding.template).ok()?);
-        let path_fields = template.variables.iter().map(|variable| fields_along(&request, &variable.field));
+        let path_fields =
+            template.variables.iter().map(|variable| fields_along(&request, &variable.field));
         let path_fields = path_fields.collect::<Option<_>>()?;
-        let body = if binding.body.is_empty() { None } else { Some(Part::new(&request, binding.body)?) };
+        let body =
+            if binding.body.is_empty() { None } else { Some(Part::new(&request, binding.body)?) };
         let update_mask = match &body {
-            Some(Part::Field(field)) if binding.http_method == "PATCH" => update_mask(&request, field),
+            Some(Part::Field(field)) if binding.http_method == "PATCH" => {
+                update_mask(&request, field)
+            }
             _ => None,
         };
         let response_body = Part::new(&method.output(), binding.response_body)?;
         let (http_method, grpc_uri) = (binding.http_method, binding.grpc_path.parse().ok()?);
-        Some(Self { http_method, template, grpc_uri, method, path_fields, body, response_body, update_mask })
+        Some(Self {
+            http_method,
+            template,
+            grpc_uri,
+            method,
+            path_fields,
+            body,
+            response_body,
+            update_mask,
+        })
     }
 }
 
@@ -91,7 +115,8 @@ impl Part {
         }
     }
 
-    /// Returns true if this part of a message is a `google.api.HttpBody`, whose bytes are sent in place of JSON.
+    /// Returns true if this part of a message is a `google.api.HttpBody`, whose bytes are sent in
+    /// place of JSON.
     pub(super) fn is_raw(&self, message: &MessageDescriptor) -> bool {
         const HTTP_BODY: &str = "google.api.HttpBody";
         match self {
@@ -117,7 +142,10 @@ pub(super) fn find_field(message: &MessageDescriptor, name: &str) -> Option<Fiel
 }
 
 /// The fields that a name such as `book.author.born` passes, from the outermost one.
-pub(super) fn fields_along(request: &MessageDescriptor, path: &str) -> Option<Vec<FieldDescriptor>> {
+pub(super) fn fields_along(
+    request: &MessageDescriptor,
+    path: &str,
+) -> Option<Vec<FieldDescriptor>> {
     let mut message = Some(request.clone());
     let next = |name| {
         let field = find_field(message.as_ref()?, name)?;
@@ -130,7 +158,8 @@ pub(super) fn fields_along(request: &MessageDescriptor, path: &str) -> Option<Ve
 /// The only `FieldMask` of a request whose body is a message.
 fn update_mask(request: &MessageDescriptor, body: &FieldDescriptor) -> Option<FieldDescriptor> {
     single_message(body)?;
-    let mut masks = request.fields().filter(|field| field != body && holds(field, "google.protobuf.FieldMask"));
+    let mut masks =
+        request.fields().filter(|field| field != body && holds(field, "google.protobuf.FieldMask"));
     let first = masks.next();
     first.filter(|_| masks.next().is_none())
 }

@@ -10,8 +10,16 @@ use super::routes::{find_field, single_message};
 use crate::json::{Unknown, read_field};
 
 /// Lists the innermost properties of `json` in `mask`, unless the caller has sent a mask.
-pub(super) fn fill(mask: &mut Value, body: &FieldDescriptor, json: &Json, limit: usize) -> Result<(), Status> {
-    let list = mask.as_message_mut().and_then(|mask| mask.get_field_by_name_mut("paths")).and_then(Value::as_list_mut);
+pub(super) fn fill(
+    mask: &mut Value,
+    body: &FieldDescriptor,
+    json: &Json,
+    limit: usize,
+) -> Result<(), Status> {
+    let list = mask
+        .as_message_mut()
+        .and_then(|mask| mask.get_field_by_name_mut("paths"))
+        .and_then(Value::as_list_mut);
     let Some(list) = list.filter(|list| list.is_empty()) else { return Ok(()) };
     let mut paths = Paths { found: Vec::new(), size: 0, limit };
     paths.visit("", &Shape::of(body), json)?;
@@ -53,18 +61,23 @@ impl Paths {
         if self.size > self.limit {
             return Err(too_large(self.limit));
         }
-        let properties = json.as_object().filter(|object| !object.is_empty() && !matches!(shape, Shape::Atomic));
+        let properties =
+            json.as_object().filter(|object| !object.is_empty() && !matches!(shape, Shape::Atomic));
         let Some(properties) = properties else {
             self.found.extend((!path.is_empty()).then(|| path.to_owned()));
             return Ok(());
         };
-        let inside = |name: &str| if path.is_empty() { name.to_owned() } else { format!("{path}.{name}") };
+        let inside =
+            |name: &str| if path.is_empty() { name.to_owned() } else { format!("{path}.{name}") };
         for (name, value) in properties {
             if let Shape::Fields(message) = shape {
-                // Skipping a misspelled name could leave an empty mask, which stands for all fields.
+                // Skipping a misspelled name could leave an empty mask, which stands for all
+                // fields.
                 let field = find_field(message, name);
-                let field = field.ok_or_else(|| invalid_body(format!("{}: unknown field", inside(name))))?;
-                // The reader skips a misspelled value of an enum, so its path in the mask would erase the field.
+                let field = field
+                    .ok_or_else(|| invalid_body(format!("{}: unknown field", inside(name))))?;
+                // The reader skips a misspelled value of an enum, so its path in the mask would
+                // erase the field.
                 if field.kind().as_enum().is_some() {
                     let checked = read_field(&field, value, Unknown::Reject);
                     checked.map_err(|error| invalid_body(format!("{}: {error}", inside(name))))?;

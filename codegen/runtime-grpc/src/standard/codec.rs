@@ -8,8 +8,9 @@ use tonic_prost::{ProstDecoder, ProstEncoder};
 
 /// The initial size of the buffer for a single message, which grows if the message is larger.
 ///
-/// tonic would allocate 8 KiB four times for each call. glibc serves up to 1 KiB from a cache of the thread, while a
-/// larger request makes it merge the free small blocks, which slows down the allocations that follow.
+/// tonic would allocate 8 KiB four times for each call. glibc serves up to 1 KiB from a cache of
+/// the thread, while a larger request makes it merge the free small blocks, which slows down the
+/// allocations that follow.
 const SINGLE_BUFFER: usize = 1000;
 /// tonic sends its buffer once it has this size, which is the default.
 const FULL_BUFFER: usize = 32 << 10;

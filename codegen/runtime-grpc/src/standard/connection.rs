@@ -6,7 +6,8 @@ use crate::{CONNECTION_WINDOW, STREAM_WINDOW};
 
 /// Returns tonic's builder for a server, with [`STREAM_WINDOW`] and [`CONNECTION_WINDOW`].
 ///
-/// With tonic's own defaults, a handler that is slow to read many small messages loses the connection.
+/// With tonic's own defaults, a handler that is slow to read many small messages loses the
+/// connection.
 #[cfg(feature = "server")]
 pub fn server() -> tonic::transport::Server {
     tonic::transport::Server::builder()
@@ -25,13 +26,16 @@ mod channel {
 
     /// Connects to a server such as `http://127.0.0.1:50051`. See [`endpoint`].
     pub async fn connect(url: impl Into<String>) -> Result<Channel, ConnectError> {
-        endpoint(url)?.connect().await.map_err(|cause| ConnectError::new("cannot connect to the server", cause))
+        endpoint(url)?
+            .connect()
+            .await
+            .map_err(|cause| ConnectError::new("cannot connect to the server", cause))
     }
 
     /// Returns tonic's builder for a channel, with [`STREAM_WINDOW`] and [`CONNECTION_WINDOW`].
     ///
-    /// With tonic's own defaults, a caller that is slow to read many small messages loses the connection.
-    /// `https://` needs the feature `tls`, and trusts the certificates of the system.
+    /// With tonic's own defaults, a caller that is slow to read many small messages loses the
+    /// connection. `https://` needs the feature `tls`, and trusts the certificates of the system.
     pub fn endpoint(url: impl Into<String>) -> Result<Endpoint, ConnectError> {
         let url = url.into();
         if !["http://", "https://", "unix:"].iter().any(|scheme| url.starts_with(scheme)) {
@@ -41,9 +45,12 @@ mod channel {
             });
         }
         let is_secure = url.starts_with("https://");
-        let endpoint = Endpoint::from_shared(url).map_err(|cause| ConnectError::new("invalid URL", cause))?;
+        let endpoint =
+            Endpoint::from_shared(url).map_err(|cause| ConnectError::new("invalid URL", cause))?;
         let endpoint = if is_secure { with_tls(endpoint)? } else { endpoint };
-        Ok(endpoint.initial_stream_window_size(STREAM_WINDOW).initial_connection_window_size(CONNECTION_WINDOW))
+        Ok(endpoint
+            .initial_stream_window_size(STREAM_WINDOW)
+            .initial_connection_window_size(CONNECTION_WINDOW))
     }
 
     #[cfg(feature = "tls")]

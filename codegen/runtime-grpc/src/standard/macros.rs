@@ -105,7 +105,9 @@ macro_rules! declared_error {
 macro_rules! __into_failure {
     ($name:ident) => {
         // Names of generated types contain no underscore, so the parameter hides none.
-        impl<E_: ::core::convert::From<$name>> ::core::convert::From<$name> for $crate::standard::Failure<E_> {
+        impl<E_: ::core::convert::From<$name>> ::core::convert::From<$name>
+            for $crate::standard::Failure<E_>
+        {
             fn from(error: $name) -> Self {
                 Self::Problem(E_::from(error))
             }
@@ -175,7 +177,8 @@ macro_rules! method_error {
     };
 }
 
-/// Declares `Routes`, which calls the trait `Handlers` of the same module: `"Put" => unary put validated,`.
+/// Declares `Routes`, which calls the trait `Handlers` of the same module:
+/// `"Put" => unary put validated,`.
 #[doc(hidden)]
 #[macro_export]
 macro_rules! routes {
@@ -214,7 +217,8 @@ macro_rules! routes {
     };
 }
 
-/// Declares `Client` with its constructors and settings. With published versions, the constructors take one.
+/// Declares `Client` with its constructors and settings. With published versions, the constructors
+/// take one.
 #[doc(hidden)]
 #[macro_export]
 macro_rules! standard_client {
@@ -234,7 +238,8 @@ macro_rules! standard_client {
                 Self($crate::standard::__private::Client::new(transport, origin))
             }
 
-            /// Returns a client whose calls, streams included, end after this time. `Duration::MAX` means never.
+            /// Returns a client whose calls, streams included, end after this time. `Duration::MAX`
+            /// means never.
             #[must_use]
             pub fn with_timeout(&self, timeout: ::core::time::Duration) -> Self {
                 let mut client = ::core::clone::Clone::clone(self);
@@ -292,7 +297,8 @@ macro_rules! standard_client {
     };
 }
 
-/// Names a method for a client: `method!("/etcdserverpb.KV/Put")`, or `method!("…" within 60)` with a timeout in seconds.
+/// Names a method for a client: `method!("/etcdserverpb.KV/Put")`, or `method!("…" within 60)` with
+/// a timeout in seconds.
 #[doc(hidden)]
 #[macro_export]
 macro_rules! method {

@@ -40,7 +40,9 @@ pub use self::connection::server;
 #[cfg(feature = "client")]
 pub use self::connection::{ConnectError, connect, endpoint};
 pub use self::error::{MethodError, Problem, StatusError, details};
-pub use self::server::{Call, Failure, Internal, Interrupted, Receiver, Sender, Server, SharedHandlers};
+pub use self::server::{
+    Call, Failure, Internal, Interrupted, Receiver, Sender, Server, SharedHandlers,
+};
 #[cfg(feature = "rest")]
 pub use crate::rest;
 

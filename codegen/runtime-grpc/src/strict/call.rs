@@ -35,15 +35,22 @@ struct Shared {
     cancelled: watch::Sender<bool>,
 }
 
-/// Keeps [`Call`] unwind safe, as programs may rely on. Only the extensions lack the trait, and they are never changed.
+/// Keeps [`Call`] unwind safe, as programs may rely on. Only the extensions lack the trait, and
+/// they are never changed.
 impl std::panic::RefUnwindSafe for Shared {}
 
-/// Time reserved for sending the response before the caller's deadline, at most a tenth of the timeout.
+/// Time reserved for sending the response before the caller's deadline, at most a tenth of the
+/// timeout.
 const SENDING: Duration = Duration::from_millis(100);
 
 impl Call {
-    /// The deadline is the caller's `grpc-timeout`, or else the one that the contract specifies for the method.
-    pub(crate) fn new(method: &'static Method, metadata: MetadataMap, extensions: Extensions) -> Self {
+    /// The deadline is the caller's `grpc-timeout`, or else the one that the contract specifies for
+    /// the method.
+    pub(crate) fn new(
+        method: &'static Method,
+        metadata: MetadataMap,
+        extensions: Extensions,
+    ) -> Self {
         let timeout = requested_timeout(&metadata).unwrap_or(method.timeout).min(MAX_TIMEOUT);
         let now = Instant::now();
         let shared = Shared {
@@ -67,7 +74,8 @@ impl Call {
         &self.shared.metadata
     }
 
-    /// The values that the connection and layers have added, such as tonic's `TcpConnectInfo` with the peer's address.
+    /// The values that the connection and layers have added, such as tonic's `TcpConnectInfo` with
+    /// the peer's address.
     pub fn extensions(&self) -> &Extensions {
         &self.shared.extensions
     }

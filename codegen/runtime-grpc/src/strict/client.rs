@@ -1,4 +1,5 @@
-//! Client side of a call, by the kind of response. Generated clients reach these functions through `call!`.
+//! Client side of a call, by the kind of response. Generated clients reach these functions through
+//! `call!`.
 
 use std::pin::{Pin, pin};
 use std::time::Duration;
@@ -88,7 +89,8 @@ async fn response<R, E: MethodError>(
     mut sent: Pin<&mut impl Future<Output = Result<Response<R>, Status>>>,
     span: &mut RpcSpan,
 ) -> Result<R, CallError<E>> {
-    let checked = std::future::poll_fn(|context| poll_checking_details(|| sent.as_mut().poll(context)));
+    let checked =
+        std::future::poll_fn(|context| poll_checking_details(|| sent.as_mut().poll(context)));
     let (code, error) = match tokio::time::timeout_at(deadline, checked).await {
         Ok(Ok(Ok(response))) => return Ok(response.into_inner()),
         Ok(Ok(Err(status))) => (status.code(), from_status(status)),

@@ -1,7 +1,7 @@
 //! Codecs of client and server.
 //!
-//! tonic answers a request that does not decode with a status of its own. [`ServerCodec`] never fails, so that the method
-//! can report the error in the contract's format instead.
+//! tonic answers a request that does not decode with a status of its own. [`ServerCodec`] never
+//! fails, so that the method can report the error in the contract's format instead.
 
 use std::marker::PhantomData;
 
@@ -13,7 +13,8 @@ use tonic_prost::{ProstCodec, ProstEncoder};
 
 use crate::validation::{Validate, Violations};
 
-/// A received request message, or the reason why it is invalid. Appears in generated server code only.
+/// A received request message, or the reason why it is invalid. Appears in generated server code
+/// only.
 #[derive(Debug)]
 pub struct Inbound<Q>(pub(crate) Result<Q, String>);
 
@@ -90,7 +91,9 @@ impl<Q: Message + Default> Decoder for InboundDecoder<Q> {
         let Inbound(decoded) = Q::decode(&mut *buffer).into();
         // Decoding can stop early. The next message starts after this one in any case.
         buffer.advance(buffer.remaining());
-        let check = |message: Q| (self.check)(&message).map(|()| message).map_err(|violations| violations.to_string());
+        let check = |message: Q| {
+            (self.check)(&message).map(|()| message).map_err(|violations| violations.to_string())
+        };
         Ok(Some(Inbound(decoded.and_then(check))))
     }
 }

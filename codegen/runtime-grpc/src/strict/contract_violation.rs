@@ -49,16 +49,26 @@ pub enum ContractViolation {
 impl std::fmt::Display for ContractViolation {
     fn fmt(&self, f: &mut std::fmt::Formatter<'_>) -> std::fmt::Result {
         match self {
-            Self::MissingDetails { status, message } => write!(f, "status {status} without error details: {message}"),
+            Self::MissingDetails { status, message } => {
+                write!(f, "status {status} without error details: {message}")
+            }
             Self::InvalidDetails(reason) => write!(f, "invalid error details: {reason}"),
             Self::UnknownCode(number) => write!(f, "unknown error code {number}"),
             Self::UnlistedCode(code) => write!(f, "`{code}` is not an error of this method"),
-            Self::WrongStatus { code, status } => write!(f, "`{code}` was sent under the wrong gRPC status {status}"),
-            Self::WrongErrorInfo(found) => write!(f, "`google.rpc.ErrorInfo` does not match the error: {found}"),
+            Self::WrongStatus { code, status } => {
+                write!(f, "`{code}` was sent under the wrong gRPC status {status}")
+            }
+            Self::WrongErrorInfo(found) => {
+                write!(f, "`google.rpc.ErrorInfo` does not match the error: {found}")
+            }
             Self::MissingOutcome(code) => write!(f, "`{code}` was sent without an outcome"),
-            Self::WrongRetryable(code) => write!(f, "`retryable` of `{code}` contradicts the contract"),
+            Self::WrongRetryable(code) => {
+                write!(f, "`retryable` of `{code}` contradicts the contract")
+            }
             Self::IncompleteEvent => f.write_str("event without sequence number or content"),
-            Self::WrongSequence { expected, found } => write!(f, "expected event {expected}, found event {found}"),
+            Self::WrongSequence { expected, found } => {
+                write!(f, "expected event {expected}, found event {found}")
+            }
             Self::MissingDone => f.write_str("the stream ended without `done`"),
             Self::AfterDone => f.write_str("the stream continued after `done`"),
         }

@@ -1,6 +1,7 @@
 //! Sending the events of a long-running operation.
 //!
-//! Events are numbered from one without gaps. The last one contains the result, and nothing follows it.
+//! Events are numbered from one without gaps. The last one contains the result, and nothing follows
+//! it.
 
 use std::sync::Arc;
 use std::time::SystemTime;
@@ -62,8 +63,8 @@ impl<V> Clone for EventSender<V> {
 #[derive(Debug)]
 struct Channel<V> {
     out: mpsc::Sender<Part<V>>,
-    /// Number of the last event, or `None` after the end of the stream. Locked while an event is sent, so that events are
-    /// sent in the order of their numbers.
+    /// Number of the last event, or `None` after the end of the stream. Locked while an event is
+    /// sent, so that events are sent in the order of their numbers.
     last: Mutex<Option<u64>>,
 }
 

@@ -24,9 +24,14 @@ where
     T: Send + 'static,
     E: MethodError,
 {
-    let mut guard = CancelOnDrop { call: call.clone(), task: tokio::spawn(handling.instrument(span.or_current())) };
+    let mut guard = CancelOnDrop {
+        call: call.clone(),
+        task: tokio::spawn(handling.instrument(span.or_current())),
+    };
     let result = match tokio::time::timeout_at(call.respond_by(), &mut guard.task).await {
-        Ok(ended) => ended.unwrap_or_else(|error| Err(span.or_current().in_scope(|| aborted(call, &error)))),
+        Ok(ended) => {
+            ended.unwrap_or_else(|error| Err(span.or_current().in_scope(|| aborted(call, &error))))
+        }
         Err(_) => Err(runtime_error(
             "TIMEOUT",
             "the operation did not finish in time",
@@ -40,8 +45,8 @@ where
     result
 }
 
-/// The message of a panic is left to the panic hook. Plugins send their log to the host, and their hook omits the
-/// message because it can contain secrets.
+/// The message of a panic is left to the panic hook. Plugins send their log to the host, and their
+/// hook omits the message because it can contain secrets.
 fn aborted<E: MethodError>(call: &Call, error: &JoinError) -> E {
     let (operation, panicked) = (call.method().operation, error.is_panic());
     // Users' filters name this target, so it does not follow the path of the module.
@@ -49,7 +54,8 @@ fn aborted<E: MethodError>(call: &Call, error: &JoinError) -> E {
     runtime_error("INTERNAL", "internal error", E::METHOD.effect.interrupted_outcome())
 }
 
-/// Cancels the call when it is dropped before the handler has returned, and aborts the handler after [`GRACE`].
+/// Cancels the call when it is dropped before the handler has returned, and aborts the handler
+/// after [`GRACE`].
 struct CancelOnDrop<T> {
     call: Call,
     task: JoinHandle<T>,

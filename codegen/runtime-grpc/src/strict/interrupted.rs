@@ -18,7 +18,9 @@ impl Interrupted {
     pub fn into_error<E: MethodError>(self) -> E {
         let outcome = E::METHOD.effect.interrupted_outcome();
         match self {
-            Self::Cancelled => runtime_error("CANCELLED", "the caller has cancelled the call", outcome),
+            Self::Cancelled => {
+                runtime_error("CANCELLED", "the caller has cancelled the call", outcome)
+            }
             Self::InvalidMessage(message) => invalid_request(&message, outcome),
         }
     }

@@ -6,9 +6,9 @@ use std::time::Duration;
 
 pub use crate::__private::Redacted;
 pub use crate::{
-    Call, CallError, Code, ContractViolation, Effect, ErrorDetail as Detail, EventMessage as Event, EventSender,
-    EventStream, Inbound, Interrupted, MessageStream, MethodError as Problems, Outcome, Problem, Receiver, RetryRule,
-    Sender, TransportError, server as serve,
+    Call, CallError, Code, ContractViolation, Effect, ErrorDetail as Detail, EventMessage as Event,
+    EventSender, EventStream, Inbound, Interrupted, MessageStream, MethodError as Problems,
+    Outcome, Problem, Receiver, RetryRule, Sender, TransportError, server as serve,
 };
 
 pub mod client {
@@ -71,7 +71,11 @@ pub struct Retries {
 impl Default for Retries {
     fn default() -> Self {
         let policy = crate::RetryPolicy::default();
-        Self { attempts: policy.max_attempts, first_wait: policy.first_delay, longest_wait: policy.max_delay }
+        Self {
+            attempts: policy.max_attempts,
+            first_wait: policy.first_delay,
+            longest_wait: policy.max_delay,
+        }
     }
 }
 
@@ -81,7 +85,8 @@ impl Retries {
         E: Problems,
         F: Future<Output = Result<R, CallError<E>>>,
     {
-        let Self { attempts: max_attempts, first_wait: first_delay, longest_wait: max_delay } = self;
+        let Self { attempts: max_attempts, first_wait: first_delay, longest_wait: max_delay } =
+            self;
         crate::RetryPolicy { max_attempts, first_delay, max_delay }.run(call).await
     }
 }

@@ -13,8 +13,8 @@ use super::interrupted::Interrupted;
 #[derive(Debug)]
 pub(crate) enum Part<R> {
     Message(R),
-    /// The end of the stream: a last message, nothing, or an error. An explicit end is needed because the handler may have
-    /// passed on clones of its sender, which keep the channel open.
+    /// The end of the stream: a last message, nothing, or an error. An explicit end is needed
+    /// because the handler may have passed on clones of its sender, which keep the channel open.
     Last(Result<Option<R>, Status>),
 }
 

@@ -1,7 +1,8 @@
-//! The runtime of strict services, whose errors have a message of the contract. The root of the crate exports its items.
+//! The runtime of strict services, whose errors have a message of the contract. The root of the
+//! crate exports its items.
 //!
-//! It differs from [`standard`](crate::standard) on purpose: a handler outlives its call, so that it can clean up, and
-//! every call has a deadline.
+//! It differs from [`standard`](crate::standard) on purpose: a handler outlives its call, so that
+//! it can clean up, and every call has a deadline.
 
 pub(crate) mod call;
 pub(crate) mod call_error;

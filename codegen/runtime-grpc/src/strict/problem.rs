@@ -1,7 +1,7 @@
 //! Traits of generated error types.
 //!
-//! A generated crate has one struct per error code ([`Problem`]) and one enum per method ([`MethodError`]). Both are sent
-//! as the same message of the contract ([`ErrorDetail`]).
+//! A generated crate has one struct per error code ([`Problem`]) and one enum per method
+//! ([`MethodError`]). Both are sent as the same message of the contract ([`ErrorDetail`]).
 
 use std::fmt::{Debug, Display};
 use std::time::Duration;
@@ -94,13 +94,16 @@ pub trait MethodError: Debug + Display + Sized + Send + 'static {
 
 /// An error that does not come from the handler.
 pub(crate) fn runtime_error<E: MethodError>(code: &str, message: &str, outcome: Outcome) -> E {
-    let fields = ErrorFields { message: message.to_owned(), outcome, retryable: false, retry_after: None };
+    let fields =
+        ErrorFields { message: message.to_owned(), outcome, retryable: false, retry_after: None };
     let code = E::METHOD.code(code);
-    let error = code.and_then(|code| E::from_detail(code, fields.clone(), E::Detail::new(code, fields)));
+    let error =
+        code.and_then(|code| E::from_detail(code, fields.clone(), E::Detail::new(code, fields)));
     error.expect("the generator rejects methods that do not list TIMEOUT, CANCELLED and INTERNAL")
 }
 
-/// The error for a request message that does not decode: `INVALID` if the method lists it, otherwise `INTERNAL`.
+/// The error for a request message that does not decode: `INVALID` if the method lists it,
+/// otherwise `INTERNAL`.
 pub(crate) fn invalid_request<E: MethodError>(message: &str, outcome: Outcome) -> E {
     let code = if E::METHOD.code("INVALID").is_some() { "INVALID" } else { "INTERNAL" };
     runtime_error(code, message, outcome)

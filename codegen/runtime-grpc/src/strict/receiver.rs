@@ -16,7 +16,8 @@ impl<Q> Receiver<Q> {
         Self { messages }
     }
 
-    /// Waits for the next message. Returns `None` after the last one, and an error if the stream is cut off.
+    /// Waits for the next message. Returns `None` after the last one, and an error if the stream is
+    /// cut off.
     pub async fn message(&mut self) -> Result<Option<Q>, Interrupted> {
         match self.messages.message().await {
             Ok(Some(Inbound(decoded))) => decoded.map(Some).map_err(Interrupted::InvalidMessage),
@@ -43,7 +44,8 @@ mod tests {
         let cancelled = Empty::<Bytes>::new().map_err(|never| -> Status { match never {} });
         let cancelled = cancelled.with_trailers(async { Some(Err(Status::cancelled(""))) });
         let body = noticing_cancellation(http::Request::new(cancelled)).into_body();
-        let messages = Streaming::new_request(ServerCodec::<(), ()>::default().decoder(), body, None, None);
+        let messages =
+            Streaming::new_request(ServerCodec::<(), ()>::default().decoder(), body, None, None);
         assert!(matches!(Receiver::new(messages).message().await, Err(Interrupted::Cancelled)));
     }
 }

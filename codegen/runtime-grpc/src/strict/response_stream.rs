@@ -1,4 +1,5 @@
-//! Receiving response streams: the deadline, the sequence of events and the end of the stream are checked.
+//! Receiving response streams: the deadline, the sequence of events and the end of the stream are
+//! checked.
 
 use std::marker::PhantomData;
 use std::pin::{Pin, pin};
@@ -28,7 +29,12 @@ pub struct MessageStream<R, E> {
 }
 
 impl<R, E: MethodError> MessageStream<R, E> {
-    pub(crate) fn new(messages: Streaming<R>, deadline: Instant, requests: CancelOnDrop, span: RpcSpan) -> Self {
+    pub(crate) fn new(
+        messages: Streaming<R>,
+        deadline: Instant,
+        requests: CancelOnDrop,
+        span: RpcSpan,
+    ) -> Self {
         let deadline = Box::pin(tokio::time::sleep_until(deadline));
         Self { messages, deadline, ended: false, _requests: requests, span, error: PhantomData }
     }
@@ -39,10 +45,12 @@ impl<R, E: MethodError> MessageStream<R, E> {
     }
 
     fn poll_message(&mut self, context: &mut Context<'_>) -> Poll<Option<Result<R, CallError<E>>>> {
-        // If the server sends faster than the caller receives, a message is always ready. The task must yield anyway, or
-        // neither the deadline nor another branch of the caller's `select!` would ever be noticed.
-        let next =
-            std::future::poll_fn(|context| poll_checking_details(|| Pin::new(&mut self.messages).poll_next(context)));
+        // If the server sends faster than the caller receives, a message is always ready. The task
+        // must yield anyway, or neither the deadline nor another branch of the caller's `select!`
+        // would ever be noticed.
+        let next = std::future::poll_fn(|context| {
+            poll_checking_details(|| Pin::new(&mut self.messages).poll_next(context))
+        });
         let (code, error) = match pin!(cooperative(next)).poll(context) {
             Poll::Ready(Ok(Some(Ok(message)))) => return Poll::Ready(Some(Ok(message))),
             Poll::Ready(Ok(Some(Err(status)))) => (status.code(), Some(from_status(status))),
@@ -119,7 +127,10 @@ impl<V: EventMessage, E: MethodError> EventStream<V, E> {
     }
 
     /// Passes the remaining events to `see`, and returns the result of the operation.
-    pub async fn done_after(mut self, mut see: impl FnMut(ReceivedEvent<V::Kind>)) -> Result<V::Done, CallError<E>> {
+    pub async fn done_after(
+        mut self,
+        mut see: impl FnMut(ReceivedEvent<V::Kind>),
+    ) -> Result<V::Done, CallError<E>> {
         let mut result = None;
         while let Some(next) = self.event().await {
             let ReceivedEvent { head, event } = next?;
@@ -135,7 +146,9 @@ impl<V: EventMessage, E: MethodError> EventStream<V, E> {
         if self.state == State::Done {
             return Err(ContractViolation::AfterDone);
         }
-        let (Some(head), Some(event)) = event.into_parts() else { return Err(ContractViolation::IncompleteEvent) };
+        let (Some(head), Some(event)) = event.into_parts() else {
+            return Err(ContractViolation::IncompleteEvent);
+        };
         let expected = self.last_sequence + 1;
         if head.sequence != expected {
             return Err(ContractViolation::WrongSequence { expected, found: head.sequence });
@@ -151,7 +164,9 @@ impl<V: EventMessage, E: MethodError> EventStream<V, E> {
     fn end(&mut self, error: Option<CallError<E>>) -> Option<CallError<E>> {
         let state = std::mem::replace(&mut self.state, State::Ended);
         match (state, error) {
-            (State::Done, Some(CallError::Problem(_))) => Some(CallError::Violation(ContractViolation::AfterDone)),
+            (State::Done, Some(CallError::Problem(_))) => {
+                Some(CallError::Violation(ContractViolation::AfterDone))
+            }
             (State::Open, None) => Some(CallError::Violation(ContractViolation::MissingDone)),
             (_, error) => error,
         }

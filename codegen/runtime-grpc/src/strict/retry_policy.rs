@@ -12,8 +12,8 @@ use super::problem::MethodError;
 pub struct RetryPolicy {
     /// Maximum number of attempts, including the first one. Default: 3.
     pub max_attempts: u32,
-    /// Delay before the second attempt, doubled for each further one. A delay that the server asks for takes precedence.
-    /// Default: 200 ms.
+    /// Delay before the second attempt, doubled for each further one. A delay that the server asks
+    /// for takes precedence. Default: 200 ms.
     pub first_delay: Duration,
     /// Upper limit of every delay. Default: 10 s.
     pub max_delay: Duration,
@@ -21,7 +21,11 @@ pub struct RetryPolicy {
 
 impl Default for RetryPolicy {
     fn default() -> Self {
-        Self { max_attempts: 3, first_delay: Duration::from_millis(200), max_delay: Duration::from_secs(10) }
+        Self {
+            max_attempts: 3,
+            first_delay: Duration::from_millis(200),
+            max_delay: Duration::from_secs(10),
+        }
     }
 }
 
@@ -38,7 +42,8 @@ impl RetryPolicy {
             attempts_left = attempts_left.saturating_sub(1);
             match call().await {
                 Err(error) if attempts_left > 0 && error.is_retryable() => {
-                    tokio::time::sleep(error.retry_after().unwrap_or(delay).min(self.max_delay)).await;
+                    tokio::time::sleep(error.retry_after().unwrap_or(delay).min(self.max_delay))
+                        .await;
                     delay = delay.saturating_mul(2);
                 }
                 ended => return ended,

@@ -1,4 +1,5 @@
-//! Server side of a call, by the kinds of request and response. Generated servers reach these functions through `serve!`.
+//! Server side of a call, by the kinds of request and response. Generated servers reach these
+//! functions through `serve!`.
 
 use std::task::Poll;
 
@@ -119,7 +120,10 @@ fn begin_span<E: MethodError>(metadata: &MetadataMap) -> RpcSpan {
     RpcSpan::server(Some(&method), metadata.as_ref())
 }
 
-fn decode<Q, E: MethodError>(request: Request<Inbound<Q>>, span: &mut RpcSpan) -> Result<(Call, Q), Status> {
+fn decode<Q, E: MethodError>(
+    request: Request<Inbound<Q>>,
+    span: &mut RpcSpan,
+) -> Result<(Call, Q), Status> {
     let (metadata, extensions, Inbound(message)) = request.into_parts();
     let message = message.map_err(|reason| {
         let error = invalid_request::<E>(&reason, Outcome::NothingChanged);

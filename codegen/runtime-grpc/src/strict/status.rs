@@ -1,4 +1,5 @@
-//! Errors on the wire: a gRPC status with exactly two details, the contract's error message and `google.rpc.ErrorInfo`.
+//! Errors on the wire: a gRPC status with exactly two details, the contract's error message and
+//! `google.rpc.ErrorInfo`.
 //!
 //! The second one is for callers that do not know the contract.
 
@@ -44,8 +45,8 @@ const MAX_DETAIL_SIZE: usize = 8 << 10;
 /// The message is sent a second time in a header of its own, percent-encoded.
 const MAX_MESSAGE_SIZE: usize = 512;
 
-/// Converts an error of a handler into the status that is sent. Details that are too large lose list items first, and then
-/// everything but the common fields.
+/// Converts an error of a handler into the status that is sent. Details that are too large lose
+/// list items first, and then everything but the common fields.
 pub(crate) fn to_status<E: MethodError>(error: E) -> Status {
     let code = error.code();
     let message = truncated(&error.fields().message, MAX_MESSAGE_SIZE);
@@ -56,8 +57,11 @@ pub(crate) fn to_status<E: MethodError>(error: E) -> Status {
     {
         detail = E::Detail::new(code, ErrorFields { message: message.clone(), ..fields });
     }
-    let info =
-        ErrorInfo { reason: code.name.to_owned(), domain: E::METHOD.domain.to_owned(), metadata: HashMap::new() };
+    let info = ErrorInfo {
+        reason: code.name.to_owned(),
+        domain: E::METHOD.domain.to_owned(),
+        metadata: HashMap::new(),
+    };
     let details = vec![
         Any { type_url: E::Detail::TYPE_URL.to_owned(), value: detail.encode_to_vec() },
         Any { type_url: ERROR_INFO.to_owned(), value: info.encode_to_vec() },
@@ -85,12 +89,18 @@ pub(crate) fn from_status<E: MethodError>(status: Status) -> CallError<E> {
     }
 }
 
-/// Polls a response. tonic panics if the details of a status are not base64, and since a strict client is built around
-/// tonic's, nothing can look at the headers before that.
-pub(super) fn poll_checking_details<T>(poll: impl FnOnce() -> Poll<T>) -> Poll<Result<T, ContractViolation>> {
+/// Polls a response. tonic panics if the details of a status are not base64, and since a strict
+/// client is built around tonic's, nothing can look at the headers before that.
+pub(super) fn poll_checking_details<T>(
+    poll: impl FnOnce() -> Poll<T>,
+) -> Poll<Result<T, ContractViolation>> {
     match catch_unwind(AssertUnwindSafe(poll)) {
         Ok(polled) => polled.map(Ok),
-        Err(panic) if panic.downcast_ref::<String>().is_some_and(|text| text.starts_with("Invalid status header")) => {
+        Err(panic)
+            if panic
+                .downcast_ref::<String>()
+                .is_some_and(|text| text.starts_with("Invalid status header")) =>
+        {
             Poll::Ready(Err(ContractViolation::InvalidDetails("they are not base64".to_owned())))
         }
         Err(panic) => resume_unwind(panic),
@@ -100,7 +110,10 @@ pub(super) fn poll_checking_details<T>(poll: impl FnOnce() -> Poll<T>) -> Poll<R
 fn parse_error<E: MethodError>(status: &Status) -> Result<E, ContractViolation> {
     let status_code = i32::from(status.code());
     if status.details().is_empty() {
-        return Err(ContractViolation::MissingDetails { status: status_code, message: status.message().to_owned() });
+        return Err(ContractViolation::MissingDetails {
+            status: status_code,
+            message: status.message().to_owned(),
+        });
     }
     let (mut detail, info) = parse_details::<E::Detail>(status)?;
     let number = detail.code_number();
@@ -110,8 +123,10 @@ fn parse_error<E: MethodError>(status: &Status) -> Result<E, ContractViolation> 
         return Err(ContractViolation::WrongStatus { code: code.name, status: status_code });
     }
     // The name of the enum value, with its prefix, means the same.
-    let has_reason =
-        info.reason.strip_suffix(code.name).is_some_and(|prefix| prefix.is_empty() || prefix.ends_with("_CODE_"));
+    let has_reason = info
+        .reason
+        .strip_suffix(code.name)
+        .is_some_and(|prefix| prefix.is_empty() || prefix.ends_with("_CODE_"));
     if !has_reason || info.domain != E::METHOD.domain {
         return Err(ContractViolation::WrongErrorInfo(format!("{}/{}", info.domain, info.reason)));
     }
@@ -133,7 +148,10 @@ fn parse_details<D: ErrorDetail>(status: &Status) -> Result<(D, ErrorInfo), Cont
     let invalid = |error: prost::DecodeError| ContractViolation::InvalidDetails(error.to_string());
     let wire = WireStatus::decode(status.details()).map_err(invalid)?;
     let [detail, info] = wire.details.as_slice() else {
-        return Err(ContractViolation::InvalidDetails(format!("expected 2 details, found {}", wire.details.len())));
+        return Err(ContractViolation::InvalidDetails(format!(
+            "expected 2 details, found {}",
+            wire.details.len()
+        )));
     };
     for (found, expected) in [(detail, D::TYPE_URL), (info, ERROR_INFO)] {
         if found.type_url != expected {

@@ -45,10 +45,14 @@ impl Bytes<'_> {
             Self::Len(exactly) => length == exactly,
             Self::MinLen(least) => length >= least,
             Self::MaxLen(most) => length <= most,
-            Self::Pattern(pattern) => str::from_utf8(value).is_ok_and(|text| pattern.is_match(text)),
+            Self::Pattern(pattern) => {
+                str::from_utf8(value).is_ok_and(|text| pattern.is_match(text))
+            }
             Self::Prefix(bytes) => value.starts_with(bytes),
             Self::Suffix(bytes) => value.ends_with(bytes),
-            Self::Contains(bytes) => bytes.is_empty() || value.windows(bytes.len()).any(|window| window == bytes),
+            Self::Contains(bytes) => {
+                bytes.is_empty() || value.windows(bytes.len()).any(|window| window == bytes)
+            }
             Self::In(all) => all.contains(&value),
             Self::NotIn(all) => !all.contains(&value),
             Self::Ip => length == 4 || length == 16,
@@ -59,7 +63,8 @@ impl Bytes<'_> {
 
     fn violation(self, value: &[u8]) -> Violation {
         let size = |number, name, message| Group::Bytes.size(number, name, message);
-        let bytes = |number, name, message: String| Group::Bytes.rule(number, name).violation(message);
+        let bytes =
+            |number, name, message: String| Group::Bytes.rule(number, name).violation(message);
         let format = |number, name, noun| Group::Bytes.format(number, name, noun, value);
         let texts = |all: &[&[u8]]| list(all.iter().map(|bytes| bytes.escape_ascii()));
         match self {

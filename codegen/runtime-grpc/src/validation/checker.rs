@@ -1,7 +1,8 @@
 //! Walks through a message and collects violations.
 //!
-//! The checker does not keep track of its position. A violation starts with an empty path, and each field around it adds
-//! itself when its checks are done. A valid field therefore costs one comparison of lengths.
+//! The checker does not keep track of its position. A violation starts with an empty path, and each
+//! field around it adds itself when its checks are done. A valid field therefore costs one
+//! comparison of lengths.
 
 use super::Validate;
 use super::path::{Field, Key, Step, Subscript};
@@ -56,7 +57,11 @@ impl Checker {
         }
     }
 
-    pub fn keys<'m, K: Key + 'm>(&mut self, keys: impl Iterator<Item = &'m K>, check: impl Fn(&mut Self, &K)) {
+    pub fn keys<'m, K: Key + 'm>(
+        &mut self,
+        keys: impl Iterator<Item = &'m K>,
+        check: impl Fn(&mut Self, &K),
+    ) {
         let start = self.found.len();
         keys.for_each(|key| self.element(Part::Keys, || key.subscript(), |at| check(at, key)));
         self.sort_by_key(start);
@@ -76,12 +81,15 @@ impl Checker {
 
     /// Reports that the current field is required.
     pub fn missing(&mut self) {
-        self.report(|| Violation::new("required", "value is required").of_rule(RuleField::REQUIRED));
+        self.report(|| {
+            Violation::new("required", "value is required").of_rule(RuleField::REQUIRED)
+        });
     }
 
     pub fn missing_oneof(&mut self, name: &'static str) {
         self.report(|| {
-            let mut violation = Violation::new("required", "exactly one field is required in oneof");
+            let mut violation =
+                Violation::new("required", "exactly one field is required in oneof");
             violation.path.push(Step::Oneof(name));
             violation
         });
@@ -90,7 +98,9 @@ impl Checker {
     /// `names` lists the fields for the message, and `absent` has an item for each of them.
     pub fn at_most_one(&mut self, names: &str, absent: &[bool]) {
         if absent.iter().filter(|absent| !**absent).count() > 1 {
-            self.report(|| Violation::new("message.oneof", format!("only one of {names} can be set")));
+            self.report(|| {
+                Violation::new("message.oneof", format!("only one of {names} can be set"))
+            });
         }
     }
 
@@ -112,10 +122,19 @@ impl Checker {
 
     #[inline]
     pub(super) fn finish(self) -> Result<(), Violations> {
-        if self.found.is_empty() { Ok(()) } else { Err(Violations { found: self.found, omitted: self.omitted }) }
+        if self.found.is_empty() {
+            Ok(())
+        } else {
+            Err(Violations { found: self.found, omitted: self.omitted })
+        }
     }
 
-    fn element(&mut self, part: Part, subscript: impl Fn() -> Subscript, check: impl FnOnce(&mut Self)) {
+    fn element(
+        &mut self,
+        part: Part,
+        subscript: impl Fn() -> Subscript,
+        check: impl FnOnce(&mut Self),
+    ) {
         let start = self.found.len();
         check(self);
         for violation in self.since(start) {

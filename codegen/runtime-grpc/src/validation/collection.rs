@@ -14,14 +14,26 @@ impl Checker {
     #[inline]
     pub fn min_items(&mut self, length: usize, least: u64) {
         if (length as u64) < least {
-            self.report(|| Group::Repeated.size(1, "min_items", format!("must contain at least {least} item(s)")));
+            self.report(|| {
+                Group::Repeated.size(
+                    1,
+                    "min_items",
+                    format!("must contain at least {least} item(s)"),
+                )
+            });
         }
     }
 
     #[inline]
     pub fn max_items(&mut self, length: usize, most: u64) {
         if length as u64 > most {
-            self.report(|| Group::Repeated.size(2, "max_items", format!("must contain no more than {most} item(s)")));
+            self.report(|| {
+                Group::Repeated.size(
+                    2,
+                    "max_items",
+                    format!("must contain no more than {most} item(s)"),
+                )
+            });
         }
     }
 
@@ -35,24 +47,32 @@ impl Checker {
     #[inline]
     pub fn min_pairs(&mut self, length: usize, least: u64) {
         if (length as u64) < least {
-            self.report(|| Group::Map.size(1, "min_pairs", format!("map must be at least {least} entries")));
+            self.report(|| {
+                Group::Map.size(1, "min_pairs", format!("map must be at least {least} entries"))
+            });
         }
     }
 
     #[inline]
     pub fn max_pairs(&mut self, length: usize, most: u64) {
         if length as u64 > most {
-            self.report(|| Group::Map.size(2, "max_pairs", format!("map must be at most {most} entries")));
+            self.report(|| {
+                Group::Map.size(2, "max_pairs", format!("map must be at most {most} entries"))
+            });
         }
     }
 }
 
 fn has_duplicates<T: PartialOrd>(items: &[T]) -> bool {
     if items.len() <= SHORT_LIST {
-        return items.iter().enumerate().any(|(index, item)| items.iter().take(index).any(|other| other == item));
+        return items
+            .iter()
+            .enumerate()
+            .any(|(index, item)| items.iter().take(index).any(|other| other == item));
     }
     // NaN equals nothing, and would break the order.
-    let mut sorted: Vec<&T> = items.iter().filter(|item| item.partial_cmp(item).is_some()).collect();
+    let mut sorted: Vec<&T> =
+        items.iter().filter(|item| item.partial_cmp(item).is_some()).collect();
     sorted.sort_unstable_by(|left, right| left.partial_cmp(right).unwrap_or(Ordering::Equal));
     sorted.array_windows().any(|[left, right]| left == right)
 }

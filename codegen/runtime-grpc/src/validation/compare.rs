@@ -10,7 +10,8 @@ use super::violations::Violation;
 
 /// A rule with values of the field's type.
 ///
-/// A lower and an upper bound form one rule. If the upper one is the smaller, the value must be outside of the range.
+/// A lower and an upper bound form one rule. If the upper one is the smaller, the value must be
+/// outside of the range.
 #[derive(Debug, Clone, Copy)]
 pub enum Compare<'r, T> {
     Const(T),
@@ -28,7 +29,12 @@ pub enum Compare<'r, T> {
 
 impl Checker {
     #[inline]
-    pub fn compare<T: Copy + PartialOrd + Display>(&mut self, group: Group, value: T, rule: Compare<'_, T>) {
+    pub fn compare<T: Copy + PartialOrd + Display>(
+        &mut self,
+        group: Group,
+        value: T,
+        rule: Compare<'_, T>,
+    ) {
         if !rule.holds(value) {
             self.report(|| rule.violation(group));
         }
@@ -65,7 +71,9 @@ impl<T: Copy + PartialOrd + Display> Compare<'_, T> {
     /// NaN compares as false with everything, so it violates every bound.
     #[inline]
     fn holds(self, value: T) -> bool {
-        let range = |lower: T, upper: T, above, below| if upper < lower { above || below } else { above && below };
+        let range = |lower: T, upper: T, above, below| {
+            if upper < lower { above || below } else { above && below }
+        };
         match self {
             Self::Const(other) => value == other,
             Self::Lt(upper) => value < upper,
@@ -82,11 +90,16 @@ impl<T: Copy + PartialOrd + Display> Compare<'_, T> {
     }
 
     fn violation(self, group: Group) -> Violation {
-        let bound = |Bound { name, words }, limit: T| rule(group, name).violation(format!("must be {words} {limit}"));
+        let bound = |Bound { name, words }, limit: T| {
+            rule(group, name).violation(format!("must be {words} {limit}"))
+        };
         let range = |above: Bound, lower: T, below: Bound, upper: T| {
-            let (suffix, conjunction) = if upper < lower { ("_exclusive", "or") } else { ("", "and") };
-            let message = format!("must be {} {lower} {conjunction} {} {upper}", above.words, below.words);
-            rule(group, above.name).violation_with_id(&format!("{}_{}{suffix}", above.name, below.name), message)
+            let (suffix, conjunction) =
+                if upper < lower { ("_exclusive", "or") } else { ("", "and") };
+            let message =
+                format!("must be {} {lower} {conjunction} {} {upper}", above.words, below.words);
+            rule(group, above.name)
+                .violation_with_id(&format!("{}_{}{suffix}", above.name, below.name), message)
         };
         match self {
             Self::Const(other) => rule(group, "const").violation(format!("must equal {other}")),
@@ -99,7 +112,9 @@ impl<T: Copy + PartialOrd + Display> Compare<'_, T> {
             Self::GteLt(lower, upper) => range(GTE, lower, LT, upper),
             Self::GteLte(lower, upper) => range(GTE, lower, LTE, upper),
             Self::In(all) => rule(group, "in").violation(format!("must be in list {}", list(all))),
-            Self::NotIn(all) => rule(group, "not_in").violation(format!("must not be in list {}", list(all))),
+            Self::NotIn(all) => {
+                rule(group, "not_in").violation(format!("must not be in list {}", list(all)))
+            }
         }
     }
 }
@@ -108,7 +123,9 @@ impl<T: Copy + PartialOrd + Display> Compare<'_, T> {
 fn rule(group: Group, name: &'static str) -> RuleField {
     let fields: &[&str] = match group {
         Group::Enum => &["const", "defined_only", "in", "not_in"],
-        Group::Duration | Group::Timestamp => &["", "const", "lt", "lte", "gt", "gte", "in", "not_in"],
+        Group::Duration | Group::Timestamp => {
+            &["", "const", "lt", "lte", "gt", "gte", "in", "not_in"]
+        }
         _ => &["const", "lt", "lte", "gt", "gte", "in", "not_in"],
     };
     let number = (1..).zip(fields).find_map(|(number, field)| (*field == name).then_some(number));

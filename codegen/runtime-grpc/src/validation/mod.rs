@@ -1,7 +1,9 @@
-//! Checks messages against the rules of their contract: those of [protovalidate], and `google.api.field_behavior`.
+//! Checks messages against the rules of their contract: those of [protovalidate], and
+//! `google.api.field_behavior`.
 //!
-//! The generated module `validation` implements [`Validate`] for each message that has rules, directly or in the messages
-//! that it contains. Generated servers check each request before its handler runs. A client can do so before it calls:
+//! The generated module `validation` implements [`Validate`] for each message that has rules,
+//! directly or in the messages that it contains. Generated servers check each request before its
+//! handler runs. A client can do so before it calls:
 //!
 //! ```
 //! use counterpart_grpc::validation::Validate;
@@ -60,8 +62,8 @@ pub mod prelude {
 pub trait Validate {
     /// Checks all rules, and returns the violations.
     ///
-    /// A valid message causes no allocation, except for the first uses of a pattern, for `unique` on more than 32 items,
-    /// and for wrappers such as `Int32Value` that can be structs.
+    /// A valid message causes no allocation, except for the first uses of a pattern, for `unique`
+    /// on more than 32 items, and for wrappers such as `Int32Value` that can be structs.
     fn validate(&self) -> Result<(), Violations> {
         let mut checker = checker::Checker::default();
         self.check(&mut checker);

@@ -101,7 +101,9 @@ impl Path {
 
     pub(super) fn enclose(&mut self, field: Field) {
         if field.is_secret {
-            self.0.retain(|step| !matches!(step, Step::Subscript(key) if !matches!(key, Subscript::Index(_))));
+            self.0.retain(
+                |step| !matches!(step, Step::Subscript(key) if !matches!(key, Subscript::Index(_))),
+            );
         }
         self.push(Step::Field(field));
     }
@@ -138,5 +140,8 @@ pub(super) fn shortened(text: &str, most: usize) -> String {
     if text.len() <= most {
         return text.to_owned();
     }
-    format!("{}...", text.get(..text.floor_char_boundary(most.saturating_sub(3))).unwrap_or_default())
+    format!(
+        "{}...",
+        text.get(..text.floor_char_boundary(most.saturating_sub(3))).unwrap_or_default()
+    )
 }

@@ -73,10 +73,19 @@ impl Group {
     }
 
     /// A violation of a well-known format. An empty value has an id and a message of its own.
-    pub(super) fn format(self, number: i32, name: &'static str, noun: &str, value: &[u8]) -> Violation {
+    pub(super) fn format(
+        self,
+        number: i32,
+        name: &'static str,
+        noun: &str,
+        value: &[u8],
+    ) -> Violation {
         let rule = self.typed(number, name, Type::Bool);
         if value.is_empty() {
-            rule.violation_with_id(&format!("{name}_empty"), format!("value is empty, which is not a valid {noun}"))
+            rule.violation_with_id(
+                &format!("{name}_empty"),
+                format!("value is empty, which is not a valid {noun}"),
+            )
         } else {
             rule.violation(format!("must be a valid {noun}"))
         }
@@ -91,7 +100,8 @@ pub(super) struct RuleField {
 }
 
 impl RuleField {
-    pub(super) const REQUIRED: Self = Self { group: None, field: Field::new(25, "required", Type::Bool) };
+    pub(super) const REQUIRED: Self =
+        Self { group: None, field: Field::new(25, "required", Type::Bool) };
 
     pub(super) fn violation(self, message: impl AsRef<str>) -> Violation {
         self.violation_with_id(self.field.name, message)
@@ -99,7 +109,9 @@ impl RuleField {
 
     /// For an id that is not the rule's name: `gt_lt` for `gt`.
     pub(super) fn violation_with_id(self, id: &str, message: impl AsRef<str>) -> Violation {
-        let id = self.group.map_or_else(|| id.to_owned(), |group| format!("{}.{id}", group.field().name));
+        let id = self
+            .group
+            .map_or_else(|| id.to_owned(), |group| format!("{}.{id}", group.field().name));
         Violation::new(id, message).of_rule(self)
     }
 }

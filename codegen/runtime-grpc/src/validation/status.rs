@@ -1,7 +1,8 @@
 //! Violations as a gRPC status.
 //!
-//! A status is sent in headers, and many peers reset a stream whose headers exceed 8 KiB. Percent-encoding can triple the
-//! message, and base64 adds a third to the details, so the limits below add up to about 7 KiB.
+//! A status is sent in headers, and many peers reset a stream whose headers exceed 8 KiB.
+//! Percent-encoding can triple the message, and base64 adds a third to the details, so the limits
+//! below add up to about 7 KiB.
 
 use prost::Message;
 use prost_types::Any;
@@ -18,9 +19,11 @@ const LONGEST_SUMMARY: usize = 480;
 const LARGEST_DETAILS: usize = 3400;
 
 impl Violations {
-    /// An `INVALID_ARGUMENT` with the details `google.rpc.BadRequest` and `buf.validate.Violations`.
+    /// An `INVALID_ARGUMENT` with the details `google.rpc.BadRequest` and
+    /// `buf.validate.Violations`.
     ///
-    /// The status fits into 8 KiB of headers, which is enough for about 20 violations. Its message counts the others.
+    /// The status fits into 8 KiB of headers, which is enough for about 20 violations. Its message
+    /// counts the others.
     pub fn into_status(self) -> Status {
         let (bad_request, violations) = self.details();
         let mut message = format!("invalid request: {}", self.summary(LONGEST_SUMMARY));
@@ -28,7 +31,10 @@ impl Violations {
         if omitted > 0 {
             message.push_str(&format!(" ({omitted} omitted from the details)"));
         }
-        let details = vec![any("google.rpc.BadRequest", &bad_request), any("buf.validate.Violations", &violations)];
+        let details = vec![
+            any("google.rpc.BadRequest", &bad_request),
+            any("buf.validate.Violations", &violations),
+        ];
         let status = pb::Status { code: Code::InvalidArgument.into(), message, details };
         let encoded = status.encode_to_vec();
         Status::with_details(Code::InvalidArgument, status.message, encoded.into())
@@ -38,7 +44,8 @@ impl Violations {
         let (mut field_violations, mut violations, mut size) = (Vec::new(), Vec::new(), 0);
         for violation in self {
             let (field, description) = (violation.field(), violation.message().to_owned());
-            let standard = pb::bad_request::FieldViolation { field, description, ..Default::default() };
+            let standard =
+                pb::bad_request::FieldViolation { field, description, ..Default::default() };
             let exact = WireViolation::new(violation);
             size += prost::encoding::message::encoded_len(1, &standard);
             size += prost::encoding::message::encoded_len(1, &exact);
@@ -85,7 +92,8 @@ struct WirePath {
     elements: Vec<WireElement>,
 }
 
-/// `buf.validate.FieldPathElement`. No number and no type is zero, so unset fields need no `Option`.
+/// `buf.validate.FieldPathElement`. No number and no type is zero, so unset fields need no
+/// `Option`.
 #[derive(Message)]
 struct WireElement {
     #[prost(int32, tag = "1")]
@@ -105,8 +113,17 @@ struct WireElement {
 impl WireViolation {
     fn new(violation: &Violation) -> Self {
         let rule = violation.rule.map(|rule| {
-            let outer = violation.part.into_iter().flat_map(Part::fields).chain(rule.group.map(Group::field));
-            WirePath { elements: outer.chain([rule.field]).map(|field| WireElement::new(&field, None)).collect() }
+            let outer = violation
+                .part
+                .into_iter()
+                .flat_map(Part::fields)
+                .chain(rule.group.map(Group::field));
+            WirePath {
+                elements: outer
+                    .chain([rule.field])
+                    .map(|field| WireElement::new(&field, None))
+                    .collect(),
+            }
         });
         Self {
             rule_id: violation.rule_id().to_owned(),
@@ -130,7 +147,8 @@ impl WirePath {
             match step {
                 Step::Field(field) => elements.push(WireElement::new(field, subscript)),
                 Step::Oneof(name) => {
-                    elements.push(WireElement { field_name: (*name).to_owned(), ..Default::default() });
+                    elements
+                        .push(WireElement { field_name: (*name).to_owned(), ..Default::default() });
                 }
                 Step::Subscript(_) => {}
             }

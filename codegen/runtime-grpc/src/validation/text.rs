@@ -68,7 +68,8 @@ impl Text<'_> {
     fn holds(self, value: &str) -> bool {
         let bytes = value.len() as u64;
         let characters = || value.chars().count() as u64;
-        let network = |is_wanted: fn(IpNetwork) -> bool| IpNetwork::parse(value).is_some_and(is_wanted);
+        let network =
+            |is_wanted: fn(IpNetwork) -> bool| IpNetwork::parse(value).is_some_and(is_wanted);
         match self {
             Self::Const(text) => value == text,
             Self::Len(length) => characters() == length,
@@ -114,23 +115,37 @@ impl Text<'_> {
 
     fn violation(self, value: &str) -> Violation {
         let size = |number, name, message| Group::String.size(number, name, message);
-        let text = |number, name, message: String| Group::String.rule(number, name).violation(message);
-        let format = |number, name, noun| Group::String.format(number, name, noun, value.as_bytes());
+        let text =
+            |number, name, message: String| Group::String.rule(number, name).violation(message);
+        let format =
+            |number, name, noun| Group::String.format(number, name, noun, value.as_bytes());
         match self {
             Self::Const(other) => text(1, "const", format!("must equal `{other}`")),
             Self::Len(length) => size(19, "len", format!("must be {length} characters")),
-            Self::MinLen(least) => size(2, "min_len", format!("must be at least {least} characters")),
+            Self::MinLen(least) => {
+                size(2, "min_len", format!("must be at least {least} characters"))
+            }
             Self::MaxLen(most) => size(3, "max_len", format!("must be at most {most} characters")),
             Self::LenBytes(length) => size(20, "len_bytes", format!("must be {length} bytes")),
-            Self::MinBytes(least) => size(4, "min_bytes", format!("must be at least {least} bytes")),
+            Self::MinBytes(least) => {
+                size(4, "min_bytes", format!("must be at least {least} bytes"))
+            }
             Self::MaxBytes(most) => size(5, "max_bytes", format!("must be at most {most} bytes")),
-            Self::Pattern(regex) => text(6, "pattern", format!("does not match regex pattern `{}`", regex.original)),
+            Self::Pattern(regex) => {
+                text(6, "pattern", format!("does not match regex pattern `{}`", regex.original))
+            }
             Self::Prefix(part) => text(7, "prefix", format!("does not have prefix `{part}`")),
             Self::Suffix(part) => text(8, "suffix", format!("does not have suffix `{part}`")),
-            Self::Contains(part) => text(9, "contains", format!("does not contain substring `{part}`")),
-            Self::NotContains(part) => text(23, "not_contains", format!("contains substring `{part}`")),
+            Self::Contains(part) => {
+                text(9, "contains", format!("does not contain substring `{part}`"))
+            }
+            Self::NotContains(part) => {
+                text(23, "not_contains", format!("contains substring `{part}`"))
+            }
             Self::In(texts) => text(10, "in", format!("must be in list {}", list(texts))),
-            Self::NotIn(texts) => text(11, "not_in", format!("must not be in list {}", list(texts))),
+            Self::NotIn(texts) => {
+                text(11, "not_in", format!("must not be in list {}", list(texts)))
+            }
             Self::Email => format(12, "email", "email address"),
             Self::Hostname => format(13, "hostname", "hostname"),
             Self::Ip => format(14, "ip", "IP address"),
@@ -142,21 +157,35 @@ impl Text<'_> {
             Self::Uuid => format(22, "uuid", "UUID"),
             Self::Tuuid => format(33, "tuuid", "trimmed UUID"),
             Self::IpWithPrefixlen => format(26, "ip_with_prefixlen", "IP prefix"),
-            Self::Ipv4WithPrefixlen => format(27, "ipv4_with_prefixlen", "IPv4 address with prefix length"),
-            Self::Ipv6WithPrefixlen => format(28, "ipv6_with_prefixlen", "IPv6 address with prefix length"),
+            Self::Ipv4WithPrefixlen => {
+                format(27, "ipv4_with_prefixlen", "IPv4 address with prefix length")
+            }
+            Self::Ipv6WithPrefixlen => {
+                format(28, "ipv6_with_prefixlen", "IPv6 address with prefix length")
+            }
             Self::IpPrefix => format(29, "ip_prefix", "IP prefix"),
             Self::Ipv4Prefix => format(30, "ipv4_prefix", "IPv4 prefix"),
             Self::Ipv6Prefix => format(31, "ipv6_prefix", "IPv6 prefix"),
-            Self::HostAndPort if value.is_empty() => format(32, "host_and_port", "host and port pair"),
-            Self::HostAndPort => format(32, "host_and_port", "host (hostname or IP address) and port pair"),
+            Self::HostAndPort if value.is_empty() => {
+                format(32, "host_and_port", "host and port pair")
+            }
+            Self::HostAndPort => {
+                format(32, "host_and_port", "host (hostname or IP address) and port pair")
+            }
             Self::Ulid => format(35, "ulid", "ULID"),
             Self::ProtobufFqn => format(37, "protobuf_fqn", "fully-qualified Protobuf name"),
-            Self::ProtobufDotFqn => format(38, "protobuf_dot_fqn", "fully-qualified Protobuf name with a leading dot"),
+            Self::ProtobufDotFqn => {
+                format(38, "protobuf_dot_fqn", "fully-qualified Protobuf name with a leading dot")
+            }
             Self::HeaderName | Self::LooseHeaderName if value.is_empty() => {
                 header("header_name_empty", "value is empty, which is not a valid HTTP header name")
             }
-            Self::HeaderName | Self::LooseHeaderName => header("header_name", "must be a valid HTTP header name"),
-            Self::HeaderValue | Self::LooseHeaderValue => header("header_value", "must be a valid HTTP header value"),
+            Self::HeaderName | Self::LooseHeaderName => {
+                header("header_name", "must be a valid HTTP header name")
+            }
+            Self::HeaderValue | Self::LooseHeaderValue => {
+                header("header_value", "must be a valid HTTP header value")
+            }
         }
     }
 }

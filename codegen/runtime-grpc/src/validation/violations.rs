@@ -31,7 +31,8 @@ impl Violations {
 
     /// Keeps the violations for which `keep` returns true, and succeeds if none is left.
     ///
-    /// [Omitted](Self::omitted) violations cannot be examined, so a message that has any stays invalid.
+    /// [Omitted](Self::omitted) violations cannot be examined, so a message that has any stays
+    /// invalid.
     pub fn filter(self, keep: impl FnMut(&Violation) -> bool) -> Result<(), Self> {
         let (kept, dropped): (Vec<_>, Vec<_>) = self.found.into_iter().partition(keep);
         match (kept.is_empty(), self.omitted) {
@@ -86,16 +87,20 @@ pub struct Violation {
 }
 
 impl Violation {
-    /// The path of the field, such as `users[0].labels["team"]`. It is empty for a rule of the outermost message.
+    /// The path of the field, such as `users[0].labels["team"]`. It is empty for a rule of the
+    /// outermost message.
     ///
     /// Keys of maps are cut at 64 bytes, and omitted within secret fields.
     pub fn field(&self) -> String {
         self.path.text(Keys::Shown)
     }
 
-    /// Returns true if the violation is in the field with this path or inside it, as `user.emails[1]` is in `user.emails`.
+    /// Returns true if the violation is in the field with this path or inside it, as
+    /// `user.emails[1]` is in `user.emails`.
     pub fn is_within(&self, path: &str) -> bool {
-        self.field().strip_prefix(path).is_some_and(|rest| rest.is_empty() || rest.starts_with(['.', '[']))
+        self.field()
+            .strip_prefix(path)
+            .is_some_and(|rest| rest.is_empty() || rest.starts_with(['.', '[']))
     }
 
     /// Whether the key of a map entry violates the rule, and not its value.

@@ -2,7 +2,8 @@
 
 use serde_json::{Map, Value, json};
 
-/// The words of CEL that a rule can write as `__namespace__`, and since Kubernetes 1.31 also without the underscores.
+/// The words of CEL that a rule can write as `__namespace__`, and since Kubernetes 1.31 also
+/// without the underscores.
 const RESERVED: [&str; 21] = [
     "as",
     "break",
@@ -37,16 +38,21 @@ pub(super) enum Order {
 
 /// The schema of the items of a list, or of the values of a map.
 pub(super) fn elements(schema: &Value) -> Option<&Value> {
-    schema.get("items").or_else(|| schema.get("additionalProperties")).filter(|inner| inner.is_object())
+    schema
+        .get("items")
+        .or_else(|| schema.get("additionalProperties"))
+        .filter(|inner| inner.is_object())
 }
 
-/// The schema by which the library converts the result of [`value`], for example strings to timestamps.
+/// The schema by which the library converts the result of [`value`], for example strings to
+/// timestamps.
 pub(super) fn types(schema: &Value) -> Value {
     let mut properties = Map::new();
     for (name, inner) in schema["properties"].as_object().into_iter().flatten() {
         insert_property(&mut properties, name, types(inner));
     }
-    // With `additionalProperties`, the library leaves names as they are. It would escape them in another way.
+    // With `additionalProperties`, the library leaves names as they are. It would escape them in
+    // another way.
     let elements = elements(schema).map_or(Value::Bool(true), types);
     let keyword = if schema.get("items").is_some() { "items" } else { "additionalProperties" };
     json!({ "format": schema["format"], "properties": properties, keyword: elements })
@@ -68,8 +74,11 @@ pub(super) fn value(schema: &Value, written: &Value, order: Order) -> Value {
             Value::Object(shown)
         }
         Value::Array(items) => {
-            let mut shown: Vec<Value> = items.iter().map(|item| value(element_schema, item, order)).collect();
-            if order == Order::Comparable && matches!(schema["x-kubernetes-list-type"].as_str(), Some("map" | "set")) {
+            let mut shown: Vec<Value> =
+                items.iter().map(|item| value(element_schema, item, order)).collect();
+            if order == Order::Comparable
+                && matches!(schema["x-kubernetes-list-type"].as_str(), Some("map" | "set"))
+            {
                 shown.iter_mut().for_each(Value::sort_all_objects);
                 shown.sort_by_cached_key(Value::to_string);
             }
@@ -85,6 +94,7 @@ fn insert_property(object: &mut Map<String, Value>, name: &str, value: Value) {
     if RESERVED.contains(&name) {
         object.insert(format!("__{name}__"), value.clone());
     }
-    let escaped = name.replace("__", "__underscores__").replace('.', "__dot__").replace('-', "__dash__");
+    let escaped =
+        name.replace("__", "__underscores__").replace('.', "__dot__").replace('-', "__dash__");
     object.insert(escaped.replace('/', "__slash__"), value);
 }

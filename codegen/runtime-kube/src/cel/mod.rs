@@ -1,7 +1,8 @@
 //! Checks the rules in CEL of a definition, with kube's library.
 //!
-//! Only a rule that is evaluated to `false` is a violation. The library evaluates the rules of one place at a time here,
-//! because its own walk pairs old and new items by their index, and evaluates rules for `null`.
+//! Only a rule that is evaluated to `false` is a violation. The library evaluates the rules of one
+//! place at a time here, because its own walk pairs old and new items by their index, and evaluates
+//! rules for `null`.
 
 mod input;
 #[cfg(test)]
@@ -18,7 +19,8 @@ use self::input::Order;
 use crate::kind::Kind;
 use crate::violation::{Step, Violation};
 
-/// Without optimisations, the parser needs more than the stack of an ordinary thread for long rules.
+/// Without optimisations, the parser needs more than the stack of an ordinary thread for long
+/// rules.
 const PARSER_STACK_BYTES: usize = 64 << 20;
 
 /// The rules of one version of a kind. They are compiled when they are first needed.
@@ -29,14 +31,16 @@ pub struct Rules {
 }
 
 impl Rules {
-    /// Returns false if the definition certainly has no rule. It is cheap enough for each object that is read.
+    /// Returns false if the definition certainly has no rule. It is cheap enough for each object
+    /// that is read.
     pub(crate) fn are_present<K: Kind>(&self) -> bool {
         *self.are_present.get_or_init(|| K::definition().contains("x-kubernetes-validations"))
     }
 
     /// The objects have their defaults. Without `old`, rules with `oldSelf` are skipped.
     pub(crate) fn violations<K: Kind>(&self, new: &Value, old: Option<&Value>) -> Vec<Violation> {
-        let compile = || Compiled::new(crate::definition::schema(K::definition(), &K::version(&())));
+        let compile =
+            || Compiled::new(crate::definition::schema(K::definition(), &K::version(&())));
         let compiled = self.compiled.get_or_init(compile);
         compiled.as_ref().map(|compiled| compiled.violations(new, old)).unwrap_or_default()
     }
@@ -52,7 +56,12 @@ impl Compiled {
     /// Returns `None` if there are no rules.
     fn new(schema: Value) -> Option<Self> {
         let compile = move || Place::new(&schema).map(|root| Self { schema, root });
-        std::thread::Builder::new().stack_size(PARSER_STACK_BYTES).spawn(compile).ok()?.join().ok()?
+        std::thread::Builder::new()
+            .stack_size(PARSER_STACK_BYTES)
+            .spawn(compile)
+            .ok()?
+            .join()
+            .ok()?
     }
 
     fn violations(&self, new: &Value, old: Option<&Value>) -> Vec<Violation> {
@@ -78,13 +87,16 @@ impl Place {
         let all = schema["x-kubernetes-validations"].as_array().into_iter().flatten();
         // The library does not make `oldSelf` an optional value, so it would misjudge these.
         let supported = all.filter(|rule| rule["optionalOldSelf"] != true);
-        let is_transition = |rule: &&Value| rule["rule"].as_str().is_some_and(|text| text.contains("oldSelf"));
+        let is_transition =
+            |rule: &&Value| rule["rule"].as_str().is_some_and(|text| text.contains("oldSelf"));
         let (transitions, rules): (Vec<&Value>, Vec<&Value>) = supported.partition(is_transition);
         let properties = schema["properties"].as_object().into_iter().flatten();
         let place = Self {
             rules: compile(schema, &rules),
             transitions: compile(schema, &transitions),
-            properties: properties.filter_map(|(name, inner)| Some((name.clone(), Self::new(inner)?))).collect(),
+            properties: properties
+                .filter_map(|(name, inner)| Some((name.clone(), Self::new(inner)?)))
+                .collect(),
             elements: input::elements(schema).and_then(Self::new).map(Box::new),
         };
         let has_own = place.rules.is_some() || place.transitions.is_some();
@@ -107,7 +119,9 @@ fn compile(schema: &Value, rules: &[&Value]) -> Option<CompiledSchema> {
         for rule in rules.iter().map(with_message) {
             // If the parser panics, only this rule is lost.
             let alone = json!({ "x-kubernetes-validations": [rule] });
-            compiled.validations.extend(catch_unwind(|| compile_schema(&alone).validations).unwrap_or_default());
+            compiled
+                .validations
+                .extend(catch_unwind(|| compile_schema(&alone).validations).unwrap_or_default());
         }
         compiled
     })
@@ -143,17 +157,27 @@ impl<'v> Walk<'v> {
         let (Some((place, item_schema)), Some(items)) = (elements, new.as_array()) else { return };
         for (index, item) in items.iter().enumerate() {
             self.path.push(Step::Item(index));
-            self.visit(place, item_schema, item, old.and_then(|old| earlier_item(schema, old, item)));
+            self.visit(
+                place,
+                item_schema,
+                item,
+                old.and_then(|old| earlier_item(schema, old, item)),
+            );
             self.path.pop();
         }
     }
 
     fn evaluate(&mut self, rules: &CompiledSchema, new: &Value, old: Option<&Value>) {
         // The library panics on some expressions that it does not support.
-        let Ok(Err(errors)) = catch_unwind(AssertUnwindSafe(|| validate_compiled(rules, new, old))) else { return };
+        let Ok(Err(errors)) = catch_unwind(AssertUnwindSafe(|| validate_compiled(rules, new, old)))
+        else {
+            return;
+        };
         for error in errors {
-            // Its `size` counts the bytes of a string, and that of the API server counts characters.
-            let is_doubtful = error.rule.contains("size") && !old.into_iter().chain([new]).all(is_ascii);
+            // Its `size` counts the bytes of a string, and that of the API server counts
+            // characters.
+            let is_doubtful =
+                error.rule.contains("size") && !old.into_iter().chain([new]).all(is_ascii);
             if error.kind == ErrorKind::ValidationFailure && !is_doubtful {
                 self.found.push(Violation::new(&self.path, error.message, new));
             }
@@ -164,7 +188,9 @@ impl<'v> Walk<'v> {
 /// Only the items of a list with keys have an old value.
 fn earlier_item<'o>(list_schema: &Value, old_list: &'o Value, item: &Value) -> Option<&'o Value> {
     let keys = list_schema["x-kubernetes-list-map-keys"].as_array()?;
-    let has_same_keys = |old: &&Value| keys.iter().filter_map(Value::as_str).all(|key| old.get(key) == item.get(key));
+    let has_same_keys = |old: &&Value| {
+        keys.iter().filter_map(Value::as_str).all(|key| old.get(key) == item.get(key))
+    };
     old_list.as_array()?.iter().find(has_same_keys)
 }
 

@@ -7,7 +7,8 @@ use serde_json::{Value, json};
 use super::Compiled;
 
 fn violations(schema: &Value, new: &Value, old: Option<&Value>) -> Vec<String> {
-    let found = Compiled::new(schema.clone()).map(|rules| rules.violations(new, old)).unwrap_or_default();
+    let found =
+        Compiled::new(schema.clone()).map(|rules| rules.violations(new, old)).unwrap_or_default();
     found.iter().map(ToString::to_string).collect()
 }
 
@@ -21,9 +22,19 @@ fn values_have_the_names_and_types_of_the_api_server() {
     let object = json!({ "properties": { "namespace": {}, "a_b": {}, "c-d": {}, "e": { "nullable": true } } });
     let cases = [
         (object.clone(), "has(self.__namespace__)", json!({ "namespace": "a" }), json!({})),
-        (object.clone(), "has(self.a_b) && has(self.c__dash__d)", json!({ "a_b": 1, "c-d": 1 }), json!({ "a_b": 1 })),
+        (
+            object.clone(),
+            "has(self.a_b) && has(self.c__dash__d)",
+            json!({ "a_b": 1, "c-d": 1 }),
+            json!({ "a_b": 1 }),
+        ),
         (object, "!has(self.e)", json!({ "e": null }), json!({ "e": 1 })),
-        (json!({ "additionalProperties": {} }), "'a-b' in self", json!({ "a-b": 1 }), json!({ "a": 1 })),
+        (
+            json!({ "additionalProperties": {} }),
+            "'a-b' in self",
+            json!({ "a-b": 1 }),
+            json!({ "a": 1 }),
+        ),
         (json!({ "type": "string", "nullable": true }), "self == 'a'", json!(null), json!("b")),
         (json!({ "type": "number" }), "self / 2.0 < 1.0", json!(1), json!(2)),
         (json!({ "format": "duration" }), "self < duration('1h')", json!("59m"), json!("61m")),
@@ -32,7 +43,10 @@ fn values_have_the_names_and_types_of_the_api_server() {
     for (schema, rule, valid, invalid) in cases {
         let schema = with_rule(schema, rule);
         assert_eq!(violations(&schema, &valid, None), [""; 0], "{rule}");
-        assert_eq!(violations(&schema, &invalid, None), [format!("the object must satisfy `{rule}`")]);
+        assert_eq!(
+            violations(&schema, &invalid, None),
+            [format!("the object must satisfy `{rule}`")]
+        );
     }
 }
 
@@ -46,13 +60,17 @@ fn a_rule_that_cannot_be_evaluated_is_no_violation() {
         { "rule": "oldSelf == 7", "optionalOldSelf": true },
         { "rule": "self > 2", "message": "too small", "messageExpression": "'it is ' + string(self)" },
     ] });
-    assert_eq!(violations(&schema, &json!(1), Some(&json!(1))), ["the object must satisfy the rule \"too small\""]);
+    assert_eq!(
+        violations(&schema, &json!(1), Some(&json!(1))),
+        ["the object must satisfy the rule \"too small\""]
+    );
     assert_eq!(violations(&with_rule(json!({}), "self == Point{x: 1}"), &json!(1), None), [""; 0]);
 }
 
 #[test]
 fn old_items_are_found_by_their_keys() {
-    let items = json!({ "properties": { "name": {}, "size": with_rule(json!({}), "self >= oldSelf") } });
+    let items =
+        json!({ "properties": { "name": {}, "size": with_rule(json!({}), "self >= oldSelf") } });
     let list = json!({ "x-kubernetes-list-type": "map", "x-kubernetes-list-map-keys": ["name"], "items": items });
     let disk = |name: &str, size: u8| json!({ "name": name, "size": size });
     let old = json!([disk("a", 9), disk("b", 2)]);
@@ -75,27 +93,40 @@ fn the_rules_of_public_definitions_are_compiled_and_checked() {
         let rules = Compiled::new(kind.schema);
         assert_eq!(rules.is_some(), has_rules, "{}", kind.name);
         // Istio has a `Gateway` too.
-        let is_of_istio = |rules: &Compiled| rules.schema.pointer("/properties/spec/properties/servers").is_some();
+        let is_of_istio = |rules: &Compiled| {
+            rules.schema.pointer("/properties/spec/properties/servers").is_some()
+        };
         compiled.extend(rules.filter(|rules| !is_of_istio(rules)).map(|rules| (kind.name, rules)));
     }
     let check = |kind: &str, spec: Value| -> Vec<String> {
         let rules = &compiled[kind];
         let object = apply_defaults(&rules.schema, &json!({ "spec": spec }));
-        rules.violations(&object, None).iter().map(|violation| violation.path().to_owned()).collect()
+        rules
+            .violations(&object, None)
+            .iter()
+            .map(|violation| violation.path().to_owned())
+            .collect()
     };
     let route = |path: &str, backend: Value| {
         let rule = json!({ "matches": [{ "path": { "value": path } }], "backendRefs": [backend] });
         json!({ "rules": [rule] })
     };
-    assert_eq!(check("HTTPRoute v1", route("/shop", json!({ "name": "shop", "port": 80 }))), [""; 0]);
+    assert_eq!(
+        check("HTTPRoute v1", route("/shop", json!({ "name": "shop", "port": 80 }))),
+        [""; 0]
+    );
     assert_eq!(
         check("HTTPRoute v1", route("shop", json!({ "name": "shop", "port": 80 }))),
         ["spec.rules[0].matches[0].path"]
     );
-    assert_eq!(check("HTTPRoute v1", route("/shop", json!({ "name": "shop" }))), ["spec.rules[0].backendRefs[0]"]);
+    assert_eq!(
+        check("HTTPRoute v1", route("/shop", json!({ "name": "shop" }))),
+        ["spec.rules[0].backendRefs[0]"]
+    );
 
     let gateway = |second_port: u16| {
-        let listener = |name: &str, port: u16| json!({ "name": name, "port": port, "protocol": "HTTP" });
+        let listener =
+            |name: &str, port: u16| json!({ "name": name, "port": port, "protocol": "HTTP" });
         json!({ "gatewayClassName": "a", "listeners": [listener("a", 80), listener("b", second_port)] })
     };
     assert_eq!(check("Gateway v1", gateway(81)), [""; 0]);

@@ -36,7 +36,11 @@ async fn echo(text: String) -> Result<String, Failure<StatusError>> {
     }
 }
 
-async fn greet_and_echo(_: Call, text: String, responses: Sender<String>) -> Result<(), Failure<StatusError>> {
+async fn greet_and_echo(
+    _: Call,
+    text: String,
+    responses: Sender<String>,
+) -> Result<(), Failure<StatusError>> {
     responses.send("hello".to_owned()).await?;
     responses.send(echo(text).await?).await?;
     Ok(())
@@ -48,11 +52,16 @@ fn client() -> Client<Server<Echo>> {
 
 /// Returns true if the call succeeds.
 async fn one(request: Request<String>) -> bool {
-    Box::pin(client().unary::<_, String, StatusError>(method!("/test.Echo/One"), request)).await.is_ok()
+    Box::pin(client().unary::<_, String, StatusError>(method!("/test.Echo/One"), request))
+        .await
+        .is_ok()
 }
 
 async fn many(text: &str) -> Messages<String, StatusError> {
-    Box::pin(client().server_stream(method!("/test.Echo/Many"), request(text))).await.unwrap().into_inner()
+    Box::pin(client().server_stream(method!("/test.Echo/Many"), request(text)))
+        .await
+        .unwrap()
+        .into_inner()
 }
 
 fn request(text: &str) -> Request<String> {
@@ -88,7 +97,10 @@ fn a_trace_is_passed_on_unless_the_caller_names_one() {
     );
     let call = r#"rpc.method="test.Echo/One" rpc.status_code="OK" rpc.system.name="grpc""#;
     assert_eq!(conventions(&spans, "SERVER")[0], call);
-    assert_eq!(conventions(&spans, "CLIENT")[0], format!(r#"{call} server.address="shop" server.port=8443"#));
+    assert_eq!(
+        conventions(&spans, "CLIENT")[0],
+        format!(r#"{call} server.address="shop" server.port=8443"#)
+    );
 }
 
 #[test]
@@ -122,18 +134,20 @@ fn the_span_of_a_stream_ends_with_the_stream() {
 fn a_server_does_not_repeat_the_name_of_an_unknown_method() {
     let spans = exported(async {
         let client = client();
-        let call = client.unary::<_, String, StatusError>(method!("/test.Echo/Invented"), request("a"));
+        let call =
+            client.unary::<_, String, StatusError>(method!("/test.Echo/Invented"), request("a"));
         Box::pin(call).await.unwrap_err();
     });
-    let expected =
-        r#"error.type="UNIMPLEMENTED" rpc.method="_OTHER" rpc.status_code="UNIMPLEMENTED" rpc.system.name="grpc""#;
+    let expected = r#"error.type="UNIMPLEMENTED" rpc.method="_OTHER" rpc.status_code="UNIMPLEMENTED" rpc.system.name="grpc""#;
     assert_eq!(conventions(&spans, "SERVER"), [expected]);
     assert_eq!(spans[0].name, "grpc");
 }
 
 #[test]
 fn a_call_of_a_background_task_begins_no_trace() {
-    let spans = exported(async { assert!(one(request("a")).instrument(tracing::debug_span!("poll")).await) });
+    let spans = exported(async {
+        assert!(one(request("a")).instrument(tracing::debug_span!("poll")).await)
+    });
     assert_eq!(codes(&spans, "CLIENT"), [""; 0]);
     assert_eq!(codes(&spans, "SERVER"), ["OK"]);
 }
@@ -149,7 +163,10 @@ fn strict_services_have_the_same_spans() {
                 result
             };
             let send = |request: Request<u32>| {
-                counterpart_grpc::server::unary(request.map(|number| Inbound::from(Ok(number))), handler)
+                counterpart_grpc::server::unary(
+                    request.map(|number| Inbound::from(Ok(number))),
+                    handler,
+                )
             };
             drop(counterpart_grpc::client::unary::<_, _, OutputsError, _>(None, 0, send).await);
         }

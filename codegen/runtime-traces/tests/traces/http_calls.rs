@@ -2,14 +2,17 @@
 
 use std::time::Duration;
 
-use counterpart::client::{ClientOptions, PlainHttpTransport, Repetition, Transport, TransportFuture};
+use counterpart::client::{
+    ClientOptions, PlainHttpTransport, Repetition, Transport, TransportFuture,
+};
 use counterpart::server::{Call, Failure, Service, serve};
 use counterpart_test_support::collector::Collector;
 use counterpart_traces::Traces;
 use provisioner::client::Client;
 use provisioner::operations::{
-    ApplyError, ApplyRequest, ApplyResponse, GetOperationError, GetOperationRequest, GetOperationResponse,
-    InspectError, InspectRequest, InspectResponse, PlanError, PlanRequest, PlanResponse,
+    ApplyError, ApplyRequest, ApplyResponse, GetOperationError, GetOperationRequest,
+    GetOperationResponse, InspectError, InspectRequest, InspectResponse, PlanError, PlanRequest,
+    PlanResponse,
 };
 use provisioner::server::{Provisioner, Router};
 use provisioner::types::OperationId;
@@ -37,7 +40,11 @@ impl Provisioner for Handlers {
     async fn apply(&self, _: Call, _: ApplyRequest) -> Result<ApplyResponse, Failure<ApplyError>> {
         broken()
     }
-    async fn inspect(&self, _: Call, _: InspectRequest) -> Result<InspectResponse, Failure<InspectError>> {
+    async fn inspect(
+        &self,
+        _: Call,
+        _: InspectRequest,
+    ) -> Result<InspectResponse, Failure<InspectError>> {
         broken()
     }
     async fn get_operation(
@@ -56,7 +63,8 @@ impl Transport for Remote {
     fn send(&self, request: http::Request<counterpart::Body>) -> TransportFuture<'_> {
         let service = self.0.clone();
         let runtime = tokio::runtime::Builder::new_current_thread().enable_all().build().unwrap();
-        let response = std::thread::spawn(move || runtime.block_on(async { service.send(request).await }));
+        let response =
+            std::thread::spawn(move || runtime.block_on(async { service.send(request).await }));
         Box::pin(std::future::ready(response.join().unwrap()))
     }
 }
@@ -67,7 +75,8 @@ struct Fixed(Option<u16>);
 impl Transport for Fixed {
     fn send(&self, _: http::Request<counterpart::Body>) -> TransportFuture<'_> {
         let Some(status) = self.0 else { return Box::pin(std::future::pending()) };
-        let response = http::Response::builder().status(status).body(counterpart::Body::empty()).unwrap();
+        let response =
+            http::Response::builder().status(status).body(counterpart::Body::empty()).unwrap();
         Box::pin(std::future::ready(Ok(response)))
     }
 }
@@ -98,16 +107,30 @@ async fn a_trace_is_passed_on_and_taken_up() {
     drop(traces);
 
     let spans = collector.spans();
-    let paths: Vec<String> =
-        spans.iter().filter(|span| span.name == "database").map(|span| path(&spans, span)).collect();
+    let paths: Vec<String> = spans
+        .iter()
+        .filter(|span| span.name == "database")
+        .map(|span| path(&spans, span))
+        .collect();
     let served = "GET /operations/{operationId} > database";
     assert_eq!(
         paths,
-        [format!("job > call > {served}"), format!("foreign b7ad6b7169203331 > {served}"), served.to_owned()]
+        [
+            format!("job > call > {served}"),
+            format!("foreign b7ad6b7169203331 > {served}"),
+            served.to_owned()
+        ]
     );
     let operation = spans.iter().find(|span| span.kind == "SPAN_KIND_SERVER").unwrap();
-    assert!(operation.service == "shop" && operation.details.contains("the disk is gone"), "{operation:?}");
-    assert!(spans.iter().all(|span| !span.details.contains(ID) && !span.details.contains("not exported")));
+    assert!(
+        operation.service == "shop" && operation.details.contains("the disk is gone"),
+        "{operation:?}"
+    );
+    assert!(
+        spans
+            .iter()
+            .all(|span| !span.details.contains(ID) && !span.details.contains("not exported"))
+    );
 }
 
 #[test]
@@ -118,7 +141,8 @@ fn both_sides_follow_the_conventions() {
         port = listener.local_addr().unwrap().port();
         let server = serve(listener, Router { provisioner: Handlers }.into_service());
         tokio::spawn(server.with_shutdown(std::future::pending()).into_future());
-        let client = Client::new(PlainHttpTransport::new(format!("http://127.0.0.1:{port}")), V0_2_0);
+        let client =
+            Client::new(PlainHttpTransport::new(format!("http://127.0.0.1:{port}")), V0_2_0);
         client.with_options(without_retries()).get_operation(&request()).await.unwrap_err();
     });
     let outcome = r#"error.type="500" http.request.method="GET" http.response.status_code=500"#;
@@ -127,19 +151,25 @@ fn both_sides_follow_the_conventions() {
     let (route, redacted) = ("/operations/{operationId}", "/operations/REDACTED");
     assert_eq!(
         conventions(&spans, "SERVER"),
-        [format!(r#"{outcome} http.route="{route}" {network} {server} url.path="{redacted}" url.scheme="http""#)]
+        [format!(
+            r#"{outcome} http.route="{route}" {network} {server} url.path="{redacted}" url.scheme="http""#
+        )]
     );
     assert_eq!(
         conventions(&spans, "CLIENT"),
-        [format!(r#"{outcome} {server} url.full="http://127.0.0.1:{port}{redacted}" url.template="{route}""#)]
+        [format!(
+            r#"{outcome} {server} url.full="http://127.0.0.1:{port}{redacted}" url.template="{route}""#
+        )]
     );
 }
 
 #[test]
 fn a_rejected_request_is_no_error_of_the_server_and_keeps_its_secrets() {
     let spans = exported(async {
-        let request = http::Request::get("/operations/secret?key=secret").header("host", "ada:secret@shop");
-        let request = request.header("x-forwarded-proto", "https").body(counterpart::Body::empty()).unwrap();
+        let request =
+            http::Request::get("/operations/secret?key=secret").header("host", "ada:secret@shop");
+        let request =
+            request.header("x-forwarded-proto", "https").body(counterpart::Body::empty()).unwrap();
         let service = Router { provisioner: Handlers }.into_service();
         assert!(service.send(request).await.unwrap().status().is_client_error());
     });
@@ -153,10 +183,18 @@ fn a_failed_call_names_the_kind_of_its_failure() {
     let spans = exported(async {
         tokio::time::pause();
         let repeating = ClientOptions::default().with_repetition(Repetition::default().attempts(2));
-        let cases = [(None, without_retries()), (Some(418), without_retries()), (Some(302), without_retries())];
+        let cases = [
+            (None, without_retries()),
+            (Some(418), without_retries()),
+            (Some(302), without_retries()),
+        ];
         for (status, options) in cases.into_iter().chain([(Some(503), repeating)]) {
             let client = Client::new(Fixed(status), V0_2_0).with_options(options);
-            client.get_operation(&request()).with_timeout(Duration::from_secs(1)).await.unwrap_err();
+            client
+                .get_operation(&request())
+                .with_timeout(Duration::from_secs(1))
+                .await
+                .unwrap_err();
         }
     });
     let expected = [
@@ -166,7 +204,8 @@ fn a_failed_call_names_the_kind_of_its_failure() {
         ("503", "http.request.resend_count=1 http.response.status_code=503 "),
     ];
     let template = r#"url.template="/operations/{operationId}""#;
-    let expected =
-        expected.map(|(error, rest)| format!(r#"error.type="{error}" http.request.method="GET" {rest}{template}"#));
+    let expected = expected.map(|(error, rest)| {
+        format!(r#"error.type="{error}" http.request.method="GET" {rest}{template}"#)
+    });
     assert_eq!(conventions(&spans, "CLIENT"), expected);
 }

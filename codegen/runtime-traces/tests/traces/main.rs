@@ -14,11 +14,13 @@ use tracing_subscriber::prelude::*;
 
 const FOREIGN_TRACE: &str = "0af7651916cd43dd8448eb211c80319c";
 
-/// Runs clients and servers on this thread, and returns their spans in the order in which they ended.
+/// Runs clients and servers on this thread, and returns their spans in the order in which they
+/// ended.
 fn exported(work: impl Future<Output = ()>) -> Vec<Span> {
     let collector = Collector::start();
     let traces = Traces::to_collector(&format!("http://{}", collector.address()), "shop").unwrap();
-    let _subscriber = tracing::subscriber::set_default(tracing_subscriber::registry().with(traces.layer()));
+    let _subscriber =
+        tracing::subscriber::set_default(tracing_subscriber::registry().with(traces.layer()));
     tokio::runtime::Builder::new_current_thread().enable_all().build().unwrap().block_on(work);
     drop(traces);
     collector.spans()
@@ -33,12 +35,14 @@ fn path(spans: &[Span], span: &Span) -> String {
     }
 }
 
-/// The attributes of the conventions, whose names have a dot, for each span of a kind. A span is an error exactly if it has
-/// an `error.type`.
+/// The attributes of the conventions, whose names have a dot, for each span of a kind. A span is an
+/// error exactly if it has an `error.type`.
 fn conventions(spans: &[Span], kind: &str) -> Vec<String> {
     let describe = |span: &Span| {
         assert_eq!(span.is_error, span.attributes.contains_key("error.type"), "{span:?}");
-        let is_compared = |key: &str| key.contains('.') && !key.starts_with("exception.") && key != "network.peer.port";
+        let is_compared = |key: &str| {
+            key.contains('.') && !key.starts_with("exception.") && key != "network.peer.port"
+        };
         let attributes = span.attributes.iter().filter(|(key, _)| is_compared(key));
         attributes.map(|(key, value)| format!("{key}={value}")).collect::<Vec<_>>().join(" ")
     };
@@ -51,10 +55,17 @@ fn spans_are_compressed_on_request() {
     const VARIABLE: &str = "OTEL_EXPORTER_OTLP_COMPRESSION";
     if std::env::var(VARIABLE).is_ok_and(|value| value == "gzip") {
         let spans = exported(async { drop(tracing::info_span!("job")) });
-        assert!(matches!(&spans[..], [span] if span.name == "job" && span.is_compressed), "{spans:?}");
+        assert!(
+            matches!(&spans[..], [span] if span.name == "job" && span.is_compressed),
+            "{spans:?}"
+        );
     } else {
         let mut again = Command::new(std::env::current_exe().unwrap());
-        let output = again.args(["--exact", "spans_are_compressed_on_request"]).env(VARIABLE, "gzip").output().unwrap();
+        let output = again
+            .args(["--exact", "spans_are_compressed_on_request"])
+            .env(VARIABLE, "gzip")
+            .output()
+            .unwrap();
         let report = String::from_utf8_lossy(&output.stdout);
         assert!(report.contains("ok. 1 passed"), "{report}");
     }

@@ -15,7 +15,9 @@ pub(super) fn holds(value: Value<'_>, rule: &Assertion, mut seen: Tracking<'_>) 
     }
     let count = || items(value).count();
     match rule {
-        Assertion::MinItems(min) => count() >= *min || violates(value, &error_text::items(*min, usize::MAX)),
+        Assertion::MinItems(min) => {
+            count() >= *min || violates(value, &error_text::items(*min, usize::MAX))
+        }
         Assertion::MaxItems(max) => count() <= *max || violates(value, &error_text::items(0, *max)),
         Assertion::UniqueItems => value.is_unique(),
         Assertion::UniqueBy(members) => value.is_unique_by(members),
@@ -38,7 +40,12 @@ pub(super) fn holds(value: Value<'_>, rule: &Assertion, mut seen: Tracking<'_>) 
     }
 }
 
-fn contains(value: Value<'_>, rules: Rules, (min, max): (usize, usize), mut seen: Tracking<'_>) -> bool {
+fn contains(
+    value: Value<'_>,
+    rules: Rules,
+    (min, max): (usize, usize),
+    mut seen: Tracking<'_>,
+) -> bool {
     let mut count = 0;
     for item in items(value) {
         if item.quietly(|item| all(item, rules, None).then_some(())).is_some() {

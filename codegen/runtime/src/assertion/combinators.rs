@@ -7,7 +7,9 @@ use crate::value::{Kind, Value};
 
 pub(super) fn holds(value: Value<'_>, rule: &Assertion, mut seen: Tracking<'_>) -> bool {
     match rule {
-        Assertion::Not(rules) => strictly(value, || attempt(value, rules, false)).is_none() || excluded(value, rules),
+        Assertion::Not(rules) => {
+            strictly(value, || attempt(value, rules, false)).is_none() || excluded(value, rules)
+        }
         Assertion::All(schemas) => {
             let mut holds = true;
             for rules in *schemas {
@@ -16,7 +18,9 @@ pub(super) fn holds(value: Value<'_>, rule: &Assertion, mut seen: Tracking<'_>) 
             }
             holds
         }
-        Assertion::One(schemas) if value.tape.mode.get() == Mode::Strict => exactly_one(value, schemas, seen),
+        Assertion::One(schemas) if value.tape.mode.get() == Mode::Strict => {
+            exactly_one(value, schemas, seen)
+        }
         Assertion::Any(schemas) | Assertion::One(schemas) => any(value, schemas, seen),
         Assertion::If { condition, then, otherwise } => {
             let met = if let Some(met) = is_member(value, condition).filter(|_| seen.is_none()) {
@@ -35,11 +39,13 @@ pub(super) fn holds(value: Value<'_>, rule: &Assertion, mut seen: Tracking<'_>) 
 /// Evaluates the most common condition, a constant property, without starting an attempt.
 fn is_member(value: Value<'_>, condition: Rules) -> Option<bool> {
     match condition {
-        [Assertion::Properties([(name, [Assertion::Const(text)])]), Assertion::Required([required])]
-            if name == required =>
-        {
-            Some(value.kind() != Kind::Object || value.get(name).is_some_and(|member| member.is_text(text)))
-        }
+        [
+            Assertion::Properties([(name, [Assertion::Const(text)])]),
+            Assertion::Required([required]),
+        ] if name == required => Some(
+            value.kind() != Kind::Object
+                || value.get(name).is_some_and(|member| member.is_text(text)),
+        ),
         _ => None,
     }
 }
@@ -47,7 +53,9 @@ fn is_member(value: Value<'_>, condition: Rules) -> Option<bool> {
 /// Evaluates a schema without recording violations. If it matches, returns what it evaluated.
 fn attempt(value: Value<'_>, rules: Rules, tracked: bool) -> Option<Seen> {
     if !tracked {
-        return value.quietly(|value| all(value, rules, None).then_some(())).map(|()| Seen::default());
+        return value
+            .quietly(|value| all(value, rules, None).then_some(()))
+            .map(|()| Seen::default());
     }
     value.quietly(|value| {
         let mut own = Seen::default();
@@ -55,7 +63,8 @@ fn attempt(value: Value<'_>, rules: Rules, tracked: bool) -> Option<Seen> {
     })
 }
 
-/// Evaluates something that must not accept more than the schema does, because the result is negated or a condition.
+/// Evaluates something that must not accept more than the schema does, because the result is
+/// negated or a condition.
 fn strictly<T>(value: Value<'_>, evaluate: impl FnOnce() -> T) -> T {
     let outer = value.tape.mode.replace(Mode::Strict);
     let outcome = evaluate();
@@ -69,8 +78,8 @@ fn keep(seen: Tracking<'_>, looked_at: Seen) {
     }
 }
 
-/// Evaluates `anyOf`. If evaluated properties matter, all alternatives are tried, because every match contributes to
-/// them.
+/// Evaluates `anyOf`. If evaluated properties matter, all alternatives are tried, because every
+/// match contributes to them.
 fn any(value: Value<'_>, schemas: &[Rules], mut seen: Tracking<'_>) -> bool {
     if let [only] = schemas {
         return all(value, only, seen);
@@ -129,8 +138,13 @@ mod tests {
     };
 
     fn check(rules: fn(Value<'_>) -> Option<()>, text: &str, kind: ViolationKind) {
-        let Err(crate::DecodeError::Invalid(invalid)) = read(text.as_bytes(), rules) else { panic!("{text} is valid") };
-        assert!(invalid.violations().iter().all(|violation| violation.kind == kind), "{text}: {invalid:?}");
+        let Err(crate::DecodeError::Invalid(invalid)) = read(text.as_bytes(), rules) else {
+            panic!("{text} is valid")
+        };
+        assert!(
+            invalid.violations().iter().all(|violation| violation.kind == kind),
+            "{text}: {invalid:?}"
+        );
     }
 
     #[test]
@@ -138,7 +152,9 @@ mod tests {
         let rules = |value: Value<'_>| value.assert(&[ODD]).then_some(());
         check(rules, r#"{"a":1,"b":2}"#, ViolationKind::Constraint);
         check(rules, r#"{"b":2}"#, ViolationKind::Constraint);
-        let always = |value: Value<'_>| value.assert(&[Assertion::Types(&[JsonType::Null]), ODD]).then_some(());
+        let always = |value: Value<'_>| {
+            value.assert(&[Assertion::Types(&[JsonType::Null]), ODD]).then_some(())
+        };
         check(always, "{}", ViolationKind::Shape);
     }
 }

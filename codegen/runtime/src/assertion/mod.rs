@@ -15,7 +15,8 @@ use std::collections::BTreeSet;
 /// The assertions of a schema, all of which must hold.
 pub type Rules = &'static [Assertion];
 
-/// A keyword of JSON Schema 2020-12. As the standard defines, each keyword only applies to values of its own type.
+/// A keyword of JSON Schema 2020-12. As the standard defines, each keyword only applies to values
+/// of its own type.
 #[derive(Debug, Clone, Copy)]
 pub enum Assertion {
     /// The schema `false`.
@@ -137,7 +138,8 @@ impl Value<'_> {
     }
 }
 
-/// The items or properties that a schema has evaluated. Only recorded if an `unevaluated` keyword needs it.
+/// The items or properties that a schema has evaluated. Only recorded if an `unevaluated` keyword
+/// needs it.
 #[derive(Default)]
 pub(crate) struct Seen(BTreeSet<u32>);
 
@@ -155,7 +157,9 @@ impl Seen {
 type Tracking<'s> = Option<&'s mut Seen>;
 
 fn all(value: Value<'_>, rules: Rules, seen: Tracking<'_>) -> bool {
-    let late = |rule: &&Assertion| matches!(rule, Assertion::UnevaluatedItems(_) | Assertion::UnevaluatedProperties(_));
+    let late = |rule: &&Assertion| {
+        matches!(rule, Assertion::UnevaluatedItems(_) | Assertion::UnevaluatedProperties(_))
+    };
     if seen.is_none() && !rules.iter().any(|rule| late(&rule)) {
         return every(value, rules.iter(), None);
     }
@@ -172,7 +176,11 @@ fn all(value: Value<'_>, rules: Rules, seen: Tracking<'_>) -> bool {
 }
 
 /// Evaluates all rules, so that each records its violations, unless violations are not recorded.
-fn every(value: Value<'_>, rules: impl Iterator<Item = &'static Assertion>, mut seen: Tracking<'_>) -> bool {
+fn every(
+    value: Value<'_>,
+    rules: impl Iterator<Item = &'static Assertion>,
+    mut seen: Tracking<'_>,
+) -> bool {
     let mut holds = true;
     for rule in rules {
         holds &= one(value, rule, seen.as_deref_mut());
@@ -187,9 +195,11 @@ fn one(value: Value<'_>, rule: &Assertion, seen: Tracking<'_>) -> bool {
     match rule {
         Assertion::Type(reads) => value.has_type(SchemaId::of(rule), *reads),
         Assertion::Refer(rules) => refer(value, *rules, seen),
-        Assertion::Not(_) | Assertion::All(_) | Assertion::Any(_) | Assertion::One(_) | Assertion::If { .. } => {
-            combinators::holds(value, rule, seen)
-        }
+        Assertion::Not(_)
+        | Assertion::All(_)
+        | Assertion::Any(_)
+        | Assertion::One(_)
+        | Assertion::If { .. } => combinators::holds(value, rule, seen),
         Assertion::MinItems(_)
         | Assertion::MaxItems(_)
         | Assertion::UniqueItems
@@ -218,10 +228,14 @@ fn refer(value: Value<'_>, rules: fn() -> Rules, seen: Tracking<'_>) -> bool {
 
 fn unevaluated(value: Value<'_>, rule: &Assertion, seen: &mut Seen) -> bool {
     let (children, rules, sentence): (Vec<Value<'_>>, Rules, _) = match rule {
-        Assertion::UnevaluatedItems(rules) => (arrays::items(value).collect(), rules, error_text::ADDITIONAL_ITEM),
-        Assertion::UnevaluatedProperties(rules) => {
-            (objects::members(value).map(|(_, member)| member).collect(), rules, error_text::UNDECLARED)
+        Assertion::UnevaluatedItems(rules) => {
+            (arrays::items(value).collect(), rules, error_text::ADDITIONAL_ITEM)
         }
+        Assertion::UnevaluatedProperties(rules) => (
+            objects::members(value).map(|(_, member)| member).collect(),
+            rules,
+            error_text::UNDECLARED,
+        ),
         _ => return true,
     };
     let mut holds = true;

@@ -11,8 +11,8 @@ pub(super) fn members(value: Value<'_>) -> impl Iterator<Item = (Value<'_>, Valu
     object.into_iter().flatten().map(move |key| (value.at(key), value.at(key + 1)))
 }
 
-/// Evaluates a schema for the properties that no other keyword covers. `message` is the violation if nothing is
-/// allowed.
+/// Evaluates a schema for the properties that no other keyword covers. `message` is the violation
+/// if nothing is allowed.
 pub(super) fn additional(value: Value<'_>, rules: Rules, message: &str) -> bool {
     match rules {
         [Assertion::Never] => value.shape::<()>(&message).is_some(),
@@ -31,7 +31,10 @@ pub(super) fn holds(value: Value<'_>, rule: &Assertion, mut seen: Tracking<'_>) 
         Assertion::Properties(schemas) => properties(value, schemas, seen),
         Assertion::PatternProperties(schemas) => each(value, seen, |name| {
             let name = name.tape.str(name.node);
-            schemas.iter().filter(move |(pattern, _)| pattern.is_match(&name)).map(|(_, rules)| *rules)
+            schemas
+                .iter()
+                .filter(move |(pattern, _)| pattern.is_match(&name))
+                .map(|(_, rules)| *rules)
         }),
         Assertion::AdditionalProperties { named, patterns, rules } => {
             let covered = |name: Value<'_>| {
@@ -53,7 +56,8 @@ pub(super) fn holds(value: Value<'_>, rule: &Assertion, mut seen: Tracking<'_>) 
         }
         Assertion::DependentSchemas(schemas) => {
             let present = schemas.iter().filter(|(name, _)| value.get(name).is_some());
-            let ask = |rules| value.tape.notes.conditionally(|| all(value, rules, seen.as_deref_mut()));
+            let ask =
+                |rules| value.tape.notes.conditionally(|| all(value, rules, seen.as_deref_mut()));
             // All schemas are evaluated, so that each records its violations.
             present.map(|(_, rules)| *rules).map(ask).filter(|holds| !holds).count() == 0
         }

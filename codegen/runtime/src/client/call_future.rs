@@ -16,7 +16,8 @@ use std::pin::Pin;
 use std::task::{Context, Poll, ready};
 use std::time::Duration;
 
-/// The future of a call. The request is sent when it is first polled; until then, its settings can be changed:
+/// The future of a call. The request is sent when it is first polled; until then, its settings can
+/// be changed:
 ///
 /// ```
 /// # use std::time::Duration;
@@ -63,8 +64,9 @@ impl<'c, R, E> CallFuture<'c, R, E> {
         Self { call, outcome: PhantomData }
     }
 
-    /// Makes the call return the status, header fields and body next to the decoded response, and errors with a
-    /// [`Verdict`](super::Verdict) and the message of the server. Call it after the methods that change settings.
+    /// Makes the call return the status, header fields and body next to the decoded response, and
+    /// errors with a [`Verdict`](super::Verdict) and the message of the server. Call it after the
+    /// methods that change settings.
     ///
     /// ```
     /// use counterpart::client::Verdict;
@@ -81,37 +83,50 @@ impl<'c, R, E> CallFuture<'c, R, E> {
     /// ```
     pub fn detailed(self) -> DetailedFuture<'c, R, E> {
         let idempotence = match &self.call.state {
-            State::Unsent(Some(call)) => call.outgoing.as_ref().ok().map(|outgoing| call.idempotence(outgoing)),
+            State::Unsent(Some(call)) => {
+                call.outgoing.as_ref().ok().map(|outgoing| call.idempotence(outgoing))
+            }
             State::Unsent(None) | State::Sent(..) => None,
         };
-        // The request of a call that was polled before is gone, so the most cautious assumption applies.
-        DetailedFuture { future: self, idempotence: idempotence.unwrap_or(Idempotence::GeneratedKey) }
+        // The request of a call that was polled before is gone, so the most cautious assumption
+        // applies.
+        DetailedFuture {
+            future: self,
+            idempotence: idempotence.unwrap_or(Idempotence::GeneratedKey),
+        }
     }
 
-    /// Replaces the timeout of the client's options for this call. It limits each attempt, so a call with retries can
-    /// take longer; [`with_deadline`](Self::with_deadline) limits the whole call.
+    /// Replaces the timeout of the client's options for this call. It limits each attempt, so a
+    /// call with retries can take longer; [`with_deadline`](Self::with_deadline) limits the whole
+    /// call.
     pub fn with_timeout(self, timeout: Duration) -> Self {
         self.change(|call| call.timeout = Some(timeout))
     }
 
-    /// Limits the whole call to this time from its start, with all attempts, delays and requests for tokens. For a
-    /// streamed response, the call ends when the header fields have arrived.
+    /// Limits the whole call to this time from its start, with all attempts, delays and requests
+    /// for tokens. For a streamed response, the call ends when the header fields have arrived.
     ///
-    /// An attempt that is still running then fails with [`TimedOut`](super::TransportError::TimedOut). If a delay would
-    /// last until the deadline, the call fails at once with the error of its last attempt.
+    /// An attempt that is still running then fails with
+    /// [`TimedOut`](super::TransportError::TimedOut). If a delay would last until the deadline, the
+    /// call fails at once with the error of its last attempt.
     pub fn with_deadline(self, deadline: Duration) -> Self {
         self.change(|call| call.deadline = Some(deadline))
     }
 
-    /// Declares that receiving this request twice has the same effect as receiving it once, as for a query that is sent
-    /// with `POST`. A [`Repetition`](super::Repetition) then treats it like a `PUT`.
+    /// Declares that receiving this request twice has the same effect as receiving it once, as for
+    /// a query that is sent with `POST`. A [`Repetition`](super::Repetition) then treats it like a
+    /// `PUT`.
     pub fn idempotent(self) -> Self {
         self.change(|call| call.is_declared_idempotent = true)
     }
 
-    /// Sets a header field of the request, in place of one with the same name. An invalid name or value is reported when
-    /// the call is awaited.
-    pub fn with_header(self, name: impl TryInto<HeaderName>, value: impl TryInto<HeaderValue>) -> Self {
+    /// Sets a header field of the request, in place of one with the same name. An invalid name or
+    /// value is reported when the call is awaited.
+    pub fn with_header(
+        self,
+        name: impl TryInto<HeaderName>,
+        value: impl TryInto<HeaderValue>,
+    ) -> Self {
         self.change(|call| call.set_header(name.try_into().ok(), value.try_into().ok()))
     }
 
@@ -120,8 +135,9 @@ impl<'c, R, E> CallFuture<'c, R, E> {
         if let State::Unsent(call) = &mut self.call.state { call.as_deref_mut() } else { None }
     }
 
-    /// Resumes an event stream after the event with this id, which [`Events::last_event_id`](crate::Events::last_event_id)
-    /// returns. With `None`, the stream starts as usual.
+    /// Resumes an event stream after the event with this id, which
+    /// [`Events::last_event_id`](crate::Events::last_event_id) returns. With `None`, the stream
+    /// starts as usual.
     pub fn with_last_event_id(self, id: Option<&str>) -> Self {
         match id {
             Some(id) => self.with_header("last-event-id", id.as_bytes()),
@@ -157,7 +173,9 @@ impl Call<'_> {
             }
         };
         match &outcome {
-            Err(Failure::Transport(error)) => tracing::debug!(%error, cause = error.source(), "the call failed"),
+            Err(Failure::Transport(error)) => {
+                tracing::debug!(%error, cause = error.source(), "the call failed")
+            }
             outcome => {
                 span.record("status", head(outcome).map(|(status, _)| status.as_u16()));
             }

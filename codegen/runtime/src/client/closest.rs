@@ -1,6 +1,7 @@
 //! The closest documented response, for a status or a media type that the contract does not list.
 //!
-//! Only tolerant clients look for one. It is used only if it can be decoded, so any other response stays undocumented.
+//! Only tolerant clients look for one. It is used only if it can be decoded, so any other response
+//! stays undocumented.
 
 use super::incoming::{Candidate, ExpectedResponses, Head, Side, message};
 use crate::decode::Mode;
@@ -24,7 +25,11 @@ pub(super) struct ResponseTypes {
 
 impl ResponseTypes {
     pub(super) const fn of<R: Response + Read, E: Read>() -> Self {
-        Self { reads_success: reads::<R>, reads_problem: reads::<E>, of_success_fields: R::FIELD_TYPES }
+        Self {
+            reads_success: reads::<R>,
+            reads_problem: reads::<E>,
+            of_success_fields: R::FIELD_TYPES,
+        }
     }
 
     /// The first of the successes, unless their bodies have different types.
@@ -43,22 +48,29 @@ fn reads<T: Read>(reader: &mut Reader<'_>) -> Option<()> {
 }
 
 impl ExpectedResponses {
-    /// The success for an unlisted status, by the media type alone. A stream has to be matched before it has arrived.
+    /// The success for an unlisted status, by the media type alone. A stream has to be matched
+    /// before it has arrived.
     pub(super) fn closest_by_media_type(self, head: &Head) -> Option<Match> {
         let types = self.tolerated?;
         let media_type = head.media_type().filter(|_| head.status != StatusCode::NO_CONTENT)?;
-        let accepting = |success: Candidate| Some((success, choose_lenient(Some(media_type), success.spec.media())?));
+        let accepting = |success: Candidate| {
+            Some((success, choose_lenient(Some(media_type), success.spec.media())?))
+        };
         types.unambiguous(self.substitutes(head.status).filter_map(accepting))
     }
 
-    /// The successes that can take the place of a status that at most the `default` for errors covers.
+    /// The successes that can take the place of a status that at most the `default` for errors
+    /// covers.
     fn substitutes(self, status: StatusCode) -> impl Iterator<Item = Candidate> {
-        let is_default_error =
-            |candidate: Candidate| candidate.side == Side::Problem && candidate.spec.statuses == Statuses::Default;
+        let is_default_error = |candidate: Candidate| {
+            candidate.side == Side::Problem && candidate.spec.statuses == Statuses::Default
+        };
         let is_unlisted = self.covering(status.as_u16()).all(is_default_error);
-        // These two tell that a part of the content is missing, or that a part of the work may have failed.
+        // These two tell that a part of the content is missing, or that a part of the work may have
+        // failed.
         let is_partial = matches!(status, StatusCode::PARTIAL_CONTENT | StatusCode::MULTI_STATUS);
-        let responses = if status.is_success() && is_unlisted && !is_partial { self.responses } else { &[] };
+        let responses =
+            if status.is_success() && is_unlisted && !is_partial { self.responses } else { &[] };
         let all = responses.iter().enumerate().map(|(variant, spec)| Candidate {
             side: Side::Response,
             variant,
@@ -108,7 +120,10 @@ impl Unlisted<'_> {
 
     /// The most specific response for the status, if the body is its JSON under another media type.
     fn mislabelled(&self) -> Option<Match> {
-        let uncoded = self.expected.covering(self.head.status.as_u16()).filter(|other| other.spec.code.is_none());
+        let uncoded = self
+            .expected
+            .covering(self.head.status.as_u16())
+            .filter(|other| other.spec.code.is_none());
         let candidate = uncoded.min_by_key(Candidate::rank)?;
         if self.default.is_some_and(|(default, _)| default.fit == candidate.fit) {
             return None;
@@ -116,7 +131,8 @@ impl Unlisted<'_> {
         self.with_media_type(candidate).filter(|found| self.can_decode(*found))
     }
 
-    /// A JSON media type that the response does not accept names another version, so it is not replaced.
+    /// A JSON media type that the response does not accept names another version, so it is not
+    /// replaced.
     fn with_media_type(&self, candidate: Candidate) -> Option<Match> {
         let (sent, media) = (self.head.media_type(), candidate.spec.media());
         let json = media.iter().position(|media| matches!(media.format, Format::Json));
@@ -126,14 +142,19 @@ impl Unlisted<'_> {
 
     fn can_decode(&self, (candidate, media): Match) -> bool {
         let received = match candidate.spec.media().get(media) {
-            Some(rule) => Received::whole(self.body.clone(), rule, self.head.media_type().unwrap_or(rule.media_type)),
+            Some(rule) => Received::whole(
+                self.body.clone(),
+                rule,
+                self.head.media_type().unwrap_or(rule.media_type),
+            ),
             None => Ok(Received::Absent),
         };
         let reads = match candidate.side {
             Side::Response => self.types.reads_success,
             Side::Problem => self.types.reads_problem,
         };
-        received
-            .is_ok_and(|received| message(candidate, self.head, media, received).read(Mode::Tolerant, reads).is_ok())
+        received.is_ok_and(|received| {
+            message(candidate, self.head, media, received).read(Mode::Tolerant, reads).is_ok()
+        })
     }
 }

@@ -15,7 +15,8 @@ use std::fmt;
 use std::panic::{RefUnwindSafe, UnwindSafe};
 use std::sync::Arc;
 
-/// The credential of the options is kept under this name, which OpenAPI does not allow for a security scheme.
+/// The credential of the options is kept under this name, which OpenAPI does not allow for a
+/// security scheme.
 pub(super) const WITHOUT_SCHEME: &str = "(options)";
 
 #[derive(Clone)]
@@ -63,7 +64,10 @@ impl Credential {
     }
     /// `Authorization: Basic ...`
     pub fn basic(user: &str, password: &str) -> Self {
-        Self::http("Basic", base64::engine::general_purpose::STANDARD.encode(format!("{user}:{password}")))
+        Self::http(
+            "Basic",
+            base64::engine::general_purpose::STANDARD.encode(format!("{user}:{password}")),
+        )
     }
     /// `Authorization` with another scheme.
     pub fn http(scheme: &str, value: impl Into<TokenSource>) -> Self {
@@ -82,11 +86,12 @@ impl Credential {
     pub fn query(name: &str, value: impl Into<String>) -> Self {
         Self(Kind::Query(name.to_owned(), encoded(&value.into(), Keep::Unreserved)))
     }
-    /// An API key in a cookie. It is sent as it is, unless it has characters that cookies do not allow, such as `;`. Then
-    /// it is percent-encoded.
+    /// An API key in a cookie. It is sent as it is, unless it has characters that cookies do not
+    /// allow, such as `;`. Then it is percent-encoded.
     pub fn cookie(name: &str, value: impl Into<String>) -> Self {
         let value = value.into();
-        let value = if value.bytes().all(is_cookie_octet) { value } else { encoded(&value, Keep::Cookie) };
+        let value =
+            if value.bytes().all(is_cookie_octet) { value } else { encoded(&value, Keep::Cookie) };
         Self(Kind::Cookie(name.to_owned(), value))
     }
     /// A client certificate, which the transport presents.
@@ -108,17 +113,19 @@ impl Credential {
     pub(super) fn competes_with(&self, other: &Self) -> bool {
         match (&self.0, &other.0) {
             (
-                Kind::Header(ours, _) | Kind::RenewableHeader(RenewableHeader { name: ours, .. }, _),
-                Kind::Header(theirs, _) | Kind::RenewableHeader(RenewableHeader { name: theirs, .. }, _),
+                Kind::Header(ours, _)
+                | Kind::RenewableHeader(RenewableHeader { name: ours, .. }, _),
+                Kind::Header(theirs, _)
+                | Kind::RenewableHeader(RenewableHeader { name: theirs, .. }, _),
             ) => ours == theirs,
-            (Kind::Query(ours, _), Kind::Query(theirs, _)) | (Kind::Cookie(ours, _), Kind::Cookie(theirs, _)) => {
-                ours == theirs
-            }
+            (Kind::Query(ours, _), Kind::Query(theirs, _))
+            | (Kind::Cookie(ours, _), Kind::Cookie(theirs, _)) => ours == theirs,
             _ => false,
         }
     }
 
-    /// Adds the credential to a request. A renewable one is returned instead, because its value may not be known yet.
+    /// Adds the credential to a request. A renewable one is returned instead, because its value may
+    /// not be known yet.
     pub(super) fn apply(&self, draft: &mut Draft) -> Option<RenewableHeader> {
         match &self.0 {
             Kind::Header(name, value) => match sensitive(name, value) {
@@ -137,8 +144,9 @@ impl Credential {
 impl ClientOptions {
     /// Sets a credential that the document does not describe.
     ///
-    /// If the document has no security scheme, it is sent with every request. Otherwise it is not sent with operations
-    /// that have `security: []`, or whose `security` the client's other credentials satisfy.
+    /// If the document has no security scheme, it is sent with every request. Otherwise it is not
+    /// sent with operations that have `security: []`, or whose `security` the client's other
+    /// credentials satisfy.
     ///
     /// ```
     /// use counterpart::client::{ClientOptions, Credential};
@@ -150,11 +158,13 @@ impl ClientOptions {
         Self { credential: Some(credential), ..self }
     }
 
-    /// Sends every credential that the `security` of an operation names, and not only the first alternative that the
-    /// client satisfies. Some documents list additions, such as a one-time password, as alternatives.
+    /// Sends every credential that the `security` of an operation names, and not only the first
+    /// alternative that the client satisfies. Some documents list additions, such as a one-time
+    /// password, as alternatives.
     ///
-    /// If two credentials need the same header field, query parameter or cookie, that alternative wins, and then the
-    /// order of `security`. The [credential of the options](Self::with_credential) comes last.
+    /// If two credentials need the same header field, query parameter or cookie, that alternative
+    /// wins, and then the order of `security`. The [credential of the
+    /// options](Self::with_credential) comes last.
     #[must_use]
     pub fn with_all_credentials(self) -> Self {
         Self { sends_all_credentials: true, ..self }
@@ -184,7 +194,9 @@ fn encoded(value: &str, keep: Keep) -> String {
 }
 
 fn sensitive(name: &HeaderName, value: &str) -> Result<HeaderValue, String> {
-    let fault = |_| format!("the credential in `{name}` contains characters that are not allowed in headers");
+    let fault = |_| {
+        format!("the credential in `{name}` contains characters that are not allowed in headers")
+    };
     let mut value = HeaderValue::from_str(value).map_err(fault)?;
     value.set_sensitive(true);
     Ok(value)
@@ -209,7 +221,10 @@ impl RenewableHeader {
     pub(super) async fn set(&mut self, headers: &mut HeaderMap) -> Result<(), Failure> {
         self.sent = self.tokens.token().await.map_err(Failure::Transport)?;
         let value = sensitive(&self.name, &format!("{}{}", self.prefix, self.sent));
-        headers.insert(self.name.clone(), value.map_err(|fault| Failure::InvalidRequest(vec![fault]))?);
+        headers.insert(
+            self.name.clone(),
+            value.map_err(|fault| Failure::InvalidRequest(vec![fault]))?,
+        );
         Ok(())
     }
 }

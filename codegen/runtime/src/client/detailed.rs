@@ -17,7 +17,8 @@ use std::fmt;
 use std::pin::Pin;
 use std::task::{Context, Poll, ready};
 
-/// The maximum number of characters in a list of violations, which can quote names from the response.
+/// The maximum number of characters in a list of violations, which can quote names from the
+/// response.
 const LONGEST_VIOLATIONS: usize = 2000;
 
 /// The future of [`CallFuture::detailed`].
@@ -27,8 +28,8 @@ pub struct DetailedFuture<'c, R, E> {
     pub(super) idempotence: Idempotence,
 }
 
-/// A successful response with its status, header fields and body. `Debug` output omits the values of the header fields,
-/// and the body.
+/// A successful response with its status, header fields and body. `Debug` output omits the values
+/// of the header fields, and the body.
 #[derive(Clone)]
 pub struct Reply<R> {
     value: R,
@@ -37,7 +38,8 @@ pub struct Reply<R> {
 
 /// The reason why a call did not succeed, with the response if there is one, and a [`Verdict`].
 ///
-/// Its text names the contract, the operation, the status and the [message of the server](Self::server_message):
+/// Its text names the contract, the operation, the status and the [message of the
+/// server](Self::server_message):
 ///
 /// ```text
 /// gitea: CreateRepo (POST /user/repos) failed: the server responded with 422 Unprocessable Entity: [Name]: AlphaDashDot
@@ -72,9 +74,15 @@ struct RawResponse {
 impl RawResponse {
     fn of(outcome: &Outcome) -> Option<Self> {
         let (status, headers, body, code) = match outcome {
-            Ok(incoming) => (incoming.head.status, &incoming.head.headers, &incoming.body, incoming.spec.code),
-            Err(Failure::Undocumented(response)) => (response.status, &response.headers, &response.body, None),
-            Err(Failure::Decode(failure)) => (failure.status, &failure.headers, &failure.body, None),
+            Ok(incoming) => {
+                (incoming.head.status, &incoming.head.headers, &incoming.body, incoming.spec.code)
+            }
+            Err(Failure::Undocumented(response)) => {
+                (response.status, &response.headers, &response.body, None)
+            }
+            Err(Failure::Decode(failure)) => {
+                (failure.status, &failure.headers, &failure.body, None)
+            }
             Err(Failure::Transport(_) | Failure::InvalidRequest(_)) => return None,
         };
         Some(Self { status, headers: headers.clone(), body: body.clone(), code })
@@ -95,12 +103,16 @@ impl<R: Read, E: Response + Read> Future for DetailedFuture<'_, R, E> {
         let outcome = ready!(call.poll(context));
         let only_attempt = || match &outcome {
             Err(failure @ Failure::InvalidRequest(_)) => Attempt::unsent(failure),
-            _ => Attempt::new(&outcome, E::SPECS, TEMPORARY_STATUSES).over(&*call.client.0.transport),
+            _ => {
+                Attempt::new(&outcome, E::SPECS, TEMPORARY_STATUSES).over(&*call.client.0.transport)
+            }
         };
         let history = call.history.unwrap_or_else(|| History::EMPTY.after(only_attempt()));
         let response = RawResponse::of(&outcome);
         Poll::Ready(match decode(outcome, call.client.mode()) {
-            Ok(value) => Ok(Reply { value, response: response.expect("a value is decoded from a response") }),
+            Ok(value) => {
+                Ok(Reply { value, response: response.expect("a value is decoded from a response") })
+            }
             Err(error) => {
                 let (name, secret_properties) = (call.name, call.client.0.secret_properties);
                 let verdict = history.verdict(idempotence);
@@ -180,22 +192,24 @@ impl<E> DetailedError<E> {
     pub fn body(&self) -> Option<&Bytes> {
         self.0.response.as_ref().map(|response| &response.body)
     }
-    /// The explanation in a response with a status of 400 or more, whether the contract documents it or not.
+    /// The explanation in a response with a status of 400 or more, whether the contract documents
+    /// it or not.
     ///
-    /// It comes from a JSON property such as `message`, `detail` or `error`, unless the contract marks a property of that
-    /// name as secret, or from the first line of plain text. It has no control characters, and is cut after 200
-    /// characters.
+    /// It comes from a JSON property such as `message`, `detail` or `error`, unless the contract
+    /// marks a property of that name as secret, or from the first line of plain text. It has no
+    /// control characters, and is cut after 200 characters.
     pub fn server_message(&self) -> Option<String> {
-        let response = self.0.response.as_ref().filter(|response| response.status.as_u16() >= 400)?;
+        let response =
+            self.0.response.as_ref().filter(|response| response.status.as_u16() >= 400)?;
         server_message(&response.headers, &response.body, self.0.secret_properties)
     }
     /// The advice on what to do next.
     pub fn verdict(&self) -> Verdict {
         self.0.verdict
     }
-    /// Returns true if it is certain that no attempt had an effect. Each was not sent, got a problem with
-    /// `effect: none`, or was refused with a status of the class 4xx other than 408 and 499, for which the contract states
-    /// no effect.
+    /// Returns true if it is certain that no attempt had an effect. Each was not sent, got a
+    /// problem with `effect: none`, or was refused with a status of the class 4xx other than 408
+    /// and 499, for which the contract states no effect.
     pub fn is_not_done(&self) -> bool {
         self.0.history.effect == Effect::None
     }
@@ -215,8 +229,12 @@ impl<E> DetailedError<E> {
                 Some(cause) => write!(f, "{UNSENDABLE}: {cause}"),
                 None => write!(f, "{error}"),
             },
-            CallError::Decode(failure) => f.write_str(&one_line(&failure.to_string(), LONGEST_VIOLATIONS)),
-            CallError::InvalidRequest(sentences) => write!(f, "{UNSENDABLE}: {}", sentences.join("; ")),
+            CallError::Decode(failure) => {
+                f.write_str(&one_line(&failure.to_string(), LONGEST_VIOLATIONS))
+            }
+            CallError::InvalidRequest(sentences) => {
+                write!(f, "{UNSENDABLE}: {}", sentences.join("; "))
+            }
         }
     }
 }
@@ -240,7 +258,9 @@ impl<E> fmt::Display for DetailedError<E> {
             write!(f, ": {message}")?;
         }
         match &self.0.error {
-            CallError::Undocumented(response) if response.status.as_u16() >= 400 => write!(f, " ({response})"),
+            CallError::Undocumented(response) if response.status.as_u16() >= 400 => {
+                write!(f, " ({response})")
+            }
             _ => Ok(()),
         }
     }

@@ -33,7 +33,8 @@ pub enum CallError<E> {
     Problem(E),
     /// A response that the contract does not document, for example from a newer server or a proxy.
     Undocumented(Box<UndocumentedResponse>),
-    /// The server could not be reached, or the connection broke. [`is_not_sent`](Self::is_not_sent) tells these apart.
+    /// The server could not be reached, or the connection broke. [`is_not_sent`](Self::is_not_sent)
+    /// tells these apart.
     Transport(TransportError),
     /// A documented response whose content violates the contract.
     Decode(Box<DecodeFailure>),
@@ -41,7 +42,8 @@ pub enum CallError<E> {
     InvalidRequest(Vec<String>),
 }
 
-/// A response that the contract does not document. `Debug` output omits the values of its header fields, and its body.
+/// A response that the contract does not document. `Debug` output omits the values of its header
+/// fields, and its body.
 #[derive(Clone)]
 pub struct UndocumentedResponse {
     /// The status code.
@@ -52,13 +54,15 @@ pub struct UndocumentedResponse {
     pub body: Bytes,
 }
 
-/// A response whose content violates the contract. `Debug` output omits the values of its header fields, and its body.
+/// A response whose content violates the contract. `Debug` output omits the values of its header
+/// fields, and its body.
 pub struct DecodeFailure {
     /// The status code.
     pub status: StatusCode,
     /// The header fields.
     pub headers: HeaderMap,
-    /// The violations, one sentence each. If a tolerant client accepts the response, a last sentence says so.
+    /// The violations, one sentence each. If a tolerant client accepts the response, a last
+    /// sentence says so.
     pub sentences: Vec<String>,
     /// The error that decoding the body returned.
     pub error: Option<DecodeError>,
@@ -88,8 +92,8 @@ impl TransportError {
     pub fn not_sent(error: impl Into<Box<dyn Error + Send + Sync>>) -> Self {
         Self::new(NotSent(error.into()))
     }
-    /// Returns true only if the request certainly did not reach the server, so that it is safe to send it again.
-    /// Otherwise the outcome is unknown.
+    /// Returns true only if the request certainly did not reach the server, so that it is safe to
+    /// send it again. Otherwise the outcome is unknown.
     pub fn is_not_sent(&self) -> bool {
         match self {
             Self::Token(_) => true,
@@ -97,13 +101,14 @@ impl TransportError {
             Self::TimedOut | Self::Body(_) => false,
         }
     }
-    /// Explains a fault in the settings of the transport, which every further attempt would have too.
+    /// Explains a fault in the settings of the transport, which every further attempt would have
+    /// too.
     pub(super) fn misconfiguration(&self) -> Option<&str> {
-        std::iter::successors(self.source(), |&cause| cause.source()).find_map(|cause| {
-            match cause.downcast_ref::<NotSent>() {
-                Some(NotSent(inner)) => misconfiguration(&**inner),
-                None => misconfiguration(cause),
-            }
+        std::iter::successors(self.source(), |&cause| cause.source()).find_map(|cause| match cause
+            .downcast_ref::<NotSent>(
+        ) {
+            Some(NotSent(inner)) => misconfiguration(&**inner),
+            None => misconfiguration(cause),
         })
     }
 }
@@ -139,8 +144,9 @@ fn misconfiguration<'e>(_: &'e (dyn Error + 'static)) -> Option<&'e str> {
 }
 
 impl<E> CallError<E> {
-    /// Returns true if it is certain that the server has not received the request, so that it is safe to send it again.
-    /// Earlier attempts that the server has refused without an effect do not count.
+    /// Returns true if it is certain that the server has not received the request, so that it is
+    /// safe to send it again. Earlier attempts that the server has refused without an effect do not
+    /// count.
     pub fn is_not_sent(&self) -> bool {
         match self {
             Self::InvalidRequest(_) => true,
@@ -150,16 +156,18 @@ impl<E> CallError<E> {
     }
     /// Returns true unless this error proves that the server has not done what was requested.
     ///
-    /// No response proves that: a problem can be the 504 of a gateway, or the 404 for a repeated `DELETE` whose first
-    /// attempt succeeded. So the result is only false if the request [was not sent](Self::is_not_sent). The error of a
-    /// [detailed](super::CallFuture::detailed) call knows the contract and all attempts, and tells these cases apart.
+    /// No response proves that: a problem can be the 504 of a gateway, or the 404 for a repeated
+    /// `DELETE` whose first attempt succeeded. So the result is only false if the request [was not
+    /// sent](Self::is_not_sent). The error of a [detailed](super::CallFuture::detailed) call knows
+    /// the contract and all attempts, and tells these cases apart.
     pub fn is_outcome_unknown(&self) -> bool {
         !self.is_not_sent()
     }
 }
 
 impl<E: ProblemStatus> CallError<E> {
-    /// The status code of the response; `None` if the request was not sent or no complete response arrived.
+    /// The status code of the response; `None` if the request was not sent or no complete response
+    /// arrived.
     pub fn status(&self) -> Option<StatusCode> {
         match self {
             Self::Problem(problem) => StatusCode::from_u16(problem.status_code()).ok(),
@@ -177,7 +185,9 @@ impl fmt::Display for TransportError {
             Self::Body(_) => "the response is incomplete",
             Self::Token(_) => "no token for the request could be obtained",
             Self::Failed(error) if error.is::<NotSent>() => "the request was not sent",
-            Self::Failed(error) if is_connect(&**error) => "the server cannot be reached, so the request was not sent",
+            Self::Failed(error) if is_connect(&**error) => {
+                "the server cannot be reached, so the request was not sent"
+            }
             Self::Failed(_) => "no response arrived, but the server may have received the request",
         })
     }
@@ -207,7 +217,9 @@ impl fmt::Display for UndocumentedResponse {
         // The status itself can be documented, with another code or media type.
         let media_type = self.headers.get(CONTENT_TYPE).and_then(|value| value.to_str().ok());
         match (problem_code(&self.body), media_type) {
-            (Some(code), _) if !self.status.is_success() => write!(f, " with the code `{}`", printable(&code)),
+            (Some(code), _) if !self.status.is_success() => {
+                write!(f, " with the code `{}`", printable(&code))
+            }
             (_, Some(media_type)) if essence(media_type) != "application/problem+json" => {
                 write!(f, " with the media type `{}`", printable(media_type))
             }
@@ -222,7 +234,10 @@ fn problem_code(body: &[u8]) -> Option<String> {
     let tape = Tape::new(body).ok()?;
     let root = Value::root(&tape);
     let names = ["code", "errorCode", "error_code", "type", "error", "kind", "reason"];
-    names.into_iter().filter_map(|name| root.get(name).and_then(plain_text)).find(|code| code != "about:blank")
+    names
+        .into_iter()
+        .filter_map(|name| root.get(name).and_then(plain_text))
+        .find(|code| code != "about:blank")
 }
 
 /// The start of a server's text, without control characters.
@@ -243,7 +258,12 @@ impl fmt::Debug for DecodeFailure {
 }
 impl fmt::Display for DecodeFailure {
     fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
-        write!(f, "the response {} violates the contract: {}", self.status, self.sentences.join("; "))
+        write!(
+            f,
+            "the response {} violates the contract: {}",
+            self.status,
+            self.sentences.join("; ")
+        )
     }
 }
 impl Error for DecodeFailure {}
@@ -263,7 +283,10 @@ impl<E: fmt::Display + fmt::Debug> Error for CallError<E> {
     fn source(&self) -> Option<&(dyn Error + 'static)> {
         match self {
             Self::Transport(error) => error.source(),
-            Self::Problem(_) | Self::Undocumented(_) | Self::Decode(_) | Self::InvalidRequest(_) => None,
+            Self::Problem(_)
+            | Self::Undocumented(_)
+            | Self::Decode(_)
+            | Self::InvalidRequest(_) => None,
         }
     }
 }

@@ -1,7 +1,7 @@
 //! Sending a request once and receiving its response.
 //!
-//! The futures are written by hand instead of as `async` blocks, which keep two copies of each value that they move.
-//! They are part of every call.
+//! The futures are written by hand instead of as `async` blocks, which keep two copies of each
+//! value that they move. They are part of every call.
 
 use super::error::TransportError;
 use super::incoming::{Arrived, Awaited, ExpectedResponses, Failure, Incoming, arrived};
@@ -52,9 +52,12 @@ impl Future for Exchange<'_> {
         let this = &mut *self;
         loop {
             this.state = match &mut this.state {
-                State::Written(request) => State::Sent(this.transport.send(request.take().unwrap_or_default())),
+                State::Written(request) => {
+                    State::Sent(this.transport.send(request.take().unwrap_or_default()))
+                }
                 State::Sent(sending) => {
-                    let response = ready!(sending.as_mut().poll(context)).map_err(Failure::Transport)?;
+                    let response =
+                        ready!(sending.as_mut().poll(context)).map_err(Failure::Transport)?;
                     match arrived(response, this.expected, this.head_only) {
                         Arrived::Streamed(incoming) => return Poll::Ready(Ok(*incoming)),
                         Arrived::Awaited(awaited, body) => {
@@ -84,7 +87,8 @@ pub(super) struct Timeouts {
 }
 
 pin_project! {
-    /// An exchange with a timeout, which starts when the future is first polled, and again whenever an upload advances.
+    /// An exchange with a timeout, which starts when the future is first polled, and again whenever
+    /// an upload advances.
     pub(super) struct Timed<'c> {
         exchange: Exchange<'c>,
         timeouts: Timeouts,
@@ -122,7 +126,8 @@ impl Future for Timed<'_> {
         };
         loop {
             ready!(over.as_mut().poll(context));
-            let later = this.upload.as_ref().and_then(|upload| upload.last_chunk()?.checked_add(timeout));
+            let later =
+                this.upload.as_ref().and_then(|upload| upload.last_chunk()?.checked_add(timeout));
             match later.filter(|later| *later > over.deadline()) {
                 Some(later) => over.as_mut().reset(later),
                 None => return Poll::Ready(Err(Failure::Transport(TransportError::TimedOut))),

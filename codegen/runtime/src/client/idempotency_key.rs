@@ -9,18 +9,23 @@ pub(super) const NAME: &str = "idempotency-key";
 
 /// Returns true if the requests of an operation should have a key.
 pub(super) fn is_wanted(keys: IdempotencyKeys, spec: &RequestSpec) -> bool {
-    let is_key = |field: &Parameter| field.place == Place::Header && field.name.eq_ignore_ascii_case(NAME);
+    let is_key =
+        |field: &Parameter| field.place == Place::Header && field.name.eq_ignore_ascii_case(NAME);
     match keys {
         IdempotencyKeys::Never => false,
         IdempotencyKeys::Documented => spec.fields.iter().any(is_key),
-        IdempotencyKeys::Always => matches!(spec.method, "POST" | "PATCH") || spec.fields.iter().any(is_key),
+        IdempotencyKeys::Always => {
+            matches!(spec.method, "POST" | "PATCH") || spec.fields.iter().any(is_key)
+        }
     }
 }
 
-/// The header field with a new UUID of version 4. It has no quotes, because documents specify `format: uuid`.
+/// The header field with a new UUID of version 4. It has no quotes, because documents specify
+/// `format: uuid`.
 pub(super) fn generate() -> (HeaderName, HeaderValue) {
     let bits = (u128::from(random()) << 64) | u128::from(random());
     let uuid = uuid::Builder::from_random_bytes(bits.to_be_bytes()).into_uuid();
-    let value = HeaderValue::try_from(uuid.to_string()).expect("a UUID consists of digits, letters and hyphens");
+    let value = HeaderValue::try_from(uuid.to_string())
+        .expect("a UUID consists of digits, letters and hyphens");
     (HeaderName::from_static(NAME), value)
 }

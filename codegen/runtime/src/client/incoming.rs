@@ -40,7 +40,8 @@ pub(super) struct Incoming {
 pub(super) struct Head {
     pub(super) status: StatusCode,
     pub(super) headers: HeaderMap,
-    /// True if the media type is exactly [`JSON`]. This saves 400 instructions for looking it up and checking its bytes.
+    /// True if the media type is exactly [`JSON`]. This saves 400 instructions for looking it up
+    /// and checking its bytes.
     is_json: bool,
 }
 
@@ -110,7 +111,11 @@ impl Candidate {
 impl ExpectedResponses {
     pub(super) fn of<R: Response + Read, E: Response + Read>(mode: Mode) -> Self {
         let types: &'static ResponseTypes = const { &ResponseTypes::of::<R, E>() };
-        Self { responses: R::SPECS, problems: E::SPECS, tolerated: mode.is_tolerant().then_some(types) }
+        Self {
+            responses: R::SPECS,
+            problems: E::SPECS,
+            tolerated: mode.is_tolerant().then_some(types),
+        }
     }
     /// Whether any problem allows a retry.
     pub(super) fn may_be_retried(self) -> bool {
@@ -134,7 +139,10 @@ impl ExpectedResponses {
 }
 
 /// A response whose header fields have arrived.
-#[allow(clippy::large_enum_variant, reason = "it is moved once, and a box would cost each call an allocation")]
+#[allow(
+    clippy::large_enum_variant,
+    reason = "it is moved once, and a box would cost each call an allocation"
+)]
 pub(super) enum Arrived {
     /// The body is passed on as a stream.
     Streamed(Box<Incoming>),
@@ -151,17 +159,24 @@ pub(super) struct Awaited {
 }
 
 /// Matches a response by status and media type.
-pub(super) fn arrived(response: http::Response<Body>, expected: ExpectedResponses, head_only: bool) -> Arrived {
+pub(super) fn arrived(
+    response: http::Response<Body>,
+    expected: ExpectedResponses,
+    head_only: bool,
+) -> Arrived {
     let (parts, body) = response.into_parts();
     let head = Head::new(parts.status, parts.headers);
     let body = if head_only { Body::empty() } else { body };
     let first = expected.covering(head.status.as_u16()).min_by_key(Candidate::rank);
     let uncoded = first.filter(|first| first.spec.code.is_none());
-    let settled = uncoded.and_then(|first| Some((first, choose_lenient(head.media_type(), first.spec.media())?)));
+    let settled = uncoded
+        .and_then(|first| Some((first, choose_lenient(head.media_type(), first.spec.media())?)));
     let is_streamed = |(first, media): &(Candidate, usize)| {
         first.spec.media().get(*media).is_some_and(|media| media.format.is_streamed())
     };
-    let Some((candidate, media)) = settled.or_else(|| expected.closest_by_media_type(&head)).filter(is_streamed) else {
+    let Some((candidate, media)) =
+        settled.or_else(|| expected.closest_by_media_type(&head)).filter(is_streamed)
+    else {
         return Arrived::Awaited(Awaited { head, expected, settled }, body);
     };
     let received = Received::streamed(body, head.media_type());
@@ -175,12 +190,22 @@ impl Awaited {
         if let Some(types) = self.expected.tolerated
             && found.is_none_or(|(candidate, _)| candidate.spec.statuses == Statuses::Default)
         {
-            found =
-                Unlisted { head: &self.head, body: &body, expected: self.expected, types, default: found }.closest();
+            found = Unlisted {
+                head: &self.head,
+                body: &body,
+                expected: self.expected,
+                types,
+                default: found,
+            }
+            .closest();
         }
         let Some((candidate, media)) = found else {
             let Head { status, headers, .. } = self.head;
-            return Err(Failure::Undocumented(Box::new(UndocumentedResponse { status, headers, body })));
+            return Err(Failure::Undocumented(Box::new(UndocumentedResponse {
+                status,
+                headers,
+                body,
+            })));
         };
         let head = self.head;
         let Some(rule) = candidate.spec.media().get(media) else {
@@ -196,21 +221,28 @@ impl Awaited {
         let mut candidates: Vec<_> = self.expected.covering(self.head.status.as_u16()).collect();
         candidates.sort_by_key(Candidate::rank);
         let media_type = self.head.media_type();
-        // the body is only parsed here if a code has to be found in it; decoding then judges a byte order mark
+        // the body is only parsed here if a code has to be found in it; decoding then judges a byte
+        // order mark
         let coded = candidates.iter().any(|candidate| candidate.spec.code.is_some());
         let is_tolerant = self.expected.tolerated.is_some();
-        let accepts = |candidate: &Candidate| choose_lenient(media_type, candidate.spec.media()).is_some();
-        let has_code = coded && (media_type.is_none_or(is_json) || is_tolerant && !candidates.iter().any(accepts));
+        let accepts =
+            |candidate: &Candidate| choose_lenient(media_type, candidate.spec.media()).is_some();
+        let has_code = coded
+            && (media_type.is_none_or(is_json) || is_tolerant && !candidates.iter().any(accepts));
         let repaired = if has_code && is_tolerant { Mode::Tolerant.repaired(body) } else { None };
         let json: &[u8] = repaired.as_deref().unwrap_or(body.as_ref());
         let tape = if has_code { Mode::Tolerant.tape(json).ok() } else { None };
         let code = |name: &str| {
-            tape.as_ref().and_then(|tape| Value::root(tape).get(name)).and_then(crate::message::plain_text)
+            tape.as_ref()
+                .and_then(|tape| Value::root(tape).get(name))
+                .and_then(crate::message::plain_text)
         };
         candidates.iter().find_map(|candidate| {
             let spec = candidate.spec;
             if let Some(own) = spec.code {
-                return code(spec.discriminator).is_some_and(|code| code == own).then_some((*candidate, 0));
+                return code(spec.discriminator)
+                    .is_some_and(|code| code == own)
+                    .then_some((*candidate, 0));
             }
             let media = spec.media();
             if media.is_empty() {
@@ -221,19 +253,35 @@ impl Awaited {
     }
 }
 
-fn incoming(candidate: Candidate, head: Head, media: usize, received: Received, body: Bytes) -> Incoming {
+fn incoming(
+    candidate: Candidate,
+    head: Head,
+    media: usize,
+    received: Received,
+    body: Bytes,
+) -> Incoming {
     let message = message(candidate, &head, media, received);
     Incoming { side: candidate.side, spec: candidate.spec, head, message, body }
 }
 
 #[inline]
-pub(super) fn message(candidate: Candidate, head: &Head, media: usize, received: Received) -> Message {
+pub(super) fn message(
+    candidate: Candidate,
+    head: &Head,
+    media: usize,
+    received: Received,
+) -> Message {
     let sources = Sources { path: &[], query: "", headers: &head.headers };
     let fields = Fields::read(candidate.spec.fields, &sources);
     Message { status: head.status.as_u16(), variant: candidate.variant, fields, media, received }
 }
 
-fn undecoded(head: Head, sentences: Vec<String>, error: Option<crate::DecodeError>, body: Bytes) -> Failure {
+fn undecoded(
+    head: Head,
+    sentences: Vec<String>,
+    error: Option<crate::DecodeError>,
+    body: Bytes,
+) -> Failure {
     let Head { status, headers, .. } = head;
     Failure::Decode(Box::new(DecodeFailure { status, headers, sentences, error, body }))
 }
@@ -247,7 +295,8 @@ impl Incoming {
         match self.message.read(mode, T::read) {
             Ok(read) => Ok(read),
             Err(faults) => {
-                let is_tolerable = !mode.is_tolerant() && self.message.read(Mode::Trial, T::read).is_ok();
+                let is_tolerable =
+                    !mode.is_tolerant() && self.message.read(Mode::Trial, T::read).is_ok();
                 Err(self.failure(faults, is_tolerable.then_some(error_text::TOLERABLE)))
             }
         }

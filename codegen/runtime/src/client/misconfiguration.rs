@@ -25,7 +25,8 @@ pub(super) fn misconfiguration<'e>(error: &'e (dyn Error + 'static)) -> Option<&
     if let Some(InvalidBase(sentence)) = error.downcast_ref::<InvalidBase>() {
         return Some(sentence.as_str());
     }
-    // Another crate can enable TLS in reqwest, so only hyper's connector knows. The type of its error is private.
+    // Another crate can enable TLS in reqwest, so only hyper's connector knows. The type of its
+    // error is private.
     (error.to_string() == "invalid URL, scheme is not http")
         .then_some("`https` needs the feature `reqwest`, or a TLS feature of the crate `reqwest`")
 }

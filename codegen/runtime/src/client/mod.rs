@@ -52,7 +52,9 @@ pub use detailed::{DetailedError, DetailedFuture, Reply};
 pub use error::{CallError, DecodeFailure, TransportError, UndocumentedResponse, WaitError};
 pub use options::{ClientOptions, RetryPolicy, Tolerance};
 pub use pages::Pages;
-pub use paging::{Page, PageError, PageErrorKind, PageInput, PageStream, Pager, Paging, PagingError};
+pub use paging::{
+    Page, PageError, PageErrorKind, PageInput, PageStream, Pager, Paging, PagingError,
+};
 #[cfg(feature = "plain-http")]
 pub use plain_http::PlainHttpTransport;
 pub use repetition::{IdempotencyKeys, Repetition};
@@ -94,7 +96,8 @@ struct Inner {
     budget: Arc<Budget>,
 }
 
-/// The part that all generated clients share. A generated client wraps it and adds a method for each operation.
+/// The part that all generated clients share. A generated client wraps it and adds a method for
+/// each operation.
 #[derive(Clone)]
 pub struct Client(Arc<Inner>);
 
@@ -118,13 +121,14 @@ impl Client {
     pub fn named(self, contract: &'static str) -> Self {
         self.change(|inner| inner.contract = Some(contract))
     }
-    /// Declares operations [idempotent](CallFuture::idempotent), by the names of their request types.
+    /// Declares operations [idempotent](CallFuture::idempotent), by the names of their request
+    /// types.
     #[must_use]
     pub fn with_idempotent_requests(self, names: &'static [&'static str]) -> Self {
         self.change(|inner| inner.idempotent_requests = names)
     }
-    /// Names the properties that the contract marks as secret. The [message](DetailedError::server_message) of an error
-    /// is never taken from them.
+    /// Names the properties that the contract marks as secret. The
+    /// [message](DetailedError::server_message) of an error is never taken from them.
     #[must_use]
     pub fn with_secret_properties(self, names: &'static [&'static str]) -> Self {
         self.change(|inner| inner.secret_properties = names)
@@ -185,10 +189,24 @@ impl Client {
         CallFuture::new(client.prepare(Q::SPEC, draft, ExpectedResponses::of::<R, E>(self.mode())))
     }
 
-    fn prepare(&self, spec: &'static RequestSpec, draft: Draft, expected: ExpectedResponses) -> UnsentCall<'_> {
+    fn prepare(
+        &self,
+        spec: &'static RequestSpec,
+        draft: Draft,
+        expected: ExpectedResponses,
+    ) -> UnsentCall<'_> {
         let outgoing = Outgoing::new(self, spec, draft, expected);
-        let (name, timeout) = (CallName { contract: self.0.contract, spec }, self.0.options.timeout);
-        UnsentCall { client: self, name, outgoing, expected, timeout, deadline: None, is_declared_idempotent: false }
+        let (name, timeout) =
+            (CallName { contract: self.0.contract, spec }, self.0.options.timeout);
+        UnsentCall {
+            client: self,
+            name,
+            outgoing,
+            expected,
+            timeout,
+            deadline: None,
+            is_declared_idempotent: false,
+        }
     }
 }
 

@@ -9,24 +9,28 @@ use std::time::Duration;
 #[derive(Clone)]
 #[non_exhaustive]
 pub struct ClientOptions {
-    /// The timeout of each attempt, until the response is complete. For streams, until the header fields have arrived.
+    /// The timeout of each attempt, until the response is complete. For streams, until the header
+    /// fields have arrived.
     ///
-    /// It does not limit the length of uploads and downloads, but their pauses: it starts again with each chunk.
+    /// It does not limit the length of uploads and downloads, but their pauses: it starts again
+    /// with each chunk.
     pub timeout: Option<Duration>,
-    /// The longest pause in a stream of events or lines; a heartbeat ends a pause. Default: none, because not every
-    /// server sends heartbeats.
+    /// The longest pause in a stream of events or lines; a heartbeat ends a pause. Default: none,
+    /// because not every server sends heartbeats.
     pub stream_timeout: Option<Duration>,
     /// The maximum size of response bodies in bytes. Streams are not limited.
     pub body_limit: u64,
     /// Whether to check requests against limits of the contract such as `maximum`, and fail with
-    /// [`CallError::InvalidRequest`](super::CallError::InvalidRequest) instead of sending them. Streamed bodies are not
-    /// checked. Default: `false`.
+    /// [`CallError::InvalidRequest`](super::CallError::InvalidRequest) instead of sending them.
+    /// Streamed bodies are not checked. Default: `false`.
     pub validates_requests: bool,
     /// The treatment of responses that depart from the contract.
     pub tolerance: Tolerance,
-    /// Whether to retry calls whose problem allows it, and those that `repetition` or `retry_policy` covers.
+    /// Whether to retry calls whose problem allows it, and those that `repetition` or
+    /// `retry_policy` covers.
     pub retries: bool,
-    /// Repeats calls after temporary failures. Default: `None`. If it is set, `retry_policy` has no effect.
+    /// Repeats calls after temporary failures. Default: `None`. If it is set, `retry_policy` has no
+    /// effect.
     pub repetition: Option<Repetition>,
     /// Retries of idempotent calls after temporary failures; none if `None`, which is the default.
     pub retry_policy: Option<RetryPolicy>,
@@ -96,21 +100,25 @@ pub enum Tolerance {
     /// They are accepted as far as the generated types can hold them:
     ///
     /// - Values may exceed limits, spell formats in other ways, and have undeclared properties.
-    /// - `null` stands for an absent optional property, and otherwise for an empty array, map or `byte` string.
-    /// - JSON may repeat a property with an equal value, or have another media type. Broken characters become U+FFFD.
-    /// - An unlisted 2xx status other than 206 and 207 is read as a documented success that can hold its body.
+    /// - `null` stands for an absent optional property, and otherwise for an empty array, map or
+    ///   `byte` string.
+    /// - JSON may repeat a property with an equal value, or have another media type. Broken
+    ///   characters become U+FFFD.
+    /// - An unlisted 2xx status other than 206 and 207 is read as a documented success that can
+    ///   hold its body.
     ///
-    /// Values that an enumeration does not list need open enumerations, which `--tolerant` generates. New variants of
-    /// unions also need the interface `v3`.
+    /// Values that an enumeration does not list need open enumerations, which `--tolerant`
+    /// generates. New variants of unions also need the interface `v3`.
     Tolerant,
 }
 
-/// Retries of idempotent calls after temporary failures: a broken connection, a timeout, or a response with the status
-/// 408, 429, 502, 503 or 504.
+/// Retries of idempotent calls after temporary failures: a broken connection, a timeout, or a
+/// response with the status 408, 429, 502, 503 or 504.
 ///
-/// Idempotent are `GET`, `HEAD`, `PUT`, `DELETE`, `OPTIONS` and `TRACE`, any request with the header field
-/// `Idempotency-Key`, and calls that are declared idempotent. Problems for which the contract defines a retry policy follow
-/// that one. A [`Repetition`] covers more calls, and has a budget and a deadline.
+/// Idempotent are `GET`, `HEAD`, `PUT`, `DELETE`, `OPTIONS` and `TRACE`, any request with the
+/// header field `Idempotency-Key`, and calls that are declared idempotent. Problems for which the
+/// contract defines a retry policy follow that one. A [`Repetition`] covers more calls, and has a
+/// budget and a deadline.
 ///
 /// ```
 /// use counterpart::client::{ClientOptions, RetryPolicy};
@@ -122,8 +130,9 @@ pub enum Tolerance {
 pub struct RetryPolicy {
     /// The maximum number of attempts, including the first one. Default: 3.
     pub max_attempts: u32,
-    /// The longest delay before the second attempt, doubled for each further one. The delay is chosen at random up to
-    /// this limit, so that clients do not return all at once. `Retry-After` takes precedence. Default: 200 ms.
+    /// The longest delay before the second attempt, doubled for each further one. The delay is
+    /// chosen at random up to this limit, so that clients do not return all at once. `Retry-After`
+    /// takes precedence. Default: 200 ms.
     pub first_delay: Duration,
 }
 

@@ -38,7 +38,8 @@ impl Outgoing {
             Cow::Owned(target) => Bytes::from(target),
         };
         // Values are encoded already, but the text of the template may not be.
-        let with_encoded_text = |_| Uri::try_from(encoded(&self::target(spec, &mut draft), Digits::Upper));
+        let with_encoded_text =
+            |_| Uri::try_from(encoded(&self::target(spec, &mut draft), Digits::Upper));
         let uri = Uri::from_maybe_shared(target).or_else(with_encoded_text);
         let uri = uri.map_err(|_| "the request target is not a valid URI".to_owned());
         let method = spec.method.parse::<Method>().map_err(|_| "the method is invalid".to_owned());
@@ -61,7 +62,9 @@ impl Outgoing {
             headers.entry(ACCEPT_ENCODING).or_insert(HeaderValue::from_static("identity"));
         }
         let payload = std::mem::take(&mut draft.payload);
-        if matches!(payload, Payload::None) && matches!(method, Method::POST | Method::PUT | Method::PATCH) {
+        if matches!(payload, Payload::None)
+            && matches!(method, Method::POST | Method::PUT | Method::PATCH)
+        {
             headers.insert(CONTENT_LENGTH, HeaderValue::from_static("0"));
         }
         Ok(Self { method, uri, headers, payload, tokens })
@@ -129,18 +132,22 @@ impl Outgoing {
 }
 
 impl Client {
-    /// Adds the credentials of the first alternative for which all of them are set. Returns those with renewable tokens.
+    /// Adds the credentials of the first alternative for which all of them are set. Returns those
+    /// with renewable tokens.
     ///
-    /// Operations without `security` get all credentials, because many contracts describe optional authentication only in
-    /// prose. Public operations have a single empty alternative, and get none.
+    /// Operations without `security` get all credentials, because many contracts describe optional
+    /// authentication only in prose. Public operations have a single empty alternative, and get
+    /// none.
     fn authenticate(&self, spec: &RequestSpec, draft: &mut Draft) -> Vec<RenewableHeader> {
         let all = &self.0.credentials;
         if spec.security.is_empty() {
             return all.values().filter_map(|credential| credential.apply(draft)).collect();
         }
         let known = |scheme: &&str| all.contains_key(scheme);
-        let satisfied = |schemes: &&&[&'static str]| !schemes.is_empty() && schemes.iter().all(known);
-        let otherwise: &[&str] = if matches!(spec.security, [[]]) { &[] } else { &[WITHOUT_SCHEME] };
+        let satisfied =
+            |schemes: &&&[&'static str]| !schemes.is_empty() && schemes.iter().all(known);
+        let otherwise: &[&str] =
+            if matches!(spec.security, [[]]) { &[] } else { &[WITHOUT_SCHEME] };
         let chosen = spec.security.iter().find(satisfied).copied();
         if self.0.options.sends_all_credentials {
             let named = spec.security.iter().copied().flatten();
@@ -176,10 +183,12 @@ fn target(spec: &RequestSpec, draft: &mut Draft) -> Cow<'static, str> {
     let values: usize = draft.path.iter().map(|(_, text)| text.len()).sum();
     let placeholders: usize = draft.path.iter().map(|(name, _)| name.len() + "{}".len()).sum();
     let query = if draft.query.is_empty() { 0 } else { "?".len() + draft.query.len() };
-    let mut target = String::with_capacity((spec.path.len() + values + query).saturating_sub(placeholders));
+    let mut target =
+        String::with_capacity((spec.path.len() + values + query).saturating_sub(placeholders));
     let (mut rest, mut fixed) = (spec.path, "");
     let mut shares_a_segment = false;
-    // One pass over the bytes: the searchers of `str` take longer to set up than a path takes to scan.
+    // One pass over the bytes: the searchers of `str` take longer to set up than a path takes to
+    // scan.
     while let Some(at) = rest.bytes().position(|byte| matches!(byte, b'{' | b'?')) {
         let (literal, after) = rest.split_at(at);
         if let Some(query) = after.strip_prefix('?') {
@@ -192,7 +201,10 @@ fn target(spec: &RequestSpec, draft: &mut Draft) -> Cow<'static, str> {
         target.push_str(literal);
         match draft.path.iter().find(|(own, _)| *own == name) {
             Some((_, text)) => target.push_str(text),
-            None if spec.fields.iter().any(|field| field.place == Place::Path && field.name == name) => {}
+            None if spec
+                .fields
+                .iter()
+                .any(|field| field.place == Place::Path && field.name == name) => {}
             None => draft.faults.push(format!("path parameter `{name}` is missing")),
         }
         rest = after.get(end + 1..).unwrap_or_default();
@@ -200,10 +212,15 @@ fn target(spec: &RequestSpec, draft: &mut Draft) -> Cow<'static, str> {
     target.push_str(rest);
     let template = || spec.path.split_once('?').map_or(spec.path, |(path, _)| path);
     if shares_a_segment && let Some(name) = misread(template(), &draft.path) {
-        draft.faults.push(format!("path parameter `{name}` contains text that separates it from the next one"));
+        draft.faults.push(format!(
+            "path parameter `{name}` contains text that separates it from the next one"
+        ));
     }
     if let Some(rival) = spec.rivals.iter().find(|rival| fits(&target, rival)) {
-        draft.faults.push(format!("the path parameters select another operation, `{} {rival}`", spec.method));
+        draft.faults.push(format!(
+            "the path parameters select another operation, `{} {rival}`",
+            spec.method
+        ));
     }
     let mut separator = '?';
     for query in [fixed, &draft.query].into_iter().filter(|query| !query.is_empty()) {
@@ -218,7 +235,9 @@ fn target(spec: &RequestSpec, draft: &mut Draft) -> Cow<'static, str> {
 fn describes_encoded_bytes(expected: ExpectedResponses) -> bool {
     let is_removed = |field: &Parameter| {
         field.place == Place::Header
-            && ["content-length", "content-encoding"].iter().any(|name| field.name.eq_ignore_ascii_case(name))
+            && ["content-length", "content-encoding"]
+                .iter()
+                .any(|name| field.name.eq_ignore_ascii_case(name))
     };
     expected.responses.iter().any(|response| response.fields.iter().any(is_removed))
 }

@@ -13,14 +13,15 @@ use std::task::{Context, Poll, ready};
 
 /// Puts the cursor of the next page into a request.
 type Turn<Q, P> = fn(&mut Q, Cursor<P>);
-/// Splits a response into its items and the cursor of the next page; `None` if the response is not a page.
+/// Splits a response into its items and the cursor of the next page; `None` if the response is not
+/// a page.
 type Split<R, I, P> = fn(R) -> Option<(Vec<I>, Option<Cursor<P>>)>;
 
-/// A stream over the items of all pages, which makes a call for each page. It ends after the last page or the first
-/// error.
+/// A stream over the items of all pages, which makes a call for each page. It ends after the last
+/// page or the first error.
 ///
-/// If the server sends a cursor for the second time, the list would never end. The next request is then not sent, and the
-/// error is [`CallError::InvalidRequest`].
+/// If the server sends a cursor for the second time, the list would never end. The next request is
+/// then not sent, and the error is [`CallError::InvalidRequest`].
 #[must_use = "a stream does nothing unless it is polled"]
 pub struct Pages<'c, Q, R, E, I, P> {
     client: &'c Client,
@@ -67,10 +68,20 @@ impl Client {
         split: Split<R, I, P>,
     ) -> Pages<'_, Q, R, E, I, P> {
         let (items, seen) = (VecDeque::new(), Seen::default());
-        Pages { client: self, request, turn, split, call: None, items, seen, state: State::Continuing }
+        Pages {
+            client: self,
+            request,
+            turn,
+            split,
+            call: None,
+            items,
+            seen,
+            state: State::Continuing,
+        }
     }
 
-    /// Some servers mark the last page with an empty cursor. Sending it back would start the list again.
+    /// Some servers mark the last page with an empty cursor. Sending it back would start the list
+    /// again.
     fn is_end<P>(&self, next: &Cursor<P>) -> bool {
         self.mode().is_tolerant() && next.as_str() == Some("")
     }
@@ -107,7 +118,9 @@ where
                 State::Continuing => {}
                 State::Repeating => {
                     this.state = State::Ended;
-                    return Poll::Ready(Some(Err(CallError::InvalidRequest(vec![REPEATED_CURSOR.to_owned()]))));
+                    return Poll::Ready(Some(Err(CallError::InvalidRequest(vec![
+                        REPEATED_CURSOR.to_owned(),
+                    ]))));
                 }
                 State::Ended => return Poll::Ready(None),
             }
@@ -140,6 +153,9 @@ where
 
 impl<Q, R, E, I, P> std::fmt::Debug for Pages<'_, Q, R, E, I, P> {
     fn fmt(&self, f: &mut std::fmt::Formatter<'_>) -> std::fmt::Result {
-        f.debug_struct("Pages").field("items", &self.items.len()).field("state", &self.state).finish_non_exhaustive()
+        f.debug_struct("Pages")
+            .field("items", &self.items.len())
+            .field("state", &self.state)
+            .finish_non_exhaustive()
     }
 }

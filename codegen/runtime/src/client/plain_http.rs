@@ -1,4 +1,5 @@
-//! The transport over hyper, without TLS. It spares a program the build of reqwest, its URL parser and a TLS library.
+//! The transport over hyper, without TLS. It spares a program the build of reqwest, its URL parser
+//! and a TLS library.
 
 use super::error::TransportError;
 use super::misconfiguration::invalid_base;
@@ -19,13 +20,16 @@ const CONNECT_TIMEOUT: Duration = Duration::from_secs(10);
 const AGENT: &str = concat!("counterpart/", env!("CARGO_PKG_VERSION"));
 
 // These do not repeat the URL, which can contain a password or a key.
-const NO_TLS: &str = "`PlainHttpTransport` has no TLS: for `https`, use `ReqwestTransport` with the feature `reqwest`";
-const INVALID: &str = "the base URL must look like `http://host:port/path`, without credentials, query or fragment";
+const NO_TLS: &str = "`PlainHttpTransport` has no TLS: for `https`, use `ReqwestTransport` with \
+                      the feature `reqwest`";
+const INVALID: &str =
+    "the base URL must look like `http://host:port/path`, without credentials, query or fragment";
 
-/// Sends requests over HTTP/1.1 without TLS, for tests and for servers on the same machine or in a trusted network.
+/// Sends requests over HTTP/1.1 without TLS, for tests and for servers on the same machine or in a
+/// trusted network.
 ///
-/// It reuses connections and follows no redirects. For `https`, proxies, compression and requests of OAuth2 tokens, use
-/// `ReqwestTransport` with the feature `reqwest`.
+/// It reuses connections and follows no redirects. For `https`, proxies, compression and requests
+/// of OAuth2 tokens, use `ReqwestTransport` with the feature `reqwest`.
 #[derive(Clone)]
 pub struct PlainHttpTransport {
     client: Client<HttpConnector, Body>,
@@ -34,14 +38,16 @@ pub struct PlainHttpTransport {
 }
 
 impl PlainHttpTransport {
-    /// Creates a transport for the server at this base URL. A path in the URL precedes the path of every operation.
+    /// Creates a transport for the server at this base URL. A path in the URL precedes the path of
+    /// every operation.
     ///
     /// An invalid base URL, or one with `https`, is reported when a request is sent.
     pub fn new(base: impl Into<String>) -> Self {
         let mut connector = HttpConnector::new();
         connector.set_connect_timeout(Some(CONNECT_TIMEOUT));
         connector.set_nodelay(true);
-        let client = Client::builder(TokioExecutor::new()).pool_timer(TokioTimer::new()).build(connector);
+        let client =
+            Client::builder(TokioExecutor::new()).pool_timer(TokioTimer::new()).build(connector);
         Self { client, base: checked_base(&base.into()) }
     }
 }
@@ -51,8 +57,11 @@ fn checked_base(base: &str) -> Result<String, &'static str> {
     if url.scheme_str() == Some("https") {
         return Err(NO_TLS);
     }
-    let (Some("http"), Some(authority)) = (url.scheme_str(), url.authority()) else { return Err(INVALID) };
-    // The connector would take port 80 in place of one that is no number. This also rules out credentials.
+    let (Some("http"), Some(authority)) = (url.scheme_str(), url.authority()) else {
+        return Err(INVALID);
+    };
+    // The connector would take port 80 in place of one that is no number. This also rules out
+    // credentials.
     let is_host_and_port = match authority.port() {
         Some(port) => authority.as_str() == format!("{}:{}", authority.host(), port.as_str()),
         None => authority.as_str() == authority.host(),
@@ -108,7 +117,8 @@ mod tests {
 
     /// Reads the head of one request, writes the response, and closes the connection and the port.
     async fn respond(listener: TcpListener, response: &'static str) -> String {
-        let (mut stream, mut head) = (BufReader::new(listener.accept().await.unwrap().0), String::new());
+        let (mut stream, mut head) =
+            (BufReader::new(listener.accept().await.unwrap().0), String::new());
         while !head.ends_with("\r\n\r\n") {
             assert_ne!(stream.read_line(&mut head).await.unwrap(), 0);
         }
@@ -121,16 +131,28 @@ mod tests {
         assert_eq!(checked_base("http://localhost").as_deref(), Ok("http://localhost"));
         assert_eq!(checked_base("http://[::1]:8080/v1//").as_deref(), Ok("http://[::1]:8080/v1"));
         assert_eq!(checked_base("https://localhost"), Err(NO_TLS));
-        for base in ["", "a:80", "/v1", "ftp://a", "http://a:99999", "http://b:c@a:80", "http://a?b", "http://a#b"] {
+        for base in [
+            "",
+            "a:80",
+            "/v1",
+            "ftp://a",
+            "http://a:99999",
+            "http://b:c@a:80",
+            "http://a?b",
+            "http://a#b",
+        ] {
             assert_eq!(checked_base(base), Err(INVALID), "{base}");
         }
-        assert!(!format!("{:?}", PlainHttpTransport::new("http://localhost/SECRET")).contains("SECRET"));
+        assert!(
+            !format!("{:?}", PlainHttpTransport::new("http://localhost/SECRET")).contains("SECRET")
+        );
     }
 
     #[tokio::test]
     async fn https_names_the_feature_and_is_not_sent() {
         let listener = TcpListener::bind("127.0.0.1:0").await.unwrap();
-        let transport = PlainHttpTransport::new(format!("https://{}", listener.local_addr().unwrap()));
+        let transport =
+            PlainHttpTransport::new(format!("https://{}", listener.local_addr().unwrap()));
         let error = transport.send(get("/")).await.unwrap_err();
         assert!(error.is_not_sent());
         assert_eq!(error.misconfiguration(), Some(NO_TLS));
@@ -140,9 +162,14 @@ mod tests {
     async fn the_path_of_the_base_goes_in_front_and_redirects_reach_the_caller() {
         let listener = TcpListener::bind("127.0.0.1:0").await.unwrap();
         let address = listener.local_addr().unwrap();
-        let server =
-            tokio::spawn(respond(listener, "HTTP/1.1 302 Found\r\nlocation: /b\r\ncontent-length: 2\r\n\r\nhi"));
-        let response = PlainHttpTransport::new(format!("http://{address}/v1/")).send(get("/a%2F?b=c")).await.unwrap();
+        let server = tokio::spawn(respond(
+            listener,
+            "HTTP/1.1 302 Found\r\nlocation: /b\r\ncontent-length: 2\r\n\r\nhi",
+        ));
+        let response = PlainHttpTransport::new(format!("http://{address}/v1/"))
+            .send(get("/a%2F?b=c"))
+            .await
+            .unwrap();
         assert_eq!(response.status(), 302);
         assert_eq!(response.into_body().bytes(2).await.unwrap(), "hi");
         let head = server.await.unwrap();
@@ -153,7 +180,8 @@ mod tests {
     #[tokio::test]
     async fn only_a_failure_to_connect_counts_as_not_sent() {
         let listener = TcpListener::bind("127.0.0.1:0").await.unwrap();
-        let transport = PlainHttpTransport::new(format!("http://{}", listener.local_addr().unwrap()));
+        let transport =
+            PlainHttpTransport::new(format!("http://{}", listener.local_addr().unwrap()));
         tokio::spawn(respond(listener, ""));
         assert!(!transport.send(get("/")).await.unwrap_err().is_not_sent());
 

@@ -1,8 +1,8 @@
 //! The token that the calls of a client share, and the time at which it is replaced.
 //!
-//! A token is renewed after nine tenths of its lifetime. One call waits for that while the others use the old token, and
-//! if the renewal fails, it uses the old token too. Without a valid token, all calls wait for the same renewal and share
-//! its outcome.
+//! A token is renewed after nine tenths of its lifetime. One call waits for that while the others
+//! use the old token, and if the renewal fails, it uses the old token too. Without a valid token,
+//! all calls wait for the same renewal and share its outcome.
 
 use super::credential::OAuth2Flows;
 use super::error::TransportError;
@@ -20,7 +20,8 @@ pub(super) type Renewal = Pin<Box<dyn Future<Output = Result<AccessToken, BoxErr
 /// Requests new tokens.
 pub(super) trait Renew: Send + Sync {
     fn renew(&self) -> Renewal;
-    /// Is called for each client that gets these tokens, with its transport and the flows in its document.
+    /// Is called for each client that gets these tokens, with its transport and the flows in its
+    /// document.
     fn attach(&self, _transport: &dyn Transport, _flows: OAuth2Flows) {}
 }
 
@@ -41,7 +42,8 @@ pub(super) struct Renewable {
 #[derive(Default)]
 struct State {
     token: Option<Kept>,
-    /// The number of finished renewals, which tells a call whether one has finished while it was waiting.
+    /// The number of finished renewals, which tells a call whether one has finished while it was
+    /// waiting.
     renewals: u64,
     /// The error of the last renewal, if it failed.
     failure: Option<BoxError>,
@@ -60,7 +62,11 @@ struct Lifetime {
 
 impl Renewable {
     pub(super) fn new(source: impl Renew + 'static) -> Self {
-        Self { source: Box::new(source), turn: tokio::sync::Mutex::default(), state: Mutex::default() }
+        Self {
+            source: Box::new(source),
+            turn: tokio::sync::Mutex::default(),
+            state: Mutex::default(),
+        }
     }
 
     /// Forgets a token that a server has rejected, unless it has been replaced already.
@@ -98,12 +104,17 @@ impl State {
             return None;
         }
         match &self.failure {
-            Some(failure) => Some(self.valid_token().ok_or_else(|| TransportError::Token(copy(&**failure)))),
+            Some(failure) => {
+                Some(self.valid_token().ok_or_else(|| TransportError::Token(copy(&**failure))))
+            }
             None => self.token.as_ref().map(|kept| Ok(kept.text.clone())),
         }
     }
 
-    fn finish_renewal(&mut self, outcome: Result<AccessToken, BoxError>) -> Result<String, TransportError> {
+    fn finish_renewal(
+        &mut self,
+        outcome: Result<AccessToken, BoxError>,
+    ) -> Result<String, TransportError> {
         self.renewals += 1;
         match outcome {
             Ok(token) => {
@@ -112,7 +123,9 @@ impl State {
             }
             Err(failure) => {
                 self.failure = Some(copy(&*failure));
-                let Some(text) = self.valid_token() else { return Err(TransportError::Token(failure)) };
+                let Some(text) = self.valid_token() else {
+                    return Err(TransportError::Token(failure));
+                };
                 tracing::warn!(error = %failure, "a token could not be renewed, and is used until it expires");
                 Ok(text)
             }
@@ -121,7 +134,10 @@ impl State {
 
     fn valid_token(&self) -> Option<String> {
         let kept = self.token.as_ref()?;
-        kept.lifetime.as_ref().is_none_or(|lifetime| Instant::now() < lifetime.end).then(|| kept.text.clone())
+        kept.lifetime
+            .as_ref()
+            .is_none_or(|lifetime| Instant::now() < lifetime.end)
+            .then(|| kept.text.clone())
     }
 }
 
@@ -129,13 +145,17 @@ impl Kept {
     fn new(token: AccessToken) -> Self {
         let now = Instant::now();
         let lifetime = token.lifetime.and_then(|lifetime| {
-            Some(Lifetime { next_renewal: now.checked_add(lifetime / 10 * 9)?, end: now.checked_add(lifetime)? })
+            Some(Lifetime {
+                next_renewal: now.checked_add(lifetime / 10 * 9)?,
+                end: now.checked_add(lifetime)?,
+            })
         });
         Self { text: token.text, lifetime }
     }
 
-    /// Returns the token, or `None` if the caller has to renew it. The next renewal is then due after half of the
-    /// remaining time, so that other calls neither wait for this one nor repeat its failure at once.
+    /// Returns the token, or `None` if the caller has to renew it. The next renewal is then due
+    /// after half of the remaining time, so that other calls neither wait for this one nor repeat
+    /// its failure at once.
     fn use_or_claim_renewal(&mut self) -> Option<String> {
         let now = Instant::now();
         match &mut self.lifetime {
@@ -148,7 +168,8 @@ impl Kept {
     }
 }
 
-/// An error for another call. Errors cannot be cloned in general, so it has only the messages of the original.
+/// An error for another call. Errors cannot be cloned in general, so it has only the messages of
+/// the original.
 fn copy(error: &(dyn Error + 'static)) -> BoxError {
     #[cfg(feature = "oauth2")]
     if let Some(error) = error.downcast_ref::<super::OAuth2Error>() {
@@ -211,9 +232,14 @@ mod tests {
         let (tokens, renewals) = failing_at(&[2, 3, 4]);
         // The first token arrives after a second, so it is due at 901 and expires at 1001.
         let start = Instant::now();
-        for (second, expected, count) in
-            [(0, "t1", 1), (911, "t1", 2), (950, "t1", 2), (960, "t1", 3), (1001, "failure 4", 4), (1003, "t5", 5)]
-        {
+        for (second, expected, count) in [
+            (0, "t1", 1),
+            (911, "t1", 2),
+            (950, "t1", 2),
+            (960, "t1", 3),
+            (1001, "failure 4", 4),
+            (1003, "t5", 5),
+        ] {
             tokio::time::sleep_until(start + Duration::from_secs(second)).await;
             assert_eq!(get(&tokens).await, expected, "at {second}");
             assert_eq!(renewals.load(Ordering::Relaxed), count, "at {second}");

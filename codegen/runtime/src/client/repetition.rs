@@ -5,18 +5,20 @@ use std::time::Duration;
 /// The statuses that count as temporary, unless a [`Repetition`] has others.
 pub(super) const TEMPORARY_STATUSES: &[u16] = &[408, 429, 502, 503, 504];
 
-/// Repeats calls after temporary failures: a broken connection, a timeout, a failed request for a token, or a response
-/// with one of the [statuses](Self::statuses).
+/// Repeats calls after temporary failures: a broken connection, a timeout, a failed request for a
+/// token, or a response with one of the [statuses](Self::statuses).
 ///
-/// A request is only repeated if that cannot do the work twice. It must meet one of these conditions:
+/// A request is only repeated if that cannot do the work twice. It must meet one of these
+/// conditions:
 ///
 /// - Its method is idempotent: `GET`, `HEAD`, `PUT`, `DELETE`, `OPTIONS` or `TRACE`.
 /// - It has an `Idempotency-Key`, which the client can [generate](Self::idempotency_keys).
-/// - Its operation is declared idempotent, in `counterpart.toml` or [for one call](super::CallFuture::idempotent).
+/// - Its operation is declared idempotent, in `counterpart.toml` or [for one
+///   call](super::CallFuture::idempotent).
 /// - The failed attempt certainly had no effect, for example because it was never sent or got 429.
 ///
-/// A problem with `retry` in the contract is repeated as the contract specifies, within the budget and the deadline. A
-/// request with a streamed body is never repeated.
+/// A problem with `retry` in the contract is repeated as the contract specifies, within the budget
+/// and the deadline. A request with a streamed body is never repeated.
 ///
 /// ```
 /// # use std::time::Duration;
@@ -37,9 +39,11 @@ pub struct Repetition {
     pub(super) keys: IdempotencyKeys,
 }
 
-/// The requests for which a client generates an `Idempotency-Key`, unless the caller has set one that is not empty.
+/// The requests for which a client generates an `Idempotency-Key`, unless the caller has set one
+/// that is not empty.
 ///
-/// A key is a random UUID. All attempts of a call have the same key, and every call has another one.
+/// A key is a random UUID. All attempts of a call have the same key, and every call has another
+/// one.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, Default)]
 #[non_exhaustive]
 pub enum IdempotencyKeys {
@@ -48,8 +52,8 @@ pub enum IdempotencyKeys {
     /// Requests get a key if their operation documents this header parameter.
     #[default]
     Documented,
-    /// Every `POST` and `PATCH` gets a key too, for APIs that honour keys without documenting them. **A server that
-    /// ignores the key may do the work twice.**
+    /// Every `POST` and `PATCH` gets a key too, for APIs that honour keys without documenting them.
+    /// **A server that ignores the key may do the work twice.**
     Always,
 }
 
@@ -74,32 +78,36 @@ impl Repetition {
         Self { attempts, ..self }
     }
 
-    /// Sets the limit of the delay before the second attempt, which doubles for each further one up to `longest`. The
-    /// delay is chosen at random below the limit, so that clients do not return all at once. Default: 500 ms and 20 s.
+    /// Sets the limit of the delay before the second attempt, which doubles for each further one up
+    /// to `longest`. The delay is chosen at random below the limit, so that clients do not return
+    /// all at once. Default: 500 ms and 20 s.
     ///
-    /// `Retry-After` can extend a delay, up to [`longest_delay`](super::ClientOptions::longest_delay) of the options.
+    /// `Retry-After` can extend a delay, up to
+    /// [`longest_delay`](super::ClientOptions::longest_delay) of the options.
     #[must_use]
     pub fn backoff(self, first: Duration, longest: Duration) -> Self {
         Self { first_delay: first, longest_delay: longest, ..self }
     }
 
-    /// Replaces the statuses of errors that count as temporary. Default: 408, 429, 502, 503 and 504.
+    /// Replaces the statuses of errors that count as temporary. Default: 408, 429, 502, 503
+    /// and 504.
     #[must_use]
     pub fn statuses(self, statuses: impl IntoIterator<Item = u16>) -> Self {
         Self { statuses: statuses.into_iter().collect(), ..self }
     }
 
-    /// Limits the repetitions that a client and its clones make without success, so that they do not multiply the load
-    /// of a server that is down. Default: 100.
+    /// Limits the repetitions that a client and its clones make without success, so that they do
+    /// not multiply the load of a server that is down. Default: 100.
     ///
-    /// A call that succeeds after a repetition earns one repetition back, and so do five calls that succeed at once. The
-    /// first attempt of a call is always made.
+    /// A call that succeeds after a repetition earns one repetition back, and so do five calls that
+    /// succeed at once. The first attempt of a call is always made.
     #[must_use]
     pub fn budget(self, repetitions: u32) -> Self {
         Self { budget: repetitions, ..self }
     }
 
-    /// Limits the time of each call, as [`with_deadline`](super::CallFuture::with_deadline) does for one. Default: none.
+    /// Limits the time of each call, as [`with_deadline`](super::CallFuture::with_deadline) does
+    /// for one. Default: none.
     #[must_use]
     pub fn deadline(self, deadline: Duration) -> Self {
         Self { deadline: Some(deadline), ..self }

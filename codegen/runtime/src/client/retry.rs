@@ -1,4 +1,5 @@
-//! The delay before a retry, which the contract allows for a problem, or the options after a temporary failure.
+//! The delay before a retry, which the contract allows for a problem, or the options after a
+//! temporary failure.
 
 use super::incoming::Incoming;
 use super::options::{ClientOptions, RetryPolicy};
@@ -44,10 +45,14 @@ impl FailedCall<'_> {
         let documented = self.outcome.as_ref().ok().and_then(Incoming::retry);
         let own = match (documented, &options.repetition) {
             (Some(rule), _) => documented_delay(rule, attempts)?,
-            (None, Some(repetition)) if is_temporary && is_harmless || self.may_be_in_progress() => {
+            (None, Some(repetition))
+                if is_temporary && is_harmless || self.may_be_in_progress() =>
+            {
                 repetition.delay(attempts)?
             }
-            (None, None) if is_temporary && self.is_idempotent => options.retry_policy?.delay(attempts)?,
+            (None, None) if is_temporary && self.is_idempotent => {
+                options.retry_policy?.delay(attempts)?
+            }
             (None, _) => return None,
         };
         allowed(own, head(self.outcome).map(|(_, headers)| headers), options)
@@ -55,8 +60,12 @@ impl FailedCall<'_> {
 
     /// Servers respond with 409 while they still work on an earlier attempt with the same key.
     fn may_be_in_progress(&self) -> bool {
-        let is_conflict = head(self.outcome).is_some_and(|(status, _)| status == StatusCode::CONFLICT);
-        is_conflict && self.has_key && self.history.attempts > 1 && self.history.effect == Effect::Unknown
+        let is_conflict =
+            head(self.outcome).is_some_and(|(status, _)| status == StatusCode::CONFLICT);
+        is_conflict
+            && self.has_key
+            && self.history.attempts > 1
+            && self.history.effect == Effect::Unknown
     }
 }
 
@@ -81,27 +90,35 @@ impl Budget {
     }
 }
 
-/// Returns unpredictable bits without another dependency: the operating system provides the keys of `RandomState`, and
-/// each instance has other ones.
+/// Returns unpredictable bits without another dependency: the operating system provides the keys of
+/// `RandomState`, and each instance has other ones.
 pub(super) fn random() -> u64 {
     // In a browser, its keys are the same for every visitor.
     #[cfg(all(target_arch = "wasm32", target_os = "unknown"))]
     let seed = js_sys::Math::random().to_bits();
-    // Processes that are forked or restored from one snapshot have the same keys too, but not the same time.
+    // Processes that are forked or restored from one snapshot have the same keys too, but not the
+    // same time.
     #[cfg(not(all(target_arch = "wasm32", target_os = "unknown")))]
     let seed = crate::clock::system_time();
     RandomState::new().hash_one(seed)
 }
 
 /// The longer one of our own delay and that of the server, unless it is too long.
-fn allowed(own: Duration, headers: Option<&HeaderMap>, options: &ClientOptions) -> Option<Duration> {
-    let delay =
-        headers.and_then(|headers| retry_after(headers, crate::clock::system_time())).unwrap_or_default().max(own);
+fn allowed(
+    own: Duration,
+    headers: Option<&HeaderMap>,
+    options: &ClientOptions,
+) -> Option<Duration> {
+    let delay = headers
+        .and_then(|headers| retry_after(headers, crate::clock::system_time()))
+        .unwrap_or_default()
+        .max(own);
     (delay <= options.longest_delay).then_some(delay)
 }
 
 fn documented_delay(rule: Retry, attempts: u32) -> Option<Duration> {
-    let allowed = rule.when == RetryWhen::SameRequest && attempts <= rule.at_most.unwrap_or(MAX_ATTEMPTS);
+    let allowed =
+        rule.when == RetryWhen::SameRequest && attempts <= rule.at_most.unwrap_or(MAX_ATTEMPTS);
     allowed.then(|| rule.after_ms.map_or(DELAY, Duration::from_millis))
 }
 
@@ -113,7 +130,8 @@ impl RetryPolicy {
 
 impl Repetition {
     fn delay(&self, attempts: u32) -> Option<Duration> {
-        (attempts < self.attempts).then(|| random_part(doubled(self.first_delay, attempts).min(self.longest_delay)))
+        (attempts < self.attempts)
+            .then(|| random_part(doubled(self.first_delay, attempts).min(self.longest_delay)))
     }
 }
 
@@ -152,7 +170,9 @@ mod tests {
         assert_eq!(after("120"), Some(120));
         assert_eq!(after("Sun, 06 Nov 1994 08:49:37 GMT"), Some(60));
         assert_eq!(after("Sun, 06 Nov 1983 08:49:37 GMT"), Some(0));
-        for hostile in ["", "-1", "soon", "Sun, 06 Nov 0000 08:49:37 GMT", "Sun, 99 Nov 1994 08:49:37 GMT"] {
+        for hostile in
+            ["", "-1", "soon", "Sun, 06 Nov 0000 08:49:37 GMT", "Sun, 99 Nov 1994 08:49:37 GMT"]
+        {
             assert_eq!(after(hostile), None, "{hostile}");
         }
     }
@@ -168,7 +188,9 @@ mod tests {
     #[test]
     fn the_server_may_ask_for_a_longer_delay() {
         let options = ClientOptions::default();
-        let asking = |seconds| HeaderMap::from_iter([(RETRY_AFTER, http::HeaderValue::from_static(seconds))]);
+        let asking = |seconds| {
+            HeaderMap::from_iter([(RETRY_AFTER, http::HeaderValue::from_static(seconds))])
+        };
         let own = Duration::from_secs(2);
         assert_eq!(allowed(own, None, &options), Some(own));
         assert_eq!(allowed(own, Some(&asking("1")), &options), Some(own));
@@ -178,10 +200,14 @@ mod tests {
 
     #[test]
     fn delays_of_a_policy_grow_up_to_their_limits() {
-        let policy = RetryPolicy { max_attempts: u32::MAX, first_delay: Duration::from_millis(100) };
+        let policy =
+            RetryPolicy { max_attempts: u32::MAX, first_delay: Duration::from_millis(100) };
         for (attempts, longest) in [(1, 100), (2, 200), (4, 800)] {
             let delays: Vec<_> = (0..50).filter_map(|_| policy.delay(attempts)).collect();
-            assert!(delays.iter().all(|delay| *delay <= Duration::from_millis(longest)), "{delays:?}");
+            assert!(
+                delays.iter().all(|delay| *delay <= Duration::from_millis(longest)),
+                "{delays:?}"
+            );
             assert!(delays.iter().any(|delay| *delay != delays[0]), "{delays:?}");
         }
         assert!(policy.delay(100).is_some());
@@ -190,7 +216,9 @@ mod tests {
 
     #[test]
     fn delays_of_a_repetition_stop_growing() {
-        let repetition = Repetition::default().attempts(100).backoff(Duration::from_secs(1), Duration::from_secs(5));
+        let repetition = Repetition::default()
+            .attempts(100)
+            .backoff(Duration::from_secs(1), Duration::from_secs(5));
         for (attempts, limit) in [(1, 1), (3, 4), (99, 5)] {
             let longest = (0..200).filter_map(|_| repetition.delay(attempts)).max().unwrap();
             let limit = Duration::from_secs(limit);

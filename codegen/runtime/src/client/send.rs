@@ -1,4 +1,5 @@
-//! The part of a call that does not depend on the operation: from the encoded request to a documented response.
+//! The part of a call that does not depend on the operation: from the encoded request to a
+//! documented response.
 
 use super::call_future::CallName;
 use super::error::TransportError;
@@ -48,9 +49,14 @@ impl<'c> UnsentCall<'c> {
     pub(super) fn set_header(&mut self, name: Option<HeaderName>, value: Option<HeaderValue>) {
         let fault = match (name, value) {
             (Some(name), Some(value)) => {
-                return self.outgoing.iter_mut().for_each(|outgoing| outgoing.set_header(name.clone(), value.clone()));
+                return self
+                    .outgoing
+                    .iter_mut()
+                    .for_each(|outgoing| outgoing.set_header(name.clone(), value.clone()));
             }
-            (Some(name), None) => format!("header `{name}` contains characters that are not allowed in headers"),
+            (Some(name), None) => {
+                format!("header `{name}` contains characters that are not allowed in headers")
+            }
             (None, _) => "a header has an invalid name".to_owned(),
         };
         match &mut self.outgoing {
@@ -75,7 +81,9 @@ impl<'c> UnsentCall<'c> {
     pub(super) fn send(mut self) -> Sending<'c> {
         let options = &self.client.0.options;
         match std::mem::replace(&mut self.outgoing, Err(Vec::new())) {
-            Err(sentences) => Sending::Once(Box::pin(std::future::ready(Err(Failure::InvalidRequest(sentences))))),
+            Err(sentences) => {
+                Sending::Once(Box::pin(std::future::ready(Err(Failure::InvalidRequest(sentences)))))
+            }
             Ok(outgoing)
                 if options.repetition.is_some()
                     || options.retry_policy.is_some()
@@ -93,7 +101,8 @@ impl<'c> UnsentCall<'c> {
     /// Sends the request until it succeeds or may not be repeated.
     async fn repeatedly(self, mut outgoing: Outgoing) -> (Outcome, History) {
         let repetition = self.client.0.options.repetition.as_ref();
-        let statuses = repetition.map_or(TEMPORARY_STATUSES, |repetition| repetition.statuses.as_slice());
+        let statuses =
+            repetition.map_or(TEMPORARY_STATUSES, |repetition| repetition.statuses.as_slice());
         let deadline = Deadline::after(self.deadline.or_else(|| repetition?.deadline));
         if self.needs_key(&outgoing) {
             let (name, key) = idempotency_key::generate();
@@ -101,7 +110,8 @@ impl<'c> UnsentCall<'c> {
         }
         let mut history = History::EMPTY;
         let mut has_replaced_token = false;
-        // Unlike the history, this trusts the transport, so that a failure to get a token after a 401 keeps its variant.
+        // Unlike the history, this trusts the transport, so that a failure to get a token after a
+        // 401 keeps its variant.
         let mut may_have_effect = false;
         let outcome = loop {
             let tokens = within(deadline.cut(self.timeout), outgoing.set_tokens()).await;
@@ -131,25 +141,40 @@ impl<'c> UnsentCall<'c> {
                     continue;
                 }
             }
-            let Some(delay) = self.delay(&outgoing, &outcome, history, deadline) else { break outcome };
+            let Some(delay) = self.delay(&outgoing, &outcome, history, deadline) else {
+                break outcome;
+            };
             crate::clock::sleep(delay).await;
         };
         (if may_have_effect { outcome.map_err(after_sending) } else { outcome }, history)
     }
 
     /// The delay before the next attempt, which is charged to the budget; `None` if the call ends.
-    fn delay(&self, outgoing: &Outgoing, outcome: &Outcome, history: History, deadline: Deadline) -> Option<Duration> {
+    fn delay(
+        &self,
+        outgoing: &Outgoing,
+        outcome: &Outcome,
+        history: History,
+        deadline: Deadline,
+    ) -> Option<Duration> {
         let Client(inner) = self.client;
         if !outgoing.is_repeatable() {
             return None;
         }
-        let (is_idempotent, has_key) = (self.is_idempotent(outgoing), outgoing.has_idempotency_key());
-        let delay = retry::FailedCall { outcome, history, is_idempotent, has_key }.delay(&inner.options)?;
+        let (is_idempotent, has_key) =
+            (self.is_idempotent(outgoing), outgoing.has_idempotency_key());
+        let delay =
+            retry::FailedCall { outcome, history, is_idempotent, has_key }.delay(&inner.options)?;
         // The last failure tells the caller more than a timeout during the delay would.
         if deadline.remaining().is_some_and(|remaining| remaining <= delay) {
             return None;
         }
-        if inner.options.repetition.as_ref().is_some_and(|repetition| !inner.budget.charge(repetition.budget)) {
+        if inner
+            .options
+            .repetition
+            .as_ref()
+            .is_some_and(|repetition| !inner.budget.charge(repetition.budget))
+        {
             tracing::debug!("the budget for repetitions is used up");
             return None;
         }
@@ -160,20 +185,24 @@ impl<'c> UnsentCall<'c> {
 
     /// Returns true if the effect is the same when the server receives the request twice.
     fn is_idempotent(&self, outgoing: &Outgoing) -> bool {
-        let is_declared =
-            self.is_declared_idempotent || self.client.0.idempotent_requests.contains(&self.name.spec.name);
+        let is_declared = self.is_declared_idempotent
+            || self.client.0.idempotent_requests.contains(&self.name.spec.name);
         is_declared || outgoing.method().is_idempotent() || outgoing.has_idempotency_key()
     }
 
     fn needs_key(&self, outgoing: &Outgoing) -> bool {
         let Some(repetition) = &self.client.0.options.repetition else { return false };
-        idempotency_key::is_wanted(repetition.keys, self.name.spec) && !outgoing.has_idempotency_key()
+        idempotency_key::is_wanted(repetition.keys, self.name.spec)
+            && !outgoing.has_idempotency_key()
     }
 
     fn once(&self, request: http::Request<Body>) -> Timed<'c> {
         let Client(inner) = self.client;
         let timeouts = Timeouts { call: self.timeout, items: inner.options.stream_timeout };
-        Timed::new(Exchange::new(&*inner.transport, request, self.expected, inner.options.body_limit), timeouts)
+        Timed::new(
+            Exchange::new(&*inner.transport, request, self.expected, inner.options.body_limit),
+            timeouts,
+        )
     }
 }
 
@@ -190,7 +219,10 @@ impl Deadline {
     }
 }
 
-async fn within<T>(limit: Option<Duration>, work: impl Future<Output = Result<T, Failure>>) -> Result<T, Failure> {
+async fn within<T>(
+    limit: Option<Duration>,
+    work: impl Future<Output = Result<T, Failure>>,
+) -> Result<T, Failure> {
     match limit {
         None => work.await,
         Some(limit) => {
@@ -204,11 +236,16 @@ fn is_unauthorized(outcome: &Outcome) -> bool {
     head(outcome).is_some_and(|(status, _)| status == StatusCode::UNAUTHORIZED)
 }
 
-/// The failure of a call in which an attempt may have had an effect. It must not claim that nothing was sent.
+/// The failure of a call in which an attempt may have had an effect. It must not claim that nothing
+/// was sent.
 fn after_sending(failure: Failure) -> Failure {
     match failure {
-        Failure::Transport(error) if error.is_not_sent() => Failure::Transport(TransportError::new(error)),
-        Failure::InvalidRequest(sentences) => Failure::Transport(TransportError::new(sentences.join("; "))),
+        Failure::Transport(error) if error.is_not_sent() => {
+            Failure::Transport(TransportError::new(error))
+        }
+        Failure::InvalidRequest(sentences) => {
+            Failure::Transport(TransportError::new(sentences.join("; ")))
+        }
         other => other,
     }
 }

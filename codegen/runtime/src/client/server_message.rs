@@ -1,7 +1,7 @@
 //! The sentence with which a server explains an error.
 //!
-//! Many documents describe their error responses wrongly or not at all, so the sentence is looked up in the body as it
-//! arrived, under the names that servers commonly use.
+//! Many documents describe their error responses wrongly or not at all, so the sentence is looked
+//! up in the body as it arrived, under the names that servers commonly use.
 
 use crate::decode::Mode;
 use crate::message::media::essence;
@@ -10,7 +10,8 @@ use crate::value::{Kind, Value};
 use http::HeaderMap;
 use http::header::CONTENT_TYPE;
 
-/// The properties that hold a message, or an object or array with one. The more specific ones come first.
+/// The properties that hold a message, or an object or array with one. The more specific ones come
+/// first.
 const NAMES: [&str; 10] = [
     "message",
     "Message",
@@ -27,8 +28,13 @@ const NAMES: [&str; 10] = [
 /// The maximum number of characters that are taken from a message.
 const LONGEST: usize = 200;
 
-/// The message in the body of an error response. It never comes from one of the `secret_properties`.
-pub(super) fn server_message(headers: &HeaderMap, body: &[u8], secret_properties: &[&str]) -> Option<String> {
+/// The message in the body of an error response. It never comes from one of the
+/// `secret_properties`.
+pub(super) fn server_message(
+    headers: &HeaderMap,
+    body: &[u8],
+    secret_properties: &[&str],
+) -> Option<String> {
     let message = match Mode::Tolerant.tape(body) {
         Ok(tape) => in_json(Value::root(&tape), secret_properties),
         Err(_) => in_plain_text(headers, body),
@@ -38,10 +44,12 @@ pub(super) fn server_message(headers: &HeaderMap, body: &[u8], secret_properties
 
 /// Makes a text of a server fit for logs and terminals. It is cut after `longest` characters.
 pub(super) fn one_line(text: &str, longest: usize) -> String {
-    let mut characters = text.split_whitespace().flat_map(|word| " ".chars().chain(word.chars())).skip(1);
+    let mut characters =
+        text.split_whitespace().flat_map(|word| " ".chars().chain(word.chars())).skip(1);
     let mut line = String::new();
     for character in characters.by_ref().take(longest) {
-        let changes_direction = matches!(character, '\u{202a}'..='\u{202e}' | '\u{2066}'..='\u{2069}');
+        let changes_direction =
+            matches!(character, '\u{202a}'..='\u{202e}' | '\u{2066}'..='\u{2069}');
         if character.is_control() || changes_direction {
             line.extend(character.escape_unicode());
         } else {
@@ -59,7 +67,10 @@ fn in_json(value: Value<'_>, secret_properties: &[&str]) -> Option<String> {
             let mut names = NAMES.into_iter().filter(|name| !secret_properties.contains(name));
             names.find_map(|name| in_json(value.get(name)?, secret_properties))
         }
-        Kind::Array => value.tape.elements(value.node).find_map(|item| in_json(value.at(item), secret_properties)),
+        Kind::Array => value
+            .tape
+            .elements(value.node)
+            .find_map(|item| in_json(value.at(item), secret_properties)),
         _ => plain_text(value).filter(|text| !text.trim().is_empty()),
     }
 }
@@ -81,8 +92,12 @@ mod tests {
 
     #[track_caller]
     fn check(media_type: &'static str, body: &str, expected: Option<&str>) {
-        let headers = HeaderMap::from_iter([(CONTENT_TYPE, http::HeaderValue::from_static(media_type))]);
-        assert_eq!(server_message(&headers, body.as_bytes(), &["errorMessage"]).as_deref(), expected);
+        let headers =
+            HeaderMap::from_iter([(CONTENT_TYPE, http::HeaderValue::from_static(media_type))]);
+        assert_eq!(
+            server_message(&headers, body.as_bytes(), &["errorMessage"]).as_deref(),
+            expected
+        );
     }
 
     #[test]

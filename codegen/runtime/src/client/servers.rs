@@ -1,11 +1,13 @@
 //! Operations that have a server of their own, such as uploads.
 //!
-//! A transport knows one server, so the client keeps a copy of itself with another transport for each further one.
+//! A transport knows one server, so the client keeps a copy of itself with another transport for
+//! each further one.
 
 use super::{Client, Inner, Transport};
 use std::sync::Arc;
 
-/// A server that the contract names for some of its operations. The generated module `client` has a constant for each.
+/// A server that the contract names for some of its operations. The generated module `client` has a
+/// constant for each.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
 pub struct OperationServer(&'static str);
 
@@ -22,8 +24,8 @@ impl OperationServer {
 
     /// The URL for a client of `base`; `None` if the operations have to stay at `base`.
     ///
-    /// Other hosts belong to `main`, the first server of the contract. A client of a staging host or a mock must not send
-    /// its data and credentials to them.
+    /// Other hosts belong to `main`, the first server of the contract. A client of a staging host
+    /// or a mock must not send its data and credentials to them.
     fn url_for(self, base: &str, main: &str) -> Option<String> {
         let url = self.0;
         let (scheme, rest) = base.split_once("://")?;
@@ -34,9 +36,11 @@ impl OperationServer {
         if url.split('/').next().is_some_and(|first| first.contains(':')) {
             return is_main.then(|| url.to_owned());
         }
-        // As in RFC 3986, a path replaces the whole path of the base, or its last segment. The query can hold an API key.
+        // As in RFC 3986, a path replaces the whole path of the base, or its last segment. The
+        // query can hold an API key.
         let (location, query) = rest.split_at(rest.find(['?', '#']).unwrap_or(rest.len()));
-        let parts = if url.starts_with('/') { location.split_once('/') } else { location.rsplit_once('/') };
+        let parts =
+            if url.starts_with('/') { location.split_once('/') } else { location.rsplit_once('/') };
         let kept = parts.map_or(location, |(kept, _)| kept);
         Some(format!("{scheme}://{kept}/{}{query}", url.trim_start_matches('/')))
     }
@@ -50,7 +54,8 @@ pub(super) struct Route {
 }
 
 impl Client {
-    /// Sends the operations of `server` over `transport`, with the options and credentials of this client.
+    /// Sends the operations of `server` over `transport`, with the options and credentials of this
+    /// client.
     #[must_use]
     pub fn with_server(self, server: OperationServer, transport: impl Transport + 'static) -> Self {
         self.change(|inner| {
@@ -59,8 +64,8 @@ impl Client {
         })
     }
 
-    /// Creates a transport for each of the `servers` that a client of `base` may use. `main` is the URL of the contract's
-    /// first server.
+    /// Creates a transport for each of the `servers` that a client of `base` may use. `main` is the
+    /// URL of the contract's first server.
     #[doc(hidden)]
     #[must_use]
     pub fn with_servers<T: Transport + 'static>(
@@ -105,8 +110,16 @@ mod tests {
     #[test]
     fn only_a_client_of_the_main_server_uses_other_hosts() {
         for own in ["https://files.example/up", "//files.example/up"] {
-            assert_eq!(url(own, "https://api.example/v1/").as_deref(), Some("https://files.example/up"));
-            for base in ["https://staging.example/v1", "https://api.example/v1-test", "http://api.example/v1", ""] {
+            assert_eq!(
+                url(own, "https://api.example/v1/").as_deref(),
+                Some("https://files.example/up")
+            );
+            for base in [
+                "https://staging.example/v1",
+                "https://api.example/v1-test",
+                "http://api.example/v1",
+                "",
+            ] {
                 assert_eq!(url(own, base), None, "{own} {base}");
             }
             assert_eq!(OperationServer::new(own).url_for("", ""), None);

@@ -14,7 +14,8 @@ pub(super) fn begin(span: &Span, call: &mut UnsentCall<'_>) {
     let Some(propagator) = propagation::installed() else { return };
     if !span.is_disabled() {
         let (spec, base_url) = (call.name.spec, call.client.0.transport.base_url());
-        propagator.begin_call(span, &OutgoingCall { method: spec.method, path: spec.path, base_url });
+        propagator
+            .begin_call(span, &OutgoingCall { method: spec.method, path: spec.path, base_url });
     }
     if let Ok(outgoing) = &mut call.outgoing {
         outgoing.add_unless_set(propagator.pass_on(span));
@@ -35,7 +36,9 @@ pub(super) fn end(span: &Span, outcome: &Outcome, history: Option<&History>) {
 /// The text of an error could contain a URL, so only its kind is reported.
 fn kind(failure: &Failure) -> &'static str {
     match failure {
-        Failure::Transport(TransportError::TimedOut | TransportError::Body(BodyError::TimedOut)) => "timeout",
+        Failure::Transport(
+            TransportError::TimedOut | TransportError::Body(BodyError::TimedOut),
+        ) => "timeout",
         Failure::Transport(TransportError::Body(_)) => "incomplete_body",
         Failure::Transport(TransportError::Token(_)) => "token",
         Failure::Transport(TransportError::Failed(_)) => "transport",

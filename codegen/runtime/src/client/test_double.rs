@@ -28,8 +28,8 @@ use std::sync::{Arc, Mutex, MutexGuard, PoisonError};
 /// # }
 /// ```
 ///
-/// The client checks responses as usual, so a response that violates the contract fails the test. To test against
-/// handlers, use a service as the transport instead.
+/// The client checks responses as usual, so a response that violates the contract fails the test.
+/// To test against handlers, use a service as the transport instead.
 #[derive(Clone, Default)]
 pub struct TestDouble(Arc<Mutex<Vec<Calls>>>);
 
@@ -47,18 +47,23 @@ enum Step {
 }
 
 impl TestDouble {
-    /// Adds a response with a JSON body for the operation with the request type `Q`. Several are sent one after the other;
-    /// the last one is repeated. For responses without a body, the value does not matter.
+    /// Adds a response with a JSON body for the operation with the request type `Q`. Several are
+    /// sent one after the other; the last one is repeated. For responses without a body, the value
+    /// does not matter.
     ///
     /// # Panics
     ///
     /// If `status` is not a status code.
     pub fn respond<Q: Request>(&self, status: u16, body: &(impl Encode + ?Sized)) {
         let status = StatusCode::from_u16(status).expect("a status code has three digits");
-        self.respond_with_http::<Q>(http_response(status, HeaderMap::new(), crate::encode(body).into()));
+        self.respond_with_http::<Q>(http_response(
+            status,
+            HeaderMap::new(),
+            crate::encode(body).into(),
+        ));
     }
-    /// Adds a value of the operation's response or error enum, with the status, header fields and body that a generated
-    /// server would send. A streamed body can be sent only once.
+    /// Adds a value of the operation's response or error enum, with the status, header fields and
+    /// body that a generated server would send. A streamed body can be sent only once.
     ///
     /// # Panics
     ///
@@ -66,7 +71,11 @@ impl TestDouble {
     pub fn respond_with<Q: Request>(&self, response: &(impl Response + Write)) {
         let mut draft = Draft::default();
         response.write(&mut draft);
-        assert!(draft.faults.is_empty(), "the response cannot be sent: {}", draft.faults.join("; "));
+        assert!(
+            draft.faults.is_empty(),
+            "the response cannot be sent: {}",
+            draft.faults.join("; ")
+        );
         let status = StatusCode::from_u16(draft.status).expect("a status code has three digits");
         let body = match std::mem::take(&mut draft.payload) {
             Payload::None => Body::empty(),
@@ -98,23 +107,31 @@ impl TestDouble {
         let mut all = self.calls();
         match all.iter_mut().find(|calls| is_same(calls.spec, Q::SPEC)) {
             Some(calls) => calls.responses.push_back(step),
-            None => all.push(Calls { spec: Q::SPEC, responses: [step].into(), requests: Vec::new() }),
+            None => {
+                all.push(Calls { spec: Q::SPEC, responses: [step].into(), requests: Vec::new() })
+            }
         }
     }
     /// Keeps a request, and returns the next response of its operation.
-    fn receive(&self, request: http::Request<Bytes>) -> Result<http::Response<Body>, TransportError> {
+    fn receive(
+        &self,
+        request: http::Request<Bytes>,
+    ) -> Result<http::Response<Body>, TransportError> {
         let mut all = self.calls();
         let own = all.iter_mut().filter(|calls| calls.fits(request.method(), request.uri().path()));
         // `/pets/mine` also fits `/pets/{id}`
         let Some(calls) = own.min_by_key(|calls| calls.spec.path.matches('{').count()) else {
-            let sentence = format!("the test has no response for `{} {}`", request.method(), request.uri());
+            let sentence =
+                format!("the test has no response for `{} {}`", request.method(), request.uri());
             return Err(TransportError::not_sent(sentence));
         };
         calls.requests.push(request);
         let next = match calls.responses.front() {
-            Some(Step::Response(response)) => {
-                Ok(http_response(response.status(), response.headers().clone(), Body::take(response.body())))
-            }
+            Some(Step::Response(response)) => Ok(http_response(
+                response.status(),
+                response.headers().clone(),
+                Body::take(response.body()),
+            )),
             Some(Step::Failure) | None => Err(TransportError::new("the test broke the connection")),
         };
         if calls.responses.len() > 1 {
@@ -156,7 +173,11 @@ impl fmt::Debug for TestDouble {
     fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
         let calls = self.calls();
         f.debug_list()
-            .entries(calls.iter().map(|calls| (calls.spec.method, calls.spec.path, calls.requests.len())))
+            .entries(
+                calls
+                    .iter()
+                    .map(|calls| (calls.spec.method, calls.spec.path, calls.requests.len())),
+            )
             .finish()
     }
 }

@@ -25,7 +25,8 @@ impl AccessToken {
     pub fn new(token: impl Into<String>) -> Self {
         Self { text: token.into(), lifetime: None }
     }
-    /// Sets the time from now after which the token is no longer valid. It is replaced shortly before.
+    /// Sets the time from now after which the token is no longer valid. It is replaced shortly
+    /// before.
     #[must_use]
     pub fn valid_for(self, lifetime: Duration) -> Self {
         Self { lifetime: Some(lifetime), ..self }
@@ -38,7 +39,8 @@ impl fmt::Debug for AccessToken {
     }
 }
 
-/// The token of a credential: a fixed text, a function that requests a new one, or `OAuth2` with the feature `oauth2`.
+/// The token of a credential: a fixed text, a function that requests a new one, or `OAuth2` with
+/// the feature `oauth2`.
 ///
 /// The methods of generated clients that set credentials accept all of them:
 ///
@@ -65,10 +67,12 @@ pub(super) enum Source {
 }
 
 impl TokenSource {
-    /// Calls `renew` for the first token, whenever a token is about to expire, and once more if a server responds with
+    /// Calls `renew` for the first token, whenever a token is about to expire, and once more if a
+    /// server responds with
     /// 401. If it fails while the previous token is still valid, calls use that one.
     ///
-    /// Concurrent calls share the result. Only one of them can get the original error, so the others get its messages.
+    /// Concurrent calls share the result. Only one of them can get the original error, so the
+    /// others get its messages.
     pub fn renewable<F, E>(renew: impl Fn() -> F + Send + Sync + 'static) -> Self
     where
         F: Future<Output = Result<AccessToken, E>> + Send + 'static,

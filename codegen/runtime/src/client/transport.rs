@@ -6,33 +6,40 @@ use std::pin::Pin;
 use std::sync::Arc;
 
 /// The future of a response.
-pub type TransportFuture<'t> = Pin<Box<dyn Future<Output = Result<http::Response<Body>, TransportError>> + Send + 't>>;
+pub type TransportFuture<'t> =
+    Pin<Box<dyn Future<Output = Result<http::Response<Body>, TransportError>> + Send + 't>>;
 
-/// Sends requests to a server. The request target contains no host, because the transport knows its server.
+/// Sends requests to a server. The request target contains no host, because the transport knows its
+/// server.
 ///
 /// Implement it to use another HTTP library, or to return prepared responses in tests.
 pub trait Transport: Send + Sync {
-    /// Sends a request. The future completes as soon as the header fields of the response have arrived.
+    /// Sends a request. The future completes as soon as the header fields of the response have
+    /// arrived.
     fn send(&self, request: http::Request<Body>) -> TransportFuture<'_>;
 
-    /// The scheme, host, port and path that precede every request target, without credentials and query.
+    /// The scheme, host, port and path that precede every request target, without credentials and
+    /// query.
     ///
-    /// A [`Pager`](super::Pager) compares the URL of the next page with it. Without it, a pager only takes the query
-    /// from an absolute URL, and refuses one with another path. A transport that wraps another one should pass it on.
+    /// A [`Pager`](super::Pager) compares the URL of the next page with it. Without it, a pager
+    /// only takes the query from an absolute URL, and refuses one with another path. A transport
+    /// that wraps another one should pass it on.
     fn base_url(&self) -> Option<http::Uri> {
         None
     }
 
-    /// Returns true if [`send`](Self::send) can make several requests, because it repeats them or follows redirects.
+    /// Returns true if [`send`](Self::send) can make several requests, because it repeats them or
+    /// follows redirects.
     ///
-    /// The last response then proves nothing about the first request, so no [`Verdict`](super::Verdict) rules out an
-    /// effect. A transport that wraps another one should pass it on.
+    /// The last response then proves nothing about the first request, so no
+    /// [`Verdict`](super::Verdict) rules out an effect. A transport that wraps another one should
+    /// pass it on.
     fn may_send_again(&self) -> bool {
         false
     }
 
-    /// The way to a URL, which can be relative to the base URL, for requests of OAuth tokens. It is `None` unless the
-    /// transport can reach other servers, and is known to follow no redirects.
+    /// The way to a URL, which can be relative to the base URL, for requests of OAuth tokens. It is
+    /// `None` unless the transport can reach other servers, and is known to follow no redirects.
     #[doc(hidden)]
     fn destination_of_url(&self, _url: &str) -> Option<Destination> {
         None

@@ -7,8 +7,13 @@ use crate::message::received::{Message, Received};
 use crate::message::{Reader, RequestSpec};
 use http::header::COOKIE;
 
-/// A sentence for each violation of the contract. A streamed body is not checked, because it can only be read once.
-pub(super) fn violations(spec: &RequestSpec, draft: &Draft, mut check: fn(&mut Reader<'_>)) -> Vec<String> {
+/// A sentence for each violation of the contract. A streamed body is not checked, because it can
+/// only be read once.
+pub(super) fn violations(
+    spec: &RequestSpec,
+    draft: &Draft,
+    mut check: fn(&mut Reader<'_>),
+) -> Vec<String> {
     let media_type = draft.media_type.as_deref().unwrap_or_default();
     let declared = spec.body().map_or(&[][..], |body| body.media);
     let media = choose(media_type, declared).unwrap_or(0);
@@ -22,6 +27,11 @@ pub(super) fn violations(spec: &RequestSpec, draft: &Draft, mut check: fn(&mut R
     };
     let mut headers = draft.headers.clone();
     headers.extend(draft.cookies.parse().ok().map(|cookies| (COOKIE, cookies)));
-    let fields = Fields::read(spec.fields, &Sources { path: &draft.path, query: &draft.query, headers: &headers });
-    Message { status: 0, variant: 0, fields, media, received }.visit(&mut check).sentences(spec.fields)
+    let fields = Fields::read(
+        spec.fields,
+        &Sources { path: &draft.path, query: &draft.query, headers: &headers },
+    );
+    Message { status: 0, variant: 0, fields, media, received }
+        .visit(&mut check)
+        .sentences(spec.fields)
 }

@@ -1,8 +1,8 @@
 //! The knowledge that a client has about the effect of a call, and the advice that follows from it.
 //!
-//! The last response does not tell the whole story. If a `DELETE` times out and its repetition gets 404, the first attempt
-//! may have done the work. A [`History`] therefore sums up all attempts, and assumes an effect unless there is evidence
-//! against it.
+//! The last response does not tell the whole story. If a `DELETE` times out and its repetition gets
+//! 404, the first attempt may have done the work. A [`History`] therefore sums up all attempts, and
+//! assumes an effect unless there is evidence against it.
 
 use super::error::TransportError;
 use super::incoming::{Failure, Incoming};
@@ -14,14 +14,15 @@ use http::StatusCode;
 
 /// The advice to the caller after a call has failed.
 ///
-/// It follows from `retry` and `effect` of a problem in the contract, from the status, and from all attempts of the call.
+/// It follows from `retry` and `effect` of a problem in the contract, from the status, and from all
+/// attempts of the call.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, Hash)]
 pub enum Verdict {
-    /// The same call may succeed later, and making it again does no harm: it had no effect, it is idempotent, or the
-    /// contract allows it.
+    /// The same call may succeed later, and making it again does no harm: it had no effect, it is
+    /// idempotent, or the contract allows it.
     Repeat,
-    /// The request rests on an outdated state, or only a part of it was carried out. Read the current state, and make a
-    /// new request.
+    /// The request rests on an outdated state, or only a part of it was carried out. Read the
+    /// current state, and make a new request.
     ReadFirst,
     /// The server may have done the work. Find out before you make the call again.
     OutcomeUnknown,
@@ -36,7 +37,8 @@ pub(super) enum Idempotence {
     ReadOnly,
     /// The method, a declaration or the caller's key makes two calls equal to one.
     Idempotent,
-    /// The attempts of this call share a key, but another call gets a new one, and so is not the same request.
+    /// The attempts of this call share a key, but another call gets a new one, and so is not the
+    /// same request.
     GeneratedKey,
     /// The server may do the work twice.
     Absent,
@@ -75,11 +77,16 @@ pub(super) struct History {
 
 impl Attempt {
     /// Judges the outcome of sending a request. `problems` are those of its operation.
-    pub(super) fn new(outcome: &Outcome, problems: &[ResponseSpec], temporary_statuses: &[u16]) -> Self {
+    pub(super) fn new(
+        outcome: &Outcome,
+        problems: &[ResponseSpec],
+        temporary_statuses: &[u16],
+    ) -> Self {
         Self { effect: effect(outcome, problems), prospect: prospect(outcome, temporary_statuses) }
     }
 
-    /// Allows for earlier requests that the transport has made, such as a `POST` that was redirected to a missing page.
+    /// Allows for earlier requests that the transport has made, such as a `POST` that was
+    /// redirected to a missing page.
     pub(super) fn over(self, transport: &dyn Transport) -> Self {
         if transport.may_send_again() { Self { effect: Effect::Unknown, ..self } } else { self }
     }
@@ -89,7 +96,9 @@ impl Attempt {
         let prospect = match failure {
             #[cfg(feature = "oauth2")]
             Failure::Transport(TransportError::Token(cause))
-                if cause.downcast_ref::<super::OAuth2Error>().is_some_and(super::OAuth2Error::is_lasting) =>
+                if cause
+                    .downcast_ref::<super::OAuth2Error>()
+                    .is_some_and(super::OAuth2Error::is_lasting) =>
             {
                 Prospect::Lasting
             }
@@ -114,7 +123,8 @@ impl History {
             (Effect::Partial, _) | (_, Effect::Partial) => Effect::Partial,
             (Effect::None, Effect::None) => Effect::None,
         };
-        let is_invited = self.is_invited && (last.effect == Effect::None || last.prospect == Prospect::Invited);
+        let is_invited =
+            self.is_invited && (last.effect == Effect::None || last.prospect == Prospect::Invited);
         Self { attempts: self.attempts.saturating_add(1), effect, is_invited, last }
     }
 
@@ -126,7 +136,9 @@ impl History {
         };
         let change = if idempotence == Idempotence::ReadOnly { Effect::None } else { self.effect };
         match (self.last.prospect, change) {
-            (Prospect::Invited | Prospect::Temporary, _) if is_repetition_harmless => Verdict::Repeat,
+            (Prospect::Invited | Prospect::Temporary, _) if is_repetition_harmless => {
+                Verdict::Repeat
+            }
             (_, Effect::Unknown) => Verdict::OutcomeUnknown,
             (_, Effect::Partial) | (Prospect::Outdated, Effect::None) => Verdict::ReadFirst,
             (_, Effect::None) => Verdict::Final,
@@ -140,23 +152,31 @@ fn effect(outcome: &Outcome, problems: &[ResponseSpec]) -> Effect {
             incoming.spec.effect.unwrap_or_else(|| effect_of_status(incoming.head.status))
         }
         Ok(incoming) => effect_of_unknown_problem(incoming.head.status, problems),
-        Err(Failure::Undocumented(response)) => effect_of_unknown_problem(response.status, problems),
+        Err(Failure::Undocumented(response)) => {
+            effect_of_unknown_problem(response.status, problems)
+        }
         Err(Failure::Decode(failure)) => effect_of_unknown_problem(failure.status, problems),
         Err(Failure::Transport(error)) if !error.is_not_sent() => Effect::Unknown,
         Err(Failure::Transport(_) | Failure::InvalidRequest(_)) => Effect::None,
     }
 }
 
-/// A status of the class 4xx means that the request was refused. Gateways send 408, 499 and every 5xx, even 503, also
-/// after they have passed the request on.
+/// A status of the class 4xx means that the request was refused. Gateways send 408, 499 and every
+/// 5xx, even 503, also after they have passed the request on.
 fn effect_of_status(status: StatusCode) -> Effect {
-    if status.is_client_error() && !matches!(status.as_u16(), 408 | 499) { Effect::None } else { Effect::Unknown }
+    if status.is_client_error() && !matches!(status.as_u16(), 408 | 499) {
+        Effect::None
+    } else {
+        Effect::Unknown
+    }
 }
 
 /// A response without a known code may be any of the problems with its status.
 fn effect_of_unknown_problem(status: StatusCode, problems: &[ResponseSpec]) -> Effect {
-    let mut candidates = problems.iter().filter(|problem| problem.statuses.fit(status.as_u16()) > 0);
-    let may_have_effect = candidates.any(|problem| matches!(problem.effect, Some(Effect::Partial | Effect::Unknown)));
+    let mut candidates =
+        problems.iter().filter(|problem| problem.statuses.fit(status.as_u16()) > 0);
+    let may_have_effect =
+        candidates.any(|problem| matches!(problem.effect, Some(Effect::Partial | Effect::Unknown)));
     if may_have_effect { Effect::Unknown } else { effect_of_status(status) }
 }
 
@@ -170,7 +190,9 @@ fn prospect(outcome: &Outcome, temporary_statuses: &[u16]) -> Prospect {
     match head(outcome) {
         Some((status, _)) if temporary_statuses.contains(&status.as_u16()) => Prospect::Temporary,
         Some((status, _)) if status == StatusCode::PRECONDITION_FAILED => Prospect::Outdated,
-        None if matches!(outcome, Err(Failure::Transport(error)) if is_temporary(error)) => Prospect::Temporary,
+        None if matches!(outcome, Err(Failure::Transport(error)) if is_temporary(error)) => {
+            Prospect::Temporary
+        }
         _ => Prospect::Lasting,
     }
 }

@@ -40,8 +40,8 @@ enum State<'c, R, E, S, P> {
 
 /// The future of long-running work.
 ///
-/// After a failed progress request or a timeout, the work may go on. Await a reference to the future in order to keep
-/// track of it:
+/// After a failed progress request or a timeout, the work may go on. Await a reference to the
+/// future in order to keep track of it:
 ///
 /// ```
 /// use provisioner::client::Client;
@@ -82,20 +82,29 @@ impl Client {
         E: Response + Read,
     {
         let state = State::Starting(self.call(request));
-        WaitFuture { client: self, state, polling, poll_request_of, is_running, poll_request: None, until: None }
+        WaitFuture {
+            client: self,
+            state,
+            polling,
+            poll_request_of,
+            is_running,
+            poll_request: None,
+            until: None,
+        }
     }
 }
 
 impl<R, E, Q, S, P> Unpin for WaitFuture<'_, R, E, Q, S, P> {}
 
 impl<R, E, Q, S, P> WaitFuture<'_, R, E, Q, S, P> {
-    /// The request for the progress, which has the ID of the work; `None` until the server has accepted the work.
+    /// The request for the progress, which has the ID of the work; `None` until the server has
+    /// accepted the work.
     pub fn poll_request(&self) -> Option<&Q> {
         self.poll_request.as_ref()
     }
 
-    /// Waits again after an error, as long as the first time, without starting the work again; `None` if the server has
-    /// not accepted the work.
+    /// Waits again after an error, as long as the first time, without starting the work again;
+    /// `None` if the server has not accepted the work.
     pub fn resume(self) -> Option<Self> {
         self.poll_request.is_some().then(|| {
             let pause = sleep(Duration::from_millis(self.polling.interval_ms));
@@ -130,7 +139,8 @@ where
         loop {
             match &mut this.state {
                 State::Starting(pending) => {
-                    let response = ready!(Pin::new(pending).poll(context)).map_err(WaitError::Call)?;
+                    let response =
+                        ready!(Pin::new(pending).poll(context)).map_err(WaitError::Call)?;
                     let Some(poll_request) = (this.poll_request_of)(&response) else {
                         return Poll::Ready(Ok(WaitOutcome::Immediate(response)));
                     };
@@ -138,12 +148,15 @@ where
                 }
                 State::Pausing(pause) => {
                     ready!(pause.as_mut().poll(context));
-                    let Some(poll_request) = &this.poll_request else { return Poll::Ready(Err(WaitError::TimedOut)) };
+                    let Some(poll_request) = &this.poll_request else {
+                        return Poll::Ready(Err(WaitError::TimedOut));
+                    };
                     this.state = State::Polling(this.client.call(poll_request));
                     continue;
                 }
                 State::Polling(pending) => {
-                    let answer = ready!(Pin::new(pending).poll(context)).map_err(WaitError::Poll)?;
+                    let answer =
+                        ready!(Pin::new(pending).poll(context)).map_err(WaitError::Poll)?;
                     if !(this.is_running)(&answer) {
                         return Poll::Ready(Ok(WaitOutcome::Finished(answer)));
                     }

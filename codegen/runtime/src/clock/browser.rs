@@ -34,7 +34,8 @@ pub(crate) struct Elapsed;
 
 pub(crate) struct Sleep {
     deadline: Instant,
-    /// Calls are `Send` on every target. The wrapper would panic on another thread, which a page does not have.
+    /// Calls are `Send` on every target. The wrapper would panic on another thread, which a page
+    /// does not have.
     timer: Option<SendWrapper<TimeoutFuture>>,
 }
 
@@ -56,7 +57,8 @@ impl Future for Sleep {
                 return Poll::Ready(());
             }
             let millis = u32::try_from(left.as_millis() + 1).unwrap_or(u32::MAX).min(LONGEST_TIMER);
-            let timer = self.timer.get_or_insert_with(|| SendWrapper::new(TimeoutFuture::new(millis)));
+            let timer =
+                self.timer.get_or_insert_with(|| SendWrapper::new(TimeoutFuture::new(millis)));
             ready!(Pin::new(timer).poll(context));
             self.timer = None;
         }

@@ -1,4 +1,5 @@
-//! The clocks and the timers of clients. In a browser, those of the standard library and of tokio panic.
+//! The clocks and the timers of clients. In a browser, those of the standard library and of tokio
+//! panic.
 
 #[cfg(all(feature = "client", target_arch = "wasm32", target_os = "unknown"))]
 mod browser;

@@ -31,7 +31,9 @@ impl Decode for Base64 {
             return Some(Self::default());
         }
         let text = value.str()?;
-        Self::parse(&text).or_else(|| value.respelled(Format::Base64, || super::spellings::base64(&text).map(Self)))
+        Self::parse(&text).or_else(|| {
+            value.respelled(Format::Base64, || super::spellings::base64(&text).map(Self))
+        })
     }
 }
 impl Encode for Base64 {

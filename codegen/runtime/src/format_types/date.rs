@@ -10,14 +10,17 @@ super::validated_string! {
 }
 
 super::validated_string! {
-    /// A time of day with its offset from UTC, such as `12:30:00Z`. From a tolerant client, it can be any text.
+    /// A time of day with its offset from UTC, such as `12:30:00Z`. From a tolerant client, it can
+    /// be any text.
     pub struct Time: Format::Time, is_time, super::any_text;
 }
 
 impl Date {
     /// Year, month and day. Months and days start at 1.
     pub fn parts(&self) -> (u32, u32, u32) {
-        parse_date(self.0.as_bytes()).or_else(|| Some(Timestamp::parse(&self.0)?.date)).unwrap_or_default()
+        parse_date(self.0.as_bytes())
+            .or_else(|| Some(Timestamp::parse(&self.0)?.date))
+            .unwrap_or_default()
     }
 }
 

@@ -11,7 +11,8 @@ use std::time::{Duration, SystemTime, UNIX_EPOCH};
 
 /// An instant, such as `2026-02-28T12:30:00Z`.
 ///
-/// It keeps the string that it was parsed from, but two values are equal if they are the same instant.
+/// It keeps the string that it was parsed from, but two values are equal if they are the same
+/// instant.
 ///
 /// ```
 /// let berlin: counterpart::DateTime = "2026-02-28T13:30:00+01:00".parse()?;
@@ -21,7 +22,8 @@ use std::time::{Duration, SystemTime, UNIX_EPOCH};
 /// ```
 #[derive(Clone)]
 pub struct DateTime {
-    /// Milliseconds with an offset, and nanoseconds in UTC, need no allocation, which saves about 350 instructions.
+    /// Milliseconds with an offset, and nanoseconds in UTC, need no allocation, which saves about
+    /// 350 instructions.
     text: Short<30>,
     /// Seconds since 1970 and nanoseconds.
     instant: (i64, u32),
@@ -33,7 +35,8 @@ impl DateTime {
         parse_date_time(text).map(|instant| Self { text: text.into(), instant })
     }
     fn parse_tolerantly(text: &str) -> Option<Self> {
-        Timestamp::parse(text).map(|timestamp| Self { text: text.into(), instant: timestamp.instant })
+        Timestamp::parse(text)
+            .map(|timestamp| Self { text: text.into(), instant: timestamp.instant })
     }
     /// The current time of the system clock.
     pub fn now() -> Self {
@@ -43,8 +46,8 @@ impl DateTime {
     pub fn as_str(&self) -> &str {
         self.text.as_str()
     }
-    /// Returns true if the string has an offset from UTC. Only tolerant clients accept one without, which then counts
-    /// as UTC in conversions and comparisons.
+    /// Returns true if the string has an offset from UTC. Only tolerant clients accept one without,
+    /// which then counts as UTC in conversions and comparisons.
     pub fn has_offset(&self) -> bool {
         Timestamp::parse(self.as_str()).is_none_or(|timestamp| timestamp.has_offset)
     }
@@ -53,13 +56,20 @@ impl DateTime {
         self.instant.0
     }
     fn of(seconds: i64, nanoseconds: u32) -> Self {
-        let ((year, month, day), time) = (date_from_days(seconds.div_euclid(86400)), seconds.rem_euclid(86400));
+        let ((year, month, day), time) =
+            (date_from_days(seconds.div_euclid(86400)), seconds.rem_euclid(86400));
         let (hour, minute, second) = (time / 3600, time / 60 % 60, time % 60);
         // Pages of items contain many instants, and `format!` takes several times as long.
         let mut text = String::with_capacity(30);
-        for (pair, behind) in
-            [(year / 100, ""), (year % 100, "-"), (month, "-"), (day, "T"), (hour, ":"), (minute, ":"), (second, "")]
-        {
+        for (pair, behind) in [
+            (year / 100, ""),
+            (year % 100, "-"),
+            (month, "-"),
+            (day, "T"),
+            (hour, ":"),
+            (minute, ":"),
+            (second, ""),
+        ] {
             text.extend([digit(pair / 10), digit(pair)]);
             text.push_str(behind);
         }
@@ -95,7 +105,8 @@ impl TryFrom<SystemTime> for DateTime {
                 }
             }
         };
-        let refused = || Invalid::one("", ViolationKind::Constraint, crate::error_text::DATE_TIME_RANGE);
+        let refused =
+            || Invalid::one("", ViolationKind::Constraint, crate::error_text::DATE_TIME_RANGE);
         if range.contains(&seconds) { Ok(Self::of(seconds, nanoseconds)) } else { Err(refused()) }
     }
 }
@@ -104,7 +115,8 @@ impl From<&DateTime> for SystemTime {
     fn from(time: &DateTime) -> Self {
         let (seconds, nanoseconds) = time.instant;
         let whole = Duration::from_secs(seconds.unsigned_abs());
-        let at = if seconds < 0 { UNIX_EPOCH.checked_sub(whole) } else { UNIX_EPOCH.checked_add(whole) };
+        let at =
+            if seconds < 0 { UNIX_EPOCH.checked_sub(whole) } else { UNIX_EPOCH.checked_add(whole) };
         at.unwrap_or(UNIX_EPOCH) + Duration::from_nanos(nanoseconds.into())
     }
 }
@@ -155,17 +167,26 @@ mod tests {
             assert!(text.contains(":60") || back.as_str() == text);
         }
         for year in 0..=9999 {
-            for text in [format!("{year:04}-01-01T00:00:00Z"), format!("{year:04}-12-31T23:59:59.000000001Z")] {
+            for text in [
+                format!("{year:04}-01-01T00:00:00Z"),
+                format!("{year:04}-12-31T23:59:59.000000001Z"),
+            ] {
                 let time: DateTime = text.parse().expect("an instant");
-                assert_eq!(DateTime::try_from(SystemTime::from(&time)).expect("in range").as_str(), text);
+                assert_eq!(
+                    DateTime::try_from(SystemTime::from(&time)).expect("in range").as_str(),
+                    text
+                );
             }
         }
-        for nanoseconds in
-            (0..9).flat_map(|power| [10_u32.pow(power), 10_u32.pow(power) * 9, 10_u32.pow(power + 1) - 1])
+        for nanoseconds in (0..9)
+            .flat_map(|power| [10_u32.pow(power), 10_u32.pow(power) * 9, 10_u32.pow(power + 1) - 1])
         {
             let time = DateTime::of(0, nanoseconds);
             let fraction = format!("{nanoseconds:09}");
-            assert_eq!(time.as_str(), format!("1970-01-01T00:00:00.{}Z", fraction.trim_end_matches('0')));
+            assert_eq!(
+                time.as_str(),
+                format!("1970-01-01T00:00:00.{}Z", fraction.trim_end_matches('0'))
+            );
             assert_eq!(time.as_str().parse::<DateTime>().expect("an instant"), time);
         }
         let half = DateTime::try_from(UNIX_EPOCH - Duration::from_millis(500)).expect("in range");

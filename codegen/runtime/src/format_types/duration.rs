@@ -9,10 +9,11 @@ super::validated_string! {
 }
 
 impl Duration {
-    /// Converts the duration, unless it contains years or months, which have no fixed length, or is too long.
+    /// Converts the duration, unless it contains years or months, which have no fixed length, or is
+    /// too long.
     ///
-    /// Of the texts that only tolerant clients accept, it converts ISO 8601 (`PT1H0.5S`) and the `TimeSpan` of .NET
-    /// (`1.02:03:04.5`), unless they are negative.
+    /// Of the texts that only tolerant clients accept, it converts ISO 8601 (`PT1H0.5S`) and the
+    /// `TimeSpan` of .NET (`1.02:03:04.5`), unless they are negative.
     pub fn to_std(&self) -> Option<std::time::Duration> {
         super::spellings::duration(&self.0)
     }

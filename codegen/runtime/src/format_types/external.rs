@@ -4,7 +4,8 @@ use crate::{Decode, Encode, Uuid, Value, Writer};
 use counterpart_formats::Format;
 use std::net::{Ipv4Addr, Ipv6Addr};
 
-/// Parses a UUID of 36 characters. The crate `uuid` also accepts braces, a prefix and missing hyphens.
+/// Parses a UUID of 36 characters. The crate `uuid` also accepts braces, a prefix and missing
+/// hyphens.
 fn parse_uuid(text: &str) -> Option<Uuid> {
     if text.len() == 36 { Uuid::try_parse(text).ok() } else { None }
 }

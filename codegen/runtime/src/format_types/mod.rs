@@ -31,7 +31,8 @@ fn any_text(_: &str) -> bool {
     true
 }
 
-/// Declares a type that keeps the validated string as it was received. Tolerant clients accept what `$is_tolerable` does.
+/// Declares a type that keeps the validated string as it was received. Tolerant clients accept what
+/// `$is_tolerable` does.
 macro_rules! validated_string {
     ($(#[$meta:meta])* pub struct $name:ident: $format:path, $is_valid:path, $is_tolerable:path;) => {
         $(#[$meta])*
@@ -59,7 +60,9 @@ macro_rules! string_traits {
             type Err = crate::Invalid;
             fn from_str(text: &str) -> Result<Self, crate::Invalid> {
                 let parse: fn(&str) -> Option<Self> = $parse;
-                parse(text).ok_or_else(|| crate::Invalid::one("", crate::ViolationKind::Constraint, $format.message()))
+                parse(text).ok_or_else(|| {
+                    crate::Invalid::one("", crate::ViolationKind::Constraint, $format.message())
+                })
             }
         }
         impl crate::Decode for $name {

@@ -22,13 +22,18 @@ impl Timestamp {
         let text = text.trim();
         let (date, rest) = numeric_date(text).or_else(|| http_date(text))?;
         let (clock, zone) = match rest.strip_prefix(['T', 't', ' ']) {
-            Some(rest) => rest.split_at(rest.bytes().take_while(|byte| b"0123456789:.,".contains(byte)).count()),
+            Some(rest) => rest
+                .split_at(rest.bytes().take_while(|byte| b"0123456789:.,".contains(byte)).count()),
             None => ("", rest),
         };
         let (seconds, nanoseconds) = parse_date_time(&format!("{date}T{}Z", full_clock(clock)?))?;
         let has_offset = !zone.is_empty();
         let offset = if has_offset { offset(zone.trim_start())? } else { 0 };
-        Some(Self { date: parse_date(date.as_bytes())?, instant: (seconds - offset, nanoseconds), has_offset })
+        Some(Self {
+            date: parse_date(date.as_bytes())?,
+            instant: (seconds - offset, nanoseconds),
+            has_offset,
+        })
     }
 }
 
@@ -44,8 +49,10 @@ fn numeric_date(text: &str) -> Option<(String, &str)> {
 
 /// Splits off `Sat, 28 Feb 2026`.
 fn http_date(text: &str) -> Option<(String, &str)> {
-    const MONTHS: [&str; 12] = ["Jan", "Feb", "Mar", "Apr", "May", "Jun", "Jul", "Aug", "Sep", "Oct", "Nov", "Dec"];
-    let (day, rest) = text.split_once(", ").map_or(text, |(_weekday, rest)| rest).split_once(' ')?;
+    const MONTHS: [&str; 12] =
+        ["Jan", "Feb", "Mar", "Apr", "May", "Jun", "Jul", "Aug", "Sep", "Oct", "Nov", "Dec"];
+    let (day, rest) =
+        text.split_once(", ").map_or(text, |(_weekday, rest)| rest).split_once(' ')?;
     let (month, rest) = rest.split_once(' ')?;
     let month = MONTHS.iter().position(|name| *name == month)? + 1;
     let (year, rest) = rest.split_at_checked(4)?;
@@ -77,7 +84,8 @@ fn offset(zone: &str) -> Option<i64> {
             .or(offset.strip_prefix('-').map(|digits| (-1, digits)))?,
     };
     let [hours, minutes, seconds] = pairs_of_digits(digits)?;
-    (hours < 24 && minutes < 60 && seconds < 60).then(|| sign * i64::from(hours * 3600 + minutes * 60 + seconds))
+    (hours < 24 && minutes < 60 && seconds < 60)
+        .then(|| sign * i64::from(hours * 3600 + minutes * 60 + seconds))
 }
 
 /// Hours, and optionally minutes and seconds, with or without colons.
@@ -99,13 +107,15 @@ fn number(digits: &str) -> Option<u64> {
     digits.parse().ok().filter(|_| !digits.starts_with('+'))
 }
 
-/// The length of a duration of ISO 8601 or of a `TimeSpan` of .NET, unless it is negative or has years or months.
+/// The length of a duration of ISO 8601 or of a `TimeSpan` of .NET, unless it is negative or has
+/// years or months.
 pub(super) fn duration(text: &str) -> Option<Duration> {
     let nanoseconds = match text.to_ascii_uppercase().strip_prefix('P') {
         Some("" | "T") => return None,
         Some(amounts) => {
             let (date, time) = amounts.split_once('T').unwrap_or((amounts, ""));
-            let days = sum(date, &[('Y', None), ('M', None), ('W', Some(7 * 86400)), ('D', Some(86400))])?;
+            let days =
+                sum(date, &[('Y', None), ('M', None), ('W', Some(7 * 86400)), ('D', Some(86400))])?;
             days + sum(time, &[('H', Some(3600)), ('M', Some(60)), ('S', Some(1))])?
         }
         None => time_span(text)?,
@@ -113,7 +123,8 @@ pub(super) fn duration(text: &str) -> Option<Duration> {
     (nanoseconds <= Duration::MAX.as_nanos()).then(|| Duration::from_nanos_u128(nanoseconds))
 }
 
-/// Adds amounts in nanoseconds. The units are in descending order, each with its seconds if it has a fixed length.
+/// Adds amounts in nanoseconds. The units are in descending order, each with its seconds if it has
+/// a fixed length.
 fn sum(text: &str, units: &[(char, Option<u128>)]) -> Option<u128> {
     let (mut sum, mut rest) = (0, text);
     for (letter, seconds) in units {
@@ -130,13 +141,17 @@ fn time_span(text: &str) -> Option<u128> {
     let (hours, rest) = text.split_once(':')?;
     let (days, hours) = hours.split_once('.').unwrap_or(("0", hours));
     let (minutes, seconds) = rest.split_once(':')?;
-    Some(((billionths(days)? * 24 + billionths(hours)?) * 60 + billionths(minutes)?) * 60 + billionths(seconds)?)
+    Some(
+        ((billionths(days)? * 24 + billionths(hours)?) * 60 + billionths(minutes)?) * 60
+            + billionths(seconds)?,
+    )
 }
 
 /// A decimal number times 10⁹. It has at most 94 bits, so the sums above cannot overflow.
 fn billionths(decimal: &str) -> Option<u128> {
     let (whole, fraction) = decimal.split_once(['.', ',']).unwrap_or((decimal, ""));
-    let fraction = fraction.bytes().all(|byte| byte.is_ascii_digit()).then(|| format!("{fraction:0<9.9}"))?;
+    let fraction =
+        fraction.bytes().all(|byte| byte.is_ascii_digit()).then(|| format!("{fraction:0<9.9}"))?;
     Some(u128::from(number(whole)?) * NANOSECONDS + u128::from(number(&fraction)?))
 }
 
@@ -146,7 +161,8 @@ pub(super) fn base64(text: &str) -> Option<Vec<u8>> {
     STANDARD_NO_PAD.decode(digits.trim_end_matches('=')).ok()
 }
 
-/// An address whose numbers are padded to three digits. With fewer, a leading zero could mean an octal number.
+/// An address whose numbers are padded to three digits. With fewer, a leading zero could mean an
+/// octal number.
 pub(super) fn ipv4(text: &str) -> Option<Ipv4Addr> {
     let octet = |digits: &str| number(digits).filter(|_| digits.len() == 3)?.try_into().ok();
     let octets: Vec<u8> = text.split('.').map(octet).collect::<Option<_>>()?;

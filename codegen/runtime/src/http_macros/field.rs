@@ -139,7 +139,8 @@ macro_rules! __write {
     };
 }
 
-/// Writes a field of a request. Parameters are written in the order in which the request lists them.
+/// Writes a field of a request. Parameters are written in the order in which the request lists
+/// them.
 #[doc(hidden)]
 #[macro_export]
 macro_rules! __write_request_field {

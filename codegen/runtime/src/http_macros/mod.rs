@@ -1,8 +1,8 @@
 //! Macros that declare requests, responses and problems.
 //!
-//! They are expanded thousands of times in large contracts, so they avoid everything that is expensive for rustc:
-//! `const` blocks, attributes for each operation, `?`, and nested macros. Parameters that some operations leave unused
-//! start with `_`.
+//! They are expanded thousands of times in large contracts, so they avoid everything that is
+//! expensive for rustc: `const` blocks, attributes for each operation, `?`, and nested macros.
+//! Parameters that some operations leave unused start with `_`.
 
 mod bodies;
 mod field;
@@ -30,8 +30,9 @@ macro_rules! __on_server {
 
 /// Marks a function of an operation that every server needs, and a client only sometimes.
 ///
-/// A function with `inline` gets no machine code unless it is used, so all that only clients need of an operation has that
-/// attribute. With a server, it would move the work into every build of the crate with the handlers.
+/// A function with `inline` gets no machine code unless it is used, so all that only clients need
+/// of an operation has that attribute. With a server, it would move the work into every build of
+/// the crate with the handlers.
 #[cfg(not(feature = "server"))]
 #[doc(hidden)]
 #[macro_export]

@@ -2,7 +2,8 @@
 
 /// Declares the struct of a coded problem, and how it is read and written.
 ///
-/// `shows` names the field that `Display` includes. `says` does so too, and adds a constructor that takes only this field.
+/// `shows` names the field that `Display` includes. `says` does so too, and adds a constructor that
+/// takes only this field.
 #[macro_export]
 macro_rules! problem {
     ($(#[$meta:meta])* pub struct $name:ident : $status:literal $wire_code:literal $media:literal $(says $says:ident)? $(shows $shows:ident)?

@@ -1,9 +1,10 @@
 //! The macro for the errors of an operation.
 
-/// Declares an enum with the problems that an operation documents. `?` converts these problems, and no others.
+/// Declares an enum with the problems that an operation documents. `?` converts these problems, and
+/// no others.
 ///
-/// `from` lists enums with fewer problems, which convert into this one. `body` lists types that are the body of a single
-/// variant, into which they convert.
+/// `from` lists enums with fewer problems, which convert into this one. `body` lists types that are
+/// the body of a single variant, into which they convert.
 #[macro_export]
 macro_rules! problems {
     ($(#[$meta:meta])* pub enum $name:ident $(by $discriminator:literal)? {
@@ -131,8 +132,8 @@ macro_rules! __return_status {
 
 /// Lets handlers use `?` with a problem or an error enum.
 ///
-/// The second rule is for the interface `legacy`, in which these types implement `Error`. No type can have both, because
-/// every `Error` converts into `Failure::Internal`.
+/// The second rule is for the interface `legacy`, in which these types implement `Error`. No type
+/// can have both, because every `Error` converts into `Failure::Internal`.
 #[doc(hidden)]
 #[macro_export]
 macro_rules! __error_conversions {

@@ -2,8 +2,8 @@
 
 /// Declares an enum with a variant for each successful status.
 ///
-/// `inner` adds the method `into_inner`. It names each variant and the field with its body, and the type once:
-/// `inner Ok(0: Pet) | Created(body);`.
+/// `inner` adds the method `into_inner`. It names each variant and the field with its body, and the
+/// type once: `inner Ok(0: Pet) | Created(body);`.
 #[macro_export]
 macro_rules! responses {
     ($(#[$meta:meta])* pub enum $name:ident {

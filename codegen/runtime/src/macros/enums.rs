@@ -1,6 +1,7 @@
 //! Macros for enumerations.
 //!
-//! As for other types, `where [...]` can follow the name. Its assertions reject some of the listed values in requests.
+//! As for other types, `where [...]` can follow the name. Its assertions reject some of the listed
+//! values in requests.
 
 /// Declares an enumeration of strings.
 ///
@@ -100,7 +101,8 @@ macro_rules! integer_enum {
     };
 }
 
-/// Declares an enumeration of strings to which servers may add values. Only responses can contain others.
+/// Declares an enumeration of strings to which servers may add values. Only responses can contain
+/// others.
 ///
 /// ```
 /// counterpart::open_string_enum! {
@@ -176,7 +178,8 @@ macro_rules! open_string_enum {
     };
 }
 
-/// Declares an enumeration of integers to which servers may add values. Only responses can contain others.
+/// Declares an enumeration of integers to which servers may add values. Only responses can contain
+/// others.
 ///
 /// ```
 /// counterpart::open_integer_enum! {

@@ -1,6 +1,7 @@
 //! The macro for the kinds of server-sent events.
 
-/// Declares an enum with a variant for each name that the events of a stream can have. Their data is `json` or `text`.
+/// Declares an enum with a variant for each name that the events of a stream can have. Their data
+/// is `json` or `text`.
 ///
 /// With `or Unrecognized`, a further variant holds other events, which only responses can contain.
 ///

@@ -113,8 +113,9 @@ macro_rules! tuple {
     };
 }
 
-/// Implements `new` with the required properties, or `Default` if there are none. Literals that end with
-/// `..Name::new(...)` or `..Default::default()` still compile when an optional property is added.
+/// Implements `new` with the required properties, or `Default` if there are none. Literals that end
+/// with `..Name::new(...)` or `..Default::default()` still compile when an optional property is
+/// added.
 #[doc(hidden)]
 #[macro_export]
 macro_rules! __constructor {
@@ -160,8 +161,8 @@ macro_rules! __initial {
     };
 }
 
-/// Takes a required property, which is only missing if a violation was recorded. This compiles three times as fast as
-/// `?`.
+/// Takes a required property, which is only missing if a violation was recorded. This compiles
+/// three times as fast as `?`.
 #[doc(hidden)]
 #[macro_export]
 macro_rules! __take {
@@ -212,7 +213,8 @@ macro_rules! __item {
     };
 }
 
-/// Implements `Debug` and `PartialEq` by comparing JSON. This compiles four times as fast as the derives.
+/// Implements `Debug` and `PartialEq` by comparing JSON. This compiles four times as fast as the
+/// derives.
 #[doc(hidden)]
 #[macro_export]
 macro_rules! __plain {

@@ -12,7 +12,8 @@
 /// Further accepted values follow: `= "value" | "old value"`.
 /// For an object without the property, the variants that do not require it are tried.
 ///
-/// With `by "kind" else Unrecognized`, responses may have other values, and a further variant keeps their JSON.
+/// With `by "kind" else Unrecognized`, responses may have other values, and a further variant keeps
+/// their JSON.
 ///
 /// ```
 /// # counterpart::object! { pub struct Git, closed, pins("kind" = "git") { pub url: String = required "url" string, } }
@@ -124,13 +125,15 @@ macro_rules! __write_variant_value {
     };
 }
 
-/// A union without a discriminator. `one_of` requires that exactly one variant matches, except in responses. `any_of`, and
-/// `one_of` in responses, uses the variant that declares most of the value.
+/// A union without a discriminator. `one_of` requires that exactly one variant matches, except in
+/// responses. `any_of`, and `one_of` in responses, uses the variant that declares most of the
+/// value.
 ///
 /// One of two clauses can follow:
 ///
 /// - `by(selector)`: a property of the variants selects one of them.
-/// - `or Several`, after `any_of`: a further variant holds a list of the others if none declares all properties of a value.
+/// - `or Several`, after `any_of`: a further variant holds a list of the others if none declares
+///   all properties of a value.
 ///
 /// After them, `else Unrecognized` adds a variant that keeps the JSON of other values in responses.
 ///
@@ -157,7 +160,8 @@ macro_rules! untagged_union {
         pub enum $name {
             $($(#[$doc])* $variant($type),)*
             $(
-                /// A value that satisfies several of the other variants, each of which holds a part of its properties.
+                /// A value that satisfies several of the other variants, each of which holds a part
+                /// of its properties.
                 $several(::std::vec::Vec<$name>),
             )?
             $(
@@ -217,14 +221,22 @@ macro_rules! __read_union {
         $value.open_union(
             $schema,
             $rule,
-            &$crate::__private::OpenUnion { selector: None, variants: $variants, unrecognized: $other },
+            &$crate::__private::OpenUnion {
+                selector: None,
+                variants: $variants,
+                unrecognized: $other,
+            },
         )
     };
     ($value:ident $schema:ident $rule:ident $variants:ident [$selector:expr] $other:expr) => {
         $value.open_union(
             $schema,
             $rule,
-            &$crate::__private::OpenUnion { selector: Some($selector), variants: $variants, unrecognized: $other },
+            &$crate::__private::OpenUnion {
+                selector: Some($selector),
+                variants: $variants,
+                unrecognized: $other,
+            },
         )
     };
 }

@@ -30,7 +30,11 @@ impl KeySet {
         }
     }
     pub(super) fn contains(&self, position: u32) -> bool {
-        let word = if position < 64 { Some(&self.first) } else { self.further.get(position as usize / 64 - 1) };
+        let word = if position < 64 {
+            Some(&self.first)
+        } else {
+            self.further.get(position as usize / 64 - 1)
+        };
         word.is_some_and(|word| word >> (position % 64) & 1 == 1)
     }
     /// Whether the set and `others` together have all positions below `count`.

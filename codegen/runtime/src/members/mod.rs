@@ -14,13 +14,15 @@ use std::borrow::Cow;
 use std::collections::{BTreeMap, HashSet};
 use std::num::NonZeroU32;
 
-/// The number of linear searches in a large object before an index is built. Together, they cost about half as much.
+/// The number of linear searches in a large object before an index is built. Together, they cost
+/// about half as much.
 const SEARCHES_BEFORE_INDEX: u32 = 6;
 
 /// The properties of an object.
 ///
-/// Reading them in the order of the text needs no search. The first name that is not next builds a filter, which rules out
-/// most absent names. Other names are searched: linearly, or with an index in large objects that need many searches.
+/// Reading them in the order of the text needs no search. The first name that is not next builds a
+/// filter, which rules out most absent names. Other names are searched: linearly, or with an index
+/// in large objects that need many searches.
 pub struct Members<'t> {
     pub(crate) object: Value<'t>,
     /// The key after the one that was read last.
@@ -53,8 +55,9 @@ impl<'t> Value<'t> {
         Members::new(self, self.tape.end(self.node))
     }
 
-    /// A value of another type, one that is too deep for the stack, or a variant whose discriminator was read already.
-    /// As a separate function, it lets `object` write its result in place.
+    /// A value of another type, one that is too deep for the stack, or a variant whose
+    /// discriminator was read already. As a separate function, it lets `object` write its result in
+    /// place.
     #[inline(never)]
     fn unusual_object(self) -> Members<'t> {
         if !self.tape.budget.has_stack() {
@@ -62,7 +65,8 @@ impl<'t> Value<'t> {
             let _: Option<()> = self.give_up();
             return nothing;
         }
-        let mut members = Members::new(self, if self.byte() == b'{' { self.tape.end(self.node) } else { 0 });
+        let mut members =
+            Members::new(self, if self.byte() == b'{' { self.tape.end(self.node) } else { 0 });
         if members.end == 0 {
             let _: Option<()> = self.shape(&error_text::OBJECT);
         }
@@ -108,7 +112,8 @@ impl<'t> Members<'t> {
     /// The node of a value. A result in one register lets the call of `search` be a jump.
     #[inline(never)]
     fn take_node(&mut self, name: &'static str) -> Option<NonZeroU32> {
-        // Two words cover a short name. Without the loop for longer ones, each call takes about 8 instructions less.
+        // Two words cover a short name. Without the loop for longer ones, each call takes about 8
+        // instructions less.
         if name.len() <= 16 { self.take_next(name) } else { self.take_long_name(name) }
     }
 
@@ -117,7 +122,10 @@ impl<'t> Members<'t> {
         self.take_next(name)
     }
 
-    #[expect(clippy::inline_always, reason = "it is compiled once for short names, and once for long ones")]
+    #[expect(
+        clippy::inline_always,
+        reason = "it is compiled once for short names, and once for long ones"
+    )]
     #[inline(always)]
     fn take_next(&mut self, name: &'static str) -> Option<NonZeroU32> {
         let (tape, key) = (self.object.tape, self.next.node);
@@ -171,7 +179,9 @@ impl<'t> Members<'t> {
         if self.searches <= SEARCHES_BEFORE_INDEX {
             return tape.search(from, self.end, name);
         }
-        self.index.get_or_insert_with(|| Box::new(Index::new(tape, || tape.keys(node)))).get(tape, name)
+        self.index
+            .get_or_insert_with(|| Box::new(Index::new(tape, || tape.keys(node))))
+            .get(tape, name)
     }
 
     fn keys(&self) -> impl Iterator<Item = u32> + use<'t> {
@@ -199,7 +209,8 @@ impl<'t> Members<'t> {
         }
     }
 
-    /// A required property that may be null, unless it is. A tolerant client reads a missing one as null.
+    /// A required property that may be null, unless it is. A tolerant client reads a missing one as
+    /// null.
     pub(crate) fn require_unless_null(&mut self, name: &'static str) -> Option<Value<'t>> {
         let found = self.find(name);
         if found.is_none() && self.end != 0 && !self.object.tolerates() {
@@ -265,14 +276,19 @@ impl<'t> Members<'t> {
     /// The names that were read, if any name occurs twice in the object.
     fn names_if_repeated(&self) -> Option<HashSet<Cow<'t, str>>> {
         let tape = self.object.tape;
-        let is_repeated =
-            self.index.as_ref().map_or_else(|| tape.has_duplicate_keys(self.object.node), |index| index.has_duplicates);
+        let is_repeated = self.index.as_ref().map_or_else(
+            || tape.has_duplicate_keys(self.object.node),
+            |index| index.has_duplicates,
+        );
         is_repeated.then(|| self.those(true).map(|key| tape.str(key)).collect())
     }
 
     /// The keys that were read, or those that were not.
     fn those(&self, read: bool) -> impl Iterator<Item = u32> {
-        (0..).zip(self.keys()).filter(move |(position, _)| self.is_read(*position) == read).map(|(_, key)| key)
+        (0..)
+            .zip(self.keys())
+            .filter(move |(position, _)| self.is_read(*position) == read)
+            .map(|(_, key)| key)
     }
 
     /// All undeclared properties, decoded by `read`.

@@ -7,7 +7,8 @@ use counterpart_test_support::random::{Random, sample_or_all, seed};
 
 const NAMES: [&str; 6] = ["a", "b", "unresolvedFields", "d", "environment", "f"];
 
-/// The pointers of the violations when names are read in this order, after some undeclared properties.
+/// The pointers of the violations when names are read in this order, after some undeclared
+/// properties.
 fn wrong(asked: &[&'static str], others: usize, text: &str) -> Vec<String> {
     let mut members: Vec<String> = (0..others).map(|n| format!(r#""other-{n}":0"#)).collect();
     members.push(text.to_owned());
@@ -34,8 +35,9 @@ fn the_order_of_asking_changes_nothing() {
     let all = r#""a":1,"b":{"x":[]},"unresolvedFields":[[]],"d":"","environment":null,"f":0"#;
     for asked in [&NAMES[..], &reversed, &turned] {
         for others in [0, 1, 40, 63, 70] {
-            let check =
-                |text: &str, expected: &[&str]| assert_eq!(wrong(asked, others, text), expected, "{others} {text}");
+            let check = |text: &str, expected: &[&str]| {
+                assert_eq!(wrong(asked, others, text), expected, "{others} {text}")
+            };
             check(all, &[]);
             check(&format!(r#"{all},"b":2"#), &["/b"]);
             check(&format!(r#""else":{{}},{all}"#), &["/else"]);
@@ -57,7 +59,8 @@ impl Model<'_> {
     /// The position of a name: the next key if it has the name, and otherwise the first that has.
     fn find(&mut self, name: &str) -> Option<usize> {
         let is_next = self.keys.get(self.next) == Some(&name);
-        let position = if is_next { self.next } else { self.keys.iter().position(|key| *key == name)? };
+        let position =
+            if is_next { self.next } else { self.keys.iter().position(|key| *key == name)? };
         (self.is_read[position], self.next) = (true, position + 1);
         Some(position)
     }
@@ -65,7 +68,9 @@ impl Model<'_> {
     fn violations(&self, is_open: bool) -> Vec<(String, String)> {
         let unread = self.keys.iter().enumerate().filter(|(position, _)| !self.is_read[*position]);
         let violation = |(position, name): (usize, &&str)| {
-            let precedes = |other: usize| self.keys[other] == *name && (other < position || self.is_read[other]);
+            let precedes = |other: usize| {
+                self.keys[other] == *name && (other < position || self.is_read[other])
+            };
             let is_repeated = (0..self.keys.len()).any(precedes);
             let message = if is_repeated { error_text::REPEATED } else { error_text::UNDECLARED };
             (is_repeated || !is_open).then(|| (format!("/{name}"), message.to_owned()))
@@ -74,10 +79,12 @@ impl Model<'_> {
     }
 }
 
-/// Names of all lengths, and names with the same length and ends, which collide in the filter and in the index.
+/// Names of all lengths, and names with the same length and ends, which collide in the filter and
+/// in the index.
 fn names() -> [Vec<&'static str>; 2] {
-    let varied =
-        (0..300).map(|n| format!("{}{n}{}", ["", "é", "id"][n % 3], "x".repeat(n % 23))).chain([String::new()]);
+    let varied = (0..300)
+        .map(|n| format!("{}{n}{}", ["", "é", "id"][n % 3], "x".repeat(n % 23)))
+        .chain([String::new()]);
     let colliding = (100..400).map(|n| format!("same-start-{n}-same-end"));
     [varied.map(|name| &*name.leak()).collect(), colliding.map(|name| &*name.leak()).collect()]
 }
@@ -86,14 +93,23 @@ fn names() -> [Vec<&'static str>; 2] {
 fn object_text(random: &mut Random, keys: &[&str]) -> String {
     let escapes = *random.one(&[0, 0, 5]);
     let property = |(position, key): (usize, &&str)| {
-        let key = if random.percent(escapes) { key.replace('1', r"\u0031") } else { (*key).to_owned() };
-        if random.percent(20) { format!(r#""{key}":[{position},{{"":0}}]"#) } else { format!(r#""{key}":{position}"#) }
+        let key =
+            if random.percent(escapes) { key.replace('1', r"\u0031") } else { (*key).to_owned() };
+        if random.percent(20) {
+            format!(r#""{key}":[{position},{{"":0}}]"#)
+        } else {
+            format!(r#""{key}":{position}"#)
+        }
     };
     format!("{{{}}}", keys.iter().enumerate().map(property).collect::<Vec<_>>().join(","))
 }
 
 /// Some of the declared names, at times with undeclared and repeated ones, and in any order.
-fn random_keys(random: &mut Random, declared: &[&'static str], all: &[&'static str]) -> Vec<&'static str> {
+fn random_keys(
+    random: &mut Random,
+    declared: &[&'static str],
+    all: &[&'static str],
+) -> Vec<&'static str> {
     let present = *random.one(&[10, 90, 100]);
     let mut keys: Vec<_> = declared.iter().copied().filter(|_| random.percent(present)).collect();
     for _ in 0..*random.one(&[0, 0, 1, 3]) {
@@ -126,16 +142,27 @@ fn filter_and_index_find_the_same_as_a_plain_search() {
         let mut members = Value::root(&tape).object();
         let mut model = Model { keys: &keys, next: 0, is_read: vec![false; keys.len()] };
         for name in declared {
-            let number = |value: Value<'_>| tape.scalar(value.node + u32::from(value.byte() == b'[')).parse().unwrap();
+            let number = |value: Value<'_>| {
+                tape.scalar(value.node + u32::from(value.byte() == b'[')).parse().unwrap()
+            };
             assert_eq!(members.find(name).map(number), model.find(name), "{name} in {text}");
         }
         let is_open = random.percent(50);
         let is_valid = if is_open { members.open() } else { members.closed() };
-        let violations = tape.invalid().violations.into_iter().map(|violation| (violation.pointer, violation.message));
+        let violations = tape
+            .invalid()
+            .violations
+            .into_iter()
+            .map(|violation| (violation.pointer, violation.message));
         let expected = model.violations(is_open);
-        assert_eq!((is_valid, violations.collect()), (expected.is_empty(), expected), "{declared:?} in {text}");
+        assert_eq!(
+            (is_valid, violations.collect()),
+            (expected.is_empty(), expected),
+            "{declared:?} in {text}"
+        );
 
-        let has_duplicates = keys.iter().collect::<std::collections::HashSet<_>>().len() < keys.len();
+        let has_duplicates =
+            keys.iter().collect::<std::collections::HashSet<_>>().len() < keys.len();
         assert_eq!(tape.has_duplicate_keys(0), has_duplicates, "{text}");
     }
 }
@@ -149,7 +176,9 @@ fn a_variant_can_read_the_discriminator_again() {
             members.closed().then_some(found)
         })
     };
-    for text in [r#"{"kind":"a","first":true,"last":true}"#, r#"{"last":true,"kind":"a","first":true}"#] {
+    for text in
+        [r#"{"kind":"a","first":true,"last":true}"#, r#"{"last":true,"kind":"a","first":true}"#]
+    {
         assert_eq!(crate::read(text.as_bytes(), kind), Ok((true, "a".to_owned(), true)), "{text}");
     }
 }

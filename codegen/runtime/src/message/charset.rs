@@ -12,7 +12,8 @@ pub(super) const FIELD: &str = "_charset_";
 
 /// The character set with this name, if it is supported.
 pub(super) fn named(label: &[u8]) -> Option<&'static Encoding> {
-    // The library reads ASCII as Windows-1252, but senders that break the promise of ASCII send UTF-8.
+    // The library reads ASCII as Windows-1252, but senders that break the promise of ASCII send
+    // UTF-8.
     let is_ascii = label.to_ascii_lowercase().ends_with(b"ascii");
     if is_ascii { Some(UTF_8) } else { Encoding::for_label_no_replacement(label) }
 }
@@ -22,10 +23,15 @@ fn encoding(media_type: &str) -> Option<&'static Encoding> {
     named(parameter(media_type, "charset")?.as_bytes()).filter(|encoding| *encoding != UTF_8)
 }
 
-/// The text of bytes without a byte order mark. The error is a phrase that follows the name of the body.
-pub(super) fn decode_as<'b>(bytes: &'b [u8], encoding: &'static Encoding) -> Result<Cow<'b, str>, String> {
+/// The text of bytes without a byte order mark. The error is a phrase that follows the name of the
+/// body.
+pub(super) fn decode_as<'b>(
+    bytes: &'b [u8],
+    encoding: &'static Encoding,
+) -> Result<Cow<'b, str>, String> {
     if encoding == UTF_8 {
-        let invalid = |error: Utf8Error| format!("{} at byte {}", parameter_text::UTF_8, error.valid_up_to());
+        let invalid =
+            |error: Utf8Error| format!("{} at byte {}", parameter_text::UTF_8, error.valid_up_to());
         return std::str::from_utf8(bytes).map(Cow::Borrowed).map_err(invalid);
     }
     let text = encoding.decode_without_bom_handling_and_without_replacement(bytes);
@@ -36,9 +42,14 @@ pub(super) fn decode_as<'b>(bytes: &'b [u8], encoding: &'static Encoding) -> Res
 pub(super) fn decode<'b>(bytes: &'b [u8], media_type: &str) -> Result<Cow<'b, str>, String> {
     let Some(encoding) = encoding(media_type) else {
         return decode_as(bytes, UTF_8).map_err(|invalid| {
-            let is_unknown = |label: &str| Encoding::for_label_no_replacement(label.as_bytes()).is_none();
+            let is_unknown =
+                |label: &str| Encoding::for_label_no_replacement(label.as_bytes()).is_none();
             let has_unknown = parameter(media_type, "charset").is_some_and(is_unknown);
-            if has_unknown { format!("{invalid}, and its `charset` is not supported") } else { invalid }
+            if has_unknown {
+                format!("{invalid}, and its `charset` is not supported")
+            } else {
+                invalid
+            }
         });
     };
     let mark = Encoding::for_bom(bytes).filter(|_| [UTF_16BE, UTF_16LE].contains(&encoding));
@@ -46,7 +57,8 @@ pub(super) fn decode<'b>(bytes: &'b [u8], media_type: &str) -> Result<Cow<'b, st
     decode_as(bytes.get(start..).unwrap_or_default(), encoding)
 }
 
-/// The character set that the value of [`FIELD`] names, unless it is UTF-8. Forms are never sent in UTF-16.
+/// The character set that the value of [`FIELD`] names, unless it is UTF-8. Forms are never sent in
+/// UTF-16.
 pub(super) fn of_field(value: &[u8]) -> Option<&'static Encoding> {
     // It is looked up for each part, so a long value must not be searched.
     const LONGEST_NAME: usize = 64;
@@ -58,21 +70,24 @@ pub(super) fn of_field(value: &[u8]) -> Option<&'static Encoding> {
 
 /// The text of a URL-encoded form, with the escapes of UTF-8.
 ///
-/// `charset` only applies to a form that is not valid UTF-8, because generated clients write that under any label.
+/// `charset` only applies to a form that is not valid UTF-8, because generated clients write that
+/// under any label.
 pub(super) fn decode_form<'b>(bytes: &'b [u8], media_type: &str) -> Result<Cow<'b, str>, String> {
     let unescaped = |bytes: &[u8]| percent::decode_after(Vec::new(), bytes, Plus::Space);
     let is_not_utf8 = || unescaped(bytes).is_some_and(|plain| std::str::from_utf8(&plain).is_err());
     let mut pairs = bytes.split(|byte| *byte == b'&');
-    let encoding = match pairs.find_map(|pair| pair.strip_prefix(FIELD.as_bytes())?.strip_prefix(b"=")) {
-        Some(value) => of_field(value),
-        None => encoding(media_type).filter(|_| is_not_utf8()).map(Encoding::output_encoding),
-    };
+    let encoding =
+        match pairs.find_map(|pair| pair.strip_prefix(FIELD.as_bytes())?.strip_prefix(b"=")) {
+            Some(value) => of_field(value),
+            None => encoding(media_type).filter(|_| is_not_utf8()).map(Encoding::output_encoding),
+        };
     let Some(encoding) = encoding else { return decode_as(bytes, UTF_8) };
     let is_separator = |byte: &u8| matches!(byte, b'&' | b'=' | b',');
     let mut separators = bytes.iter().copied().filter(is_separator);
     let mut form = String::new();
     for text in bytes.split(is_separator) {
-        let text = unescaped(text).ok_or_else(|| parameter_text::form("", parameter_text::PERCENT_ENCODING))?;
+        let text = unescaped(text)
+            .ok_or_else(|| parameter_text::form("", parameter_text::PERCENT_ENCODING))?;
         percent::push(&mut form, &decode_as(&text, encoding)?, Keep::Unreserved);
         form.extend(separators.next().map(char::from));
     }
@@ -83,11 +98,22 @@ pub(super) fn decode_form<'b>(bytes: &'b [u8], media_type: &str) -> Result<Cow<'
 pub(super) fn encode(text: String, media_type: &str) -> Option<Vec<u8>> {
     match encoding(media_type) {
         None => Some(text.into_bytes()),
-        // The library only reads these two. A bare `utf-16` counts as the second, and needs a byte order mark.
-        Some(encoding) if encoding == UTF_16BE => Some(text.encode_utf16().flat_map(u16::to_be_bytes).collect()),
+        // The library only reads these two. A bare `utf-16` counts as the second, and needs a byte
+        // order mark.
+        Some(encoding) if encoding == UTF_16BE => {
+            Some(text.encode_utf16().flat_map(u16::to_be_bytes).collect())
+        }
         Some(encoding) if encoding == UTF_16LE => {
-            let is_bare = parameter(media_type, "charset").is_some_and(|label| label.eq_ignore_ascii_case("utf-16"));
-            Some(is_bare.then_some(0xfeff).into_iter().chain(text.encode_utf16()).flat_map(u16::to_le_bytes).collect())
+            let is_bare = parameter(media_type, "charset")
+                .is_some_and(|label| label.eq_ignore_ascii_case("utf-16"));
+            Some(
+                is_bare
+                    .then_some(0xfeff)
+                    .into_iter()
+                    .chain(text.encode_utf16())
+                    .flat_map(u16::to_le_bytes)
+                    .collect(),
+            )
         }
         Some(encoding) => {
             let (bytes, _, has_replacements) = encoding.encode(&text);
@@ -127,7 +153,10 @@ mod tests {
     #[test]
     fn nothing_is_replaced() {
         assert_eq!(encode("あ".to_owned(), "text/plain; charset=ISO-8859-1"), None);
-        assert_eq!(decode(b"\x82", "text/plain; charset=Shift_JIS").unwrap_err(), "is not valid Shift_JIS");
+        assert_eq!(
+            decode(b"\x82", "text/plain; charset=Shift_JIS").unwrap_err(),
+            "is not valid Shift_JIS"
+        );
         let unknown = "is not valid UTF-8 at byte 0, and its `charset` is not supported";
         assert_eq!(decode(b"\xf6", "text/plain; charset=cp437").unwrap_err(), unknown);
     }

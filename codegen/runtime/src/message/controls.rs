@@ -1,11 +1,14 @@
-//! The texts that the controls of HTML forms send, where they differ from the serialization of OpenAPI.
+//! The texts that the controls of HTML forms send, where they differ from the serialization of
+//! OpenAPI.
 //!
-//! A browser sends each input, also one that was left empty, and `on` for a checkbox without a `value`.
+//! A browser sends each input, also one that was left empty, and `on` for a checkbox without a
+//! `value`.
 
 use super::pairs::Pair;
 use super::{Kind, Parameter, Style, deep};
 
-/// The text of a control's value; `None` if it was left empty, and the empty text is no value of its kind.
+/// The text of a control's value; `None` if it was left empty, and the empty text is no value of
+/// its kind.
 pub(super) fn value(kind: Kind, text: &str) -> Option<&str> {
     match text {
         "" if kind.is_scalar() && !kind.takes(text) => None,
@@ -21,7 +24,9 @@ pub(super) fn adapt(pairs: &mut Vec<Pair<'_>>, fields: &[Parameter]) {
             return true;
         }
         let is_never_empty = |field: &Parameter| field.is_never_empty || field.style == Style::Json;
-        if pair.value.is_empty() && fields.iter().any(|field| field.name == pair.name && is_never_empty(field)) {
+        if pair.value.is_empty()
+            && fields.iter().any(|field| field.name == pair.name && is_never_empty(field))
+        {
             return false;
         }
         let kind = fields.iter().find_map(|field| kind_in(field, &pair.name)).unwrap_or(Kind::Text);
@@ -36,7 +41,8 @@ fn kind_in(field: &Parameter, name: &str) -> Option<Kind> {
     if field.owns(name) {
         return deep::kind_at(field.kind, name.get(field.name.len()..)?);
     }
-    (field.explode && field.style == Style::Form && field.kind.names(name)).then(|| field.kind.member(name))
+    (field.explode && field.style == Style::Form && field.kind.names(name))
+        .then(|| field.kind.member(name))
 }
 
 #[cfg(test)]
@@ -58,7 +64,11 @@ mod tests {
     ];
 
     fn read(parameters: &str, form: &'static str) -> String {
-        match Received::whole(form.into(), &Media::new("", Format::Form(FIELDS)), &format!("a/b{parameters}")) {
+        match Received::whole(
+            form.into(),
+            &Media::new("", Format::Form(FIELDS)),
+            &format!("a/b{parameters}"),
+        ) {
             Ok(received) => String::from_utf8_lossy(received.json().unwrap()).into_owned(),
             Err(reason) => reason,
         }
@@ -70,7 +80,10 @@ mod tests {
             ("age=&public=&day=&json=&deep[x]=&x=", "{}"),
             ("name=&unset=&sizes=", r#"{"sizes":[],"unset":"","name":""}"#),
             ("sizes=&sizes=2&sizes=", r#"{"sizes":[2]}"#),
-            ("public=on&name=on&age=on&deep[y]=on", r#"{"age":"on","public":true,"deep":{"y":true},"name":"on"}"#),
+            (
+                "public=on&name=on&age=on&deep[y]=on",
+                r#"{"age":"on","public":true,"deep":{"y":true},"name":"on"}"#,
+            ),
         ] {
             assert_eq!(read("", form), json, "{form}");
         }
@@ -78,10 +91,16 @@ mod tests {
 
     #[test]
     fn a_form_can_name_its_character_set() {
-        assert_eq!(read("", "%F6=%80+%26,&_charset_=windows-1252"), r#"{"ö":"€ &,","_charset_":"windows-1252"}"#);
+        assert_eq!(
+            read("", "%F6=%80+%26,&_charset_=windows-1252"),
+            r#"{"ö":"€ &,","_charset_":"windows-1252"}"#
+        );
         assert_eq!(read("; charset=ISO-8859-1", "a=%F6"), r#"{"a":"ö"}"#);
         assert_eq!(read("; charset=ISO-8859-1", "a=%C3%B6"), r#"{"a":"ö"}"#);
-        assert_eq!(read("", "a=%F6"), "is not a valid form: a field is not valid percent-encoded UTF-8");
+        assert_eq!(
+            read("", "a=%F6"),
+            "is not a valid form: a field is not valid percent-encoded UTF-8"
+        );
         assert_eq!(read("", "_charset_=Shift_JIS&a=%82"), "is not valid Shift_JIS");
     }
 }

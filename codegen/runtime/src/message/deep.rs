@@ -12,9 +12,12 @@ use std::collections::HashMap;
 pub(super) const MAX_DEPTH: usize = 16;
 
 /// Any JSON value.
-const ANYTHING: Kind = Kind::Either(&[Kind::Guess, Kind::Array(&Kind::Guess), Kind::Object(&[], Some(&Kind::Guess))]);
-/// A property that the object does not declare. Its type decides later whether to reject or to ignore it.
-const UNKNOWN: Kind = Kind::Either(&[Kind::Text, Kind::Array(&Kind::Guess), Kind::Object(&[], Some(&Kind::Guess))]);
+const ANYTHING: Kind =
+    Kind::Either(&[Kind::Guess, Kind::Array(&Kind::Guess), Kind::Object(&[], Some(&Kind::Guess))]);
+/// A property that the object does not declare. Its type decides later whether to reject or to
+/// ignore it.
+const UNKNOWN: Kind =
+    Kind::Either(&[Kind::Text, Kind::Array(&Kind::Guess), Kind::Object(&[], Some(&Kind::Guess))]);
 
 /// The kind with its array and object alternatives made explicit.
 pub(super) fn shaped(kind: Kind) -> Kind {
@@ -27,7 +30,8 @@ pub(super) fn member(kind: Kind, name: &str) -> Kind {
     if is_known { kind.member(name) } else { UNKNOWN }
 }
 
-/// The kind of the property that the brackets after a name lead to. Items of lists count as undeclared properties.
+/// The kind of the property that the brackets after a name lead to. Items of lists count as
+/// undeclared properties.
 pub(super) fn kind_at(kind: Kind, brackets: &str) -> Option<Kind> {
     Some(steps(brackets).ok()?.into_iter().fold(kind, member))
 }
@@ -55,8 +59,8 @@ impl Branch {
         self.members.get_mut(index).map(|(_, branch)| branch).expect("found, or just added")
     }
 
-    /// The item that `[]` refers to: the last one, unless it already has this property, in which case a new item
-    /// starts.
+    /// The item that `[]` refers to: the last one, unless it already has this property, in which
+    /// case a new item starts.
     fn next(&mut self, rest: &[&str]) -> &mut Self {
         if self.appended.last().is_none_or(|last| last.has(rest)) {
             self.appended.push(Self::default());
@@ -107,7 +111,8 @@ impl Branch {
     fn numbered(&self) -> Option<Vec<&Self>> {
         let mut branches = vec![None; self.members.len()];
         for (name, branch) in &self.members {
-            let number: usize = name.parse().ok().filter(|number: &usize| number.to_string() == *name)?;
+            let number: usize =
+                name.parse().ok().filter(|number: &usize| number.to_string() == *name)?;
             *branches.get_mut(number)? = Some(branch);
         }
         branches.into_iter().collect()
@@ -172,7 +177,10 @@ pub(super) fn push(out: &mut String, parameter: &Parameter, pairs: &[Pair<'_>]) 
             continue;
         }
         found = true;
-        root.add(&steps, decode(pair.value, Plus::Space).ok_or(parameter_text::PERCENT_ENCODING)?.into_owned());
+        root.add(
+            &steps,
+            decode(pair.value, Plus::Space).ok_or(parameter_text::PERCENT_ENCODING)?.into_owned(),
+        );
     }
     if found { root.push(out, parameter.kind) } else { Ok(false) }
 }
@@ -185,5 +193,9 @@ fn steps(behind: &str) -> Result<Vec<&str>, &'static str> {
     if steps.len() > MAX_DEPTH {
         return Err(error_text::TOO_DEEP);
     }
-    if steps.iter().any(|step| step.contains(['[', ']'])) { Err(parameter_text::BRACKETS) } else { Ok(steps) }
+    if steps.iter().any(|step| step.contains(['[', ']'])) {
+        Err(parameter_text::BRACKETS)
+    } else {
+        Ok(steps)
+    }
 }

@@ -10,12 +10,14 @@ pub(super) fn file_name(disposition: &str) -> Option<String> {
         .or_else(|| parameter(disposition, "filename"))
 }
 
-/// A file name that stays within a folder that it is joined to, on Unix and on Windows, and on one line.
+/// A file name that stays within a folder that it is joined to, on Unix and on Windows, and on one
+/// line.
 pub(super) fn base_name(sent: &str) -> Option<String> {
     let last = sent.rsplit(['/', '\\']).find(|segment| !segment.is_empty())?;
     // On Windows, `C:a` is a file on another drive, and a name of dots and spaces can be a folder.
     let has_drive = matches!(last.as_bytes(), [letter, b':', ..] if letter.is_ascii_alphabetic());
-    let harmless = |(at, c): (usize, char)| if c.is_control() || (has_drive && at == 1) { '_' } else { c };
+    let harmless =
+        |(at, c): (usize, char)| if c.is_control() || (has_drive && at == 1) { '_' } else { c };
     last.contains(|c| c != '.' && c != ' ').then(|| last.char_indices().map(harmless).collect())
 }
 
@@ -39,14 +41,20 @@ pub(super) fn parameter(disposition: &str, name: &str) -> Option<String> {
     None
 }
 
-/// A quoted text and the rest after it. Browsers write a quote as `%22`; other clients escape it with a backslash.
+/// A quoted text and the rest after it. Browsers write a quote as `%22`; other clients escape it
+/// with a backslash.
 fn unquote(inner: &str) -> Option<(String, &str)> {
     let mut value = String::new();
     let mut chars = inner.char_indices();
     while let Some((at, c)) = chars.next() {
         let after = inner.get(at + c.len_utf8()..)?;
         match c {
-            '"' => return Some((value.replace("%22", "\"").replace("%0D", "\r").replace("%0A", "\n"), after)),
+            '"' => {
+                return Some((
+                    value.replace("%22", "\"").replace("%0D", "\r").replace("%0A", "\n"),
+                    after,
+                ));
+            }
             '\\' if is_escaped(after) => value.push(chars.next()?.1),
             c => value.push(c),
         }
@@ -54,8 +62,8 @@ fn unquote(inner: &str) -> Option<(String, &str)> {
     None
 }
 
-/// Returns true if the text after a backslash begins with a character that it escapes. Browsers do not escape the backslash
-/// itself, so it can precede the closing quote.
+/// Returns true if the text after a backslash begins with a character that it escapes. Browsers do
+/// not escape the backslash itself, so it can precede the closing quote.
 fn is_escaped(text: &str) -> bool {
     match text.strip_prefix('"') {
         Some(after) => after.contains('"') && !after.starts_with("; filename=\""),
@@ -85,7 +93,8 @@ mod tests {
             ("a/..", "a/..", None),
             ("/", "/", None),
         ] {
-            let name = file_name(&format!("form-data; name=\"f\"; filename=\"{written}\"")).unwrap();
+            let name =
+                file_name(&format!("form-data; name=\"f\"; filename=\"{written}\"")).unwrap();
             assert_eq!((&*name, base_name(&name).as_deref()), (sent, base));
         }
     }

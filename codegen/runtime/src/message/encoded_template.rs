@@ -1,6 +1,7 @@
 //! Path templates with text that URLs do not allow, such as `/café` and `/a b`.
 //!
-//! Clients send such text percent-encoded. Routers know the encoded templates too, so no request has to be decoded.
+//! Clients send such text percent-encoded. Routers know the encoded templates too, so no request
+//! has to be decoded.
 
 use super::percent::{Keep, push};
 use std::collections::BTreeSet;
@@ -11,12 +12,17 @@ pub(crate) fn spellings(template: &'static str) -> impl Iterator<Item = &'static
     std::iter::once(template).chain(encoded_spellings(template))
 }
 
-/// The encoded template with upper-case and with lower-case digits; nothing if it needs no encoding.
+/// The encoded template with upper-case and with lower-case digits; nothing if it needs no
+/// encoding.
 pub(crate) fn encoded_spellings(template: &'static str) -> Vec<&'static str> {
     if !template.chars().any(needs_encoding) {
         return Vec::new();
     }
-    let mut spellings = vec![template.to_owned(), encoded(template, Digits::Upper), encoded(template, Digits::Lower)];
+    let mut spellings = vec![
+        template.to_owned(),
+        encoded(template, Digits::Upper),
+        encoded(template, Digits::Lower),
+    ];
     spellings.dedup();
     spellings.into_iter().skip(1).map(interned).collect()
 }
@@ -48,7 +54,8 @@ pub(crate) fn encoded(template: &str, digits: Digits) -> String {
 }
 
 fn needs_encoding(character: char) -> bool {
-    !character.is_ascii_graphic() || matches!(character, '"' | '<' | '>' | '[' | '\\' | ']' | '^' | '`' | '|')
+    !character.is_ascii_graphic()
+        || matches!(character, '"' | '<' | '>' | '[' | '\\' | ']' | '^' | '`' | '|')
 }
 
 /// Keeps a text for the life of the process, once for all services that use it.
@@ -64,7 +71,8 @@ fn interned(text: String) -> &'static str {
 mod tests {
     #[test]
     fn only_literal_text_is_encoded() {
-        let check = |template, expected: &[&str]| assert_eq!(super::encoded_spellings(template), expected);
+        let check =
+            |template, expected: &[&str]| assert_eq!(super::encoded_spellings(template), expected);
         check("/pets/{id}:archive/a%20b", &[]);
         check("/{a b}?c=d e", &[]);
         check("/a b/{é}", &["/a%20b/{é}"]);

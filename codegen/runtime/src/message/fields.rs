@@ -1,4 +1,5 @@
-//! The parameters of a message as a JSON array, so that the same code decodes parameters and bodies.
+//! The parameters of a message as a JSON array, so that the same code decodes parameters and
+//! bodies.
 
 use super::pairs::{of_cookies, of_query};
 use super::plain::{self, ShortQuery};
@@ -14,8 +15,8 @@ use std::borrow::Cow;
 use std::ops::Range;
 use std::sync::Mutex;
 
-/// Header fields that HTTP defines as lists, although contracts describe them as strings. Several lines of one equal a
-/// single line with commas (RFC 9110, 5.3).
+/// Header fields that HTTP defines as lists, although contracts describe them as strings. Several
+/// lines of one equal a single line with commas (RFC 9110, 5.3).
 const LISTS: &[&str] = &[
     "accept",
     "accept-charset",
@@ -107,8 +108,12 @@ pub(crate) struct Layout {
 impl Layout {
     #[cfg(feature = "server")]
     pub(crate) fn new(parameters: &'static [Parameter]) -> Self {
-        let name = |own: &Parameter| (own.place == Place::Header).then(|| own.name.parse().ok()).flatten();
-        Self { header_names: parameters.iter().map(name).collect(), ..Self::without_names(parameters) }
+        let name =
+            |own: &Parameter| (own.place == Place::Header).then(|| own.name.parse().ok()).flatten();
+        Self {
+            header_names: parameters.iter().map(name).collect(),
+            ..Self::without_names(parameters)
+        }
     }
     fn without_names(parameters: &'static [Parameter]) -> Self {
         let has = |place| parameters.iter().any(|parameter| parameter.place == place);
@@ -142,7 +147,8 @@ impl Fields {
         if !has_parameters(parameters) {
             return Self::none();
         }
-        let path = |name: &str| sources.path.iter().find(|(own, _)| *own == name).map(|(_, raw)| &**raw);
+        let path =
+            |name: &str| sources.path.iter().find(|(own, _)| *own == name).map(|(_, raw)| &**raw);
         Self::read_with(&Layout::without_names(parameters), &path, sources.query, sources.headers)
     }
     /// Like [`read`](Self::read), with a function that returns path parameters by name.
@@ -163,13 +169,20 @@ impl Fields {
         let mut fields = Self::with(Cow::Borrowed(parameters));
         for (index, parameter) in parameters.iter().enumerate() {
             fields.push(|out| match parameter.place {
-                Place::Path => captured(parameter.name).map_or(Ok(false), |raw| path(out, parameter, raw)),
+                Place::Path => {
+                    captured(parameter.name).map_or(Ok(false), |raw| path(out, parameter, raw))
+                }
                 Place::Header => match layout.header_names.get(index) {
                     Some(Some(name)) => header(out, parameter, &headers.get_all(name)),
                     _ => header(out, parameter, &headers.get_all(parameter.name)),
                 },
                 Place::Query => short_query.push(out, parameter).unwrap_or_else(|| {
-                    push_pairs(out, parameter, pairs.get_or_insert_with(|| of_query(query)), parameters)
+                    push_pairs(
+                        out,
+                        parameter,
+                        pairs.get_or_insert_with(|| of_query(query)),
+                        parameters,
+                    )
                 }),
                 Place::Body | Place::Status => Ok(false),
                 _ => push_pairs(out, parameter, &cookies, parameters),
@@ -212,7 +225,12 @@ impl Fields {
     }
     fn fault(&mut self, message: &str) {
         let (index, message) = (self.states.len(), message.to_owned());
-        self.faults.push(FieldFault { index, pointer: String::new(), message, kind: ViolationKind::Constraint });
+        self.faults.push(FieldFault {
+            index,
+            pointer: String::new(),
+            message,
+            kind: ViolationKind::Constraint,
+        });
     }
     pub(crate) fn state(&self, index: usize) -> State {
         self.states.get(index).map_or(State::Absent, |(state, _)| *state)
@@ -232,24 +250,28 @@ impl Fields {
             if at == index {
                 (*state, *other) = (State::Opened, range.start..range.start + position.len());
             } else if other.start >= range.end {
-                *other = other.start + position.len() - range.len()..other.end + position.len() - range.len();
+                *other = other.start + position.len() - range.len()
+                    ..other.end + position.len() - range.len();
             }
         }
     }
     /// The nodes of the array; `None` if no parameter was sent.
     pub(crate) fn scan(&self) -> Option<Scanned<'_>> {
-        let present = self.states.iter().filter(|(state, _)| matches!(state, State::Value | State::Opened));
+        let present =
+            self.states.iter().filter(|(state, _)| matches!(state, State::Value | State::Opened));
         present.clone().next()?;
         let scalars = Scanned::of_scalars(&self.text, present.map(|(_, range)| range.clone()));
         scalars.or_else(|| Scanned::new(self.text.as_bytes()).ok())
     }
     /// Assigns the faults that decoding found to their parameters.
     pub(crate) fn faults_of(&self, invalid: &Invalid) -> Vec<FieldFault> {
-        let standing: Vec<usize> =
-            (0..self.states.len()).filter(|index| matches!(self.state(*index), State::Value | State::Opened)).collect();
+        let standing: Vec<usize> = (0..self.states.len())
+            .filter(|index| matches!(self.state(*index), State::Value | State::Opened))
+            .collect();
         let fault = |violation: &crate::Violation| {
             let rest = violation.pointer.strip_prefix('/')?;
-            let (position, pointer) = rest.find('/').map_or((rest, ""), |slash| rest.split_at(slash));
+            let (position, pointer) =
+                rest.find('/').map_or((rest, ""), |slash| rest.split_at(slash));
             let index = *standing.get(position.parse::<usize>().ok()?)?;
             let (pointer, message) = (pointer.to_owned(), violation.message.clone());
             Some(FieldFault { index, pointer, message, kind: violation.kind })
@@ -278,14 +300,18 @@ fn header(out: &mut String, parameter: &Parameter, lines: &GetAll<'_, HeaderValu
     }
     let first = std::str::from_utf8(first.as_bytes()).map_err(|_| error_text::parameter::UTF_8)?;
     let Some(second) = values.next() else { return single(out, parameter, first) };
-    if parameter.kind.is_scalar() && !LISTS.iter().any(|name| name.eq_ignore_ascii_case(parameter.name)) {
+    if parameter.kind.is_scalar()
+        && !LISTS.iter().any(|name| name.eq_ignore_ascii_case(parameter.name))
+    {
         return Err(error_text::REPEATED);
     }
     // a list may be spread over several lines
     let mut joined = first.to_owned();
     for value in std::iter::once(second).chain(values) {
         joined.push(',');
-        joined.push_str(std::str::from_utf8(value.as_bytes()).map_err(|_| error_text::parameter::UTF_8)?);
+        joined.push_str(
+            std::str::from_utf8(value.as_bytes()).map_err(|_| error_text::parameter::UTF_8)?,
+        );
     }
     push_text(out, parameter, &joined)
 }
@@ -293,7 +319,8 @@ fn header(out: &mut String, parameter: &Parameter, lines: &GetAll<'_, HeaderValu
 /// All fields with cookies as a list, or the first one if the contract declares a single cookie.
 fn set_cookie(out: &mut String, parameter: &Parameter, lines: &GetAll<'_, HeaderValue>) -> Found {
     let cookies = lines.iter().map(|value| std::str::from_utf8(value.as_bytes()));
-    let cookies = cookies.collect::<Result<Vec<_>, _>>().map_err(|_| error_text::parameter::UTF_8)?;
+    let cookies =
+        cookies.collect::<Result<Vec<_>, _>>().map_err(|_| error_text::parameter::UTF_8)?;
     let Some(items) = parameter.kind.items() else {
         return cookies.first().map_or(Ok(false), |cookie| push_text(out, parameter, cookie));
     };
@@ -307,24 +334,29 @@ fn set_cookie(out: &mut String, parameter: &Parameter, lines: &GetAll<'_, Header
 
 /// All cookies in one text. HTTP/2 may send several `Cookie` fields.
 ///
-/// Browsers also send the cookies of other applications on the domain, so one that is not UTF-8 is skipped.
+/// Browsers also send the cookies of other applications on the domain, so one that is not UTF-8 is
+/// skipped.
 fn cookies(headers: &HeaderMap) -> String {
     let mut texts = Vec::new();
     for line in headers.get_all(http::header::COOKIE).iter().map(HeaderValue::as_bytes) {
         match std::str::from_utf8(line) {
             Ok(line) => texts.push(line),
-            Err(_) => texts.extend(line.split(|byte| *byte == b';').filter_map(|one| std::str::from_utf8(one).ok())),
+            Err(_) => texts.extend(
+                line.split(|byte| *byte == b';').filter_map(|one| std::str::from_utf8(one).ok()),
+            ),
         }
     }
     texts.join("; ")
 }
 
-/// The value of a cookie, as it was sent. Browsers repeat a cookie that is set for several paths or domains. If the values
-/// differ, none is used, because a neighboring site may have set one of them.
+/// The value of a cookie, as it was sent. Browsers repeat a cookie that is set for several paths or
+/// domains. If the values differ, none is used, because a neighboring site may have set one of
+/// them.
 #[cfg(feature = "server")]
 pub(crate) fn cookie(headers: &HeaderMap, name: &str) -> Option<String> {
     let cookies = cookies(headers);
-    let mut values = of_cookies(&cookies).into_iter().filter(|pair| pair.name == name).map(|pair| pair.value);
+    let mut values =
+        of_cookies(&cookies).into_iter().filter(|pair| pair.name == name).map(|pair| pair.value);
     let first = values.next()?;
     values.all(|value| value == first).then(|| first.to_owned())
 }

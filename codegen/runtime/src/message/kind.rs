@@ -27,10 +27,11 @@ pub enum Kind {
     Words(&'static [&'static str]),
     /// Alternatives: plain values, arrays, and at most one object.
     ///
-    /// The form in which the value was sent decides between the three: as one text, as a list, or with property names.
-    /// Among plain alternatives the first that matches the text is used. Among arrays it is the first whose items match
-    /// all texts. If no plain alternative matches and there is an array, the text is its only item. An array of one
-    /// item that looks like a plain value is therefore read as that value, unless it was sent with brackets.
+    /// The form in which the value was sent decides between the three: as one text, as a list, or
+    /// with property names. Among plain alternatives the first that matches the text is used. Among
+    /// arrays it is the first whose items match all texts. If no plain alternative matches and
+    /// there is an array, the text is its only item. An array of one item that looks like a plain
+    /// value is therefore read as that value, unless it was sent with brackets.
     Either(&'static [Kind]),
 }
 
@@ -61,12 +62,18 @@ impl Kind {
     }
     /// The kind of the items, if it can be an array.
     pub(crate) fn items(&self) -> Option<&'static Kind> {
-        self.alternatives().iter().find_map(|kind| if let Self::Array(items) = kind { Some(*items) } else { None })
+        self.alternatives()
+            .iter()
+            .find_map(|kind| if let Self::Array(items) = kind { Some(*items) } else { None })
     }
     /// The kind of the items of the first array alternative that matches all texts.
-    pub(crate) fn items_of<'t>(&self, texts: &(impl Iterator<Item = &'t str> + Clone)) -> Option<&'static Kind> {
+    pub(crate) fn items_of<'t>(
+        &self,
+        texts: &(impl Iterator<Item = &'t str> + Clone),
+    ) -> Option<&'static Kind> {
         let arrays = self.alternatives().iter();
-        let mut items = arrays.filter_map(|kind| if let Self::Array(items) = kind { Some(*items) } else { None });
+        let mut items = arrays
+            .filter_map(|kind| if let Self::Array(items) = kind { Some(*items) } else { None });
         let first = items.next()?;
         let fits = |items: &Kind| texts.clone().all(|text| items.takes(text));
         // usually there is only one
@@ -75,7 +82,9 @@ impl Kind {
     }
     /// The properties, if it can be an object.
     pub(crate) fn object(&self) -> Option<Members> {
-        let members = |kind: &Self| if let Self::Object(named, rest) = kind { Some((*named, *rest)) } else { None };
+        let members = |kind: &Self| {
+            if let Self::Object(named, rest) = kind { Some((*named, *rest)) } else { None }
+        };
         self.alternatives().iter().find_map(members)
     }
     /// Whether the text is a plain value of this kind, rather than a list with one item.
@@ -92,7 +101,8 @@ impl Kind {
         }
     }
 
-    /// Writes a text as JSON. Text that does not match the kind becomes a string, which the type then rejects.
+    /// Writes a text as JSON. Text that does not match the kind becomes a string, which the type
+    /// then rejects.
     pub(crate) fn push(self, out: &mut String, text: &str) {
         if self.is_unquoted(text) { out.push_str(text) } else { push_quoted(out, text) }
     }
@@ -186,7 +196,8 @@ mod tests {
         assert_eq!(out, json, "{kind:?} {text}");
     }
 
-    const EITHER: Kind = Kind::Either(&[Kind::Words(&["7"]), Kind::Whole, Kind::Boolean, Kind::Text]);
+    const EITHER: Kind =
+        Kind::Either(&[Kind::Words(&["7"]), Kind::Whole, Kind::Boolean, Kind::Text]);
 
     #[test]
     fn texts_become_json() {
@@ -200,8 +211,13 @@ mod tests {
         check(Kind::Bare, "1,2", r#""1,2""#);
         check(Kind::Bare, "null", r#""null""#);
         check(Kind::Guess, "null", "null");
-        for (text, json) in [("7", r#""7""#), ("8", "8"), ("true", "true"), ("1.5", r#""1.5""#), ("null", r#""null""#)]
-        {
+        for (text, json) in [
+            ("7", r#""7""#),
+            ("8", "8"),
+            ("true", "true"),
+            ("1.5", r#""1.5""#),
+            ("null", r#""null""#),
+        ] {
             check(EITHER, text, json);
         }
         check(Kind::Either(&[Kind::Number, Kind::Words(&["all"])]), "none", r#""none""#);

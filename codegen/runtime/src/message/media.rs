@@ -100,11 +100,16 @@ impl Media {
     }
 }
 
-/// The text of a `Content-Type`. It ends before a parameter that is not UTF-8, such as the `name` of a file.
+/// The text of a `Content-Type`. It ends before a parameter that is not UTF-8, such as the `name`
+/// of a file.
 pub(crate) fn field_text(field: &http::HeaderValue) -> Option<&str> {
     field.to_str().ok().or_else(|| {
         let start = field.as_bytes().utf8_chunks().next()?;
-        if start.invalid().is_empty() { Some(start.valid()) } else { Some(start.valid().rsplit_once(';')?.0) }
+        if start.invalid().is_empty() {
+            Some(start.valid())
+        } else {
+            Some(start.valid().rsplit_once(';')?.0)
+        }
     })
 }
 
@@ -130,10 +135,12 @@ pub(crate) fn parameter<'m>(media_type: &'m str, name: &str) -> Option<&'m str> 
     parameters(media_type).find(|(own, _)| own.eq_ignore_ascii_case(name)).map(|(_, value)| value)
 }
 
-/// How the parameters of a media type of the contract compare with those that were sent. Greater is better.
+/// How the parameters of a media type of the contract compare with those that were sent. Greater is
+/// better.
 #[derive(Debug, Default, Clone, Copy, PartialEq, Eq, PartialOrd, Ord)]
 struct Agreement {
-    /// True if no parameter has another value. `charset` does not count, because it does not change the meaning.
+    /// True if no parameter has another value. `charset` does not count, because it does not change
+    /// the meaning.
     is_compatible: bool,
     equal: usize,
     others: Reverse<usize>,
@@ -178,10 +185,13 @@ pub(crate) const fn is_json(media_type: &str) -> bool {
     true
 }
 
-/// Ranks how specifically a media type of the contract matches the one that was sent; 0 if it does not match.
+/// Ranks how specifically a media type of the contract matches the one that was sent; 0 if it does
+/// not match.
 fn fit(offered: &str, media: &Media) -> u8 {
     let (offered, wanted) = (essence(offered), essence(media.media_type));
-    let (Some((main, sub)), Some((wanted_main, wanted_sub))) = (offered.split_once('/'), wanted.split_once('/')) else {
+    let (Some((main, sub)), Some((wanted_main, wanted_sub))) =
+        (offered.split_once('/'), wanted.split_once('/'))
+    else {
         return 0;
     };
     let same_main = main.eq_ignore_ascii_case(wanted_main);
@@ -189,7 +199,10 @@ fn fit(offered: &str, media: &Media) -> u8 {
         return 5;
     }
     let suffix = wanted_sub.strip_prefix('*').filter(|suffix| suffix.starts_with('+'));
-    if same_main && suffix.is_some_and(|suffix| sub.to_ascii_lowercase().ends_with(&suffix.to_ascii_lowercase())) {
+    if same_main
+        && suffix
+            .is_some_and(|suffix| sub.to_ascii_lowercase().ends_with(&suffix.to_ascii_lowercase()))
+    {
         return 4;
     }
     match (same_main, wanted_main, wanted_sub) {
@@ -208,25 +221,35 @@ pub(crate) fn choose(offered: &str, media: &[Media]) -> Option<usize> {
     {
         return Some(0);
     }
-    // Where only parameters tell media types apart, an unknown value such as a new version is none of them.
+    // Where only parameters tell media types apart, an unknown value such as a new version is none
+    // of them.
     let has_twin = |own: &Media| {
-        media.iter().filter(|other| essence(other.media_type).eq_ignore_ascii_case(essence(own.media_type))).count() > 1
+        media
+            .iter()
+            .filter(|other| essence(other.media_type).eq_ignore_ascii_case(essence(own.media_type)))
+            .count()
+            > 1
     };
     let ranks = media.iter().enumerate().filter_map(|(index, own)| {
         let (fit, agreement) = (fit(offered, own), Agreement::of(offered, own.media_type));
-        (fit > 0 && (agreement.is_compatible || !has_twin(own))).then_some((fit, agreement, Reverse(index)))
+        (fit > 0 && (agreement.is_compatible || !has_twin(own))).then_some((
+            fit,
+            agreement,
+            Reverse(index),
+        ))
     });
     ranks.max().map(|(.., Reverse(index))| index)
 }
 
-/// Like [`choose`], but also accepts JSON with a different JSON media type, because servers vary in how they label
-/// problems.
+/// Like [`choose`], but also accepts JSON with a different JSON media type, because servers vary in
+/// how they label problems.
 #[cfg(feature = "client")]
 pub(crate) fn choose_lenient(offered: Option<&str>, media: &[Media]) -> Option<usize> {
     let Some(offered) = offered else { return (!media.is_empty()).then_some(0) };
     let json = |media: &Media| matches!(media.format, Format::Json);
     let is_other_label = || is_json(offered) && media.iter().all(|media| fit(offered, media) == 0);
-    choose(offered, media).or_else(|| if is_other_label() { media.iter().position(json) } else { None })
+    choose(offered, media)
+        .or_else(|| if is_other_label() { media.iter().position(json) } else { None })
 }
 
 /// The quality of a media type according to an `Accept` header, in thousandths.
@@ -265,7 +288,8 @@ mod tests {
     use super::*;
 
     fn chosen(offered: &str, types: &[&'static str]) -> Option<usize> {
-        let media: Vec<_> = types.iter().map(|media_type| Media::new(media_type, Format::Bytes)).collect();
+        let media: Vec<_> =
+            types.iter().map(|media_type| Media::new(media_type, Format::Bytes)).collect();
         choose(offered, &media)
     }
 
@@ -285,9 +309,14 @@ mod tests {
     #[test]
     fn parameters_are_compared_by_name_and_value() {
         let types = ["a/b;v=1", "a/b; v=2", "a/b;v=2;mode=\"x;v=1\""];
-        for offered in
-            ["a/b;v=2", "a/b ; v=2 ", "A/B; V=\"2\"", "a/b; charset=utf-8; v=2", "a/b;v=2;", "a/b;n=\"\\\";v=1\";v=2"]
-        {
+        for offered in [
+            "a/b;v=2",
+            "a/b ; v=2 ",
+            "A/B; V=\"2\"",
+            "a/b; charset=utf-8; v=2",
+            "a/b;v=2;",
+            "a/b;n=\"\\\";v=1\";v=2",
+        ] {
             assert_eq!(chosen(offered, &types), Some(1), "{offered}");
         }
         assert_eq!(chosen("a/b; mode=\"x;v=1\"; v=2", &types), Some(2));
@@ -300,7 +329,8 @@ mod tests {
     #[cfg(feature = "client")]
     #[test]
     fn an_unknown_version_is_not_read_as_other_json() {
-        let media = ["application/json;v=1", "application/json;v=2"].map(|name| Media::new(name, Format::Json));
+        let media = ["application/json;v=1", "application/json;v=2"]
+            .map(|name| Media::new(name, Format::Json));
         assert_eq!(choose_lenient(Some("application/json; v=2"), &media), Some(1));
         assert_eq!(choose_lenient(Some("application/json; v=3"), &media), None);
     }

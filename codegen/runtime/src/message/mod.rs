@@ -1,4 +1,5 @@
-//! Messages between client and server, described as data. Both sides read and write them with the same code.
+//! Messages between client and server, described as data. Both sides read and write them with the
+//! same code.
 
 mod charset;
 mod controls;
@@ -40,8 +41,8 @@ pub use parts::{Multipart, PartRule};
 pub use parts_draft::PartsDraft;
 pub use reader::Reader;
 pub use shape::{
-    Choice, CodedProblem, Effect, ProblemStatus, Read, Request, RequestSpec, Response, ResponseSpec, Retry, RetryWhen,
-    Statuses, Write, WriteParts,
+    Choice, CodedProblem, Effect, ProblemStatus, Read, Request, RequestSpec, Response,
+    ResponseSpec, Retry, RetryWhen, Statuses, Write, WriteParts,
 };
 pub use show::{ShownVariant, show, show_passed};
 
@@ -74,5 +75,9 @@ pub(crate) fn query_value(query: &str, name: &str) -> Option<String> {
 /// The text of a string.
 #[cfg(feature = "client")]
 pub(crate) fn plain_text(value: crate::Value<'_>) -> Option<String> {
-    if value.byte() == b'"' { restyle::scalar(value).map(std::borrow::Cow::into_owned) } else { None }
+    if value.byte() == b'"' {
+        restyle::scalar(value).map(std::borrow::Cow::into_owned)
+    } else {
+        None
+    }
 }

@@ -19,9 +19,14 @@ pub(crate) fn of_query(query: &str) -> Vec<Pair<'_>> {
 
 /// The pairs of a `Cookie` header. A text without `=` is the value of a cookie that has no name.
 pub(crate) fn of_cookies(cookies: &str) -> Vec<Pair<'_>> {
-    let unquoted = |value| str::strip_prefix(value, '"').and_then(|value| value.strip_suffix('"')).unwrap_or(value);
+    let unquoted = |value| {
+        str::strip_prefix(value, '"').and_then(|value| value.strip_suffix('"')).unwrap_or(value)
+    };
     let pairs = cookies.split(';').map(str::trim).filter(|pair| pair.contains('='));
-    pairs.map(|pair| of(pair, Plus::Itself)).map(|pair| Pair { value: unquoted(pair.value), ..pair }).collect()
+    pairs
+        .map(|pair| of(pair, Plus::Itself))
+        .map(|pair| Pair { value: unquoted(pair.value), ..pair })
+        .collect()
 }
 
 fn of(pair: &str, plus: Plus) -> Pair<'_> {
@@ -30,7 +35,9 @@ fn of(pair: &str, plus: Plus) -> Pair<'_> {
 }
 
 /// Groups values by name, in the order in which each name first occurs.
-pub(crate) fn grouped<'p, 'q: 'p>(pairs: impl Iterator<Item = &'p Pair<'q>>) -> Vec<(&'p str, Vec<&'p str>)> {
+pub(crate) fn grouped<'p, 'q: 'p>(
+    pairs: impl Iterator<Item = &'p Pair<'q>>,
+) -> Vec<(&'p str, Vec<&'p str>)> {
     let mut groups: Vec<(&str, Vec<&str>)> = Vec::new();
     let mut places: HashMap<&str, usize> = HashMap::new();
     for pair in pairs {

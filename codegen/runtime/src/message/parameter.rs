@@ -76,7 +76,10 @@ pub enum Style {
 
 /// A field of a message: a parameter, a header field, a field of a form, a part, or the body.
 #[derive(Debug, Clone, Copy)]
-#[expect(clippy::struct_excessive_bools, reason = "each is a keyword of its own that a contract sets or not")]
+#[expect(
+    clippy::struct_excessive_bools,
+    reason = "each is a keyword of its own that a contract sets or not"
+)]
 pub struct Parameter {
     pub(crate) place: Place,
     pub(crate) name: &'static str,
@@ -140,7 +143,8 @@ impl Parameter {
     pub const fn field(name: &'static str) -> Self {
         Self::new(Place::Field, name, Style::Form, true)
     }
-    /// The properties of a form that no other field describes. Without this entry they are read as text.
+    /// The properties of a form that no other field describes. Without this entry they are read as
+    /// text.
     pub const fn others(members: &'static Kind) -> Self {
         Self::field("").object(&[], Some(members))
     }
@@ -160,7 +164,8 @@ impl Parameter {
     /// A body of `application/json`.
     pub const JSON: Self = Self::body(&[Media::new("application/json", Format::Json)]);
     /// The whole response of a pass-through operation.
-    pub const PASSED: Self = Self { is_passed: true, ..Self::body(&[Media::new("*/*", Format::Bytes)]) };
+    pub const PASSED: Self =
+        Self { is_passed: true, ..Self::body(&[Media::new("*/*", Format::Bytes)]) };
     /// The body, with one of these media types.
     pub const fn body(media: &'static [Media]) -> Self {
         Self { media, ..Self::new(Place::Body, "", Style::Simple, false) }
@@ -205,12 +210,18 @@ impl Parameter {
     pub const fn array(self, items: &'static Kind) -> Self {
         self.kind(Kind::Array(items))
     }
-    /// Interprets the text as an object with these properties; `rest` is the kind of undeclared properties.
+    /// Interprets the text as an object with these properties; `rest` is the kind of undeclared
+    /// properties.
     #[must_use]
-    pub const fn object(self, members: &'static [(&'static str, Kind)], rest: Option<&'static Kind>) -> Self {
+    pub const fn object(
+        self,
+        members: &'static [(&'static str, Kind)],
+        rest: Option<&'static Kind>,
+    ) -> Self {
         self.kind(Kind::Object(members, rest))
     }
-    /// Interprets the text as one of several kinds, depending on the form in which the value was sent.
+    /// Interprets the text as one of several kinds, depending on the form in which the value was
+    /// sent.
     #[must_use]
     pub const fn either(self, kinds: &'static [Kind]) -> Self {
         self.kind(Kind::Either(kinds))
@@ -250,15 +261,17 @@ impl Parameter {
     }
     /// Sets `style: deepObject`.
     ///
-    /// Properties are written in brackets after the name, up to 16 levels deep: `dob[day]=1`. List items are numbered
-    /// when written (`items[0][price]=x`); `items[][price]=x` and repeated names are accepted too. Numbers count from 0
-    /// without gaps, in any order. After `[]`, a new item starts when a property occurs again. A name without brackets
-    /// is a plain value. `name=` is an empty list or object if no plain alternative can be empty.
+    /// Properties are written in brackets after the name, up to 16 levels deep: `dob[day]=1`. List
+    /// items are numbered when written (`items[0][price]=x`); `items[][price]=x` and repeated names
+    /// are accepted too. Numbers count from 0 without gaps, in any order. After `[]`, a new item
+    /// starts when a property occurs again. A name without brackets is a plain value. `name=` is an
+    /// empty list or object if no plain alternative can be empty.
     #[must_use]
     pub const fn deep(self) -> Self {
         self.style(Style::Deep)
     }
-    /// Sets `style: cookie`, which is `form` without percent-encoding. Values that a cookie cannot hold are not sent.
+    /// Sets `style: cookie`, which is `form` without percent-encoding. Values that a cookie cannot
+    /// hold are not sent.
     #[must_use]
     pub const fn verbatim(self) -> Self {
         Self { is_verbatim: true, ..self }
@@ -278,7 +291,8 @@ impl Parameter {
     pub const fn empty(self) -> Self {
         Self { empty: true, ..self }
     }
-    /// Reads the empty text in a form as absent, because the format or the enumeration of the string excludes it.
+    /// Reads the empty text in a form as absent, because the format or the enumeration of the
+    /// string excludes it.
     #[must_use]
     pub const fn never_empty(self) -> Self {
         Self { is_never_empty: true, ..self }
@@ -288,7 +302,8 @@ impl Parameter {
     pub const fn secret(self) -> Self {
         Self { secret: true, ..self }
     }
-    /// Makes the last path parameter the rest of the path, and its operation a pass-through operation.
+    /// Makes the last path parameter the rest of the path, and its operation a pass-through
+    /// operation.
     #[must_use]
     pub const fn rest(self) -> Self {
         Self { is_passed: true, ..self }
@@ -307,7 +322,8 @@ impl Parameter {
     pub fn place(&self) -> Place {
         self.place
     }
-    /// Whether it is the header `Set-Cookie`. Each cookie has a field of its own, because it can contain commas.
+    /// Whether it is the header `Set-Cookie`. Each cookie has a field of its own, because it can
+    /// contain commas.
     pub(crate) fn is_set_cookie(&self) -> bool {
         self.place == Place::Header && self.name.eq_ignore_ascii_case("set-cookie")
     }

@@ -32,7 +32,8 @@ impl PartRule {
     pub const fn repeated(self) -> Self {
         Self { repeated: true, ..self }
     }
-    /// Reads the empty text as absent, because the format or the enumeration of the string excludes it.
+    /// Reads the empty text as absent, because the format or the enumeration of the string excludes
+    /// it.
     #[must_use]
     pub const fn never_empty(self) -> Self {
         Self { is_never_empty: true, ..self }
@@ -62,7 +63,8 @@ impl PartRule {
     }
 }
 
-/// The rule for the part with this name. Some clients append `[]` to the name of each item of a list.
+/// The rule for the part with this name. Some clients append `[]` to the name of each item of a
+/// list.
 pub(crate) fn rule_of(name: &str, rules: &'static [PartRule]) -> Option<&'static PartRule> {
     let named = |name: &str| rules.iter().find(|rule| rule.name == name);
     named(name).or_else(|| named(name.strip_suffix("[]")?).filter(|rule| rule.repeated))
@@ -106,14 +108,20 @@ fn form_charset(raws: &[Raw]) -> Option<&'static Encoding> {
 }
 
 /// Reads a complete multipart body.
-pub(super) fn read(body: &Bytes, media_type: &str, rules: &'static [PartRule]) -> Result<Fields, String> {
+pub(super) fn read(
+    body: &Bytes,
+    media_type: &str,
+    rules: &'static [PartRule],
+) -> Result<Fields, String> {
     let (mut splitter, mut raws) = (Splitter::new(media_type)?, Vec::new());
     splitter.push(body.clone());
     while let Some(piece) = splitter.next_piece()? {
         match piece {
             Piece::Head(head) => raws.push(part(&head, &raws)?),
             // the content of a complete part is a single piece
-            Piece::Content(bytes) => raws.last_mut().into_iter().for_each(|raw| raw.bytes = bytes.clone()),
+            Piece::Content(bytes) => {
+                raws.last_mut().into_iter().for_each(|raw| raw.bytes = bytes.clone())
+            }
         }
     }
     splitter.finish()?;
@@ -149,12 +157,18 @@ fn body_of(raw: Raw) -> Body {
         body = body.with_media_type(media_type);
     }
     match raw.file_name {
-        Some(file_name) => body.with_file_names(disposition::base_name(&file_name).map(Into::into), file_name.into()),
+        Some(file_name) => body
+            .with_file_names(disposition::base_name(&file_name).map(Into::into), file_name.into()),
         None => body,
     }
 }
 
-fn push(out: &mut String, rule: &PartRule, own: &[Raw], encoding: Option<&'static Encoding>) -> Found {
+fn push(
+    out: &mut String,
+    rule: &PartRule,
+    own: &[Raw],
+    encoding: Option<&'static Encoding>,
+) -> Found {
     let mut values: Vec<String> = Vec::new();
     for raw in own {
         values.extend(json_of(rule, &text_of(raw, encoding).map_err(|_| parameter_text::UTF_8)?)?);
@@ -198,14 +212,16 @@ fn json_of(rule: &PartRule, text: &str) -> Result<Option<String>, &'static str> 
     }
 }
 
-/// The items in a repeated part, separated by commas; `None` for an empty list. Many clients send a list in one part.
+/// The items in a repeated part, separated by commas; `None` for an empty list. Many clients send a
+/// list in one part.
 fn items_of<'j>(rule: &PartRule, json: &'j str) -> Option<&'j str> {
     let listed = json.trim_ascii().strip_prefix('[').and_then(|rest| rest.strip_suffix(']'));
-    Some(listed.filter(|_| rule.takes_lists).unwrap_or(json)).filter(|items| !items.trim_ascii().is_empty())
+    Some(listed.filter(|_| rule.takes_lists).unwrap_or(json))
+        .filter(|items| !items.trim_ascii().is_empty())
 }
 
-/// A part with this header section, still without content. Bytes of its names that are invalid in the character set of
-/// the `earlier` parts are replaced.
+/// A part with this header section, still without content. Bytes of its names that are invalid in
+/// the character set of the `earlier` parts are replaced.
 pub(crate) fn part(head: &[u8], earlier: &[Raw]) -> Result<Raw, String> {
     let (head, _) = form_charset(earlier).unwrap_or(UTF_8).decode_without_bom_handling(head);
     let (mut name, mut file_name, mut media_type) = (None, None, None);
@@ -219,7 +235,13 @@ pub(crate) fn part(head: &[u8], earlier: &[Raw]) -> Result<Raw, String> {
         }
     }
     let media_type = media_type.filter(|media_type| !essence(media_type).is_empty());
-    Ok(Raw { name: name.ok_or(parameter_text::UNNAMED_PART)?, file_name, media_type, bytes: Bytes::new(), file: None })
+    Ok(Raw {
+        name: name.ok_or(parameter_text::UNNAMED_PART)?,
+        file_name,
+        media_type,
+        bytes: Bytes::new(),
+        file: None,
+    })
 }
 
 #[cfg(test)]
@@ -252,7 +274,8 @@ mod tests {
 
     #[test]
     fn items_of_a_list_may_have_brackets() {
-        const BOTH: &[PartRule] = &[PartRule::new("a", Format::Bytes).repeated(), PartRule::new("a[]", Format::Bytes)];
+        const BOTH: &[PartRule] =
+            &[PartRule::new("a", Format::Bytes).repeated(), PartRule::new("a[]", Format::Bytes)];
         let body = BODY.replace("--bx", "x").replace("name=tag", "name=\"tag[]\"");
         assert_eq!(fields(&body).unwrap().text, r#"[{"a":1},["one",""]]"#);
         assert!(rule_of("file[]", RULES).is_none());
@@ -264,7 +287,14 @@ mod tests {
         let mut body: Vec<u8> = Vec::new();
         for (name, content) in parts.iter().copied() {
             body.extend(
-                [&b"--b\r\nContent-Disposition: form-data; name="[..], name, b"\r\n\r\n", content, b"\r\n"].concat(),
+                [
+                    &b"--b\r\nContent-Disposition: form-data; name="[..],
+                    name,
+                    b"\r\n\r\n",
+                    content,
+                    b"\r\n",
+                ]
+                .concat(),
             );
         }
         body.extend(b"--b--");
@@ -273,7 +303,10 @@ mod tests {
 
     #[test]
     fn controls_that_were_left_empty_are_absent() {
-        let fields = form(RULES, &[(b"meta", b""), (b"tag", b""), (b"age", b""), (b"file; filename=\"\"", b"")]);
+        let fields = form(
+            RULES,
+            &[(b"meta", b""), (b"tag", b""), (b"age", b""), (b"file; filename=\"\"", b"")],
+        );
         assert_eq!((&*fields.text, fields.faults.len()), (r#"[[""]]"#, 0));
         assert!(fields.bodies.lock().unwrap().is_empty());
         let chosen = form(RULES, &[(b"file; filename=a", b""), (b"file; filename=\"\"", b"x")]);
@@ -282,9 +315,14 @@ mod tests {
 
     #[test]
     fn a_list_may_be_in_one_part_unless_its_items_can_be_lists() {
-        const LISTS: &[PartRule] =
-            &[PartRule::new("a", Format::Json).repeated().or_list(), PartRule::new("b", Format::Json).repeated()];
-        let fields = form(LISTS, &[(b"a", b" [1,2]\n"), (b"a", b"[ ]"), (b"a", b"3"), (b"b", b"[1,2]"), (b"b", b"[]")]);
+        const LISTS: &[PartRule] = &[
+            PartRule::new("a", Format::Json).repeated().or_list(),
+            PartRule::new("b", Format::Json).repeated(),
+        ];
+        let fields = form(
+            LISTS,
+            &[(b"a", b" [1,2]\n"), (b"a", b"[ ]"), (b"a", b"3"), (b"b", b"[1,2]"), (b"b", b"[]")],
+        );
         assert_eq!(fields.text, "[[1,2,3],[[1,2],[]]]");
         assert_eq!(form(LISTS, &[(b"a", b"[]")]).text, form(LISTS, &[(b"other", b"1")]).text);
     }
@@ -292,17 +330,29 @@ mod tests {
     #[test]
     fn a_form_can_name_its_character_set() {
         let (before, after) = (b"file; filename=K\xf6ln", b"file; filename=\"\x95\\\"");
-        let fields = form(RULES, &[(b"tag", b"\x82\xa0"), (before, b""), (b"_charset_", b"Shift_JIS"), (after, b"")]);
+        let fields = form(
+            RULES,
+            &[(b"tag", b"\x82\xa0"), (before, b""), (b"_charset_", b"Shift_JIS"), (after, b"")],
+        );
         assert_eq!(fields.text, r#"[["あ"]]"#);
         let bodies = fields.bodies.lock().unwrap();
-        assert_eq!([bodies[0].1.file_name(), bodies[1].1.file_name()], [Some("K\u{fffd}ln"), Some("表")]);
+        assert_eq!(
+            [bodies[0].1.file_name(), bodies[1].1.file_name()],
+            [Some("K\u{fffd}ln"), Some("表")]
+        );
     }
 
     #[test]
     fn broken_bodies_are_refused() {
-        for body in
-            ["", "--b", "--b\r\n", "--b\r\n\r\n--b--", &BODY[..BODY.len() - 20], "--b\r\nX: y\r\n\r\n\r\n--b--", BODY]
-        {
+        for body in [
+            "",
+            "--b",
+            "--b\r\n",
+            "--b\r\n\r\n--b--",
+            &BODY[..BODY.len() - 20],
+            "--b\r\nX: y\r\n\r\n\r\n--b--",
+            BODY,
+        ] {
             assert!(fields(body).is_err(), "{body}");
         }
         assert!(read(&Bytes::new(), "multipart/form-data", RULES).is_err());

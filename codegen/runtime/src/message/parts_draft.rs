@@ -25,7 +25,12 @@ impl Default for PartsDraft {
         // unpredictable, so that no part can contain it
         let random = || RandomState::new().hash_one(0_u8);
         let boundary = format!("{:016x}{:016x}", random(), random());
-        Self { direction: Direction::default(), boundary, pieces: VecDeque::new(), faults: Vec::new() }
+        Self {
+            direction: Direction::default(),
+            boundary,
+            pieces: VecDeque::new(),
+            faults: Vec::new(),
+        }
     }
 }
 
@@ -47,21 +52,36 @@ impl PartsDraft {
         if let Some(own) = body.media_type() {
             draft.media_type = Some(own.to_owned().into());
         }
-        // An empty file with an empty name would be read as a file input in which nothing was chosen.
-        self.push(name, draft, Some(body.file_name().filter(|own| !own.is_empty()).unwrap_or(name)));
+        // An empty file with an empty name would be read as a file input in which nothing was
+        // chosen.
+        self.push(
+            name,
+            draft,
+            Some(body.file_name().filter(|own| !own.is_empty()).unwrap_or(name)),
+        );
     }
 
     fn push(&mut self, name: &str, draft: Draft, file_name: Option<&str>) {
-        let mut head = format!("--{}\r\nContent-Disposition: form-data; name=\"{}\"", self.boundary, quote(name));
+        let mut head = format!(
+            "--{}\r\nContent-Disposition: form-data; name=\"{}\"",
+            self.boundary,
+            quote(name)
+        );
         if let Some(file_name) = file_name {
             let _ = write!(head, "; filename=\"{}\"", quote(file_name));
         }
-        if let Some(media_type) = draft.media_type.filter(|media_type| !media_type.contains(['\r', '\n'])) {
+        if let Some(media_type) =
+            draft.media_type.filter(|media_type| !media_type.contains(['\r', '\n']))
+        {
             let _ = write!(head, "\r\nContent-Type: {media_type}");
         }
         head.push_str("\r\n\r\n");
         self.faults.extend(draft.faults);
-        self.pieces.extend([Payload::Whole(head.into()), draft.payload, Payload::Whole(Bytes::from_static(b"\r\n"))]);
+        self.pieces.extend([
+            Payload::Whole(head.into()),
+            draft.payload,
+            Payload::Whole(Bytes::from_static(b"\r\n")),
+        ]);
     }
 
     pub(crate) fn payload(mut self) -> Payload {

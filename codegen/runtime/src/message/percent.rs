@@ -14,7 +14,9 @@ pub(crate) enum Plus {
 /// Decodes the text; `None` if it is malformed or not UTF-8.
 pub(crate) fn decode(text: &str, plus: Plus) -> Option<Cow<'_, str>> {
     let special = |byte: &u8| *byte == b'%' || (*byte == b'+' && plus == Plus::Space);
-    let Some(first) = text.bytes().position(|byte| special(&byte)) else { return Some(Cow::Borrowed(text)) };
+    let Some(first) = text.bytes().position(|byte| special(&byte)) else {
+        return Some(Cow::Borrowed(text));
+    };
     let (clean, rest) = text.as_bytes().split_at(first);
     String::from_utf8(decode_after(clean.to_vec(), rest, plus)?).ok().map(Cow::Owned)
 }
@@ -53,10 +55,12 @@ pub(crate) fn is_cookie_octet(byte: u8) -> bool {
     byte.is_ascii_graphic() && !b"\",;\\".contains(&byte)
 }
 
-/// Appends the value of a cookie. Many servers do not decode cookies, so it is only encoded if it has characters that
-/// are not allowed, or if the other servers would decode it to something else.
+/// Appends the value of a cookie. Many servers do not decode cookies, so it is only encoded if it
+/// has characters that are not allowed, or if the other servers would decode it to something else.
 pub(crate) fn push_cookie(out: &mut String, text: &str) {
-    if text.bytes().all(is_cookie_octet) && decode(text, Plus::Itself).is_none_or(|decoded| decoded == text) {
+    if text.bytes().all(is_cookie_octet)
+        && decode(text, Plus::Itself).is_none_or(|decoded| decoded == text)
+    {
         out.push_str(text);
     } else {
         push(out, text, Keep::Cookie);
@@ -97,7 +101,8 @@ fn is_unreserved(byte: u8) -> bool {
         let mut table = [false; 256];
         let mut byte = 0_u8;
         while byte.is_ascii() {
-            table[byte as usize] = byte.is_ascii_alphanumeric() || matches!(byte, b'-' | b'.' | b'_' | b'~');
+            table[byte as usize] =
+                byte.is_ascii_alphanumeric() || matches!(byte, b'-' | b'.' | b'_' | b'~');
             byte += 1;
         }
         table

@@ -1,6 +1,7 @@
 //! The fast path for a parameter that is a single text without special characters, as most are.
 //!
-//! It writes the same JSON as `unstyle.rs`, in about 200 instead of 430 instructions for a short text.
+//! It writes the same JSON as `unstyle.rs`, in about 200 instead of 430 instructions for a short
+//! text.
 
 use super::unstyle::{self, Found};
 use super::{Kind, Parameter, Style};
@@ -17,12 +18,14 @@ const SPECIAL: [bool; 256] = {
     special
 };
 
-/// Writes the JSON of a path parameter or header field. Returns false, and writes nothing, if the text is not plain.
+/// Writes the JSON of a path parameter or header field. Returns false, and writes nothing, if the
+/// text is not plain.
 pub(super) fn push_text(out: &mut String, parameter: &Parameter, raw: &str) -> bool {
     is_simple(parameter) && push(out, parameter, raw)
 }
 
-/// The pairs of a query, without an allocation. For three pairs, that saves 500 instructions over `of_query`.
+/// The pairs of a query, without an allocation. For three pairs, that saves 500 instructions over
+/// `of_query`.
 #[derive(Default)]
 pub(super) struct ShortQuery<'q> {
     pairs: [RawPair<'q>; 12],
@@ -44,7 +47,10 @@ impl<'q> ShortQuery<'q> {
     fn split(&mut self, query: &'q str) -> Option<usize> {
         let (mut count, mut start) = (0, 0);
         while let Some(rest @ [_, ..]) = query.as_bytes().get(start..) {
-            let length = rest.iter().position(|byte| matches!(byte, b'=' | b'&' | b'%' | b'+')).unwrap_or(rest.len());
+            let length = rest
+                .iter()
+                .position(|byte| matches!(byte, b'=' | b'&' | b'%' | b'+'))
+                .unwrap_or(rest.len());
             let (name, behind) = rest.split_at(length);
             let value = match behind {
                 [] | [b'&', ..] => start + length..start + length,
@@ -63,11 +69,14 @@ impl<'q> ShortQuery<'q> {
         Some(count)
     }
 
-    /// Writes the JSON of a parameter. Returns `None`, and writes nothing, unless it is a single text that is not empty.
+    /// Writes the JSON of a parameter. Returns `None`, and writes nothing, unless it is a single
+    /// text that is not empty.
     pub(super) fn push(&self, out: &mut String, parameter: &Parameter) -> Option<Found> {
         let mut value = None;
         for pair in self.pairs.get(..self.count.filter(|_| is_simple(parameter))?)? {
-            if same_bytes(pair.name, parameter.name.as_bytes()) && value.replace(pair.value).is_some() {
+            if same_bytes(pair.name, parameter.name.as_bytes())
+                && value.replace(pair.value).is_some()
+            {
                 return None;
             }
         }
@@ -133,8 +142,10 @@ mod tests {
     }
 
     fn text(random: &mut Random) -> String {
-        let pieces =
-            ["1", "0", "-", ".", "a", "true", "null", ",", "=", "é", "%31", "%", "+", " ", "\t", "\"", "\\", "\x7f"];
+        let pieces = [
+            "1", "0", "-", ".", "a", "true", "null", ",", "=", "é", "%31", "%", "+", " ", "\t",
+            "\"", "\\", "\x7f",
+        ];
         (0..random.below(3)).map(|_| random.one_of(&pieces)).collect()
     }
 
@@ -146,7 +157,11 @@ mod tests {
             let (parameter, raw) = (parameter(&mut random, place), text(&mut random));
             let (mut fast, mut general) = (String::new(), String::new());
             if push_text(&mut fast, &parameter, &raw) {
-                assert_eq!(unstyle::push_text(&mut general, &parameter, &raw), Ok(true), "{parameter:?} {raw}");
+                assert_eq!(
+                    unstyle::push_text(&mut general, &parameter, &raw),
+                    Ok(true),
+                    "{parameter:?} {raw}"
+                );
                 plain += 1;
             }
             assert_eq!(fast, general, "{parameter:?} {raw}");
@@ -162,14 +177,17 @@ mod tests {
             let mut query = String::new();
             let most = if random.percent(10) { 16 } else { 3 };
             for _ in 0..=random.below(most) {
-                query += random.one_of(&["a=", "&a=", "&a=", "&%61=", "&b=", "&b=", "&a", "&a[a]=", "&&", "&="]);
+                query += random.one_of(&[
+                    "a=", "&a=", "&a=", "&%61=", "&b=", "&b=", "&a", "&a[a]=", "&&", "&=",
+                ]);
                 query += &text(&mut random);
             }
             let mut short = ShortQuery::default();
             short.read(&query);
             let (mut fast, mut general) = (String::new(), String::new());
             if let Some(found) = short.push(&mut fast, &parameter) {
-                let expected = unstyle::push_pairs(&mut general, &parameter, &of_query(&query), &[parameter]);
+                let expected =
+                    unstyle::push_pairs(&mut general, &parameter, &of_query(&query), &[parameter]);
                 assert_eq!(found, expected, "{parameter:?} {query}");
                 plain += usize::from(found == Ok(true));
             }

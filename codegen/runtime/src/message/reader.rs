@@ -46,7 +46,9 @@ impl Faults {
     /// A sentence for each fault of a message with these fields.
     pub(crate) fn sentences(&self, fields: &[Parameter]) -> Vec<String> {
         let sentence = |fault: &FieldFault| {
-            let (noun, name) = fields.get(fault.index).map_or(("field", ""), |field| (field.place.noun(), field.name));
+            let (noun, name) = fields
+                .get(fault.index)
+                .map_or(("field", ""), |field| (field.place.noun(), field.name));
             let within = if fault.pointer.is_empty() { "" } else { " at " };
             format!("{noun} `{name}`{within}{} {}", fault.pointer, fault.message)
         };
@@ -78,7 +80,12 @@ impl<'t> FieldReader<'t> {
     #[cold]
     fn missing(&mut self) {
         let (index, message) = (self.index.saturating_sub(1), error_text::REQUIRED.to_owned());
-        self.missing.push(FieldFault { index, pointer: String::new(), message, kind: ViolationKind::Constraint });
+        self.missing.push(FieldFault {
+            index,
+            pointer: String::new(),
+            message,
+            kind: ViolationKind::Constraint,
+        });
     }
     fn bodies(&mut self, mode: Mode) -> Vec<Body> {
         let index = self.index;
@@ -87,7 +94,8 @@ impl<'t> FieldReader<'t> {
         if mode == Mode::Trial && self.fields.state(index) == State::Bytes {
             return vec![Body::empty()];
         }
-        let mut bodies = self.fields.bodies.lock().unwrap_or_else(std::sync::PoisonError::into_inner);
+        let mut bodies =
+            self.fields.bodies.lock().unwrap_or_else(std::sync::PoisonError::into_inner);
         bodies.extract_if(.., |(owner, _)| *owner == index).map(|(_, body)| body).collect()
     }
 }
@@ -101,10 +109,13 @@ impl<'t> Reader<'t> {
         }
         value
     }
-    /// The next field, if it was sent. A tolerant client reads `null` and the empty text as absent, unless they are valid.
+    /// The next field, if it was sent. A tolerant client reads `null` and the empty text as absent,
+    /// unless they are valid.
     pub fn optional(&mut self) -> Option<Value<'t>> {
         let value = self.fields.next().1?;
-        if value.is_tolerant() && matches!(value.tape.raw(value.node), "null" | r#""null""# | r#""""#) {
+        if value.is_tolerant()
+            && matches!(value.tape.raw(value.node), "null" | r#""null""# | r#""""#)
+        {
             self.fields.excuse = Some(value.excuse());
         }
         Some(value)
@@ -145,10 +156,18 @@ impl<'t> Reader<'t> {
     /// The whole response of a pass-through operation. It can only be taken once.
     pub fn passed(&mut self) -> Option<PassedResponse> {
         let Received::Passed(response) = &self.message.received else { return None };
-        response.lock().unwrap_or_else(std::sync::PoisonError::into_inner).take().map(|response| *response)
+        response
+            .lock()
+            .unwrap_or_else(std::sync::PoisonError::into_inner)
+            .take()
+            .map(|response| *response)
     }
     /// The content as server-sent events.
-    pub fn events<T: 'static>(&mut self, plain: bool, read: fn(Value<'_>) -> Option<T>) -> Option<Events<T>> {
+    pub fn events<T: 'static>(
+        &mut self,
+        plain: bool,
+        read: fn(Value<'_>) -> Option<T>,
+    ) -> Option<Events<T>> {
         self.framed_events(if plain { Framing::json().plain() } else { Framing::json() }, read)
     }
     /// The content as server-sent events with any framing.
@@ -177,12 +196,17 @@ impl<'t> Reader<'t> {
         self.fields.index += 1;
         let Received::Parts(parts) = &self.message.received else { return None };
         let tape = self.content.map(|value| value.tape);
-        let mut reader = Self { fields: FieldReader::new(parts, tape), content: None, variant: 0, ..*self };
+        let mut reader =
+            Self { fields: FieldReader::new(parts, tape), content: None, variant: 0, ..*self };
         let found = read(&mut reader);
         // missing parts are faults of the content
-        self.fields
-            .missing
-            .extend(reader.fields.missing.into_iter().map(|fault| FieldFault { index: PARTS + fault.index, ..fault }));
+        self.fields.missing.extend(
+            reader
+                .fields
+                .missing
+                .into_iter()
+                .map(|fault| FieldFault { index: PARTS + fault.index, ..fault }),
+        );
         found
     }
     /// The next part as bytes. Records a fault if it is missing.
@@ -200,8 +224,14 @@ impl<'t> Reader<'t> {
     }
     fn once(&mut self, bodies: Vec<Body>) -> Option<Body> {
         if bodies.len() > 1 {
-            let (index, message) = (self.fields.index.saturating_sub(1), error_text::REPEATED.to_owned());
-            self.fields.missing.push(FieldFault { index, pointer: String::new(), message, kind: ViolationKind::Shape });
+            let (index, message) =
+                (self.fields.index.saturating_sub(1), error_text::REPEATED.to_owned());
+            self.fields.missing.push(FieldFault {
+                index,
+                pointer: String::new(),
+                message,
+                kind: ViolationKind::Shape,
+            });
             return None;
         }
         bodies.into_iter().next()
@@ -262,8 +292,14 @@ impl Message {
         faults
     }
 
-    fn visit_json(&self, json: Option<&[u8]>, mode: Mode, visit: &mut dyn FnMut(&mut Reader<'_>)) -> Faults {
-        let unreadable = |error| Faults { fields: Vec::new(), content: Some(DecodeError::Syntax(error)) };
+    fn visit_json(
+        &self,
+        json: Option<&[u8]>,
+        mode: Mode,
+        visit: &mut dyn FnMut(&mut Reader<'_>),
+    ) -> Faults {
+        let unreadable =
+            |error| Faults { fields: Vec::new(), content: Some(DecodeError::Syntax(error)) };
         let content_tape = match json.map(|json| mode.scan(json)).transpose() {
             Ok(scanned) => scanned.map(|scanned| scanned.into_tape(mode)),
             Err(error) => return unreadable(error),
@@ -291,7 +327,12 @@ impl Message {
     }
 
     #[inline(never)]
-    fn faults(&self, missing: Vec<FieldFault>, tape: Option<&Tape<'_>>, content: Option<&Tape<'_>>) -> Faults {
+    fn faults(
+        &self,
+        missing: Vec<FieldFault>,
+        tape: Option<&Tape<'_>>,
+        content: Option<&Tape<'_>>,
+    ) -> Faults {
         let dirty = |tape: &&Tape<'_>| !tape.is_clean();
         let mut faults = Faults::default();
         if !self.fields.faults.is_empty() {
@@ -300,7 +341,8 @@ impl Message {
         if let Some(tape) = tape.filter(dirty) {
             faults.fields.extend(self.fields.faults_of(&tape.invalid()));
         }
-        let (parts, fields): (Vec<_>, Vec<_>) = missing.into_iter().partition(|fault| fault.index >= PARTS);
+        let (parts, fields): (Vec<_>, Vec<_>) =
+            missing.into_iter().partition(|fault| fault.index >= PARTS);
         if !fields.is_empty() {
             faults.fields.extend(fields);
         }
@@ -318,7 +360,11 @@ impl Message {
 
     /// Decodes the message.
     #[cfg(feature = "client")]
-    pub(crate) fn read<T>(&self, mode: Mode, read: fn(&mut Reader<'_>) -> Option<T>) -> Result<T, Faults> {
+    pub(crate) fn read<T>(
+        &self,
+        mode: Mode,
+        read: fn(&mut Reader<'_>) -> Option<T>,
+    ) -> Result<T, Faults> {
         let mut found = None;
         let faults = self.visit_in(mode, &mut |reader| found = read(reader));
         found.filter(|_| faults.is_empty()).ok_or(faults)
@@ -326,10 +372,16 @@ impl Message {
 }
 
 /// Turns faults in parts into faults of the content, with the name of the part in the pointer.
-fn of_parts(parts: &Fields, missing: Vec<FieldFault>, invalid: Option<&Invalid>) -> Option<DecodeError> {
+fn of_parts(
+    parts: &Fields,
+    missing: Vec<FieldFault>,
+    invalid: Option<&Invalid>,
+) -> Option<DecodeError> {
     let mut faults = parts.faults.clone();
     faults.extend(invalid.into_iter().flat_map(|invalid| parts.faults_of(invalid)));
-    faults.extend(missing.into_iter().map(|fault| FieldFault { index: fault.index - PARTS, ..fault }));
+    faults.extend(
+        missing.into_iter().map(|fault| FieldFault { index: fault.index - PARTS, ..fault }),
+    );
     if faults.is_empty() {
         return None;
     }

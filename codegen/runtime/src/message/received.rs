@@ -72,7 +72,8 @@ impl Received {
         };
         Self::Stream(Mutex::new(Some(body)))
     }
-    /// Reads complete content according to its media type. The error explains why that is impossible.
+    /// Reads complete content according to its media type. The error explains why that is
+    /// impossible.
     pub(crate) fn whole(bytes: Bytes, media: &Media, media_type: &str) -> Result<Self, String> {
         if bytes.is_empty() && !media.format.has_empty_value() {
             return Ok(Self::Absent);
@@ -80,14 +81,18 @@ impl Received {
         match media.format {
             Format::Json => Ok(Self::Json(json(bytes, media_type))),
             Format::Text(kind) => Ok(Self::Text(text(&charset::decode(&bytes, media_type)?, kind))),
-            Format::Form(fields) => Form::read(&charset::decode_form(&bytes, media_type)?, fields).map(Self::Form),
+            Format::Form(fields) => {
+                Form::read(&charset::decode_form(&bytes, media_type)?, fields).map(Self::Form)
+            }
             #[cfg(feature = "xml")]
             Format::Xml(document) => {
                 super::xml::read(&super::xml::decode(&bytes, media_type)?, document).map(Self::Text)
             }
             Format::Multipart(rules) => parts::read(&bytes, media_type, rules).map(Self::Parts),
             Format::Empty => Ok(Self::Text("null".to_owned())),
-            Format::Bytes | Format::Events { .. } | Format::Lines => Ok(Self::streamed(bytes.into(), Some(media_type))),
+            Format::Bytes | Format::Events { .. } | Format::Lines => {
+                Ok(Self::streamed(bytes.into(), Some(media_type)))
+            }
         }
     }
 }
@@ -123,7 +128,9 @@ impl Form {
                     form.text.push_str(&json);
                 }
                 Ok(false) => {}
-                Err(text @ parameter_text::PERCENT_ENCODING) => return Err(parameter_text::form(field.name, text)),
+                Err(text @ parameter_text::PERCENT_ENCODING) => {
+                    return Err(parameter_text::form(field.name, text));
+                }
                 Err(message) => form.fault(field, message),
             }
         }
@@ -135,7 +142,9 @@ impl Form {
     fn others(&mut self, fields: &[Parameter], pairs: &[Pair<'_>]) -> Result<(), String> {
         let others = Parameter::others_of(fields);
         let own = |name: &str| {
-            let exploded = |field: &Parameter| field.explode && field.style == Style::Form && field.kind.names(name);
+            let exploded = |field: &Parameter| {
+                field.explode && field.style == Style::Form && field.kind.names(name)
+            };
             fields.iter().any(|field| !field.is_others() && field.owns(name) || exploded(field))
         };
         let mut json = String::new();
@@ -162,7 +171,9 @@ impl Form {
             return found.map(DecodeError::Invalid);
         }
         let mut all = found.unwrap_or_default();
-        all.violations.retain(|violation| !self.faults.iter().any(|fault| fault.pointer == violation.pointer));
+        all.violations.retain(|violation| {
+            !self.faults.iter().any(|fault| fault.pointer == violation.pointer)
+        });
         all.violations.splice(0..0, self.faults.iter().cloned());
         Some(DecodeError::Invalid(all))
     }

@@ -10,7 +10,8 @@ pub(crate) fn scalar(value: Value<'_>) -> Option<Cow<'_, str>> {
     match value.kind() {
         JsonKind::Null => None,
         JsonKind::String => Some(value.tape.str(value.node)),
-        // write integral numbers without a fraction, so that readers that expect integers accept them
+        // write integral numbers without a fraction, so that readers that expect integers accept
+        // them
         _ => {
             let raw = value.tape.raw(value.node);
             Some(Cow::Borrowed(raw.strip_suffix(".0").unwrap_or(raw)))
@@ -27,9 +28,9 @@ enum Texts<'v> {
 
 fn texts(value: Value<'_>) -> Texts<'_> {
     match value.kind() {
-        JsonKind::Array => {
-            Texts::Items(value.tape.elements(value.node).filter_map(|item| scalar(value.at(item))).collect())
-        }
+        JsonKind::Array => Texts::Items(
+            value.tape.elements(value.node).filter_map(|item| scalar(value.at(item))).collect(),
+        ),
         JsonKind::Object => Texts::Members(members(value)),
         _ => Texts::One(scalar(value)),
     }
@@ -111,17 +112,38 @@ fn joined<'t>(
     }
 }
 
-fn push_members(out: &mut String, parameter: &Parameter, separator: &str, members: &[(Cow<'_, str>, Value<'_>)]) {
-    let texts: Vec<_> = members.iter().filter_map(|(name, value)| Some((&**name, scalar(*value)?))).collect();
+fn push_members(
+    out: &mut String,
+    parameter: &Parameter,
+    separator: &str,
+    members: &[(Cow<'_, str>, Value<'_>)],
+) {
+    let texts: Vec<_> =
+        members.iter().filter_map(|(name, value)| Some((&**name, scalar(*value)?))).collect();
     if parameter.explode && parameter.style == Style::Matrix {
         out.push(';');
-        return joined(out, parameter, ";", texts.iter().map(|(name, text)| (Some(*name), &**text)));
+        return joined(
+            out,
+            parameter,
+            ";",
+            texts.iter().map(|(name, text)| (Some(*name), &**text)),
+        );
     }
     if parameter.explode {
-        return joined(out, parameter, separator, texts.iter().map(|(name, text)| (Some(*name), &**text)));
+        return joined(
+            out,
+            parameter,
+            separator,
+            texts.iter().map(|(name, text)| (Some(*name), &**text)),
+        );
     }
     matrix_name(out, parameter, "");
-    joined(out, parameter, separator, texts.iter().flat_map(|(name, text)| [(None, *name), (None, &**text)]));
+    joined(
+        out,
+        parameter,
+        separator,
+        texts.iter().flat_map(|(name, text)| [(None, *name), (None, &**text)]),
+    );
 }
 
 /// The percent-encoded pairs of a parameter in a query, cookie or form.
@@ -142,7 +164,9 @@ pub(crate) fn pairs(parameter: &Parameter, value: Value<'_>) -> Vec<(String, Str
         return pairs;
     }
     match (parameter.style, texts(value)) {
-        (Style::Form | Style::Spaces | Style::Pipes, Texts::Items(items)) if parameter.explode && !items.is_empty() => {
+        (Style::Form | Style::Spaces | Style::Pipes, Texts::Items(items))
+            if parameter.explode && !items.is_empty() =>
+        {
             items.iter().map(|item| (name(), encode(item))).collect()
         }
         (Style::Form, Texts::Members(members)) if parameter.explode => {
@@ -153,7 +177,11 @@ pub(crate) fn pairs(parameter: &Parameter, value: Value<'_>) -> Vec<(String, Str
 }
 
 /// The pairs of a property of an exploded object: one, or one for each item.
-pub(crate) fn exploded(parameter: &Parameter, member: &str, value: Value<'_>) -> Vec<(String, String)> {
+pub(crate) fn exploded(
+    parameter: &Parameter,
+    member: &str,
+    value: Value<'_>,
+) -> Vec<(String, String)> {
     let pair = |text: &str| {
         let (mut name, mut out) = (String::new(), String::new());
         push_name(&mut name, parameter, member);

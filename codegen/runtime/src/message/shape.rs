@@ -16,13 +16,16 @@ pub enum Statuses {
 }
 
 impl Statuses {
-    /// Parses the forms that generated code uses: `404`, `"4XX"`, `"default"`, optionally after a name.
+    /// Parses the forms that generated code uses: `404`, `"4XX"`, `"default"`, optionally after a
+    /// name.
     pub const fn of(text: &str) -> Self {
         match text.as_bytes() {
             [.., b'"', hundreds, b'X', b'X', b'"'] => Self::Range(*hundreds - b'0'),
-            [.., hundreds @ b'0'..=b'9', tens, ones] => {
-                Self::Exact((*hundreds - b'0') as u16 * 100 + (*tens - b'0') as u16 * 10 + (*ones - b'0') as u16)
-            }
+            [.., hundreds @ b'0'..=b'9', tens, ones] => Self::Exact(
+                (*hundreds - b'0') as u16 * 100
+                    + (*tens - b'0') as u16 * 10
+                    + (*ones - b'0') as u16,
+            ),
             _ => Self::Default,
         }
     }
@@ -54,8 +57,8 @@ pub struct RequestSpec {
     pub method: &'static str,
     /// The path, with its parameters in braces.
     pub path: &'static str,
-    /// Paths of other operations that take precedence if the parameters have certain values: `/pets/mine` takes
-    /// precedence over `/pets/{id}`.
+    /// Paths of other operations that take precedence if the parameters have certain values:
+    /// `/pets/mine` takes precedence over `/pets/{id}`.
     pub rivals: &'static [&'static str],
     /// The alternatives of `security`, each a list of scheme names.
     pub security: &'static [&'static [&'static str]],
@@ -99,7 +102,14 @@ pub struct ResponseSpec {
 impl ResponseSpec {
     /// A response without a code.
     pub const fn plain(statuses: &str, fields: &'static [Parameter]) -> Self {
-        Self { statuses: Statuses::of(statuses), code: None, discriminator: "", fields, retry: None, effect: None }
+        Self {
+            statuses: Statuses::of(statuses),
+            code: None,
+            discriminator: "",
+            fields,
+            retry: None,
+            effect: None,
+        }
     }
     /// The media types; empty if there is no body.
     pub(crate) fn media(&self) -> &'static [Media] {
@@ -173,7 +183,8 @@ pub trait Request {
 pub trait Response {
     /// The descriptions of the responses, in the order of the variants.
     const SPECS: &'static [ResponseSpec];
-    /// For each successful response, the Rust types of its [fields](ResponseSpec::fields), as they are written.
+    /// For each successful response, the Rust types of its [fields](ResponseSpec::fields), as they
+    /// are written.
     const FIELD_TYPES: &'static [&'static [&'static str]] = &[];
 }
 

@@ -1,6 +1,8 @@
-//! `Debug` output of requests and responses, which ends up in logs and therefore has no credentials.
+//! `Debug` output of requests and responses, which ends up in logs and therefore has no
+//! credentials.
 //!
-//! Any header field or body can hold one, so those that no contract describes are shown by their names and lengths.
+//! Any header field or body can hold one, so those that no contract describes are shown by their
+//! names and lengths.
 
 use super::{Parameter, Place, RequestSpec, ResponseSpec, Statuses};
 use crate::body::PassedResponse;
@@ -26,7 +28,12 @@ impl fmt::Debug for Length<'_> {
 }
 
 /// Formats the fields of a request by the names in the contract, and hides secrets.
-pub fn show(name: &str, spec: &RequestSpec, fields: &[&dyn fmt::Debug], f: &mut fmt::Formatter<'_>) -> fmt::Result {
+pub fn show(
+    name: &str,
+    spec: &RequestSpec,
+    fields: &[&dyn fmt::Debug],
+    f: &mut fmt::Formatter<'_>,
+) -> fmt::Result {
     let mut output = f.debug_struct(name);
     for (value, rule) in fields.iter().zip(spec.fields) {
         let name = if rule.place == Place::Body { "body" } else { rule.name };
@@ -54,7 +61,10 @@ impl fmt::Debug for ShownVariant<'_> {
         if let ([], [body]) = (self.fields, self.values) {
             return f.debug_tuple(self.name).field(body).finish();
         }
-        let spec = self.specs.iter().find(|spec| spec.code.is_none() && spec.statuses == Statuses::of(self.statuses));
+        let spec = self
+            .specs
+            .iter()
+            .find(|spec| spec.code.is_none() && spec.statuses == Statuses::of(self.statuses));
         let mut output = f.debug_struct(self.name);
         for (index, (field, value)) in self.fields.iter().zip(self.values).enumerate() {
             let is_hidden = spec.and_then(|spec| spec.fields.get(index)).is_some_and(is_secret);
@@ -82,13 +92,15 @@ impl fmt::Debug for Redacted {
 }
 
 fn is_secret(rule: &Parameter) -> bool {
-    let is_named_as_secret = matches!(rule.place, Place::Header | Place::Query) && names_credential(rule.name);
+    let is_named_as_secret =
+        matches!(rule.place, Place::Header | Place::Query) && names_credential(rule.name);
     rule.secret || rule.place == Place::Cookie || is_named_as_secret
 }
 
 /// Many documents declare a credential as an ordinary parameter, so that only its name reveals it.
 fn names_credential(name: &str) -> bool {
-    const WORDS: [&str; 6] = ["apikey", "authorization", "cookie", "password", "secret", "signature"];
+    const WORDS: [&str; 6] =
+        ["apikey", "authorization", "cookie", "password", "secret", "signature"];
     let letters = name.to_ascii_lowercase().replace(['-', '_'], "");
     let is_token = letters.ends_with("token") && !letters.ends_with("pagetoken");
     is_token || WORDS.iter().any(|word| letters.contains(word))

@@ -27,7 +27,8 @@ enum State {
     Epilogue,
 }
 
-/// Takes chunks and returns pieces. It keeps only what may be the start of a boundary or of a header section.
+/// Takes chunks and returns pieces. It keeps only what may be the start of a boundary or of a
+/// header section.
 pub(crate) struct Splitter {
     /// A line break, two hyphens and the boundary.
     delimiter: Finder<'static>,
@@ -38,13 +39,17 @@ pub(crate) struct Splitter {
 
 impl Splitter {
     pub(crate) fn new(media_type: &str) -> Result<Self, &'static str> {
-        let boundary = parameter(media_type, "boundary").filter(|boundary| (1..=70).contains(&boundary.len()));
-        let delimiter = Finder::new(&format!("\r\n--{}", boundary.ok_or(parameter_text::NO_BOUNDARY)?)).into_owned();
+        let boundary =
+            parameter(media_type, "boundary").filter(|boundary| (1..=70).contains(&boundary.len()));
+        let delimiter =
+            Finder::new(&format!("\r\n--{}", boundary.ok_or(parameter_text::NO_BOUNDARY)?))
+                .into_owned();
         Ok(Self { delimiter, buffer: Bytes::new(), state: State::Start, parts: 0 })
     }
 
     pub(crate) fn push(&mut self, chunk: Bytes) {
-        self.buffer = if self.buffer.is_empty() { chunk } else { [&*self.buffer, &*chunk].concat().into() };
+        self.buffer =
+            if self.buffer.is_empty() { chunk } else { [&*self.buffer, &*chunk].concat().into() };
     }
 
     /// Checks that the body may end here.
@@ -72,7 +77,9 @@ impl Splitter {
                     let is_content = matches!(self.state, State::Content);
                     let bytes = self.until_delimiter();
                     match self.state {
-                        _ if is_content && !bytes.is_empty() => return Ok(Some(Piece::Content(bytes))),
+                        _ if is_content && !bytes.is_empty() => {
+                            return Ok(Some(Piece::Content(bytes)));
+                        }
                         State::AfterBoundary => State::AfterBoundary,
                         _ => return Ok(None),
                     }
@@ -112,10 +119,16 @@ impl Splitter {
     fn head(&mut self) -> Result<Option<Bytes>, String> {
         let allowed = self.buffer.get(..MAX_HEAD).unwrap_or(&self.buffer);
         let Some(blank) = memmem::find(allowed, b"\r\n\r\n") else {
-            return if allowed.len() < MAX_HEAD { Ok(None) } else { Err(parameter_text::LONG_PART_HEAD.to_owned()) };
+            return if allowed.len() < MAX_HEAD {
+                Ok(None)
+            } else {
+                Err(parameter_text::LONG_PART_HEAD.to_owned())
+            };
         };
         // in a part without content, the empty line can be the line break of the delimiter
-        let Some(window) = self.buffer.get(..blank + 2 + self.delimiter.needle().len()) else { return Ok(None) };
+        let Some(window) = self.buffer.get(..blank + 2 + self.delimiter.needle().len()) else {
+            return Ok(None);
+        };
         let empty_line = match self.delimiter.find(window) {
             None => 4,
             Some(at) if at == blank + 2 => 2,

@@ -15,10 +15,16 @@ const MEMBERS: &[(&str, Kind)] = &[("R", Kind::Whole), ("G", Kind::Whole), ("B",
 fn written(parameter: Parameter, json: &str) -> String {
     let tape = Tape::new(json.as_bytes()).unwrap();
     match parameter.place {
-        Place::Path | Place::Header => restyle::text(&parameter, Value::root(&tape)).unwrap_or_default(),
+        Place::Path | Place::Header => {
+            restyle::text(&parameter, Value::root(&tape)).unwrap_or_default()
+        }
         _ => {
             let pairs = restyle::pairs(&parameter, Value::root(&tape));
-            pairs.iter().map(|(name, value)| format!("{name}={value}")).collect::<Vec<_>>().join("&")
+            pairs
+                .iter()
+                .map(|(name, value)| format!("{name}={value}"))
+                .collect::<Vec<_>>()
+                .join("&")
         }
     }
 }
@@ -78,7 +84,11 @@ fn the_examples_of_the_specification() {
         (query.pipes(), ARRAY, "color=blue%7Cblack%7Cbrown"),
         (query.pipes(), OBJECT, "color=R%7C100%7CG%7C200%7CB%7C150"),
         (query.deep(), OBJECT, "color%5BR%5D=100&color%5BG%5D=200&color%5BB%5D=150"),
-        (query.content("application/json"), OBJECT, "color=%7B%22R%22%3A100%2C%22G%22%3A200%2C%22B%22%3A150%7D"),
+        (
+            query.content("application/json"),
+            OBJECT,
+            "color=%7B%22R%22%3A100%2C%22G%22%3A200%2C%22B%22%3A150%7D",
+        ),
         (Parameter::header("color"), ARRAY, "blue,black,brown"),
         (Parameter::header("color").exploded(), OBJECT, "R=100,G=200,B=150"),
     ] {
@@ -118,23 +128,33 @@ fn spellings_of_others_are_read() {
         assert_eq!(read(parameter, text), json, "{parameter:?} {text}");
     }
     assert_eq!(read(Parameter::path("c").label(), "blue"), "must begin with a dot");
-    assert_eq!(read(Parameter::path("c").matrix(), ";d=1"), "must begin with a semicolon and its name");
+    assert_eq!(
+        read(Parameter::path("c").matrix(), ";d=1"),
+        "must begin with a semicolon and its name"
+    );
 }
 
 #[test]
 fn nothing_is_left_out_that_can_be_said() {
     let deep = Parameter::query("c").object(&[], None).deep();
     let json = r#"{"a":{"b":["x","y"],"c":null},"d":true}"#;
-    assert_eq!(written(deep, json), "c%5Ba%5D%5Bb%5D%5B0%5D=x&c%5Ba%5D%5Bb%5D%5B1%5D=y&c%5Bd%5D=true");
+    assert_eq!(
+        written(deep, json),
+        "c%5Ba%5D%5Bb%5D%5B0%5D=x&c%5Ba%5D%5Bb%5D%5B1%5D=y&c%5Bd%5D=true"
+    );
     assert_eq!(written(Parameter::query("c").reserved(), r#""a/b?c&d #""#), "c=a/b?c%26d%20%23");
     assert_eq!(written(Parameter::query("c"), "null"), "");
-    assert_eq!(written(Parameter::query("c").array(&Kind::Bare).flat(), "[150.0,0.5,10]"), "c=150,0.5,10");
+    assert_eq!(
+        written(Parameter::query("c").array(&Kind::Bare).flat(), "[150.0,0.5,10]"),
+        "c=150,0.5,10"
+    );
     assert_eq!(written(Parameter::query("c").array(&Kind::Text), "[]"), "c=");
 }
 
 #[test]
 fn a_hundred_thousand_properties_are_read() {
-    let many = |name: &dyn Fn(usize) -> String| (0..100_000).map(name).collect::<Vec<_>>().join("&");
+    let many =
+        |name: &dyn Fn(usize) -> String| (0..100_000).map(name).collect::<Vec<_>>().join("&");
     let deep = many(&|index| format!("c[k{index}]=1"));
     let rest = many(&|index| format!("k{index}=1"));
     let object = Parameter::field("c").object(&[], Some(&Kind::Text));
@@ -159,6 +179,10 @@ fn the_style_cookie_neither_encodes_nor_decodes() {
         (map, r#"{"a=b":"c"}"#, true),
     ] {
         let tape = Tape::new(json.as_bytes()).unwrap();
-        assert_eq!(super::unsaid::objection(&parameter, Value::root(&tape)).is_some(), is_refused, "{json}");
+        assert_eq!(
+            super::unsaid::objection(&parameter, Value::root(&tape)).is_some(),
+            is_refused,
+            "{json}"
+        );
     }
 }

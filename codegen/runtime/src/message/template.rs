@@ -1,7 +1,7 @@
 //! Path templates: which part of a path belongs to which parameter.
 //!
-//! Only characters that are written as they are can separate parameters. `%3A` is always part of a value, so
-//! `/pets/7%3Aarchive` has the path `/pets/{id}`, and not `/pets/{id}:archive`.
+//! Only characters that are written as they are can separate parameters. `%3A` is always part of a
+//! value, so `/pets/7%3Aarchive` has the path `/pets/{id}`, and not `/pets/{id}:archive`.
 
 #[cfg(feature = "server")]
 use super::percent::{Plus, decode};
@@ -38,7 +38,8 @@ fn braced(segment: &'static str) -> Option<(&'static str, &'static str, &'static
     Some((literal, parameter, after))
 }
 
-/// Finds the values of the parameters in a segment. Each gets at least one character and as few as possible.
+/// Finds the values of the parameters in a segment. Each gets at least one character and as few as
+/// possible.
 pub(crate) fn capture<'s>(parts: &[Part], segment: &'s str, captures: &mut Vec<&'s str>) -> bool {
     let mut rest = segment;
     let mut parts = parts.iter().peekable();
@@ -57,7 +58,11 @@ pub(crate) fn capture<'s>(parts: &[Part], segment: &'s str, captures: &mut Vec<&
                 let last = parts.clone().nth(1).is_none();
                 let first = rest.char_indices().nth(1).map_or(rest.len(), |(at, _)| at);
                 let tail = rest.get(first..).unwrap_or_default();
-                let found = if last { tail.strip_suffix(literal).map(str::len) } else { tail.find(literal) };
+                let found = if last {
+                    tail.strip_suffix(literal).map(str::len)
+                } else {
+                    tail.find(literal)
+                };
                 let Some(length) = found.filter(|_| !rest.is_empty()) else { return false };
                 let (value, after) = rest.split_at(first + length);
                 captures.push(value);
@@ -68,7 +73,8 @@ pub(crate) fn capture<'s>(parts: &[Part], segment: &'s str, captures: &mut Vec<&
     rest.is_empty()
 }
 
-/// Decodes letters, digits and `-._~`, which mean the same with and without encoding: `%7Ea%3a` becomes `~a%3a`.
+/// Decodes letters, digits and `-._~`, which mean the same with and without encoding: `%7Ea%3a`
+/// becomes `~a%3a`.
 #[cfg(feature = "server")]
 pub(crate) fn normal(path: &str) -> Cow<'_, str> {
     if !path.contains('%') {
@@ -80,8 +86,10 @@ pub(crate) fn normal(path: &str) -> Cow<'_, str> {
         let (clean, encoded) = rest.split_at(at);
         out.push_str(clean);
         let length = encoded.len().min(3);
-        let plain =
-            encoded.get(..length).and_then(|text| decode(text, Plus::Itself)).and_then(|text| text.chars().next());
+        let plain = encoded
+            .get(..length)
+            .and_then(|text| decode(text, Plus::Itself))
+            .and_then(|text| text.chars().next());
         let plain = plain.filter(|c| c.is_ascii_alphanumeric() || "-._~".contains(*c));
         out.push(plain.unwrap_or('%'));
         rest = encoded.get(plain.map_or(1, |_| length)..).unwrap_or_default();
@@ -90,11 +98,15 @@ pub(crate) fn normal(path: &str) -> Cow<'_, str> {
     Cow::Owned(out)
 }
 
-/// The parameter that a server would read differently, because its value contains text that separates parameters: in
-/// `/compare/{base}...{head}`, the base `a...b` would be read as `a`.
+/// The parameter that a server would read differently, because its value contains text that
+/// separates parameters: in `/compare/{base}...{head}`, the base `a...b` would be read as `a`.
 #[cfg(feature = "client")]
-pub(crate) fn misread(path: &'static str, values: &[(&'static str, String)]) -> Option<&'static str> {
-    let value = |name: &str| values.iter().find(|(own, _)| *own == name).map_or("", |(_, value)| value);
+pub(crate) fn misread(
+    path: &'static str,
+    values: &[(&'static str, String)],
+) -> Option<&'static str> {
+    let value =
+        |name: &str| values.iter().find(|(own, _)| *own == name).map_or("", |(_, value)| value);
     // the text around a single parameter cannot be mistaken for a part of its value
     let ambiguous = path.split('/').filter(|segment| segment.matches('{').count() > 1);
     ambiguous.map(parts).find_map(|parts| {
@@ -107,8 +119,13 @@ pub(crate) fn misread(path: &'static str, values: &[(&'static str, String)]) -> 
         if !capture(&parts, &segment, &mut read) {
             return None;
         }
-        let names = parts.iter().filter_map(|part| if let Part::Parameter(name) = part { Some(*name) } else { None });
-        names.enumerate().find(|(index, name)| read.get(*index) != Some(&value(name))).map(|(_, name)| name)
+        let names = parts
+            .iter()
+            .filter_map(|part| if let Part::Parameter(name) = part { Some(*name) } else { None });
+        names
+            .enumerate()
+            .find(|(index, name)| read.get(*index) != Some(&value(name)))
+            .map(|(_, name)| name)
     })
 }
 
@@ -123,7 +140,8 @@ fn fits_as_written(path: &str, template: &'static str) -> bool {
     let (mut segments, mut templates) = (path.split('/'), template.split('/'));
     loop {
         match (segments.next(), templates.next()) {
-            (Some(segment), Some(template)) if capture(&parts(template), segment, &mut Vec::new()) => {}
+            (Some(segment), Some(template))
+                if capture(&parts(template), segment, &mut Vec::new()) => {}
             (None, None) => return true,
             _ => return false,
         }
@@ -137,7 +155,8 @@ mod tests {
     #[test]
     fn separators_in_values() {
         let check = |path, values: &[(&'static str, &str)], expected| {
-            let values: Vec<_> = values.iter().map(|(name, value)| (*name, (*value).to_owned())).collect();
+            let values: Vec<_> =
+                values.iter().map(|(name, value)| (*name, (*value).to_owned())).collect();
             assert_eq!(misread(path, &values), expected, "{path} {values:?}");
         };
         let range = "/compare/{base}...{head}";

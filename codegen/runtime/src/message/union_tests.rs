@@ -1,5 +1,5 @@
-//! Unions and brackets in parameters: written values are read back unchanged, and text that no client writes is
-//! rejected.
+//! Unions and brackets in parameters: written values are read back unchanged, and text that no
+//! client writes is rejected.
 
 use super::pairs::of_query;
 use super::unstyle::{push_pairs, push_text};
@@ -9,10 +9,13 @@ use crate::value::Value;
 
 const TEXTS: Kind = Kind::Array(&Kind::Text);
 const TEXT_OR_LIST: &[Kind] = &[Kind::Text, TEXTS];
-const NUMBER_OR_RANGE: &[Kind] = &[Kind::Whole, Kind::Object(&[("gt", Kind::Whole), ("lt", Kind::Whole)], None)];
+const NUMBER_OR_RANGE: &[Kind] =
+    &[Kind::Whole, Kind::Object(&[("gt", Kind::Whole), ("lt", Kind::Whole)], None)];
 const MAP_OR_EMPTY: &[Kind] = &[Kind::Words(&[""]), Kind::Object(&[], Some(&Kind::Text))];
-const ITEM: Kind =
-    Kind::Object(&[("price", Kind::Text), ("quantity", Kind::Whole), ("tags", TEXTS), ("metadata", METADATA)], None);
+const ITEM: Kind = Kind::Object(
+    &[("price", Kind::Text), ("quantity", Kind::Whole), ("tags", TEXTS), ("metadata", METADATA)],
+    None,
+);
 const METADATA: Kind = Kind::Either(MAP_OR_EMPTY);
 const ITEMS_OR_EMPTY: &[Kind] = &[Kind::Words(&[""]), Kind::Array(&ITEM)];
 
@@ -21,10 +24,16 @@ fn written(parameter: Parameter, json: &str) -> Result<String, &'static str> {
     let value = Value::root(&tape);
     match (unsaid::objection(&parameter, value), parameter.place) {
         (Some(objection), _) => Err(objection),
-        (None, Place::Path | Place::Header) => Ok(restyle::text(&parameter, value).unwrap_or_default()),
+        (None, Place::Path | Place::Header) => {
+            Ok(restyle::text(&parameter, value).unwrap_or_default())
+        }
         (None, _) => {
             let pairs = restyle::pairs(&parameter, value);
-            Ok(pairs.iter().map(|(name, value)| format!("{name}={value}")).collect::<Vec<_>>().join("&"))
+            Ok(pairs
+                .iter()
+                .map(|(name, value)| format!("{name}={value}"))
+                .collect::<Vec<_>>()
+                .join("&"))
         }
     }
 }
@@ -104,11 +113,27 @@ fn unrepresentable_values_are_not_written() {
         (query().array(&Kind::Guess), r#"["a",null]"#, "contains null among its items"),
         (deep, r#"[{"tags":[null]}]"#, "contains null among its items"),
         (deep, r#"[{"metadata":{"a[b":"x"}}]"#, "contains a name that is empty or has brackets"),
-        (query().either(MAP_OR_EMPTY).deep(), r#"{"":"x"}"#, "contains a name that is empty or has brackets"),
-        (query().guess().deep(), r#"{"0":"x"}"#, "contains names that would be read as item numbers"),
+        (
+            query().either(MAP_OR_EMPTY).deep(),
+            r#"{"":"x"}"#,
+            "contains a name that is empty or has brackets",
+        ),
+        (
+            query().guess().deep(),
+            r#"{"0":"x"}"#,
+            "contains names that would be read as item numbers",
+        ),
         (query().guess().deep(), &seventeen, "is nested too deeply"),
-        (Parameter::header("c").either(TEXT_OR_LIST), r#""a,b""#, "contains the separator of its items"),
-        (query().either(TEXT_OR_LIST).flat().reserved(), r#""a,b""#, "contains the separator of its items"),
+        (
+            Parameter::header("c").either(TEXT_OR_LIST),
+            r#""a,b""#,
+            "contains the separator of its items",
+        ),
+        (
+            query().either(TEXT_OR_LIST).flat().reserved(),
+            r#""a,b""#,
+            "contains the separator of its items",
+        ),
     ] {
         assert_eq!(written(parameter, json), Err(objection), "{parameter:?} {json}");
     }
@@ -127,7 +152,11 @@ fn spellings_of_others_are_read() {
         (texts, "c[]=a&c[]=b", r#"["a","b"]"#),
         (texts, "c[1]=b&c[0]=a", r#"["a","b"]"#),
         (texts, "c=", "[]"),
-        (items, "c[][price]=x&c[][quantity]=1&c[][price]=y", r#"[{"price":"x","quantity":1},{"price":"y"}]"#),
+        (
+            items,
+            "c[][price]=x&c[][quantity]=1&c[][price]=y",
+            r#"[{"price":"x","quantity":1},{"price":"y"}]"#,
+        ),
         (items, "c[][tags][]=a&c[][tags][]=b", r#"[{"tags":["a","b"]}]"#),
         (items, "c[0][tags]=a&c[0][tags]=b", r#"[{"tags":["a","b"]}]"#),
         (query().either(NUMBER_OR_RANGE).deep(), "c[x][y]=1", r#"{"x":{"y":1}}"#),
@@ -177,7 +206,8 @@ fn malformed_requests() {
 #[test]
 fn a_hundred_thousand_items_are_read() {
     let items = query().either(ITEMS_OR_EMPTY).deep();
-    let many = |name: &dyn Fn(usize) -> String| (0..100_000).map(name).collect::<Vec<_>>().join("&");
+    let many =
+        |name: &dyn Fn(usize) -> String| (0..100_000).map(name).collect::<Vec<_>>().join("&");
     // An algorithm that compares all pairs would take minutes.
     assert!(read(items, &many(&|index| format!("c[{index}][price]=x"))).len() > 1_000_000);
     assert!(read(items, &many(&|_| "c[][price]=x".to_owned())).len() > 1_000_000);

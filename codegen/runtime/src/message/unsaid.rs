@@ -1,5 +1,5 @@
-//! Values that a style cannot represent. They are rejected before sending, because the server would read a different
-//! value.
+//! Values that a style cannot represent. They are rejected before sending, because the server would
+//! read a different value.
 
 use super::deep::{MAX_DEPTH, member, shaped};
 use super::percent::is_cookie_octet;
@@ -27,7 +27,8 @@ pub(crate) fn objection(parameter: &Parameter, value: Value<'_>) -> Option<&'sta
     }
 }
 
-/// Without percent-encoding, a `;` would begin another cookie. Commas separate the items of a list, so they pass.
+/// Without percent-encoding, a `;` would begin another cookie. Commas separate the items of a list,
+/// so they pass.
 fn fits_into_cookies(parameter: &Parameter, value: Value<'_>) -> bool {
     pairs(parameter, value).iter().all(|(name, text)| {
         name.bytes().all(|byte| is_cookie_octet(byte) && byte != b'=')
@@ -45,7 +46,8 @@ fn list(kind: Kind, value: Value<'_>) -> Option<&'static str> {
 
 /// Whether a string contains the separator of its style, which cannot be escaped.
 fn divides(parameter: &Parameter, value: Value<'_>) -> bool {
-    let bare = parameter.place == Place::Header || (parameter.reserved || parameter.is_verbatim) && !parameter.explode;
+    let bare = parameter.place == Place::Header
+        || (parameter.reserved || parameter.is_verbatim) && !parameter.explode;
     let separator = match parameter.style {
         Style::Spaces => ' ',
         Style::Pipes => '|',
@@ -55,7 +57,9 @@ fn divides(parameter: &Parameter, value: Value<'_>) -> bool {
     let holds = |value| scalar(value).is_some_and(|text| text.contains(separator));
     match value.kind() {
         JsonKind::Array => value.tape.elements(value.node).any(|item| holds(value.at(item))),
-        JsonKind::Object => members(value).iter().any(|(name, value)| name.contains(separator) || holds(*value)),
+        JsonKind::Object => {
+            members(value).iter().any(|(name, value)| name.contains(separator) || holds(*value))
+        }
         // a text that contains the separator would be read as a list
         _ => !parameter.kind.is_scalar() && holds(value),
     }

@@ -19,9 +19,10 @@ pub(crate) fn push_text(out: &mut String, parameter: &Parameter, raw: &str) -> F
         return if is_json(&text) { Ok(true) } else { Err(parameter_text::JSON) };
     }
     let (raw, separator) = match parameter.style {
-        Style::Label => {
-            (raw.strip_prefix('.').ok_or(parameter_text::LABEL)?, if parameter.explode { "." } else { "," })
-        }
+        Style::Label => (
+            raw.strip_prefix('.').ok_or(parameter_text::LABEL)?,
+            if parameter.explode { "." } else { "," },
+        ),
         Style::Matrix => return push_matrix(out, parameter, raw),
         Style::Spaces => (raw, " "),
         Style::Pipes => (raw, "|"),
@@ -35,8 +36,8 @@ pub(crate) fn push_text(out: &mut String, parameter: &Parameter, raw: &str) -> F
     push_one_or_several(out, parameter, &split(raw, separator))
 }
 
-/// Whether percent-encoded commas separate items, as some browsers send them. That is unambiguous only for numbers and
-/// objects.
+/// Whether percent-encoded commas separate items, as some browsers send them. That is unambiguous
+/// only for numbers and objects.
 fn is_apart_where_encoded(kind: Kind, raw: &str) -> bool {
     match kind {
         Kind::Array(Kind::Whole | Kind::Bare) => true,
@@ -72,9 +73,11 @@ fn push_matrix(out: &mut String, parameter: &Parameter, raw: &str) -> Found {
     }
     match (kind.items(), parameter.explode) {
         (None, true) => push_several(out, parameter, &split(raw, ";")),
-        (Some(_), true) => {
-            push_one_or_several(out, parameter, &raw.split(';').map(own).collect::<Result<Vec<_>, _>>()?)
-        }
+        (Some(_), true) => push_one_or_several(
+            out,
+            parameter,
+            &raw.split(';').map(own).collect::<Result<Vec<_>, _>>()?,
+        ),
         (_, false) => push_one_or_several(out, parameter, &split(own(raw)?, ",")),
     }
 }
@@ -86,8 +89,16 @@ fn split<'r>(raw: &'r str, separator: &str) -> Vec<&'r str> {
     }
     match separator {
         " " => raw.split("%20").flat_map(|part| part.split(['+', ' '])).collect(),
-        "%2C" => raw.split("%2C").flat_map(|part| part.split("%2c")).flat_map(|part| part.split(',')).collect(),
-        "|" => raw.split("%7C").flat_map(|part| part.split("%7c")).flat_map(|part| part.split('|')).collect(),
+        "%2C" => raw
+            .split("%2C")
+            .flat_map(|part| part.split("%2c"))
+            .flat_map(|part| part.split(','))
+            .collect(),
+        "|" => raw
+            .split("%7C")
+            .flat_map(|part| part.split("%7c"))
+            .flat_map(|part| part.split('|'))
+            .collect(),
         separator => raw.split(separator).collect(),
     }
 }
@@ -95,8 +106,12 @@ fn split<'r>(raw: &'r str, separator: &str) -> Vec<&'r str> {
 /// Writes an array or an object whose texts are already separated.
 fn push_several(out: &mut String, parameter: &Parameter, texts: &[&str]) -> Found {
     if parameter.kind.items().is_some() {
-        let texts = texts.iter().map(|text| text_of(parameter, text)).collect::<Result<Vec<_>, _>>()?;
-        let item = parameter.kind.items_of(&texts.iter().map(|text| &**text)).ok_or(parameter_text::PAIRS)?;
+        let texts =
+            texts.iter().map(|text| text_of(parameter, text)).collect::<Result<Vec<_>, _>>()?;
+        let item = parameter
+            .kind
+            .items_of(&texts.iter().map(|text| &**text))
+            .ok_or(parameter_text::PAIRS)?;
         out.push('[');
         for (index, text) in texts.iter().enumerate() {
             comma(out, index);
@@ -107,7 +122,9 @@ fn push_several(out: &mut String, parameter: &Parameter, texts: &[&str]) -> Foun
     }
     let exploded = parameter.explode && !matches!(parameter.style, Style::Spaces | Style::Pipes);
     let split = |text: &&'_ str| {
-        text.split_once('=').map(|(name, value)| (name.to_owned(), value.to_owned())).ok_or(parameter_text::PAIRS)
+        text.split_once('=')
+            .map(|(name, value)| (name.to_owned(), value.to_owned()))
+            .ok_or(parameter_text::PAIRS)
     };
     let pairs: Vec<(String, String)> = if exploded {
         texts.iter().map(split).collect::<Result<_, _>>()?
@@ -127,7 +144,12 @@ fn push_several(out: &mut String, parameter: &Parameter, texts: &[&str]) -> Foun
     Ok(true)
 }
 
-fn push_member(out: &mut String, parameter: &Parameter, name: &str, raw: &str) -> Result<(), &'static str> {
+fn push_member(
+    out: &mut String,
+    parameter: &Parameter,
+    name: &str,
+    raw: &str,
+) -> Result<(), &'static str> {
     push_quoted(out, name);
     out.push(':');
     parameter.kind.member(name).push(out, &text_of(parameter, raw)?);
@@ -143,8 +165,12 @@ fn comma(out: &mut String, index: usize) {
 /// Decodes the text.
 fn text_of<'r>(parameter: &Parameter, raw: &'r str) -> Result<Cow<'r, str>, &'static str> {
     match parameter.place {
-        Place::Header | Place::Part | Place::Body | Place::Status => Ok(Cow::Borrowed(raw.trim_matches([' ', '\t']))),
-        Place::Query | Place::Field => decode(raw, Plus::Space).ok_or(parameter_text::PERCENT_ENCODING),
+        Place::Header | Place::Part | Place::Body | Place::Status => {
+            Ok(Cow::Borrowed(raw.trim_matches([' ', '\t'])))
+        }
+        Place::Query | Place::Field => {
+            decode(raw, Plus::Space).ok_or(parameter_text::PERCENT_ENCODING)
+        }
         Place::Path => decode(raw, Plus::Itself).ok_or(parameter_text::PERCENT_ENCODING),
         Place::Cookie if parameter.is_verbatim => Ok(Cow::Borrowed(raw)),
         // cookies may contain `%`, and need not be encoded
@@ -152,21 +178,30 @@ fn text_of<'r>(parameter: &Parameter, raw: &'r str) -> Result<Cow<'r, str>, &'st
     }
 }
 
-/// Writes the JSON of a parameter in a query, cookie or form. `others` are the parameters that pairs may belong to as
-/// well.
-pub(crate) fn push_pairs(out: &mut String, parameter: &Parameter, pairs: &[Pair<'_>], others: &[Parameter]) -> Found {
+/// Writes the JSON of a parameter in a query, cookie or form. `others` are the parameters that
+/// pairs may belong to as well.
+pub(crate) fn push_pairs(
+    out: &mut String,
+    parameter: &Parameter,
+    pairs: &[Pair<'_>],
+    others: &[Parameter],
+) -> Found {
     if parameter.style == Style::Deep {
         return super::deep::push(out, parameter, pairs);
     }
     match (parameter.kind.object(), parameter.style) {
         (Some((_, rest)), Style::Form) if parameter.explode => {
-            let other = |name: &str| others.iter().any(|other| other.place == parameter.place && other.owns(name));
+            let other = |name: &str| {
+                others.iter().any(|other| other.place == parameter.place && other.owns(name))
+            };
             let own = |name: &str| parameter.kind.names(name) || (rest.is_some() && !other(name));
             let members = pairs.iter().filter(|pair| own(&pair.name));
             // alternatives other than the object use the name of the parameter itself
             match (push_exploded_object(out, parameter, members)?, parameter.kind) {
                 (found, Kind::Object(..)) => Ok(found),
-                (true, _) if pairs.iter().any(|pair| pair.name == parameter.name) => Err(parameter_text::MIXED),
+                (true, _) if pairs.iter().any(|pair| pair.name == parameter.name) => {
+                    Err(parameter_text::MIXED)
+                }
                 (true, _) => Ok(true),
                 (false, _) => push_named(out, parameter, pairs),
             }
@@ -182,7 +217,8 @@ fn push_named(out: &mut String, parameter: &Parameter, pairs: &[Pair<'_>]) -> Fo
     if parameter.explode && parameter.kind.items().is_some() {
         let mut texts: Vec<_> = std::iter::once(first).chain(named).collect();
         if let (Place::Field, Kind::Array(item)) = (parameter.place, parameter.kind) {
-            texts = texts.into_iter().filter_map(|text| super::controls::value(*item, text)).collect();
+            texts =
+                texts.into_iter().filter_map(|text| super::controls::value(*item, text)).collect();
         }
         return push_one_or_several(out, parameter, if texts == [""] { &[] } else { &texts });
     }

@@ -1,8 +1,8 @@
 //! Rust types that the user chose for a format or a schema, such as `rust_decimal::Decimal`.
 //!
-//! They belong to other crates, so they cannot implement [`Decode`](crate::Decode) and [`Encode`]. A declaration
-//! therefore names both conversions: a method of [`Value`](crate::Value), and after `as` a [`View`] with the same shape
-//! as the type.
+//! They belong to other crates, so they cannot implement [`Decode`](crate::Decode) and [`Encode`].
+//! A declaration therefore names both conversions: a method of [`Value`](crate::Value), and after
+//! `as` a [`View`] with the same shape as the type.
 //!
 //! ```
 //! use counterpart::own::AsNumber;
@@ -34,7 +34,8 @@ use crate::writer::{Encode, Writer};
 /// A type that is converted from and to the text of a string or a number.
 #[diagnostic::on_unimplemented(
     message = "`{Self}` does not implement both `FromStr` and `Display`",
-    note = "to convert it with serde, write `{{ type = \"…\", via = \"serde\" }}` in `counterpart.toml`"
+    note = "to convert it with serde, write `{{ type = \"…\", via = \"serde\" }}` in \
+            `counterpart.toml`"
 )]
 pub trait Textual: FromStr + Display {}
 #[diagnostic::do_not_recommend]
@@ -122,7 +123,8 @@ fn write_string<T: Display>(value: &T, w: &mut Writer) {
     w.string(&value.to_string());
 }
 
-/// The `Display` of chrono has spaces and names the zone: `2030-01-01 12:00:00 UTC`, `2030-01-01 12:00:00 +02:00`.
+/// The `Display` of chrono has spaces and names the zone: `2030-01-01 12:00:00 UTC`,
+/// `2030-01-01 12:00:00 +02:00`.
 fn write_date_time<T: Display>(value: &T, w: &mut Writer) {
     let shown = value.to_string();
     let text = match shown.split(' ').collect::<Vec<_>>().as_slice() {
@@ -140,7 +142,8 @@ fn write_number<T: Display>(value: &T, w: &mut Writer) {
     if is_number(&text) { w.raw(&text) } else { write_unfit(&text, w) }
 }
 
-/// In `Debug` output the type decides what it reveals, since the secrets of its schema cannot be found in its JSON.
+/// In `Debug` output the type decides what it reveals, since the secrets of its schema cannot be
+/// found in its JSON.
 #[cfg(feature = "via-serde")]
 fn write_serialized<T: serde::Serialize + std::fmt::Debug>(value: &T, w: &mut Writer) {
     if w.redacts {

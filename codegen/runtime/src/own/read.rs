@@ -19,10 +19,15 @@ use counterpart_formats::decimal::Decimal;
 const MAX_EXPONENT: u32 = 1_000;
 
 impl Value<'_> {
-    /// A string, converted with `FromStr`. That gets the text of the result of `check`, which may be trimmed.
+    /// A string, converted with `FromStr`. That gets the text of the result of `check`, which may
+    /// be trimmed.
     ///
-    /// If the type refuses a notation of a date or an instant that only tolerant clients accept, it gets that of RFC 3339.
-    pub fn parsed<T: Textual, C: Display + 'static>(self, check: fn(Self) -> Option<C>) -> Option<T> {
+    /// If the type refuses a notation of a date or an instant that only tolerant clients accept, it
+    /// gets that of RFC 3339.
+    pub fn parsed<T: Textual, C: Display + 'static>(
+        self,
+        check: fn(Self) -> Option<C>,
+    ) -> Option<T> {
         let checked = check(self)?;
         let text = checked.to_string();
         if is_number(&text) && standard_notation(&checked).is_none() {
@@ -34,7 +39,9 @@ impl Value<'_> {
     /// Like [`parsed`](Self::parsed), for `format: date-time`.
     pub fn parsed_date_time<T: Textual>(self, check: fn(Self) -> Option<DateTime>) -> Option<T> {
         let checked = check(self)?;
-        self.converted(checked.as_str().parse().ok().or_else(|| standard_notation(&checked)?.parse().ok()))
+        self.converted(
+            checked.as_str().parse().ok().or_else(|| standard_notation(&checked)?.parse().ok()),
+        )
     }
 
     /// A number, converted with `FromStr`. It is a violation if the type rounds it.
@@ -51,7 +58,10 @@ impl Value<'_> {
 
     /// Any value, converted with `Deserialize`.
     #[cfg(feature = "via-serde")]
-    pub fn deserialized<T: serde::de::DeserializeOwned, C>(self, check: fn(Self) -> Option<C>) -> Option<T> {
+    pub fn deserialized<T: serde::de::DeserializeOwned, C>(
+        self,
+        check: fn(Self) -> Option<C>,
+    ) -> Option<T> {
         check(self)?;
         self.converted(serde_json::from_str(self.tape.raw(self.node)).ok())
     }
@@ -64,15 +74,21 @@ impl Value<'_> {
     ) -> Option<T> {
         let checked = check(self)?;
         let deserialize = |text: &str| serde_json::from_slice::<T>(&crate::encode(text)).ok();
-        self.converted(deserialize(&checked.to_string()).or_else(|| deserialize(&standard_notation(&checked)?)))
+        self.converted(
+            deserialize(&checked.to_string())
+                .or_else(|| deserialize(&standard_notation(&checked)?)),
+        )
     }
 
-    /// Checks a number whose digits are kept: `100.00000000000000001` exceeds 100, although the nearest `f64` does not.
+    /// Checks a number whose digits are kept: `100.00000000000000001` exceeds 100, although the
+    /// nearest `f64` does not.
     pub fn exact(self, number: &Number) -> Option<()> {
         let digits = self.digits()?;
         let nearest: f64 = digits.parse().unwrap_or(f64::INFINITY);
-        let limits = [number.minimum, number.maximum, number.exclusive_minimum, number.exclusive_maximum];
-        let side = (nearest.is_finite() && limits.contains(&nearest)).then(|| compare_with_limit(digits, nearest));
+        let limits =
+            [number.minimum, number.maximum, number.exclusive_minimum, number.exclusive_maximum];
+        let side = (nearest.is_finite() && limits.contains(&nearest))
+            .then(|| compare_with_limit(digits, nearest));
         let compared = match side {
             Some(Ordering::Less) => nearest.next_down(),
             Some(Ordering::Greater) => nearest.next_up(),
@@ -92,12 +108,14 @@ impl Value<'_> {
 
     /// Most types do not parse all notations of JSON, such as `1e2`, or `1.0` for an integer.
     fn parse_number<T: FromStr>(self, digits: &str) -> Option<T> {
-        let exponent = digits.split_once(['e', 'E']).map_or(Ok(0), |(_, exponent)| exponent.parse::<i32>());
+        let exponent =
+            digits.split_once(['e', 'E']).map_or(Ok(0), |(_, exponent)| exponent.parse::<i32>());
         let is_moderate = exponent.is_ok_and(|exponent| exponent.unsigned_abs() <= MAX_EXPONENT);
         if !is_moderate && self.byte() != b'"' {
             return self.constraint(&error_text::OUT_OF_RANGE);
         }
-        let plain = || is_moderate.then(|| Decimal::parse(digits).to_plain().parse().ok()).flatten();
+        let plain =
+            || is_moderate.then(|| Decimal::parse(digits).to_plain().parse().ok()).flatten();
         self.converted(digits.parse().ok().or_else(plain))
     }
 
@@ -115,11 +133,16 @@ impl Value<'_> {
             Kind::Number => {
                 let digits = self.tape.scalar(self.node);
                 let is_kept = |nearest: f64| {
-                    nearest.is_finite() && Decimal::parse(&format!("{nearest:e}")) == Decimal::parse(digits)
+                    nearest.is_finite()
+                        && Decimal::parse(&format!("{nearest:e}")) == Decimal::parse(digits)
                 };
-                digits.parse::<i64>().is_err() && digits.parse::<u64>().is_err() && !digits.parse().is_ok_and(is_kept)
+                digits.parse::<i64>().is_err()
+                    && digits.parse::<u64>().is_err()
+                    && !digits.parse().is_ok_and(is_kept)
             }
-            Kind::Array => self.tape.elements(self.node).any(|item| self.at(item).has_long_number()),
+            Kind::Array => {
+                self.tape.elements(self.node).any(|item| self.at(item).has_long_number())
+            }
             Kind::Object => self.tape.keys(self.node).any(|key| self.at(key + 1).has_long_number()),
             Kind::Null | Kind::Boolean | Kind::String => false,
         }
@@ -130,14 +153,22 @@ impl Value<'_> {
 fn standard_notation(checked: &dyn Any) -> Option<String> {
     if let Some(date) = checked.downcast_ref::<Date>() {
         let (year, month, day) = date.parts();
-        return (!Format::Date.is_match(date.as_str())).then(|| format!("{year:04}-{month:02}-{day:02}"));
+        return (!Format::Date.is_match(date.as_str()))
+            .then(|| format!("{year:04}-{month:02}-{day:02}"));
     }
-    let instant = checked.downcast_ref::<DateTime>().filter(|instant| !Format::DateTime.is_match(instant.as_str()))?;
+    let instant = checked
+        .downcast_ref::<DateTime>()
+        .filter(|instant| !Format::DateTime.is_match(instant.as_str()))?;
     Some(DateTime::try_from(SystemTime::from(instant)).ok()?.to_string())
 }
 
-/// An `f64` only tells how the contract wrote a limit if that has at most 15 digits. Other limits count as equal.
+/// An `f64` only tells how the contract wrote a limit if that has at most 15 digits. Other limits
+/// count as equal.
 fn compare_with_limit(digits: &str, limit: f64) -> Ordering {
     let written = format!("{limit:.14e}");
-    if written.parse() == Ok(limit) { Decimal::parse(digits).cmp(&Decimal::parse(&written)) } else { Ordering::Equal }
+    if written.parse() == Ok(limit) {
+        Decimal::parse(digits).cmp(&Decimal::parse(&written))
+    } else {
+        Ordering::Equal
+    }
 }

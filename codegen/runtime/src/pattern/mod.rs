@@ -37,10 +37,13 @@ pub struct Text {
 
 impl Text {
     /// No constraints.
-    pub const ANY: Self = Self { min: 0, max: usize::MAX, pattern: None, format: None, trim: false };
+    pub const ANY: Self =
+        Self { min: 0, max: usize::MAX, pattern: None, format: None, trim: false };
 
     pub(crate) fn read(&self, value: Value<'_>) -> Option<String> {
-        let Some(text) = value.plain().filter(|_| !self.trim) else { return self.read_unusual(value) };
+        let Some(text) = value.plain().filter(|_| !self.trim) else {
+            return self.read_unusual(value);
+        };
         if self.accepts(text) { Some(owned(text)) } else { self.read_unusual(value) }
     }
 
@@ -63,21 +66,23 @@ impl Text {
 
     /// Whether a string satisfies the constraints. Violations are recorded.
     pub(crate) fn holds(&self, value: Value<'_>, text: &str) -> bool {
-        let long =
-            fits(text, self.min, self.max) || value.tolerates_or_notes(&error_text::characters(self.min, self.max));
+        let long = fits(text, self.min, self.max)
+            || value.tolerates_or_notes(&error_text::characters(self.min, self.max));
         let matched = self.pattern.is_none_or(|pattern| pattern.holds(value, text));
         let formed = self.format.is_none_or(|format| value.has_format(format, text));
         long && matched && formed
     }
 }
 
-/// A regular expression of a contract, in the syntax of ECMA-262 for messages, and in that of the crate `regex`.
+/// A regular expression of a contract, in the syntax of ECMA-262 for messages, and in that of the
+/// crate `regex`.
 ///
 /// It is compiled when it is first used.
 #[derive(Debug)]
 pub struct Pattern {
     original: &'static str,
-    /// A pointer, so that the linker leaves the crate `regex` out of programs whose operations have no pattern.
+    /// A pointer, so that the linker leaves the crate `regex` out of programs whose operations have
+    /// no pattern.
     matcher: fn(&Self, &str) -> bool,
     #[cfg(feature = "pattern")]
     rewritten: &'static str,
@@ -115,8 +120,12 @@ impl Pattern {
     #[cfg(feature = "pattern")]
     #[inline(never)]
     fn is_regex_match(&self, text: &str) -> bool {
-        let compile =
-            || regex::RegexBuilder::new(self.rewritten).size_limit(counterpart_formats::MAX_PATTERN_BYTES).build().ok();
+        let compile = || {
+            regex::RegexBuilder::new(self.rewritten)
+                .size_limit(counterpart_formats::MAX_PATTERN_BYTES)
+                .build()
+                .ok()
+        };
         let compiled = self.compiled.get_or_init(compile);
         // the generator has compiled the pattern already; if it fails here, nothing matches
         compiled.as_ref().is_some_and(|regex| regex.is_match(text))
@@ -138,7 +147,10 @@ mod tests {
 
     #[test]
     fn limits_count_characters() {
-        for text in ["a", "é", "😀", "a😀"].into_iter().flat_map(|unit| (0..5).map(|count| unit.repeat(count))) {
+        for text in ["a", "é", "😀", "a😀"]
+            .into_iter()
+            .flat_map(|unit| (0..5).map(|count| unit.repeat(count)))
+        {
             for (min, max) in (0..10).flat_map(|min| (min..20).map(move |max| (min, max))) {
                 assert_eq!(
                     super::fits(&text, min, max),

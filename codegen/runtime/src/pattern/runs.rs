@@ -1,7 +1,8 @@
 //! A shortcut for patterns such as `^[A-Z]{3}-\d+$`, which consist of runs of characters.
 //!
-//! The shortcut can only accept a text. It never backtracks and knows only ASCII, so the crate `regex` decides about every
-//! text that it does not accept. For `ABC-1234` and a pattern of three runs, it takes 136 instructions instead of 313.
+//! The shortcut can only accept a text. It never backtracks and knows only ASCII, so the crate
+//! `regex` decides about every text that it does not accept. For `ABC-1234` and a pattern of three
+//! runs, it takes 136 instructions instead of 313.
 
 use regex_syntax::hir::{Class, Hir, HirKind, Look};
 
@@ -83,8 +84,9 @@ fn add_runs(part: &Hir, runs: &mut Vec<Run>) -> Option<()> {
 
 impl Run {
     fn single(is_allowed: impl Fn(u8) -> bool) -> Self {
-        let bytes =
-            std::array::from_fn(|byte| u8::try_from(byte).is_ok_and(|byte| byte.is_ascii() && is_allowed(byte)));
+        let bytes = std::array::from_fn(|byte| {
+            u8::try_from(byte).is_ok_and(|byte| byte.is_ascii() && is_allowed(byte))
+        });
         Self { bytes, min: 1, optional: 0 }
     }
 }
@@ -108,8 +110,10 @@ mod tests {
     }
 
     fn random_pattern(random: &mut Random) -> String {
-        let atoms =
-            ["a", "b", "é", "[ab]", "[^a]", ".", r"\w", r"\n", "(ab)", "(a|b1)", "(?i:a)", "(a+)", r"\b", "$", "|"];
+        let atoms = [
+            "a", "b", "é", "[ab]", "[^a]", ".", r"\w", r"\n", "(ab)", "(a|b1)", "(?i:a)", "(a+)",
+            r"\b", "$", "|",
+        ];
         let repetitions = ["", "", "", "?", "*", "+", "{2}", "{1,2}", "{2,}", "+?", "{0}"];
         let mut pattern = random.one_of(&["^", "^", "^", "", "(?m)^"]).to_owned();
         for _ in 0..=random.below(4) {
@@ -127,7 +131,8 @@ mod tests {
             let regex = regex::Regex::new(&pattern).unwrap();
             for _ in 0..200 {
                 let characters = ["a", "a", "b", "b", "A", "1", "é", "\n"];
-                let text: String = (0..random.below(6)).map(|_| random.one_of(&characters)).collect();
+                let text: String =
+                    (0..random.below(6)).map(|_| random.one_of(&characters)).collect();
                 if runs.accept(text.as_bytes()) {
                     assert!(regex.is_match(&text), "{pattern} {text:?}");
                     accepted += 1;

@@ -47,7 +47,12 @@ pub struct AuditEntry {
 }
 
 impl AuditEntry {
-    pub(super) fn of(context: &Context, caller: &Caller, id: Option<String>, outcome: AuditOutcome) -> Option<Self> {
+    pub(super) fn of(
+        context: &Context,
+        caller: &Caller,
+        id: Option<String>,
+        outcome: AuditOutcome,
+    ) -> Option<Self> {
         let operation = context.operation();
         let gate = operation.gate.map(|gate| gate.object);
         Some(Self {
@@ -69,7 +74,9 @@ impl AuditEntry {
     /// Adds the problem that the caller received, so that the log contains its correlation id.
     pub(super) fn with_problem(self, response: &HandlerResponse) -> Self {
         let problem = match &response.draft.payload {
-            Payload::Whole(bytes) => std::str::from_utf8(bytes).ok().and_then(|text| text.parse().ok()),
+            Payload::Whole(bytes) => {
+                std::str::from_utf8(bytes).ok().and_then(|text| text.parse().ok())
+            }
             Payload::None | Payload::Stream(_) => None,
         };
         Self { problem, ..self }

@@ -30,7 +30,8 @@ pub struct RowCheck<'a> {
     pub operation: &'static str,
 }
 
-/// A component that is needed for the decision cannot be reached. The reason is logged, not sent to the caller.
+/// A component that is needed for the decision cannot be reached. The reason is logged, not sent to
+/// the caller.
 #[derive(Debug, Clone, PartialEq, Eq)]
 pub struct Unavailable(String);
 
@@ -58,4 +59,5 @@ pub fn deny(problem: impl Write + Send + 'static) -> Denial {
 /// The future of an authorization check.
 pub type CheckFuture<'a> = Pin<Box<dyn Future<Output = Result<(), Denial>> + Send + 'a>>;
 /// The future of a check of several objects, with a decision for each of them.
-pub type RowCheckFuture<'a> = Pin<Box<dyn Future<Output = Result<Vec<bool>, Unavailable>> + Send + 'a>>;
+pub type RowCheckFuture<'a> =
+    Pin<Box<dyn Future<Output = Result<Vec<bool>, Unavailable>> + Send + 'a>>;

@@ -1,12 +1,14 @@
 //! The memory that all requests and responses of a server may occupy together.
 //!
-//! Each message that is held in memory has a [`Share`] of the [`Budget`], through the [`Account`] of its connection.
-//! Three rules keep the server useful while the budget is short:
+//! Each message that is held in memory has a [`Share`] of the [`Budget`], through the [`Account`]
+//! of its connection. Three rules keep the server useful while the budget is short:
 //!
-//! - A connection may always hold its [`ALLOWANCE`], so callers that stall do not starve small requests.
-//! - A message has room if the others leave any, so one that is larger than the whole budget still passes.
-//! - A response that reports a change cannot be refused. It becomes an overdraft, for which a reserve is kept. When that
-//!   is spent too, the server refuses further changes before they begin.
+//! - A connection may always hold its [`ALLOWANCE`], so callers that stall do not starve small
+//!   requests.
+//! - A message has room if the others leave any, so one that is larger than the whole budget still
+//!   passes.
+//! - A response that reports a change cannot be refused. It becomes an overdraft, for which a
+//!   reserve is kept. When that is spent too, the server refuses further changes before they begin.
 
 use std::sync::Arc;
 use std::sync::atomic::AtomicUsize;
@@ -26,7 +28,12 @@ pub(super) struct Budget {
 impl Budget {
     pub(super) fn new(limit: usize) -> Self {
         let reserve = limit / 8;
-        Self { regular: limit - reserve, reserve, used: AtomicUsize::new(0), overdraft: AtomicUsize::new(0) }
+        Self {
+            regular: limit - reserve,
+            reserve,
+            used: AtomicUsize::new(0),
+            overdraft: AtomicUsize::new(0),
+        }
     }
     pub(super) fn is_reserve_spent(&self) -> bool {
         self.overdraft.load(Relaxed) > self.reserve
@@ -47,7 +54,8 @@ impl Account {
     }
     fn may_grow(&self, from: usize, to: usize) -> bool {
         let others = |total: &AtomicUsize| total.load(Relaxed).saturating_sub(from);
-        others(&self.held).saturating_add(to) <= ALLOWANCE || others(&self.budget.used) < self.budget.regular
+        others(&self.held).saturating_add(to) <= ALLOWANCE
+            || others(&self.budget.used) < self.budget.regular
     }
     fn add(&self, bytes: usize) {
         self.held.fetch_add(bytes, Relaxed);
@@ -59,8 +67,8 @@ impl Account {
     }
 }
 
-/// The bytes of one message, until this is dropped. A request whose body has to be counted has an `Arc<Share>` among its
-/// extensions.
+/// The bytes of one message, until this is dropped. A request whose body has to be counted has an
+/// `Arc<Share>` among its extensions.
 pub(super) struct Share {
     account: Arc<Account>,
     bytes: AtomicUsize,

@@ -13,7 +13,8 @@ use std::marker::PhantomData;
 use std::sync::Arc;
 use std::time::Instant;
 
-/// A permission on a type of object. Generated code implements it for each permission that the contract names.
+/// A permission on a type of object. Generated code implements it for each permission that the
+/// contract names.
 pub trait Permission: Send + Sync + 'static {
     /// The type of object.
     const OBJECT: &'static str;
@@ -21,8 +22,8 @@ pub trait Permission: Send + Sync + 'static {
     const PERMISSION: &'static str;
 }
 
-/// Proof that the authorization check passed. Only the runtime can create it, so a handler that takes a
-/// `Call<Granted<P>>` cannot be called without the check.
+/// Proof that the authorization check passed. Only the runtime can create it, so a handler that
+/// takes a `Call<Granted<P>>` cannot be called without the check.
 pub struct Granted<P> {
     id: String,
     caller: Caller,
@@ -70,7 +71,8 @@ impl<P: Permission> Witness for Granted<P> {
     }
 }
 
-/// The context of a call: the caller, the id of the request, the deadline, and the proof of earlier phases.
+/// The context of a call: the caller, the id of the request, the deadline, and the proof of earlier
+/// phases.
 ///
 /// ```text
 /// async fn list_entries(&self, call: Call<()>, request: ListEntriesRequest) -> Result<ListEntriesResponse, Failure<ListEntriesError>> {
@@ -94,7 +96,8 @@ impl<W> Call<W> {
     pub fn request_id(&self) -> &str {
         self.context.request_id.as_str()
     }
-    /// The time after which the response is dropped. Long work should stop by then. Pass-through operations have none.
+    /// The time after which the response is dropped. Long work should stop by then. Pass-through
+    /// operations have none.
     pub fn deadline(&self) -> Option<Instant> {
         self.context.handler_deadline()
     }
@@ -114,7 +117,8 @@ impl<W> Call<W> {
     pub fn uri(&self) -> &Uri {
         &self.context.parts.uri
     }
-    /// The bytes of the body as they arrived. Only requests that have passed a [`Receiver`](crate::webhooks::Receiver) or
+    /// The bytes of the body as they arrived. Only requests that have passed a
+    /// [`Receiver`](crate::webhooks::Receiver) or
     /// [`with_signature_check`](super::Service::with_signature_check) keep them.
     pub fn raw_body(&self) -> Option<&[u8]> {
         self.context.parts.extensions.get::<RawBody>().map(|RawBody(bytes)| &**bytes)
@@ -123,7 +127,8 @@ impl<W> Call<W> {
     pub fn extensions(&self) -> &http::Extensions {
         self.context.extensions()
     }
-    /// The media type that the caller prefers, according to `Accept`; `None` if it accepts none of them.
+    /// The media type that the caller prefers, according to `Accept`; `None` if it accepts none of
+    /// them.
     pub fn preferred(&self, media_types: &[&'static str]) -> Option<&'static str> {
         super::accept::preferred(&self.context.parts.headers, media_types)
     }
@@ -132,8 +137,9 @@ impl<W> Call<W> {
         self.witness
     }
 
-    /// Writes the audit entry and the event in the transaction of the change, and returns the response wrapped in
-    /// [`Recorded`]. The contract's trait only accepts recorded responses, so neither can be forgotten.
+    /// Writes the audit entry and the event in the transaction of the change, and returns the
+    /// response wrapped in [`Recorded`]. The contract's trait only accepts recorded responses, so
+    /// neither can be forgotten.
     pub async fn record<R: Record, T: Transaction>(
         &self,
         transaction: &mut T,
@@ -142,15 +148,26 @@ impl<W> Call<W> {
         event: R::Event,
     ) -> Result<Recorded<R>, T::Error> {
         let event = EventEntry::of(&self.context, &crate::encode(&event));
-        let entry = AuditEntry::of(&self.context, &self.caller, self.object.clone(), AuditOutcome::Succeeded);
+        let entry = AuditEntry::of(
+            &self.context,
+            &self.caller,
+            self.object.clone(),
+            AuditOutcome::Succeeded,
+        );
         let entry = entry.map(|entry| entry.with_context(&audit));
         transaction.append(entry, event).await?;
         Ok(Recorded::new(response))
     }
 
-    /// Creates the audit entry for a denial that the handler itself has decided, with the problem that it returns.
-    /// Denials of the operation's own authorization check are recorded without the handler.
-    pub fn denial(&self, object: &'static str, id: impl Into<String>, problem: &impl Write) -> Option<AuditEntry> {
+    /// Creates the audit entry for a denial that the handler itself has decided, with the problem
+    /// that it returns. Denials of the operation's own authorization check are recorded without the
+    /// handler.
+    pub fn denial(
+        &self,
+        object: &'static str,
+        id: impl Into<String>,
+        problem: &impl Write,
+    ) -> Option<AuditEntry> {
         let response = write_response(&self.context, problem, false);
         let outcome = AuditOutcome::Failed(response.status());
         let entry = AuditEntry::of(&self.context, &self.caller, Some(id.into()), outcome)?;

@@ -14,7 +14,8 @@ struct Inner {
     more: Extensions,
 }
 
-/// The authenticated caller. An authenticator creates it; authorization checks, audit entries and handlers receive it.
+/// The authenticated caller. An authenticator creates it; authorization checks, audit entries and
+/// handlers receive it.
 ///
 /// ```
 /// use counterpart::server::Caller;
@@ -32,7 +33,11 @@ pub struct Caller(Option<Arc<Inner>>);
 impl Caller {
     /// A caller with a kind (`user`, `service_identity`) and an id.
     pub fn new(kind: impl Into<String>, subject: impl Into<String>) -> Self {
-        Self(Some(Arc::new(Inner { kind: kind.into(), subject: subject.into(), ..Inner::default() })))
+        Self(Some(Arc::new(Inner {
+            kind: kind.into(),
+            subject: subject.into(),
+            ..Inner::default()
+        })))
     }
     /// A caller that presented no valid credentials.
     pub fn anonymous() -> Self {
@@ -45,7 +50,8 @@ impl Caller {
         inner.more.insert(value);
         Self(Some(Arc::new(inner)))
     }
-    /// States the scopes that the credentials grant. If the operation requires another one, the response is 403.
+    /// States the scopes that the credentials grant. If the operation requires another one, the
+    /// response is 403.
     ///
     /// ```
     /// # use counterpart::server::Caller;
@@ -55,10 +61,14 @@ impl Caller {
     #[must_use]
     pub fn with_scopes(self, scopes: impl IntoIterator<Item = impl AsRef<str>>) -> Self {
         let mut inner = self.0.map(Arc::unwrap_or_clone).unwrap_or_default();
-        inner.scopes.get_or_insert_default().extend(scopes.into_iter().map(|scope| scope.as_ref().to_owned()));
+        inner
+            .scopes
+            .get_or_insert_default()
+            .extend(scopes.into_iter().map(|scope| scope.as_ref().to_owned()));
         Self(Some(Arc::new(inner)))
     }
-    /// Returns true if the authenticator has granted this scope with [`with_scopes`](Self::with_scopes).
+    /// Returns true if the authenticator has granted this scope with
+    /// [`with_scopes`](Self::with_scopes).
     pub fn has_scope(&self, scope: &str) -> bool {
         self.scopes().is_some_and(|scopes| scopes.contains(scope))
     }
@@ -90,6 +100,10 @@ impl fmt::Debug for Caller {
 }
 impl fmt::Display for Caller {
     fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
-        if self.is_anonymous() { f.write_str("anonymous") } else { write!(f, "{}:{}", self.kind(), self.subject()) }
+        if self.is_anonymous() {
+            f.write_str("anonymous")
+        } else {
+            write!(f, "{}:{}", self.kind(), self.subject())
+        }
     }
 }

@@ -21,7 +21,8 @@ impl Captures {
         self.text.get_or_insert_with(|| text.to_owned());
     }
 
-    /// Whether the values were found in another text than the path, as they are in each path with a percent sign.
+    /// Whether the values were found in another text than the path, as they are in each path with a
+    /// percent sign.
     pub(super) fn has_text(&self) -> bool {
         self.text.is_some()
     }
@@ -40,7 +41,8 @@ impl Captures {
 
     /// The value of a parameter of the request with this path.
     pub(super) fn get<'a>(&'a self, name: &str, path: &'a str) -> Option<&'a str> {
-        let (_, range) = self.values.iter().find(|(own, _)| same_bytes(own.as_bytes(), name.as_bytes()))?;
+        let (_, range) =
+            self.values.iter().find(|(own, _)| same_bytes(own.as_bytes(), name.as_bytes()))?;
         self.text.as_deref().unwrap_or(path).get(range.clone())
     }
 }

@@ -1,4 +1,5 @@
-//! Completing a response before it is written: filtering rows, sealing cursors, writing audit entries.
+//! Completing a response before it is written: filtering rows, sealing cursors, writing audit
+//! entries.
 
 use super::audit::{AuditEntry, AuditOutcome};
 use super::authorization::{RowCheck, Unavailable};
@@ -48,7 +49,11 @@ pub struct Completion<'a> {
 
 impl Completion<'_> {
     /// Removes the rows that the caller may not see, with a single check for all of them.
-    pub async fn rows<T>(&self, rows: &mut Vec<T>, id: impl Fn(&T) -> String) -> Result<(), CompletionError> {
+    pub async fn rows<T>(
+        &self,
+        rows: &mut Vec<T>,
+        id: impl Fn(&T) -> String,
+    ) -> Result<(), CompletionError> {
         let ids: Vec<String> = rows.iter().map(id).collect();
         let mut decisions = self.decide(&ids).await?.into_iter();
         rows.retain(|_| decisions.next() == Some(true));
@@ -58,28 +63,42 @@ impl Completion<'_> {
         let Some(rule) = self.context.operation().rows.filter(|_| !ids.is_empty()) else {
             return Ok(vec![true; ids.len()]);
         };
-        let (object, permission, operation) = (rule.object, rule.permission, self.context.operation().id);
+        let (object, permission, operation) =
+            (rule.object, rule.permission, self.context.operation().id);
         let check = RowCheck { object, ids, permission, operation };
         let span = tracing::debug_span!("gate", object, permission, rows = ids.len());
         let decisions = guarded(|| self.handler.check_rows(self.caller, check)).instrument(span);
         let decisions = decisions.await.map_err(panicked)?;
         let decisions = decisions.map_err(unavailable(Fault::GateUnavailable))?;
         if decisions.len() != ids.len() {
-            tracing::error!(rows = ids.len(), decisions = decisions.len(), "the row check must decide on every row");
+            tracing::error!(
+                rows = ids.len(),
+                decisions = decisions.len(),
+                "the row check must decide on every row"
+            );
             return Err(CompletionError(Fault::GateUnavailable));
         }
         Ok(decisions)
     }
     /// Writes the audit entry. The response waits until it is stored.
     pub async fn audit(&self, context: impl Encode) -> Result<(), CompletionError> {
-        let entry = AuditEntry::of(self.context, self.caller, self.object.map(str::to_owned), AuditOutcome::Succeeded);
+        let entry = AuditEntry::of(
+            self.context,
+            self.caller,
+            self.object.map(str::to_owned),
+            AuditOutcome::Succeeded,
+        );
         let Some(entry) = entry.map(|entry| entry.with_context(&context)) else { return Ok(()) };
         let written = guarded(|| self.handler.audit(entry)).await.map_err(panicked)?;
         written.map_err(unavailable(Fault::Panic))
     }
-    /// Seals the cursor of the next page. Only positions can be sealed; text from a request is refused.
+    /// Seals the cursor of the next page. Only positions can be sealed; text from a request is
+    /// refused.
     #[cfg(feature = "cursors")]
-    pub fn seal<P: Encode>(&self, next: &mut Option<crate::Cursor<P>>) -> Result<(), CompletionError> {
+    pub fn seal<P: Encode>(
+        &self,
+        next: &mut Option<crate::Cursor<P>>,
+    ) -> Result<(), CompletionError> {
         let Some(cursor) = next else { return Ok(()) };
         let position = cursor.position().ok_or_else(|| {
             tracing::error!("the handler returned a cursor without a position");

@@ -21,7 +21,8 @@ pub(super) fn check_content(
 ) -> Option<Rejection> {
     let operation = context.operation();
     let body = operation.request.body();
-    let is_missing = body.is_some_and(|body| body.required) && matches!(message.received, Received::Absent);
+    let is_missing =
+        body.is_some_and(|body| body.required) && matches!(message.received, Received::Absent);
     if is_missing && phases.contains(&Phase::Unreadable) {
         return Some(Rejection::unreadable(error_text::REQUIRED));
     }
@@ -32,22 +33,34 @@ pub(super) fn check_content(
     if let Some(DecodeError::Syntax(error)) = &faults.content {
         return Some(Rejection::unreadable(&error.to_string()));
     }
-    let rejection = phases.iter().find_map(|phase| check_phase(operation, message, &faults, *phase));
+    let rejection =
+        phases.iter().find_map(|phase| check_phase(operation, message, &faults, *phase));
     rejection.or_else(|| check_parameters(operation, &faults))
 }
 
-fn check_phase(operation: &Operation, message: &Message, faults: &Faults, phase: Phase) -> Option<Rejection> {
+fn check_phase(
+    operation: &Operation,
+    message: &Message,
+    faults: &Faults,
+    phase: Phase,
+) -> Option<Rejection> {
     match phase {
         Phase::Reject => check_rules(operation, message, |rule| matches!(rule, Reject::Member(_))),
         Phase::RejectShape => check_rules(operation, message, |rule| matches!(rule, Reject::Empty)),
         Phase::Shape => violations_of_kind(operation, faults, ViolationKind::Shape, Fault::Shape),
-        Phase::Constraint => violations_of_kind(operation, faults, ViolationKind::Constraint, Fault::Constraint),
+        Phase::Constraint => {
+            violations_of_kind(operation, faults, ViolationKind::Constraint, Fault::Constraint)
+        }
         _ => None,
     }
 }
 
 /// Checks the rules of the contract for bodies that have a response of their own.
-fn check_rules(operation: &Operation, message: &Message, is_included: fn(&Reject) -> bool) -> Option<Rejection> {
+fn check_rules(
+    operation: &Operation,
+    message: &Message,
+    is_included: fn(&Reject) -> bool,
+) -> Option<Rejection> {
     let mut rules = operation.reject.iter().filter(|(rule, _)| is_included(rule)).peekable();
     rules.peek()?;
     let tape = Tape::new(message.received.json()?).ok()?;
@@ -69,31 +82,49 @@ fn is_rejected(root: Value<'_>, rule: Reject) -> bool {
     }
 }
 
-/// Rejects JSON objects with duplicate properties, because recipients could disagree on their meaning.
+/// Rejects JSON objects with duplicate properties, because recipients could disagree on their
+/// meaning.
 fn duplicate_properties(tape: &Tape<'_>) -> Option<Rejection> {
     if Value::root(tape).is_sound() {
         return None;
     }
     let duplicates = tape.invalid().of(ViolationKind::Shape)?;
-    Some(Rejection::invalid(RejectionKind::Fault(Fault::Unreadable), RequestViolation::all(&duplicates, None)))
+    Some(Rejection::invalid(
+        RejectionKind::Fault(Fault::Unreadable),
+        RequestViolation::all(&duplicates, None),
+    ))
 }
 
-/// The rejection for violations of one kind. Both kinds are combined if they lead to the same response.
-fn violations_of_kind(operation: &Operation, faults: &Faults, kind: ViolationKind, fault: Fault) -> Option<Rejection> {
+/// The rejection for violations of one kind. Both kinds are combined if they lead to the same
+/// response.
+fn violations_of_kind(
+    operation: &Operation,
+    faults: &Faults,
+    kind: ViolationKind,
+    fault: Fault,
+) -> Option<Rejection> {
     let Some(DecodeError::Invalid(invalid)) = &faults.content else { return None };
-    let is_same_response = operation.response_for(Fault::Shape) == operation.response_for(Fault::Constraint);
-    let (violations, more) = RequestViolation::all(invalid, Some(kind).filter(|_| !is_same_response));
-    (!violations.is_empty()).then(|| Rejection::invalid(RejectionKind::Fault(fault), (violations, more)))
+    let is_same_response =
+        operation.response_for(Fault::Shape) == operation.response_for(Fault::Constraint);
+    let (violations, more) =
+        RequestViolation::all(invalid, Some(kind).filter(|_| !is_same_response));
+    (!violations.is_empty())
+        .then(|| Rejection::invalid(RejectionKind::Fault(fault), (violations, more)))
 }
 
-/// The rejection for invalid parameters. If several have different responses, the first parameter decides.
+/// The rejection for invalid parameters. If several have different responses, the first parameter
+/// decides.
 pub(super) fn check_parameters(operation: &Operation, faults: &Faults) -> Option<Rejection> {
     let parameters = operation.request.fields;
-    let response = |index: usize| operation.response_for_parameter(parameters.get(index).map_or("", |own| own.name));
+    let response = |index: usize| {
+        operation.response_for_parameter(parameters.get(index).map_or("", |own| own.name))
+    };
     let first = response(faults.fields.first()?.index);
     let alike = faults.fields.iter().filter(|fault| response(fault.index) == first);
-    let violations: Vec<_> = alike.map(|fault| RequestViolation::in_parameter(parameters, fault)).collect();
-    let kind =
-        first.map_or(RejectionKind::Fault(Fault::Parameter), |index| RejectionKind::Prepared(index, Fault::Parameter));
+    let violations: Vec<_> =
+        alike.map(|fault| RequestViolation::in_parameter(parameters, fault)).collect();
+    let kind = first.map_or(RejectionKind::Fault(Fault::Parameter), |index| {
+        RejectionKind::Prepared(index, Fault::Parameter)
+    });
     Some(Rejection::invalid(kind, (violations, 0)))
 }

@@ -56,7 +56,8 @@ impl Context {
     pub(super) fn operation(&self) -> &'static Operation {
         self.plan.operation
     }
-    /// The handler of a pass-through operation has no deadline, because it may receive a body for a long time.
+    /// The handler of a pass-through operation has no deadline, because it may receive a body for a
+    /// long time.
     pub(super) fn handler_deadline(&self) -> Option<Instant> {
         self.deadline.filter(|_| !self.plan.is_pass_through)
     }
@@ -65,7 +66,9 @@ impl Context {
     }
     /// The extensions of the request, including those of a router that it has skipped.
     pub(super) fn extensions(&self) -> &http::Extensions {
-        self.skipped_router.as_ref().map_or(&self.parts.extensions, |router| router.extensions(&self.parts))
+        self.skipped_router
+            .as_ref()
+            .map_or(&self.parts.extensions, |router| router.extensions(&self.parts))
     }
     /// The path of the request, as problems name it.
     pub(super) fn instance(&self) -> &str {

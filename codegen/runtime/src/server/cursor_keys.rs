@@ -1,4 +1,5 @@
-//! Sealed cursors. A client can neither read nor forge them, nor use those of another caller or operation.
+//! Sealed cursors. A client can neither read nor forge them, nor use those of another caller or
+//! operation.
 
 use super::caller::Caller;
 use super::context::Context;
@@ -23,8 +24,8 @@ struct Key {
     cipher: XChaCha20Poly1305,
 }
 
-/// The keys that protect cursors. The first one seals new cursors; all of them open existing ones, so keys can be
-/// rotated.
+/// The keys that protect cursors. The first one seals new cursors; all of them open existing ones,
+/// so keys can be rotated.
 pub struct CursorKeys(Vec<Key>);
 
 /// The reason why keys cannot be used.
@@ -44,19 +45,27 @@ impl CursorKeys {
         let mut keys: Vec<Key> = Vec::new();
         for (index, line) in text.lines().enumerate().filter(|(_, line)| !line.trim().is_empty()) {
             let key = key(line.trim()).ok_or_else(|| {
-                InvalidKeys(format!("line {} is not an id, a colon and 32 bytes as base64url", index + 1))
+                InvalidKeys(format!(
+                    "line {} is not an id, a colon and 32 bytes as base64url",
+                    index + 1
+                ))
             })?;
             if keys.iter().any(|own| own.id == key.id) {
                 return Err(InvalidKeys(format!("line {} repeats an id", index + 1)));
             }
             keys.push(key);
         }
-        if keys.is_empty() { Err(InvalidKeys("there are no keys".to_owned())) } else { Ok(Self(keys)) }
+        if keys.is_empty() {
+            Err(InvalidKeys("there are no keys".to_owned()))
+        } else {
+            Ok(Self(keys))
+        }
     }
     /// Generates a key as text, to be stored and [parsed](Self::parse) later.
     pub fn generate(id: &str) -> Result<String, InvalidKeys> {
         let mut bytes = [0; 32];
-        getrandom::fill(&mut bytes).map_err(|_| InvalidKeys("the system provides no random bytes".to_owned()))?;
+        getrandom::fill(&mut bytes)
+            .map_err(|_| InvalidKeys("the system provides no random bytes".to_owned()))?;
         Ok(format!("{id}:{}", URL_SAFE_NO_PAD.encode(bytes)))
     }
 
@@ -65,7 +74,8 @@ impl CursorKeys {
         let key = self.0.first()?;
         let mut nonce = [0; NONCE];
         getrandom::fill(&mut nonce).ok()?;
-        let inner = encrypt(&key.cipher, inner_nonce(nonce), &padded(position, length)?, &binding.caller)?;
+        let inner =
+            encrypt(&key.cipher, inner_nonce(nonce), &padded(position, length)?, &binding.caller)?;
         let mut sealed = vec![VERSION, u8::try_from(key.id.len()).ok()?];
         sealed.extend_from_slice(key.id.as_bytes());
         let outer = encrypt(&key.cipher, nonce, &inner, &binding.scope)?;
@@ -80,8 +90,10 @@ impl CursorKeys {
         let (nonce, outer) = (nonce, &*outer);
         let inner = decrypt(&key.cipher, nonce, outer, &binding.scope).ok_or_else(invalid)?;
         let foreign = || Rejection::fault(Fault::CursorForeign, response_text::CURSOR_FOREIGN);
-        let padded = decrypt(&key.cipher, inner_nonce(nonce), &inner, &binding.caller).ok_or_else(foreign)?;
-        let position = unpadded(&padded).and_then(|position| String::from_utf8(position.to_vec()).ok());
+        let padded = decrypt(&key.cipher, inner_nonce(nonce), &inner, &binding.caller)
+            .ok_or_else(foreign)?;
+        let position =
+            unpadded(&padded).and_then(|position| String::from_utf8(position.to_vec()).ok());
         position.ok_or_else(invalid)
     }
     fn split(&self, text: &str) -> Option<(&Key, [u8; NONCE], Vec<u8>)> {
@@ -120,16 +132,26 @@ fn inner_nonce(mut nonce: [u8; NONCE]) -> [u8; NONCE] {
     nonce
 }
 
-fn encrypt(cipher: &XChaCha20Poly1305, nonce: [u8; NONCE], msg: &[u8], aad: &[u8]) -> Option<Vec<u8>> {
+fn encrypt(
+    cipher: &XChaCha20Poly1305,
+    nonce: [u8; NONCE],
+    msg: &[u8],
+    aad: &[u8],
+) -> Option<Vec<u8>> {
     cipher.encrypt(&XNonce::from(nonce), Payload { msg, aad }).ok()
 }
 
-fn decrypt(cipher: &XChaCha20Poly1305, nonce: [u8; NONCE], msg: &[u8], aad: &[u8]) -> Option<Vec<u8>> {
+fn decrypt(
+    cipher: &XChaCha20Poly1305,
+    nonce: [u8; NONCE],
+    msg: &[u8],
+    aad: &[u8],
+) -> Option<Vec<u8>> {
     cipher.decrypt(&XNonce::from(nonce), Payload { msg, aad }).ok()
 }
 
-/// Pads the position to a multiple of the contract's length, so that the length of a cursor does not reveal its
-/// content.
+/// Pads the position to a multiple of the contract's length, so that the length of a cursor does
+/// not reveal its content.
 fn padded(position: &[u8], length: usize) -> Option<Vec<u8>> {
     let mut padded = u16::try_from(position.len()).ok()?.to_be_bytes().to_vec();
     padded.extend_from_slice(position);
@@ -161,7 +183,10 @@ impl Binding {
         if bound(Bind::Path) {
             for name in context.captures.names() {
                 push(&mut scope, name.as_bytes());
-                push(&mut scope, context.path(name).unwrap_or_default().to_ascii_lowercase().as_bytes());
+                push(
+                    &mut scope,
+                    context.path(name).unwrap_or_default().to_ascii_lowercase().as_bytes(),
+                );
             }
         }
         let mut own = Vec::new();
@@ -217,7 +242,11 @@ mod tests {
             for other in ["A", "z", "=", "+", ""] {
                 let tampered = format!("{}{other}{}", &text[..at], &text[at + 1..]);
                 if tampered != text {
-                    assert_eq!(fault(keys.open(&tampered, &own)), Fault::CursorInvalid, "{tampered}");
+                    assert_eq!(
+                        fault(keys.open(&tampered, &own)),
+                        Fault::CursorInvalid,
+                        "{tampered}"
+                    );
                 }
             }
         }
@@ -228,7 +257,8 @@ mod tests {
 
     #[test]
     fn keys_are_rotated() {
-        let (old, new) = (CursorKeys::generate("old").unwrap(), CursorKeys::generate("new").unwrap());
+        let (old, new) =
+            (CursorKeys::generate("old").unwrap(), CursorKeys::generate("new").unwrap());
         let own = binding("list", "ada");
         let text = CursorKeys::parse(&old).unwrap().seal(b"1", 16, &own).unwrap();
         let both = CursorKeys::parse(&format!("{new}\n\n{old}\n")).unwrap();

@@ -39,7 +39,8 @@ impl ErrorContext<'_> {
             Some(prepared) => self.prepared(prepared, &rejection),
             None => self.undocumented(status, &rejection),
         });
-        // `Accept-Patch` and `Accept-Encoding` only have a meaning with 415, and a contract can choose another status.
+        // `Accept-Patch` and `Accept-Encoding` only have a meaning with 415, and a contract can
+        // choose another status.
         let is_other_status = matches!(rejection.kind, RejectionKind::Fault(Fault::MediaType))
             && status != StatusCode::UNSUPPORTED_MEDIA_TYPE;
         if let Some(advice) = rejection.advice.as_ref().filter(|_| !is_other_status) {
@@ -54,7 +55,8 @@ impl ErrorContext<'_> {
         let mut response = response(to_status(prepared.status), Body::empty());
         if let Some(media_type) = prepared.media_type {
             let mut w = Writer::default();
-            ErrorValue { context: self, rejection, violation: None }.write_members(&mut w, prepared.members);
+            ErrorValue { context: self, rejection, violation: None }
+                .write_members(&mut w, prepared.members);
             *response.body_mut() = Body::from(w.into_text());
             response.headers_mut().insert(http::header::CONTENT_TYPE, header(media_type));
         }
@@ -67,7 +69,8 @@ impl ErrorContext<'_> {
         response
     }
 
-    /// A response that the contract does not document: a problem as defined by RFC 9457, without a type.
+    /// A response that the contract does not document: a problem as defined by RFC 9457, without a
+    /// type.
     fn undocumented(&self, status: StatusCode, rejection: &Rejection) -> Response<Body> {
         let mut w = Writer::default();
         w.begin();
@@ -78,7 +81,9 @@ impl ErrorContext<'_> {
         w.required("instance", self.instance);
         w.end();
         let mut response = response(status, Body::from(w.into_text()));
-        response.headers_mut().insert(http::header::CONTENT_TYPE, header("application/problem+json"));
+        response
+            .headers_mut()
+            .insert(http::header::CONTENT_TYPE, header("application/problem+json"));
         if matches!(rejection.kind, RejectionKind::Service(ServiceError::Overloaded)) {
             response.headers_mut().insert(http::header::RETRY_AFTER, header("1"));
         }

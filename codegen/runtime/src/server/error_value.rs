@@ -35,7 +35,9 @@ impl ErrorValue<'_> {
             Source::RequestId => self.context.request_id.encode(w),
             Source::Object(members) => self.write_members(w, members),
             Source::Pointer => self.violation.map_or("", |violation| &violation.pointer).encode(w),
-            Source::Place => self.violation.map(RequestViolation::steps).unwrap_or_default().encode(w),
+            Source::Place => {
+                self.violation.map(RequestViolation::steps).unwrap_or_default().encode(w)
+            }
             Source::Violations(Form::Joined) => self.rejection.detail().encode(w),
             Source::Violations(Form::Sentences) => self.rejection.sentences().encode(w),
             Source::Violations(Form::Objects(members)) => self.write_objects(w, members),
@@ -47,7 +49,8 @@ impl ErrorValue<'_> {
     fn write_objects(self, w: &mut Writer, members: Members) {
         let (violations, more) = (&self.rejection.violations, &self.rejection.more);
         let others = (*more > 0).then(|| RequestViolation::in_body("", &error_text::more(*more)));
-        let reason = violations.is_empty().then(|| RequestViolation::in_body("", &self.rejection.detail()));
+        let reason =
+            violations.is_empty().then(|| RequestViolation::in_body("", &self.rejection.detail()));
         w.begin_array();
         for violation in violations.iter().chain(&reason).chain(&others) {
             w.item(&Item(ErrorValue { violation: Some(violation), ..self }, members));

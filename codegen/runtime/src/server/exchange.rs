@@ -1,4 +1,5 @@
-//! The connection between the pipeline and a handler: decoding the request, calling, and encoding the response.
+//! The connection between the pipeline and a handler: decoding the request, calling, and encoding
+//! the response.
 
 use super::call::{Call, Witness};
 use super::caller::Caller;
@@ -21,12 +22,14 @@ use std::pin::Pin;
 use std::sync::Arc;
 use std::task::Poll;
 
-/// Takes the place of an implementation in a generated router with several services, for example in tests. Its
-/// operations respond like those that [`Service::without`](super::Service::without) disables, by default with status 501.
+/// Takes the place of an implementation in a generated router with several services, for example in
+/// tests. Its operations respond like those that [`Service::without`](super::Service::without)
+/// disables, by default with status 501.
 #[derive(Debug, Clone, Copy, Default)]
 pub struct Unimplemented;
 
-/// The request of a pass-through operation as the service received it, with its extensions and its unread body.
+/// The request of a pass-through operation as the service received it, with its extensions and its
+/// unread body.
 pub type OriginalRequest = http::Request<axum::body::Body>;
 
 /// A request that has passed the phases before its handler. Generated code selects the handler by
@@ -54,8 +57,12 @@ impl<'a> Exchange<'a> {
     }
 
     /// Decodes the request, calls the handler, and encodes its response.
-    // This is compiled for every operation, so everything that needs no type parameter is in other functions.
-    pub fn respond<Q, W, R, E, F>(mut self, handler: impl FnOnce(Call<W>, Q) -> F) -> HandlerFuture<'a>
+    // This is compiled for every operation, so everything that needs no type parameter is in other
+    // functions.
+    pub fn respond<Q, W, R, E, F>(
+        mut self,
+        handler: impl FnOnce(Call<W>, Q) -> F,
+    ) -> HandlerFuture<'a>
     where
         Q: Read,
         W: Witness,
@@ -66,11 +73,15 @@ impl<'a> Exchange<'a> {
         let mut request = None;
         let rejection = self.read(&mut |reader| request = Q::read(reader));
         let (Some(call), None) = (self.call(), &rejection) else { return reject(rejection) };
-        // As a part of the tuple, the request would be copied three more times, in 180 instructions.
+        // As a part of the tuple, the request would be copied three more times, in 180
+        // instructions.
         let Some(request) = request else { return reject(None) };
         let encode = |context: &Context, outcome: Result<R, Failure<E>>| match outcome {
             Ok(response) => checked::<R>(context, write_response(context, &response, true)),
-            Err(failure) => checked::<E>(context, write_response(context, &failure.into_problem(context)?, false)),
+            Err(failure) => checked::<E>(
+                context,
+                write_response(context, &failure.into_problem(context)?, false),
+            ),
         };
         Box::pin(Responding { outcome: handler(call, request), context: self.context, encode })
     }
@@ -94,13 +105,17 @@ impl<'a> Exchange<'a> {
         let (Some(call), None) = (self.call(), &rejection) else { return reject(rejection) };
         let Some(request) = request else { return reject(None) };
         let context = self.context;
-        let completion = Completion { handler: self.handler, context, caller: self.caller, object: self.object };
+        let completion =
+            Completion { handler: self.handler, context, caller: self.caller, object: self.object };
         let outcome = handler(call, request);
         Box::pin(async move {
             let response = match outcome.await {
                 Ok(response) => response,
                 Err(failure) => {
-                    return checked::<E>(context, write_response(context, &failure.into_problem(context)?, false));
+                    return checked::<E>(
+                        context,
+                        write_response(context, &failure.into_problem(context)?, false),
+                    );
                 }
             };
             let response = complete(response, completion).await?;
@@ -108,7 +123,8 @@ impl<'a> Exchange<'a> {
         })
     }
 
-    /// Like [`respond`](Self::respond), but the handler also receives the original request, and its response is not checked.
+    /// Like [`respond`](Self::respond), but the handler also receives the original request, and its
+    /// response is not checked.
     pub fn pass_through<Q, W, R, E, F>(
         mut self,
         handler: impl FnOnce(Call<W>, Q, OriginalRequest) -> F,
@@ -125,11 +141,15 @@ impl<'a> Exchange<'a> {
         let (Some(call), None) = (self.call(), &rejection) else { return reject(rejection) };
         let Some(request) = request else { return reject(None) };
         let (context, body) = (self.context, self.message.received.stream().unwrap_or_default());
-        let outcome = handler(call, request, OriginalRequest::from_parts(context.parts.clone(), body.into()));
+        let outcome =
+            handler(call, request, OriginalRequest::from_parts(context.parts.clone(), body.into()));
         Box::pin(async move {
             match outcome.await {
                 Ok(response) => Ok(HandlerResponse::passed(context, response.into())),
-                Err(failure) => checked::<E>(context, write_response(context, &failure.into_problem(context)?, false)),
+                Err(failure) => checked::<E>(
+                    context,
+                    write_response(context, &failure.into_problem(context)?, false),
+                ),
             }
         })
     }
@@ -140,8 +160,8 @@ impl<'a> Exchange<'a> {
         reject(Some(Rejection::fault(Fault::NotProvisioned, detail)))
     }
 
-    /// The response for an operation without a handler, which only exists if the table of operations and the handlers
-    /// were generated from different versions of the contract.
+    /// The response for an operation without a handler, which only exists if the table of
+    /// operations and the handlers were generated from different versions of the contract.
     pub fn unknown(self) -> HandlerFuture<'a> {
         reject(None)
     }
@@ -157,14 +177,16 @@ impl<'a> Exchange<'a> {
 
     fn call<W: Witness>(&self) -> Option<Call<W>> {
         let witness = W::take(self.context, self.caller, self.object.map(str::to_owned))?;
-        let (context, caller, object) = (self.context.clone(), self.caller.clone(), self.object.map(str::to_owned));
+        let (context, caller, object) =
+            (self.context.clone(), self.caller.clone(), self.object.map(str::to_owned));
         Some(Call { context, caller, object, witness })
     }
 }
 
 pin_project! {
-    /// The future of a handler, followed by the encoding of its result. An `async` block would have room for the future
-    /// twice, and with it for the request; allocating and filling that took 300 more instructions.
+    /// The future of a handler, followed by the encoding of its result. An `async` block would have
+    /// room for the future twice, and with it for the request; allocating and filling that took 300
+    /// more instructions.
     struct Responding<'a, F: Future> {
         #[pin]
         outcome: F,
@@ -181,12 +203,16 @@ impl<F: Future> Future for Responding<'_, F> {
     }
 }
 
-/// Without a rejection, the request could not be decoded for a reason that is not the client's fault.
+/// Without a rejection, the request could not be decoded for a reason that is not the client's
+/// fault.
 fn reject<'a>(rejection: Option<Rejection>) -> HandlerFuture<'a> {
     Box::pin(std::future::ready(Err(rejection.unwrap_or_else(Rejection::internal))))
 }
 
-fn checked<T: Response + Read>(context: &Context, response: HandlerResponse) -> Result<HandlerResponse, Rejection> {
+fn checked<T: Response + Read>(
+    context: &Context,
+    response: HandlerResponse,
+) -> Result<HandlerResponse, Rejection> {
     if is_valid(context, &response, T::SPECS, decode::<T>) {
         return Ok(response);
     }

@@ -13,10 +13,11 @@ type Cause = Box<dyn Error + Send + Sync>;
 
 /// The reason why a handler did not succeed. `E` is the error enum of the operation.
 ///
-/// `?` creates it from a problem that the operation documents, from the error enum of an operation that documents no
-/// others, and from any other error, such as one of a database. The last becomes [`Failure::Internal`]: the cause is
-/// logged together with its location, and the caller receives the contract's response to internal errors, or status 500.
-/// But if reading the body of the request has failed, that is the caller's fault, and the status is 413, 408 or 400.
+/// `?` creates it from a problem that the operation documents, from the error enum of an operation
+/// that documents no others, and from any other error, such as one of a database. The last
+/// becomes [`Failure::Internal`]: the cause is logged together with its location, and the caller
+/// receives the contract's response to internal errors, or status 500. But if reading the body of
+/// the request has failed, that is the caller's fault, and the status is 413, 408 or 400.
 ///
 /// ```
 /// use counterpart::server::{Call, Failure};
@@ -33,8 +34,8 @@ type Cause = Box<dyn Error + Send + Sync>;
 /// }
 /// ```
 ///
-/// A function that several handlers call names the problems that it needs. It can be used in every operation that
-/// documents them:
+/// A function that several handlers call names the problems that it needs. It can be used in every
+/// operation that documents them:
 ///
 /// ```
 /// # use counterpart::server::Failure;
@@ -74,17 +75,22 @@ impl<E> From<ConstraintError> for Failure<E> {
 }
 
 impl<E> Failure<E> {
-    /// The problem of the contract, or the rejection that leads to another response. Internal failures are logged.
+    /// The problem of the contract, or the rejection that leads to another response. Internal
+    /// failures are logged.
     pub(super) fn into_problem(self, context: &Context) -> Result<E, Rejection> {
         match self {
             Self::Problem(problem) => Ok(problem),
             Self::Invalid(error) => {
                 let violations = RequestViolation::all(&error.into_invalid(), None);
-                Err(Rejection::invalid(RejectionKind::Fault(Fault::Constraint), violations).after_call())
+                Err(Rejection::invalid(RejectionKind::Fault(Fault::Constraint), violations)
+                    .after_call())
             }
             Self::Internal(failure) => {
                 if let Some(error) = context.body_watch.get().and_then(|watch| watch.take_error()) {
-                    tracing::info!(cause = failure.cause() as &dyn Error, "the request body has failed");
+                    tracing::info!(
+                        cause = failure.cause() as &dyn Error,
+                        "the request body has failed"
+                    );
                     return Err(super::receive::rejection(error).after_call());
                 }
                 failure.log();
@@ -94,7 +100,8 @@ impl<E> Failure<E> {
     }
 }
 
-/// An internal failure: its cause, and the line that returned it. Functions that document no problems return it.
+/// An internal failure: its cause, and the line that returned it. Functions that document no
+/// problems return it.
 pub struct Internal {
     cause: Cause,
     place: &'static Location<'static>,
@@ -129,6 +136,9 @@ impl fmt::Display for Internal {
 
 /// Logs the message of a panic.
 pub(super) fn log_panic(payload: &(dyn Any + Send)) {
-    let text = payload.downcast_ref::<&str>().copied().or_else(|| payload.downcast_ref::<String>().map(String::as_str));
+    let text = payload
+        .downcast_ref::<&str>()
+        .copied()
+        .or_else(|| payload.downcast_ref::<String>().map(String::as_str));
     tracing::error!(panic = text.unwrap_or("a panic without a message"), "the operation panicked");
 }

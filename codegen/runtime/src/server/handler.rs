@@ -16,7 +16,10 @@ pub trait Handler: Send + Sync + 'static {
     /// Calls the handler of [`Exchange::operation`].
     fn call<'a>(&'a self, exchange: Exchange<'a>) -> HandlerFuture<'a>;
     /// Authenticates the caller.
-    fn authenticate<'a>(&'a self, credentials: PresentedCredentials<'a>) -> AuthenticationFuture<'a> {
+    fn authenticate<'a>(
+        &'a self,
+        credentials: PresentedCredentials<'a>,
+    ) -> AuthenticationFuture<'a> {
         drop(credentials);
         Box::pin(async { Err(Unauthenticated::new("the router has no authenticator").into()) })
     }

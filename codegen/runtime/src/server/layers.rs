@@ -14,7 +14,8 @@ pub(super) type Layers = Vec<Option<Router>>;
 #[derive(Clone)]
 pub(super) struct Entered {
     pub(super) service: Service,
-    /// A layer can rewrite the path to that of another operation, whose layers the request has yet to pass.
+    /// A layer can rewrite the path to that of another operation, whose layers the request has yet
+    /// to pass.
     pub(super) operation: &'static str,
 }
 
@@ -28,14 +29,17 @@ pub(super) fn add(
     layers.resize(operations.len(), None);
     for (_, own) in operations.iter().zip(layers).filter(|(operation, _)| selects(operation)) {
         let inner = own.take().unwrap_or_else(|| Router::new().fallback(enter));
-        // Until it has its state, axum builds the layers anew for each request, and limits would never be reached.
+        // Until it has its state, axum builds the layers anew for each request, and limits would
+        // never be reached.
         *own = Some(wrap(inner).with_state(()));
     }
 }
 
 /// Handles a request that has passed through the layers of its operation.
 async fn enter(request: Request) -> Response {
-    let Some(Entered { service, .. }) = request.extensions().get().cloned() else { return without_extensions() };
+    let Some(Entered { service, .. }) = request.extensions().get().cloned() else {
+        return without_extensions();
+    };
     let Ok(response) = service.handle(request).await;
     response
 }

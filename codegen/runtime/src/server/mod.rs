@@ -1,8 +1,9 @@
 //! The server side: the [`Service`] of a contract, and the types that handlers and policies use.
 //!
-//! Generated code contains a trait for the handlers of a contract, and a router that is converted into a [`Service`].
-//! Handlers receive a [`Call`], which knows the [`Caller`], and return a [`Failure`] if they do not succeed. If a contract
-//! has policies, its router also needs an authenticator, an authorization check, an audit log or [`CursorKeys`].
+//! Generated code contains a trait for the handlers of a contract, and a router that is converted
+//! into a [`Service`]. Handlers receive a [`Call`], which knows the [`Caller`], and return a
+//! [`Failure`] if they do not succeed. If a contract has policies, its router also needs an
+//! authenticator, an authorization check, an audit log or [`CursorKeys`].
 
 mod accept;
 mod audit;
@@ -71,8 +72,8 @@ pub use security::{Basic, SecurityRequirement, Token, Unauthenticated};
 pub use service::{ResponseFuture, Service};
 #[cfg(feature = "serve")]
 pub use serving::{
-    ConnectionLimits, DocsPage, LoggedResponse, Overloaded, RequestMetrics, Serve, ViewerFile, log_response, serve,
-    serve_connections,
+    ConnectionLimits, DocsPage, LoggedResponse, Overloaded, RequestMetrics, Serve, ViewerFile,
+    log_response, serve, serve_connections,
 };
 pub use surface::{Fault, Operation, ServiceError, Surface};
 
@@ -87,8 +88,8 @@ pub use {
     handler::Handler,
     phase_groups::Phase,
     policy::{
-        Aggregate, AuditPlace, AuditRule, AuditWhen, Bind, Canonical, CursorRule, EventRule, GateId, GateRule,
-        RowsRule, canonical,
+        Aggregate, AuditPlace, AuditRule, AuditWhen, Bind, Canonical, CursorRule, EventRule,
+        GateId, GateRule, RowsRule, canonical,
     },
     response::{HandlerFuture, HandlerResponse},
     security::{ApiKeyPlace, AuthenticationFuture, PresentedCredentials, Scheme, SchemeKind},

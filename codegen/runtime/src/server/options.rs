@@ -16,22 +16,24 @@ use std::time::Duration;
 pub struct Options {
     /// The maximum size of request bodies in bytes, for operations whose contract sets none.
     pub body_limit: u64,
-    /// The time in which a request body must arrive. For streamed and multipart bodies it is the longest pause between two
-    /// chunks.
+    /// The time in which a request body must arrive. For streamed and multipart bodies it is the
+    /// longest pause between two chunks.
     pub body_timeout: Duration,
-    /// The pause after which an event stream gets a comment, so that proxies keep it open and vanished callers are noticed.
-    /// Default: 15 s.
+    /// The pause after which an event stream gets a comment, so that proxies keep it open and
+    /// vanished callers are noticed. Default: 15 s.
     pub heartbeat: Option<Duration>,
-    /// The time from the arrival of a request until its handler has returned, including the authenticator and the
-    /// authorization check; unlimited if `None`. It does not apply to the handler of a pass-through operation.
+    /// The time from the arrival of a request until its handler has returned, including the
+    /// authenticator and the authorization check; unlimited if `None`. It does not apply to the
+    /// handler of a pass-through operation.
     pub deadline: Option<Duration>,
     /// Whether to keep the `X-Request-Id` that a caller sends, instead of generating one.
     pub accepts_request_ids: bool,
     /// The maximum length of the request target in bytes.
     pub target_limit: usize,
-    /// Whether to check the responses of handlers against their schemas, as clients do. A violation is logged, and the
-    /// caller receives the contract's response for internal errors. By default, only debug builds check responses,
-    /// because it takes as long as checking a request of the same size.
+    /// Whether to check the responses of handlers against their schemas, as clients do. A violation
+    /// is logged, and the caller receives the contract's response for internal errors. By default,
+    /// only debug builds check responses, because it takes as long as checking a request of the
+    /// same size.
     pub checks_responses: bool,
 }
 

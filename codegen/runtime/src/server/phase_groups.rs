@@ -1,7 +1,7 @@
 //! The phases of a request, grouped so that a body is decoded as seldom as possible.
 //!
-//! The order comes from the contract, so that a request with several faults always receives the same response.
-//! `pipeline.rs` runs the phases.
+//! The order comes from the contract, so that a request with several faults always receives the
+//! same response. `pipeline.rs` runs the phases.
 
 use super::security::{Access, access};
 use super::surface::{Fault, Operation, Surface};
@@ -42,14 +42,17 @@ pub enum Phase {
 impl Phase {
     /// Whether the phase needs the decoded body.
     fn checks_content(self) -> bool {
-        matches!(self, Self::Unreadable | Self::Reject | Self::Shape | Self::Constraint | Self::RejectShape)
+        matches!(
+            self,
+            Self::Unreadable | Self::Reject | Self::Shape | Self::Constraint | Self::RejectShape
+        )
     }
 }
 
 /// The phases of one operation.
 ///
-/// Decoding the body is most of the work of a request. Adjacent phases that need the decoded body are therefore one
-/// group, and those at the end are left to the decoding for the handler.
+/// Decoding the body is most of the work of a request. Adjacent phases that need the decoded body
+/// are therefore one group, and those at the end are left to the decoding for the handler.
 #[derive(Debug)]
 pub(super) struct Plan {
     pub(super) operation: &'static Operation,
@@ -73,17 +76,26 @@ impl Plan {
 
     /// The phases if this server does not provide the operation.
     pub(super) fn not_provisioned(surface: &Surface, operation: &'static Operation) -> Self {
-        let is_idle =
-            |phase, access: &Access| phase != Phase::NotProvisioned && has_nothing_for(phase, operation, access);
+        let is_idle = |phase, access: &Access| {
+            phase != Phase::NotProvisioned && has_nothing_for(phase, operation, access)
+        };
         Self::group(surface, operation, is_idle)
     }
 
-    /// Groups the phases. Idle phases are skipped, and do not separate phases that check the content.
-    fn group(surface: &Surface, operation: &'static Operation, is_idle: impl Fn(Phase, &Access) -> bool) -> Self {
+    /// Groups the phases. Idle phases are skipped, and do not separate phases that check the
+    /// content.
+    fn group(
+        surface: &Surface,
+        operation: &'static Operation,
+        is_idle: impl Fn(Phase, &Access) -> bool,
+    ) -> Self {
         let access = access(surface, operation);
         let (mut groups, mut rest) = (Vec::new(), surface.phases);
         loop {
-            let count = rest.iter().take_while(|phase| phase.checks_content() || is_idle(**phase, &access)).count();
+            let count = rest
+                .iter()
+                .take_while(|phase| phase.checks_content() || is_idle(**phase, &access))
+                .count();
             let (content, others) = rest.split_at(count);
             let Some((next, others)) = others.split_at_checked(1) else {
                 let is_pass_through = operation.is_pass_through();
@@ -109,10 +121,12 @@ impl Plan {
     }
 }
 
-/// Whether nothing between the check of the parameters and the handler calls the application or starts an upload.
+/// Whether nothing between the check of the parameters and the handler calls the application or
+/// starts an upload.
 fn can_postpone_parameters(operation: &Operation, groups: &[&[Phase]]) -> bool {
     let mut later = groups.iter().skip_while(|group| **group != [Phase::Parameter]).skip(1);
-    let mut formats = operation.request.body().into_iter().flat_map(|body| body.media).map(|media| media.format);
+    let mut formats =
+        operation.request.body().into_iter().flat_map(|body| body.media).map(|media| media.format);
     later.all(|group| matches!(group, [Phase::NotAcceptable | Phase::MediaType | Phase::TooLarge]))
         && formats.all(|format| !format.is_streamed() && !matches!(format, Format::Multipart(_)))
         && operation.cursor.is_none()
@@ -134,12 +148,20 @@ fn has_nothing_for(phase: Phase, operation: &Operation, access: &Access) -> bool
 #[cfg(test)]
 mod tests {
     use super::*;
-    use crate::message::{Draft, Read, Reader, Request, RequestSpec, Response, ResponseSpec, Write};
+    use crate::message::{
+        Draft, Read, Reader, Request, RequestSpec, Response, ResponseSpec, Write,
+    };
 
     struct Nothing;
     impl Request for Nothing {
-        const SPEC: &'static RequestSpec =
-            &RequestSpec { name: "", method: "GET", path: "/", rivals: &[], security: &[], fields: &[] };
+        const SPEC: &'static RequestSpec = &RequestSpec {
+            name: "",
+            method: "GET",
+            path: "/",
+            rivals: &[],
+            security: &[],
+            fields: &[],
+        };
     }
     impl Response for Nothing {
         const SPECS: &'static [ResponseSpec] = &[];
@@ -157,7 +179,15 @@ mod tests {
 
     fn surface(phases: &'static [Phase]) -> Surface {
         let (contract, version) = ("test", "1");
-        Surface { contract, version, phases, schemes: &[], responses: &[], service_errors: &[], operations: &[] }
+        Surface {
+            contract,
+            version,
+            phases,
+            schemes: &[],
+            responses: &[],
+            service_errors: &[],
+            operations: &[],
+        }
     }
 
     #[test]
@@ -167,10 +197,22 @@ mod tests {
             let plan = Plan::new(&surface(phases), &OPERATION);
             assert_eq!((&*plan.groups, plan.last), (groups, last));
         };
-        check(&[Parameter, TooLarge, Unreadable, Shape], &[&[Parameter], &[TooLarge]], &[Unreadable, Shape]);
+        check(
+            &[Parameter, TooLarge, Unreadable, Shape],
+            &[&[Parameter], &[TooLarge]],
+            &[Unreadable, Shape],
+        );
         check(&[Unreadable, Gate, Shape, Constraint], &[], &[Unreadable, Gate, Shape, Constraint]);
-        check(&[Shape, NotProvisioned, Parameter, Gate], &[&[Shape, NotProvisioned], &[Parameter]], &[Gate]);
-        let plan = Plan::not_provisioned(&surface(&[Shape, NotProvisioned, Constraint]), &OPERATION);
-        assert_eq!((&*plan.groups, plan.last), (&[&[Shape][..], &[NotProvisioned]][..], &[Constraint][..]));
+        check(
+            &[Shape, NotProvisioned, Parameter, Gate],
+            &[&[Shape, NotProvisioned], &[Parameter]],
+            &[Gate],
+        );
+        let plan =
+            Plan::not_provisioned(&surface(&[Shape, NotProvisioned, Constraint]), &OPERATION);
+        assert_eq!(
+            (&*plan.groups, plan.last),
+            (&[&[Shape][..], &[NotProvisioned]][..], &[Constraint][..])
+        );
     }
 }

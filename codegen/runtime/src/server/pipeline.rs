@@ -1,9 +1,10 @@
 //! One request on its way through the phases to its handler. `phase_groups.rs` lists them.
 //!
-//! Checking parameters means decoding them, and they are decoded for the handler anyway. Where nobody can observe the
-//! difference, their check is therefore postponed: it runs only before the request waits for its body, or is rejected
-//! for any reason. An invalid parameter then takes precedence, as if it had been checked in its phase.
-//! With six parameters, that saves 3,400 instructions.
+//! Checking parameters means decoding them, and they are decoded for the handler anyway. Where
+//! nobody can observe the difference, their check is therefore postponed: it runs only before the
+//! request waits for its body, or is rejected for any reason. An invalid parameter then takes
+//! precedence, as if it had been checked in its phase. With six parameters, that saves 3,400
+//! instructions.
 
 use super::audit::{AuditEntry, AuditOutcome};
 use super::authorization::{Check, Denial};
@@ -57,7 +58,8 @@ enum ParameterCheck {
     Postponed {
         had_unread_body: bool,
     },
-    /// The postponed check has failed. The response describes the connection as it was in the phase.
+    /// The postponed check has failed. The response describes the connection as it was in the
+    /// phase.
     Failed {
         had_unread_body: bool,
     },
@@ -73,13 +75,20 @@ enum RequestBody {
 
 impl<'a> Pipeline<'a> {
     pub(super) fn new(inner: &'a Inner, context: &'a Arc<Context>, body: Body) -> Self {
-        let declared = context.operation().request.body().filter(|_| !receive::is_absent(context, &body));
+        let declared =
+            context.operation().request.body().filter(|_| !receive::is_absent(context, &body));
         Self {
             inner,
             context,
             caller: Caller::anonymous(),
             object: None,
-            message: Message { status: 0, variant: 0, fields: Fields::none(), media: 0, received: Received::Absent },
+            message: Message {
+                status: 0,
+                variant: 0,
+                fields: Fields::none(),
+                media: 0,
+                received: Received::Absent,
+            },
             has_parameters: false,
             parameter_check: ParameterCheck::NotDue,
             body: RequestBody::Unread(body),
@@ -139,13 +148,14 @@ impl<'a> Pipeline<'a> {
         }
     }
 
-    /// Checks one group of phases. Phases that many operations do not have are boxed, so that their futures do not
-    /// enlarge the future of every request.
+    /// Checks one group of phases. Phases that many operations do not have are boxed, so that their
+    /// futures do not enlarge the future of every request.
     async fn check(&mut self, phases: &[Phase]) -> Result<(), Rejection> {
         match phases {
             [Phase::Unauthenticated] => {
                 let context = self.context;
-                let presented = presented_credentials(self.inner.surface, &context.plan, &context.parts);
+                let presented =
+                    presented_credentials(self.inner.surface, &context.plan, &context.parts);
                 if presented.is_empty() && context.plan.access.need != Need::Required {
                     return Ok(());
                 }
@@ -153,7 +163,8 @@ impl<'a> Pipeline<'a> {
             }
             [Phase::NotProvisioned] => Err(self.not_provisioned()),
             [Phase::Parameter] if self.can_postpone_parameters() => {
-                self.parameter_check = ParameterCheck::Postponed { had_unread_body: self.has_unread_body() };
+                self.parameter_check =
+                    ParameterCheck::Postponed { had_unread_body: self.has_unread_body() };
                 Ok(())
             }
             [Phase::Parameter] => self.check_parameters(),
@@ -168,11 +179,15 @@ impl<'a> Pipeline<'a> {
     }
 
     /// Finds the first alternative whose credentials are valid and grant its scopes.
-    async fn authenticate(&mut self, presented: Vec<PresentedCredentials<'_>>) -> Result<(), Rejection> {
+    async fn authenticate(
+        &mut self,
+        presented: Vec<PresentedCredentials<'_>>,
+    ) -> Result<(), Rejection> {
         let mut lacking = None;
         for credentials in presented {
             let required = credentials.requirement().scopes;
-            let outcome = self.in_time(guarded(|| self.inner.handler.authenticate(credentials))).await?;
+            let outcome =
+                self.in_time(guarded(|| self.inner.handler.authenticate(credentials))).await?;
             match outcome.map_err(|_| Rejection::internal())? {
                 Ok(caller) if self.has_scopes(&caller, required) => {
                     self.caller = caller;
@@ -197,14 +212,15 @@ impl<'a> Pipeline<'a> {
         }
     }
 
-    /// An authenticator that checks scopes itself compiles with every interface, and nothing else tells its author why
-    /// all callers are refused.
+    /// An authenticator that checks scopes itself compiles with every interface, and nothing else
+    /// tells its author why all callers are refused.
     fn explain_missing_scopes(&self) {
         if !self.inner.has_explained_scopes.swap(true, Ordering::Relaxed) {
             tracing::warn!(
                 operation = self.context.operation().id,
-                "a caller gets 403 because the authenticator reported no scopes: return the granted ones with \
-                 `Caller::with_scopes`, or generate with the interface `v1` if the authenticator checks them itself"
+                "a caller gets 403 because the authenticator reported no scopes: return the \
+                 granted ones with `Caller::with_scopes`, or generate with the interface `v1` if \
+                 the authenticator checks them itself"
             );
         }
     }
@@ -215,12 +231,18 @@ impl<'a> Pipeline<'a> {
     }
 
     /// Limits code of the application to the deadline of the request.
-    fn in_time<F: Future>(&self, work: F) -> impl Future<Output = Result<F::Output, Rejection>> + use<F> {
+    fn in_time<F: Future>(
+        &self,
+        work: F,
+    ) -> impl Future<Output = Result<F::Output, Rejection>> + use<F> {
         until(self.context.deadline, work)
     }
 
     fn not_provisioned(&self) -> Rejection {
-        Rejection::fault(Fault::NotProvisioned, response_text::not_provisioned(self.context.operation().id))
+        Rejection::fault(
+            Fault::NotProvisioned,
+            response_text::not_provisioned(self.context.operation().id),
+        )
     }
 
     fn can_postpone_parameters(&self) -> bool {
@@ -232,9 +254,12 @@ impl<'a> Pipeline<'a> {
     }
 
     fn check_postponed_parameters(&mut self) -> Result<(), Rejection> {
-        let ParameterCheck::Postponed { had_unread_body } = self.parameter_check else { return Ok(()) };
+        let ParameterCheck::Postponed { had_unread_body } = self.parameter_check else {
+            return Ok(());
+        };
         self.parameter_check = ParameterCheck::NotDue;
-        self.check_parameters().inspect_err(|_| self.parameter_check = ParameterCheck::Failed { had_unread_body })
+        self.check_parameters()
+            .inspect_err(|_| self.parameter_check = ParameterCheck::Failed { had_unread_body })
     }
 
     fn check_parameters(&mut self) -> Result<(), Rejection> {
@@ -243,7 +268,8 @@ impl<'a> Pipeline<'a> {
         }
         let operation = self.context.operation();
         let content = std::mem::replace(&mut self.message.received, Received::Absent);
-        let faults = self.message.visit_in(self.context.mode, &mut |reader| (operation.precheck)(reader));
+        let faults =
+            self.message.visit_in(self.context.mode, &mut |reader| (operation.precheck)(reader));
         self.message.received = content;
         check_parameters(operation, &faults).map_or(Ok(()), Err)
     }
@@ -253,7 +279,8 @@ impl<'a> Pipeline<'a> {
     fn open_cursor(&mut self) -> Result<(), Rejection> {
         let operation = self.context.operation();
         let Some(rule) = operation.cursor else { return Ok(()) };
-        let parameter = operation.request.fields.iter().position(|field| field.name == rule.parameter);
+        let parameter =
+            operation.request.fields.iter().position(|field| field.name == rule.parameter);
         let Some(index) = parameter else { return Ok(()) };
         let Some(json) = self.parameters().json(index).map(str::to_owned) else { return Ok(()) };
         let binding = super::cursor_keys::Binding::of(self.context, &rule, &self.caller);
@@ -263,7 +290,11 @@ impl<'a> Pipeline<'a> {
         Ok(())
     }
     #[cfg(not(feature = "cursors"))]
-    #[expect(clippy::unused_self, clippy::unnecessary_wraps, reason = "the signature of the feature `cursors`")]
+    #[expect(
+        clippy::unused_self,
+        clippy::unnecessary_wraps,
+        reason = "the signature of the feature `cursors`"
+    )]
     fn open_cursor(&mut self) -> Result<(), Rejection> {
         Ok(())
     }
@@ -271,11 +302,20 @@ impl<'a> Pipeline<'a> {
     async fn authorize(&mut self) -> Result<(), Rejection> {
         let operation = self.context.operation();
         let Some(rule) = operation.gate else { return Ok(()) };
-        let id =
-            self.context.object_id().ok_or_else(|| Rejection::fault(Fault::Parameter, response_text::NO_OBJECT_ID))?;
-        let check = Check { object: rule.object, id: &id, permission: rule.permission, operation: operation.id };
+        let id = self
+            .context
+            .object_id()
+            .ok_or_else(|| Rejection::fault(Fault::Parameter, response_text::NO_OBJECT_ID))?;
+        let check = Check {
+            object: rule.object,
+            id: &id,
+            permission: rule.permission,
+            operation: operation.id,
+        };
         let span = tracing::debug_span!("gate", object = rule.object, permission = rule.permission);
-        let decision = self.in_time(guarded(|| self.inner.handler.check(&self.caller, check))).instrument(span);
+        let decision = self
+            .in_time(guarded(|| self.inner.handler.check(&self.caller, check)))
+            .instrument(span);
         let denial = match decision.await? {
             Ok(Ok(())) => {
                 self.object = Some(id);
@@ -285,7 +325,10 @@ impl<'a> Pipeline<'a> {
             Err(_) => None,
         };
         let Some(problem) = denial else {
-            return Err(Rejection::fault(Fault::GateUnavailable, response_text::AUTHORIZATION_UNAVAILABLE));
+            return Err(Rejection::fault(
+                Fault::GateUnavailable,
+                response_text::AUTHORIZATION_UNAVAILABLE,
+            ));
         };
         self.object = Some(id);
         let response = write_response(self.context, &*problem, false);
@@ -311,10 +354,11 @@ impl<'a> Pipeline<'a> {
         Ok(())
     }
 
-    /// Rejects a body for its media type, unless it is optional and empty. Clients label such a body as a form, or send it
-    /// in chunks without a label.
+    /// Rejects a body for its media type, unless it is optional and empty. Clients label such a
+    /// body as a form, or send it in chunks without a label.
     async fn refuse_media_type(&mut self) -> Result<(), Rejection> {
-        let is_optional = self.context.operation().request.body().is_some_and(|body| !body.required);
+        let is_optional =
+            self.context.operation().request.body().is_some_and(|body| !body.required);
         let timeout = self.inner.options.body_timeout;
         let is_absent = is_optional
             && match &mut self.body {
@@ -329,12 +373,15 @@ impl<'a> Pipeline<'a> {
         self.check_media_type()
     }
 
-    /// Receives the body. If its media type has not been checked yet, it is received whatever that is.
+    /// Receives the body. If its media type has not been checked yet, it is received whatever that
+    /// is.
     async fn check_size(&mut self) -> Result<(), Rejection> {
         let accepted = self.accepted;
         let may_be_streamed = || accepted.iter().any(|media| media.format.is_streamed());
         let is_multipart = || {
-            let chosen = receive::choose_media(self.context, accepted).ok().and_then(|own| accepted.get(own.index));
+            let chosen = receive::choose_media(self.context, accepted)
+                .ok()
+                .and_then(|own| accepted.get(own.index));
             chosen.is_some_and(|media| matches!(media.format, Format::Multipart(_)))
         };
         if self.media.is_some() || accepted.is_empty() || may_be_streamed() || is_multipart() {
@@ -378,8 +425,11 @@ impl<'a> Pipeline<'a> {
     async fn receive_bytes(&mut self) -> Result<(), Rejection> {
         let limit = receive::limit(self.context, &self.inner.options);
         if let Some(body) = self.take_body(limit)? {
-            let mut whole = receive::whole(body, &self.context.parts.extensions, limit, &self.inner.options);
-            let bytes = poll_fn(|task| whole.poll_with(task, &mut || self.check_postponed_parameters())).await?;
+            let mut whole =
+                receive::whole(body, &self.context.parts.extensions, limit, &self.inner.options);
+            let bytes =
+                poll_fn(|task| whole.poll_with(task, &mut || self.check_postponed_parameters()))
+                    .await?;
             self.body = RequestBody::Bytes(bytes);
         }
         Ok(())
@@ -391,7 +441,8 @@ impl<'a> Pipeline<'a> {
         Ok(body.map(|body| receive::streamed(body, self.context, &self.inner.options)))
     }
 
-    /// Takes the body unless it was taken before. A body that announces too many bytes stays unread.
+    /// Takes the body unless it was taken before. A body that announces too many bytes stays
+    /// unread.
     fn take_body(&mut self, limit: u64) -> Result<Option<Body>, Rejection> {
         let RequestBody::Unread(body) = &mut self.body else { return Ok(None) };
         receive::check_length(body, limit)?;
@@ -415,10 +466,14 @@ impl<'a> Pipeline<'a> {
         }
         self.parameters();
         let precheck = self.context.operation().precheck;
-        check_content(self.context, &self.message, phases, &mut |reader| precheck(reader)).map_or(Ok(()), Err)
+        check_content(self.context, &self.message, phases, &mut |reader| precheck(reader))
+            .map_or(Ok(()), Err)
     }
 
-    async fn call_handler(&mut self, phases: &'static [Phase]) -> Result<HandlerResponse, Rejection> {
+    async fn call_handler(
+        &mut self,
+        phases: &'static [Phase],
+    ) -> Result<HandlerResponse, Rejection> {
         if self.context.plan.is_pass_through
             && let RequestBody::Unread(body) = &mut self.body
         {
@@ -428,7 +483,9 @@ impl<'a> Pipeline<'a> {
         self.parameters();
         let (context, caller, object) = (self.context, &self.caller, self.object.as_deref());
         let (handler, message) = (&*self.inner.handler, &mut self.message);
-        let response = guarded(move || handler.call(Exchange { handler, context, caller, object, message, phases }));
+        let response = guarded(move || {
+            handler.call(Exchange { handler, context, caller, object, message, phases })
+        });
         // Without a deadline, skipping the future of `until` saves 60 instructions.
         let outcome = match context.handler_deadline() {
             None => response.await,
@@ -440,15 +497,17 @@ impl<'a> Pipeline<'a> {
     /// Writes the audit entry for a handler that did not succeed, if the contract asks for it.
     async fn audit_failure(&mut self, status: u16) -> Result<(), Rejection> {
         let audit = self.context.operation().audit;
-        if !audit.is_some_and(|rule| rule.when == AuditWhen::Always && rule.place == AuditPlace::Adapter) {
+        if !audit
+            .is_some_and(|rule| rule.when == AuditWhen::Always && rule.place == AuditPlace::Adapter)
+        {
             return Ok(());
         }
         let entry = self.audit_entry(status);
         self.audit(entry).await
     }
 
-    /// Writes the audit entry for a denied permission. Other problems of the authorization check are not recorded,
-    /// because nothing was decided.
+    /// Writes the audit entry for a denied permission. Other problems of the authorization check
+    /// are not recorded, because nothing was decided.
     async fn audit_denial(&mut self, response: &HandlerResponse) -> Result<(), Rejection> {
         let denied = self.context.operation().response_for(Fault::Denied);
         let denied = denied.and_then(|index| self.inner.surface.response(index));
@@ -460,14 +519,21 @@ impl<'a> Pipeline<'a> {
     }
 
     fn audit_entry(&self, status: u16) -> Option<AuditEntry> {
-        AuditEntry::of(self.context, &self.caller, self.object.clone(), AuditOutcome::Failed(status))
+        AuditEntry::of(
+            self.context,
+            &self.caller,
+            self.object.clone(),
+            AuditOutcome::Failed(status),
+        )
     }
 
     async fn audit(&mut self, entry: Option<AuditEntry>) -> Result<(), Rejection> {
         let Some(entry) = entry else { return Ok(()) };
         match guarded(|| self.inner.handler.audit(entry)).await {
             Ok(Ok(())) => return Ok(()),
-            Ok(Err(unavailable)) => tracing::error!(%unavailable, "the audit entry cannot be written"),
+            Ok(Err(unavailable)) => {
+                tracing::error!(%unavailable, "the audit entry cannot be written")
+            }
             Err(_) => {}
         }
         Err(Rejection::internal())

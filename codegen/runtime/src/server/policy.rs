@@ -19,7 +19,8 @@ pub enum GateId {
 /// Normalises the text of a value.
 pub type Canonical = fn(Value<'_>) -> Option<String>;
 
-/// Decodes and encodes a value as its type, so that each id has a single spelling however it was sent.
+/// Decodes and encodes a value as its type, so that each id has a single spelling however it was
+/// sent.
 pub fn canonical<T: Decode + Encode>(value: Value<'_>) -> Option<String> {
     let json = encode(&T::decode(value)?);
     let tape = Tape::new(&json).ok()?;

@@ -53,7 +53,8 @@ pub(super) async fn ends_empty(body: &mut axum::body::Body, timeout: Duration) -
     tokio::time::timeout(timeout, ends).await.unwrap_or(false)
 }
 
-/// Whether the body has a known length, and reading it does not ask the client to send it with `100 Continue`.
+/// Whether the body has a known length, and reading it does not ask the client to send it with
+/// `100 Continue`.
 pub(super) fn arrives_unasked(context: &Context, body: &axum::body::Body) -> bool {
     let length = http_body::Body::size_hint(body).exact();
     length.is_some_and(|length| length == 0 || !context.parts.headers.contains_key(EXPECT))
@@ -66,7 +67,10 @@ pub(super) struct ChosenMedia<'c> {
     pub(super) sent: &'c str,
 }
 
-pub(super) fn choose_media<'c>(context: &'c Context, media: &[Media]) -> Result<ChosenMedia<'c>, Rejection> {
+pub(super) fn choose_media<'c>(
+    context: &'c Context,
+    media: &[Media],
+) -> Result<ChosenMedia<'c>, Rejection> {
     let reject = || {
         let expected: Vec<_> = media.iter().map(|media| media.media_type).collect();
         let rejection = Rejection::fault(Fault::MediaType, response_text::media_type(&expected));
@@ -87,12 +91,15 @@ pub(super) fn choose_media<'c>(context: &'c Context, media: &[Media]) -> Result<
         (None, None) if media.iter().any(|media| media.media_type.starts_with("*/*")) => UNKNOWN,
         _ => return Err(reject()),
     };
-    choose(media_type, media).map(|index| ChosenMedia { index, sent: media_type }).ok_or_else(reject)
+    choose(media_type, media)
+        .map(|index| ChosenMedia { index, sent: media_type })
+        .ok_or_else(reject)
 }
 
 fn is_encoded(headers: &HeaderMap) -> bool {
     let lines = headers.get_all(CONTENT_ENCODING).iter();
-    let mut codings = lines.flat_map(|line| line.as_bytes().split(|byte| *byte == b',')).map(<[u8]>::trim_ascii);
+    let mut codings =
+        lines.flat_map(|line| line.as_bytes().split(|byte| *byte == b',')).map(<[u8]>::trim_ascii);
     codings.any(|coding| !coding.is_empty() && !coding.eq_ignore_ascii_case(b"identity"))
 }
 
@@ -121,9 +128,15 @@ pub(super) fn streamed(body: axum::body::Body, context: &Context, options: &Opti
 pub(super) fn rejection(error: BodyError) -> Rejection {
     match error {
         BodyError::TooLarge(limit) => too_large(limit),
-        BodyError::TimedOut => Rejection::service(ServiceError::RequestTimeout, response_text::BODY_TIMEOUT),
+        BodyError::TimedOut => {
+            Rejection::service(ServiceError::RequestTimeout, response_text::BODY_TIMEOUT)
+        }
         BodyError::Decode(DecodeError::Invalid(invalid)) => {
-            let fault = if invalid.of(ViolationKind::Shape).is_some() { Fault::Shape } else { Fault::Constraint };
+            let fault = if invalid.of(ViolationKind::Shape).is_some() {
+                Fault::Shape
+            } else {
+                Fault::Constraint
+            };
             Rejection::invalid(RejectionKind::Fault(fault), RequestViolation::all(&invalid, None))
         }
         BodyError::Decode(error) => Rejection::unreadable(&error.to_string()),
@@ -132,7 +145,8 @@ pub(super) fn rejection(error: BodyError) -> Rejection {
     }
 }
 
-/// The share of a request in the memory of its server. Small requests have none, nor do those of other servers than `serve`.
+/// The share of a request in the memory of its server. Small requests have none, nor do those of
+/// other servers than `serve`.
 pub(super) fn share(extensions: &Extensions) -> Option<&Arc<Share>> {
     extensions.get()
 }
@@ -146,7 +160,12 @@ pub(super) fn hold(share: Option<&Arc<Share>>, bytes: usize) -> Result<(), Rejec
 }
 
 /// Receives the whole body.
-pub(super) fn whole(body: axum::body::Body, extensions: &Extensions, limit: u64, options: &Options) -> Whole {
+pub(super) fn whole(
+    body: axum::body::Body,
+    extensions: &Extensions,
+    limit: u64,
+    options: &Options,
+) -> Whole {
     let (share, timeout) = (share(extensions).cloned(), options.body_timeout);
     Whole { body, gathered: Gathered::up_to(limit), share, timeout, is_late: false, timer: None }
 }
@@ -163,7 +182,8 @@ pub(super) struct Whole {
 }
 
 impl Whole {
-    /// Polls the body. If it is late or fails, `precede` is called first, and its rejection takes precedence.
+    /// Polls the body. If it is late or fails, `precede` is called first, and its rejection takes
+    /// precedence.
     pub(super) fn poll_with(
         &mut self,
         context: &mut TaskContext<'_>,
@@ -173,7 +193,9 @@ impl Whole {
             match http_body::Body::poll_frame(Pin::new(&mut self.body), context) {
                 Poll::Pending => {
                     precede()?;
-                    return self.poll_timeout(context).map(|()| Err(rejection(BodyError::TimedOut)));
+                    return self
+                        .poll_timeout(context)
+                        .map(|()| Err(rejection(BodyError::TimedOut)));
                 }
                 Poll::Ready(None) => return Poll::Ready(Ok(self.gathered.take())),
                 Poll::Ready(Some(Err(error))) => {
@@ -196,7 +218,8 @@ impl Whole {
     }
 
     fn poll_timeout(&mut self, context: &mut TaskContext<'_>) -> Poll<()> {
-        // Small bodies usually arrive right after the headers, so yield once before creating a timer.
+        // Small bodies usually arrive right after the headers, so yield once before creating a
+        // timer.
         if !std::mem::replace(&mut self.is_late, true) {
             context.waker().wake_by_ref();
             return Poll::Pending;
@@ -212,8 +235,8 @@ impl Future for Whole {
     }
 }
 
-/// The rejection of a body that ends early. The connection may be gone, but a client that is still there gets a
-/// response.
+/// The rejection of a body that ends early. The connection may be gone, but a client that is still
+/// there gets a response.
 fn incomplete(error: &dyn std::error::Error) -> Rejection {
     tracing::debug!(%error, "the request body is incomplete");
     Rejection::unreadable(response_text::BODY_INCOMPLETE)
@@ -229,10 +252,16 @@ struct Limited {
 
 impl Stream for Limited {
     type Item = Result<Bytes, BodyError>;
-    fn poll_next(mut self: Pin<&mut Self>, context: &mut TaskContext<'_>) -> Poll<Option<Self::Item>> {
-        let Some(item) = ready!(Pin::new(&mut self.stream).poll_next(context)) else { return Poll::Ready(None) };
+    fn poll_next(
+        mut self: Pin<&mut Self>,
+        context: &mut TaskContext<'_>,
+    ) -> Poll<Option<Self::Item>> {
+        let Some(item) = ready!(Pin::new(&mut self.stream).poll_next(context)) else {
+            return Poll::Ready(None);
+        };
         let item = item.and_then(|bytes| {
-            self.left = self.left.checked_sub(bytes.len() as u64).ok_or(BodyError::TooLarge(self.limit))?;
+            self.left =
+                self.left.checked_sub(bytes.len() as u64).ok_or(BodyError::TooLarge(self.limit))?;
             Ok(bytes)
         });
         Poll::Ready(Some(item.inspect_err(|error| self.watch.note_error(error))))

@@ -19,13 +19,16 @@ use std::task::{Context, Poll};
 
 type Selector = dyn Fn(&RawRequest<'_>) -> Option<String> + Send + Sync;
 
-/// An extension with the path by which a service finds the operation, in place of the path of the request.
+/// An extension with the path by which a service finds the operation, in place of the path of the
+/// request.
 #[derive(Clone, Copy)]
 pub(super) struct SelectedPath(pub(super) &'static str);
 
-/// Receives webhooks at any path, and passes them to the service of a generated `webhooks::receiver::Router`.
+/// Receives webhooks at any path, and passes them to the service of a generated
+/// `webhooks::receiver::Router`.
 ///
-/// It is a tower service for `axum::Router::route_service`, and converts into a router that has it at every path.
+/// It is a tower service for `axum::Router::route_service`, and converts into a router that has it
+/// at every path.
 ///
 /// ```
 /// # use counterpart::server::Service;
@@ -40,8 +43,8 @@ pub(super) struct SelectedPath(pub(super) &'static str);
 /// }
 /// ```
 ///
-/// It receives the whole body within the [`Options`](crate::server::Options) of the service, checks the signature, and
-/// selects the webhook. The service then validates the request like any other.
+/// It receives the whole body within the [`Options`](crate::server::Options) of the service, checks
+/// the signature, and selects the webhook. The service then validates the request like any other.
 #[derive(Clone)]
 pub struct Receiver {
     service: Service,
@@ -61,16 +64,23 @@ impl Receiver {
     pub fn one<Q: message::Request>(service: Service) -> Self {
         Self { service, choice: Choice::One(Q::SPEC.path), check: None }
     }
-    /// Receives all webhooks of the service. `name` returns the key of the webhook in the document, or its `operationId`.
+    /// Receives all webhooks of the service. `name` returns the key of the webhook in the document,
+    /// or its `operationId`.
     ///
     /// If there is no such webhook, the response is 404. [`Service::on_refusal`] can replace it.
-    pub fn select(service: Service, name: impl Fn(&RawRequest<'_>) -> Option<String> + Send + Sync + 'static) -> Self {
+    pub fn select(
+        service: Service,
+        name: impl Fn(&RawRequest<'_>) -> Option<String> + Send + Sync + 'static,
+    ) -> Self {
         Self { service, choice: Choice::Selected(Arc::new(name)), check: None }
     }
-    /// Checks each request before anything in it is parsed. If `is_valid` returns `false`, the response is the 401 or else
-    /// the 403 that the webhooks document, by default a 401.
+    /// Checks each request before anything in it is parsed. If `is_valid` returns `false`, the
+    /// response is the 401 or else the 403 that the webhooks document, by default a 401.
     #[must_use]
-    pub fn with_signature_check(self, is_valid: impl Fn(&RawRequest<'_>) -> bool + Send + Sync + 'static) -> Self {
+    pub fn with_signature_check(
+        self,
+        is_valid: impl Fn(&RawRequest<'_>) -> bool + Send + Sync + 'static,
+    ) -> Self {
         Self { check: Some(Arc::new(is_valid)), ..self }
     }
 
@@ -101,12 +111,18 @@ impl Receiver {
                 self.selected_name(parts, body, &**name).await?.and_then(|name| self.path_of(&name))
             }
         };
-        let unknown = || Rejection::service(ServiceError::PathNotFound, response_text::UNKNOWN_WEBHOOK);
+        let unknown =
+            || Rejection::service(ServiceError::PathNotFound, response_text::UNKNOWN_WEBHOOK);
         path.map(SelectedPath).ok_or_else(unknown)
     }
 
     /// The name may be a property of a body that only a tolerant service can parse.
-    async fn selected_name(&self, parts: &Parts, body: &[u8], select: &Selector) -> Result<Option<String>, Rejection> {
+    async fn selected_name(
+        &self,
+        parts: &Parts,
+        body: &[u8],
+        select: &Selector,
+    ) -> Result<Option<String>, Rejection> {
         let name = inspect(parts, body, select).await?;
         let repaired = if name.is_none() { self.service.inner.mode.repaired(body) } else { None };
         match repaired {
@@ -127,16 +143,20 @@ impl Receiver {
 
     /// The response to a wrong signature, if all webhooks have the same one.
     fn common_response(&self) -> Option<usize> {
-        let mut responses = self.webhooks().map(|webhook| webhook.response_for(Fault::Unauthenticated));
+        let mut responses =
+            self.webhooks().map(|webhook| webhook.response_for(Fault::Unauthenticated));
         let first = responses.next()?;
         first.filter(|_| responses.all(|other| other == first))
     }
 
     /// The path of a webhook is its key, percent-encoded.
     fn path_of(&self, name: &str) -> Option<&'static str> {
-        let key = |webhook: &Operation| decode(webhook.request.path.strip_prefix('/')?, Plus::Itself);
+        let key =
+            |webhook: &Operation| decode(webhook.request.path.strip_prefix('/')?, Plus::Itself);
         let by_key = self.webhooks().find(|webhook| key(webhook).is_some_and(|key| key == name));
-        by_key.or_else(|| self.webhooks().find(|webhook| webhook.id == name)).map(|webhook| webhook.request.path)
+        by_key
+            .or_else(|| self.webhooks().find(|webhook| webhook.id == name))
+            .map(|webhook| webhook.request.path)
     }
 }
 
@@ -161,6 +181,9 @@ impl From<Receiver> for axum::Router {
 impl fmt::Debug for Receiver {
     fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
         let mut fields = f.debug_struct("Receiver");
-        fields.field("service", &self.service).field("checks_signatures", &self.check.is_some()).finish_non_exhaustive()
+        fields
+            .field("service", &self.service)
+            .field("checks_signatures", &self.check.is_some())
+            .finish_non_exhaustive()
     }
 }

@@ -4,8 +4,8 @@ use super::audit::{AuditEntry, EventEntry};
 use crate::Encode;
 use crate::message::{Draft, Read, Reader, Response, ResponseSpec, Write};
 
-/// A response whose audit entry and event are part of the transaction of the change. It can only be created by
-/// [`Call::record`](super::Call::record).
+/// A response whose audit entry and event are part of the transaction of the change. It can only be
+/// created by [`Call::record`](super::Call::record).
 #[derive(Debug)]
 pub struct Recorded<R>(R);
 
@@ -33,8 +33,8 @@ impl<R: Response> Response for Recorded<R> {
     const SPECS: &'static [ResponseSpec] = R::SPECS;
 }
 
-/// The audit context and the event that belong to a response. [`Nothing`] stands for those that the contract does not
-/// ask for.
+/// The audit context and the event that belong to a response. [`Nothing`] stands for those that the
+/// contract does not ask for.
 pub trait Record {
     /// The context of the audit entry.
     type Audit: Encode + Send;
@@ -53,7 +53,8 @@ impl Encode for Nothing {
     }
 }
 
-/// The transaction of a change. Applications implement it for the transaction type of their database.
+/// The transaction of a change. Applications implement it for the transaction type of their
+/// database.
 pub trait Transaction: Send {
     /// The error of the database.
     type Error;

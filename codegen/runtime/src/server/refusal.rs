@@ -7,8 +7,8 @@ use axum::body::Body;
 use http::{Response, StatusCode};
 use std::fmt;
 
-/// A request that the service is about to reject, or whose handler failed. [`Service::on_refusal`] passes it to the
-/// application.
+/// A request that the service is about to reject, or whose handler failed. [`Service::on_refusal`]
+/// passes it to the application.
 ///
 /// [`Service::on_refusal`]: super::Service::on_refusal
 pub struct Refusal<'r> {
@@ -35,7 +35,9 @@ impl Refusal<'_> {
     /// The reason.
     pub fn reason(&self) -> RefusalReason {
         match self.rejection.kind {
-            RejectionKind::Prepared(_, fault) | RejectionKind::Fault(fault) => RefusalReason::Fault(fault),
+            RejectionKind::Prepared(_, fault) | RejectionKind::Fault(fault) => {
+                RefusalReason::Fault(fault)
+            }
             RejectionKind::Service(error) => RefusalReason::Service(error),
             RejectionKind::Denied(_) => RefusalReason::Fault(Fault::Denied),
         }

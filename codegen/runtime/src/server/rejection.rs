@@ -13,7 +13,8 @@ use std::fmt;
 use std::ops::Deref;
 
 /// The reason why the handler is not called, or its response is not sent.
-// Every step of a request returns a result with this error. The box saves about 500 instructions of moving those.
+// Every step of a request returns a result with this error. The box saves about 500 instructions of
+// moving those.
 #[derive(Debug)]
 pub struct Rejection(Box<Grounds>);
 
@@ -69,7 +70,14 @@ impl Deref for Rejection {
 impl Rejection {
     pub(super) fn new(kind: RejectionKind, detail: impl Into<String>) -> Self {
         let (detail, stage) = (detail.into(), Stage::Checks);
-        Self(Box::new(Grounds { kind, detail, violations: Vec::new(), more: 0, advice: None, stage }))
+        Self(Box::new(Grounds {
+            kind,
+            detail,
+            violations: Vec::new(),
+            more: 0,
+            advice: None,
+            stage,
+        }))
     }
     pub(super) fn fault(fault: Fault, detail: impl Into<String>) -> Self {
         Self::new(RejectionKind::Fault(fault), detail)
@@ -89,21 +97,28 @@ impl Rejection {
     pub(super) fn insufficient_scope(required: &[&str]) -> Self {
         let scopes = super::challenge::quoted(&required.join(" "));
         let challenge = format!("Bearer error=\"insufficient_scope\", scope={scopes}");
-        Self::fault(Fault::Denied, super::response_text::scopes(required)).advising(WWW_AUTHENTICATE, challenge)
+        Self::fault(Fault::Denied, super::response_text::scopes(required))
+            .advising(WWW_AUTHENTICATE, challenge)
     }
     pub(super) fn advising(mut self, name: HeaderName, value: impl Into<String>) -> Self {
         self.0.advice = Some(Advice { name, value: value.into() });
         self
     }
     /// An invalid request, with its violations and the number of those that are not listed.
-    pub(super) fn invalid(kind: RejectionKind, (violations, more): (Vec<RequestViolation>, usize)) -> Self {
+    pub(super) fn invalid(
+        kind: RejectionKind,
+        (violations, more): (Vec<RequestViolation>, usize),
+    ) -> Self {
         let mut rejection = Self::new(kind, super::response_text::INVALID_REQUEST);
         (rejection.0.violations, rejection.0.more) = (violations, more);
         rejection
     }
     /// A body that cannot be parsed.
     pub(super) fn unreadable(reason: &str) -> Self {
-        Self::invalid(RejectionKind::Fault(Fault::Unreadable), (vec![RequestViolation::in_body("", reason)], 0))
+        Self::invalid(
+            RejectionKind::Fault(Fault::Unreadable),
+            (vec![RequestViolation::in_body("", reason)], 0),
+        )
     }
 
     /// Marks a rejection by the handler.
@@ -127,7 +142,9 @@ impl Rejection {
             RejectionKind::Denied(response) => (None, response.status()),
             RejectionKind::Prepared(index, _) => (Some(*index), 400),
             RejectionKind::Service(error) => (surface.response_for(*error), error.status()),
-            RejectionKind::Fault(fault) => (operation.and_then(|own| own.response_for(*fault)), fault.status()),
+            RejectionKind::Fault(fault) => {
+                (operation.and_then(|own| own.response_for(*fault)), fault.status())
+            }
         };
         let prepared = index.and_then(|index| surface.response(index));
         (prepared, prepared.map_or(status, |prepared| prepared.status))
@@ -152,7 +169,8 @@ impl Rejection {
 pub struct RequestViolation {
     /// The location, as it is written in a sentence.
     place: String,
-    /// JSON pointer to the invalid value: `/user/email` in the body, `/query/limit` for a parameter.
+    /// JSON pointer to the invalid value: `/user/email` in the body, `/query/limit` for a
+    /// parameter.
     pub pointer: String,
     /// The first step to the value, if `pointer` does not contain it.
     root: Option<&'static str>,
@@ -163,8 +181,10 @@ pub struct RequestViolation {
 impl RequestViolation {
     pub(super) fn in_parameter(parameters: &[Parameter], fault: &FieldFault) -> Self {
         let parameter = parameters.get(fault.index);
-        let (place, name) = parameter.map_or((Place::Query, ""), |parameter| (parameter.place, parameter.name));
-        let within = if fault.pointer.is_empty() { String::new() } else { format!(" at {}", fault.pointer) };
+        let (place, name) =
+            parameter.map_or((Place::Query, ""), |parameter| (parameter.place, parameter.name));
+        let within =
+            if fault.pointer.is_empty() { String::new() } else { format!(" at {}", fault.pointer) };
         Self {
             place: format!("{} `{name}`{within}", place.noun()),
             pointer: format!("/{}{}{}", place.step(), step(name), fault.pointer),
@@ -179,14 +199,23 @@ impl RequestViolation {
     }
     /// All violations of a kind in a body, and the number of those that are not listed.
     pub(super) fn all(invalid: &Invalid, kind: Option<ViolationKind>) -> (Vec<Self>, usize) {
-        let of_kind = invalid.violations().iter().filter(|violation| kind.is_none_or(|kind| kind == violation.kind));
+        let of_kind = invalid
+            .violations()
+            .iter()
+            .filter(|violation| kind.is_none_or(|kind| kind == violation.kind));
         let more = match kind {
             None => invalid.more(),
             Some(kind) => invalid.of(kind).map_or(0, |invalid| invalid.more()),
         };
-        (of_kind.map(|violation| Self::in_body(&violation.pointer, &violation.message)).collect(), more)
+        (
+            of_kind
+                .map(|violation| Self::in_body(&violation.pointer, &violation.message))
+                .collect(),
+            more,
+        )
     }
-    /// The location and the names that lead to the value: `["body", "user", "email"]`, `["query", "limit"]`.
+    /// The location and the names that lead to the value: `["body", "user", "email"]`,
+    /// `["query", "limit"]`.
     pub fn steps(&self) -> Vec<String> {
         let steps = self.pointer.split('/').skip(1).map(json_pointer::unescape);
         self.root.map(str::to_owned).into_iter().chain(steps).collect()

@@ -26,8 +26,8 @@ impl RequestId {
     }
 }
 
-/// Whether an id from a caller is kept: it must be short and consist of characters that are harmless in logs and
-/// shells.
+/// Whether an id from a caller is kept: it must be short and consist of characters that are
+/// harmless in logs and shells.
 pub fn is_request_id(id: &[u8]) -> bool {
     (1..=128).contains(&id.len()) && id.iter().all(|byte| SANE[usize::from(*byte)])
 }
@@ -37,8 +37,8 @@ const SANE: [bool; 256] = {
     let mut sane = [false; 256];
     let mut byte = 0_u8;
     while byte < 128 {
-        sane[byte as usize] =
-            byte.is_ascii_alphanumeric() || matches!(byte, b'-' | b'_' | b'.' | b':' | b'+' | b'/' | b'=');
+        sane[byte as usize] = byte.is_ascii_alphanumeric()
+            || matches!(byte, b'-' | b'_' | b'.' | b':' | b'+' | b'/' | b'=');
         byte += 1;
     }
     sane
@@ -46,12 +46,14 @@ const SANE: [bool; 256] = {
 
 /// Generates 128 bits that start at a random value and never repeat within a process.
 fn new() -> HeaderValue {
-    static STATE: LazyLock<(RandomState, u64)> = LazyLock::new(|| (RandomState::new(), RandomState::new().hash_one(0)));
+    static STATE: LazyLock<(RandomState, u64)> =
+        LazyLock::new(|| (RandomState::new(), RandomState::new().hash_one(0)));
     static NEXT: AtomicU64 = AtomicU64::new(0);
     let next = NEXT.fetch_add(1, Ordering::Relaxed);
     let (random, process) = &*STATE;
     let id = uuid::Uuid::from_u64_pair(*process, random.hash_one(next)).simple();
-    HeaderValue::from_str(id.encode_lower(&mut [0; uuid::fmt::Simple::LENGTH])).unwrap_or(HeaderValue::from_static(""))
+    HeaderValue::from_str(id.encode_lower(&mut [0; uuid::fmt::Simple::LENGTH]))
+        .unwrap_or(HeaderValue::from_static(""))
 }
 
 #[cfg(test)]

@@ -13,7 +13,8 @@ use std::pin::Pin;
 
 /// A response that is written but not sent yet.
 pub struct HandlerResponse {
-    /// Boxed, because the response is moved through several futures, at 64 instructions for each move of a draft.
+    /// Boxed, because the response is moved through several futures, at 64 instructions for each
+    /// move of a draft.
     pub(super) draft: Box<Draft>,
     pub(super) is_success: bool,
     /// The response of a pass-through operation, which is sent instead of the draft.
@@ -27,12 +28,18 @@ impl fmt::Debug for HandlerResponse {
 }
 
 /// The future of a handler's response.
-pub type HandlerFuture<'a> = Pin<Box<dyn Future<Output = Result<HandlerResponse, Rejection>> + Send + 'a>>;
+pub type HandlerFuture<'a> =
+    Pin<Box<dyn Future<Output = Result<HandlerResponse, Rejection>> + Send + 'a>>;
 
 /// Writes a message as the response to a request.
-pub(super) fn write_response(context: &Context, message: &dyn Write, is_success: bool) -> HandlerResponse {
+pub(super) fn write_response(
+    context: &Context,
+    message: &dyn Write,
+    is_success: bool,
+) -> HandlerResponse {
     // only problems contain the path of the request
-    let mut draft = if is_success { Box::default() } else { Box::new(Draft::response_to(context.instance())) };
+    let mut draft =
+        if is_success { Box::default() } else { Box::new(Draft::response_to(context.instance())) };
     message.write(&mut draft);
     HandlerResponse { draft, is_success, passed: None }
 }
@@ -40,11 +47,18 @@ pub(super) fn write_response(context: &Context, message: &dyn Write, is_success:
 impl HandlerResponse {
     pub(super) fn passed(context: &Context, response: PassedResponse) -> Self {
         let mut response = response.map(Body::from);
-        // An empty body says nothing about the length of the response to `GET`, so axum must not announce 0.
-        if context.parts.method == Method::HEAD && http_body::Body::size_hint(response.body()).exact() == Some(0) {
+        // An empty body says nothing about the length of the response to `GET`, so axum must not
+        // announce 0.
+        if context.parts.method == Method::HEAD
+            && http_body::Body::size_hint(response.body()).exact() == Some(0)
+        {
             *response.body_mut() = Body::from_stream(crate::Body::empty());
         }
-        Self { draft: Box::default(), is_success: true, passed: Some(Box::new(response.map(crate::Body::from))) }
+        Self {
+            draft: Box::default(),
+            is_success: true,
+            passed: Some(Box::new(response.map(crate::Body::from))),
+        }
     }
     pub(super) fn status(&self) -> u16 {
         self.draft.status
@@ -52,9 +66,11 @@ impl HandlerResponse {
     pub(super) fn into_http(self) -> http::Response<Body> {
         self.into_http_with(None)
     }
-    /// Reuses the memory of the header fields and extensions of a finished request, which saves four allocations.
+    /// Reuses the memory of the header fields and extensions of a finished request, which saves
+    /// four allocations.
     pub(super) fn into_http_with(mut self, request: Option<&mut Parts>) -> http::Response<Body> {
-        let status = StatusCode::from_u16(self.draft.status).unwrap_or(StatusCode::INTERNAL_SERVER_ERROR);
+        let status =
+            StatusCode::from_u16(self.draft.status).unwrap_or(StatusCode::INTERNAL_SERVER_ERROR);
         let bodiless = status.is_informational() || matches!(status.as_u16(), 204 | 304);
         let body = match std::mem::take(&mut self.draft.payload) {
             Payload::Whole(bytes) if !bodiless => Body::from(bytes),
@@ -83,8 +99,8 @@ impl HandlerResponse {
     }
 }
 
-/// The code of the problem in a response, stored in the response's extensions so that layers can count problems without
-/// parsing bodies.
+/// The code of the problem in a response, stored in the response's extensions so that layers can
+/// count problems without parsing bodies.
 ///
 /// Responses outside any operation carry it as well. Responses that are not coded problems do not.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]

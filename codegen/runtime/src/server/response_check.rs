@@ -24,20 +24,33 @@ pub(super) fn is_valid(
         Some(_) => Vec::new(),
     };
     if !violations.is_empty() {
-        tracing::error!(status = draft.status, ?violations, "the response of the handler violates the contract");
+        tracing::error!(
+            status = draft.status,
+            ?violations,
+            "the response of the handler violates the contract"
+        );
     }
     violations.is_empty()
 }
 
 /// The documented response with this status and code, and its index.
-fn documented_response(draft: &Draft, documented: &'static [ResponseSpec]) -> Option<(usize, &'static ResponseSpec)> {
-    let fit = |spec: &ResponseSpec| if spec.code == draft.code { spec.statuses.fit(draft.status) } else { 0 };
+fn documented_response(
+    draft: &Draft,
+    documented: &'static [ResponseSpec],
+) -> Option<(usize, &'static ResponseSpec)> {
+    let fit = |spec: &ResponseSpec| {
+        if spec.code == draft.code { spec.statuses.fit(draft.status) } else { 0 }
+    };
     let found = documented.iter().enumerate().rev().max_by_key(|(_, spec)| fit(spec));
     found.filter(|(_, spec)| fit(spec) > 0)
 }
 
 /// Reads a response as a client does. Streams are not checked.
-fn violations(draft: &Draft, (variant, spec): (usize, &'static ResponseSpec), decode: Precheck) -> Vec<String> {
+fn violations(
+    draft: &Draft,
+    (variant, spec): (usize, &'static ResponseSpec),
+    decode: Precheck,
+) -> Vec<String> {
     let media_type = draft.media_type.as_deref().unwrap_or_default();
     let media = choose(media_type, spec.media()).unwrap_or(0);
     let received = match (&draft.payload, spec.media().get(media)) {
@@ -48,7 +61,8 @@ fn violations(draft: &Draft, (variant, spec): (usize, &'static ResponseSpec), de
         Ok(received) => received,
         Err(reason) => return vec![format!("the body {reason}")],
     };
-    let fields = Fields::read(spec.fields, &Sources { path: &[], query: "", headers: &draft.headers });
+    let fields =
+        Fields::read(spec.fields, &Sources { path: &[], query: "", headers: &draft.headers });
     let message = Message { status: draft.status, variant, fields, media, received };
     message.visit(&mut |reader| decode(reader)).sentences(spec.fields)
 }

@@ -18,7 +18,11 @@ use std::time::Duration;
 const HEARTBEAT: &[u8] = b":\n\n";
 
 /// Prepares a streamed response for sending. It must be called within the span of the request.
-pub(super) fn prepare_stream(response: &mut HandlerResponse, context: &Context, heartbeat: Option<Duration>) {
+pub(super) fn prepare_stream(
+    response: &mut HandlerResponse,
+    context: &Context,
+    heartbeat: Option<Duration>,
+) {
     let draft = &mut response.draft;
     let Payload::Stream(body) = &mut draft.payload else { return };
     if draft.has_events {
@@ -31,7 +35,9 @@ pub(super) fn prepare_stream(response: &mut HandlerResponse, context: &Context, 
         span: tracing::Span::current(),
         request_id: context.request_id.as_str().to_owned(),
         request_body: context.body_watch.get().cloned(),
-        heartbeat: heartbeat.filter(|interval| draft.has_events && !interval.is_zero()).map(Pause::new),
+        heartbeat: heartbeat
+            .filter(|interval| draft.has_events && !interval.is_zero())
+            .map(Pause::new),
     }));
 }
 
@@ -47,18 +53,26 @@ struct ResponseStream {
 
 impl Stream for ResponseStream {
     type Item = Result<Bytes, BodyError>;
-    fn poll_next(self: Pin<&mut Self>, context: &mut std::task::Context<'_>) -> Poll<Option<Self::Item>> {
+    fn poll_next(
+        self: Pin<&mut Self>,
+        context: &mut std::task::Context<'_>,
+    ) -> Poll<Option<Self::Item>> {
         let this = self.get_mut();
         let _entered = this.span.enter();
         let polled = Pin::new(&mut this.body).poll_next(context);
         let item = match &mut this.heartbeat {
-            Some(pause) => ready!(pause.limit(polled, context)).unwrap_or(Some(Ok(Bytes::from_static(HEARTBEAT)))),
+            Some(pause) => ready!(pause.limit(polled, context))
+                .unwrap_or(Some(Ok(Bytes::from_static(HEARTBEAT)))),
             None => ready!(polled),
         };
         if let Some(Err(error)) = &item {
             let (cause, request_id) = (error as &dyn std::error::Error, &this.request_id);
             if this.request_body.as_ref().and_then(|watch| watch.take_error()).is_some() {
-                tracing::info!(cause, request_id, "the response ends early, because the request body has failed");
+                tracing::info!(
+                    cause,
+                    request_id,
+                    "the response ends early, because the request body has failed"
+                );
             } else {
                 tracing::error!(cause, request_id, "the response stream failed");
             }

@@ -1,4 +1,5 @@
-//! The texts of responses that are sent without calling the handler, or instead of its response: 400, 401, 404 and others.
+//! The texts of responses that are sent without calling the handler, or instead of its response:
+//! 400, 401, 404 and others.
 //!
 //! `error_text.rs` has the texts about single values, which responses to invalid requests list.
 
@@ -6,7 +7,8 @@ pub(super) const PATH_NOT_FOUND: &str = "no operation has this path";
 pub(super) const TARGET_TOO_LONG: &str = "the request target is too long";
 pub(super) const UNAUTHENTICATED: &str = "the request has no valid credentials";
 pub(super) const WRONG_SIGNATURE: &str = "the request has no valid signature";
-pub(super) const UNKNOWN_WEBHOOK: &str = "the request is none of the webhooks that this URL receives";
+pub(super) const UNKNOWN_WEBHOOK: &str =
+    "the request is none of the webhooks that this URL receives";
 pub(super) const NO_OBJECT_ID: &str = "the path contains no valid id";
 pub(super) const AUTHORIZATION_UNAVAILABLE: &str = "the authorization backend cannot be reached";
 #[cfg(feature = "cursors")]

@@ -1,9 +1,11 @@
 //! Finding the operation of a request.
 //!
-//! Literal segments take precedence over partial ones (`{id}:cancel`), and those over parameters. Operations with the
-//! same path can differ in their method, or in a query that the contract writes into the path (`/files?trashed=true`).
+//! Literal segments take precedence over partial ones (`{id}:cancel`), and those over parameters.
+//! Operations with the same path can differ in their method, or in a query that the contract writes
+//! into the path (`/files?trashed=true`).
 //!
-//! Pass-through operations have a tree of their own, which is searched only for requests that no other operation takes.
+//! Pass-through operations have a tree of their own, which is searched only for requests that no
+//! other operation takes.
 
 use super::captures::Captures;
 use super::surface::Operation;
@@ -58,25 +60,30 @@ impl Routes {
             let prefix = path.rsplit_once('{').map_or(path, |(prefix, _)| prefix);
             prefixes.push((if rest.any_method { ANY_METHOD } else { method }, prefix, index));
         }
-        // Otherwise a route with all methods would take `HEAD` away from `GET`. Earlier routes take precedence.
+        // Otherwise a route with all methods would take `HEAD` away from `GET`. Earlier routes take
+        // precedence.
         let gets = prefixes.iter().filter(|(method, ..)| *method == "GET");
         let heads: Vec<_> = gets.map(|(_, prefix, index)| ("HEAD", *prefix, *index)).collect();
         prefixes.extend(heads);
-        let depth = prefixes.iter().map(|(_, prefix, _)| prefix.matches('/').count()).max().unwrap_or(0);
+        let depth =
+            prefixes.iter().map(|(_, prefix, _)| prefix.matches('/').count()).max().unwrap_or(0);
         Self { paths: Tree::new(paths), prefixes: Tree::new(prefixes), depth, operations }
     }
 
-    /// Finds the operation of a request. `GET` operations also handle `HEAD`, unless the path has an operation for it.
+    /// Finds the operation of a request. `GET` operations also handle `HEAD`, unless the path has
+    /// an operation for it.
     pub(super) fn find(&self, method: &str, path: &str, query: &str) -> Found {
         self.find_spelled(method, path, query, if is_encoded(path) { normal } else { as_sent })
     }
 
-    /// Finds an operation if that needs no decoding, no second attempt, and no look at partial segments or the query.
-    /// axum's router makes the same choices for such a path. [`find`](Self::find) has the same result.
+    /// Finds an operation if that needs no decoding, no second attempt, and no look at partial
+    /// segments or the query. axum's router makes the same choices for such a path.
+    /// [`find`](Self::find) has the same result.
     #[cfg(feature = "serve")]
     pub(super) fn find_straight(&self, method: &str, path: &str) -> Option<(usize, Captures)> {
         let nodes = &self.paths.nodes;
-        let (mut node, mut rest) = (nodes.first()?, Some(path.strip_prefix('/').filter(|path| !is_encoded(path))?));
+        let (mut node, mut rest) =
+            (nodes.first()?, Some(path.strip_prefix('/').filter(|path| !is_encoded(path))?));
         let mut values = Vec::new();
         while let Some(segments) = rest {
             let (segment, behind) = split_segment(segments);
@@ -85,17 +92,24 @@ impl Routes {
             if let Some(child) = node.literal(segment) {
                 node = nodes.get(child)?;
             } else {
-                node = nodes.get(node.parameter.filter(|_| node.partial.is_empty() && !segment.is_empty())?)?;
+                node = nodes.get(
+                    node.parameter.filter(|_| node.partial.is_empty() && !segment.is_empty())?,
+                )?;
                 values.push(("", start..start + segment.len()));
             }
         }
         // Ends with a query come first.
-        let end = node.ends.iter().take_while(|end| end.query.is_empty()).find(|end| end.method == method)?;
+        let end = node
+            .ends
+            .iter()
+            .take_while(|end| end.query.is_empty())
+            .find(|end| end.method == method)?;
         values.iter_mut().zip(&end.names).for_each(|((own, _), name)| *own = name);
         Some((end.operation, Captures::new(values)))
     }
 
-    /// Whether a path leads to its operation only after percent-decoding, as `/pets/%6Dine` does to `/pets/mine`.
+    /// Whether a path leads to its operation only after percent-decoding, as `/pets/%6Dine` does to
+    /// `/pets/mine`.
     pub(super) fn needs_decoding(&self, method: &str, path: &str, query: &str) -> bool {
         let operation = |spelling| self.find_spelled(method, path, query, spelling).operation();
         is_encoded(path) && operation(normal) != operation(as_sent)
@@ -121,14 +135,20 @@ impl Routes {
         };
         // A path may end before the slash in front of its rest.
         let closed = format!("{path}/");
-        let slashes: Vec<usize> = closed.match_indices('/').take(self.depth).map(|(at, _)| at).collect();
+        let slashes: Vec<usize> =
+            closed.match_indices('/').take(self.depth).map(|(at, _)| at).collect();
         for slash in slashes.into_iter().rev() {
-            let (prefix, rest) = (closed.get(..=slash).unwrap_or_default(), path.get(slash + 1..).unwrap_or_default());
+            let (prefix, rest) = (
+                closed.get(..=slash).unwrap_or_default(),
+                path.get(slash + 1..).unwrap_or_default(),
+            );
             let prefix = spelling(prefix);
             match self.prefixes.find(method, &prefix, query) {
                 Found::Operation(index, mut captures) => {
                     captures.keep(&prefix);
-                    if let Some(parameter) = self.operations.get(index).and_then(|operation| operation.request.rest()) {
+                    if let Some(parameter) =
+                        self.operations.get(index).and_then(|operation| operation.request.rest())
+                    {
                         captures.append(parameter.name, rest);
                     }
                     return Found::Operation(index, captures);
@@ -151,7 +171,8 @@ fn as_sent(path: &str) -> Cow<'_, str> {
     Cow::Borrowed(path)
 }
 
-// For a path of four segments, `memchr` and `len_to` save 600 instructions over `str::contains` and `str::split_once`.
+// For a path of four segments, `memchr` and `len_to` save 600 instructions over `str::contains` and
+// `str::split_once`.
 fn is_encoded(path: &str) -> bool {
     memchr::memchr(b'%', path.as_bytes()).is_some()
 }
@@ -201,7 +222,11 @@ impl Tree {
         let mut encoded = Vec::new();
         for (method, template, operation) in routes {
             tree.add(method, template, operation);
-            encoded.extend(encoded_spellings(template).into_iter().map(|template| (method, template, operation)));
+            encoded.extend(
+                encoded_spellings(template)
+                    .into_iter()
+                    .map(|template| (method, template, operation)),
+            );
         }
         // A template that the contract itself writes with percent signs takes precedence.
         for (method, template, operation) in encoded {
@@ -209,7 +234,8 @@ impl Tree {
         }
         for node in &mut tree.nodes {
             node.partial.sort_by_key(|(parts, _)| std::cmp::Reverse(literal_length(parts)));
-            node.ends.sort_by_key(|end| (std::cmp::Reverse(end.query.len()), end.method == ANY_METHOD));
+            node.ends
+                .sort_by_key(|end| (std::cmp::Reverse(end.query.len()), end.method == ANY_METHOD));
         }
         tree
     }
@@ -222,9 +248,9 @@ impl Tree {
         let mut at = 0;
         for segment in path.strip_prefix('/').unwrap_or(path).split('/') {
             let parts = parts(segment);
-            names.extend(
-                parts.iter().filter_map(|part| if let Part::Parameter(name) = part { Some(*name) } else { None }),
-            );
+            names.extend(parts.iter().filter_map(|part| {
+                if let Part::Parameter(name) = part { Some(*name) } else { None }
+            }));
             at = self.child(at, parts);
         }
         self.nodes[at].ends.push(End { method, operation, names, query });
@@ -234,16 +260,22 @@ impl Tree {
         let next = self.nodes.len();
         let node = &mut self.nodes[at];
         let child = match &*parts {
-            [Part::Literal(literal)] => match node.literals.binary_search_by(|(own, _)| order(own, literal)) {
-                Ok(found) => node.literals.get(found).map_or(next, |(_, child)| *child),
-                Err(place) => {
-                    node.literals.insert(place, (literal, next));
-                    next
+            [Part::Literal(literal)] => {
+                match node.literals.binary_search_by(|(own, _)| order(own, literal)) {
+                    Ok(found) => node.literals.get(found).map_or(next, |(_, child)| *child),
+                    Err(place) => {
+                        node.literals.insert(place, (literal, next));
+                        next
+                    }
                 }
-            },
+            }
             [Part::Parameter(_)] => *node.parameter.get_or_insert(next),
             _ => {
-                let known = node.partial.iter().find(|(own, _)| alike(own, &parts)).map(|(_, child)| *child);
+                let known = node
+                    .partial
+                    .iter()
+                    .find(|(own, _)| alike(own, &parts))
+                    .map(|(_, child)| *child);
                 if known.is_none() {
                     node.partial.push((parts, next));
                 }
@@ -263,7 +295,10 @@ impl Tree {
                 self.find_exactly("GET", path, query)
             }
             Found::OtherMethods(mut others) => {
-                if let Some(get) = others.iter().position(|other| *other == "GET").filter(|_| !others.contains(&"HEAD"))
+                if let Some(get) = others
+                    .iter()
+                    .position(|other| *other == "GET")
+                    .filter(|_| !others.contains(&"HEAD"))
                 {
                     others.insert(get + 1, "HEAD");
                 }
@@ -275,7 +310,8 @@ impl Tree {
 
     fn find_exactly(&self, method: &str, path: &str, query: &str) -> Found {
         let Some(segments) = path.strip_prefix('/') else { return Found::Nothing };
-        let mut search = Search { tree: self, method, path, query, others: Vec::new(), captures: Vec::new() };
+        let mut search =
+            Search { tree: self, method, path, query, others: Vec::new(), captures: Vec::new() };
         match search.within(0, Some(segments)) {
             Some((operation, names)) => {
                 search.captures.iter_mut().zip(names).for_each(|((own, _), name)| *own = name);
@@ -296,7 +332,8 @@ fn literal_length(parts: &[Part]) -> usize {
     parts.iter().map(|part| if let Part::Literal(text) = part { text.len() } else { 0 }).sum()
 }
 
-/// Whether two segments have the same text around their parameters, whatever the names of those are.
+/// Whether two segments have the same text around their parameters, whatever the names of those
+/// are.
 fn alike(left: &[Part], right: &[Part]) -> bool {
     left.len() == right.len()
         && left.iter().zip(right).all(|pair| match pair {
@@ -374,7 +411,8 @@ impl<'s> Search<'s> {
         pairs.iter().all(|(name, value)| {
             self.query.split('&').any(|pair| {
                 let (own_name, own_value) = pair.split_once('=').unwrap_or((pair, ""));
-                let same = |raw, text: &str| decode(raw, Plus::Space).is_some_and(|own| own == text);
+                let same =
+                    |raw, text: &str| decode(raw, Plus::Space).is_some_and(|own| own == text);
                 same(own_name, name) && same(own_value, value)
             })
         })
@@ -386,7 +424,10 @@ mod tests {
     use super::*;
 
     fn routes(templates: &[(&'static str, &'static str)]) -> Routes {
-        let paths = templates.iter().enumerate().map(|(index, (method, template))| (*method, *template, index));
+        let paths = templates
+            .iter()
+            .enumerate()
+            .map(|(index, (method, template))| (*method, *template, index));
         Routes { paths: Tree::new(paths), ..Routes::new(&[]) }
     }
 
@@ -394,12 +435,18 @@ mod tests {
         let (method, target) = request.split_once(' ').unwrap();
         let (path, query) = target.split_once('?').unwrap_or((target, ""));
         if let Some((index, captures)) = routes.find_straight(method, path) {
-            assert_eq!(Found::Operation(index, captures), routes.find(method, path, query), "{request}");
+            assert_eq!(
+                Found::Operation(index, captures),
+                routes.find(method, path, query),
+                "{request}"
+            );
         }
         let found = match routes.find(method, path, query) {
             Found::Operation(index, captures) => {
-                let captures: Vec<_> =
-                    captures.names().map(|name| format!(" {name}={}", captures.get(name, path).unwrap())).collect();
+                let captures: Vec<_> = captures
+                    .names()
+                    .map(|name| format!(" {name}={}", captures.get(name, path).unwrap()))
+                    .collect();
                 format!("{index}{}", captures.concat())
             }
             Found::OtherMethods(methods) => format!("405 {}", methods.join(", ")),
@@ -410,7 +457,8 @@ mod tests {
 
     #[test]
     fn text_that_urls_do_not_allow_is_found_in_its_encoded_form() {
-        let routes = routes(&[("GET", "/café"), ("GET", "/{name}€"), ("GET", "/a b"), ("GET", "/a%20b")]);
+        let routes =
+            routes(&[("GET", "/café"), ("GET", "/{name}€"), ("GET", "/a b"), ("GET", "/a%20b")]);
         check(&routes, "GET /café", "0");
         check(&routes, "GET /c%61f%C3%A9", "0");
         check(&routes, "PUT /caf%c3%a9", "405 GET, HEAD");

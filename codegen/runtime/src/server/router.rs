@@ -35,7 +35,8 @@ pub(super) fn convert(app: impl Into<axum::Router>) -> (axum::Router, Option<Ser
     (router, CONVERTED.take().upgrade().map(|inner| Service { inner }))
 }
 
-/// The router has a route for each operation, so that it can be merged with other routers, also of other contracts.
+/// The router has a route for each operation, so that it can be merged with other routers, also of
+/// other contracts.
 ///
 /// ```text
 /// let app = axum::Router::new()
@@ -44,26 +45,34 @@ pub(super) fn convert(app: impl Into<axum::Router>) -> (axum::Router, Option<Ser
 ///     .route("/health", get(|| async { "ok" }));
 /// ```
 ///
-/// Requests for other paths receive the response of the contract that was merged last, unless the router has a fallback.
+/// Requests for other paths receive the response of the contract that was merged last, unless the
+/// router has a fallback.
 ///
-/// Like all routes of axum, these match the literal parts of a path without decoding them: `/%70ets` is not `/pets`.
-/// Text that URLs do not allow also has routes in its encoded form: `/caf%C3%A9` is `/café`.
+/// Like all routes of axum, these match the literal parts of a path without decoding them:
+/// `/%70ets` is not `/pets`. Text that URLs do not allow also has routes in its encoded form:
+/// `/caf%C3%A9` is `/café`.
 impl From<Service> for axum::Router {
     fn from(service: Service) -> Self {
         CONVERTED.set(Arc::downgrade(&service.inner));
-        // The service also replaces axum's responses for unknown paths and methods. A fallback could do that too, but
-        // axum refuses to merge two routers with fallbacks.
+        // The service also replaces axum's responses for unknown paths and methods. A fallback
+        // could do that too, but axum refuses to merge two routers with fallbacks.
         let unknown = Mount { service: service.clone(), entrance: Entrance::Fallback };
-        let mut router = Self::new().without_v07_checks().layer(from_fn_with_state(unknown, handle_instead));
+        let mut router =
+            Self::new().without_v07_checks().layer(from_fn_with_state(unknown, handle_instead));
         let operations = service.surface().operations;
         let known = Mount { service, entrance: Entrance::Route };
-        // The response for other methods is part of a route and inside its layers, so it may run an operation. It has
-        // to: axum takes `GET /pets/mine` to the route of `POST /pets/mine`, and not to that of `GET /pets/{id}`.
-        let other_methods = MethodRouter::new().layer(from_fn_with_state(known.clone(), handle_instead));
+        // The response for other methods is part of a route and inside its layers, so it may run an
+        // operation. It has to: axum takes `GET /pets/mine` to the route of `POST /pets/mine`, and
+        // not to that of `GET /pets/{id}`.
+        let other_methods =
+            MethodRouter::new().layer(from_fn_with_state(known.clone(), handle_instead));
         for Route { template, methods, is_open } in routes(operations) {
-            // Axum adds `Allow` to responses for other methods, and a passed response must stay as it is.
+            // Axum adds `Allow` to responses for other methods, and a passed response must stay as
+            // it is.
             let others = if is_open { any_service(known.clone()) } else { other_methods.clone() };
-            let all = methods.into_iter().fold(others, |all, method| all.on_service(method, known.clone()));
+            let all = methods
+                .into_iter()
+                .fold(others, |all, method| all.on_service(method, known.clone()));
             router = router.route(&template, all);
         }
         router
@@ -105,11 +114,13 @@ async fn handle_instead(State(mount): State<Mount>, request: Request, _: Next) -
     response
 }
 
-/// The extension of a request that is not handled, but only brings back the extensions with which it has arrived.
+/// The extension of a request that is not handled, but only brings back the extensions with which
+/// it has arrived.
 #[derive(Clone)]
 struct Tracer;
 
-/// The router that a request has not passed through. It adds the extensions of axum, such as `MatchedPath`, on demand.
+/// The router that a request has not passed through. It adds the extensions of axum, such as
+/// `MatchedPath`, on demand.
 pub(super) struct SkippedRouter {
     /// A handler that keeps its `Call` must not keep itself alive.
     router: Weak<axum::Router>,
@@ -139,7 +150,10 @@ impl SkippedRouter {
         request.extensions_mut().insert(Tracer);
         let response = pin!(axum::Router::clone(&*self.router.upgrade()?).call(request));
         // The router has no layers, so nothing on the way waits.
-        let Poll::Ready(Ok(response)) = response.poll(&mut Context::from_waker(Waker::noop())) else { return None };
+        let Poll::Ready(Ok(response)) = response.poll(&mut Context::from_waker(Waker::noop()))
+        else {
+            return None;
+        };
         Some(response.into_parts().0.extensions)
     }
 }
@@ -153,13 +167,17 @@ struct Route {
     is_open: bool,
 }
 
-/// The paths of the operations with their methods. The service itself distinguishes paths that axum cannot, such as
-/// `/pets/{id}` and `/pets/{id}:archive`.
+/// The paths of the operations with their methods. The service itself distinguishes paths that axum
+/// cannot, such as `/pets/{id}` and `/pets/{id}:archive`.
 fn routes(operations: &'static [Operation]) -> impl Iterator<Item = Route> {
     let mut routes: BTreeMap<String, Route> = BTreeMap::new();
-    for request in operations.iter().filter(|operation| !operation.is_pass_through()).map(|operation| operation.request)
+    for request in operations
+        .iter()
+        .filter(|operation| !operation.is_pass_through())
+        .map(|operation| operation.request)
     {
-        let method = request.method.parse::<http::Method>().ok().and_then(|method| method.try_into().ok());
+        let method =
+            request.method.parse::<http::Method>().ok().and_then(|method| method.try_into().ok());
         for path in spellings(request.path) {
             let (shape, template) = shape_and_template(path.split('?').next().unwrap_or_default());
             let route = routes.entry(shape).or_insert(Route { template, ..Route::default() });
@@ -173,7 +191,9 @@ fn routes(operations: &'static [Operation]) -> impl Iterator<Item = Route> {
     let prefixes: Vec<String> = paths.map(|path| add_wildcard(&mut routes, path)).collect();
     for prefix in prefixes {
         // Axum refuses a parameter next to a wildcard, which leads to the service just as well.
-        routes.retain(|shape, _| !shape.strip_prefix(&prefix).is_some_and(|behind| behind.starts_with("{}")));
+        routes.retain(|shape, _| {
+            !shape.strip_prefix(&prefix).is_some_and(|behind| behind.starts_with("{}"))
+        });
         routes.iter_mut().for_each(|(shape, route)| route.is_open |= shape.starts_with(&prefix));
     }
     routes.into_values()
@@ -182,19 +202,23 @@ fn routes(operations: &'static [Operation]) -> impl Iterator<Item = Route> {
 /// Adds the routes of a pass-through operation, and returns the shape of its path before the rest.
 fn add_wildcard(routes: &mut BTreeMap<String, Route>, path: &'static str) -> String {
     let prefix = path.rsplit_once('/').map_or("", |(prefix, _)| prefix);
-    let (shape, template) = if prefix.is_empty() { Default::default() } else { shape_and_template(prefix) };
+    let (shape, template) =
+        if prefix.is_empty() { Default::default() } else { shape_and_template(prefix) };
     // A wildcard needs at least one character.
     for (shape_end, template_end) in [("", ""), ("/", "/"), ("{*}", "/{*rest}")] {
         let template = format!("{template}{template_end}");
         let follows_wildcard = shape.ends_with("{*}") && !shape_end.is_empty();
         if !template.is_empty() && !follows_wildcard {
-            routes.entry(format!("{shape}{shape_end}")).or_insert(Route { template, ..Route::default() });
+            routes
+                .entry(format!("{shape}{shape_end}"))
+                .or_insert(Route { template, ..Route::default() });
         }
     }
     shape
 }
 
-/// The path without the names of its parameters, which identifies a route, and the path as axum writes it.
+/// The path without the names of its parameters, which identifies a route, and the path as axum
+/// writes it.
 fn shape_and_template(path: &'static str) -> (String, String) {
     let (mut shape, mut template) = (String::new(), String::new());
     for segment in path.strip_prefix('/').unwrap_or(path).split('/') {

@@ -37,7 +37,8 @@ pub enum SchemeKind {
     Http(&'static str),
     /// An API key with this name.
     ApiKey(ApiKeyPlace, &'static str),
-    /// A client certificate. The server that terminates TLS adds a [`Token`] to the extensions of the request.
+    /// A client certificate. The server that terminates TLS adds a [`Token`] to the extensions of
+    /// the request.
     MutualTls,
 }
 
@@ -70,7 +71,8 @@ impl fmt::Debug for Token {
     }
 }
 
-/// The user name and password of `Authorization: Basic`. `Debug` output hides both, since many APIs take a key as the name.
+/// The user name and password of `Authorization: Basic`. `Debug` output hides both, since many APIs
+/// take a key as the name.
 #[derive(Clone, PartialEq, Eq)]
 pub struct Basic {
     /// The user name.
@@ -90,8 +92,8 @@ impl fmt::Debug for Basic {
 pub struct SecurityRequirement {
     /// The id of the operation.
     pub operation: &'static str,
-    /// The scopes that the contract requires, of all schemes whose credentials are presented together. The service
-    /// compares them with [`Caller::with_scopes`].
+    /// The scopes that the contract requires, of all schemes whose credentials are presented
+    /// together. The service compares them with [`Caller::with_scopes`].
     pub scopes: &'static [&'static str],
 }
 
@@ -117,7 +119,8 @@ impl<E: From<Unauthenticated>> From<Unauthenticated> for Failure<E> {
 }
 
 /// The future of an authentication.
-pub type AuthenticationFuture<'a> = Pin<Box<dyn Future<Output = Result<Caller, Failure<Unauthenticated>>> + Send + 'a>>;
+pub type AuthenticationFuture<'a> =
+    Pin<Box<dyn Future<Output = Result<Caller, Failure<Unauthenticated>>> + Send + 'a>>;
 
 /// The credentials that a request contains for one alternative of `security`.
 pub struct PresentedCredentials<'a> {
@@ -134,7 +137,8 @@ impl PresentedCredentials<'_> {
     }
     /// The user name and password for a scheme.
     pub fn basic(&self, scheme: &str) -> Option<Basic> {
-        let decoded = base64::engine::general_purpose::STANDARD.decode(self.token(scheme)?.reveal()).ok()?;
+        let decoded =
+            base64::engine::general_purpose::STANDARD.decode(self.token(scheme)?.reveal()).ok()?;
         let decoded = String::from_utf8(decoded).ok()?;
         let (user, password) = decoded.split_once(':')?;
         Some(Basic { user: user.to_owned(), password: Token::new(password) })
@@ -184,14 +188,17 @@ pub(super) enum Need {
     None,
 }
 
-/// The credentials that an operation evaluates. Without `security`, they are those of all other operations, because many
-/// contracts describe optional authentication only in prose. A public operation has a single empty alternative, and
-/// evaluates none.
+/// The credentials that an operation evaluates. Without `security`, they are those of all other
+/// operations, because many contracts describe optional authentication only in prose. A public
+/// operation has a single empty alternative, and evaluates none.
 pub(super) fn access(surface: &Surface, operation: &Operation) -> Access {
-    let own: Vec<Alternative> = operation.security.iter().copied().filter(|schemes| !schemes.is_empty()).collect();
+    let own: Vec<Alternative> =
+        operation.security.iter().copied().filter(|schemes| !schemes.is_empty()).collect();
     if operation.security.is_empty() {
         // an operation requires no scopes of the alternatives of others
-        let others = all_alternatives(surface).into_iter().map(|schemes| ScopedAlternative { schemes, scopes: &[] });
+        let others = all_alternatives(surface)
+            .into_iter()
+            .map(|schemes| ScopedAlternative { schemes, scopes: &[] });
         return Access { alternatives: others.collect(), need: Need::None };
     }
     let is_optional = own.len() < operation.security.len();
@@ -201,13 +208,15 @@ pub(super) fn access(surface: &Surface, operation: &Operation) -> Access {
         // the contract has no response for invalid credentials
         None => Need::None,
     };
-    let own = own.into_iter().map(|schemes| ScopedAlternative { schemes, scopes: all_scopes(schemes) });
+    let own =
+        own.into_iter().map(|schemes| ScopedAlternative { schemes, scopes: all_scopes(schemes) });
     Access { alternatives: own.collect(), need }
 }
 
 /// The scopes of all schemes, each once, in the order of the contract.
 fn all_scopes(schemes: Alternative) -> &'static [&'static str] {
-    // Authenticators receive a static list. Each distinct one is allocated once, however many services are created.
+    // Authenticators receive a static list. Each distinct one is allocated once, however many
+    // services are created.
     static LISTS: Mutex<BTreeSet<&'static [&'static str]>> = Mutex::new(BTreeSet::new());
     if let [(_, scopes)] = schemes {
         return scopes;
@@ -225,7 +234,8 @@ fn all_scopes(schemes: Alternative) -> &'static [&'static str] {
 fn all_alternatives(surface: &Surface) -> Vec<Alternative> {
     let mut all: Vec<Alternative> = Vec::new();
     for schemes in surface.operations.iter().flat_map(|operation| operation.security) {
-        let is_known = all.iter().any(|known| known.iter().map(index).eq(schemes.iter().map(index)));
+        let is_known =
+            all.iter().any(|known| known.iter().map(index).eq(schemes.iter().map(index)));
         if !schemes.is_empty() && !is_known {
             all.push(schemes);
         }
@@ -254,14 +264,20 @@ pub(super) fn presented_credentials<'a>(
     for &ScopedAlternative { schemes, scopes } in &plan.access.alternatives {
         let schemes = schemes.iter().map(|(index, _)| surface.schemes.get(*index));
         let tokens = |cookies| -> Option<Vec<_>> {
-            schemes.clone().map(|scheme| Some((scheme?.name, token(scheme?, parts, cookies)?))).collect()
+            schemes
+                .clone()
+                .map(|scheme| Some((scheme?.name, token(scheme?, parts, cookies)?)))
+                .collect()
         };
-        let is_cookie = |scheme: &Scheme| matches!(scheme.kind, SchemeKind::ApiKey(ApiKeyPlace::Cookie, _));
+        let is_cookie =
+            |scheme: &Scheme| matches!(scheme.kind, SchemeKind::ApiKey(ApiKeyPlace::Cookie, _));
         let decoded = tokens(Cookies::Decoded);
-        let as_sent = if schemes.clone().flatten().any(is_cookie) { tokens(Cookies::AsSent) } else { None };
+        let as_sent =
+            if schemes.clone().flatten().any(is_cookie) { tokens(Cookies::AsSent) } else { None };
         let as_sent = as_sent.filter(|as_sent| Some(as_sent) != decoded.as_ref());
         let requirement = SecurityRequirement { operation: plan.operation.id, scopes };
-        let credentials = |tokens| PresentedCredentials { tokens, requirement, headers: &parts.headers };
+        let credentials =
+            |tokens| PresentedCredentials { tokens, requirement, headers: &parts.headers };
         presented.extend(decoded.into_iter().chain(as_sent).map(credentials));
     }
     presented

@@ -58,11 +58,12 @@ pub(super) struct Inner {
 
 /// The tower service of a contract. The method `into_service` of a generated router returns it.
 ///
-/// It can be wrapped in layers and nested in other services. It also converts into an [`axum::Router`], which can be
-/// merged with others.
+/// It can be wrapped in layers and nested in other services. It also converts into an
+/// [`axum::Router`], which can be merged with others.
 ///
-/// Responses of an operation contain its `&'static `[`Operation`](super::Operation) in their extensions, and coded
-/// problems their [`ProblemCode`], so that layers can count both without parsing bodies.
+/// Responses of an operation contain its `&'static `[`Operation`](super::Operation) in their
+/// extensions, and coded problems their [`ProblemCode`], so that layers can count both without
+/// parsing bodies.
 #[derive(Clone)]
 pub struct Service {
     pub(super) inner: Arc<Inner>,
@@ -72,7 +73,11 @@ impl Service {
     /// Creates the service of a contract. Generated routers call this.
     #[doc(hidden)]
     pub fn new(surface: &'static Surface, handler: impl Handler) -> Self {
-        let plans = surface.operations.iter().map(|operation| Arc::new(Plan::new(surface, operation))).collect();
+        let plans = surface
+            .operations
+            .iter()
+            .map(|operation| Arc::new(Plan::new(surface, operation)))
+            .collect();
         let router_type = coverage::server_type(&handler);
         let (routes, handler) = (Arc::new(Routes::new(surface.operations)), Arc::new(handler));
         let (options, layers, on_refusal) = (Options::default(), Vec::new(), None);
@@ -92,16 +97,19 @@ impl Service {
         };
         Self { inner: Arc::new(inner) }
     }
-    /// Checks the scopes of all callers: one without [`Caller::with_scopes`](super::Caller::with_scopes) has none.
-    /// Otherwise the authenticator is trusted to have checked such a caller.
+    /// Checks the scopes of all callers: one without
+    /// [`Caller::with_scopes`](super::Caller::with_scopes) has none. Otherwise the authenticator is
+    /// trusted to have checked such a caller.
     ///
-    /// Routers with the interface `v2` call this themselves. The first 403 for such a caller is explained in the log.
+    /// Routers with the interface `v2` call this themselves. The first 403 for such a caller is
+    /// explained in the log.
     #[must_use]
     pub fn require_scopes(self) -> Self {
         self.change(|inner| inner.requires_scopes = true)
     }
-    /// Reads requests as a client reads responses, so open enumerations and unions keep what they do not list. Generated
-    /// receivers of webhooks call this, because their owner cannot change the sender.
+    /// Reads requests as a client reads responses, so open enumerations and unions keep what they
+    /// do not list. Generated receivers of webhooks call this, because their owner cannot change
+    /// the sender.
     #[doc(hidden)]
     #[must_use]
     pub fn read_as_client(self) -> Self {
@@ -118,8 +126,8 @@ impl Service {
     pub fn with_options(self, options: Options) -> Self {
         self.change(|inner| inner.options = options)
     }
-    /// Disables the operations with this tag. Callers receive the contract's problem for operations that are not
-    /// provisioned, by default a response with status 501.
+    /// Disables the operations with this tag. Callers receive the contract's problem for operations
+    /// that are not provisioned, by default a response with status 501.
     #[must_use]
     pub fn without(self, tag: &str) -> Self {
         self.change(|inner| {
@@ -128,8 +136,8 @@ impl Service {
             }
         })
     }
-    /// Adds tower layers to the selected operations, around those that they already have. To add a layer to all
-    /// requests, wrap the service itself.
+    /// Adds tower layers to the selected operations, around those that they already have. To add a
+    /// layer to all requests, wrap the service itself.
     ///
     /// `wrap` is called once for each operation, so each has its own instance of a limit.
     ///
@@ -158,8 +166,8 @@ impl Service {
     ) -> Self {
         self.change(|inner| layers::add(&mut inner.layers, inner.surface.operations, selects, wrap))
     }
-    /// Replaces responses that the service sends by itself, for example to invalid requests. If the function returns
-    /// `None`, the response of the contract is sent.
+    /// Replaces responses that the service sends by itself, for example to invalid requests. If the
+    /// function returns `None`, the response of the contract is sent.
     ///
     /// ```
     /// use counterpart::server::{Refusal, RefusalReason, Service};
@@ -188,8 +196,8 @@ impl Service {
         change(&mut inner);
         Self { inner: Arc::new(inner) }
     }
-    /// The contract's response for an error outside any operation. Layers use it, for example to reject requests while
-    /// the server is overloaded.
+    /// The contract's response for an error outside any operation. Layers use it, for example to
+    /// reject requests while the server is overloaded.
     pub fn error_response(&self, error: ServiceError, path: &str, detail: &str) -> Response<Body> {
         self.inner.error_context(None, path, "").response(Rejection::service(error, detail))
     }
@@ -204,10 +212,14 @@ impl Service {
     pub fn surface(&self) -> &'static Surface {
         self.inner.surface
     }
-    /// Whether a request would reach a pass-through operation. A server asks this to exempt the request from its own limits
-    /// on time and size.
+    /// Whether a request would reach a pass-through operation. A server asks this to exempt the
+    /// request from its own limits on time and size.
     pub fn is_pass_through(&self, method: &Method, uri: &Uri) -> bool {
-        self.inner.routes.is_pass_through(method.as_str(), uri.path(), uri.query().unwrap_or_default())
+        self.inner.routes.is_pass_through(
+            method.as_str(),
+            uri.path(),
+            uri.query().unwrap_or_default(),
+        )
     }
     /// The operation that a request would reach, if any.
     pub fn operation_for(&self, method: &Method, uri: &Uri) -> Option<&'static Operation> {
@@ -228,9 +240,13 @@ impl Service {
         let entered = parts.extensions.remove::<Entered>();
         let rejection = match inner.find(entrance, &parts) {
             Ok(Target { plan, layers: Some(layers), .. })
-                if !entered.is_some_and(|own| self.is_same(&own.service) && own.operation == plan.operation.id) =>
+                if !entered.is_some_and(|own| {
+                    self.is_same(&own.service) && own.operation == plan.operation.id
+                }) =>
             {
-                parts.extensions.insert(Entered { service: self.clone(), operation: plan.operation.id });
+                parts
+                    .extensions
+                    .insert(Entered { service: self.clone(), operation: plan.operation.id });
                 let response = layers.clone().call(Request::from_parts(parts, body));
                 return ResponseFuture(State::Layered(Box::pin(response)));
             }
@@ -238,12 +254,14 @@ impl Service {
             Err(rejection) => rejection,
         };
         let request_id = request_id::of(&parts.headers, inner.options.accepts_request_ids);
-        let response = inner.error_context(None, sent_path(&parts), request_id.as_str()).response(rejection);
+        let response =
+            inner.error_context(None, sent_path(&parts), request_id.as_str()).response(rejection);
         let has_unread_body = !http_body::Body::is_end_stream(&body);
         ResponseFuture::ready(finish(response, &parts, &request_id, has_unread_body))
     }
 
-    /// The operation of a request, if axum's router would take it to the route of that operation, and it has no layers.
+    /// The operation of a request, if axum's router would take it to the route of that operation,
+    /// and it has no layers.
     #[cfg(feature = "serve")]
     pub(super) fn find_straight(&self, method: &Method, uri: &Uri) -> Option<Target<'_>> {
         let inner = &self.inner;
@@ -266,7 +284,10 @@ impl Service {
             plan: target.plan.clone(),
             captures: target.captures,
             request_id: request_id::of(&parts.headers, inner.options.accepts_request_ids),
-            deadline: inner.options.deadline.and_then(|duration| Instant::now().checked_add(duration)),
+            deadline: inner
+                .options
+                .deadline
+                .and_then(|duration| Instant::now().checked_add(duration)),
             checks_responses: inner.options.checks_responses,
             mode: inner.mode,
             body_watch: OnceLock::new(),
@@ -302,47 +323,67 @@ impl Inner {
         instance: &'a str,
         request_id: &'a str,
     ) -> ErrorContext<'a> {
-        ErrorContext { surface: self.surface, on_refusal: self.on_refusal.as_deref(), operation, instance, request_id }
+        ErrorContext {
+            surface: self.surface,
+            on_refusal: self.on_refusal.as_deref(),
+            operation,
+            instance,
+            request_id,
+        }
     }
 
     /// Records an error for `counterpart coverage`.
     fn record_error(&self, operation: &Operation, response: &Response<Body>) {
         let status = response.status().as_u16();
         let code = response.extensions().get::<ProblemCode>();
-        let error = code.map_or_else(|| status.to_string(), |ProblemCode(code)| format!("{status} {code}"));
+        let error =
+            code.map_or_else(|| status.to_string(), |ProblemCode(code)| format!("{status} {code}"));
         coverage::record(self.surface.contract, operation.id, &error, self.router_type);
     }
 
     fn is_too_long(&self, target: &Uri) -> bool {
-        target.path_and_query().is_some_and(|target| target.as_str().len() > self.options.target_limit)
+        target
+            .path_and_query()
+            .is_some_and(|target| target.as_str().len() > self.options.target_limit)
     }
 
     /// Finds the operation of a request.
     fn find(&self, entrance: Entrance, parts: &Parts) -> Result<Target<'_>, Rejection> {
         if self.is_too_long(&parts.uri) {
-            return Err(Rejection::service(ServiceError::UriTooLong, response_text::TARGET_TOO_LONG));
+            return Err(Rejection::service(
+                ServiceError::UriTooLong,
+                response_text::TARGET_TOO_LONG,
+            ));
         }
         let query = parts.uri.query().unwrap_or_default();
         let selected = parts.extensions.get::<SelectedPath>();
-        let (method, path) = (parts.method.as_str(), selected.map_or(parts.uri.path(), |selected| selected.0));
+        let (method, path) =
+            (parts.method.as_str(), selected.map_or(parts.uri.path(), |selected| selected.0));
         let may_run = |captures: &Captures| match entrance {
             Entrance::Direct => true,
-            // The captures show whether the path has a percent sign; another search takes 100 instructions.
-            Entrance::Route => !(captures.has_text() && self.routes.needs_decoding(method, path, query)),
+            // The captures show whether the path has a percent sign; another search takes 100
+            // instructions.
+            Entrance::Route => {
+                !(captures.has_text() && self.routes.needs_decoding(method, path, query))
+            }
             Entrance::Fallback => false,
         };
         let found = match self.routes.find(method, path, query) {
-            Found::Operation(index, mut captures) if may_run(&captures) => self.plans.get(index).map(|plan| {
-                if selected.is_some() {
-                    captures.keep(path);
-                }
-                let layers = self.layers.get(index).and_then(Option::as_ref);
-                Target { plan, layers, captures }
-            }),
+            Found::Operation(index, mut captures) if may_run(&captures) => {
+                self.plans.get(index).map(|plan| {
+                    if selected.is_some() {
+                        captures.keep(path);
+                    }
+                    let layers = self.layers.get(index).and_then(Option::as_ref);
+                    Target { plan, layers, captures }
+                })
+            }
             Found::OtherMethods(allow) => return Err(Rejection::method_not_allowed(&allow)),
             Found::Operation(..) | Found::Nothing => None,
         };
-        found.ok_or_else(|| Rejection::service(ServiceError::PathNotFound, response_text::PATH_NOT_FOUND))
+        found.ok_or_else(|| {
+            Rejection::service(ServiceError::PathNotFound, response_text::PATH_NOT_FOUND)
+        })
     }
 }
 
@@ -385,10 +426,12 @@ impl fmt::Debug for ResponseFuture {
     }
 }
 
-/// The result of an operation, and whether the client may still be sending a body that nobody reads.
+/// The result of an operation, and whether the client may still be sending a body that nobody
+/// reads.
 type Outcome = (Result<HandlerResponse, Rejection>, bool);
 
-/// A request that an operation handles, with its tracing span. Panics become the contract's response for them.
+/// A request that an operation handles, with its tracing span. Panics become the contract's
+/// response for them.
 struct Running {
     inner: Arc<Inner>,
     context: Arc<Context>,
@@ -415,9 +458,11 @@ impl Running {
     fn poll(&mut self, context: &mut std::task::Context<'_>) -> Poll<Response<Body>> {
         let _entered = self.span.enter();
         let outcome = ready!(Pin::new(&mut self.outcome).poll(context));
-        let (outcome, has_unread_body) = outcome.unwrap_or_else(|_| (Err(Rejection::internal()), true));
+        let (outcome, has_unread_body) =
+            outcome.unwrap_or_else(|_| (Err(Rejection::internal()), true));
         let operation = self.context.operation();
-        let is_recorded = coverage::is_recording() && !outcome.as_ref().is_ok_and(|response| response.is_success);
+        let is_recorded =
+            coverage::is_recording() && !outcome.as_ref().is_ok_and(|response| response.is_success);
         let mut response = match outcome {
             Ok(HandlerResponse { passed: Some(response), .. }) => response.map(Body::from),
             Ok(mut response) => {
@@ -432,7 +477,8 @@ impl Running {
                 response
             }
             Err(rejection) => {
-                let (instance, request_id) = (self.context.instance(), self.context.request_id.as_str());
+                let (instance, request_id) =
+                    (self.context.instance(), self.context.request_id.as_str());
                 self.inner.error_context(Some(operation), instance, request_id).response(rejection)
             }
         };
@@ -443,7 +489,12 @@ impl Running {
         if self.context.skipped_router.is_none() {
             response.extensions_mut().insert(operation);
         }
-        Poll::Ready(finish(response, &self.context.parts, &self.context.request_id, has_unread_body))
+        Poll::Ready(finish(
+            response,
+            &self.context.parts,
+            &self.context.request_id,
+            has_unread_body,
+        ))
     }
 }
 
@@ -453,7 +504,8 @@ async fn run(inner: Arc<Inner>, context: Arc<Context>, body: Body) -> Outcome {
     (outcome, pipeline.has_unread_body())
 }
 
-/// Adds the header fields that every response has, and removes the body if the request method is `HEAD`.
+/// Adds the header fields that every response has, and removes the body if the request method is
+/// `HEAD`.
 pub(super) fn finish(
     mut response: Response<Body>,
     parts: &Parts,

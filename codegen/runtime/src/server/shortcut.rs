@@ -1,11 +1,13 @@
-//! The application of [`serve`](super::serve). If it is a plain [`Service`], most requests skip axum's router.
+//! The application of [`serve`](super::serve). If it is a plain [`Service`], most requests skip
+//! axum's router.
 //!
-//! The router searches the path a second time, clones its route, and adds three extensions to the request. That takes
-//! about 7,000 instructions. A request skips it only if it would have led straight to the service, so the responses
-//! are the same. Handlers that ask for the router's extensions still get them, from [`SkippedRouter`].
+//! The router searches the path a second time, clones its route, and adds three extensions to the
+//! request. That takes about 7,000 instructions. A request skips it only if it would have led
+//! straight to the service, so the responses are the same. Handlers that ask for the router's
+//! extensions still get them, from [`SkippedRouter`].
 //!
-//! No layer can see such a request or its response. They therefore get no extensions for the peer and the operation,
-//! which saves four allocations.
+//! No layer can see such a request or its response. They therefore get no extensions for the peer
+//! and the operation, which saves four allocations.
 
 use super::router::{SkippedRouter, convert};
 use super::service::{ResponseFuture, Service};
@@ -29,10 +31,12 @@ pub(super) struct App {
 }
 
 impl App {
-    /// Also returns the service that the conversion has come across, even if the router has more than that.
+    /// Also returns the service that the conversion has come across, even if the router has more
+    /// than that.
     pub(super) fn new<A: Into<axum::Router>>(app: A) -> (Self, Option<Service>) {
         let (router, converted) = convert(app);
-        // Another type may convert a service and then add layers. `TypeId::of` would require `A` to be `'static`.
+        // Another type may convert a service and then add layers. `TypeId::of` would require `A` to
+        // be `'static`.
         let service = converted.clone().filter(|_| typeid::of::<A>() == TypeId::of::<Service>());
         // With its state, a router builds its layers once instead of for each request.
         (Self { router: Arc::new(router.with_state(())), service }, converted)
@@ -41,12 +45,18 @@ impl App {
     #[inline]
     pub(super) fn call(&self, mut request: Request<Body>, peer: SocketAddr) -> AppFuture {
         // axum has rules of its own for `HEAD`, `CONNECT` and methods that it does not know.
-        let is_usual =
-            matches!(*request.method(), Method::GET | Method::POST | Method::PUT | Method::PATCH | Method::DELETE);
+        let is_usual = matches!(
+            *request.method(),
+            Method::GET | Method::POST | Method::PUT | Method::PATCH | Method::DELETE
+        );
         if let Some(service) = self.service.as_ref().filter(|_| is_usual)
             && let Some(target) = service.find_straight(request.method(), request.uri())
         {
-            return AppFuture::Straight(service.start(target, request, Some(SkippedRouter::new(&self.router, peer))));
+            return AppFuture::Straight(service.start(
+                target,
+                request,
+                Some(SkippedRouter::new(&self.router, peer)),
+            ));
         }
         request.extensions_mut().insert(ConnectInfo(peer));
         // A router is always ready, so it needs no `poll_ready`.
@@ -65,7 +75,8 @@ impl AppFuture {
         Self::Straight(ResponseFuture::ready(response))
     }
 
-    /// The operation of a request that has skipped the router. Other responses have theirs among their extensions.
+    /// The operation of a request that has skipped the router. Other responses have theirs among
+    /// their extensions.
     pub(super) fn operation(&self) -> Option<&'static Operation> {
         if let Self::Straight(response) = self { response.operation() } else { None }
     }
@@ -80,9 +91,13 @@ impl Future for AppFuture {
             Self::Routed(response) => response.as_mut().poll(task).map(|Ok(response)| response),
             Self::Straight(response) => {
                 let Ok(mut response) = ready!(Pin::new(response).poll(task));
-                // axum announces every known length. hyper does that too, except for an empty body in HTTP/2.
+                // axum announces every known length. hyper does that too, except for an empty body
+                // in HTTP/2.
                 if http_body::Body::size_hint(response.body()).exact() == Some(0) {
-                    response.headers_mut().entry(CONTENT_LENGTH).or_insert(const { HeaderValue::from_static("0") });
+                    response
+                        .headers_mut()
+                        .entry(CONTENT_LENGTH)
+                        .or_insert(const { HeaderValue::from_static("0") });
                 }
                 Poll::Ready(response)
             }

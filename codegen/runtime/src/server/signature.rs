@@ -25,8 +25,9 @@ pub(super) type SignatureCheck = dyn Fn(&RawRequest<'_>) -> bool + Send + Sync;
 pub(super) struct RawBody(pub(super) Bytes);
 
 impl Service {
-    /// Checks the signature of requests to the selected operations, before their credentials, parameters and bodies.
-    /// If `is_valid` returns `false`, the response is 401. Webhooks have a [`Receiver`](crate::webhooks::Receiver) for this.
+    /// Checks the signature of requests to the selected operations, before their credentials,
+    /// parameters and bodies. If `is_valid` returns `false`, the response is 401. Webhooks have a
+    /// [`Receiver`](crate::webhooks::Receiver) for this.
     ///
     /// The bodies of these operations are held in memory, up to their limit.
     ///
@@ -47,11 +48,18 @@ impl Service {
         is_valid: impl Fn(&RawRequest<'_>) -> bool + Send + Sync + 'static,
     ) -> Self {
         let check: Arc<SignatureCheck> = Arc::new(is_valid);
-        self.with_layers(selects, |router| router.layer(from_fn_with_state(check.clone(), check_operation)))
+        self.with_layers(selects, |router| {
+            router.layer(from_fn_with_state(check.clone(), check_operation))
+        })
     }
 
     /// Receives a whole body.
-    pub(super) async fn receive_raw(&self, parts: &Parts, body: Body, limit: Option<u64>) -> Result<Bytes, Rejection> {
+    pub(super) async fn receive_raw(
+        &self,
+        parts: &Parts,
+        body: Body,
+        limit: Option<u64>,
+    ) -> Result<Bytes, Rejection> {
         let options = &self.inner.options;
         let limit = limit.unwrap_or(options.body_limit);
         receive::check_length(&body, limit)?;
@@ -67,10 +75,12 @@ impl Service {
     ) -> Response {
         let has_unread_body = matches!(
             rejection.kind,
-            RejectionKind::Fault(Fault::TooLarge) | RejectionKind::Service(ServiceError::RequestTimeout)
+            RejectionKind::Fault(Fault::TooLarge)
+                | RejectionKind::Service(ServiceError::RequestTimeout)
         );
         let id = request_id::of(&parts.headers, self.inner.options.accepts_request_ids);
-        let mut response = self.inner.error_context(operation, sent_path(parts), id.as_str()).response(rejection);
+        let mut response =
+            self.inner.error_context(operation, sent_path(parts), id.as_str()).response(rejection);
         if let Some(operation) = operation {
             response.extensions_mut().insert(operation);
         }
@@ -78,14 +88,19 @@ impl Service {
     }
 }
 
-async fn check_operation(State(check): State<Arc<SignatureCheck>>, request: Request, next: Next) -> Response {
+async fn check_operation(
+    State(check): State<Arc<SignatureCheck>>,
+    request: Request,
+    next: Next,
+) -> Response {
     let Some(Entered { service, operation }) = request.extensions().get().cloned() else {
         return super::layers::without_extensions();
     };
     let operation = service.surface().operations.iter().find(|own| own.id == operation);
     let (parts, body) = request.into_parts();
     let checked = async {
-        let bytes = service.receive_raw(&parts, body, operation.and_then(|own| own.body_limit)).await?;
+        let bytes =
+            service.receive_raw(&parts, body, operation.and_then(|own| own.body_limit)).await?;
         let is_valid = inspect(&parts, &bytes, &*check).await?;
         if is_valid { Ok(bytes) } else { Err(wrong_signature(None)) }
     };
@@ -108,7 +123,8 @@ pub(super) async fn inspect<T: Send + 'static>(
 /// `response` is the index of the prepared response, if no operation decides it.
 pub(super) fn wrong_signature(response: Option<usize>) -> Rejection {
     let fault = Fault::Unauthenticated;
-    let kind = response.map_or(RejectionKind::Fault(fault), |index| RejectionKind::Prepared(index, fault));
+    let kind =
+        response.map_or(RejectionKind::Fault(fault), |index| RejectionKind::Prepared(index, fault));
     // Otherwise the challenge would ask for a bearer token.
     Rejection::new(kind, response_text::WRONG_SIGNATURE).advising(WWW_AUTHENTICATE, "Signature")
 }

@@ -33,7 +33,9 @@ pub(super) fn end(span: &Span, status: StatusCode) {
 
 #[cfg(feature = "serve")]
 fn peer(context: &Context) -> Option<SocketAddr> {
-    let inserted = || context.parts.extensions.get::<axum::extract::ConnectInfo<SocketAddr>>().map(|info| info.0);
+    let inserted = || {
+        context.parts.extensions.get::<axum::extract::ConnectInfo<SocketAddr>>().map(|info| info.0)
+    };
     context.skipped_router.as_ref().map(|router| router.peer).or_else(inserted)
 }
 

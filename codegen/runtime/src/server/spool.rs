@@ -1,5 +1,5 @@
-//! A temporary file for the large parts of a request. It has no name, so it vanishes with its last reader, or with the
-//! process.
+//! A temporary file for the large parts of a request. It has no name, so it vanishes with its last
+//! reader, or with the process.
 
 use crate::body::Body;
 use bytes::Bytes;
@@ -30,7 +30,10 @@ impl Spool {
     pub(super) async fn append(&mut self, bytes: Vec<u8>) -> io::Result<Range<u64>> {
         let (file, start) = (self.file.clone(), self.length);
         self.length += bytes.len() as u64;
-        spawn_blocking(move || file.lock().unwrap_or_else(PoisonError::into_inner).write_all(&bytes)).await??;
+        spawn_blocking(move || {
+            file.lock().unwrap_or_else(PoisonError::into_inner).write_all(&bytes)
+        })
+        .await??;
         Ok(start..self.length)
     }
 
@@ -55,7 +58,8 @@ impl Stream for Reading {
     fn poll_next(mut self: Pin<&mut Self>, context: &mut Context<'_>) -> Poll<Option<Self::Item>> {
         if self.block.is_none() && !self.range.is_empty() {
             let (file, start) = (self.file.clone(), self.range.start);
-            let length = usize::try_from(self.range.end - start).map_or(BLOCK, |left| left.min(BLOCK));
+            let length =
+                usize::try_from(self.range.end - start).map_or(BLOCK, |left| left.min(BLOCK));
             self.range.start += length as u64;
             self.block = Some(spawn_blocking(move || read_block(&file, start, length)));
         }
@@ -67,7 +71,8 @@ impl Stream for Reading {
 }
 
 fn read_block(file: &Mutex<File>, start: u64, length: usize) -> io::Result<Bytes> {
-    let (mut file, mut block) = (file.lock().unwrap_or_else(PoisonError::into_inner), vec![0; length]);
+    let (mut file, mut block) =
+        (file.lock().unwrap_or_else(PoisonError::into_inner), vec![0; length]);
     file.seek(SeekFrom::Start(start))?;
     file.read_exact(&mut block)?;
     Ok(block.into())

@@ -48,7 +48,11 @@ impl Fault {
         match self {
             Self::Unauthenticated => 401,
             Self::NotProvisioned => 501,
-            Self::Parameter | Self::CursorInvalid | Self::Unreadable | Self::Shape | Self::Constraint => 400,
+            Self::Parameter
+            | Self::CursorInvalid
+            | Self::Unreadable
+            | Self::Shape
+            | Self::Constraint => 400,
             Self::CursorForeign | Self::Denied => 403,
             Self::NotAcceptable => 406,
             Self::TooLarge => 413,
@@ -96,7 +100,8 @@ pub enum Form {
     Joined,
     /// An array of strings.
     Sentences,
-    /// An array of objects with these properties. [`Source::Detail`] is the sentence about the violation.
+    /// An array of objects with these properties. [`Source::Detail`] is the sentence about the
+    /// violation.
     Objects(Members),
     /// An object with an array of strings for each invalid property.
     ByProperty,
@@ -153,7 +158,8 @@ pub enum Reject {
 /// Decodes a message in order to find its violations.
 pub type Precheck = fn(&mut Reader<'_>);
 
-/// The description of an operation. Indexes refer to [`Surface::responses`] and [`Surface::schemes`].
+/// The description of an operation. Indexes refer to [`Surface::responses`] and
+/// [`Surface::schemes`].
 #[derive(Debug, Clone, Copy)]
 pub struct Operation {
     /// The operation id, such as `PatchProviderBundle`.
@@ -222,7 +228,9 @@ impl Operation {
     }
     /// The index of the response for an invalid parameter.
     pub(super) fn response_for_parameter(&self, name: &str) -> Option<usize> {
-        let find = |name: &str| self.parameters.iter().find(|(own, _)| *own == name).map(|(_, response)| *response);
+        let find = |name: &str| {
+            self.parameters.iter().find(|(own, _)| *own == name).map(|(_, response)| *response)
+        };
         find(name).or_else(|| find("*")).or_else(|| self.response_for(Fault::Parameter))
     }
 }

@@ -1,7 +1,7 @@
 //! Receiving a multipart body in bounded memory.
 //!
-//! Parts come in any order, and a handler gets all of them at once, after they were checked. So files cannot be passed on
-//! while they arrive. Large ones wait in a [`Spool`] instead.
+//! Parts come in any order, and a handler gets all of them at once, after they were checked. So
+//! files cannot be passed on while they arrive. Large ones wait in a [`Spool`] instead.
 
 use super::context::Context;
 use super::receive;
@@ -17,7 +17,8 @@ use std::future::poll_fn;
 use std::ops::Range;
 use std::pin::Pin;
 
-/// Bytes of files that stay in memory. With the default limit of bodies, no temporary file is ever needed.
+/// Bytes of files that stay in memory. With the default limit of bodies, no temporary file is ever
+/// needed.
 const IN_MEMORY: usize = 2 << 20;
 
 /// The length beyond which an undeclared `_charset_` is dropped like other undeclared parts.
@@ -30,19 +31,33 @@ pub(super) async fn receive_parts(
 ) -> Result<Received, Rejection> {
     let mut splitter = None;
     let mut received = 0_u64;
-    let mut upload = Upload { context, rules, parts: Vec::new(), current: None, memory_left: IN_MEMORY, spool: None };
+    let mut upload = Upload {
+        context,
+        rules,
+        parts: Vec::new(),
+        current: None,
+        memory_left: IN_MEMORY,
+        spool: None,
+    };
     while let Some(chunk) = poll_fn(|task| Pin::new(&mut body).poll_next(task)).await {
         let chunk = chunk.map_err(receive::rejection)?;
         received += chunk.len() as u64;
         let in_memory = received.saturating_sub(upload.spool.as_ref().map_or(0, Spool::length));
-        receive::hold(receive::share(&context.parts.extensions), usize::try_from(in_memory).unwrap_or(usize::MAX))?;
+        receive::hold(
+            receive::share(&context.parts.extensions),
+            usize::try_from(in_memory).unwrap_or(usize::MAX),
+        )?;
         // an empty body needs no boundary
         let splitter = match &mut splitter {
             Some(splitter) => splitter,
-            None => splitter.insert(Splitter::new(receive::media_type(context)).map_err(Rejection::unreadable)?),
+            None => splitter.insert(
+                Splitter::new(receive::media_type(context)).map_err(Rejection::unreadable)?,
+            ),
         };
         splitter.push(chunk);
-        while let Some(piece) = splitter.next_piece().map_err(|reason| Rejection::unreadable(&reason))? {
+        while let Some(piece) =
+            splitter.next_piece().map_err(|reason| Rejection::unreadable(&reason))?
+        {
             upload.add(piece).await?;
         }
     }
@@ -77,15 +92,24 @@ impl Upload<'_> {
         match piece {
             Piece::Head(head) => {
                 self.end_part().await?;
-                let raw = part(&head, &self.parts).map_err(|reason| Rejection::unreadable(&reason))?;
+                let raw =
+                    part(&head, &self.parts).map_err(|reason| Rejection::unreadable(&reason))?;
                 let rule = rule_of(&raw.name, self.rules);
                 let is_file = rule.is_some_and(|rule| matches!(rule.format, Format::Bytes));
                 let is_declared = rule.is_some();
                 let is_needed = is_declared || raw.is_charset();
-                self.current = is_needed.then(|| Part { raw, is_file, is_declared, spooled: None, buffer: Vec::new() });
+                self.current = is_needed.then(|| Part {
+                    raw,
+                    is_file,
+                    is_declared,
+                    spooled: None,
+                    buffer: Vec::new(),
+                });
             }
             Piece::Content(bytes) => {
-                self.current.take_if(|part| !part.is_declared && part.buffer.len() + bytes.len() > LONGEST_CHARSET);
+                self.current.take_if(|part| {
+                    !part.is_declared && part.buffer.len() + bytes.len() > LONGEST_CHARSET
+                });
                 let Some(part) = &mut self.current else { return Ok(()) };
                 part.buffer.extend_from_slice(&bytes);
                 if part.buffer.len() >= BLOCK {
@@ -98,11 +122,14 @@ impl Upload<'_> {
 
     async fn end_part(&mut self) -> Result<(), Rejection> {
         self.spill().await?;
-        let Some(Part { mut raw, is_file, spooled, buffer, .. }) = self.current.take() else { return Ok(()) };
+        let Some(Part { mut raw, is_file, spooled, buffer, .. }) = self.current.take() else {
+            return Ok(());
+        };
         if is_file && (spooled.is_some() || !buffer.is_empty()) {
             self.memory_left = self.memory_left.saturating_sub(buffer.len());
             let spooled = self.spool.as_ref().zip(spooled).map(|(spool, range)| spool.read(range));
-            raw.file = Some(spooled.unwrap_or_else(|| buffer.into()).watched(self.context.watch_body()));
+            raw.file =
+                Some(spooled.unwrap_or_else(|| buffer.into()).watched(self.context.watch_body()));
         } else {
             raw.bytes = buffer.into();
         }
@@ -112,8 +139,9 @@ impl Upload<'_> {
 
     /// Moves the buffer of a file to the spool, unless the whole file fits into memory.
     async fn spill(&mut self) -> Result<(), Rejection> {
-        let is_due =
-            |part: &&mut Part| part.is_file && (part.spooled.is_some() || part.buffer.len() > self.memory_left);
+        let is_due = |part: &&mut Part| {
+            part.is_file && (part.spooled.is_some() || part.buffer.len() > self.memory_left)
+        };
         let Some(part) = self.current.as_mut().filter(is_due) else { return Ok(()) };
         let spool = match &mut self.spool {
             Some(spool) => spool,
@@ -131,7 +159,8 @@ impl Upload<'_> {
             tracing::error!(%error, "an upload cannot be written to its temporary file");
             Rejection::internal()
         })?;
-        part.spooled = Some(part.spooled.as_ref().map_or(written.start, |earlier| earlier.start)..written.end);
+        part.spooled =
+            Some(part.spooled.as_ref().map_or(written.start, |earlier| earlier.start)..written.end);
         Ok(())
     }
 }

@@ -28,7 +28,8 @@ pub(super) struct LineReader {
     rest: Vec<u8>,
     lines: VecDeque<Vec<u8>>,
     ends: LineEnds,
-    /// Whether the last byte was a CR that ended a line. An LF after it belongs to the same line end.
+    /// Whether the last byte was a CR that ended a line. An LF after it belongs to the same line
+    /// end.
     after_cr: bool,
     ended: bool,
 }
@@ -40,7 +41,10 @@ impl LineReader {
     }
 
     /// The next line. The last one may lack its line end.
-    pub(super) fn poll_line(&mut self, context: &mut Context<'_>) -> Poll<Option<Result<Vec<u8>, BodyError>>> {
+    pub(super) fn poll_line(
+        &mut self,
+        context: &mut Context<'_>,
+    ) -> Poll<Option<Result<Vec<u8>, BodyError>>> {
         loop {
             if let Some(line) = self.lines.pop_front() {
                 return Poll::Ready(Some(Ok(line)));
@@ -61,7 +65,9 @@ impl LineReader {
                     if self.rest.len() > MAX_LINE {
                         self.ended = true;
                         self.rest.clear();
-                        return Poll::Ready(Some(Err(BodyError::Malformed("a line of the stream is too long"))));
+                        return Poll::Ready(Some(Err(BodyError::Malformed(
+                            "a line of the stream is too long",
+                        ))));
                     }
                 }
             }

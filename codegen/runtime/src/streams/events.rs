@@ -15,12 +15,14 @@ use std::time::Duration;
 /// A server-sent event.
 #[derive(Debug, Clone, PartialEq, Eq)]
 pub struct Event<T> {
-    /// The id, which clients send as `Last-Event-ID` when they reconnect. An event that is received without one has
-    /// the last id before it.
+    /// The id, which clients send as `Last-Event-ID` when they reconnect. An event that is received
+    /// without one has the last id before it.
     pub id: Option<String>,
-    /// The name. Without one, clients call it `message`. If `T` has a variant for each name, that of the variant is sent.
+    /// The name. Without one, clients call it `message`. If `T` has a variant for each name, that
+    /// of the variant is sent.
     pub name: Option<String>,
-    /// The time after which a disconnected client reconnects, in milliseconds. Like the id, it applies until it is replaced.
+    /// The time after which a disconnected client reconnects, in milliseconds. Like the id, it
+    /// applies until it is replaced.
     pub retry: Option<u64>,
     /// The data.
     pub data: T,
@@ -34,8 +36,8 @@ impl<T> From<T> for Event<T> {
 
 /// A stream of server-sent events, to be read or to be sent.
 ///
-/// An event that violates the contract is a [`BodyError::Decode`]. A client can read on after it. Every other error ends
-/// the stream, and so does the data `[DONE]` if JSON is expected.
+/// An event that violates the contract is a [`BodyError::Decode`]. A client can read on after it.
+/// Every other error ends the stream, and so does the data `[DONE]` if JSON is expected.
 #[derive(Debug)]
 pub struct Events<T> {
     items: Once<Event<T>>,
@@ -48,7 +50,8 @@ pub struct Events<T> {
 enum Ending {
     /// It is sent if the contract lists it.
     AsListed,
-    /// It is sent if the contract lists it and it was received. A stream that broke off must not look complete.
+    /// It is sent if the contract lists it and it was received. A stream that broke off must not
+    /// look complete.
     AsReceived,
     Done,
 }
@@ -68,7 +71,8 @@ impl SharedPosition {
     fn lock(&self) -> MutexGuard<'_, Position> {
         self.0.lock().unwrap_or_else(PoisonError::into_inner)
     }
-    /// Takes over the fields that a complete block sets, and gives it the others. An empty id clears the id.
+    /// Takes over the fields that a complete block sets, and gives it the others. An empty id
+    /// clears the id.
     fn advance(&self, block: &mut Block) {
         let mut position = self.lock();
         if let Some(id) = block.id.take() {
@@ -80,8 +84,8 @@ impl SharedPosition {
 }
 
 impl<T> Events<T> {
-    /// The last id that was received, also without an event or with an invalid one. To resume the stream, pass it to
-    /// `with_last_event_id` of the next call.
+    /// The last id that was received, also without an event or with an invalid one. To resume the
+    /// stream, pass it to `with_last_event_id` of the next call.
     pub fn last_event_id(&self) -> Option<String> {
         self.position.lock().id.clone()
     }
@@ -89,11 +93,13 @@ impl<T> Events<T> {
     pub fn retry_delay(&self) -> Option<Duration> {
         self.position.lock().retry.map(Duration::from_millis)
     }
-    /// Returns true after the data `[DONE]` was received, with which some servers mark a stream as complete.
+    /// Returns true after the data `[DONE]` was received, with which some servers mark a stream as
+    /// complete.
     pub fn is_done(&self) -> bool {
         self.position.lock().is_done
     }
-    /// Sends the data `[DONE]` after the last event, as OpenAI and compatible servers do, unless the stream fails.
+    /// Sends the data `[DONE]` after the last event, as OpenAI and compatible servers do, unless
+    /// the stream fails.
     ///
     /// With the interface `v3`, a stream whose schema lists `[DONE]` ends with it anyway.
     #[must_use]
@@ -108,8 +114,14 @@ impl<T: Send + 'static> Events<T> {
         Self::try_new(Fine(Box::pin(events)))
     }
     /// Sends the events of a stream. An error is logged, and closes the connection.
-    pub fn try_new(events: impl Stream<Item = Result<Event<T>, BodyError>> + Send + 'static) -> Self {
-        Self { items: Once::new(events), position: SharedPosition::default(), ending: Ending::AsListed }
+    pub fn try_new(
+        events: impl Stream<Item = Result<Event<T>, BodyError>> + Send + 'static,
+    ) -> Self {
+        Self {
+            items: Once::new(events),
+            position: SharedPosition::default(),
+            ending: Ending::AsListed,
+        }
     }
 }
 
@@ -117,26 +129,40 @@ impl<T: 'static> Events<T> {
     pub(crate) fn read(body: Body, framing: Framing<T>, read: ReadItem<T>) -> Self {
         let (lines, block, position) =
             (LineReader::new(body, LineEnds::Events), Block::default(), SharedPosition::default());
-        let reading = Reading { lines, framing, read, first: true, ended: false, block, position: position.clone() };
+        let reading = Reading {
+            lines,
+            framing,
+            read,
+            first: true,
+            ended: false,
+            block,
+            position: position.clone(),
+        };
         Self { items: Once::new(reading), position, ending: Ending::AsReceived }
     }
 }
 
 impl<T: Encode + 'static> Events<T> {
     pub(crate) fn to_body(&self, framing: Framing<T>, direction: Direction) -> Body {
-        let (ending, is_listed, position) = (self.ending, framing.ends_with_done, self.position.clone());
-        let write_event = move |Event { id, name, retry, data }: Event<T>| -> Result<String, BodyError> {
-            let Fields { name, data } = framing.write(name, &data, direction)?;
-            Ok(write(&Event { id, name, retry, data: () }, &data))
-        };
+        let (ending, is_listed, position) =
+            (self.ending, framing.ends_with_done, self.position.clone());
+        let write_event =
+            move |Event { id, name, retry, data }: Event<T>| -> Result<String, BodyError> {
+                let Fields { name, data } = framing.write(name, &data, direction)?;
+                Ok(write(&Event { id, name, retry, data: () }, &data))
+            };
         if !is_listed && !matches!(ending, Ending::Done) {
             return body(self.items.take(), write_event);
         }
-        let with_end = |events: Inner<Event<T>>| -> Inner<Option<Event<T>>> { Box::pin(WithEnd(Some(events))) };
-        body(self.items.take().map(with_end), move |event: Option<Event<T>>| match (event, ending) {
-            (Some(event), _) => write_event(event),
-            (None, Ending::AsReceived) if !position.lock().is_done => Ok(String::new()),
-            (None, _) => Ok(write(&Event::from(()), DONE)),
+        let with_end = |events: Inner<Event<T>>| -> Inner<Option<Event<T>>> {
+            Box::pin(WithEnd(Some(events)))
+        };
+        body(self.items.take().map(with_end), move |event: Option<Event<T>>| {
+            match (event, ending) {
+                (Some(event), _) => write_event(event),
+                (None, Ending::AsReceived) if !position.lock().is_done => Ok(String::new()),
+                (None, _) => Ok(write(&Event::from(()), DONE)),
+            }
         })
     }
 }
@@ -219,7 +245,11 @@ impl<T> Reading<T> {
     fn line(&mut self, line: &[u8]) -> Result<Option<Block>, BodyError> {
         // The standard replaces bytes that are not UTF-8.
         let line = &*String::from_utf8_lossy(line);
-        let line = if std::mem::take(&mut self.first) { line.strip_prefix('\u{feff}').unwrap_or(line) } else { line };
+        let line = if std::mem::take(&mut self.first) {
+            line.strip_prefix('\u{feff}').unwrap_or(line)
+        } else {
+            line
+        };
         if line.is_empty() {
             self.position.advance(&mut self.block);
             return Ok(Some(std::mem::take(&mut self.block)));
@@ -286,8 +316,10 @@ mod tests {
     fn invalid_bytes_are_replaced() {
         let body = Body::from(b": K\xf6ln\r\ndata: K\xf6ln\r\r".to_vec());
         let read: fn(crate::Value<'_>) -> Option<String> = <String as crate::Decode>::decode;
-        let mut events = Events::read(body, Framing::json().plain(), (read, crate::decode::Mode::Lenient));
-        let polled = Pin::new(&mut events).poll_next(&mut Context::from_waker(std::task::Waker::noop()));
+        let mut events =
+            Events::read(body, Framing::json().plain(), (read, crate::decode::Mode::Lenient));
+        let polled =
+            Pin::new(&mut events).poll_next(&mut Context::from_waker(std::task::Waker::noop()));
         assert!(matches!(polled, Poll::Ready(Some(Ok(event))) if event.data == "K\u{fffd}ln"));
     }
 

@@ -14,7 +14,8 @@ pub(super) const DONE: &str = "[DONE]";
 /// The name of an event that is sent without one.
 const UNNAMED: &str = "message";
 
-/// The way in which a contract puts values into events. By default, the data is JSON and the name has no meaning.
+/// The way in which a contract puts values into events. By default, the data is JSON and the name
+/// has no meaning.
 pub struct Framing<T> {
     /// True if the data is text. With `by_name`, this only applies to events without a name.
     is_plain: bool,
@@ -56,13 +57,23 @@ impl<T> Framing<T> {
         T: NamedEvent,
     {
         let is_plain = kind::<T>(UNNAMED).is_some_and(|kind| kind.is_text);
-        Self { is_plain, by_name: Some(ByName { read: read_named::<T>, write: write_named::<T> }), ..self }
+        Self {
+            is_plain,
+            by_name: Some(ByName { read: read_named::<T>, write: write_named::<T> }),
+            ..self
+        }
     }
 
     /// Returns `None` for the event that ends the stream.
-    pub(super) fn read(&self, name: Option<&str>, data: &str, read: ReadItem<T>) -> Option<Result<T, BodyError>> {
+    pub(super) fn read(
+        &self,
+        name: Option<&str>,
+        data: &str,
+        read: ReadItem<T>,
+    ) -> Option<Result<T, BodyError>> {
         let name = name.filter(|name| !name.is_empty()).unwrap_or(UNNAMED);
-        let can_end = (self.ends_with_done || !self.is_plain) && (self.by_name.is_none() || name == UNNAMED);
+        let can_end =
+            (self.ends_with_done || !self.is_plain) && (self.by_name.is_none() || name == UNNAMED);
         if can_end && data.trim() == DONE {
             return None;
         }
@@ -73,7 +84,12 @@ impl<T> Framing<T> {
     }
 
     /// `name` is the one that the handler has given the event. The name of a variant replaces it.
-    pub(super) fn write(&self, name: Option<String>, value: &T, direction: Direction) -> Result<Fields, BodyError>
+    pub(super) fn write(
+        &self,
+        name: Option<String>,
+        value: &T,
+        direction: Direction,
+    ) -> Result<Fields, BodyError>
     where
         T: Encode,
     {
@@ -88,7 +104,11 @@ fn read_data<T>(data: &str, is_text: bool, read: ReadItem<T>) -> Result<T, BodyE
     if is_text { read_item(&encode(data), read) } else { read_item(data.as_bytes(), read) }
 }
 
-fn write_data(value: &impl Encode, is_text: bool, direction: Direction) -> Result<String, BodyError> {
+fn write_data(
+    value: &impl Encode,
+    is_text: bool,
+    direction: Direction,
+) -> Result<String, BodyError> {
     let json = json(value, direction)?;
     Ok(if is_text { crate::decode(json.as_bytes()).unwrap_or_default() } else { json })
 }

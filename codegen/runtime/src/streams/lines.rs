@@ -1,4 +1,5 @@
-//! JSON lines, including JSON text sequences (RFC 7464), which start each text with a record separator.
+//! JSON lines, including JSON text sequences (RFC 7464), which start each text with a record
+//! separator.
 
 use super::buffer::RECORD_SEPARATOR;
 use super::texts::TextReader;
@@ -12,8 +13,8 @@ use std::task::{Context, Poll, ready};
 
 /// A stream of values with one JSON text on each line, to be read or to be sent.
 ///
-/// A line that violates the contract is a [`BodyError::Decode`]. A client can read on after it. Every other error ends
-/// the stream.
+/// A line that violates the contract is a [`BodyError::Decode`]. A client can read on after it.
+/// Every other error ends the stream.
 #[derive(Debug)]
 pub struct Lines<T>(Once<T>);
 
@@ -101,10 +102,17 @@ mod tests {
 
     /// The items that a client gets without waiting.
     fn items(body: Body) -> Vec<String> {
-        let read: fn(crate::Value<'_>) -> Option<crate::Json> = <crate::Json as crate::Decode>::decode;
+        let read: fn(crate::Value<'_>) -> Option<crate::Json> =
+            <crate::Json as crate::Decode>::decode;
         let (mut lines, mut items) = (Lines::read(body, (read, Mode::Lenient)), Vec::new());
-        while let Poll::Ready(Some(item)) = Pin::new(&mut lines).poll_next(&mut Context::from_waker(Waker::noop())) {
-            items.push(item.map_or("error".to_owned(), |json| json.as_raw().replace([' ', '\r', '\n'], "")));
+        while let Poll::Ready(Some(item)) =
+            Pin::new(&mut lines).poll_next(&mut Context::from_waker(Waker::noop()))
+        {
+            items.push(
+                item.map_or("error".to_owned(), |json| {
+                    json.as_raw().replace([' ', '\r', '\n'], "")
+                }),
+            );
         }
         items
     }

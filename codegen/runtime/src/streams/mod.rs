@@ -35,7 +35,8 @@ fn read_item<T>(json: &[u8], (read, mode): ReadItem<T>) -> Result<T, BodyError> 
     })
 }
 
-/// Returns true if reading ends with this error. Only a client may skip an item that violates the contract.
+/// Returns true if reading ends with this error. Only a client may skip an item that violates the
+/// contract.
 fn is_final(error: &BodyError, mode: Mode) -> bool {
     mode == Mode::Strict || !matches!(error, BodyError::Decode(_))
 }
@@ -105,7 +106,10 @@ impl<T, U> Stream for Mapped<T, U> {
     type Item = Result<U, BodyError>;
     fn poll_next(mut self: Pin<&mut Self>, context: &mut Context<'_>) -> Poll<Option<Self::Item>> {
         let this = &mut *self;
-        this.stream.as_mut().poll_next(context).map(|item| item.map(|item| item.and_then(&mut this.map)))
+        this.stream
+            .as_mut()
+            .poll_next(context)
+            .map(|item| item.map(|item| item.and_then(&mut this.map)))
     }
 }
 
@@ -113,16 +117,23 @@ impl<T, U> Stream for Mapped<T, U> {
 fn json(item: &impl Encode, direction: Direction) -> Result<String, BodyError> {
     let w = written(item);
     if w.has_non_finite && direction == Direction::Request {
-        return Err(BodyError::Malformed("an item of the stream contains NaN or an infinite number"));
+        return Err(BodyError::Malformed(
+            "an item of the stream contains NaN or an infinite number",
+        ));
     }
     if w.has_unfit {
-        return Err(BodyError::Malformed("an item of the stream cannot be written in the format of the contract"));
+        return Err(BodyError::Malformed(
+            "an item of the stream cannot be written in the format of the contract",
+        ));
     }
     Ok(w.into_text())
 }
 
 /// The body of a stream. If the stream was sent before, the body consists of an error.
-fn body<T: 'static>(stream: Option<Inner<T>>, write: impl Fn(T) -> Result<String, BodyError> + Send + 'static) -> Body {
+fn body<T: 'static>(
+    stream: Option<Inner<T>>,
+    write: impl Fn(T) -> Result<String, BodyError> + Send + 'static,
+) -> Body {
     let Some(stream) = stream else { return Body::sent() };
     Body::of(Box::pin(Mapped { stream, map: Box::new(move |item| write(item).map(Into::into)) }))
 }

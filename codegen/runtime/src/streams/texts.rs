@@ -1,7 +1,9 @@
-//! Splitting a body into JSON texts: one on each line, or one after each record separator (RFC 7464).
+//! Splitting a body into JSON texts: one on each line, or one after each record separator (RFC
+//! 7464).
 //!
-//! A text after a separator may span several lines. Waiting for the next separator would delay each item of a live stream
-//! until its successor is sent, so the text also ends with the line that closes its last bracket.
+//! A text after a separator may span several lines. Waiting for the next separator would delay each
+//! item of a live stream until its successor is sent, so the text also ends with the line that
+//! closes its last bracket.
 
 use super::buffer::{LineEnds, LineReader, MAX_LINE, RECORD_SEPARATOR};
 use crate::body::{Body, BodyError};
@@ -27,7 +29,10 @@ impl TextReader {
     }
 
     /// The next text, which may be blank.
-    pub(super) fn poll_text(&mut self, context: &mut Context<'_>) -> Poll<Option<Result<Vec<u8>, BodyError>>> {
+    pub(super) fn poll_text(
+        &mut self,
+        context: &mut Context<'_>,
+    ) -> Poll<Option<Result<Vec<u8>, BodyError>>> {
         while let Some(line) = ready!(self.lines.poll_line(context)).transpose()? {
             let after_separator = line.strip_prefix(&[RECORD_SEPARATOR]);
             match (&self.record, after_separator) {
@@ -41,7 +46,9 @@ impl TextReader {
             let record = self.record.get_or_insert_default();
             record.add(after_separator.unwrap_or(&line));
             if record.text.len() > MAX_LINE {
-                return Poll::Ready(Some(Err(BodyError::Malformed("a record of the stream is too long"))));
+                return Poll::Ready(Some(Err(BodyError::Malformed(
+                    "a record of the stream is too long",
+                ))));
             }
             if record.is_complete() {
                 break;
@@ -65,7 +72,11 @@ impl Record {
                 _ => {}
             }
         }
-        self.text.extend_from_slice(if self.text.is_empty() { line.trim_ascii_start() } else { line });
+        self.text.extend_from_slice(if self.text.is_empty() {
+            line.trim_ascii_start()
+        } else {
+            line
+        });
     }
 
     fn is_complete(&self) -> bool {

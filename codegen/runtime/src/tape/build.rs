@@ -1,10 +1,11 @@
 //! Writing the nodes of a tape, and finding syntax errors on the way.
 //!
-//! Each function takes a position in the text, and returns the position after what it has read. After an error, that
-//! position is beyond the text, where every further step fails. Only the first error is kept, so no step has to check
-//! the result of the previous one.
+//! Each function takes a position in the text, and returns the position after what it has read.
+//! After an error, that position is beyond the text, where every further step fails. Only the first
+//! error is kept, so no step has to check the result of the previous one.
 //!
-//! The usual spellings are tested first: no white space before a colon or comma, and at most one space after it.
+//! The usual spellings are tested first: no white space before a colon or comma, and at most one
+//! space after it.
 #![expect(clippy::inline_always, reason = "only arrays and objects are worth a call")]
 #![expect(clippy::cast_possible_truncation, reason = "texts and tapes are shorter than 2^31")]
 
@@ -55,7 +56,9 @@ impl Scan {
             b'{' => self.container::<b'}'>(bytes, at),
             b'[' => self.container::<b']'>(bytes, at),
             _ => {
-                let Some(end) = scalar_end(bytes, at) else { return self.fail(at, error_text::VALUE) };
+                let Some(end) = scalar_end(bytes, at) else {
+                    return self.fail(at, error_text::VALUE);
+                };
                 self.nodes.push(Node { at: at as u32, end: end as u32 });
                 end
             }

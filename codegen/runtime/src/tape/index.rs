@@ -1,12 +1,14 @@
-//! Searching the keys of an object, or the strings in an array: a filter for few, and a hash table for many.
+//! Searching the keys of an object, or the strings in an array: a filter for few, and a hash table
+//! for many.
 
 use super::{Node, Tape};
 use std::hash::{BuildHasher, RandomState};
 
-/// Up to this number of strings, comparing them is cheaper than a table. A comparison of lengths takes about 13
-/// instructions, and an entry of a table about 80.
+/// Up to this number of strings, comparing them is cheaper than a table. A comparison of lengths
+/// takes about 13 instructions, and an entry of a table about 80.
 pub(crate) const FEW: u32 = 24;
-/// Tables with more strings always use the keyed hash. This bounds the length of a search for an absent name.
+/// Tables with more strings always use the keyed hash. This bounds the length of a search for an
+/// absent name.
 const MANY: u32 = 256;
 
 /// A key or an item, and its index among the others.
@@ -40,7 +42,9 @@ impl Tape<'_> {
     #[inline]
     pub(crate) fn survey(&self, key: u32, end: u32) -> (u32, NameFilter) {
         let keys = self.key_nodes(key, end);
-        keys.fold((0, NameFilter::NONE), |(count, filter), (_, key)| (count + 1, NameFilter(filter.0 | self.bits(key))))
+        keys.fold((0, NameFilter::NONE), |(count, filter), (_, key)| {
+            (count + 1, NameFilter(filter.0 | self.bits(key)))
+        })
     }
 
     /// The bit of a string in a filter; all bits if it has escapes.
@@ -55,14 +59,18 @@ impl Tape<'_> {
     pub(crate) fn has_duplicate_keys(&self, object: u32) -> bool {
         self.has_duplicates(|| self.keys(object))
     }
-    /// Whether an array consists of strings without escapes that are all different. For two short ones, this takes 78
-    /// instructions, and the general comparison 292.
+    /// Whether an array consists of strings without escapes that are all different. For two short
+    /// ones, this takes 78 instructions, and the general comparison 292.
     pub(crate) fn has_distinct_strings(&self, array: u32) -> bool {
-        let Some(descendants) = self.nodes.get(array as usize + 1..self.end(array) as usize) else { return false };
+        let Some(descendants) = self.nodes.get(array as usize + 1..self.end(array) as usize) else {
+            return false;
+        };
         let (bytes, mut seen, mut collisions) = (self.text.as_bytes(), 0, 0);
         for Node { at, end } in descendants {
             // Strings with escapes are left to the general comparison.
-            let Some(item @ [b'"', first, ..]) = bytes.get(*at as usize..*end as usize + 1) else { return false };
+            let Some(item @ [b'"', first, ..]) = bytes.get(*at as usize..*end as usize + 1) else {
+                return false;
+            };
             let bit = NameFilter::bit(item.len(), *first);
             (collisions, seen) = (collisions | seen & bit, seen | bit);
         }
@@ -94,8 +102,8 @@ impl Tape<'_> {
 
 /// A hash table of strings on a tape.
 ///
-/// It hashes only the length and both ends of a string. Clients can provoke collisions of that hash, so the table changes
-/// to a keyed one when there are too many.
+/// It hashes only the length and both ends of a string. Clients can provoke collisions of that
+/// hash, so the table changes to a keyed one when there are too many.
 pub(crate) struct Index {
     /// The length is a power of two. At least half of the slots are empty, with node 0.
     slots: Vec<Child>,
@@ -120,7 +128,8 @@ impl Index {
     pub(crate) fn get(&self, tape: &Tape<'_>, name: &str) -> Option<Child> {
         let mut at = self.hash(name.as_bytes());
         loop {
-            let child = *self.slots.get(at & (self.slots.len() - 1)).filter(|child| child.node != 0)?;
+            let child =
+                *self.slots.get(at & (self.slots.len() - 1)).filter(|child| child.node != 0)?;
             if tape.key_is(child.node, name) {
                 return Some(child);
             }
@@ -128,9 +137,14 @@ impl Index {
         }
     }
 
-    /// Returns `None` if the table needs the keyed hash: after too many collisions, or for a string with escapes, which
-    /// each collision would resolve again.
-    fn fill(&mut self, tape: &Tape<'_>, strings: impl Iterator<Item = u32>, mut collisions_left: usize) -> Option<()> {
+    /// Returns `None` if the table needs the keyed hash: after too many collisions, or for a string
+    /// with escapes, which each collision would resolve again.
+    fn fill(
+        &mut self,
+        tape: &Tape<'_>,
+        strings: impl Iterator<Item = u32>,
+        mut collisions_left: usize,
+    ) -> Option<()> {
         let last = self.slots.len() - 1;
         for (position, node) in (0..).zip(strings) {
             let mut at = match tape.plain_bytes(tape.node(node)) {
@@ -158,14 +172,18 @@ impl Index {
         if let Some(keyed) = &self.keyed {
             return keyed_hash(keyed, name);
         }
-        let ends = if let (Some(first), Some(last)) = (name.first_chunk::<8>(), name.last_chunk::<8>()) {
+        let ends = if let (Some(first), Some(last)) =
+            (name.first_chunk::<8>(), name.last_chunk::<8>())
+        {
             u64::from_le_bytes(*first).rotate_left(29) ^ u64::from_be_bytes(*last)
-        } else if let (Some(first), Some(last)) = (name.first_chunk::<4>(), name.last_chunk::<4>()) {
+        } else if let (Some(first), Some(last)) = (name.first_chunk::<4>(), name.last_chunk::<4>())
+        {
             u64::from(u32::from_le_bytes(*first)) << 32 | u64::from(u32::from_le_bytes(*last))
         } else {
             name.iter().fold(0, |word, byte| word << 8 | u64::from(*byte))
         };
-        // The highest bits of a product are mixed best. Nine of them address the slots for `MANY` strings.
+        // The highest bits of a product are mixed best. Nine of them address the slots for `MANY`
+        // strings.
         (ends.wrapping_add(name.len() as u64).wrapping_mul(0x9E37_79B9_7F4A_7C15) >> 55) as usize
     }
 }

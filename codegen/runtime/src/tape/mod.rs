@@ -1,4 +1,5 @@
-//! A tape: the structure of a JSON text, written in a single pass. Values are decoded from it afterwards.
+//! A tape: the structure of a JSON text, written in a single pass. Values are decoded from it
+//! afterwards.
 
 mod build;
 mod index;
@@ -21,9 +22,9 @@ use std::ops::Range;
 
 const FLAG: u32 = 1 << 31;
 
-/// `at` is the first byte, with a flag for arrays and objects. `end` depends on the type: for an array or object it is
-/// the node after its last descendant; for a string its closing quote, with a flag if it contains escapes; otherwise
-/// the byte after the value.
+/// `at` is the first byte, with a flag for arrays and objects. `end` depends on the type: for an
+/// array or object it is the node after its last descendant; for a string its closing quote, with a
+/// flag if it contains escapes; otherwise the byte after the value.
 #[derive(Clone, Copy)]
 struct Node {
     at: u32,
@@ -37,7 +38,8 @@ impl Node {
     fn bytes(self) -> Range<usize> {
         (self.at & !FLAG) as usize..(self.end & !FLAG) as usize
     }
-    /// The node after the value at `node`. The branch is well predicted, which avoids a data dependency on `self.end`.
+    /// The node after the value at `node`. The branch is well predicted, which avoids a data
+    /// dependency on `self.end`.
     #[inline]
     fn after(self, node: u32) -> u32 {
         if self.at & FLAG == 0 {
@@ -64,7 +66,8 @@ pub struct Tape<'a> {
     pub(crate) memory: Memory,
     pub(crate) tracker: Tracker,
     pub(crate) probes: Probes,
-    /// The discriminator that a union has read before it decodes a variant: the node of the object, and the name.
+    /// The discriminator that a union has read before it decodes a variant: the node of the object,
+    /// and the name.
     pub(crate) set_aside: Cell<Option<(u32, &'static str)>>,
     /// The node for which an open union is trying a variant.
     pub(crate) tried: Cell<Option<u32>>,
@@ -74,8 +77,8 @@ pub struct Tape<'a> {
     pub(crate) listing: Cell<Listing>,
 }
 
-/// A text and its nodes. It is a quarter of the size of a [`Tape`], so a caller that moves this and then creates the tape
-/// in its place saves about 200 instructions.
+/// A text and its nodes. It is a quarter of the size of a [`Tape`], so a caller that moves this and
+/// then creates the tape in its place saves about 200 instructions.
 pub(crate) struct Scanned<'a> {
     text: &'a str,
     nodes: Vec<Node>,
@@ -121,7 +124,8 @@ impl<'a> Tape<'a> {
         Scanned::new(bytes).map(|scanned| scanned.into_tape(Mode::Strict))
     }
 
-    /// Scans a text in which strings may stand for numbers and booleans, as in parameters and forms.
+    /// Scans a text in which strings may stand for numbers and booleans, as in parameters and
+    /// forms.
     pub fn of_texts(text: &'a str) -> Result<Self, SyntaxError> {
         Self::new(text.as_bytes()).inspect(|tape| tape.lax.set(true))
     }
@@ -177,7 +181,8 @@ impl<'a> Tape<'a> {
         }
         self.text.get(at..end)?.strip_prefix('"')
     }
-    /// The text of a number or literal. Other values yield nothing, or bytes that start with a quote.
+    /// The text of a number or literal. Other values yield nothing, or bytes that start with a
+    /// quote.
     #[inline]
     pub(crate) fn scalar_bytes(&self, node: u32) -> Option<&[u8]> {
         let Node { at, end } = *self.nodes.get(node as usize)?;
@@ -204,7 +209,11 @@ impl<'a> Tape<'a> {
         let start = node.at as usize + 1;
         // Most other keys differ in length. The flag of keys with escapes makes them seem huge.
         start + name.len() == node.end as usize
-            && self.text.as_bytes().get(start..start + name.len()).is_some_and(|key| same_bytes(key, name.as_bytes()))
+            && self
+                .text
+                .as_bytes()
+                .get(start..start + name.len())
+                .is_some_and(|key| same_bytes(key, name.as_bytes()))
     }
     #[cold]
     fn is_escaped(&self, node: Node, name: &str) -> bool {
@@ -224,7 +233,9 @@ impl<'a> Tape<'a> {
     #[expect(clippy::inline_always, reason = "the caller knows a bound for the length of the name")]
     #[inline(always)]
     pub(crate) fn after_property(&self, key: u32, name: &str) -> Option<u32> {
-        let [name_node, value] = *self.nodes.get(key as usize..key as usize + 2)? else { return None };
+        let [name_node, value] = *self.nodes.get(key as usize..key as usize + 2)? else {
+            return None;
+        };
         self.is_plain(name_node, name).then(|| value.after(key + 1))
     }
     /// The value of a property, if the value at `node` is an object that has it.
@@ -276,7 +287,8 @@ impl<'a> Tape<'a> {
     }
     #[inline]
     fn children(&self, node: u32, key: u32) -> impl Iterator<Item = u32> {
-        let (nodes, mut next) = (self.nodes.get(..self.end(node) as usize).unwrap_or_default(), node + 1);
+        let (nodes, mut next) =
+            (self.nodes.get(..self.end(node) as usize).unwrap_or_default(), node + 1);
         std::iter::from_fn(move || {
             let after = nodes.get((next + key) as usize)?.after(next + key);
             Some(std::mem::replace(&mut next, after))
@@ -294,15 +306,21 @@ impl<'a> Tape<'a> {
     }
     /// The approximate length of a value. It may include white space after the value.
     pub(crate) fn raw_len(&self, node: u32) -> usize {
-        let behind = self.nodes.get(self.after(node) as usize).map_or(self.text.len(), |next| next.bytes().start);
+        let behind = self
+            .nodes
+            .get(self.after(node) as usize)
+            .map_or(self.text.len(), |next| next.bytes().start);
         behind.saturating_sub(self.node(node).bytes().start)
     }
-    /// The byte after an array or object, found by skipping the closing brackets after its last descendant.
+    /// The byte after an array or object, found by skipping the closing brackets after its last
+    /// descendant.
     fn byte_after(&self, node: u32) -> usize {
         let after = self.after(node);
         let within = self.nodes.get(node as usize..after as usize).unwrap_or_default();
-        // the arrays and objects that end together: the value itself, its last child, the last child of that
-        let open = within.iter().filter(|within| within.at & FLAG != 0 && within.end == after).count();
+        // the arrays and objects that end together: the value itself, its last child, the last
+        // child of that
+        let open =
+            within.iter().filter(|within| within.at & FLAG != 0 && within.end == after).count();
         let last = after.wrapping_sub(1);
         let mut byte = match self.byte(last) {
             b'{' | b'[' => self.node(last).bytes().start + 1,

@@ -4,9 +4,13 @@ use super::{FLAG, Node, Scanned};
 use std::ops::Range;
 
 impl<'a> Scanned<'a> {
-    /// The nodes of a valid JSON array with items at these ranges. Returns `None` unless they are numbers, literals and
-    /// strings without escapes. For six short items, this takes 260 instructions less than a scan.
-    pub(crate) fn of_scalars(text: &'a str, items: impl Iterator<Item = Range<usize>>) -> Option<Self> {
+    /// The nodes of a valid JSON array with items at these ranges. Returns `None` unless they are
+    /// numbers, literals and strings without escapes. For six short items, this takes 260
+    /// instructions less than a scan.
+    pub(crate) fn of_scalars(
+        text: &'a str,
+        items: impl Iterator<Item = Range<usize>>,
+    ) -> Option<Self> {
         if text.len() >= FLAG as usize || memchr::memchr(b'\\', text.as_bytes()).is_some() {
             return None;
         }
@@ -15,7 +19,10 @@ impl<'a> Scanned<'a> {
         for item in items {
             let end = match text.as_bytes().get(item.clone())? {
                 [b'"', .., b'"'] => item.end - 1,
-                [b'0'..=b'9'] | [b'-' | b'0'..=b'9' | b't' | b'f' | b'n', .., b'0'..=b'9' | b'e' | b'l'] => item.end,
+                [b'0'..=b'9']
+                | [b'-' | b'0'..=b'9' | b't' | b'f' | b'n', .., b'0'..=b'9' | b'e' | b'l'] => {
+                    item.end
+                }
                 _ => return None,
             };
             nodes.push(Node { at: item.start.try_into().ok()?, end: end.try_into().ok()? });
@@ -32,9 +39,13 @@ mod tests {
 
     #[test]
     fn the_nodes_are_those_of_a_scan() {
-        const PLAIN: &[&str] = &["0", "-1", "1.5e3", "true", "false", "null", r#""""#, r#""a, é""#, r#""[""#];
-        const OTHERS: &[&str] = &[" 1", "1 ", r#""a" "#, r#""\n""#, r#""\"""#, "[]", "[1]", r#"{"a":1}"#];
-        let nodes = |scanned: Scanned<'_>| scanned.nodes.iter().map(|node| (node.at, node.end)).collect::<Vec<_>>();
+        const PLAIN: &[&str] =
+            &["0", "-1", "1.5e3", "true", "false", "null", r#""""#, r#""a, é""#, r#""[""#];
+        const OTHERS: &[&str] =
+            &[" 1", "1 ", r#""a" "#, r#""\n""#, r#""\"""#, "[]", "[1]", r#"{"a":1}"#];
+        let nodes = |scanned: Scanned<'_>| {
+            scanned.nodes.iter().map(|node| (node.at, node.end)).collect::<Vec<_>>()
+        };
         let mut random = Random::new(seed());
         for _ in 0..sample_or_all(2000, 100_000) {
             let (mut text, mut items, mut is_plain) = (String::from("["), Vec::new(), true);
@@ -48,7 +59,11 @@ mod tests {
             }
             text += "]";
             let expected = is_plain.then(|| nodes(Scanned::new(text.as_bytes()).unwrap()));
-            assert_eq!(Scanned::of_scalars(&text, items.into_iter()).map(nodes), expected, "{text}");
+            assert_eq!(
+                Scanned::of_scalars(&text, items.into_iter()).map(nodes),
+                expected,
+                "{text}"
+            );
         }
     }
 }

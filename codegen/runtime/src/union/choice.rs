@@ -8,7 +8,8 @@ use crate::enumeration::Listing;
 use crate::value::Value;
 use std::rc::Rc;
 
-/// The variants that hold a value, with all that is needed to decode it again without another search.
+/// The variants that hold a value, with all that is needed to decode it again without another
+/// search.
 #[derive(Clone)]
 pub(super) struct Choice {
     first: Match,
@@ -37,7 +38,8 @@ pub(super) enum Mismatch {
         first: usize,
         second: usize,
     },
-    /// Only a limit of the decoder rules out this variant, and the others declare less of the value.
+    /// Only a limit of the decoder rules out this variant, and the others declare less of the
+    /// value.
     BeyondLimit {
         variant: usize,
     },
@@ -71,7 +73,8 @@ impl<'t> Value<'t> {
     /// Returns the choice, and makes its first variant the result of the union.
     #[inline]
     pub(super) fn choose(self, union: &dyn Union<'t>) -> Result<Choice, Mismatch> {
-        let chosen = self.search(&Search { union, outline: union.outline(), is_second_look: false })?;
+        let chosen =
+            self.search(&Search { union, outline: union.outline(), is_second_look: false })?;
         if self.tape.probes.has_met_limit.get()
             && let Some(variant) = self.variant_beyond_limit(&chosen, union)
         {
@@ -87,10 +90,12 @@ impl<'t> Value<'t> {
             return self.only_match(search);
         }
         let best = || self.best_match(search);
-        self.tracking_for(rule, || self.listed_first(|| self.exact_first(best))).ok_or(Mismatch::NoVariant)
+        self.tracking_for(rule, || self.listed_first(|| self.exact_first(best)))
+            .ok_or(Mismatch::NoVariant)
     }
 
-    /// A variant that would keep more of the value than the chosen ones, if the decoder had no limits.
+    /// A variant that would keep more of the value than the chosen ones, if the decoder had no
+    /// limits.
     #[cold]
     fn variant_beyond_limit(self, chosen: &Choice, union: &dyn Union<'t>) -> Option<usize> {
         if chosen.first.undeclared == 0 || self.tape.probes.current.get() != Probe::Off {
@@ -105,7 +110,8 @@ impl<'t> Value<'t> {
         if unlimited.first.undeclared >= chosen.first.undeclared {
             return None;
         }
-        let matches = std::iter::once(&unlimited.first).chain(unlimited.further.as_deref().unwrap_or_default());
+        let matches = std::iter::once(&unlimited.first)
+            .chain(unlimited.further.as_deref().unwrap_or_default());
         matches.map(|found| found.variant).find(|variant| !self.is_variant(union, *variant))
     }
 
@@ -171,7 +177,8 @@ impl<'t> Value<'t> {
             let by_both = first.dropped.common(&other.dropped, self);
             let added = first.dropped.nodes().saturating_sub(by_both.nodes());
             if added > 0 {
-                (first.dropped, first.undeclared) = (by_both, first.undeclared.saturating_sub(added));
+                (first.dropped, first.undeclared) =
+                    (by_both, first.undeclared.saturating_sub(added));
             }
             added > 0
         });
@@ -190,7 +197,11 @@ impl<'t> Value<'t> {
     pub(super) fn build(self, choice: &Choice, union: &dyn Union<'t>) -> Option<()> {
         union.clear();
         let tape = self.tape;
-        let listing = tape.listing.replace(if choice.is_listed { Listing::Required } else { Listing::Optional });
+        let listing = tape.listing.replace(if choice.is_listed {
+            Listing::Required
+        } else {
+            Listing::Optional
+        });
         let (mode, tally) = (tape.mode.replace(choice.mode), self.begin_tally());
         let built = self.tracking_for(union.outline().rule, || self.read_chosen(choice, union));
         self.end_tally(tally);
@@ -207,7 +218,9 @@ impl<'t> Value<'t> {
         };
         union.keep_several(further.len(), &|position| {
             let other = further.get(position)?;
-            self.spend_on_copying(self.tape.raw_len(self.node).saturating_sub(other.dropped.bytes()))?;
+            self.spend_on_copying(
+                self.tape.raw_len(self.node).saturating_sub(other.dropped.bytes()),
+            )?;
             union.read(other.variant, self)
         })
     }

@@ -56,7 +56,8 @@ impl Dropped {
         self.0.as_ref().map_or(0, |region| region.bytes)
     }
 
-    /// What both drop. Variants share the regions of remembered unions, so the time does not grow with those.
+    /// What both drop. Variants share the regions of remembered unions, so the time does not grow
+    /// with those.
     pub(super) fn common(&self, other: &Self, value: Value<'_>) -> Self {
         // Two stacks, each with the region on top that is last in the text.
         let (mut left, mut right) = (Vec::from_iter(&self.0), Vec::from_iter(&other.0));
@@ -71,8 +72,11 @@ impl Dropped {
                 right.pop();
             } else {
                 // Regions of a tree that overlap contain each other.
-                let (outer, outer_stack, inner_stack) =
-                    if one.contains(another) { (one, &mut left, &mut right) } else { (another, &mut right, &mut left) };
+                let (outer, outer_stack, inner_stack) = if one.contains(another) {
+                    (one, &mut left, &mut right)
+                } else {
+                    (another, &mut right, &mut left)
+                };
                 if outer.parts.is_empty() {
                     common.extend(inner_stack.pop().cloned());
                 } else {

@@ -1,11 +1,12 @@
 //! Remembered verdicts, which keep the time for a tree of overlapping unions linear.
 //!
-//! If two variants have a union at the same place, each level of a tree doubles the work below it. So from the moment at
-//! which a nested value is visited again, the verdict for each is remembered.
+//! If two variants have a union at the same place, each level of a tree doubles the work below it.
+//! So from the moment at which a nested value is visited again, the verdict for each is remembered.
 //!
-//! A verdict is not enough, as a variant can only be tried by decoding it, and it needs values for its fields. In a trial
-//! it gets a stand-in: any other value of the type, which is cheap to clone. The outermost union discards a result with
-//! stand-ins, and decodes the chosen variants once more, this time by the verdicts alone.
+//! A verdict is not enough, as a variant can only be tried by decoding it, and it needs values for
+//! its fields. In a trial it gets a stand-in: any other value of the type, which is cheap to clone.
+//! The outermost union discards a result with stand-ins, and decodes the chosen variants once more,
+//! this time by the verdicts alone.
 
 use super::choice::{Choice, Mismatch};
 use super::probe::Probe;
@@ -86,10 +87,12 @@ impl Table {
     fn find(&self, node: u32, question: Question) -> Option<&Entry> {
         let entry = |link: u32| self.entries.get(link.checked_sub(FIRST_ENTRY)? as usize);
         let latest = entry(*self.latest.get(node as usize)?);
-        std::iter::successors(latest, |later| entry(later.earlier)).find(|entry| entry.question == question)
+        std::iter::successors(latest, |later| entry(later.earlier))
+            .find(|entry| entry.question == question)
     }
 
-    /// The size is bounded, since each of many variants could have another union for the same value.
+    /// The size is bounded, since each of many variants could have another union for the same
+    /// value.
     fn is_full(&self) -> bool {
         self.entries.len() >= 100_000 + 4 * self.latest.len()
     }
@@ -97,7 +100,12 @@ impl Table {
     fn insert(&mut self, node: u32, question: Question, verdict: Verdict, has_unlisted: bool) {
         let link = u32::try_from(self.entries.len() + FIRST_ENTRY as usize);
         if let (Some(latest), Ok(link)) = (self.latest.get_mut(node as usize), link) {
-            self.entries.push(Entry { question, verdict, has_unlisted, earlier: std::mem::replace(latest, link) });
+            self.entries.push(Entry {
+                question,
+                verdict,
+                has_unlisted,
+                earlier: std::mem::replace(latest, link),
+            });
         }
     }
 }
@@ -107,7 +115,12 @@ impl<'t> Value<'t> {
         RefMut::map(self.tape.memory.table.borrow_mut(), |table| {
             &mut **table.get_or_insert_with(|| {
                 let latest = vec![UNVISITED; self.tape.after(0) as usize];
-                Box::new(Table { is_needed: false, latest, entries: Vec::new(), stand_ins: BTreeMap::new() })
+                Box::new(Table {
+                    is_needed: false,
+                    latest,
+                    entries: Vec::new(),
+                    stand_ins: BTreeMap::new(),
+                })
             })
         })
     }
@@ -129,7 +142,11 @@ impl<'t> Value<'t> {
     }
 
     /// The remembered verdict of a schema, or else that of `judge`. `None` if a limit is exceeded.
-    pub(super) fn verdict(self, schema: SchemaId, judge: &mut dyn FnMut() -> Verdict) -> Option<Verdict> {
+    pub(super) fn verdict(
+        self,
+        schema: SchemaId,
+        judge: &mut dyn FnMut() -> Verdict,
+    ) -> Option<Verdict> {
         let (tape, listing) = (self.tape, self.tape.listing.get());
         let question = Question {
             schema,
@@ -156,7 +173,8 @@ impl<'t> Value<'t> {
         Some(verdict)
     }
 
-    /// Caches the result as the schema's placeholder in later trials. The shortest value wins, as it is cheapest to clone.
+    /// Caches the result as the schema's placeholder in later trials. The shortest value wins, as
+    /// it is cheapest to clone.
     pub(super) fn offer_stand_in(self, schema: SchemaId, union: &dyn UnionWithStandIns<'t>) {
         let (len, mut table) = (self.tape.raw_len(self.node), self.table());
         if table.stand_ins.get(&schema).is_none_or(|known| len < known.len)
@@ -167,7 +185,11 @@ impl<'t> Value<'t> {
     }
 
     /// Makes another value of the schema the result of the union, if this is a trial.
-    pub(super) fn use_stand_in(self, schema: SchemaId, union: &dyn UnionWithStandIns<'t>) -> Option<()> {
+    pub(super) fn use_stand_in(
+        self,
+        schema: SchemaId,
+        union: &dyn UnionWithStandIns<'t>,
+    ) -> Option<()> {
         if self.tape.memory.purpose.get() == Purpose::Result {
             return None;
         }

@@ -15,7 +15,10 @@ impl<'t> Value<'t> {
     #[inline(never)]
     pub(super) fn refuse(self, mismatch: Mismatch, union: &dyn Union<'t>) -> Option<()> {
         union.clear();
-        if matches!(mismatch, Mismatch::NoVariant) && union.outline().is_open && self.is_of_new_variant(union) {
+        if matches!(mismatch, Mismatch::NoVariant)
+            && union.outline().is_open
+            && self.is_of_new_variant(union)
+        {
             return self.unrecognized().map(|json| union.keep_unrecognized(json));
         }
         let notes = &self.tape.notes;
@@ -34,21 +37,24 @@ impl<'t> Value<'t> {
         self.tape.notes.reasons(|| self.trial(|| _ = union.read(variant, self)).0)
     }
 
-    /// Records why no variant matches: the violations of the only variant with the right JSON type, or a bounded
-    /// summary of all.
+    /// Records why no variant matches: the violations of the only variant with the right JSON type,
+    /// or a bounded summary of all.
     fn matches_none(self, union: &dyn Union<'t>) {
         let count = union.outline().variants;
         let notes = &self.tape.notes;
         let reason = |index| (index, self.violations_of(index, union));
         // The outermost union is explained only once, so it needs no limit.
-        let is_explained = notes.reasons_depth() == 0 || notes.reasons_depth() < MAX_NESTING && self.can_explain(count);
-        let mut reasons: Vec<(usize, List)> = if is_explained { (0..count).map(reason).collect() } else { Vec::new() };
+        let is_explained = notes.reasons_depth() == 0
+            || notes.reasons_depth() < MAX_NESTING && self.can_explain(count);
+        let mut reasons: Vec<(usize, List)> =
+            if is_explained { (0..count).map(reason).collect() } else { Vec::new() };
         let shaped = reasons.iter().any(|(_, list)| list.shape == 0);
         let only = |meant: &dyn Fn(&List) -> bool| {
             let mut those = reasons.iter().enumerate().filter(|(_, (_, list))| meant(list));
             those.next().filter(|_| those.next().is_none()).map(|(at, _)| at)
         };
-        let meant = only(&|list| list.shape == 0).or_else(|| only(&|list| !list.has_shape_at(self.node)));
+        let meant =
+            only(&|list| list.shape == 0).or_else(|| only(&|list| !list.has_shape_at(self.node)));
         if let Some(at) = meant {
             return notes.adopt(reasons.swap_remove(at).1);
         }

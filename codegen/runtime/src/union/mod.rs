@@ -38,7 +38,10 @@ pub struct Selector {
 
 impl Selector {
     /// Other values are invalid.
-    pub const fn closed(property: &'static str, values: &'static [&'static [&'static str]]) -> Self {
+    pub const fn closed(
+        property: &'static str,
+        values: &'static [&'static [&'static str]],
+    ) -> Self {
         Self { property, values, is_closed: true }
     }
     /// With another value, the variants are tried.
@@ -75,7 +78,9 @@ impl<'t> Value<'t> {
         otherwise: impl FnOnce() -> Option<T>,
     ) -> Option<T> {
         match self.selection(selector, variants.count()) {
-            Selection::Variant(index) => self.descend().and_then(|_level| variants.read(index, self)),
+            Selection::Variant(index) => {
+                self.descend().and_then(|_level| variants.read(index, self))
+            }
             Selection::Unknown => self.unknown_tag(selector.property, &selector.values.concat()),
             Selection::Undecided => otherwise(),
         }
@@ -83,9 +88,16 @@ impl<'t> Value<'t> {
     #[inline]
     fn selection(self, selector: Selector, variants: usize) -> Selection {
         let found = (self.byte() == b'{').then(|| self.get(selector.property)).flatten();
-        let Some(found) = found.filter(|found| !found.is_null()) else { return Selection::Undecided };
-        let is_found =
-            |text: &&str| if found.byte() == b'"' { self.tape.str(found.node) == *text } else { found.is_text(text) };
+        let Some(found) = found.filter(|found| !found.is_null()) else {
+            return Selection::Undecided;
+        };
+        let is_found = |text: &&str| {
+            if found.byte() == b'"' {
+                self.tape.str(found.node) == *text
+            } else {
+                found.is_text(text)
+            }
+        };
         match selector.values.iter().take(variants).position(|values| values.iter().any(is_found)) {
             Some(index) => Selection::Variant(index),
             None if selector.is_closed => Selection::Unknown,
@@ -111,9 +123,13 @@ impl<'t> Value<'t> {
     pub fn any_of<T>(self, variants: &[ReadVariant<'t, T>]) -> Option<T> {
         self.anonymous_union(UnionRule::AnyOf, variants)
     }
-    /// Like [`any_of`](Self::any_of). If other matching variants declare further properties of the value, `several`
-    /// receives them as well.
-    pub fn any_of_or<T: Encode>(self, several: fn(Vec<T>) -> T, variants: &[ReadVariant<'t, T>]) -> Option<T> {
+    /// Like [`any_of`](Self::any_of). If other matching variants declare further properties of the
+    /// value, `several` receives them as well.
+    pub fn any_of_or<T: Encode>(
+        self,
+        several: fn(Vec<T>) -> T,
+        variants: &[ReadVariant<'t, T>],
+    ) -> Option<T> {
         self.anonymous_union(UnionRule::Several(several), variants)
     }
     /// A union without a [`SchemaId`], whose verdicts cannot be remembered.
@@ -145,7 +161,8 @@ impl<'t> Value<'t> {
             None => self.unusual_tag(name).map(Some),
         }
     }
-    /// Decodes an object without a discriminator as the variant that accepts it. Otherwise the property is required.
+    /// Decodes an object without a discriminator as the variant that accepts it. Otherwise the
+    /// property is required.
     #[doc(hidden)]
     #[cold]
     pub fn lacking_tag<T, V>(self, name: &'static str, schema: SchemaId, variants: &V) -> Option<T>
@@ -165,7 +182,8 @@ impl<'t> Value<'t> {
     fn unusual_tag(self, name: &'static str) -> Option<Cow<'t, str>> {
         self.object().require(name)?.str()
     }
-    /// The name of the discriminator, if a union has read it and now decodes this value as a variant without it.
+    /// The name of the discriminator, if a union has read it and now decodes this value as a
+    /// variant without it.
     #[inline]
     pub(crate) fn tag_set_aside(self) -> Option<&'static str> {
         self.tape.set_aside.get().filter(|(node, _)| *node == self.node).map(|(_, name)| name)

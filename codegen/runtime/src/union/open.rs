@@ -1,10 +1,12 @@
-//! Unions to which servers may add variants. In a response, a value of another variant is kept as JSON.
+//! Unions to which servers may add variants. In a response, a value of another variant is kept as
+//! JSON.
 //!
 //! That is the last resort, as an unlisted value is for an open enumeration:
 //!
 //! - An enclosing union first tries its variants without it, also with tolerance.
 //! - Of several unions that are tried for the same value, the outermost one keeps it.
-//! - A known variant with a fault is an error. It is known if a discriminator names it, or if only a limit rules it out.
+//! - A known variant with a fault is an error. It is known if a discriminator names it, or if only
+//!   a limit rules it out.
 
 use super::memory::Purpose;
 use super::probe::Probe;
@@ -39,7 +41,8 @@ impl<'t, T> Variants<'t, T> for OpenUnion<'_, 't, T> {
     }
 }
 
-/// While it exists, the tape tells whether the variant that is being read is only tried, or has been selected.
+/// While it exists, the tape tells whether the variant that is being read is only tried, or has
+/// been selected.
 #[doc(hidden)]
 pub struct VariantReading<'t> {
     tape: &'t Tape<'t>,
@@ -63,7 +66,12 @@ impl Drop for VariantReading<'_> {
 impl<'t> Value<'t> {
     /// Like [`untagged`](Self::untagged), for an open union.
     #[doc(hidden)]
-    pub fn open_union<T>(self, schema: SchemaId, rule: UnionRule<T>, union: &OpenUnion<'_, 't, T>) -> Option<T>
+    pub fn open_union<T>(
+        self,
+        schema: SchemaId,
+        rule: UnionRule<T>,
+        union: &OpenUnion<'_, 't, T>,
+    ) -> Option<T>
     where
         T: Clone + 'static,
     {
@@ -80,10 +88,14 @@ impl<'t> Value<'t> {
         }
     }
 
-    /// The first step of an open union with a discriminator. It either yields the JSON of an unrecognized value, or
-    /// continues as a closed union does.
+    /// The first step of an open union with a discriminator. It either yields the JSON of an
+    /// unrecognized value, or continues as a closed union does.
     #[doc(hidden)]
-    pub fn open_tag(self, tag: Option<&str>, known: &[&str]) -> ControlFlow<Option<Json>, VariantReading<'t>> {
+    pub fn open_tag(
+        self,
+        tag: Option<&str>,
+        known: &[&str],
+    ) -> ControlFlow<Option<Json>, VariantReading<'t>> {
         match tag {
             Some(tag) if known.contains(&tag) => self.known_variant(),
             Some(_) => self.unknown_variant(),
@@ -109,18 +121,25 @@ impl<'t> Value<'t> {
 
     /// Returns true if a value that no variant accepts belongs to none of them.
     pub(super) fn is_of_new_variant(self, union: &dyn Union<'t>) -> bool {
-        let has_match = || (0..union.outline().variants).any(|variant| self.is_variant(union, variant));
+        let has_match =
+            || (0..union.outline().variants).any(|variant| self.is_variant(union, variant));
         let is_known = || self.probe(Probe::ByDiscriminators, has_match);
-        self.may_be_unrecognized() && (self.tape.probes.current.get() == Probe::ByDiscriminators || !is_known())
+        self.may_be_unrecognized()
+            && (self.tape.probes.current.get() == Probe::ByDiscriminators || !is_known())
     }
 
     fn may_be_unrecognized(self) -> bool {
         let is_tolerance_untried = self.tape.has_tolerance.get() && !self.is_tolerant();
-        // A server that sends `null` means that there is no value, and not that there is a new kind of value.
-        !self.is_null() && !is_tolerance_untried && self.tape.tried.get() != Some(self.node) && self.accepts_unlisted()
+        // A server that sends `null` means that there is no value, and not that there is a new kind
+        // of value.
+        !self.is_null()
+            && !is_tolerance_untried
+            && self.tape.tried.get() != Some(self.node)
+            && self.accepts_unlisted()
     }
 
-    /// The JSON of an unrecognized value. A trial gets a stand-in, since each enclosing variant would copy the text again.
+    /// The JSON of an unrecognized value. A trial gets a stand-in, since each enclosing variant
+    /// would copy the text again.
     pub(super) fn unrecognized(self) -> Option<Json> {
         let purpose = &self.tape.memory.purpose;
         if purpose.get() == Purpose::Result {

@@ -1,15 +1,17 @@
 //! Second looks at a value, which find out why a variant of a union does not match.
 //!
-//! The decoder refuses some values that their schema allows: objects with a repeated name, and numbers that 64 bits cannot
-//! hold. Such a limit must not select another variant, which would drop the property. So once a text has met a limit, each
-//! union that drops something tries its variants again as if there were no limits.
+//! The decoder refuses some values that their schema allows: objects with a repeated name, and
+//! numbers that 64 bits cannot hold. Such a limit must not select another variant, which would drop
+//! the property. So once a text has met a limit, each union that drops something tries its variants
+//! again as if there were no limits.
 
 use crate::error_text;
 use crate::value::Value;
 use crate::violation::ViolationKind;
 use std::cell::Cell;
 
-/// The faults that do not count while a value is probed. Decoded values then contain substitutes, and are discarded.
+/// The faults that do not count while a value is probed. Decoded values then contain substitutes,
+/// and are discarded.
 #[derive(Clone, Copy, PartialEq, Eq, Default)]
 pub(super) enum Probe {
     #[default]
@@ -26,7 +28,8 @@ pub(crate) struct Probes {
 }
 
 impl Value<'_> {
-    /// Records that the value exceeds a limit of the decoder, and returns true if that is no violation.
+    /// Records that the value exceeds a limit of the decoder, and returns true if that is no
+    /// violation.
     #[cold]
     pub(crate) fn ignores_limit(self) -> bool {
         let probes = &self.tape.probes;

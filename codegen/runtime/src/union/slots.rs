@@ -1,7 +1,8 @@
 //! The only part of the search for a variant that depends on the type of the union.
 //!
-//! A large API has hundreds of unions. The search sees each through a trait object and leaves the decoded values here,
-//! so it is compiled once. This saves about a quarter of the machine code of Stripe's client.
+//! A large API has hundreds of unions. The search sees each through a trait object and leaves the
+//! decoded values here, so it is compiled once. This saves about a quarter of the machine code of
+//! Stripe's client.
 
 use super::{UnionRule, Variants};
 use crate::json::Json;
@@ -31,14 +32,16 @@ pub(super) trait Union<'t> {
     fn read(&self, index: usize, value: Value<'t>) -> Option<()>;
     /// Makes the variant that was read last the result.
     fn keep(&self);
-    /// Combines that variant and `further` others into the result. The function gets the position of each, and reads it.
+    /// Combines that variant and `further` others into the result. The function gets the position
+    /// of each, and reads it.
     fn keep_several(&self, further: usize, read: &dyn Fn(usize) -> Option<()>) -> Option<()>;
     fn keep_unrecognized(&self, json: Json);
     /// Frees the values of a trial before the real ones are decoded.
     fn clear(&self);
 }
 
-/// Clones results for use as placeholders in trials. It is a separate trait because it requires `T: Clone`.
+/// Clones results for use as placeholders in trials. It is a separate trait because it requires
+/// `T: Clone`.
 pub(super) trait UnionWithStandIns<'t>: Union<'t> {
     fn copy_result(&self) -> Option<Box<dyn Any>>;
     fn keep_copy(&self, stand_in: &dyn Any) -> Option<()>;
@@ -78,7 +81,11 @@ impl<'t, T, V: Variants<'t, T> + ?Sized> Union<'t> for Slots<'_, T, V> {
             UnionRule::AnyOf => Rule::AnyOf,
             UnionRule::Several(_) => Rule::Several,
         };
-        Outline { rule, variants: self.variants.count(), is_open: self.variants.unrecognized().is_some() }
+        Outline {
+            rule,
+            variants: self.variants.count(),
+            is_open: self.variants.unrecognized().is_some(),
+        }
     }
 
     fn read(&self, index: usize, value: Value<'t>) -> Option<()> {
@@ -112,7 +119,9 @@ impl<'t, T, V: Variants<'t, T> + ?Sized> Union<'t> for Slots<'_, T, V> {
     }
 }
 
-impl<'t, T: Clone + 'static, V: Variants<'t, T> + ?Sized> UnionWithStandIns<'t> for Slots<'_, T, V> {
+impl<'t, T: Clone + 'static, V: Variants<'t, T> + ?Sized> UnionWithStandIns<'t>
+    for Slots<'_, T, V>
+{
     fn copy_result(&self) -> Option<Box<dyn Any>> {
         fill(&self.latest, None);
         let stand_in: Box<dyn Any> = Box::new(self.result.take());

@@ -1,4 +1,5 @@
-//! The schemas that can be applied to a value many times: unions without a discriminator, and asserted types.
+//! The schemas that can be applied to a value many times: unions without a discriminator, and
+//! asserted types.
 
 use super::ReadVariant;
 use super::choice::Choice;
@@ -16,7 +17,8 @@ pub enum UnionRule<T> {
     OneOf,
     /// The one that declares most of the value, and the first of those.
     AnyOf,
-    /// Like `AnyOf`. If others declare further properties of the value, the function combines them with it.
+    /// Like `AnyOf`. If others declare further properties of the value, the function combines them
+    /// with it.
     Several(fn(Vec<T>) -> T),
 }
 
@@ -52,8 +54,8 @@ impl<'t, T> Variants<'t, T> for [ReadVariant<'t, T>] {
 }
 
 impl<'t> Value<'t> {
-    /// Decodes a union by trying its variants. Whether one matches must not depend on the values that it decodes, since
-    /// those of nested unions can be stand-ins.
+    /// Decodes a union by trying its variants. Whether one matches must not depend on the values
+    /// that it decodes, since those of nested unions can be stand-ins.
     #[doc(hidden)]
     pub fn untagged<T, V>(self, schema: SchemaId, rule: UnionRule<T>, variants: &V) -> Option<T>
     where
@@ -100,7 +102,8 @@ impl<'t> Value<'t> {
         self.build(&choice, union)
     }
 
-    /// Decodes the chosen variants to replace the placeholder result. A trial keeps the placeholder.
+    /// Decodes the chosen variants to replace the placeholder result. A trial keeps the
+    /// placeholder.
     #[inline(never)]
     fn settle(self, choice: &Choice, union: &dyn Union<'t>) -> Option<()> {
         self.count_choice(choice);
@@ -126,7 +129,9 @@ impl<'t> Value<'t> {
         if !self.needs_memory(&visit) {
             return evaluate();
         }
-        let verdict = self.verdict(schema, &mut || Verdict::Type(notes.attempt(|| evaluate().then_some(())).is_some()));
+        let verdict = self.verdict(schema, &mut || {
+            Verdict::Type(notes.attempt(|| evaluate().then_some(())).is_some())
+        });
         match verdict {
             Some(Verdict::Type(true)) => true,
             _ if !notes.is_quiet() && self.can_explain(1) => evaluate(),

@@ -4,7 +4,8 @@ use crate::error_text;
 use crate::value::Value;
 use std::cell::{Cell, RefCell};
 
-/// The number of schemas that can be nested in one schema for the same value, before each is paid for.
+/// The number of schemas that can be nested in one schema for the same value, before each is paid
+/// for.
 const FREE_VISITS: u32 = 1_000;
 
 /// Identifies a schema by the address of something that belongs to it alone.
@@ -51,9 +52,11 @@ pub(super) struct Visit<'t> {
 }
 
 impl Visit<'_> {
-    /// Whether the verdict is worth remembering: the value has children, and an enclosing schema could come back to it.
+    /// Whether the verdict is worth remembering: the value has children, and an enclosing schema
+    /// could come back to it.
     ///
-    /// Only the outermost visit of a value qualifies, since a cycle makes inner ones depend on what encloses them.
+    /// Only the outermost visit of a value qualifies, since a cycle makes inner ones depend on what
+    /// encloses them.
     #[inline]
     pub(super) fn can_recur(&self) -> bool {
         self.outer.node < self.value.node && self.value.nodes() > 1
@@ -73,8 +76,8 @@ impl Drop for Visit<'_> {
 }
 
 impl<'t> Value<'t> {
-    /// Begins to apply a schema. One that is being applied to this value already does not match: all that it could
-    /// accept is accepted without the detour.
+    /// Begins to apply a schema. One that is being applied to this value already does not match:
+    /// all that it could accept is accepted without the detour.
     #[inline]
     pub(super) fn visit(self, schema: SchemaId) -> Option<Visit<'t>> {
         if !self.tape.budget.has_stack() {
@@ -90,8 +93,9 @@ impl<'t> Value<'t> {
     #[inline(never)]
     fn visit_within(self, outer: Frame, schema: SchemaId) -> Option<u32> {
         let mut enclosing = self.tape.visits.enclosing.borrow_mut();
-        let mut open =
-            std::iter::once(&outer).chain(enclosing.iter().rev()).take_while(|frame| frame.node == self.node);
+        let mut open = std::iter::once(&outer)
+            .chain(enclosing.iter().rev())
+            .take_while(|frame| frame.node == self.node);
         if open.any(|frame| frame.schema == schema) {
             return self.shape(&error_text::NOT_ALLOWED);
         }

@@ -1,10 +1,12 @@
 //! Webhooks and callbacks: requests that the owner of an API sends to its callers.
 //!
-//! The module `webhooks` of a generated crate has a `Sender` with a method for each of them, and a trait for their
-//! handlers. A contract specifies neither the URLs nor the signatures, so this module adds them:
+//! The module `webhooks` of a generated crate has a `Sender` with a method for each of them, and a
+//! trait for their handlers. A contract specifies neither the URLs nor the signatures, so this
+//! module adds them:
 //!
 //! - The owner creates a sender for a [`Subscriber`], which has the URL and signs requests.
-//! - A caller mounts its handlers with a [`Receiver`], which checks signatures and tells the webhooks apart.
+//! - A caller mounts its handlers with a [`Receiver`], which checks signatures and tells the
+//!   webhooks apart.
 
 #[cfg(feature = "client")]
 mod subscriber;
@@ -22,7 +24,8 @@ use http::request::Parts;
 use http::{Extensions, HeaderMap, Method, Uri};
 use std::fmt;
 
-/// A request as it is sent, for computing and checking signatures. `Debug` shows none of its content.
+/// A request as it is sent, for computing and checking signatures. `Debug` shows none of its
+/// content.
 #[derive(Clone, Copy)]
 pub struct RawRequest<'r> {
     pub(crate) parts: &'r Parts,
@@ -56,7 +59,8 @@ impl<'r> RawRequest<'r> {
     pub fn extensions(&self) -> &'r Extensions {
         &self.parts.extensions
     }
-    /// A property of the body, if that is a JSON object and the property is a string. Each call parses the body.
+    /// A property of the body, if that is a JSON object and the property is a string. Each call
+    /// parses the body.
     pub fn property(&self, name: &str) -> Option<String> {
         let tape = Tape::new(self.body).ok()?;
         Value::root(&tape).get(name)?.string()

@@ -12,7 +12,7 @@ use std::sync::Arc;
 
 /// The message does not contain the URL, which is often a secret.
 const INVALID_URL: &str = "the URL of the subscriber is invalid: it must begin with `http://` or `https://`, and \
-    contain only characters that URLs allow";
+     contain only characters that URLs allow";
 
 /// Returns `None` if a name or a value is not allowed in a header field.
 type Signer = dyn Fn(&RawRequest<'_>) -> Option<HeaderMap> + Send + Sync;
@@ -27,10 +27,11 @@ type Signer = dyn Fn(&RawRequest<'_>) -> Option<HeaderMap> + Send + Sync;
 ///     .with_signature(|request| [("x-signature", hmac("secret", request.body()))]);
 /// ```
 ///
-/// Path and query are kept as they are given. Query parameters of a webhook follow them. An invalid URL is reported when
-/// a request is sent.
+/// Path and query are kept as they are given. Query parameters of a webhook follow them. An invalid
+/// URL is reported when a request is sent.
 ///
-/// Requests go to any host, including those of your own network. Check URLs that callers have supplied.
+/// Requests go to any host, including those of your own network. Check URLs that callers have
+/// supplied.
 #[derive(Clone)]
 pub struct Subscriber {
     /// `None` if the URL is invalid.
@@ -53,24 +54,28 @@ impl Subscriber {
     }
     /// Sends requests with a reqwest client that is used as it is.
     ///
-    /// **By default, such a client follows redirects**, so that a subscriber can send signed requests on to a host that
-    /// your check of its URL would refuse. Prefer a [`SubscriberPool`].
+    /// **By default, such a client follows redirects**, so that a subscriber can send signed
+    /// requests on to a host that your check of its URL would refuse. Prefer a [`SubscriberPool`].
     #[cfg(feature = "reqwest-no-tls")]
     pub fn with_client(client: reqwest::Client, url: &str) -> Self {
         Self::connect(url, |origin| Arc::new(ReqwestTransport::with_client(client, origin)))
     }
-    /// Sends requests over any transport, such as an `axum::Router` in a test. It gets the path and the query of the URL.
+    /// Sends requests over any transport, such as an `axum::Router` in a test. It gets the path and
+    /// the query of the URL.
     pub fn with_transport(transport: impl Transport + 'static, url: &str) -> Self {
         Self::connect(url, |_| Arc::new(transport))
     }
     fn connect(url: &str, transport: impl FnOnce(&str) -> Arc<dyn Transport>) -> Self {
-        let destination = split(url).map(|(origin, target)| Destination { transport: transport(origin), target });
+        let destination =
+            split(url).map(|(origin, target)| Destination { transport: transport(origin), target });
         Self { destination, signer: None }
     }
 
-    /// Adds the header fields that `sign` computes from the encoded request, in place of those with the same names.
+    /// Adds the header fields that `sign` computes from the encoded request, in place of those with
+    /// the same names.
     ///
-    /// It is called for each attempt, so timestamps are fresh. A streamed body is collected in memory first.
+    /// It is called for each attempt, so timestamps are fresh. A streamed body is collected in
+    /// memory first.
     #[must_use]
     pub fn with_signature<F, I, N, V>(self, sign: F) -> Self
     where
@@ -80,7 +85,10 @@ impl Subscriber {
         V: TryInto<HeaderValue>,
     {
         let signer = move |request: &RawRequest<'_>| -> Option<HeaderMap> {
-            sign(request).into_iter().map(|(name, value)| name.try_into().ok().zip(value.try_into().ok())).collect()
+            sign(request)
+                .into_iter()
+                .map(|(name, value)| name.try_into().ok().zip(value.try_into().ok()))
+                .collect()
         };
         Self { signer: Some(Arc::new(signer)), ..self }
     }
@@ -123,17 +131,22 @@ impl fmt::Debug for SubscriberPool {
 fn split(url: &str) -> Option<(&str, String)> {
     let url = url.trim().split('#').next()?;
     let (scheme, rest) = url.split_once("://")?;
-    let (origin, target) = url.split_at(url.len() - rest.len() + rest.find(['/', '?']).unwrap_or(rest.len()));
+    let (origin, target) =
+        url.split_at(url.len() - rest.len() + rest.find(['/', '?']).unwrap_or(rest.len()));
     let is_http = ["http", "https"].iter().any(|known| scheme.eq_ignore_ascii_case(known));
     // Parsers disagree about the host of a URL with a backslash in front of its path.
     let is_valid = is_http && !origin.contains('\\');
-    is_valid.then(|| (origin, if target.starts_with('/') { target.to_owned() } else { format!("/{target}") }))
+    is_valid.then(|| {
+        (origin, if target.starts_with('/') { target.to_owned() } else { format!("/{target}") })
+    })
 }
 
 fn with_query(target: &str, query: Option<&str>) -> Option<Uri> {
     match query {
         None => target.parse().ok(),
-        Some(query) => format!("{target}{}{query}", if target.contains('?') { '&' } else { '?' }).parse().ok(),
+        Some(query) => {
+            format!("{target}{}{query}", if target.contains('?') { '&' } else { '?' }).parse().ok()
+        }
     }
 }
 
@@ -148,7 +161,11 @@ async fn signed(request: Request<Body>, signer: &Signer) -> Result<Request<Body>
         bytes
     };
     let headers = signer(&RawRequest { parts: &parts, uri: &parts.uri, body: &bytes });
-    parts.headers.extend(headers.ok_or_else(|| TransportError::not_sent("the signature is not a valid header field"))?);
+    parts
+        .headers
+        .extend(headers.ok_or_else(|| {
+            TransportError::not_sent("the signature is not a valid header field")
+        })?);
     Ok(Request::from_parts(parts, body))
 }
 
@@ -156,7 +173,8 @@ impl Transport for Subscriber {
     fn send(&self, mut request: Request<Body>) -> TransportFuture<'_> {
         Box::pin(async move {
             let invalid = || TransportError::not_sent(INVALID_URL);
-            let Destination { transport, target } = self.destination.as_ref().ok_or_else(invalid)?;
+            let Destination { transport, target } =
+                self.destination.as_ref().ok_or_else(invalid)?;
             *request.uri_mut() = with_query(target, request.uri().query()).ok_or_else(invalid)?;
             if let Some(signer) = &self.signer {
                 request = signed(request, &**signer).await?;

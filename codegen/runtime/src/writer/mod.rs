@@ -78,7 +78,8 @@ pub struct Writer {
     pub(crate) unsealed: bool,
     /// True if null replaces a number that JSON does not have.
     pub(crate) has_non_finite: bool,
-    /// True if a type of the user gave something else than its schema describes, such as `1,5` for a number.
+    /// True if a type of the user gave something else than its schema describes, such as `1,5` for
+    /// a number.
     pub(crate) has_unfit: bool,
     /// True if it contains a number of a type of the user, which must not be rounded.
     pub(crate) has_exact_number: bool,
@@ -189,8 +190,8 @@ impl Writer {
     pub fn hidden(&mut self, value: &(impl Encode + ?Sized)) {
         if self.redacts { self.raw("\"[redacted]\"") } else { value.encode(self) }
     }
-    /// Writes the unrecognized variant of a union. No schema marks its secrets, so `Debug` output has only the names of
-    /// its properties, and the value of the discriminator.
+    /// Writes the unrecognized variant of a union. No schema marks its secrets, so `Debug` output
+    /// has only the names of its properties, and the value of the discriminator.
     #[doc(hidden)]
     pub fn unrecognized(&mut self, json: &Json, discriminator: Option<&str>) {
         if !self.redacts || json.kind() != Kind::Object {
@@ -201,7 +202,11 @@ impl Writer {
         self.begin();
         for (name, value) in json.members() {
             self.name(&name);
-            if discriminator == Some(name.as_str()) { value.encode(self) } else { self.hidden(&value) }
+            if discriminator == Some(name.as_str()) {
+                value.encode(self)
+            } else {
+                self.hidden(&value)
+            }
         }
         self.end();
     }
@@ -216,18 +221,30 @@ impl Writer {
         }
     }
     /// Writes an object with a discriminator that its type does not declare.
-    pub fn tagged(&mut self, tag: &'static str, pin: impl Into<Pin>, value: &(impl Encode + ?Sized)) {
+    pub fn tagged(
+        &mut self,
+        tag: &'static str,
+        pin: impl Into<Pin>,
+        value: &(impl Encode + ?Sized),
+    ) {
         self.first = Some((tag, pin.into()));
         value.encode(self);
         self.first = None;
     }
-    /// Writes an object whose discriminator is a field. Unless the field has one of the values, the first one replaces it.
-    pub fn retagged(&mut self, tag: &'static str, values: &[&'static str], value: &(impl Encode + ?Sized)) {
+    /// Writes an object whose discriminator is a field. Unless the field has one of the values, the
+    /// first one replaces it.
+    pub fn retagged(
+        &mut self,
+        tag: &'static str,
+        values: &[&'static str],
+        value: &(impl Encode + ?Sized),
+    ) {
         let text = self.aside(value);
         let tape = Tape::new(text.as_bytes()).ok();
         let found = tape.as_ref().and_then(|tape| Value::root(tape).get(tag));
-        let is_right =
-            |found: Value<'_>| found.byte() == b'"' && values.iter().any(|value| *value == found.tape.str(found.node));
+        let is_right = |found: Value<'_>| {
+            found.byte() == b'"' && values.iter().any(|value| *value == found.tape.str(found.node))
+        };
         match (tape.as_ref(), values.first()) {
             (Some(tape), Some(first)) if !found.is_some_and(is_right) => {
                 self.begin();
@@ -247,7 +264,8 @@ impl Writer {
         value.encode(self);
         text_of(self.out.split_off(start))
     }
-    /// Writes a whole number without `.0`, which servers with a stricter type than their document refuse.
+    /// Writes a whole number without `.0`, which servers with a stricter type than their document
+    /// refuse.
     fn number(&mut self, text: &str) {
         self.raw(text.strip_suffix(".0").unwrap_or(text));
     }
@@ -273,7 +291,8 @@ macro_rules! encode {
         }
     )* };
 }
-// Only what passes the value on is inlined. The others would be compiled again for each property of each type.
+// Only what passes the value on is inlined. The others would be compiled again for each property of
+// each type.
 encode! {
     #[inline] str, [], (v, w) => w.string(v);
     #[inline] String, [], (v, w) => w.string(v);

@@ -1,7 +1,8 @@
 //! Writing JSON strings.
 //!
-//! Nearly all property names and most values are short and need no escapes. Two overlapping words cover such a string,
-//! so it needs neither a loop nor any call. This saves over a third of the instructions of a call that sends 22 KB.
+//! Nearly all property names and most values are short and need no escapes. Two overlapping words
+//! cover such a string, so it needs neither a loop nor any call. This saves over a third of the
+//! instructions of a call that sends 22 KB.
 
 #![expect(clippy::inline_always, reason = "a function without calls has no registers to save")]
 
@@ -48,14 +49,18 @@ fn push(out: &mut Vec<u8>, text: &[u8], around: Punctuation) {
     }
 }
 
-/// Appends a string of `N` to `2 * N` bytes by its first and last `N` bytes. Returns `false` if it needs escapes.
+/// Appends a string of `N` to `2 * N` bytes by its first and last `N` bytes. Returns `false` if it
+/// needs escapes.
 #[inline(always)]
 fn push_short<const N: usize>(out: &mut Vec<u8>, text: &[u8], around: Punctuation) -> bool {
-    let (Some(first), Some(last)) = (text.first_chunk::<N>(), text.last_chunk::<N>()) else { return false };
+    let (Some(first), Some(last)) = (text.first_chunk::<N>(), text.last_chunk::<N>()) else {
+        return false;
+    };
     let mut ends = [b' '; SHORT];
     ends[..N].copy_from_slice(first);
     ends[N..2 * N].copy_from_slice(last);
-    // The compiler vectorises a loop over the bytes only in some builds, and otherwise takes twice the instructions.
+    // The compiler vectorises a loop over the bytes only in some builds, and otherwise takes twice
+    // the instructions.
     let (words, _) = ends.as_chunks::<8>();
     let (mut special, mut index) = (0, 0);
     while index < N.div_ceil(4) {
@@ -130,7 +135,10 @@ mod tests {
                             push_name(&mut out, &text);
                             push_value(&mut out, text.as_bytes());
                         }
-                        assert_eq!(String::from_utf8(out).unwrap(), format!("{{{quoted}:{quoted},{quoted}:{quoted}"));
+                        assert_eq!(
+                            String::from_utf8(out).unwrap(),
+                            format!("{{{quoted}:{quoted},{quoted}:{quoted}")
+                        );
                     }
                 }
             }

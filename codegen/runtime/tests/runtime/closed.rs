@@ -1,8 +1,9 @@
 //! Values that violate their schema are rejected, for each construct and each kind of violation.
 
 use counterpart::{
-    Base64, Date, DateTime, Decode, DecodeError, Duration, Json, JsonObject, Time, Uri, Uuid, integer_enum,
-    literal_enum, newtype, object, string_enum, tagged_union, text_type, tuple, untagged_union,
+    Base64, Date, DateTime, Decode, DecodeError, Duration, Json, JsonObject, Time, Uri, Uuid,
+    integer_enum, literal_enum, newtype, object, string_enum, tagged_union, text_type, tuple,
+    untagged_union,
 };
 use std::collections::BTreeMap;
 use std::net::{Ipv4Addr, Ipv6Addr};
@@ -107,23 +108,38 @@ fn objects() {
         r#"{"A":1}"#,
     ];
     check::<Closed>(r#"{"b":"x","a":1}"#, &bad);
-    check::<Closed>(r#"{"a":1}"#, &[r#"{"a":1,"c":1}"#, r#"{"a":1,"b":null}"#, r#"{"a":1,"b":"","b":""}"#]);
+    check::<Closed>(
+        r#"{"a":1}"#,
+        &[r#"{"a":1,"c":1}"#, r#"{"a":1,"b":null}"#, r#"{"a":1,"b":"","b":""}"#],
+    );
     check::<Open>(r#"{"a":1,"c":[{}]}"#, &bad);
     check::<Open>(r#"{"a":1}"#, &[r#"{"a":1,"c":1,"c":1}"#, r#"{"c":1,"\u0063":1,"a":1}"#]);
     check::<Rest>(r#"{"c":1,"a":1,"d":2}"#, &bad);
-    check::<Rest>(r#"{"a":1}"#, &[r#"{"a":1,"c":"1"}"#, r#"{"a":1,"c":1,"c":1}"#, r#"{"a":1,"c":null}"#]);
+    check::<Rest>(
+        r#"{"a":1}"#,
+        &[r#"{"a":1,"c":"1"}"#, r#"{"a":1,"c":1,"c":1}"#, r#"{"a":1,"c":null}"#],
+    );
     check::<Pinned>(r#"{"a":1,"k":"p"}"#, &bad);
     check::<Pinned>(
         r#"{"k":"p","a":1}"#,
         &[r#"{"a":1}"#, r#"{"a":1,"k":"q"}"#, r#"{"a":1,"k":null}"#, r#"{"a":1,"k":"p","k":"p"}"#],
     );
-    check::<JsonObject>(r#"{"a":1}"#, &["[]", "null", "1", r#"{"a":1,"a":1}"#, r#"{"b":{"a":1,"a":1}}"#]);
-    check::<BTreeMap<String, i64>>(r#"{"a":1}"#, &["[]", "null", r#"{"a":1,"a":1}"#, r#"{"a":null}"#, r#"{"a":"1"}"#]);
+    check::<JsonObject>(
+        r#"{"a":1}"#,
+        &["[]", "null", "1", r#"{"a":1,"a":1}"#, r#"{"b":{"a":1,"a":1}}"#],
+    );
+    check::<BTreeMap<String, i64>>(
+        r#"{"a":1}"#,
+        &["[]", "null", r#"{"a":1,"a":1}"#, r#"{"a":null}"#, r#"{"a":"1"}"#],
+    );
 }
 
 #[test]
 fn enumerations() {
-    check::<Choice>("\"a\"", &["{\"a\":null}", "[\"a\"]", "0", "null", "\"A\"", "\"c\"", "\"\"", "true"]);
+    check::<Choice>(
+        "\"a\"",
+        &["{\"a\":null}", "[\"a\"]", "0", "null", "\"A\"", "\"c\"", "\"\"", "true"],
+    );
     check::<Level>("1", &["\"1\"", "3", "1.5", "null", "[1]", "{\"1\":null}", "true"]);
     check::<Mixed>("true", &["false", "\"true\"", "\"2\"", "3", "null", "[true]", "1"]);
 }
@@ -139,20 +155,43 @@ fn lists() {
 
 #[test]
 fn unions() {
-    let bad = ["null", "[]", "1", "\"p\"", "{}", r#"{"k":null,"a":1}"#, r#"{"k":"x","a":1}"#, r#"{"k":["p"],"a":1}"#];
+    let bad = [
+        "null",
+        "[]",
+        "1",
+        "\"p\"",
+        "{}",
+        r#"{"k":null,"a":1}"#,
+        r#"{"k":"x","a":1}"#,
+        r#"{"k":["p"],"a":1}"#,
+    ];
     check::<Tagged>(r#"{"k":"p","a":1}"#, &bad);
-    let bad = [r#"{"k":"c"}"#, r#"{"k":"c","a":1,"x":1}"#, r#"{"k":"c","a":1,"k":"c"}"#, r#"{"k":"p","a":1,"b":"x"}"#];
+    let bad = [
+        r#"{"k":"c"}"#,
+        r#"{"k":"c","a":1,"x":1}"#,
+        r#"{"k":"c","a":1,"k":"c"}"#,
+        r#"{"k":"p","a":1,"b":"x"}"#,
+    ];
     check::<Tagged>(r#"{"a":1,"k":"c"}"#, &bad);
-    check::<Untagged>(r#"{"a":1}"#, &["null", "[]", "10", "\"1\"", "{}", r#"{"a":1,"a":1}"#, r#"{"a":1,"z":1}"#]);
+    check::<Untagged>(
+        r#"{"a":1}"#,
+        &["null", "[]", "10", "\"1\"", "{}", r#"{"a":1,"a":1}"#, r#"{"a":1,"z":1}"#],
+    );
 }
 
 #[test]
 fn scalars() {
     check::<bool>("true", &["null", "0", "1", "\"true\"", "[]", "{}"]);
     check::<String>("\"\"", &["null", "0", "true", "[]", "{}"]);
-    check::<i32>("-2147483648", &["-2147483649", "2147483648", "0.5", "1e-1", "null", "\"1\"", "true"]);
+    check::<i32>(
+        "-2147483648",
+        &["-2147483649", "2147483648", "0.5", "1e-1", "null", "\"1\"", "true"],
+    );
     check::<u32>("4294967295", &["4294967296", "-1", "0.5", "null"]);
-    check::<i64>("9223372036854775807", &["9223372036854775808", "-9223372036854775809", "1e19", "0.1", "null"]);
+    check::<i64>(
+        "9223372036854775807",
+        &["9223372036854775808", "-9223372036854775809", "1e19", "0.1", "null"],
+    );
     check::<u64>("18446744073709551615", &["18446744073709551616", "-1", "1e20", "null"]);
     check::<f64>("1e308", &["1e309", "-1e309", "null", "\"1\""]);
     check::<f32>("3.4e38", &["1e39", "-1e39", "null"]);
@@ -179,15 +218,22 @@ fn formats() {
             "[107,167]",
         ],
     );
-    let upper: Uuid = counterpart::decode(b"\"6BA7B810-9DAD-11D1-80B4-00C04FD430C8\"").expect("a UUID");
+    let upper: Uuid =
+        counterpart::decode(b"\"6BA7B810-9DAD-11D1-80B4-00C04FD430C8\"").expect("a UUID");
     assert_eq!(counterpart::encode(&upper), b"\"6ba7b810-9dad-11d1-80b4-00c04fd430c8\"");
-    check::<DateTime>("\"2026-02-28T12:00:00.5+01:00\"", &["\"2026-02-28\"", "\"2026-02-30T12:00:00Z\"", "0", "null"]);
+    check::<DateTime>(
+        "\"2026-02-28T12:00:00.5+01:00\"",
+        &["\"2026-02-28\"", "\"2026-02-30T12:00:00Z\"", "0", "null"],
+    );
     check::<Date>("\"2024-02-29\"", &["\"2023-02-29\"", "\"2024-2-29\"", "null"]);
     check::<Time>("\"12:00:00Z\"", &["\"12:00:00\"", "\"24:00:00Z\"", "null"]);
     check::<Duration>("\"P1D\"", &["\"1D\"", "\"P\"", "1", "null"]);
     check::<Uri>("\"https://a.example/b\"", &["\"/b\"", "\"a b:c\"", "null"]);
     check::<Base64>("\"AA==\"", &["\"AA=\"", "\"A A==\"", "\"_w==\"", "[0]", "null"]);
-    check::<Ipv4Addr>("\"127.0.0.1\"", &["\"127.0.0.01\"", "\"::1\"", "\"127.1\"", "2130706433", "null"]);
+    check::<Ipv4Addr>(
+        "\"127.0.0.1\"",
+        &["\"127.0.0.01\"", "\"::1\"", "\"127.1\"", "2130706433", "null"],
+    );
     check::<Ipv6Addr>("\"::1\"", &["\"127.0.0.1\"", "\"fe80::1%eth0\"", "\":::\"", "null"]);
 }
 

@@ -3,9 +3,9 @@
 #![cfg(feature = "pattern")]
 
 use counterpart::{
-    Assertion, Base64, DateTime, Decode, DecodeError, Encode, Format, Items, Json, JsonObject, Names, Number, Pattern,
-    Rules, Text, Unique, Uuid, Value, ViolationKind, integer_enum, literal_enum, newtype, object, string_enum,
-    tagged_union, text_type, tuple, untagged_union,
+    Assertion, Base64, DateTime, Decode, DecodeError, Encode, Format, Items, Json, JsonObject,
+    Names, Number, Pattern, Rules, Text, Unique, Uuid, Value, ViolationKind, integer_enum,
+    literal_enum, newtype, object, string_enum, tagged_union, text_type, tuple, untagged_union,
 };
 use std::collections::BTreeMap;
 use std::fmt::Debug;
@@ -147,7 +147,10 @@ fn violations<T: Decode + Debug>(text: &str) -> String {
     match counterpart::decode::<T>(text.as_bytes()) {
         Err(DecodeError::Invalid(invalid)) => {
             let mark = |kind| if kind == ViolationKind::Shape { "!" } else { "" };
-            let sentences = invalid.violations().iter().map(|violation| format!("{violation}{}", mark(violation.kind)));
+            let sentences = invalid
+                .violations()
+                .iter()
+                .map(|violation| format!("{violation}{}", mark(violation.kind)));
             sentences.collect::<Vec<_>>().join(", ")
         }
         other => format!("{other:?}"),
@@ -175,7 +178,10 @@ fn objects() {
     let full = whole("null}", more);
     let value: Whole = counterpart::decode(full.as_bytes()).expect("valid");
     assert_eq!((value.limit(), value.label(), value.level()), (7, "l", Level::Below));
-    assert!(format!("{value:?}").contains(r#""secret":"[redacted]""#) && !format!("{value:?}").contains(r#""s""#));
+    assert!(
+        format!("{value:?}").contains(r#""secret":"[redacted]""#)
+            && !format!("{value:?}").contains(r#""s""#)
+    );
     let bare: Whole = counterpart::decode(whole("", "").as_bytes()).expect("valid");
     assert_eq!((bare.limit(), bare.label(), bare.level()), (50, "none", Level::High));
     assert!(bare != value && value == value.clone());
@@ -187,7 +193,11 @@ fn objects() {
         ("true", "false", "/ready must be true"),
         (r#""gone":null,"#, "", "/gone is required"),
         (r#""parent":null"#, r#""parent":null,"parent":null"#, "/parent appears more than once!"),
-        (r#""parent":null"#, r#""parent":null,"extra":null"#, "/extra is not a property of this object!"),
+        (
+            r#""parent":null"#,
+            r#""parent":null,"extra":null"#,
+            "/extra is not a property of this object!",
+        ),
         (r#","parent":null"#, "", "/parent is required"),
         (r#""name""#, r#""names""#, "/na\"me~1~0 must hold from 1 to 4 characters"),
         (r#""name""#, "null", "/na\"me~1~0 must be a string!"),
@@ -198,17 +208,28 @@ fn objects() {
         (r#""parent":null"#, r#""parent":null,"ratio":0.005"#, "/ratio must be a multiple of 0.01"),
         (r#""parent":null"#, r#""parent":null,"even":3"#, "/even must be a multiple of 2"),
         (r#""parent":null"#, r#""parent":null,"even":1.5"#, "/even must be an integer!"),
-        (r#""parent":null"#, r#""parent":null,"grid":[[1],[12]]"#, "/grid/1/0 must be an integer from 0 to 9"),
+        (
+            r#""parent":null"#,
+            r#""parent":null,"grid":[[1],[12]]"#,
+            "/grid/1/0 must be an integer from 0 to 9",
+        ),
         (r#""parent":null"#, r#""parent":null,"mail":"a"#, "UNREADABLE"),
         (r#""parent":null"#, r#""parent":null,"mail":"a""#, "/mail must be an e-mail address"),
-        (ID, "00000000-0000-0000-0000-000000000000", "/id must not be \"00000000-0000-0000-0000-000000000000\""),
+        (
+            ID,
+            "00000000-0000-0000-0000-000000000000",
+            "/id must not be \"00000000-0000-0000-0000-000000000000\"",
+        ),
         (ID, "{6ba7b810-9dad-11d1-80b4-00c04fd430c8}", "/id must be a UUID of 36 characters"),
     ] {
         let text = whole(from, to);
         match expected {
             "" => assert!(counterpart::decode::<Whole>(text.as_bytes()).is_ok()),
             "UNREADABLE" => {
-                assert!(matches!(counterpart::decode::<Whole>(text.as_bytes()), Err(DecodeError::Syntax(_))));
+                assert!(matches!(
+                    counterpart::decode::<Whole>(text.as_bytes()),
+                    Err(DecodeError::Syntax(_))
+                ));
             }
             _ => assert_eq!(violations::<Whole>(&text), expected, "{text}"),
         }
@@ -240,10 +261,19 @@ fn all_violations_in_the_order_of_the_text() {
 fn open_objects_and_those_with_a_rest() {
     round::<Labels>(r#"{"first":"a","x":1,"y":2}"#);
     assert_eq!(violations::<Labels>(r#"{"x":1,"x":2,"first":"a"}"#), "/x appears more than once!");
-    assert_eq!(violations::<Labels>(r#"{"x":1,"first":"a","first":"a"}"#), "/first appears more than once!");
+    assert_eq!(
+        violations::<Labels>(r#"{"x":1,"first":"a","first":"a"}"#),
+        "/first appears more than once!"
+    );
     assert_eq!(violations::<Labels>(r#"{"x":"1","first":"a"}"#), "/x must be a number!");
-    assert_eq!(violations::<Labels>(r#"{"first":"a","x":1,"y":2,"z":3}"#), "must have from 1 to 3 properties");
-    assert_eq!(counterpart::decode::<Open>(br#"{"b":{"c":[]},"a":1}"#).map(|open| open.a), Ok(Some(1)));
+    assert_eq!(
+        violations::<Labels>(r#"{"first":"a","x":1,"y":2,"z":3}"#),
+        "must have from 1 to 3 properties"
+    );
+    assert_eq!(
+        counterpart::decode::<Open>(br#"{"b":{"c":[]},"a":1}"#).map(|open| open.a),
+        Ok(Some(1))
+    );
     assert_eq!(violations::<Open>(r#"{"b":1,"b":2}"#), "/b appears more than once!");
     let clash = Labels { first: "a".to_owned(), additional: [("first".to_owned(), 1)].into() };
     assert_eq!(counterpart::encode_to_string(&clash), r#"{"first":"a"}"#);
@@ -271,17 +301,24 @@ fn newtypes() {
         "must hold from 1 to 8 characters, must match ^[a-z][a-z0-9-]*$"
     );
     assert!(Id::new(Uuid::nil()).is_err());
-    assert_eq!(format!("{:?}", Password::new("12345678").expect("valid")), "Password \"[redacted]\"");
+    assert_eq!(
+        format!("{:?}", Password::new("12345678").expect("valid")),
+        "Password \"[redacted]\""
+    );
     assert_eq!(counterpart::encode(&Password::new("12345678").expect("valid")), b"\"12345678\"");
     assert_eq!(violations::<Tags>(r#"["a","b","a"]"#), "/2 must not repeat an earlier item");
     assert_eq!(violations::<Tags>(r#"["a","","a","d"]"#), "must hold from 1 to 3 items");
     let packages = r#"[{"source":"a"},{"source":"b"},{"version":"2","source":"a"}]"#;
-    assert_eq!(violations::<Packages>(packages), "/2 must not repeat the source of an earlier item");
+    assert_eq!(
+        violations::<Packages>(packages),
+        "/2 must not repeat the source of an earlier item"
+    );
     round::<Keyed>(r#"{"a":-1,"b-c":10}"#);
     assert_eq!(violations::<Keyed>("{}"), "must have at least 1 property");
     assert_eq!(
         violations::<Keyed>(r#"{"A":10,"abcd":10,"b":1}"#),
-        "/A is not a property of this object!, /abcd must hold at most 3 characters, /b must be one of -1, 10"
+        "/A is not a property of this object!, /abcd must hold at most 3 characters, /b must be \
+         one of -1, 10"
     );
     assert_eq!(violations::<Keyed>(r#"{"a":10,"a":10}"#), "/a appears more than once!");
 }
@@ -292,7 +329,10 @@ fn tuples() {
     round::<Position>("[1.5]");
     round::<Line>(r#"["a",1,2]"#);
     assert_eq!(violations::<Position>("[]"), "/0 is required");
-    assert_eq!(violations::<Position>("[200,1,1]"), "must hold at most 2 items, /0 must be at most 180");
+    assert_eq!(
+        violations::<Position>("[200,1,1]"),
+        "must hold at most 2 items, /0 must be at most 180"
+    );
     assert_eq!(violations::<Position>("{}"), "must be an array!");
     assert_eq!(violations::<Line>(r#"["a",1,"2"]"#), "/2 must be a number!");
 }
@@ -304,10 +344,22 @@ fn tagged_unions() {
     round::<Source>(r#"{"kind":"files","a":7}"#);
     round::<Source>(r#"{"kind":"free"}"#);
     round::<Source>(r#"{"kind":"free","a":{"b":[1,{}]},"c":" {"}"#);
-    assert_eq!(violations::<Source>(r#"{"kind":"free","a":1,"a":2}"#), "/a appears more than once!");
-    assert!(matches!(counterpart::decode(br#"{"size":7,"kind":"tar"}"#), Ok(Source::Archive(Archive { size: 7 }))));
-    assert_eq!(violations::<Source>(r#"{"kind":"svn"}"#), "/kind must be one of git, archive, tar, files, free");
-    assert_eq!(violations::<Source>(r#"{"kind":"archive","kind":"git","size":1}"#), "/kind appears more than once!");
+    assert_eq!(
+        violations::<Source>(r#"{"kind":"free","a":1,"a":2}"#),
+        "/a appears more than once!"
+    );
+    assert!(matches!(
+        counterpart::decode(br#"{"size":7,"kind":"tar"}"#),
+        Ok(Source::Archive(Archive { size: 7 }))
+    ));
+    assert_eq!(
+        violations::<Source>(r#"{"kind":"svn"}"#),
+        "/kind must be one of git, archive, tar, files, free"
+    );
+    assert_eq!(
+        violations::<Source>(r#"{"kind":"archive","kind":"git","size":1}"#),
+        "/kind appears more than once!"
+    );
     assert_eq!(
         violations::<Source>(r#"{"kind":"archive","kin":"git","size":1}"#),
         "/kin is not a property of this object!"
@@ -327,7 +379,8 @@ fn untagged_unions() {
     );
     assert_eq!(
         violations::<Name>("true"),
-        "matches none of 3 alternatives: 1: must be a number; 2: must be a string; 3: must be an object!"
+        "matches none of 3 alternatives: 1: must be a number; 2: must be a string; 3: must be an \
+         object!"
     );
     // what an attempt noted is forgotten, and what stood before it is not
     let text = r#"{"left":99,"right":{"left":1,"right":"a"}}"#;
@@ -345,7 +398,10 @@ fn single_variant() {
         }
     }
     let both = r#"{"source":"a"}"#;
-    assert_eq!(violations::<Either>(both), "must match exactly one alternative, but matches alternatives 1 and 2");
+    assert_eq!(
+        violations::<Either>(both),
+        "must match exactly one alternative, but matches alternatives 1 and 2"
+    );
     round::<Either>(r#"{"a":1}"#);
 }
 
@@ -389,15 +445,22 @@ fn strings_in_parameters_stand_for_values() {
     let read = |text: &str| {
         counterpart::read_texts(text, |value| {
             let mut members = value.object();
-            let parts = (members.i32_if("limit", 1, 200), members.boolean_if("deep"), members.items::<f64>("at", 0, 2));
+            let parts = (
+                members.i32_if("limit", 1, 200),
+                members.boolean_if("deep"),
+                members.items::<f64>("at", 0, 2),
+            );
             members.closed().then_some(parts)
         })
     };
     let parts = read(r#"{"limit":"5","deep":"true","at":["1.5","2"]}"#).expect("valid");
     assert_eq!(parts, (Some(5), Some(true), vec![1.5, 2.0]));
-    for text in
-        [r#"{"limit":"0","at":[]}"#, r#"{"limit":" 5","at":[]}"#, r#"{"deep":"yes","at":[]}"#, r#"{"at":["1e","2"]}"#]
-    {
+    for text in [
+        r#"{"limit":"0","at":[]}"#,
+        r#"{"limit":" 5","at":[]}"#,
+        r#"{"deep":"yes","at":[]}"#,
+        r#"{"at":["1e","2"]}"#,
+    ] {
         assert!(read(text).is_err(), "{text}");
     }
 }

@@ -86,7 +86,10 @@ fn wide_objects() {
     assert_eq!(list.last().map(String::as_str), Some("and 49900 more"));
     assert!(decode::<Json>(&text).is_ok());
     assert!(decode::<BTreeMap<String, i64>>(&text).is_ok());
-    assert_eq!(sentences::<Json>(&text.replace("key49999", "key0")), ["/key0 appears more than once"]);
+    assert_eq!(
+        sentences::<Json>(&text.replace("key49999", "key0")),
+        ["/key0 appears more than once"]
+    );
 }
 
 #[test]
@@ -101,7 +104,12 @@ fn responses_stay_small() {
     let text = format!("{{\"{name}\":1}}");
     let list = sentences::<Wide>(&text).join("");
     assert!(list.len() < 400 && !list.contains(char::is_control), "{list}");
-    let deep = format!("{}\"{}\"{}", format!("{{\"{}\":", "n".repeat(1000)).repeat(120), "x", "}".repeat(120));
+    let deep = format!(
+        "{}\"{}\"{}",
+        format!("{{\"{}\":", "n".repeat(1000)).repeat(120),
+        "x",
+        "}".repeat(120)
+    );
     assert!(sentences::<BTreeMap<String, Json>>(&deep).is_empty());
     let deep = deep.replace("\"x\"", "{\"a\":1,\"a\":2}");
     assert!(sentences::<Json>(&deep).concat().len() < 1000);
@@ -110,7 +118,9 @@ fn responses_stay_small() {
 #[test]
 fn ambiguous_unions() {
     // each level is accepted by both arms, so that each is read twice as often as the one above
-    let twins = |depth: usize| format!("{}{{\"left\":true}}{}", "{\"child\":".repeat(depth), "}".repeat(depth));
+    let twins = |depth: usize| {
+        format!("{}{{\"left\":true}}{}", "{\"child\":".repeat(depth), "}".repeat(depth))
+    };
     for depth in [1, 8, 16, 32, 64, 120] {
         assert!(!sentences::<Twin>(&twins(depth)).is_empty());
     }
@@ -129,7 +139,10 @@ fn long_numbers() {
     assert_eq!(sentences::<f64>(&digits), ["is out of range"]);
     assert_eq!(sentences::<Json>(&digits), ["is out of range"]);
     assert_eq!(sentences::<i64>(&format!("1e{digits}")).len(), 1);
-    assert_eq!(sentences::<u32>(&format!("1{}", "0".repeat(400))), ["must be an integer from 0 to 4294967295"]);
+    assert_eq!(
+        sentences::<u32>(&format!("1{}", "0".repeat(400))),
+        ["must be an integer from 0 to 4294967295"]
+    );
 }
 
 #[test]

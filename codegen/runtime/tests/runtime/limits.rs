@@ -1,15 +1,19 @@
-//! Schemas that reach themselves, and limits of the decoder: the result is right, or it is an error.
+//! Schemas that reach themselves, and limits of the decoder: the result is right, or it is an
+//! error.
 
 #![allow(unreachable_pub, reason = "the macros declare public types")]
 
 use counterpart::__private::reads;
-use counterpart::{Assertion, Decode, Json, Rules, Selector, newtype, object, tagged_union, untagged_union};
+use counterpart::{
+    Assertion, Decode, Json, Rules, Selector, newtype, object, tagged_union, untagged_union,
+};
 use std::collections::BTreeMap;
 
 const TOO_COMPLEX: &str = "is too complex to be validated";
 
 fn outcome<T: Decode>(text: &str) -> String {
-    counterpart::decode::<T>(text.as_bytes()).map_or_else(|error| error.to_string(), |_| "valid".to_owned())
+    counterpart::decode::<T>(text.as_bytes())
+        .map_or_else(|error| error.to_string(), |_| "valid".to_owned())
 }
 
 untagged_union! {
@@ -86,7 +90,10 @@ untagged_union! {
 #[test]
 fn a_limit_is_no_mismatch() {
     assert_eq!(outcome::<Negated>("1"), TOO_COMPLEX);
-    assert_eq!(outcome::<Vec<Fallback>>(r#"[{"kind":"again"},{"kind":"again"}]"#), format!("/0 {TOO_COMPLEX}"));
+    assert_eq!(
+        outcome::<Vec<Fallback>>(r#"[{"kind":"again"},{"kind":"again"}]"#),
+        format!("/0 {TOO_COMPLEX}")
+    );
 }
 
 object! {
@@ -123,7 +130,10 @@ untagged_union! {
 #[test]
 fn a_value_that_the_decoder_cannot_hold_selects_no_looser_variant() {
     for (text, expected) in [
-        (r#"{"count":9223372036854775808}"#, "/count must be an integer from -9223372036854775808 to "),
+        (
+            r#"{"count":9223372036854775808}"#,
+            "/count must be an integer from -9223372036854775808 to ",
+        ),
         (r#"{"count":-1e30}"#, "/count must be an integer from "),
         (r#"{"size":18446744073709551616}"#, "/size must be an integer from 0 to "),
         (r#"{"ratio":-1e400}"#, "/ratio is out of range"),
@@ -133,7 +143,8 @@ fn a_value_that_the_decoder_cannot_hold_selects_no_looser_variant() {
         (r#"{"inner":{"inner":{"count":1,"count":2}}}"#, "/inner/inner"),
         (r#"{"inner":{"inner":{"count":1e30}}}"#, "/inner/inner/count must be an integer from "),
     ] {
-        let tolerantly = counterpart::decode_tolerantly::<Reading>(text.as_bytes()).expect_err(text).to_string();
+        let tolerantly =
+            counterpart::decode_tolerantly::<Reading>(text.as_bytes()).expect_err(text).to_string();
         for error in [outcome::<Reading>(text), outcome::<OnlyReading>(text), tolerantly] {
             assert!(error.starts_with(expected), "{text}: {error}");
         }
@@ -146,7 +157,9 @@ fn a_value_that_the_decoder_cannot_hold_selects_no_looser_variant() {
 fn a_limit_does_not_affect_variants_that_keep_the_value_or_that_the_schema_selects() {
     let text = r#"[1e30,{"inner":1e30,"new":0},{"count":1e30,"small":10},{"small":1e30},{"size":-1e30},{"count":0.5}]"#;
     let readings: Vec<Reading> = counterpart::decode(text.as_bytes()).expect("each has a variant");
-    let [Reading::Real(_), Reading::Measure(_), others @ ..] = readings.as_slice() else { panic!("{readings:?}") };
+    let [Reading::Real(_), Reading::Measure(_), others @ ..] = readings.as_slice() else {
+        panic!("{readings:?}")
+    };
     assert!(others.iter().all(|other| matches!(other, Reading::Remark(_))), "{others:?}");
 }
 
@@ -154,7 +167,10 @@ fn a_limit_does_not_affect_variants_that_keep_the_value_or_that_the_schema_selec
 fn a_limit_at_the_end_of_a_long_chain_is_named() {
     let chain = format!(r#"{}{{"count":1e30}}{}"#, r#"{"inner":"#.repeat(40), "}".repeat(40));
     let error = outcome::<Reading>(&chain);
-    assert!(error.starts_with(&format!("{}/count must be an integer from ", "/inner".repeat(40))), "{error}");
+    assert!(
+        error.starts_with(&format!("{}/count must be an integer from ", "/inner".repeat(40))),
+        "{error}"
+    );
 }
 
 /// Takes as much of the stack as a struct with a thousand fields.
@@ -181,7 +197,8 @@ object! {
 /// Decodes nested objects of a large type on a thread with a stack of this size.
 fn outcome_of_chain(depth: usize, stack_size: usize) -> String {
     let chain = format!("{}{{}}{}", r#"{"next":"#.repeat(depth), "}".repeat(depth));
-    let thread = std::thread::Builder::new().stack_size(stack_size).spawn(move || outcome::<Large>(&chain));
+    let thread =
+        std::thread::Builder::new().stack_size(stack_size).spawn(move || outcome::<Large>(&chain));
     thread.expect("the thread starts").join().expect("decoding does not panic")
 }
 

@@ -38,6 +38,9 @@ fn variants_that_do_not_require_the_discriminator_are_tried() {
         (r#"{"name":"a","text":"hi"}"#, "/kind is required"),
     ] {
         let outcome = decode::<Input>(text.as_bytes());
-        assert_eq!(outcome.map_or_else(|error| error.to_string(), |input| encode_to_string(&input)), expected);
+        assert_eq!(
+            outcome.map_or_else(|error| error.to_string(), |input| encode_to_string(&input)),
+            expected
+        );
     }
 }

@@ -3,8 +3,8 @@
 #![allow(unreachable_pub, reason = "the macros declare public types")]
 
 use counterpart::{
-    Decode, Encode, Json, Selector, decode, decode_tolerantly, encode_to_string, object, open_string_enum,
-    tagged_union, untagged_union,
+    Decode, Encode, Json, Selector, decode, decode_tolerantly, encode_to_string, object,
+    open_string_enum, tagged_union, untagged_union,
 };
 
 open_string_enum! {
@@ -75,7 +75,8 @@ untagged_union! {
     }
 }
 
-/// Reads a text as a tolerant client does, and checks that it is written back and that servers refuse it.
+/// Reads a text as a tolerant client does, and checks that it is written back and that servers
+/// refuse it.
 fn kept<T: Decode + Encode>(text: &str) -> T {
     let value: T = decode_tolerantly(text.as_bytes()).expect(text);
     assert_eq!(encode_to_string(&value), text);
@@ -84,12 +85,14 @@ fn kept<T: Decode + Encode>(text: &str) -> T {
 }
 
 fn error<T: Decode>(text: &str) -> String {
-    decode_tolerantly::<T>(text.as_bytes()).map_or_else(|error| error.to_string(), |_| "accepted".to_owned())
+    decode_tolerantly::<T>(text.as_bytes())
+        .map_or_else(|error| error.to_string(), |_| "accepted".to_owned())
 }
 
 #[test]
 fn a_new_variant_is_kept_next_to_known_ones() {
-    let shapes: Vec<Shape> = kept(r#"[{"kind":"disc","radius":1},{"inner":1.50,"big":1e30,"kind":"ring"}]"#);
+    let shapes: Vec<Shape> =
+        kept(r#"[{"kind":"disc","radius":1},{"inner":1.50,"big":1e30,"kind":"ring"}]"#);
     assert!(matches!(shapes[..], [Shape::Disc(_), Shape::Unrecognized(_)]));
     assert!(matches!(kept(r#"{"code":3,"radius":1}"#), Selected::Unrecognized(_)));
     assert!(matches!(kept(r#"{"code":null}"#), Selected::Unrecognized(_)));
@@ -115,13 +118,17 @@ fn a_limit_makes_no_value_unrecognized() {
         assert_ne!(error::<Plain>(text), "accepted", "{text}");
         assert_ne!(error::<Content>(&format!("[{text}]")), "accepted", "{text}");
     }
-    assert!(matches!(decode_tolerantly(br#"{"kind":"disc","kind":"disc","radius":1}"#), Ok(Shape::Disc(_))));
+    assert!(matches!(
+        decode_tolerantly(br#"{"kind":"disc","kind":"disc","radius":1}"#),
+        Ok(Shape::Disc(_))
+    ));
 }
 
 #[test]
 fn null_is_no_variant() {
     assert_ne!(error::<Plain>("null"), "accepted");
-    let stack: Stack = decode_tolerantly(br#"{"below":null,"height":1}"#).expect("the property is optional");
+    let stack: Stack =
+        decode_tolerantly(br#"{"below":null,"height":1}"#).expect("the property is optional");
     assert!(stack.below.is_none());
 }
 
@@ -142,13 +149,16 @@ fn an_inner_union_leaves_a_value_to_the_other_variants_of_the_outer_one() {
 fn only_the_smallest_part_is_unrecognized() {
     let flat = kept(r#"{"kind":"flat","form":"sheet"}"#);
     assert!(matches!(flat, Content::Shape(Shape::Flat(Flat::Unrecognized(_)))));
-    let Content::Parts(parts) = kept(r#"[{"radius":10},{"inner":1},{"length":1}]"#) else { panic!("it is a list") };
+    let Content::Parts(parts) = kept(r#"[{"radius":10},{"inner":1},{"length":1}]"#) else {
+        panic!("it is a list")
+    };
     assert!(matches!(parts[..], [Plain::Disc(_), Plain::Unrecognized(_), Plain::Bar(_)]));
 }
 
 #[test]
 fn deep_values_keep_their_variants() {
-    let chain = |level: &str| format!(r#"{}{{"new":0}}{}"#, r#"{"below":"#.repeat(40), level.repeat(40));
+    let chain =
+        |level: &str| format!(r#"{}{{"new":0}}{}"#, r#"{"below":"#.repeat(40), level.repeat(40));
     let (mut plain, mut levels) = (kept::<Plain>(&chain(r#","height":1}"#)), 0);
     while let Plain::Stack(Stack { below: Some(below), .. }) = plain {
         (plain, levels) = (*below, levels + 1);
@@ -170,10 +180,14 @@ counterpart::serde_bridge! { Outer }
 #[test]
 #[cfg(feature = "serde")]
 fn serde_stores_and_reads_a_new_variant() {
-    for text in [r#"[{"kind":"disc","radius":1},{"kind":"ring","inner":2}]"#, r#"{"kind":"ring"}"#] {
+    for text in [r#"[{"kind":"disc","radius":1},{"kind":"ring","inner":2}]"#, r#"{"kind":"ring"}"#]
+    {
         let stored = serde_json::to_string(&kept::<Outer>(text)).expect(text);
         assert_eq!(stored, text);
         let read: Outer = serde_json::from_str(&stored).expect(text);
-        assert_eq!((matches!(read, Outer::Shapes(_)), encode_to_string(&read)), (text.starts_with('['), stored));
+        assert_eq!(
+            (matches!(read, Outer::Shapes(_)), encode_to_string(&read)),
+            (text.starts_with('['), stored)
+        );
     }
 }

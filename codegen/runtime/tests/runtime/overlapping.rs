@@ -2,7 +2,9 @@
 
 #![allow(unreachable_pub, reason = "the macros declare public types")]
 
-use counterpart::{Assertion, Decode, DecodeError, Encode, Json, Value, Writer, object, untagged_union};
+use counterpart::{
+    Assertion, Decode, DecodeError, Encode, Json, Value, Writer, object, untagged_union,
+};
 use std::cell::Cell;
 
 thread_local! {
@@ -30,7 +32,8 @@ impl Encode for Counted {
     }
 }
 
-/// Declares a module with a union of `Row`, `Grid` and `Leaf`, whose own properties have this presence.
+/// Declares a module with a union of `Row`, `Grid` and `Leaf`, whose own properties have this
+/// presence.
 macro_rules! tree {
     ($module:ident, [$($rule:tt)*], $presence:ident $read:ident, $own:ty) => {
         mod $module {
@@ -72,7 +75,8 @@ tree!(
     Counted
 );
 
-/// A tree with `depth` levels above its leaves. Each object has the properties `own`, in which `#` is a serial number.
+/// A tree with `depth` levels above its leaves. Each object has the properties `own`, in which `#`
+/// is a serial number.
 fn tree(depth: usize, width: usize, own: &str) -> String {
     fn grow(depth: usize, width: usize, own: &str, serial: &mut usize) -> String {
         *serial += 1;
@@ -86,7 +90,8 @@ fn tree(depth: usize, width: usize, own: &str) -> String {
 
 type Decoder<T> = fn(&[u8]) -> Result<T, DecodeError>;
 
-/// Checks that a tree keeps all but the property `new`, and returns the work for each of its objects.
+/// Checks that a tree keeps all but the property `new`, and returns the work for each of its
+/// objects.
 fn work<T: Encode>(decode: Decoder<T>, text: &str) -> usize {
     WORK.set(0);
     let value = decode(text.as_bytes()).expect("it is valid");
@@ -99,7 +104,10 @@ fn is_linear<T: Decode + Encode>(own: &str) {
     for decode in [counterpart::decode::<T>, counterpart::decode_tolerantly::<T>] {
         for (depth, width) in [(1, 1), (6, 1), (63, 1), (2, 3), (7, 3), (1, 1000)] {
             let work = work(decode, &tree(depth, width, own));
-            assert!(work <= 12, "{own}: {work} for each object of {depth} levels with {width} children");
+            assert!(
+                work <= 12,
+                "{own}: {work} for each object of {depth} levels with {width} children"
+            );
         }
     }
 }
@@ -129,14 +137,18 @@ fn copies_of_shared_children_have_a_limit() {
     work(counterpart::decode::<several::Tree>, &tree(8, 1, both));
     // The padding counts as a part of each copy, so that few of them reach the limit.
     let padded = tree(60, 1, both).replace(',', &format!(",{}", " ".repeat(1000)));
-    let error = counterpart::decode::<several::Tree>(padded.as_bytes()).expect_err("it needs 2^60 copies").to_string();
+    let error = counterpart::decode::<several::Tree>(padded.as_bytes())
+        .expect_err("it needs 2^60 copies")
+        .to_string();
     assert_eq!(error.matches("is too complex to be validated").count(), 1, "{error}");
 }
 
 #[test]
 fn an_invalid_tree_is_refused_for_its_fault() {
     let text = tree(63, 1, r#""columns":#"#).replace(r#""columns":64"#, r#""columns":true"#);
-    let error = counterpart::decode::<one::Tree>(text.as_bytes()).expect_err("a leaf is invalid").to_string();
+    let error = counterpart::decode::<one::Tree>(text.as_bytes())
+        .expect_err("a leaf is invalid")
+        .to_string();
     assert!(!error.contains("too complex"), "{error}");
 }
 
@@ -144,6 +156,7 @@ fn an_invalid_tree_is_refused_for_its_fault() {
 fn a_tolerated_leaf_keeps_the_tree() {
     let valid = tree(63, 1, r#""columns":#"#);
     let text = valid.replace(r#""columns":64"#, r#""columns":64,"children":null"#);
-    let read = counterpart::decode_tolerantly::<one::Tree>(text.as_bytes()).expect("null is tolerated");
+    let read =
+        counterpart::decode_tolerantly::<one::Tree>(text.as_bytes()).expect("null is tolerated");
     assert_eq!(counterpart::encode_to_string(&read), valid);
 }

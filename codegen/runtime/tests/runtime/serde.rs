@@ -36,7 +36,8 @@ fn round_trip() {
     assert_eq!(serde_json::to_string(&change).expect("writes"), TEXT);
     let tree = serde_json::to_value(&change).expect("writes");
     assert_eq!(serde_json::from_value::<Change>(tree).expect("valid"), change);
-    let around = Around { changes: vec![change], at: "2026-01-01T00:00:00Z".parse().expect("an instant") };
+    let around =
+        Around { changes: vec![change], at: "2026-01-01T00:00:00Z".parse().expect("an instant") };
     let text = serde_json::to_string(&around).expect("writes");
     assert_eq!(serde_json::from_str::<Around>(&text).expect("valid"), around);
 }
@@ -47,7 +48,11 @@ fn serde_enforces_the_same_rules() {
         ("\"created\",\"at\"", "{\"created\":null},\"at\"", "/action must be a string"),
         ("\"ratio\":0.5", "\"ratio\":0.5,\"ratio\":1", "/ratio appears more than once"),
         ("\"ratio\":0.5", "\"ratio\":0.5,\"more\":[[]]", "/more is not a property of this object"),
-        ("\"size\":0", "\"size\":-1", "/within/size must be an integer from 0 to 18446744073709551615"),
+        (
+            "\"size\":0",
+            "\"size\":-1",
+            "/within/size must be an integer from 0 to 18446744073709551615",
+        ),
     ] {
         let refused = serde_json::from_str::<Change>(&TEXT.replacen(from, to, 1)).expect_err(from);
         assert_eq!(refused.to_string(), expected);

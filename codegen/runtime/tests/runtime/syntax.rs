@@ -1,4 +1,5 @@
-//! The parser agrees with `serde_json` on which texts are valid JSON, for random and damaged texts and edge cases.
+//! The parser agrees with `serde_json` on which texts are valid JSON, for random and damaged texts
+//! and edge cases.
 
 use counterpart::{DecodeError, Json};
 use counterpart_test_support::random::Random;
@@ -91,13 +92,19 @@ fn agrees_with_serde_json() {
         damage(&mut random, &mut bytes);
         let theirs = serde_json::from_slice::<serde_json::Value>(&bytes);
         let ours = counterpart::decode::<Json>(&bytes);
-        assert_eq!(ours.is_ok(), theirs.is_ok(), "{:?}: {ours:?} {theirs:?}", String::from_utf8_lossy(&bytes));
+        assert_eq!(
+            ours.is_ok(),
+            theirs.is_ok(),
+            "{:?}: {ours:?} {theirs:?}",
+            String::from_utf8_lossy(&bytes)
+        );
         let (Ok(ours), Ok(theirs)) = (ours, theirs) else {
             broken += 1;
             continue;
         };
         sound += 1;
-        let again: serde_json::Value = serde_json::from_str(ours.as_raw()).expect("what was read is JSON");
+        let again: serde_json::Value =
+            serde_json::from_str(ours.as_raw()).expect("what was read is JSON");
         assert_eq!(again, theirs);
         assert_eq!(Json::of(&ours), ours);
     }
@@ -129,7 +136,12 @@ fn unreadable_bodies() {
     ] {
         match counterpart::decode::<Json>(bytes) {
             Err(DecodeError::Syntax(error)) => {
-                assert_eq!((error.at, error.message), (at, message), "{}", String::from_utf8_lossy(bytes));
+                assert_eq!(
+                    (error.at, error.message),
+                    (at, message),
+                    "{}",
+                    String::from_utf8_lossy(bytes)
+                );
             }
             other => panic!("{}: {other:?}", String::from_utf8_lossy(bytes)),
         }

@@ -1,10 +1,11 @@
-//! Values that depart from their schema. `decode` is what servers use, and `decode_tolerantly` what tolerant clients use.
+//! Values that depart from their schema. `decode` is what servers use, and `decode_tolerantly` what
+//! tolerant clients use.
 #![allow(missing_docs, unreachable_pub, reason = "what a generator documents")]
 
 use counterpart::{
-    Assertion, Base64, Date, DateTime, Decode, Duration, Format, Items, Json, JsonObject, Names, Number, Pattern, Text,
-    Time, Unique, Uri, Uuid, decode, decode_tolerantly, encode_to_string, object, open_string_enum, tuple,
-    untagged_union,
+    Assertion, Base64, Date, DateTime, Decode, Duration, Format, Items, Json, JsonObject, Names,
+    Number, Pattern, Text, Time, Unique, Uri, Uuid, decode, decode_tolerantly, encode_to_string,
+    object, open_string_enum, tuple, untagged_union,
 };
 use counterpart_test_support::random::{Random, sample_or_all, seed};
 use std::collections::BTreeMap;
@@ -129,10 +130,16 @@ const CASES: &[(&str, &[(&str, Verdict)])] = &[
 
 fn check(properties: &[(&str, &str, Verdict)]) {
     let object = |members: Vec<String>| format!("{{{}}}", members.join(","));
-    let text = object(properties.iter().map(|(name, value, _)| format!(r#""{name}":{value}"#)).collect());
-    let (strict, tolerant) = (decode::<Record>(text.as_bytes()), decode_tolerantly::<Record>(text.as_bytes()));
+    let text =
+        object(properties.iter().map(|(name, value, _)| format!(r#""{name}":{value}"#)).collect());
+    let (strict, tolerant) =
+        (decode::<Record>(text.as_bytes()), decode_tolerantly::<Record>(text.as_bytes()));
     assert_eq!(strict.is_ok(), properties.iter().all(|(.., verdict)| *verdict == Valid), "{text}");
-    assert_eq!(tolerant.is_err(), properties.iter().any(|(.., verdict)| *verdict == Refused), "{text}");
+    assert_eq!(
+        tolerant.is_err(),
+        properties.iter().any(|(.., verdict)| *verdict == Refused),
+        "{text}"
+    );
     let Ok(tolerant) = tolerant else { return };
     let written = properties.iter().filter_map(|(name, value, verdict)| match verdict {
         Valid | Kept => Some(format!(r#""{name}":{value}"#)),
@@ -210,7 +217,8 @@ fn null_is_an_empty_collection_where_a_value_is_required() {
         }
     }
     for (jobs, expected) in [("null", "[]"), ("[null,[1]]", "[[],[1]]")] {
-        let text = format!(r#"{{"set":null,"jobs":{jobs},"limits":null,"labels":null,"key":null}}"#);
+        let text =
+            format!(r#"{{"set":null,"jobs":{jobs},"limits":null,"labels":null,"key":null}}"#);
         let queue: Queue = decode_tolerantly(text.as_bytes()).expect("each null is tolerated");
         assert_eq!(
             encode_to_string(&queue),
@@ -273,7 +281,10 @@ fn a_type_of_the_user_gets_the_date_of_a_timestamp() {
         assert_eq!(encode_to_string(&days), r#"{"date":"2025-03-01"}"#);
         assert!(decode::<Days>(text.as_bytes()).is_err(), "{sent}");
         // Without `format: date`, the time could matter.
-        assert!(decode_tolerantly::<Days>(text.replace("date", "text").as_bytes()).is_err(), "{sent}");
+        assert!(
+            decode_tolerantly::<Days>(text.replace("date", "text").as_bytes()).is_err(),
+            "{sent}"
+        );
     }
 }
 
@@ -297,15 +308,27 @@ fn timestamps_in_other_notations() {
         ("Sat, 01 Mar 2025 08:30:00 GMT", "2025-03-01T08:30:00Z", true),
         ("1 Mar 2025 08:30:00 -0100", "2025-03-01T09:30:00Z", true),
     ] {
-        let (time, day): (DateTime, Date) = (tolerantly(text).expect(text), tolerantly(text).expect(text));
+        let (time, day): (DateTime, Date) =
+            (tolerantly(text).expect(text), tolerantly(text).expect(text));
         let converted = DateTime::try_from(SystemTime::from(&time)).expect(text);
-        assert_eq!((time.as_str(), converted.as_str(), time.has_offset()), (text, instant, has_offset));
+        assert_eq!(
+            (time.as_str(), converted.as_str(), time.has_offset()),
+            (text, instant, has_offset)
+        );
         assert_eq!((day.as_str(), day.parts()), (text, (2025, 3, 1)));
     }
-    let clocks =
-        ["08:30:00 PM", "08:30:00 CET", "08:30:00[Europe/Berlin]", "08:30 GMT +0100", "08:30.5", "25:00", "1:2:33"];
+    let clocks = [
+        "08:30:00 PM",
+        "08:30:00 CET",
+        "08:30:00[Europe/Berlin]",
+        "08:30 GMT +0100",
+        "08:30.5",
+        "25:00",
+        "1:2:33",
+    ];
     let others =
-        ["", "0000-00-00 00:00:00", "1701011230", "03/01/2025", "2025-03-0ä", "２０２５-03-01"].map(str::to_owned);
+        ["", "0000-00-00 00:00:00", "1701011230", "03/01/2025", "2025-03-0ä", "２０２５-03-01"]
+            .map(str::to_owned);
     for text in clocks.map(|clock| format!("2025-03-01 {clock}")).into_iter().chain(others) {
         assert_eq!(tolerantly::<DateTime>(&text), None, "{text}");
     }
@@ -330,6 +353,9 @@ fn durations_in_other_notations() {
         ("soon", None),
     ] {
         let duration: Duration = tolerantly(text).expect(text);
-        assert_eq!((duration.as_str(), duration.to_std()), (text, milliseconds.map(std::time::Duration::from_millis)));
+        assert_eq!(
+            (duration.as_str(), duration.to_std()),
+            (text, milliseconds.map(std::time::Duration::from_millis))
+        );
     }
 }

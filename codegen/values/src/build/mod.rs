@@ -1,5 +1,5 @@
-//! Builds valid values. One [walker](walk) knows what objects, arrays and unions require, and a [`Policy`] makes the
-//! choices that they leave open.
+//! Builds valid values. One [walker](walk) knows what objects, arrays and unions require, and a
+//! [`Policy`] makes the choices that they leave open.
 //!
 //! | policy | values | for |
 //! |---|---|---|
@@ -8,7 +8,8 @@
 //! | in `counterpart-conform` | plausible, with the ids of existing resources | requests |
 //! | in `counterpart-mock` | from the examples of the document | responses |
 //!
-//! Values are built as [`Literal`]s, because those keep the order of properties and the digits of numbers.
+//! Values are built as [`Literal`]s, because those keep the order of properties and the digits of
+//! numbers.
 
 pub mod walk;
 
@@ -62,19 +63,22 @@ pub trait Policy<'c>: Sized {
     const HAS_FIXED_PARTS: bool = true;
     /// Whether the items of an array differ as far as possible, even if they need not.
     const VARIES_ITEMS: bool = false;
-    /// The name for a property whose name is free. Further ones get a number. Without it, the name is like any string.
+    /// The name for a property whose name is free. Further ones get a number. Without it, the name
+    /// is like any string.
     const KEY: Option<&'static str> = None;
 
     /// Knows the types, and whether the values are for requests or for responses.
     fn validator(&self) -> &Validator<'c>;
 
-    /// Any part of a value. A policy can supply it or limit the work here, and otherwise calls [`walk::value`].
+    /// Any part of a value. A policy can supply it or limit the work here, and otherwise calls
+    /// [`walk::value`].
     fn value(&mut self, ty: &Type, place: Place<'_, Self::Source>) -> Option<Literal>;
 
     /// A boolean, a number, a string, a cursor, or a value without a schema.
     fn scalar(&mut self, ty: &Type, place: Place<'_, Self::Source>) -> Option<Literal>;
 
-    /// Whether an object gets an optional property. It has `count` others so far, including all that are required.
+    /// Whether an object gets an optional property. It has `count` others so far, including all
+    /// that are required.
     fn wants(&mut self, member: &Member, count: usize, place: Place<'_, Self::Source>) -> bool;
 
     /// The number of items in an array. The walker keeps it within the limits.
@@ -83,10 +87,12 @@ pub trait Policy<'c>: Sized {
     /// The number of properties in a map. The walker keeps it within the limits.
     fn entry_count(&mut self, map: &Map, place: Place<'_, Self::Source>) -> usize;
 
-    /// A value for a type for which the walker has found none, usually because of a keyword such as `not`.
+    /// A value for a type for which the walker has found none, usually because of a keyword such as
+    /// `not`.
     fn fallback(&mut self, ty: &Type) -> Option<Literal>;
 
-    /// An index below `count`, which is not 0: that of the value of an enumeration, the first variant, or a tag.
+    /// An index below `count`, which is not 0: that of the value of an enumeration, the first
+    /// variant, or a tag.
     fn choose(&mut self, count: usize, place: Place<'_, Self::Source>) -> usize {
         place.variation % count
     }
@@ -96,7 +102,8 @@ pub trait Policy<'c>: Sized {
         false
     }
 
-    /// Whether a value is good enough. The walker only asks where its own steps do not guarantee a valid one.
+    /// Whether a value is good enough. The walker only asks where its own steps do not guarantee a
+    /// valid one.
     fn accepts(&self, ty: &Type, value: &Literal) -> bool {
         self.validator().allows(ty, value)
     }
@@ -117,7 +124,12 @@ pub trait Policy<'c>: Sized {
     }
 
     /// An item of an array that has `position` items so far.
-    fn item(&mut self, ty: &Type, _position: usize, place: Place<'_, Self::Source>) -> Option<Literal> {
+    fn item(
+        &mut self,
+        ty: &Type,
+        _position: usize,
+        place: Place<'_, Self::Source>,
+    ) -> Option<Literal> {
         self.value(ty, place)
     }
 
@@ -126,10 +138,18 @@ pub trait Policy<'c>: Sized {
         walk::chosen(self, &values.variants, place).map(|variant| variant.value.clone())
     }
 
-    /// Sorts or removes the variants of a union, which are tried in this order. `tag` is the name of its discriminator.
-    fn order(&self, _variants: &mut Vec<&UnionVariant>, _tag: Option<&str>, _place: Place<'_, Self::Source>) {}
+    /// Sorts or removes the variants of a union, which are tried in this order. `tag` is the name
+    /// of its discriminator.
+    fn order(
+        &self,
+        _variants: &mut Vec<&UnionVariant>,
+        _tag: Option<&str>,
+        _place: Place<'_, Self::Source>,
+    ) {
+    }
 
-    /// Learns that only the discriminator distinguishes the value of a union from those of other variants.
+    /// Learns that only the discriminator distinguishes the value of a union from those of other
+    /// variants.
     fn note_ambiguity(&mut self, _tag: &str, _place: Place<'_, Self::Source>) {}
 
     /// A text that is equal for items that repeat each other, for [`Self::VARIES_ITEMS`].

@@ -3,7 +3,9 @@
 use std::collections::HashSet;
 use std::ops::RangeInclusive;
 
-use counterpart_model::{Additional, Array, Literal, Map, Member, Object, Shape, Tuple, Type, TypeId, UnionVariant};
+use counterpart_model::{
+    Additional, Array, Literal, Map, Member, Object, Shape, Tuple, Type, TypeId, UnionVariant,
+};
 
 use super::{LONGEST, Place, Policy, Step, least, most};
 use crate::json::property;
@@ -12,27 +14,38 @@ use crate::union::{set_tag, tag_property, variants};
 type Members = Vec<(String, Literal)>;
 
 /// A value of any type.
-pub fn value<'c, P: Policy<'c>>(policy: &mut P, ty: &Type, place: Place<'_, P::Source>) -> Option<Literal> {
+pub fn value<'c, P: Policy<'c>>(
+    policy: &mut P,
+    ty: &Type,
+    place: Place<'_, P::Source>,
+) -> Option<Literal> {
     if place.depth > P::MAX_DEPTH {
         return None;
     }
     match ty {
         Type::Null => Some(Literal::Null),
         Type::Literal(constant) => Some(constant.clone()),
-        Type::Json | Type::Boolean | Type::Integer(_) | Type::Number(_) | Type::Text(_) | Type::Cursor(_) => {
-            policy.scalar(ty, place)
-        }
+        Type::Json
+        | Type::Boolean
+        | Type::Integer(_)
+        | Type::Number(_)
+        | Type::Text(_)
+        | Type::Cursor(_) => policy.scalar(ty, place),
         Type::Array(array) => {
             let wanted = match place.hint {
                 Some(Literal::Array(hints)) => hints.len(),
                 _ => policy.item_count(array, place),
             };
             let min = least(array.min_items);
-            let built = items(policy, array, min..=wanted.min(most(array.max_items)).max(min), place);
-            built.filter(|built| !must_differ(array) || policy.accepts(ty, built)).or_else(|| policy.fallback(ty))
+            let built =
+                items(policy, array, min..=wanted.min(most(array.max_items)).max(min), place);
+            built
+                .filter(|built| !must_differ(array) || policy.accepts(ty, built))
+                .or_else(|| policy.fallback(ty))
         }
         Type::Tuple(tuple) => {
-            let wanted = if P::HAS_FIXED_PARTS { tuple.prefix.len().min(most(tuple.max_items)) } else { 0 };
+            let wanted =
+                if P::HAS_FIXED_PARTS { tuple.prefix.len().min(most(tuple.max_items)) } else { 0 };
             positions(policy, tuple, wanted.max(tuple.required), place)
         }
         Type::Map(map) => {
@@ -40,17 +53,28 @@ pub fn value<'c, P: Policy<'c>>(policy: &mut P, ty: &Type, place: Place<'_, P::S
                 Some(Literal::Object(hints)) => hints.len(),
                 _ => policy.entry_count(map, place),
             };
-            let built = entries(policy, map, wanted.min(most(map.max_members)).max(least(map.min_members)), place);
+            let built = entries(
+                policy,
+                map,
+                wanted.min(most(map.max_members)).max(least(map.min_members)),
+                place,
+            );
             Some(built).filter(|built| policy.accepts(ty, built)).or_else(|| policy.fallback(ty))
         }
         Type::Named(id) | Type::Boxed(id) => policy.definition(*id, place),
-        Type::Nullable(inner) if place.hint.is_none() && policy.is_null(inner, place) => Some(Literal::Null),
+        Type::Nullable(inner) if place.hint.is_none() && policy.is_null(inner, place) => {
+            Some(Literal::Null)
+        }
         Type::Nullable(inner) => Some(value(policy, inner, place).unwrap_or(Literal::Null)),
     }
 }
 
 /// A value of a named type that also satisfies its assertions.
-pub fn definition<'c, P: Policy<'c>>(policy: &mut P, id: TypeId, place: Place<'_, P::Source>) -> Option<Literal> {
+pub fn definition<'c, P: Policy<'c>>(
+    policy: &mut P,
+    id: TypeId,
+    place: Place<'_, P::Source>,
+) -> Option<Literal> {
     let (definition, ty) = (policy.validator().types().get(id), &Type::Named(id));
     let place = Place { depth: place.depth + 1, ..place };
     let has_rules = !definition.assertions.is_empty();
@@ -64,7 +88,9 @@ pub fn definition<'c, P: Policy<'c>>(policy: &mut P, id: TypeId, place: Place<'_
             }
         }
         Shape::Tagged(_) | Shape::Untagged(_) => union(policy, ty, &definition.shape, place),
-        Shape::Enum(values) => policy.listed(values, place).filter(|built| !has_rules || policy.accepts(ty, built)),
+        Shape::Enum(values) => {
+            policy.listed(values, place).filter(|built| !has_rules || policy.accepts(ty, built))
+        }
         Shape::Newtype(inner) | Shape::Alias(inner) => {
             value(policy, inner, place).filter(|built| !has_rules || policy.accepts(ty, built))
         }
@@ -73,11 +99,16 @@ pub fn definition<'c, P: Policy<'c>>(policy: &mut P, id: TypeId, place: Place<'_
 }
 
 /// The element of a list that the policy chooses.
-pub fn chosen<'c, 'l, P: Policy<'c>, T>(policy: &mut P, list: &'l [T], place: Place<'_, P::Source>) -> Option<&'l T> {
+pub fn chosen<'c, 'l, P: Policy<'c>, T>(
+    policy: &mut P,
+    list: &'l [T],
+    place: Place<'_, P::Source>,
+) -> Option<&'l T> {
     if list.is_empty() { None } else { list.get(policy.choose(list.len(), place)) }
 }
 
-/// The properties of an object, at least `min` of them if there are so many. They may break its assertions.
+/// The properties of an object, at least `min` of them if there are so many. They may break its
+/// assertions.
 pub(crate) fn properties<'c, P: Policy<'c>>(
     policy: &mut P,
     object: &Object,
@@ -86,7 +117,8 @@ pub(crate) fn properties<'c, P: Policy<'c>>(
 ) -> Option<Members> {
     let pins = object.pins.iter().filter(|pin| pin.required || P::HAS_FIXED_PARTS);
     let mut members: Members = pins.map(|pin| (pin.wire.clone(), pin.value.clone())).collect();
-    let mut count = members.len() + object.members.iter().filter(|member| policy.validator().requires(member)).count();
+    let mut count = members.len()
+        + object.members.iter().filter(|member| policy.validator().requires(member)).count();
     let mut unwanted = Vec::new();
     for member in &object.members {
         if policy.validator().requires(member) {
@@ -114,11 +146,23 @@ pub(crate) fn properties<'c, P: Policy<'c>>(
 }
 
 /// With a hint, an object has the optional properties of that hint.
-fn is_wanted<'c, P: Policy<'c>>(policy: &mut P, member: &Member, count: usize, place: Place<'_, P::Source>) -> bool {
+fn is_wanted<'c, P: Policy<'c>>(
+    policy: &mut P,
+    member: &Member,
+    count: usize,
+    place: Place<'_, P::Source>,
+) -> bool {
     match place.hint {
-        Some(hints @ Literal::Object(_)) => property(hints, &member.name.wire)
-            .is_some_and(|hint| *hint != Literal::Null || policy.validator().allows(&member.ty, hint)),
-        _ => policy.wants(member, count, Place { name: &member.name.wire, objects: place.objects + 1, ..place }),
+        Some(hints @ Literal::Object(_)) => {
+            property(hints, &member.name.wire).is_some_and(|hint| {
+                *hint != Literal::Null || policy.validator().allows(&member.ty, hint)
+            })
+        }
+        _ => policy.wants(
+            member,
+            count,
+            Place { name: &member.name.wire, objects: place.objects + 1, ..place },
+        ),
     }
 }
 
@@ -130,12 +174,22 @@ fn declared<'c, P: Policy<'c>>(
     let name = &member.name.wire;
     let hint = place.hint.and_then(|hints| property(hints, name));
     let source = policy.source(place.source, Step::Property(member));
-    Some((name.clone(), policy.property(member, Place { name, hint, source, objects: place.objects + 1, ..place })?))
+    Some((
+        name.clone(),
+        policy
+            .property(member, Place { name, hint, source, objects: place.objects + 1, ..place })?,
+    ))
 }
 
 /// The properties of a hint that an object allows without declaring them.
-fn undeclared_hints<'c>(policy: &impl Policy<'c>, object: &Object, hint: Option<&Literal>) -> Members {
-    let (Some(Literal::Object(hints)), Some(ty)) = (hint, undeclared_type(object)) else { return Vec::new() };
+fn undeclared_hints<'c>(
+    policy: &impl Policy<'c>,
+    object: &Object,
+    hint: Option<&Literal>,
+) -> Members {
+    let (Some(Literal::Object(hints)), Some(ty)) = (hint, undeclared_type(object)) else {
+        return Vec::new();
+    };
     hints
         .iter()
         .filter(|(name, hint)| !declares(object, name) && policy.validator().allows(ty, hint))
@@ -144,7 +198,8 @@ fn undeclared_hints<'c>(policy: &impl Policy<'c>, object: &Object, hint: Option<
 }
 
 fn declares(object: &Object, name: &str) -> bool {
-    object.members.iter().any(|member| member.name.wire == name) || object.pins.iter().any(|pin| pin.wire == name)
+    object.members.iter().any(|member| member.name.wire == name)
+        || object.pins.iter().any(|pin| pin.wire == name)
 }
 
 /// The type of the properties that an object does not declare, if it allows any.
@@ -161,16 +216,27 @@ fn has_limits(object: &Object) -> bool {
 }
 
 /// The object without the optional properties that its other keywords exclude.
-fn reduced<'c>(policy: &impl Policy<'c>, ty: &Type, object: &Object, members: Members) -> Option<Literal> {
-    let valid = |members: &Members| Some(Literal::Object(members.clone())).filter(|built| policy.accepts(ty, built));
+fn reduced<'c>(
+    policy: &impl Policy<'c>,
+    ty: &Type,
+    object: &Object,
+    members: Members,
+) -> Option<Literal> {
+    let valid = |members: &Members| {
+        Some(Literal::Object(members.clone())).filter(|built| policy.accepts(ty, built))
+    };
     if let Some(whole) = valid(&members) {
         return Some(whole);
     }
     let is_required = |name: &str| {
-        let is_field = object.members.iter().any(|one| one.name.wire == name && policy.validator().requires(one));
+        let is_field = object
+            .members
+            .iter()
+            .any(|one| one.name.wire == name && policy.validator().requires(one));
         is_field || object.pins.iter().any(|pin| pin.wire == name && pin.required)
     };
-    let (mut kept, optional): (Members, Members) = members.into_iter().partition(|(name, _)| is_required(name));
+    let (mut kept, optional): (Members, Members) =
+        members.into_iter().partition(|(name, _)| is_required(name));
     for member in optional {
         kept.push(member);
         if valid(&kept).is_none() {
@@ -228,12 +294,23 @@ fn add_entries<'c, P: Policy<'c>>(
     }
 }
 
-fn entry_place<'a, 'c, P: Policy<'c>>(policy: &P, place: Place<'a, P::Source>) -> Place<'a, P::Source> {
+fn entry_place<'a, 'c, P: Policy<'c>>(
+    policy: &P,
+    place: Place<'a, P::Source>,
+) -> Place<'a, P::Source> {
     let source = policy.source(place.source, Step::Entry);
-    Place { name: "", depth: place.depth + 1, objects: place.objects + 1, hint: None, source, ..place }
+    Place {
+        name: "",
+        depth: place.depth + 1,
+        objects: place.objects + 1,
+        hint: None,
+        source,
+        ..place
+    }
 }
 
-/// The number of values that are built to get `count` different ones. None are built for a count that is too large.
+/// The number of values that are built to get `count` different ones. None are built for a count
+/// that is too large.
 fn attempts(count: usize) -> usize {
     if count > LONGEST { 0 } else { 3 * count + 10 }
 }
@@ -247,20 +324,26 @@ pub fn items<'c, P: Policy<'c>>(
 ) -> Option<Literal> {
     let (min, max) = count.into_inner();
     let hints = if let Some(Literal::Array(hints)) = place.hint { hints.as_slice() } else { &[] };
-    let inner = Place { depth: place.depth + 1, source: policy.source(place.source, Step::Item), ..place };
+    let inner =
+        Place { depth: place.depth + 1, source: policy.source(place.source, Step::Item), ..place };
     let (mut items, mut repetitions) = (Vec::new(), Vec::new());
     let (mut unique_keys, mut identities) = (HashSet::new(), HashSet::new());
     for index in 0..attempts(max) {
         if items.len() == max || index >= max && items.len() >= min {
             break;
         }
-        let variation = place.variation + if must_differ(array) || P::VARIES_ITEMS { index } else { 0 };
+        let variation =
+            place.variation + if must_differ(array) || P::VARIES_ITEMS { index } else { 0 };
         let hint = hints.get(index);
-        let Some(item) = policy.item(&array.items, items.len(), Place { variation, hint, ..inner }) else { break };
+        let Some(item) = policy.item(&array.items, items.len(), Place { variation, hint, ..inner })
+        else {
+            break;
+        };
         if must_differ(array) && !unique_keys.insert(unique_key(array, &item)) {
             continue;
         }
-        let is_repetition = P::VARIES_ITEMS && !identities.insert(policy.identity(&item)) && hint.is_none();
+        let is_repetition =
+            P::VARIES_ITEMS && !identities.insert(policy.identity(&item)) && hint.is_none();
         if is_repetition { repetitions.push(item) } else { items.push(item) }
     }
     // A policy can run out of steps before a long array is full.
@@ -277,7 +360,8 @@ fn must_differ(array: &Array) -> bool {
 
 /// A text that is equal for items of which a unique array can have only one.
 fn unique_key(array: &Array, item: &Literal) -> String {
-    let parts = array.unique_by.iter().map(|name| property(item, name).cloned().unwrap_or(Literal::Null));
+    let parts =
+        array.unique_by.iter().map(|name| property(item, name).cloned().unwrap_or(Literal::Null));
     if array.unique_by.is_empty() {
         item.sorted().to_json()
     } else {
@@ -298,9 +382,14 @@ pub(crate) fn positions<'c, P: Policy<'c>>(
     (count <= LONGEST).then_some(0..count)?.map(item).collect::<Option<_>>().map(Literal::Array)
 }
 
-/// The first variant that yields a valid value. Other validators ignore discriminators, so with one, values that match
-/// no other variant are preferred.
-fn union<'c, P: Policy<'c>>(policy: &mut P, ty: &Type, shape: &Shape, place: Place<'_, P::Source>) -> Option<Literal> {
+/// The first variant that yields a valid value. Other validators ignore discriminators, so with
+/// one, values that match no other variant are preferred.
+fn union<'c, P: Policy<'c>>(
+    policy: &mut P,
+    ty: &Type,
+    shape: &Shape,
+    place: Place<'_, P::Source>,
+) -> Option<Literal> {
     let tag = tag_property(shape);
     let mut order: Vec<&UnionVariant> = variants(shape).iter().collect();
     let first = policy.choose(order.len().max(1), place);
@@ -308,10 +397,14 @@ fn union<'c, P: Policy<'c>>(policy: &mut P, ty: &Type, shape: &Shape, place: Pla
     policy.order(&mut order, tag, place);
     let mut ambiguous = None;
     for own in &order {
-        let Some(built) = variant(policy, shape, own, place).filter(|built| policy.accepts(ty, built)) else {
+        let Some(built) =
+            variant(policy, shape, own, place).filter(|built| policy.accepts(ty, built))
+        else {
             continue;
         };
-        let matches = |other: &&UnionVariant| other.ty != own.ty && policy.validator().allows(&other.ty, &built);
+        let matches = |other: &&UnionVariant| {
+            other.ty != own.ty && policy.validator().allows(&other.ty, &built)
+        };
         if tag.is_none() || !order.iter().any(matches) {
             return Some(built);
         }

@@ -36,8 +36,9 @@ impl FromIterator<Seen> for Seen {
 impl Validator<'_> {
     /// Checks all assertions, and returns what they have evaluated.
     pub(super) fn assertions(&self, assertions: &[Assertion], value: &Value) -> Checked<Seen> {
-        let is_last =
-            |one: &&Assertion| matches!(one, Assertion::UnevaluatedItems(_) | Assertion::UnevaluatedMembers(_));
+        let is_last = |one: &&Assertion| {
+            matches!(one, Assertion::UnevaluatedItems(_) | Assertion::UnevaluatedMembers(_))
+        };
         let mut seen = Seen::default();
         for assertion in assertions.iter().filter(|one| !is_last(one)) {
             seen.add(self.assertion(assertion, value)?);
@@ -66,7 +67,8 @@ impl Validator<'_> {
             }
             Assertion::AnyOf(lists) => self.choice(lists, value, UnionRule::AnyOf),
             Assertion::OneOf(lists) => self.choice(lists, value, UnionRule::OneOf),
-            Assertion::If { condition, then, otherwise } => match self.assertions(condition, value) {
+            Assertion::If { condition, then, otherwise } => match self.assertions(condition, value)
+            {
                 Ok(seen) => Ok([seen, self.assertions(then, value)?].into_iter().collect()),
                 Err(_) => self.assertions(otherwise, value),
             },
@@ -91,7 +93,9 @@ impl Validator<'_> {
             Assertion::MinLength(min) => within(length(), Some(*min), None, "character"),
             Assertion::MaxLength(max) => within(length(), None, Some(*max), "character"),
             Assertion::Pattern(pattern) => self.matches(pattern, text),
-            Assertion::Format(format) if !format.is_match(text) => Err(Violation::new(format.message())),
+            Assertion::Format(format) if !format.is_match(text) => {
+                Err(Violation::new(format.message()))
+            }
             _ => Ok(()),
         }
     }
@@ -100,9 +104,13 @@ impl Validator<'_> {
         let mut seen = Seen::default();
         match assertion {
             Assertion::Items { prefix, rest } => {
-                each(items, |at, item| self.assertions(prefix.get(at).unwrap_or(rest), item).map(drop))?;
+                each(items, |at, item| {
+                    self.assertions(prefix.get(at).unwrap_or(rest), item).map(drop)
+                })?;
                 // An empty schema for further items does not evaluate them.
-                seen.items.extend(0..if rest.is_empty() { prefix.len().min(items.len()) } else { items.len() });
+                seen.items.extend(
+                    0..if rest.is_empty() { prefix.len().min(items.len()) } else { items.len() },
+                );
             }
             Assertion::Contains { items: list, min, max } => {
                 let found = items.iter().enumerate().filter(|(_, item)| self.accepts(list, item));
@@ -111,14 +119,21 @@ impl Validator<'_> {
             }
             Assertion::MinItems(min) => within(items.len(), Some(*min), None, "item")?,
             Assertion::MaxItems(max) => within(items.len(), None, Some(*max), "item")?,
-            Assertion::UniqueItems => unique(items.iter().map(key), "must not contain equal items")?,
+            Assertion::UniqueItems => {
+                unique(items.iter().map(key), "must not contain equal items")?
+            }
             Assertion::UniqueBy(names) => unique_by(names, items)?,
             _ => {}
         }
         Ok(seen)
     }
 
-    fn members_assertion(&self, assertion: &Assertion, members: &Members<'_>, value: &Value) -> Checked<Seen> {
+    fn members_assertion(
+        &self,
+        assertion: &Assertion,
+        members: &Members<'_>,
+        value: &Value,
+    ) -> Checked<Seen> {
         match assertion {
             Assertion::Members { .. } => return self.named_members(assertion, members),
             Assertion::MemberNames(list) => {
@@ -129,20 +144,28 @@ impl Validator<'_> {
             Assertion::Required(names) => require(names, members)?,
             Assertion::MinMembers(min) => within(members.len(), Some(*min), None, "property")?,
             Assertion::MaxMembers(max) => within(members.len(), None, Some(*max), "property")?,
-            Assertion::DependentRequired(name, others) if members.has(name) => require(others, members)?,
-            Assertion::Dependent(name, list) if members.has(name) => return self.assertions(list, value),
+            Assertion::DependentRequired(name, others) if members.has(name) => {
+                require(others, members)?
+            }
+            Assertion::Dependent(name, list) if members.has(name) => {
+                return self.assertions(list, value);
+            }
             _ => {}
         }
         Ok(Seen::default())
     }
 
     fn named_members(&self, assertion: &Assertion, members: &Members<'_>) -> Checked<Seen> {
-        let Assertion::Members { named, patterns, additional } = assertion else { return Ok(Seen::default()) };
+        let Assertion::Members { named, patterns, additional } = assertion else {
+            return Ok(Seen::default());
+        };
         let mut seen = Seen::default();
         for (name, value) in members.entries() {
             let by_name = named.iter().filter(|(known, _)| known == name).map(|(_, list)| list);
-            let by_pattern =
-                patterns.iter().filter(|(pattern, _)| self.matches(pattern, name).is_ok()).map(|(_, list)| list);
+            let by_pattern = patterns
+                .iter()
+                .filter(|(pattern, _)| self.matches(pattern, name).is_ok())
+                .map(|(_, list)| list);
             let mut lists: Vec<&Vec<Assertion>> = by_name.chain(by_pattern).collect();
             if lists.is_empty() && !additional.is_empty() {
                 lists.push(additional);
@@ -162,17 +185,20 @@ impl Validator<'_> {
         match (assertion, value) {
             (Assertion::UnevaluatedItems(list), Value::Array(items)) => {
                 seen.items.extend(0..items.len());
-                each(
-                    items,
-                    |at, item| {
-                        if before.items.contains(&at) { Ok(()) } else { self.assertions(list, item).map(drop) }
-                    },
-                )?;
+                each(items, |at, item| {
+                    if before.items.contains(&at) {
+                        Ok(())
+                    } else {
+                        self.assertions(list, item).map(drop)
+                    }
+                })?;
             }
             (Assertion::UnevaluatedMembers(list), Value::Object(_)) => {
                 let members = self.members(value)?;
                 seen.members.extend(members.names().cloned());
-                for (name, value) in members.entries().filter(|(name, _)| !before.members.contains(*name)) {
+                for (name, value) in
+                    members.entries().filter(|(name, _)| !before.members.contains(*name))
+                {
                     self.assertions(list, value).map_err(|violation| violation.below(name))?;
                 }
             }

@@ -1,9 +1,12 @@
-//! The verdicts of one check, so that each part of a value is compared with each definition only once.
+//! The verdicts of one check, so that each part of a value is compared with each definition only
+//! once.
 //!
-//! In a tree of `oneOf: [Row, Grid]`, both variants look at the same children. Without a memory, each level doubles the work.
+//! In a tree of `oneOf: [Row, Grid]`, both variants look at the same children. Without a memory,
+//! each level doubles the work.
 //!
-//! A definition that leads back to itself for the same part, such as `T: { anyOf: [{ type: string }, T] }`, allows nothing
-//! by that way. Verdicts that rest on this assumption are kept only until the definition has its own verdict.
+//! A definition that leads back to itself for the same part, such as
+//! `T: { anyOf: [{ type: string }, T] }`, allows nothing by that way. Verdicts that rest on this
+//! assumption are kept only until the definition has its own verdict.
 
 use std::collections::HashMap;
 
@@ -53,7 +56,8 @@ pub(super) struct Memory {
 }
 
 impl Memory {
-    /// The known verdict. If there is none, the question stays open until it is passed to [`Self::close`].
+    /// The known verdict. If there is none, the question stays open until it is passed to
+    /// [`Self::close`].
     pub(super) fn recall_or_open(&mut self, question: &Question) -> Option<Checked> {
         if let Some(verdict) = self.verdicts.get(question) {
             let (checked, assumes) = (verdict.checked.clone(), verdict.assumes);

@@ -10,8 +10,8 @@ use std::cell::{Cell, RefCell};
 use std::collections::{HashMap, HashSet};
 
 use counterpart_model::{
-    Additional, Array, Definition, Literal, Map, Member, Object, OneWay, Pattern, Presence, Shape, Text, Tuple, Type,
-    TypeId, Types,
+    Additional, Array, Definition, Literal, Map, Member, Object, OneWay, Pattern, Presence, Shape,
+    Text, Tuple, Type, TypeId, Types,
 };
 use regex::Regex;
 use serde_json::Value;
@@ -32,7 +32,8 @@ pub enum Side {
     Response,
 }
 
-/// Maximum nesting of definitions: three for each of the 128 levels that JSON can have here, and some to spare.
+/// Maximum nesting of definitions: three for each of the 128 levels that JSON can have here, and
+/// some to spare.
 const MAX_DEPTH: usize = 400;
 
 /// Checks values against the types of a contract.
@@ -40,10 +41,12 @@ const MAX_DEPTH: usize = 400;
 pub struct Validator<'c> {
     types: &'c Types,
     side: Side,
-    /// Compiled patterns. `None` if the crate `regex` does not support one; it then matches everything.
+    /// Compiled patterns. `None` if the crate `regex` does not support one; it then matches
+    /// everything.
     patterns: RefCell<HashMap<String, Option<Regex>>>,
     depth: Cell<usize>,
-    /// Set once a check has reached [`MAX_DEPTH`]. A violation alone would count as a success under `not`.
+    /// Set once a check has reached [`MAX_DEPTH`]. A violation alone would count as a success under
+    /// `not`.
     is_too_deep: Cell<bool>,
     memory: RefCell<Memory>,
     hidden: RefCell<Vec<HiddenTag>>,
@@ -70,8 +73,8 @@ impl<'c> Validator<'c> {
 
     /// Checks a value. The error is the first violation that is found.
     ///
-    /// The time grows with the size of the value. A value within more than 400 nested definitions is not judged: the
-    /// error then [says so](Violation::is_limit).
+    /// The time grows with the size of the value. A value within more than 400 nested definitions
+    /// is not judged: the error then [says so](Violation::is_limit).
     pub fn check(&self, ty: &Type, value: &Value) -> Result<(), Violation> {
         let checked = self.ty(ty, value);
         self.memory.take();
@@ -84,7 +87,9 @@ impl<'c> Validator<'c> {
     }
 
     fn ty(&self, ty: &Type, value: &Value) -> Checked {
-        let require = |holds: bool, expected: &str| if holds { Ok(()) } else { Err(wrong_type(expected, value)) };
+        let require = |holds: bool, expected: &str| {
+            if holds { Ok(()) } else { Err(wrong_type(expected, value)) }
+        };
         match ty {
             Type::Json => Ok(()),
             Type::Null => require(value.is_null(), "null"),
@@ -115,7 +120,9 @@ impl<'c> Validator<'c> {
             part: address(value),
             hidden: self.hidden_tags(value),
         });
-        if let Some(known) = question.as_ref().and_then(|question| self.memory.borrow_mut().recall_or_open(question)) {
+        if let Some(known) =
+            question.as_ref().and_then(|question| self.memory.borrow_mut().recall_or_open(question))
+        {
             return known;
         }
         let checked = self.within_depth(definition, value);
@@ -140,7 +147,8 @@ impl<'c> Validator<'c> {
         checked
     }
 
-    /// Checks the name of a property. Its address is soon that of another name, so it gets a memory of its own.
+    /// Checks the name of a property. Its address is soon that of another name, so it gets a memory
+    /// of its own.
     fn name<T>(&self, name: &str, check: impl FnOnce(&Value) -> Checked<T>) -> Checked<T> {
         let outer = self.memory.take();
         let checked = check(&name.into());
@@ -151,7 +159,9 @@ impl<'c> Validator<'c> {
     fn shape(&self, shape: &Shape, value: &Value) -> Checked {
         match shape {
             Shape::Object(object) => self.object(object, &self.members(value)?),
-            Shape::Enum(values) => one_of(values.variants.iter().map(|variant| &variant.value), &self.visible(value)),
+            Shape::Enum(values) => {
+                one_of(values.variants.iter().map(|variant| &variant.value), &self.visible(value))
+            }
             Shape::Tagged(union) => self.tagged(union, value),
             Shape::Untagged(union) => self.untagged(union, value),
             Shape::Newtype(ty) | Shape::Alias(ty) => self.ty(ty, value),
@@ -170,7 +180,9 @@ impl<'c> Validator<'c> {
 
     fn matches(&self, pattern: &Pattern, text: &str) -> Checked {
         let mut patterns = self.patterns.borrow_mut();
-        let compiled = patterns.entry(pattern.rust.clone()).or_insert_with(|| crate::regular::compile(&pattern.rust));
+        let compiled = patterns
+            .entry(pattern.rust.clone())
+            .or_insert_with(|| crate::regular::compile(&pattern.rust));
         if compiled.as_ref().is_none_or(|regex| regex.is_match(text)) {
             return Ok(());
         }
@@ -211,12 +223,20 @@ impl<'c> Validator<'c> {
 
     fn object(&self, object: &Object, members: &Members<'_>) -> Checked {
         let pins = object.pins.iter().filter(|pin| pin.required).map(|pin| &pin.wire);
-        let fields = object.members.iter().filter(|member| self.requires(member)).map(|member| &member.name.wire);
+        let fields = object
+            .members
+            .iter()
+            .filter(|member| self.requires(member))
+            .map(|member| &member.name.wire);
         let missing: Vec<&String> = pins.chain(fields).filter(|name| !members.has(name)).collect();
         if !missing.is_empty() {
-            return Err(Violation::new(format!("lacks the required {}", list("property", &missing))));
+            return Err(Violation::new(format!(
+                "lacks the required {}",
+                list("property", &missing)
+            )));
         }
-        let unknown: Vec<&String> = members.names().filter(|name| !accepts_name(self, object, name)).collect();
+        let unknown: Vec<&String> =
+            members.names().filter(|name| !accepts_name(self, object, name)).collect();
         if !unknown.is_empty() {
             return Err(Violation::new(format!("has the unknown {}", list("property", &unknown))));
         }
@@ -246,18 +266,24 @@ impl<'c> Validator<'c> {
     }
 
     fn member(&self, object: &Object, name: &str, value: &Value) -> Checked {
-        for patterned in object.patterns.iter().filter(|members| self.matches(&members.pattern, name).is_ok()) {
+        for patterned in
+            object.patterns.iter().filter(|members| self.matches(&members.pattern, name).is_ok())
+        {
             self.ty(&patterned.values, value)?;
         }
         if let Some(pin) = object.pins.iter().find(|pin| pin.wire == name) {
             return one_of([&pin.value], value);
         }
         match (object.members.iter().find(|member| member.name.wire == name), &object.additional) {
-            (Some(Member { one_way: Some(OneWay::WriteOnly { .. }), .. }), _) if self.side == Side::Response => {
+            (Some(Member { one_way: Some(OneWay::WriteOnly { .. }), .. }), _)
+                if self.side == Side::Response =>
+            {
                 Err(Violation::new("must not be in a response, because it is `writeOnly`"))
             }
             (Some(member), _) => self.ty(&member.ty, value),
-            (None, Additional::Kept { values, .. }) if !self.is_patterned(object, name) => self.ty(values, value),
+            (None, Additional::Kept { values, .. }) if !self.is_patterned(object, name) => {
+                self.ty(values, value)
+            }
             (None, _) => Ok(()),
         }
     }
@@ -267,7 +293,8 @@ impl<'c> Validator<'c> {
     }
 }
 
-/// Whether a definition can apply several schemas to one part of a value. Only then can a question come up twice.
+/// Whether a definition can apply several schemas to one part of a value. Only then can a question
+/// come up twice.
 fn can_branch(definition: &Definition) -> bool {
     let has_several = match &definition.shape {
         Shape::Tagged(_) | Shape::Untagged(_) => true,
@@ -290,7 +317,9 @@ fn items_of(value: &Value) -> Checked<&[Value]> {
 
 fn each(items: &[Value], check: impl Fn(usize, &Value) -> Checked) -> Checked {
     let mut items = items.iter().enumerate();
-    items.try_for_each(|(at, item)| check(at, item).map_err(|violation| violation.below(&at.to_string())))
+    items.try_for_each(|(at, item)| {
+        check(at, item).map_err(|violation| violation.below(&at.to_string()))
+    })
 }
 
 fn unique(mut keys: impl Iterator<Item = String>, message: &str) -> Checked {
@@ -302,5 +331,8 @@ fn unique_by(names: &[String], items: &[Value]) -> Checked {
     let part = |item: &Value, name: &String| item.get(name).map(key).unwrap_or_default();
     let whole = |item: &Value| names.iter().map(|name| part(item, name) + "\n").collect::<String>();
     let names: Vec<&String> = names.iter().collect();
-    unique(items.iter().map(whole), &format!("must not contain two items with the same {}", list("", &names)))
+    unique(
+        items.iter().map(whole),
+        &format!("must not contain two items with the same {}", list("", &names)),
+    )
 }

@@ -50,19 +50,30 @@ fn unquoted(value: &Value) -> Option<Value> {
 /// Compares a number with a limit, also beyond the precision of `f64`.
 pub(super) fn exact_order(value: &Value, bound: &Bound) -> Ordering {
     let infinite = if bound.value > 0.0 { Ordering::Less } else { Ordering::Greater };
-    Decimal::from_f64(bound.value).map_or(infinite, |limit| Decimal::parse(&value.to_string()).cmp(&limit))
+    Decimal::from_f64(bound.value)
+        .map_or(infinite, |limit| Decimal::parse(&value.to_string()).cmp(&limit))
 }
 
 /// `order` is that of the value and the limit.
 pub(super) fn minimum(bound: &Bound, value: &Value, order: Ordering) -> Checked {
-    let (holds, words) = if bound.exclusive { (order.is_gt(), "greater than") } else { (order.is_ge(), "at least") };
-    if holds { Ok(()) } else { Err(Violation::new(format!("must be {words} {}, not {value}", bound.value))) }
+    let (holds, words) =
+        if bound.exclusive { (order.is_gt(), "greater than") } else { (order.is_ge(), "at least") };
+    if holds {
+        Ok(())
+    } else {
+        Err(Violation::new(format!("must be {words} {}, not {value}", bound.value)))
+    }
 }
 
 /// `order` is that of the value and the limit.
 pub(super) fn maximum(bound: &Bound, value: &Value, order: Ordering) -> Checked {
-    let (holds, words) = if bound.exclusive { (order.is_lt(), "less than") } else { (order.is_le(), "at most") };
-    if holds { Ok(()) } else { Err(Violation::new(format!("must be {words} {}, not {value}", bound.value))) }
+    let (holds, words) =
+        if bound.exclusive { (order.is_lt(), "less than") } else { (order.is_le(), "at most") };
+    if holds {
+        Ok(())
+    } else {
+        Err(Violation::new(format!("must be {words} {}, not {value}", bound.value)))
+    }
 }
 
 pub(super) fn multiple(factor: &str, value: &Value) -> Checked {
@@ -90,7 +101,10 @@ pub(super) fn within(count: usize, min: Option<u64>, max: Option<u64>, noun: &st
 }
 
 /// Checks that a value is one of these constants.
-pub(super) fn one_of<'l>(literals: impl IntoIterator<Item = &'l Literal>, value: &Value) -> Checked {
+pub(super) fn one_of<'l>(
+    literals: impl IntoIterator<Item = &'l Literal>,
+    value: &Value,
+) -> Checked {
     const MOST: usize = 8;
     let literals: Vec<&Literal> = literals.into_iter().collect();
     if literals.iter().any(|literal| equals(literal, value)) {
@@ -117,16 +131,22 @@ pub(super) fn equals(literal: &Literal, value: &Value) -> bool {
         (Literal::Boolean(literal), Value::Bool(value)) => literal == value,
         (Literal::Integer(literal), Value::Number(_)) => whole(value) == Some(*literal),
         (Literal::Number(literal), Value::Number(_)) => {
-            let difference = literal.parse::<f64>().ok().zip(value.as_f64()).map(|(left, right)| (left - right).abs());
+            let difference = literal
+                .parse::<f64>()
+                .ok()
+                .zip(value.as_f64())
+                .map(|(left, right)| (left - right).abs());
             difference == Some(0.0)
         }
         (Literal::String(literal), Value::String(value)) => literal == value,
         (Literal::Array(literals), Value::Array(items)) => {
-            literals.len() == items.len() && literals.iter().zip(items).all(|(literal, item)| equals(literal, item))
+            literals.len() == items.len()
+                && literals.iter().zip(items).all(|(literal, item)| equals(literal, item))
         }
         (Literal::Object(literals), Value::Object(members)) => {
-            let has =
-                |(name, literal): &(String, Literal)| members.get(name).is_some_and(|value| equals(literal, value));
+            let has = |(name, literal): &(String, Literal)| {
+                members.get(name).is_some_and(|value| equals(literal, value))
+            };
             literals.len() == members.len() && literals.iter().all(has)
         }
         _ => false,
@@ -136,11 +156,15 @@ pub(super) fn equals(literal: &Literal, value: &Value) -> bool {
 /// A text that is the same for equal values, whatever the spelling of their numbers.
 pub(super) fn key(value: &Value) -> String {
     match value {
-        Value::Number(number) => whole(value).map_or_else(|| number.to_string(), |whole| whole.to_string()),
+        Value::Number(number) => {
+            whole(value).map_or_else(|| number.to_string(), |whole| whole.to_string())
+        }
         Value::Array(items) => format!("[{}]", items.iter().map(key).collect::<Vec<_>>().join(",")),
         Value::Object(members) => {
-            let mut members: Vec<String> =
-                members.iter().map(|(name, value)| format!("{}:{}", Value::from(name.as_str()), key(value))).collect();
+            let mut members: Vec<String> = members
+                .iter()
+                .map(|(name, value)| format!("{}:{}", Value::from(name.as_str()), key(value)))
+                .collect();
             members.sort();
             format!("{{{}}}", members.join(","))
         }

@@ -18,7 +18,8 @@ pub(super) struct HiddenTag {
     name: String,
 }
 
-/// The properties of an object without its hidden tags. A copy would make the work grow with the depth of a tree.
+/// The properties of an object without its hidden tags. A copy would make the work grow with the
+/// depth of a tree.
 pub(super) struct Members<'v> {
     all: &'v Map<String, Value>,
     hidden: Vec<String>,
@@ -48,15 +49,20 @@ impl<'v> Members<'v> {
 
 impl Validator<'_> {
     pub(super) fn tagged(&self, union: &TaggedUnion, value: &Value) -> Checked {
-        let Some(tag) = self.members(value)?.get(&union.tag) else { return self.without_tag(union, value) };
+        let Some(tag) = self.members(value)?.get(&union.tag) else {
+            return self.without_tag(union, value);
+        };
         let has_tag = |known: &String| tag.as_str() == Some(known);
-        let Some(variant) = union.variants.iter().find(|variant| variant.tags.iter().any(has_tag)) else {
+        let Some(variant) = union.variants.iter().find(|variant| variant.tags.iter().any(has_tag))
+        else {
             return Err(unknown_tag(&union.variants, &union.tag));
         };
         if variant.carries_tag {
             return self.ty(&variant.ty, value);
         }
-        self.hidden.borrow_mut().push(HiddenTag { object: address(value), name: union.tag.clone() });
+        self.hidden
+            .borrow_mut()
+            .push(HiddenTag { object: address(value), name: union.tag.clone() });
         let checked = self.ty(&variant.ty, value);
         self.hidden.borrow_mut().pop();
         checked
@@ -72,9 +78,11 @@ impl Validator<'_> {
 
     pub(super) fn untagged(&self, union: &UntaggedUnion, value: &Value) -> Checked {
         if let Some(selector) = &union.selector
-            && let Some(tag) = value.get(&selector.property).filter(|tag| !tag.is_null()).map(tag_text)
+            && let Some(tag) =
+                value.get(&selector.property).filter(|tag| !tag.is_null()).map(tag_text)
         {
-            if let Some(variant) = union.variants.iter().find(|variant| variant.tags.contains(&tag)) {
+            if let Some(variant) = union.variants.iter().find(|variant| variant.tags.contains(&tag))
+            {
                 return self.ty(&variant.ty, value);
             }
             if selector.is_closed {
@@ -91,7 +99,12 @@ impl Validator<'_> {
 
     pub(super) fn hidden_tags(&self, value: &Value) -> Vec<String> {
         let hidden = self.hidden.borrow();
-        hidden.iter().rev().take_while(|tag| tag.object == address(value)).map(|tag| tag.name.clone()).collect()
+        hidden
+            .iter()
+            .rev()
+            .take_while(|tag| tag.object == address(value))
+            .map(|tag| tag.name.clone())
+            .collect()
     }
 
     pub(super) fn members<'v>(&self, value: &'v Value) -> Checked<Members<'v>> {
@@ -114,14 +127,16 @@ fn unknown_tag(variants: &[UnionVariant], property: &str) -> Violation {
     Violation::new(format!("must be one of {}", list("", &tags))).below(property)
 }
 
-/// The results of the alternatives that accept a value. If none does, the error is that of the alternative that comes
-/// closest.
+/// The results of the alternatives that accept a value. If none does, the error is that of the
+/// alternative that comes closest.
 pub(super) fn alternatives<T>(checked: Vec<Checked<T>>, rule: UnionRule) -> Checked<Vec<T>> {
     let (mut accepted, mut closest) = (Vec::new(), None::<Violation>);
     for one in checked {
         match one {
             Ok(accepting) => accepted.push(accepting),
-            Err(violation) if closest.as_ref().is_none_or(|best| violation.depth() > best.depth()) => {
+            Err(violation)
+                if closest.as_ref().is_none_or(|best| violation.depth() > best.depth()) =>
+            {
                 closest = Some(violation);
             }
             Err(_) => {}
@@ -130,8 +145,8 @@ pub(super) fn alternatives<T>(checked: Vec<Checked<T>>, rule: UnionRule) -> Chec
     match (accepted.len(), rule) {
         (0, _) => Err(closest.unwrap_or_else(Violation::not_allowed)),
         (1, _) | (_, UnionRule::AnyOf) => Ok(accepted),
-        (count, UnionRule::OneOf) => {
-            Err(Violation::new(format!("must match one alternative of `oneOf`, and matches {count}")))
-        }
+        (count, UnionRule::OneOf) => Err(Violation::new(format!(
+            "must match one alternative of `oneOf`, and matches {count}"
+        ))),
     }
 }

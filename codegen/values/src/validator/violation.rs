@@ -10,7 +10,8 @@ pub(super) type Checked<T = ()> = Result<T, Violation>;
 
 /// The first rule that a value breaks.
 ///
-/// As text it is a sentence without its full stop: `` `/pets/0/name` must have at most 40 characters, not 41 ``.
+/// As text it is a sentence without its full stop:
+/// `` `/pets/0/name` must have at most 40 characters, not 41 ``.
 #[derive(Debug, Clone, PartialEq, Eq)]
 pub struct Violation {
     /// JSON pointer to the invalid part. Empty for the whole value.
@@ -33,7 +34,8 @@ impl Violation {
         Self::new("is nested too deeply to be checked")
     }
 
-    /// Whether the check ended at a limit of the validator, so that the value may be valid nevertheless.
+    /// Whether the check ended at a limit of the validator, so that the value may be valid
+    /// nevertheless.
     pub fn is_limit(&self) -> bool {
         *self == Self::too_deep()
     }

@@ -1,5 +1,5 @@
-//! Derives values from a valid one, each with one change: limits, enumerations and optional parts, and a fault for each
-//! keyword.
+//! Derives values from a valid one, each with one change: limits, enumerations and optional parts,
+//! and a fault for each keyword.
 //!
 //! The type proposes the changes, and the validator decides later which results are valid.
 
@@ -8,7 +8,8 @@ mod supplier;
 mod text;
 
 use counterpart_model::{
-    Additional, Array, Format, Literal, Map, Object, Presence, Shape, Text, Tuple, Type, TypeId, Types,
+    Additional, Array, Format, Literal, Map, Object, Presence, Shape, Text, Tuple, Type, TypeId,
+    Types,
 };
 use serde_json::{Value, json};
 
@@ -80,7 +81,11 @@ impl Change {
         let mut value = whole.clone();
         match &mut value {
             Value::Object(members) => drop(members.insert(name.to_owned(), self.value)),
-            other => other.pointer_mut(&step(name)).into_iter().zip([self.value]).for_each(|(item, new)| *item = new),
+            other => other
+                .pointer_mut(&step(name))
+                .into_iter()
+                .zip([self.value])
+                .for_each(|(item, new)| *item = new),
         }
         Self { value, pointer: step(name) + &self.pointer, ..self }
     }
@@ -107,15 +112,20 @@ impl<'v, 'c> Variator<'v, 'c> {
     pub fn changes(&mut self, name: &str, ty: &Type, value: &Value) -> Vec<Change> {
         if self.encoding == Encoding::Bytes {
             let contents = [String::new(), "\0\u{1}\r\n--ÿ".to_owned(), "a".repeat(70_000)];
-            return contents.into_iter().map(|content| Change::new(Intent::Unusual, content)).collect();
+            return contents
+                .into_iter()
+                .map(|content| Change::new(Intent::Unusual, content))
+                .collect();
         }
         if self.count > MAX_CHANGES {
             return Vec::new();
         }
         let mut changes = self.of_type(name, ty, value);
         let ty = self.types().behind(ty);
-        let is_time =
-            matches!(ty, Type::Text(Text { format: Some(Format::Date | Format::DateTime | Format::Time), .. }));
+        let is_time = matches!(
+            ty,
+            Type::Text(Text { format: Some(Format::Date | Format::DateTime | Format::Time), .. })
+        );
         // Many frameworks read a number as a time in seconds.
         changes.extend(self.other_types(value).into_iter().map(|change| match change.value {
             Value::Number(_) if is_time => Change { intent: Intent::Convertible, ..change },
@@ -130,7 +140,9 @@ impl<'v, 'c> Variator<'v, 'c> {
 
     fn of_type(&mut self, name: &str, ty: &Type, value: &Value) -> Vec<Change> {
         let mut changes = match (ty, value) {
-            (Type::Boolean, _) => [true, false].map(|value| Change::new(Intent::Promised, value)).into(),
+            (Type::Boolean, _) => {
+                [true, false].map(|value| Change::new(Intent::Promised, value)).into()
+            }
             (Type::Integer(limits), _) => number::integers(limits, value),
             (Type::Number(limits), _) => number::numbers(limits, value),
             (Type::Text(limits), Value::String(text)) => {
@@ -144,8 +156,12 @@ impl<'v, 'c> Variator<'v, 'c> {
                 .into(),
             (Type::Literal(literal), _) => enumeration(&[literal]),
             (Type::Nullable(inner), _) => {
-                let inner = if value.is_null() { Vec::new() } else { self.of_type(name, inner, value) };
-                return [Change::new(Intent::Promised, Value::Null)].into_iter().chain(inner).collect();
+                let inner =
+                    if value.is_null() { Vec::new() } else { self.of_type(name, inner, value) };
+                return [Change::new(Intent::Promised, Value::Null)]
+                    .into_iter()
+                    .chain(inner)
+                    .collect();
             }
             (Type::Array(array), Value::Array(items)) => return self.array(name, array, items),
             (Type::Tuple(tuple), Value::Array(items)) => return self.tuple(name, tuple, items),
@@ -155,7 +171,11 @@ impl<'v, 'c> Variator<'v, 'c> {
         };
         let has_ids = matches!(ty, Type::Text(_) | Type::Integer(_) | Type::Cursor(_));
         if has_ids && self.supplier.refers_to_data(name, ty) {
-            changes.extend(self.supplier.unknown(name, ty).map(|unknown| Change::new(Intent::Unusual, unknown)));
+            changes.extend(
+                self.supplier
+                    .unknown(name, ty)
+                    .map(|unknown| Change::new(Intent::Unusual, unknown)),
+            );
             changes.iter_mut().for_each(|change| change.is_opaque = true);
         } else if has_ids {
             // A filter with a value from a response has results.
@@ -174,7 +194,9 @@ impl<'v, 'c> Variator<'v, 'c> {
             (Encoding::Json, Value::Number(_)) => {
                 (vec![json!("text"), json!([value])], vec![json!(value.to_string()), json!(true)])
             }
-            (Encoding::Json, Value::Bool(_)) => (vec![json!("text"), json!({})], vec![json!("true"), json!(1)]),
+            (Encoding::Json, Value::Bool(_)) => {
+                (vec![json!("text"), json!({})], vec![json!("true"), json!(1)])
+            }
             (Encoding::Json, Value::Array(_)) => (vec![json!({}), json!("text")], vec![]),
             (Encoding::Json, Value::Object(members)) => {
                 (vec![members.values().cloned().collect(), json!("text")], vec![])
@@ -183,8 +205,11 @@ impl<'v, 'c> Variator<'v, 'c> {
             (_, Value::Bool(_)) => (vec![json!("maybe")], vec![]),
             _ => (vec![], vec![]),
         };
-        let faults = faults.into_iter().chain([Value::Null]).map(|value| Change::new(Intent::Fault, value));
-        faults.chain(convertible.into_iter().map(|value| Change::new(Intent::Convertible, value))).collect()
+        let faults =
+            faults.into_iter().chain([Value::Null]).map(|value| Change::new(Intent::Fault, value));
+        faults
+            .chain(convertible.into_iter().map(|value| Change::new(Intent::Convertible, value)))
+            .collect()
     }
 
     fn definition(&mut self, name: &str, id: TypeId, value: &Value) -> Vec<Change> {
@@ -195,14 +220,15 @@ impl<'v, 'c> Variator<'v, 'c> {
         let definition = self.types().get(id);
         let mut changes = match &definition.shape {
             Shape::Object(object) => self.object(object, value),
-            Shape::Enum(values) => {
-                enumeration(&values.variants.iter().map(|variant| &variant.value).collect::<Vec<_>>())
-            }
+            Shape::Enum(values) => enumeration(
+                &values.variants.iter().map(|variant| &variant.value).collect::<Vec<_>>(),
+            ),
             Shape::Newtype(ty) | Shape::Alias(ty) => self.of_type(name, ty, value),
             union => self.union(name, union, value),
         };
         self.stack.pop();
-        // Keywords such as `not` and `if` have no type that could propose changes, so their limits are searched for.
+        // Keywords such as `not` and `if` have no type that could propose changes, so their limits
+        // are searched for.
         if !definition.assertions.is_empty() && self.encoding == Encoding::Json {
             let ty = Type::Named(id);
             let found = cases(self.supplier.validator(), &ty, value).into_iter();
@@ -220,10 +246,16 @@ impl<'v, 'c> Variator<'v, 'c> {
     }
 
     /// A new part, which is opaque if it contains an id.
-    fn built(&mut self, build: impl FnOnce(&mut dyn Supplier<'c>) -> Option<Value>) -> Option<Change> {
+    fn built(
+        &mut self,
+        build: impl FnOnce(&mut dyn Supplier<'c>) -> Option<Value>,
+    ) -> Option<Change> {
         let before = self.supplier.opaque_count();
         let value = build(&mut *self.supplier)?;
-        Some(Change { is_opaque: self.supplier.opaque_count() > before, ..Change::new(Intent::Structure, value) })
+        Some(Change {
+            is_opaque: self.supplier.opaque_count() > before,
+            ..Change::new(Intent::Structure, value)
+        })
     }
 
     fn object(&mut self, object: &Object, value: &Value) -> Vec<Change> {
@@ -234,30 +266,62 @@ impl<'v, 'c> Variator<'v, 'c> {
             fewer.remove(name);
             // Many servers refuse an update without any property.
             let is_opaque = fewer.is_empty();
-            changes.push(Change { pointer: step(name), is_opaque, ..Change::new(Intent::Structure, fewer) });
+            changes.push(Change {
+                pointer: step(name),
+                is_opaque,
+                ..Change::new(Intent::Structure, fewer)
+            });
         }
         for pin in &object.pins {
-            changes.extend(enumeration(&[&pin.value]).into_iter().map(|change| change.within(value, &pin.wire)));
+            changes.extend(
+                enumeration(&[&pin.value])
+                    .into_iter()
+                    .map(|change| change.within(value, &pin.wire)),
+            );
         }
         for member in &object.members {
             if !self.supplier.sends(member) || self.count > MAX_CHANGES {
                 continue;
             }
             let name = &member.name.wire;
-            let added =
-                if members.contains_key(name) { None } else { self.built(|supplier| supplier.property(member)) };
-            let Some(part) = members.get(name).or(added.as_ref().map(|added| &added.value)).cloned() else { continue };
-            let default = if let Presence::Defaulted(literal) = &member.presence { constant(literal) } else { None };
-            let own = added.into_iter().chain(default.map(|default| Change::new(Intent::Promised, default)));
-            changes.extend(own.chain(self.changes(name, &member.ty, &part)).map(|change| change.within(value, name)));
+            let added = if members.contains_key(name) {
+                None
+            } else {
+                self.built(|supplier| supplier.property(member))
+            };
+            let Some(part) =
+                members.get(name).or(added.as_ref().map(|added| &added.value)).cloned()
+            else {
+                continue;
+            };
+            let default = if let Presence::Defaulted(literal) = &member.presence {
+                constant(literal)
+            } else {
+                None
+            };
+            let own = added
+                .into_iter()
+                .chain(default.map(|default| Change::new(Intent::Promised, default)));
+            changes.extend(
+                own.chain(self.changes(name, &member.ty, &part))
+                    .map(|change| change.within(value, name)),
+            );
         }
-        changes.extend(self.unknown_property(object).into_iter().map(|change| change.within(value, "unknownProperty")));
+        changes.extend(
+            self.unknown_property(object)
+                .into_iter()
+                .map(|change| change.within(value, "unknownProperty")),
+        );
         changes
     }
 
     fn unknown_property(&mut self, object: &Object) -> Vec<Change> {
         let Additional::Kept { values: ty, .. } = &object.additional else {
-            let intent = if object.additional == Additional::Closed { Intent::Fault } else { Intent::Implied };
+            let intent = if object.additional == Additional::Closed {
+                Intent::Fault
+            } else {
+                Intent::Implied
+            };
             return vec![Change::new(intent, "text")];
         };
         let Some(added) = self.built(|supplier| supplier.entry(ty)) else { return Vec::new() };
@@ -270,19 +334,28 @@ impl<'v, 'c> Variator<'v, 'c> {
         let mut changes = Vec::new();
         for variant in variants(union) {
             let is_present = present.is_some_and(|present| std::ptr::eq(present, variant));
-            let other =
-                if is_present { None } else { self.built(|supplier| supplier.usual_variant(name, union, variant)) };
-            let Some(value) = other.as_ref().map(|other| &other.value).or(is_present.then_some(value)).cloned() else {
+            let other = if is_present {
+                None
+            } else {
+                self.built(|supplier| supplier.usual_variant(name, union, variant))
+            };
+            let Some(value) =
+                other.as_ref().map(|other| &other.value).or(is_present.then_some(value)).cloned()
+            else {
                 continue;
             };
             let has_id = other.as_ref().is_some_and(|other| other.is_opaque);
             changes.extend(other.map(|other| Change { intent: Intent::Promised, ..other }));
             let inner = self.of_type(name, &variant.ty, &value).into_iter();
-            // OpenAPI lets a server require the discriminator, even if the schema of the variant does not.
-            let lacks_tag = |change: &Change| tag_property(union).is_some_and(|tag| change.value.get(tag).is_none());
-            changes.extend(
-                inner.map(|change| Change { is_opaque: change.is_opaque || has_id || lacks_tag(&change), ..change }),
-            );
+            // OpenAPI lets a server require the discriminator, even if the schema of the variant
+            // does not.
+            let lacks_tag = |change: &Change| {
+                tag_property(union).is_some_and(|tag| change.value.get(tag).is_none())
+            };
+            changes.extend(inner.map(|change| Change {
+                is_opaque: change.is_opaque || has_id || lacks_tag(&change),
+                ..change
+            }));
             changes.extend(self.mixed(union, &value));
         }
         changes.extend(
@@ -297,9 +370,13 @@ impl<'v, 'c> Variator<'v, 'c> {
     fn mixed(&mut self, union: &Shape, value: &Value) -> Vec<Change> {
         let Some(members) = value.as_object() else { return Vec::new() };
         let others = variants(union).iter().take(MAX_MIXED);
-        let others: Vec<Value> = others.filter_map(|other| self.supplier.full_variant(union, other)).collect();
-        let foreign =
-            others.iter().filter_map(Value::as_object).flatten().filter(|(name, _)| !members.contains_key(*name));
+        let others: Vec<Value> =
+            others.filter_map(|other| self.supplier.full_variant(union, other)).collect();
+        let foreign = others
+            .iter()
+            .filter_map(Value::as_object)
+            .flatten()
+            .filter(|(name, _)| !members.contains_key(*name));
         foreign
             .take(MAX_MIXED)
             .map(|(name, part)| Change::new(Intent::Fault, part.clone()).within(value, name))
@@ -309,11 +386,15 @@ impl<'v, 'c> Variator<'v, 'c> {
     fn array(&mut self, name: &str, array: &Array, items: &[Value]) -> Vec<Change> {
         let (min, max) = (array.min_items.unwrap_or(0), array.max_items);
         let is_limited = array.min_items.is_some() || max.is_some();
-        let mut counts =
-            vec![(min, if is_limited { Intent::Promised } else { Intent::Implied }), (2, Intent::Promised)];
+        let mut counts = vec![
+            (min, if is_limited { Intent::Promised } else { Intent::Implied }),
+            (2, Intent::Promised),
+        ];
         counts.extend(min.checked_sub(1).map(|count| (count, Intent::Fault)));
         match max {
-            Some(max) => counts.extend([(max, Intent::Promised), (max.saturating_add(1), Intent::Fault)]),
+            Some(max) => {
+                counts.extend([(max, Intent::Promised), (max.saturating_add(1), Intent::Fault)])
+            }
             None => counts.push((30, Intent::Unusual)),
         }
         let mut changes = Vec::new();
@@ -329,7 +410,8 @@ impl<'v, 'c> Variator<'v, 'c> {
         let (whole, of_item) = (Value::from(items), self.changes(name, &array.items, first));
         // A server may check only the first item.
         let late = of_item.iter().find(|change| {
-            change.intent == Intent::Fault && self.supplier.validator().check(&array.items, &change.value).is_err()
+            change.intent == Intent::Fault
+                && self.supplier.validator().check(&array.items, &change.value).is_err()
         });
         if let Some(late) = late.filter(|_| max.is_none_or(|max| max > items.len() as u64)) {
             let longer: Value = items.iter().chain([first]).cloned().collect();
@@ -342,11 +424,16 @@ impl<'v, 'c> Variator<'v, 'c> {
     fn tuple(&mut self, name: &str, tuple: &Tuple, items: &[Value]) -> Vec<Change> {
         let shorter: Value = items.iter().take(tuple.required.saturating_sub(1)).cloned().collect();
         let longer: Value = items.iter().chain(items.last()).cloned().collect();
-        let (whole, mut changes) =
-            (Value::from(items), vec![Change::new(Intent::Fault, shorter), Change::new(Intent::Fault, longer)]);
+        let (whole, mut changes) = (
+            Value::from(items),
+            vec![Change::new(Intent::Fault, shorter), Change::new(Intent::Fault, longer)],
+        );
         for (at, (ty, item)) in tuple.prefix.iter().zip(items).enumerate() {
-            changes
-                .extend(self.changes(name, ty, item).into_iter().map(|change| change.within(&whole, &at.to_string())));
+            changes.extend(
+                self.changes(name, ty, item)
+                    .into_iter()
+                    .map(|change| change.within(&whole, &at.to_string())),
+            );
         }
         changes
     }
@@ -356,20 +443,35 @@ impl<'v, 'c> Variator<'v, 'c> {
         let Some(part) = self.supplier.entry(&map.values) else { return Vec::new() };
         let mut changes = Vec::new();
         let min = map.min_members.unwrap_or(0);
-        let counts = [Some(min), min.checked_sub(1), map.max_members, map.max_members.map(|max| max.saturating_add(1))];
+        let counts = [
+            Some(min),
+            min.checked_sub(1),
+            map.max_members,
+            map.max_members.map(|max| max.saturating_add(1)),
+        ];
         for count in counts.into_iter().flatten().filter(|count| *count <= MAX_ITEMS) {
-            let names = (0..count).filter_map(|_| self.supplier.unknown("", &keys)?.as_str().map(str::to_owned));
+            let names = (0..count)
+                .filter_map(|_| self.supplier.unknown("", &keys)?.as_str().map(str::to_owned));
             changes.push(Change::new(
                 Intent::Structure,
                 names.map(|name| (name, part.clone())).collect::<serde_json::Map<_, _>>(),
             ));
         }
-        let known = value.as_object().and_then(|members| members.keys().next()).map(|name| json!(name));
-        let Some(Value::String(key)) = known.or_else(|| self.supplier.unknown("", &keys)) else { return changes };
-        changes.extend(self.changes("", &map.values, &part).into_iter().map(|change| change.within(value, &key)));
+        let known =
+            value.as_object().and_then(|members| members.keys().next()).map(|name| json!(name));
+        let Some(Value::String(key)) = known.or_else(|| self.supplier.unknown("", &keys)) else {
+            return changes;
+        };
+        changes.extend(
+            self.changes("", &map.values, &part)
+                .into_iter()
+                .map(|change| change.within(value, &key)),
+        );
         for Change { value: key, intent, .. } in self.of_type("", &keys, &json!(key)) {
             let intent = if intent == Intent::Fault { intent } else { Intent::Unusual };
-            changes.extend(key.as_str().map(|key| Change::new(intent, part.clone()).within(&json!({}), key)));
+            changes.extend(
+                key.as_str().map(|key| Change::new(intent, part.clone()).within(&json!({}), key)),
+            );
         }
         changes
     }
@@ -390,11 +492,20 @@ fn enumeration(literals: &[&Literal]) -> Vec<Change> {
         Some(Value::Bool(value)) => others.push(Change::new(Intent::Fault, !value)),
         _ => {
             let numbers = || values.iter().filter_map(Value::as_i64);
-            let beyond =
-                [numbers().min().map(|min| min.saturating_sub(1)), numbers().max().map(|max| max.saturating_add(1))];
-            let gap =
-                numbers().map(|number| number.saturating_add(1)).find(|next| numbers().all(|number| number != *next));
-            others.extend(beyond.into_iter().chain([gap]).flatten().map(|number| Change::new(Intent::Fault, number)));
+            let beyond = [
+                numbers().min().map(|min| min.saturating_sub(1)),
+                numbers().max().map(|max| max.saturating_add(1)),
+            ];
+            let gap = numbers()
+                .map(|number| number.saturating_add(1))
+                .find(|next| numbers().all(|number| number != *next));
+            others.extend(
+                beyond
+                    .into_iter()
+                    .chain([gap])
+                    .flatten()
+                    .map(|number| Change::new(Intent::Fault, number)),
+            );
         }
     }
     values.into_iter().map(|value| Change::new(Intent::Promised, value)).chain(others).collect()

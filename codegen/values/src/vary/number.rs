@@ -8,11 +8,14 @@ use crate::json::{exact, plain};
 
 pub(super) fn integers(limits: &Integer, value: &Value) -> Vec<Change> {
     let factor = limits.multiple_of.map_or(1, i128::from).max(1);
-    let (lowest, highest) =
-        (-(-limits.minimum).div_euclid(factor) * factor, limits.maximum.div_euclid(factor) * factor);
+    let (lowest, highest) = (
+        -(-limits.minimum).div_euclid(factor) * factor,
+        limits.maximum.div_euclid(factor) * factor,
+    );
     // The model gives each integer the limits of its Rust type.
     let is_narrow = matches!(limits.repr, IntegerRepr::I32 | IntegerRepr::U32);
-    let is_natural = |limit: i128| limit.abs() >= if is_narrow { i32::MAX.into() } else { i64::MAX.into() };
+    let is_natural =
+        |limit: i128| limit.abs() >= if is_narrow { i32::MAX.into() } else { i64::MAX.into() };
     let (has_minimum, has_maximum) = (!is_natural(limits.minimum), !is_natural(limits.maximum));
     let inside = |number: i128| match number {
         1..=100 => Intent::Promised,
@@ -21,20 +24,40 @@ pub(super) fn integers(limits: &Integer, value: &Value) -> Vec<Change> {
         -1_000..=1_000 => Intent::Implied,
         _ => Intent::Unusual,
     };
-    let outside = |limit: i128| if is_natural(limit) && !is_narrow { Intent::Beyond } else { Intent::Fault };
-    let usual = [lowest, highest, lowest + factor, highest - factor, i128::midpoint(lowest, highest) / factor * factor];
+    let outside =
+        |limit: i128| if is_natural(limit) && !is_narrow { Intent::Beyond } else { Intent::Fault };
+    let usual = [
+        lowest,
+        highest,
+        lowest + factor,
+        highest - factor,
+        i128::midpoint(lowest, highest) / factor * factor,
+    ];
     let round = [0, 1, -1, 1_000, 1 << 31, (1 << 53) + 1].map(|number| number * factor);
     let mut numbers: Vec<(i128, Intent)> =
         usual.into_iter().chain(round).map(|number| (number, inside(number))).collect();
-    numbers.extend([(lowest - factor, outside(limits.minimum)), (highest + factor, outside(limits.maximum))]);
-    numbers.extend([0, -factor].into_iter().filter(|number| *number < lowest).map(|number| (number, Intent::Fault)));
+    numbers.extend([
+        (lowest - factor, outside(limits.minimum)),
+        (highest + factor, outside(limits.maximum)),
+    ]);
+    numbers.extend(
+        [0, -factor]
+            .into_iter()
+            .filter(|number| *number < lowest)
+            .map(|number| (number, Intent::Fault)),
+    );
     let base = value.as_i64().unwrap_or(1);
     numbers.extend((factor > 1).then_some((i128::from(base) + 1, Intent::Fault)));
     numbers.extend((factor > 1).then_some((i128::from(base) - 1, Intent::Fault)));
-    let mut changes: Vec<Change> =
-        numbers.into_iter().filter_map(|(number, intent)| Some(Change::new(intent, exact(number)?))).collect();
-    let fraction = format!("{}.5", if i128::from(base) < highest { base } else { base.saturating_sub(1) });
-    changes.extend(fraction.parse::<Value>().ok().map(|fraction| Change::new(Intent::Fault, fraction)));
+    let mut changes: Vec<Change> = numbers
+        .into_iter()
+        .filter_map(|(number, intent)| Some(Change::new(intent, exact(number)?)))
+        .collect();
+    let fraction =
+        format!("{}.5", if i128::from(base) < highest { base } else { base.saturating_sub(1) });
+    changes.extend(
+        fraction.parse::<Value>().ok().map(|fraction| Change::new(Intent::Fault, fraction)),
+    );
     changes
 }
 
@@ -48,14 +71,22 @@ pub(super) fn numbers(limits: &Number, value: &Value) -> Vec<Change> {
             continue;
         };
         numbers.push((*value, if *exclusive { Intent::Fault } else { Intent::Promised }));
-        numbers.extend([(rounded(value + inward * small), Intent::Promised), (value + inward * 1e-9, Intent::Unusual)]);
-        numbers.extend([small, 1.0].map(|distance| (rounded(value - inward * distance), Intent::Fault)));
+        numbers.extend([
+            (rounded(value + inward * small), Intent::Promised),
+            (value + inward * 1e-9, Intent::Unusual),
+        ]);
+        numbers.extend(
+            [small, 1.0].map(|distance| (rounded(value - inward * distance), Intent::Fault)),
+        );
     }
     let low = if limits.minimum.is_some() { Intent::Promised } else { Intent::Implied };
     numbers.extend([(0.0, low), (-1.5, low), (rounded(base + 0.123_456), Intent::Unusual)]);
     match factor {
         Some(factor) => {
-            numbers.extend([(rounded(base + factor), Intent::Promised), (rounded(base + factor / 2.0), Intent::Fault)]);
+            numbers.extend([
+                (rounded(base + factor), Intent::Promised),
+                (rounded(base + factor / 2.0), Intent::Fault),
+            ]);
         }
         None => numbers.extend([(base + 0.25, Intent::Promised), (base.floor(), Intent::Promised)]),
     }

@@ -5,7 +5,8 @@ use serde_json::Value;
 
 use crate::{Sampler, Validator};
 
-/// Builds valid parts for a [`Variator`](super::Variator), and knows which of them refer to the data of a server.
+/// Builds valid parts for a [`Variator`](super::Variator), and knows which of them refer to the
+/// data of a server.
 ///
 /// A `name` is that of the nearest parameter or property.
 pub trait Supplier<'c> {
@@ -28,7 +29,8 @@ pub trait Supplier<'c> {
     fn array(&mut self, name: &str, array: &Array, count: u64) -> Option<Value>;
 
     /// A value of one variant of a union, with its tag.
-    fn usual_variant(&mut self, name: &str, union: &Shape, variant: &UnionVariant) -> Option<Value>;
+    fn usual_variant(&mut self, name: &str, union: &Shape, variant: &UnionVariant)
+    -> Option<Value>;
 
     /// The same with its optional properties.
     fn full_variant(&mut self, union: &Shape, variant: &UnionVariant) -> Option<Value>;

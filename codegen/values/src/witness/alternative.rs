@@ -76,7 +76,11 @@ impl Alternative {
     }
 
     pub(super) fn shape<'t>(&self, types: &'t Types) -> Option<&'t Shape> {
-        if let Type::Named(id) | Type::Boxed(id) = self.ty { Some(&types.get(id).shape) } else { None }
+        if let Type::Named(id) | Type::Boxed(id) = self.ty {
+            Some(&types.get(id).shape)
+        } else {
+            None
+        }
     }
 
     pub(super) fn assertions<'t>(&self, types: &'t Types) -> impl Iterator<Item = &'t Assertion> {
@@ -88,7 +92,9 @@ impl Alternative {
         match (&self.ty, key) {
             (Type::Json, _) => Some(Type::Json),
             (Type::Array(array), Key::Index(_)) => Some(array.items.clone()),
-            (Type::Tuple(tuple), Key::Index(index)) => tuple.prefix.get(*index).or(tuple.rest.as_ref()).cloned(),
+            (Type::Tuple(tuple), Key::Index(index)) => {
+                tuple.prefix.get(*index).or(tuple.rest.as_ref()).cloned()
+            }
             (Type::Map(map), Key::Name(_)) => Some(map.values.clone()),
             (_, Key::Name(name)) => property(self.object(types)?, name),
             (_, Key::Index(_)) => None,
@@ -105,7 +111,8 @@ impl Alternative {
         constant(&value)
     }
 
-    /// The value as the type of this alternative sees it. `None` if its discriminators select another one.
+    /// The value as the type of this alternative sees it. `None` if its discriminators select
+    /// another one.
     pub(super) fn untagged(&self, value: &Value) -> Option<Value> {
         let mut rest = value.clone();
         for Tag { property, text, is_carried } in &self.tags {
@@ -124,24 +131,39 @@ impl Alternative {
         let entered = self.clone().entered();
         let with = |ty: &Type| Self { ty: ty.clone(), ..entered.clone() };
         let selected = |variant: &UnionVariant, property: Option<&String>, is_carried| {
-            let Some(property) = property.filter(|_| !variant.tags.is_empty()) else { return vec![with(&variant.ty)] };
-            let tags =
-                variant.tags.iter().map(|text| Tag { property: property.clone(), text: text.clone(), is_carried });
-            tags.map(|tag| Self { tags: [entered.tags.clone(), vec![tag]].concat(), ..with(&variant.ty) }).collect()
+            let Some(property) = property.filter(|_| !variant.tags.is_empty()) else {
+                return vec![with(&variant.ty)];
+            };
+            let tags = variant.tags.iter().map(|text| Tag {
+                property: property.clone(),
+                text: text.clone(),
+                is_carried,
+            });
+            tags.map(|tag| Self {
+                tags: [entered.tags.clone(), vec![tag]].concat(),
+                ..with(&variant.ty)
+            })
+            .collect()
         };
         match &self.ty {
             Type::Nullable(inner) => return Some(vec![with(inner), with(&Type::Null)]),
             Type::Cursor(cursor) => return Some(vec![with(&Type::Text(cursor.text.clone()))]),
             // A union that is its own variant adds nothing.
-            Type::Named(id) | Type::Boxed(id) if self.definitions.contains(id) => return Some(Vec::new()),
+            Type::Named(id) | Type::Boxed(id) if self.definitions.contains(id) => {
+                return Some(Vec::new());
+            }
             _ => {}
         }
         match self.shape(types)? {
             Shape::Object(_) | Shape::Enum(_) => None,
             Shape::Newtype(ty) | Shape::Alias(ty) => Some(vec![with(ty)]),
-            Shape::Tagged(union) => {
-                Some(union.variants.iter().flat_map(|one| selected(one, Some(&union.tag), one.carries_tag)).collect())
-            }
+            Shape::Tagged(union) => Some(
+                union
+                    .variants
+                    .iter()
+                    .flat_map(|one| selected(one, Some(&union.tag), one.carries_tag))
+                    .collect(),
+            ),
             Shape::Untagged(union) => {
                 let property = union.selector.as_ref().map(|selector| &selector.property);
                 Some(union.variants.iter().flat_map(|one| selected(one, property, true)).collect())
@@ -158,11 +180,23 @@ impl Alternative {
 }
 
 fn property(object: &Object, name: &str) -> Option<Type> {
-    let member = object.members.iter().find(|member| member.name.wire == name).map(|member| member.ty.clone());
-    let pin = || object.pins.iter().find(|pin| pin.wire == name).map(|pin| Type::Literal(pin.value.clone()));
+    let member = object
+        .members
+        .iter()
+        .find(|member| member.name.wire == name)
+        .map(|member| member.ty.clone());
+    let pin = || {
+        object.pins.iter().find(|pin| pin.wire == name).map(|pin| Type::Literal(pin.value.clone()))
+    };
     let patterned = || {
-        let matches = |pattern: &str| crate::regular::compile(pattern).is_some_and(|pattern| pattern.is_match(name));
-        object.patterns.iter().find(|members| matches(&members.pattern.rust)).map(|members| members.values.clone())
+        let matches = |pattern: &str| {
+            crate::regular::compile(pattern).is_some_and(|pattern| pattern.is_match(name))
+        };
+        object
+            .patterns
+            .iter()
+            .find(|members| matches(&members.pattern.rust))
+            .map(|members| members.values.clone())
     };
     member.or_else(pin).or_else(patterned).or_else(|| undeclared_type(object).cloned())
 }

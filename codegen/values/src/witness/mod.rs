@@ -1,10 +1,13 @@
-//! Finds an example for a change that made a request narrower: a value that was valid, and no longer is.
+//! Finds an example for a change that made a request narrower: a value that was valid, and no
+//! longer is.
 //!
-//! 1. `route` finds the ways from a parameter or body of the old version to the schema that changed.
-//! 2. `candidates` proposes values for that schema, near the limits of both versions, the smallest first.
+//! 1. `route` finds the ways from a parameter or body of the old version to the schema that
+//!    changed.
+//! 2. `candidates` proposes values for that schema, near the limits of both versions, the smallest
+//!    first.
 //! 3. `values` surrounds a candidate with as little as the old version requires.
-//! 4. The validator has to accept the result under the old version, and to reject it under the new one at that very
-//!    place, for the keyword that changed.
+//! 4. The validator has to accept the result under the old version, and to reject it under the new
+//!    one at that very place, for the keyword that changed.
 
 mod alternative;
 mod candidates;
@@ -58,22 +61,32 @@ pub struct Search<'c> {
 impl<'c> Search<'c> {
     /// Prepares a search.
     pub fn new(old: &'c Contract, new: &'c Contract) -> Self {
-        Self { old, new, values: Values::new(&old.types), new_validator: Validator::new(&new.types, Side::Request) }
+        Self {
+            old,
+            new,
+            values: Values::new(&old.types),
+            new_validator: Validator::new(&new.types, Side::Request),
+        }
     }
 
-    /// An example for a change, if one is found. There is none if other keywords already excluded the same values.
+    /// An example for a change, if one is found. There is none if other keywords already excluded
+    /// the same values.
     pub fn example(&mut self, narrowing: &Narrowing) -> Option<Example<'c>> {
         let (old, new) = (self.old, self.new);
         let operations = narrowing.operations.iter();
-        let operations = operations.filter_map(|[from, to]| old.operations.get(*from).zip(new.operations.get(*to)));
+        let operations = operations
+            .filter_map(|[from, to]| old.operations.get(*from).zip(new.operations.get(*to)));
         let mut routes_left = MAX_ROUTES;
         for (operation, successor) in operations {
             for pair in parts::pairs(operation, successor, narrowing) {
-                let found = if pair.became_required && pair.is_subject() && matches!(narrowing.keyword, "required" | "")
+                let found = if pair.became_required
+                    && pair.is_subject()
+                    && matches!(narrowing.keyword, "required" | "")
                 {
                     Some((None, Violation::new("is required")))
                 } else {
-                    self.in_part(&pair, narrowing, &mut routes_left).map(|(value, violation)| (Some(value), violation))
+                    self.in_part(&pair, narrowing, &mut routes_left)
+                        .map(|(value, violation)| (Some(value), violation))
                 };
                 if let Some((value, violation)) = found {
                     return Some(Example { operation, part: pair.part, value, violation });
@@ -94,7 +107,9 @@ impl<'c> Search<'c> {
     ) -> Option<(Value, Violation)> {
         // A property that became required is missing from its object, so the route ends there.
         let (path, missing) = match pair.path {
-            [path @ .., Segment::Property(name)] if narrowing.keyword == "required" => (path, Some(name.as_str())),
+            [path @ .., Segment::Property(name)] if narrowing.keyword == "required" => {
+                (path, Some(name.as_str()))
+            }
             path => (path, None),
         };
         let value = narrowing.value.as_deref().and_then(|text| serde_json::from_str(text).ok());
@@ -106,11 +121,17 @@ impl<'c> Search<'c> {
         })
     }
 
-    fn on_route(&mut self, pair: &Pair<'_>, route: &Route, aim: &Aim<'_>) -> Option<(Value, Violation)> {
+    fn on_route(
+        &mut self,
+        pair: &Pair<'_>,
+        route: &Route,
+        aim: &Aim<'_>,
+    ) -> Option<(Value, Violation)> {
         let (old, new) = (pair.old?, pair.new?);
         let keys: Vec<Key> = route.hops.iter().map(|hop| hop.key.clone()).collect();
         let successors = alternative::at(&self.new_validator, new, &keys);
-        let mut proposed = candidates::propose(&mut self.values, &route.targets, &self.new.types, &successors);
+        let mut proposed =
+            candidates::propose(&mut self.values, &route.targets, &self.new.types, &successors);
         proposed.extend(aim.value.clone());
         let mut failures = 0;
         for candidate in &proposed {
@@ -128,15 +149,22 @@ impl<'c> Search<'c> {
                 }
                 continue;
             };
-            let reasons = |whole: &Value| rejection::reasons(&self.new_validator, new, whole, &keys);
-            let Some(violation) = reasons(&whole).into_iter().find(|found| aim.fits(found, candidate)) else {
+            let reasons =
+                |whole: &Value| rejection::reasons(&self.new_validator, new, whole, &keys);
+            let Some(violation) =
+                reasons(&whole).into_iter().find(|found| aim.fits(found, candidate))
+            else {
                 continue;
             };
-            // As text, `5` is both a number and a string, so the new version must reject every reading of it.
+            // As text, `5` is both a number and a string, so the new version must reject every
+            // reading of it.
             let is_rejected = |reading| {
-                alternative::replaced(&whole, &keys, reading).is_some_and(|other| !reasons(&other).is_empty())
+                alternative::replaced(&whole, &keys, reading)
+                    .is_some_and(|other| !reasons(&other).is_empty())
             };
-            if pair.encoding == Encoding::Json || rejection::readings(candidate).into_iter().all(is_rejected) {
+            if pair.encoding == Encoding::Json
+                || rejection::readings(candidate).into_iter().all(is_rejected)
+            {
                 return Some((whole, violation));
             }
         }

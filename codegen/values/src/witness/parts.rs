@@ -19,7 +19,8 @@ pub enum Part {
     Multipart(String),
 }
 
-/// A part of the old version with its successor. A type is `None` if the part is new or has no schema.
+/// A part of the old version with its successor. A type is `None` if the part is new or has no
+/// schema.
 pub(super) struct Pair<'a> {
     pub(super) part: Part,
     pub(super) old: Option<&'a Type>,
@@ -42,9 +43,13 @@ impl Pair<'_> {
         match (value, &self.part) {
             _ if self.encoding == Encoding::Json => true,
             (Value::Null, _) => false,
-            (Value::Array(items), _) => !items.is_empty() && items.iter().all(|item| self.can_carry(item)),
+            (Value::Array(items), _) => {
+                !items.is_empty() && items.iter().all(|item| self.can_carry(item))
+            }
             (Value::Object(members), Part::Parameter(..)) => !members.is_empty(),
-            (Value::String(text), Part::Parameter(Place::Path, _)) => !matches!(text.as_str(), "" | "." | ".."),
+            (Value::String(text), Part::Parameter(Place::Path, _)) => {
+                !matches!(text.as_str(), "" | "." | "..")
+            }
             (Value::String(text), Part::Parameter(Place::Header | Place::Cookie, _)) => {
                 text.trim() == text && text.bytes().all(|byte| matches!(byte, b' '..=b'~'))
             }
@@ -54,26 +59,38 @@ impl Pair<'_> {
 }
 
 /// The parts of a request in which a change can be.
-pub(super) fn pairs<'a>(old: &'a Operation, new: &'a Operation, narrowing: &'a Narrowing) -> Vec<Pair<'a>> {
+pub(super) fn pairs<'a>(
+    old: &'a Operation,
+    new: &'a Operation,
+    narrowing: &'a Narrowing,
+) -> Vec<Pair<'a>> {
     let definition = if let Start::Definition(id) = narrowing.start { Some(id) } else { None };
     let place = |pair| Pair { definition, path: &narrowing.path, ..pair };
     let is_wanted = |part: &Part| match (&narrowing.start, part) {
         (Start::Definition(_), _) => true,
-        (Start::Parameter(wanted, name), Part::Parameter(place, found)) => wanted == place && name == found,
+        (Start::Parameter(wanted, name), Part::Parameter(place, found)) => {
+            wanted == place && name == found
+        }
         (Start::Body(wanted), Part::Body(found)) => wanted.eq_ignore_ascii_case(found),
         _ => false,
     };
-    let mut pairs: Vec<Pair<'_>> = new.parameters.iter().map(|found| place(parameter(old, new, found))).collect();
+    let mut pairs: Vec<Pair<'_>> =
+        new.parameters.iter().map(|found| place(parameter(old, new, found))).collect();
     pairs.retain(|pair| is_wanted(&pair.part));
     let old_media = old.body.as_ref().map_or(&[][..], |body| &body.media);
-    let [was_required, is_required] = [old, new].map(|side| side.body.as_ref().is_some_and(|body| body.required));
+    let [was_required, is_required] =
+        [old, new].map(|side| side.body.as_ref().is_some_and(|body| body.required));
     for media in new.body.iter().flat_map(|body| &body.media) {
-        let before = old_media.iter().find(|before| before.media_type.eq_ignore_ascii_case(&media.media_type));
+        let before = old_media
+            .iter()
+            .find(|before| before.media_type.eq_ignore_ascii_case(&media.media_type));
         let part = Part::Body(media.media_type.clone());
         if is_wanted(&part) {
             let contents = (before.map(|before| &before.content), &media.content);
             pairs.push(place(of_contents(part, contents, is_required && !was_required)));
-            pairs.extend(multipart(before, media).into_iter().filter_map(|pair| within_part(place(pair))));
+            pairs.extend(
+                multipart(before, media).into_iter().filter_map(|pair| within_part(place(pair))),
+            );
         }
     }
     pairs
@@ -87,14 +104,16 @@ fn parameter<'a>(old: &'a Operation, new: &Operation, parameter: &'a Parameter) 
         Place::Query | Place::Cookie => before.name.wire == parameter.name.wire,
     };
     let before = old.parameters.iter().find(is_same);
-    let is_json =
-        matches!(&parameter.style, ParameterStyle::Content(media) if matches!(media.content, Content::Json(_)));
+    let is_json = matches!(&parameter.style, ParameterStyle::Content(media) if matches!(media.content, Content::Json(_)));
     Pair {
         part: Part::Parameter(parameter.place, before.unwrap_or(parameter).name.wire.clone()),
         old: before.map(|before| &before.ty),
         new: Some(&parameter.ty),
         encoding: if is_json { Encoding::Json } else { Encoding::Text },
-        became_required: became_required(before.map(|before| &before.presence), &parameter.presence),
+        became_required: became_required(
+            before.map(|before| &before.presence),
+            &parameter.presence,
+        ),
         definition: None,
         path: &[],
     }
@@ -102,17 +121,21 @@ fn parameter<'a>(old: &'a Operation, new: &Operation, parameter: &'a Parameter) 
 
 fn path_position(operation: &Operation, parameter: &Parameter) -> Option<usize> {
     let parts = operation.path.segments.iter().flat_map(|segment| &segment.parts);
-    let mut names = parts.filter_map(|part| if let PathPart::Parameter(name) = part { Some(name) } else { None });
+    let mut names = parts
+        .filter_map(|part| if let PathPart::Parameter(name) = part { Some(name) } else { None });
     names.position(|name| *name == parameter.name.wire)
 }
 
 fn multipart<'a>(old: Option<&'a Media>, new: &'a Media) -> Vec<Pair<'a>> {
-    let (Some(Content::Multipart(old)), Content::Multipart(new)) = (old.map(|old| &old.content), &new.content) else {
+    let (Some(Content::Multipart(old)), Content::Multipart(new)) =
+        (old.map(|old| &old.content), &new.content)
+    else {
         return Vec::new();
     };
     let pairs = new.iter().map(|part| {
         let before = old.iter().find(|before| before.name.wire == part.name.wire);
-        let became_required = became_required(before.map(|before| &before.presence), &part.presence);
+        let became_required =
+            became_required(before.map(|before| &before.presence), &part.presence);
         let contents = (before.map(|before| &before.content), &part.content);
         of_contents(Part::Multipart(part.name.wire.clone()), contents, became_required)
     });
@@ -133,10 +156,22 @@ fn within_part(pair: Pair<'_>) -> Option<Pair<'_>> {
     }
 }
 
-fn of_contents<'a>(part: Part, (old, new): (Option<&'a Content>, &'a Content), became_required: bool) -> Pair<'a> {
+fn of_contents<'a>(
+    part: Part,
+    (old, new): (Option<&'a Content>, &'a Content),
+    became_required: bool,
+) -> Pair<'a> {
     let is_json = matches!(new, Content::Json(_) | Content::JsonLines(_) | Content::EventStream(_));
     let encoding = if is_json { Encoding::Json } else { Encoding::Text };
-    Pair { part, old: old.and_then(type_of), new: type_of(new), encoding, became_required, definition: None, path: &[] }
+    Pair {
+        part,
+        old: old.and_then(type_of),
+        new: type_of(new),
+        encoding,
+        became_required,
+        definition: None,
+        path: &[],
+    }
 }
 
 fn type_of(content: &Content) -> Option<&Type> {

@@ -1,7 +1,8 @@
 //! Decides whether the new version rejects a value because of one particular change.
 //!
-//! The validator reports the first violation of a value, which may come from another change to the same request. So the
-//! part that the change concerns is validated by itself too, and its violation has to be about the changed keyword.
+//! The validator reports the first violation of a value, which may come from another change to the
+//! same request. So the part that the change concerns is validated by itself too, and its violation
+//! has to be about the changed keyword.
 
 use counterpart_model::{Format, Type};
 use serde_json::Value;
@@ -20,10 +21,14 @@ pub(super) struct Aim<'a> {
 
 impl Aim<'_> {
     pub(super) fn allows(&self, candidate: &Value, targets: &[Alternative]) -> bool {
-        let has_tag = |tag| candidate.as_object().is_some_and(|members| members.values().any(|found| found == tag));
+        let has_tag = |tag| {
+            candidate.as_object().is_some_and(|members| members.values().any(|found| found == tag))
+        };
         // Without a discriminator, the name of a variant is in none of its values.
-        let is_only_a_name = self.keyword != "enum" && !targets.iter().any(Alternative::has_discriminator);
-        is_only_a_name || self.value.as_ref().is_none_or(|value| candidate == value || has_tag(value))
+        let is_only_a_name =
+            self.keyword != "enum" && !targets.iter().any(Alternative::has_discriminator);
+        is_only_a_name
+            || self.value.as_ref().is_none_or(|value| candidate == value || has_tag(value))
     }
 
     pub(super) fn fits(&self, violation: &Violation, candidate: &Value) -> bool {
@@ -50,27 +55,46 @@ impl Aim<'_> {
             "uniqueItems" => has(&["must not contain"]),
             // The format of an integer is its range.
             "format" => is_malformed || is_above || is_below,
-            "required" => has(&["lacks"]) && self.missing.is_none_or(|name| has(&[&format!("`{name}`")])),
+            "required" => {
+                has(&["lacks"]) && self.missing.is_none_or(|name| has(&[&format!("`{name}`")]))
+            }
             "nullable" => candidate.is_null(),
-            "type" | "enum" | "const" => message.starts_with("must be") && !(is_above || is_below || is_malformed),
+            "type" | "enum" | "const" => {
+                message.starts_with("must be") && !(is_above || is_below || is_malformed)
+            }
             _ => true,
         }
     }
 }
 
-/// The violations of a value that concern its part at the end of these keys. Empty if the value may be valid.
-pub(super) fn reasons(validator: &Validator<'_>, ty: &Type, value: &Value, keys: &[Key]) -> Vec<Violation> {
-    let Some(first) = validator.check(ty, value).err().filter(|first| !first.is_limit()) else { return Vec::new() };
+/// The violations of a value that concern its part at the end of these keys. Empty if the value may
+/// be valid.
+pub(super) fn reasons(
+    validator: &Validator<'_>,
+    ty: &Type,
+    value: &Value,
+    keys: &[Key],
+) -> Vec<Violation> {
+    let Some(first) = validator.check(ty, value).err().filter(|first| !first.is_limit()) else {
+        return Vec::new();
+    };
     let types = validator.types();
     let mut found = Vec::new();
     let all = alternatives(types, ty);
-    let selected = || all.iter().filter_map(|alternative| Some((alternative, alternative.untagged(value)?)));
+    let selected =
+        || all.iter().filter_map(|alternative| Some((alternative, alternative.untagged(value)?)));
     // If a variant accepts the value, the violations of the other variants are ignored.
-    let has_variant = selected().any(|(alternative, seen)| validator.check(&alternative.ty, &seen).is_ok());
+    let has_variant =
+        selected().any(|(alternative, seen)| validator.check(&alternative.ty, &seen).is_ok());
     for (alternative, seen) in selected().filter(|_| !has_variant) {
         let Some((key, rest)) = keys.split_first() else {
             // The null of a nullable type rejects every other value, so its violation is ignored.
-            found.extend(validator.check(&alternative.ty, &seen).err().filter(|_| alternative.ty != Type::Null));
+            found.extend(
+                validator
+                    .check(&alternative.ty, &seen)
+                    .err()
+                    .filter(|_| alternative.ty != Type::Null),
+            );
             continue;
         };
         let (step, inner) = match key {
@@ -79,7 +103,9 @@ pub(super) fn reasons(validator: &Validator<'_>, ty: &Type, value: &Value, keys:
         };
         match alternative.child(types, key).zip(inner) {
             Some((child, inner)) => {
-                found.extend(reasons(validator, &child, inner, rest).into_iter().map(|one| one.below(&step)));
+                found.extend(
+                    reasons(validator, &child, inner, rest).into_iter().map(|one| one.below(&step)),
+                );
             }
             None if rest.is_empty() && alternative.object(types).is_some() => {
                 found.push(Violation::new(format!("has the unknown property `{step}`")));
@@ -88,7 +114,10 @@ pub(super) fn reasons(validator: &Validator<'_>, ty: &Type, value: &Value, keys:
         }
     }
     let place = pointer(keys);
-    let is_at_place = first.pointer.strip_prefix(&place).is_some_and(|rest| rest.is_empty() || rest.starts_with('/'));
+    let is_at_place = first
+        .pointer
+        .strip_prefix(&place)
+        .is_some_and(|rest| rest.is_empty() || rest.starts_with('/'));
     if is_at_place || (has_variant && is_ambiguous(&first)) {
         found.insert(0, first);
     }
@@ -113,8 +142,10 @@ pub(super) fn readings(value: &Value) -> Vec<Value> {
     for reading in found.clone() {
         match reading {
             Value::Array(items) => {
-                let texts: Vec<String> =
-                    items.iter().filter_map(|item| as_string(item).as_str().map(str::to_owned)).collect();
+                let texts: Vec<String> = items
+                    .iter()
+                    .filter_map(|item| as_string(item).as_str().map(str::to_owned))
+                    .collect();
                 found.push(texts.join(",").into());
                 found.extend(items.into_iter().take(1));
             }

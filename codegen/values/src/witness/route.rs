@@ -31,9 +31,16 @@ pub(super) struct Hop {
     pub(super) key: Key,
 }
 
-/// The routes along a path, the shortest first. The path begins at a definition within `root`, or at `root` itself.
-pub(super) fn find(values: &mut Values<'_>, root: &Type, definition: Option<TypeId>, path: &[Segment]) -> Vec<Route> {
-    let start = Route { hops: Vec::new(), ty: root.clone(), targets: alternatives(values.types(), root) };
+/// The routes along a path, the shortest first. The path begins at a definition within `root`, or
+/// at `root` itself.
+pub(super) fn find(
+    values: &mut Values<'_>,
+    root: &Type,
+    definition: Option<TypeId>,
+    path: &[Segment],
+) -> Vec<Route> {
+    let start =
+        Route { hops: Vec::new(), ty: root.clone(), targets: alternatives(values.types(), root) };
     let starts = match definition {
         Some(definition) => to_definition(values, start, definition),
         None => vec![start],
@@ -43,7 +50,8 @@ pub(super) fn find(values: &mut Values<'_>, root: &Type, definition: Option<Type
         for route in &routes {
             for container in &route.targets {
                 let keys = keys(values, container, segment);
-                longer.extend(keys.into_iter().filter_map(|key| route.enter(values, container, key)));
+                longer
+                    .extend(keys.into_iter().filter_map(|key| route.enter(values, container, key)));
             }
         }
         // An open object can have any property, but the change is where the property is declared.
@@ -70,9 +78,13 @@ fn to_definition(values: &mut Values<'_>, start: Route, wanted: TypeId) -> Vec<R
         let (targets, others): (Vec<_>, Vec<_>) =
             route.targets.iter().cloned().partition(|one| one.definitions.contains(&wanted));
         for container in others {
-            if container.ty != Type::Json && container.definitions.last().is_none_or(|id| entered.insert(*id)) {
+            if container.ty != Type::Json
+                && container.definitions.last().is_none_or(|id| entered.insert(*id))
+            {
                 let keys = declared_keys(values, &container);
-                open.extend(keys.into_iter().filter_map(|key| route.enter(values, &container, key)));
+                open.extend(
+                    keys.into_iter().filter_map(|key| route.enter(values, &container, key)),
+                );
             }
         }
         if !targets.is_empty() {
@@ -89,8 +101,10 @@ fn declared_keys(values: &mut Values<'_>, container: &Alternative) -> Vec<Key> {
         (Type::Tuple(tuple), _) => (0..=tuple.prefix.len()).map(Key::Index).collect(),
         (Type::Map(_), _) => keys(values, container, &Segment::Others),
         (_, Some(object)) => {
-            let sent = object.members.iter().filter(|member| member.one_way != Some(OneWay::ReadOnly));
-            let mut all: Vec<Key> = sent.map(|member| Key::Name(member.name.wire.clone())).collect();
+            let sent =
+                object.members.iter().filter(|member| member.one_way != Some(OneWay::ReadOnly));
+            let mut all: Vec<Key> =
+                sent.map(|member| Key::Name(member.name.wire.clone())).collect();
             if matches!(object.additional, Additional::Kept { .. }) || !object.patterns.is_empty() {
                 all.extend(keys(values, container, &Segment::Others));
             }
@@ -106,6 +120,8 @@ fn keys(values: &mut Values<'_>, container: &Alternative, segment: &Segment) -> 
         (Segment::Item(index), _) => vec![Key::Index(*index)],
         (Segment::Items, Type::Tuple(tuple)) => vec![Key::Index(tuple.prefix.len())],
         (Segment::Items, _) => vec![Key::Index(0)],
-        (Segment::Others, _) => values.unnamed_properties(container).into_iter().map(Key::Name).collect(),
+        (Segment::Others, _) => {
+            values.unnamed_properties(container).into_iter().map(Key::Name).collect()
+        }
     }
 }

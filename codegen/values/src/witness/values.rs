@@ -1,7 +1,7 @@
 //! Small values that are valid under the old version.
 //!
-//! They have no optional properties and the shortest strings, so that the changed part is easy to see. The
-//! [`Sampler`] takes over where keywords such as `not` reject them.
+//! They have no optional properties and the shortest strings, so that the changed part is easy to
+//! see. The [`Sampler`] takes over where keywords such as `not` reject them.
 
 use std::collections::HashMap;
 
@@ -27,7 +27,8 @@ const SAMPLES: usize = 12;
 pub(super) struct Values<'c> {
     validator: Validator<'c>,
     sampler: Sampler<'c>,
-    /// `None` while the value of a definition is being built, which ends the recursion of one that contains itself.
+    /// `None` while the value of a definition is being built, which ends the recursion of one that
+    /// contains itself.
     smallest: HashMap<TypeId, Option<Literal>>,
     patterns: HashMap<String, Option<Regular>>,
 }
@@ -50,7 +51,9 @@ impl<'c> Values<'c> {
     pub(super) fn surround(&mut self, hops: &[Hop], value: Value) -> Option<Value> {
         hops.iter().rev().try_fold(value, |inner, hop| {
             let bare = match hop.key {
-                Key::Index(index) => self.with_items(&hop.container, (index + 1).max(least_items(&hop.container.ty))),
+                Key::Index(index) => {
+                    self.with_items(&hop.container, (index + 1).max(least_items(&hop.container.ty)))
+                }
                 Key::Name(_) => self.bare(&hop.container),
             };
             self.filled(hop, bare, &inner).or_else(|| {
@@ -75,12 +78,15 @@ impl<'c> Values<'c> {
         constant(&self.value(ty, Place::default())?)
     }
 
-    /// A value with only the parts that the type requires. It may break the assertions of a definition.
+    /// A value with only the parts that the type requires. It may break the assertions of a
+    /// definition.
     pub(super) fn bare(&mut self, alternative: &Alternative) -> Option<Value> {
         match (&alternative.ty, alternative.shape(self.types())) {
             (_, Some(Shape::Object(_))) => self.with_properties(alternative, 0),
             (_, Some(Shape::Enum(values))) => constant(&values.variants.first()?.value),
-            (Type::Array(_) | Type::Tuple(_), _) => self.with_items(alternative, least_items(&alternative.ty)),
+            (Type::Array(_) | Type::Tuple(_), _) => {
+                self.with_items(alternative, least_items(&alternative.ty))
+            }
             (Type::Map(map), _) => self.with_properties(alternative, least(map.min_members)),
             (ty, _) => self.smallest(ty),
         }
@@ -101,22 +107,36 @@ impl<'c> Values<'c> {
     }
 
     /// An object with at least this many properties.
-    pub(super) fn with_properties(&mut self, alternative: &Alternative, count: usize) -> Option<Value> {
+    pub(super) fn with_properties(
+        &mut self,
+        alternative: &Alternative,
+        count: usize,
+    ) -> Option<Value> {
         if count > MAX_ITEMS {
             return None;
         }
         let any = Map { values: Type::Json, keys: None, min_members: None, max_members: None };
         let built = match (&alternative.ty, alternative.object(self.types())) {
-            (_, Some(object)) => Literal::Object(walk::properties(self, object, count, Place::default())?),
+            (_, Some(object)) => {
+                Literal::Object(walk::properties(self, object, count, Place::default())?)
+            }
             (Type::Map(map), _) => walk::entries(self, map, count, Place::default()),
             _ => walk::entries(self, &any, count, Place::default()),
         };
-        alternative.tagged(built).filter(|value| value.as_object().is_some_and(|members| members.len() >= count))
+        alternative
+            .tagged(built)
+            .filter(|value| value.as_object().is_some_and(|members| members.len() >= count))
     }
 
     /// An array with this many items, which differ if they have to.
     pub(super) fn with_items(&mut self, alternative: &Alternative, count: usize) -> Option<Value> {
-        let any = Array { items: Type::Json, min_items: None, max_items: None, unique: false, unique_by: Vec::new() };
+        let any = Array {
+            items: Type::Json,
+            min_items: None,
+            max_items: None,
+            unique: false,
+            unique_by: Vec::new(),
+        };
         constant(&match &alternative.ty {
             _ if count > MAX_ITEMS => None,
             Type::Array(array) => walk::items(self, array, count..=count, Place::default()),
@@ -137,18 +157,20 @@ impl<'c> Values<'c> {
     fn named_properties(&self, alternative: &Alternative) -> Vec<String> {
         let Some(object) = alternative.object(self.types()) else { return Vec::new() };
         let sent = object.members.iter().filter(|member| member.one_way != Some(OneWay::ReadOnly));
-        sent.map(|member| &member.name.wire).chain(object.pins.iter().map(|pin| &pin.wire)).cloned().collect()
+        sent.map(|member| &member.name.wire)
+            .chain(object.pins.iter().map(|pin| &pin.wire))
+            .cloned()
+            .collect()
     }
 
     /// A name that the schema does not list, and one for each of its `patternProperties`.
     pub(super) fn unnamed_properties(&mut self, alternative: &Alternative) -> Vec<String> {
-        let patterns = alternative.object(self.types()).into_iter().flat_map(|object| &object.patterns);
+        let patterns =
+            alternative.object(self.types()).into_iter().flat_map(|object| &object.patterns);
         let mut names = Vec::from_iter(self.property_name(alternative));
-        names.extend(
-            patterns.filter_map(|members| {
-                self.text(&Text { patterns: vec![members.pattern.clone()], ..Text::default() }, 0)
-            }),
-        );
+        names.extend(patterns.filter_map(|members| {
+            self.text(&Text { patterns: vec![members.pattern.clone()], ..Text::default() }, 0)
+        }));
         names
     }
 
@@ -167,23 +189,38 @@ impl<'c> Values<'c> {
     fn text(&mut self, limits: &Text, number: usize) -> Option<String> {
         let ty = Type::Text(limits.clone());
         let plain = if number == 0 { "a".to_owned() } else { format!("a{number}") };
-        let plain = format!("{plain:a>width$}", width = least(limits.min_length).min(usize::from(u16::MAX)));
+        let plain = format!(
+            "{plain:a>width$}",
+            width = least(limits.min_length).min(usize::from(u16::MAX))
+        );
         if limits.format.is_none() && self.is_valid(&ty, &plain.as_str().into()) {
             return Some(plain);
         }
-        let found = (0..if number == 0 { SAMPLES } else { 1 }).map_while(|_| self.sampler.value(&ty));
+        let found =
+            (0..if number == 0 { SAMPLES } else { 1 }).map_while(|_| self.sampler.value(&ty));
         let found = found.filter_map(|value| value.as_str().map(str::to_owned));
-        found.min_by_key(|text| (text.is_empty(), !text.bytes().all(|byte| byte.is_ascii_graphic()), text.len()))
+        found.min_by_key(|text| {
+            (text.is_empty(), !text.bytes().all(|byte| byte.is_ascii_graphic()), text.len())
+        })
     }
 
     /// Strings of a length that may be valid.
     pub(super) fn texts_of_length(&mut self, limits: &Text, length: usize) -> Vec<String> {
         let mut found = vec!["a".repeat(length)];
         if let Some(pattern) = limits.patterns.first() {
-            let regular = self.patterns.entry(pattern.rust.clone()).or_insert_with(|| Regular::new(&pattern.rust));
-            found.extend(regular.as_ref().and_then(|regular| regular.of_length(length, self.sampler.random())));
+            let regular = self
+                .patterns
+                .entry(pattern.rust.clone())
+                .or_insert_with(|| Regular::new(&pattern.rust));
+            found.extend(
+                regular
+                    .as_ref()
+                    .and_then(|regular| regular.of_length(length, self.sampler.random())),
+            );
         } else if let Some(text) = limits.format.and_then(|_| self.text(limits, 0)) {
-            found.extend((0..SAMPLES).filter_map(|_| stretched(&text, length, self.sampler.random())));
+            found.extend(
+                (0..SAMPLES).filter_map(|_| stretched(&text, length, self.sampler.random())),
+            );
         }
         found
     }
@@ -207,7 +244,9 @@ impl<'c> Policy<'c> for Values<'c> {
         let offset = i128::try_from(place.variation).ok()?;
         let number = match ty {
             Type::Text(text) => return self.text(text, place.variation).map(Literal::String),
-            Type::Cursor(cursor) => return self.text(&cursor.text, place.variation).map(Literal::String),
+            Type::Cursor(cursor) => {
+                return self.text(&cursor.text, place.variation).map(Literal::String);
+            }
             Type::Boolean => return Some(Literal::Boolean(place.variation.is_multiple_of(2))),
             // Counts up from 1, and then down from the maximum.
             Type::Integer(limits) => match limits.minimum.max(1) + offset {
@@ -216,7 +255,8 @@ impl<'c> Policy<'c> for Values<'c> {
             },
             _ => 1 + offset,
         };
-        let number = Some(Literal::Integer(number)).filter(|number| self.validator.allows(ty, number));
+        let number =
+            Some(Literal::Integer(number)).filter(|number| self.validator.allows(ty, number));
         number.or_else(|| self.sampler.value(ty).map(literal))
     }
 
@@ -234,8 +274,9 @@ impl<'c> Policy<'c> for Values<'c> {
 
     fn fallback(&mut self, ty: &Type) -> Option<Literal> {
         let all = alternatives(self.types(), ty);
-        let larger =
-            all.iter().find_map(|one| self.with_one_more(one).into_iter().find(|value| self.is_valid(ty, value)));
+        let larger = all.iter().find_map(|one| {
+            self.with_one_more(one).into_iter().find(|value| self.is_valid(ty, value))
+        });
         larger.or_else(|| self.sampler.value(ty)).map(literal)
     }
 
@@ -244,10 +285,16 @@ impl<'c> Policy<'c> for Values<'c> {
             // A type with parts may have only one smallest value.
             let (ty, types) = (Type::Named(id), self.types());
             let has_parts = match types.behind(&ty) {
-                Type::Named(id) | Type::Boxed(id) => !matches!(types.get(*id).shape, Shape::Enum(_)),
+                Type::Named(id) | Type::Boxed(id) => {
+                    !matches!(types.get(*id).shape, Shape::Enum(_))
+                }
                 other => matches!(other, Type::Array(_) | Type::Tuple(_) | Type::Map(_)),
             };
-            return if has_parts { self.sampler.value(&ty).map(literal) } else { walk::definition(self, id, place) };
+            return if has_parts {
+                self.sampler.value(&ty).map(literal)
+            } else {
+                walk::definition(self, id, place)
+            };
         }
         if let Some(known) = self.smallest.get(&id) {
             return known.clone();

@@ -23,9 +23,14 @@ impl server::Articles for App {
         Ok(ListArticlesResponse::Ok(self.articles(call.caller(), &filter, offset, limit).await?))
     }
 
-    async fn get_feed(&self, call: Call, request: GetFeedRequest) -> Result<GetFeedResponse, Failure<GetFeedError>> {
+    async fn get_feed(
+        &self,
+        call: Call,
+        request: GetFeedRequest,
+    ) -> Result<GetFeedResponse, Failure<GetFeedError>> {
         let (offset, limit) = (request.offset.unwrap_or(0), request.limit());
-        let filter = Filter { followed_by: Some(call.caller().subject().to_owned()), ..Filter::default() };
+        let filter =
+            Filter { followed_by: Some(call.caller().subject().to_owned()), ..Filter::default() };
         Ok(GetFeedResponse::Ok(self.articles(call.caller(), &filter, offset, limit).await?))
     }
 
@@ -46,7 +51,8 @@ impl server::Articles for App {
         let slug = new_slug(&title);
         let mut transaction = self.database.begin().await?;
         let article: i64 = sqlx::query_scalar(
-            "insert into articles (slug, title, description, body, author) values (?, ?, ?, ?, ?) returning id",
+            "insert into articles (slug, title, description, body, author) values (?, ?, ?, ?, ?) \
+             returning id",
         )
         .bind(&slug)
         .bind(title)

@@ -31,12 +31,14 @@ impl server::Comments for App {
         request: CreateCommentRequest,
     ) -> Result<CreateCommentResponse, Failure<CreateCommentError>> {
         let article = self.article_id(&request.slug).await?;
-        let id: i64 = sqlx::query_scalar("insert into comments (article, author, body) values (?, ?, ?) returning id")
-            .bind(article)
-            .bind(call.caller().subject())
-            .bind(request.body.comment.body)
-            .fetch_one(&self.database)
-            .await?;
+        let id: i64 = sqlx::query_scalar(
+            "insert into comments (article, author, body) values (?, ?, ?) returning id",
+        )
+        .bind(article)
+        .bind(call.caller().subject())
+        .bind(request.body.comment.body)
+        .fetch_one(&self.database)
+        .await?;
         let mut query = select(call.caller());
         query.push(" where comments.id = ").push_bind(id);
         let comment = comment(&query.build().fetch_one(&self.database).await?)?;
@@ -49,12 +51,13 @@ impl server::Comments for App {
         request: DeleteCommentRequest,
     ) -> Result<DeleteCommentResponse, Failure<DeleteCommentError>> {
         let article = self.article_id(&request.slug).await?;
-        let deleted = sqlx::query("delete from comments where id = ? and article = ? and author = ?")
-            .bind(request.id)
-            .bind(article)
-            .bind(call.caller().subject())
-            .execute(&self.database)
-            .await?;
+        let deleted =
+            sqlx::query("delete from comments where id = ? and article = ? and author = ?")
+                .bind(request.id)
+                .bind(article)
+                .bind(call.caller().subject())
+                .execute(&self.database)
+                .await?;
         if deleted.rows_affected() == 0 {
             return Err(invalid("you have no comment with this id on the article").into());
         }

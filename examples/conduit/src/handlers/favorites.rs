@@ -12,11 +12,14 @@ impl server::Favorites for App {
         call: Call,
         request: AddFavoriteRequest,
     ) -> Result<AddFavoriteResponse, Failure<AddFavoriteError>> {
-        sqlx::query("insert or ignore into favorites (user, article) select ?, id from articles where slug = ?")
-            .bind(call.caller().subject())
-            .bind(&request.slug)
-            .execute(&self.database)
-            .await?;
+        sqlx::query(
+            "insert or ignore into favorites (user, article) select ?, id from articles where \
+             slug = ?",
+        )
+        .bind(call.caller().subject())
+        .bind(&request.slug)
+        .execute(&self.database)
+        .await?;
         Ok(AddFavoriteResponse::Ok(self.article(call.caller(), &request.slug).await?))
     }
 
@@ -25,11 +28,14 @@ impl server::Favorites for App {
         call: Call,
         request: RemoveFavoriteRequest,
     ) -> Result<RemoveFavoriteResponse, Failure<RemoveFavoriteError>> {
-        sqlx::query("delete from favorites where user = ? and article = (select id from articles where slug = ?)")
-            .bind(call.caller().subject())
-            .bind(&request.slug)
-            .execute(&self.database)
-            .await?;
+        sqlx::query(
+            "delete from favorites where user = ? and article = (select id from articles where \
+             slug = ?)",
+        )
+        .bind(call.caller().subject())
+        .bind(&request.slug)
+        .execute(&self.database)
+        .await?;
         Ok(RemoveFavoriteResponse::Ok(self.article(call.caller(), &request.slug).await?))
     }
 }

@@ -18,21 +18,35 @@ impl server::Profiles for App {
         Ok(GetProfileResponse::Ok(self.profile(call.caller(), &request.username).await?))
     }
 
-    async fn follow(&self, call: Call, request: FollowRequest) -> Result<FollowResponse, Failure<FollowError>> {
-        sqlx::query("insert or ignore into follows (follower, followed) select ?, id from users where username = ?")
-            .bind(call.caller().subject())
-            .bind(&request.username)
-            .execute(&self.database)
-            .await?;
+    async fn follow(
+        &self,
+        call: Call,
+        request: FollowRequest,
+    ) -> Result<FollowResponse, Failure<FollowError>> {
+        sqlx::query(
+            "insert or ignore into follows (follower, followed) select ?, id from users where \
+             username = ?",
+        )
+        .bind(call.caller().subject())
+        .bind(&request.username)
+        .execute(&self.database)
+        .await?;
         Ok(FollowResponse::Ok(self.profile(call.caller(), &request.username).await?))
     }
 
-    async fn unfollow(&self, call: Call, request: UnfollowRequest) -> Result<UnfollowResponse, Failure<UnfollowError>> {
-        sqlx::query("delete from follows where follower = ? and followed = (select id from users where username = ?)")
-            .bind(call.caller().subject())
-            .bind(&request.username)
-            .execute(&self.database)
-            .await?;
+    async fn unfollow(
+        &self,
+        call: Call,
+        request: UnfollowRequest,
+    ) -> Result<UnfollowResponse, Failure<UnfollowError>> {
+        sqlx::query(
+            "delete from follows where follower = ? and followed = (select id from users where \
+             username = ?)",
+        )
+        .bind(call.caller().subject())
+        .bind(&request.username)
+        .execute(&self.database)
+        .await?;
         Ok(UnfollowResponse::Ok(self.profile(call.caller(), &request.username).await?))
     }
 }

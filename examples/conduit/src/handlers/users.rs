@@ -11,10 +11,15 @@ use super::invalid;
 use crate::App;
 
 impl server::Users for App {
-    async fn register(&self, _: Call, request: RegisterRequest) -> Result<RegisterResponse, Failure<RegisterError>> {
+    async fn register(
+        &self,
+        _: Call,
+        request: RegisterRequest,
+    ) -> Result<RegisterResponse, Failure<RegisterError>> {
         let types::NewUser { username, email, password } = request.body.user;
         let user: Option<String> = sqlx::query_scalar(
-            "insert into users (username, email, password_hash) values (?, ?, ?) on conflict do nothing returning id",
+            "insert into users (username, email, password_hash) values (?, ?, ?) on conflict do \
+             nothing returning id",
         )
         .bind(username)
         .bind(email)
@@ -26,12 +31,17 @@ impl server::Users for App {
         Ok(RegisterResponse::Created(self.user(&caller).await?))
     }
 
-    async fn login(&self, _: Call, request: LoginRequest) -> Result<LoginResponse, Failure<LoginError>> {
+    async fn login(
+        &self,
+        _: Call,
+        request: LoginRequest,
+    ) -> Result<LoginResponse, Failure<LoginError>> {
         let types::Login { email, password } = request.body.user;
-        let found: Option<(String, String)> = sqlx::query_as("select id, password_hash from users where email = ?")
-            .bind(email)
-            .fetch_optional(&self.database)
-            .await?;
+        let found: Option<(String, String)> =
+            sqlx::query_as("select id, password_hash from users where email = ?")
+                .bind(email)
+                .fetch_optional(&self.database)
+                .await?;
         let (user, password_hash) = found.ok_or(LoginError::Unauthorized)?;
         if spawn_blocking(move || verify_password(password, &password_hash)).await?.is_err() {
             return Err(LoginError::Unauthorized.into());

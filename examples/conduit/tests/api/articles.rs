@@ -27,21 +27,28 @@ impl Fixture {
             password: "correct horse battery staple".to_owned(),
         };
         let request = RegisterRequest { body: types::RegisterBody { user } };
-        let RegisterResponse::Created(created) = self.client.register(&request).await.expect("a new name");
+        let RegisterResponse::Created(created) =
+            self.client.register(&request).await.expect("a new name");
         self.client.clone().with_token(format!("Token {}", created.user.token))
     }
 }
 
 async fn publish(client: &Client, title: &str) -> types::Article {
-    let article = types::NewArticle::new(title.to_owned(), "An example.".to_owned(), "Once upon a time.".to_owned());
+    let article = types::NewArticle::new(
+        title.to_owned(),
+        "An example.".to_owned(),
+        "Once upon a time.".to_owned(),
+    );
     let request = CreateArticleRequest { body: types::CreateArticleBody { article } };
-    let CreateArticleResponse::Created(created) = client.create_article(&request).await.expect("a valid article");
+    let CreateArticleResponse::Created(created) =
+        client.create_article(&request).await.expect("a valid article");
     created.article
 }
 
 async fn list(client: &Client) -> types::ArticlesResponse {
     let request = ListArticlesRequest::default();
-    let ListArticlesResponse::Ok(page) = client.list_articles(&request).await.expect("a page of articles");
+    let ListArticlesResponse::Ok(page) =
+        client.list_articles(&request).await.expect("a page of articles");
     page
 }
 

@@ -12,7 +12,8 @@ use base64::prelude::BASE64_STANDARD;
 use serde_json::Value;
 use subtle::ConstantTimeEq as _;
 
-/// There is no TLS, but clients expect a certificate next to a token. The key of this one was discarded.
+/// There is no TLS, but clients expect a certificate next to a token. The key of this one was
+/// discarded.
 const CERTIFICATE: &str = include_str!("no-tls.pem");
 
 pub(crate) const AUTHENTICATED: &str = "system:authenticated";
@@ -43,13 +44,18 @@ impl User {
         self.name.starts_with("system:serviceaccount:")
     }
 
-    /// Outside its own workspace, a service account has no name, and no group but `system:authenticated`.
+    /// Outside its own workspace, a service account has no name, and no group but
+    /// `system:authenticated`.
     pub(crate) fn is_known_in(&self, cluster: &str) -> bool {
         !self.is_service_account() || self.home.as_ref().is_none_or(|home| home == cluster)
     }
 
     fn admin() -> Self {
-        Self { name: "kcp-admin".to_owned(), groups: vec![ADMINISTRATORS.into(), AUTHENTICATED.into()], home: None }
+        Self {
+            name: "kcp-admin".to_owned(),
+            groups: vec![ADMINISTRATORS.into(), AUTHENTICATED.into()],
+            home: None,
+        }
     }
 
     fn service_account(Key { cluster, namespace, name, .. }: Key) -> Self {
@@ -70,27 +76,40 @@ impl State {
 
     /// Fills in the secret of a service account. The token begins with the place of the secret.
     ///
-    /// kcp signs the uid of the account and the name of the secret, so a secret that is created again gets the same token.
+    /// kcp signs the uid of the account and the name of the secret, so a secret that is created
+    /// again gets the same token.
     pub(crate) fn issue_token(&mut self, key: &Key, secret: &mut Value) {
-        let Some(account) = self.account(key, secret).filter(|_| secret["data"]["token"].is_null()) else { return };
+        let Some(account) = self.account(key, secret).filter(|_| secret["data"]["token"].is_null())
+        else {
+            return;
+        };
         let account = self.store.get(&account);
         secret["metadata"]["annotations"][ACCOUNT_UID] = uid(&account).into();
         let entry = Key::new(table::TOKENS, uid(&account), "", &key.name);
         if !self.store.has(&entry) {
-            self.index(&entry, &format!("{}_{}_{}_{}", key.cluster, key.namespace, key.name, random_text(40)).into());
+            self.index(
+                &entry,
+                &format!("{}_{}_{}_{}", key.cluster, key.namespace, key.name, random_text(40))
+                    .into(),
+            );
         }
         let token = self.store.get(&entry).text().to_owned();
-        for (name, value) in [("ca.crt", CERTIFICATE), ("namespace", &key.namespace), ("token", &token)] {
+        for (name, value) in
+            [("ca.crt", CERTIFICATE), ("namespace", &key.namespace), ("token", &token)]
+        {
             secret["data"][name] = BASE64_STANDARD.encode(value).into();
         }
     }
 
     pub(crate) fn is_token_without_account(&self, key: &Key, object: &Value) -> bool {
-        key.table == table::SECRETS && object["type"] == TOKEN_TYPE && self.account(key, object).is_none()
+        key.table == table::SECRETS
+            && object["type"] == TOKEN_TYPE
+            && self.account(key, object).is_none()
     }
 
     fn user(&self, token: &str) -> Option<User> {
-        let is_token = |expected: &[u8]| !token.is_empty() && expected.ct_eq(token.as_bytes()).into();
+        let is_token =
+            |expected: &[u8]| !token.is_empty() && expected.ct_eq(token.as_bytes()).into();
         if is_token(self.admin_token.as_bytes()) {
             return Some(User::admin());
         }
@@ -106,7 +125,8 @@ impl State {
         let name = secret["metadata"]["annotations"][ACCOUNT_NAME].text();
         let account = Key::new(table::ACCOUNTS, &key.cluster, &key.namespace, name);
         let expected = &secret["metadata"]["annotations"][ACCOUNT_UID];
-        let exists = self.store.has(&account) && (expected.is_null() || expected == uid(&self.store.get(&account)));
+        let exists = self.store.has(&account)
+            && (expected.is_null() || expected == uid(&self.store.get(&account)));
         (secret["type"] == TOKEN_TYPE && exists).then_some(account)
     }
 }

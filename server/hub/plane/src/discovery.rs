@@ -27,24 +27,39 @@ pub(crate) fn router() -> Router<Shared> {
 
 /// Responds with a document about the kinds at an address. The user needs access to the workspace.
 fn describe(document: fn(&[&Kind]) -> Value) -> MethodRouter<Shared> {
-    get(move |State(shared): State<Shared>, Path(address): Path<Address>, headers: HeaderMap| async move {
-        let state = shared.lock();
-        let user = state.authenticate(&headers)?;
-        let is_visible = |id: &String| state.may_enter(&user, id);
-        let cluster = state.resolve(&address.cluster).filter(is_visible).ok_or(PAGE_NOT_FOUND)?;
-        let mut tables = state.tables(&cluster);
-        if !address.export.is_empty() {
-            let key = Key::new(table::EXPORTS, &cluster, "", &address.export);
-            let (export, exported) = (state.store.get(&key), state.exported_resources(&key));
-            tables = exported.iter().chain(export["spec"]["permissionClaims"].items()).map(exported_table).collect();
-        }
-        let served = tables.iter().filter_map(|table| state.kinds.get(table)).flat_map(|versions| versions.served());
-        let mut kinds: Vec<&Kind> = served.map(|kind| &**kind).collect();
-        kinds.retain(|kind| {
-            address.version.is_empty() || kind.group == address.group && kind.version == address.version
-        });
-        if kinds.is_empty() { Err::<_, Failure>(PAGE_NOT_FOUND) } else { Ok(Json(document(&kinds))) }
-    })
+    get(
+        move |State(shared): State<Shared>, Path(address): Path<Address>, headers: HeaderMap| async move {
+            let state = shared.lock();
+            let user = state.authenticate(&headers)?;
+            let is_visible = |id: &String| state.may_enter(&user, id);
+            let cluster =
+                state.resolve(&address.cluster).filter(is_visible).ok_or(PAGE_NOT_FOUND)?;
+            let mut tables = state.tables(&cluster);
+            if !address.export.is_empty() {
+                let key = Key::new(table::EXPORTS, &cluster, "", &address.export);
+                let (export, exported) = (state.store.get(&key), state.exported_resources(&key));
+                tables = exported
+                    .iter()
+                    .chain(export["spec"]["permissionClaims"].items())
+                    .map(exported_table)
+                    .collect();
+            }
+            let served = tables
+                .iter()
+                .filter_map(|table| state.kinds.get(table))
+                .flat_map(|versions| versions.served());
+            let mut kinds: Vec<&Kind> = served.map(|kind| &**kind).collect();
+            kinds.retain(|kind| {
+                address.version.is_empty()
+                    || kind.group == address.group && kind.version == address.version
+            });
+            if kinds.is_empty() {
+                Err::<_, Failure>(PAGE_NOT_FOUND)
+            } else {
+                Ok(Json(document(&kinds)))
+            }
+        },
+    )
 }
 
 fn groups(kinds: &[&Kind]) -> Value {
@@ -84,14 +99,18 @@ fn resources(kinds: &[&Kind]) -> Value {
 }
 
 fn openapi_index(kinds: &[&Kind]) -> Value {
-    let path = |kind: &Kind| format!("api{}/{}", if kind.group.is_empty() { "" } else { "s" }, kind.api_version());
-    let paths = kinds.iter().map(|kind| (path(kind), json!({"serverRelativeURL": "/openapi/v3/all"})));
+    let path = |kind: &Kind| {
+        format!("api{}/{}", if kind.group.is_empty() { "" } else { "s" }, kind.api_version())
+    };
+    let paths =
+        kinds.iter().map(|kind| (path(kind), json!({"serverRelativeURL": "/openapi/v3/all"})));
     json!({"paths": paths.collect::<Value>()})
 }
 
 /// As much of OpenAPI as `kubectl apply` needs to leave the validation to the server.
 fn openapi(kinds: &[&Kind]) -> Value {
-    let mut document = json!({"openapi": "3.0.0", "info": {"title": "Kubernetes", "version": "v1.34.0"}});
+    let mut document =
+        json!({"openapi": "3.0.0", "info": {"title": "Kubernetes", "version": "v1.34.0"}});
     for kind in kinds {
         document["paths"][format!("/{}/{}", kind.id(), kind.version)]["patch"] = json!({
             "parameters": [{"name": "fieldValidation", "in": "query"}],

@@ -56,6 +56,8 @@ pub(crate) fn cause(reason: &str, field: &str, message: &str) -> Value {
 }
 
 pub(crate) fn describe(causes: &[Value]) -> String {
-    let list = causes.iter().map(|cause| format!("{}: {}", cause["field"].text(), cause["message"].text()));
+    let list = causes
+        .iter()
+        .map(|cause| format!("{}: {}", cause["field"].text(), cause["message"].text()));
     list.collect::<Vec<_>>().join(", ")
 }

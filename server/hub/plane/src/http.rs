@@ -22,10 +22,13 @@ pub(crate) fn router(shared: Shared) -> Router {
         .route("/{plural}/{name}", any(handle))
         .route("/{plural}/{name}/{subresource}", any(handle));
     let group = objects.clone().nest("/namespaces/{namespace}", objects);
-    let server = Router::new()
-        .route("/readyz", get("ok"))
-        .route("/version", get(Json(json!({"major": "1", "minor": "34", "gitVersion": "v1.34.0"}))));
-    let workspace = discovery::router().nest("/api/{version}", group.clone()).nest("/apis/{group}/{version}", group);
+    let server = Router::new().route("/readyz", get("ok")).route(
+        "/version",
+        get(Json(json!({"major": "1", "minor": "34", "gitVersion": "v1.34.0"}))),
+    );
+    let workspace = discovery::router()
+        .nest("/api/{version}", group.clone())
+        .nest("/apis/{group}/{version}", group);
     Router::new()
         .nest("/clusters/{cluster}", workspace.clone().merge(server.clone()))
         .nest("/services/apiexport/{cluster}/{export}/clusters/{tenant}", workspace)
@@ -39,7 +42,8 @@ pub(crate) fn header<'h>(headers: &'h HeaderMap, name: &str) -> &'h str {
     headers.get(name).and_then(|value| value.to_str().ok()).unwrap_or_default()
 }
 
-/// Responds to a request about objects, after the built-in controllers have done all work that it causes.
+/// Responds to a request about objects, after the built-in controllers have done all work that it
+/// causes.
 async fn handle(
     State(shared): State<Shared>,
     Path(address): Path<Address>,
@@ -72,9 +76,9 @@ async fn handle(
         "deletecollection" => Json(state.delete_selected(&scope, &request)?).into_response(),
         _ => state.write(scope, request)?,
     };
-    state
-        .settle()
-        .map_err(|error| Failure::new(500, "InternalError", &format!("the change is not stored: {error}")))?;
+    state.settle().map_err(|error| {
+        Failure::new(500, "InternalError", &format!("the change is not stored: {error}"))
+    })?;
     Ok(response)
 }
 

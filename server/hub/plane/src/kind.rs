@@ -13,7 +13,10 @@ static SOURCE: LazyLock<Value> = LazyLock::new(|| crate::store::parse(include_st
 
 /// The kinds of the control plane itself, by id.
 pub(crate) static BUILT_IN: LazyLock<HashMap<String, Arc<Versions>>> = LazyLock::new(|| {
-    let kinds = SOURCE["kinds"].items().iter().map(|spec| Versions::parse(spec).expect("`kinds.json` is valid"));
+    let kinds = SOURCE["kinds"]
+        .items()
+        .iter()
+        .map(|spec| Versions::parse(spec).expect("`kinds.json` is valid"));
     kinds.map(|versions| (versions.storage.id(), Arc::new(versions))).collect()
 });
 
@@ -70,7 +73,11 @@ impl Kind {
     }
 
     pub(crate) fn api_version(&self) -> String {
-        if self.group.is_empty() { self.version.clone() } else { format!("{}/{}", self.group, self.version) }
+        if self.group.is_empty() {
+            self.version.clone()
+        } else {
+            format!("{}/{}", self.group, self.version)
+        }
     }
 }
 

@@ -1,8 +1,9 @@
 //! An embedded control plane that answers like [kcp](https://docs.kcp.io), for trying and testing.
 //!
-//! It speaks HTTP, so clients and controllers do not notice the difference: workspaces, API exports and bindings, custom kinds
-//! with validation, watches, server-side apply, service accounts and roles. `docs/hub/embedded-control-plane.md` lists what it
-//! leaves out. It has no TLS and no replication: use a real kcp for everything that matters.
+//! It speaks HTTP, so clients and controllers do not notice the difference: workspaces, API exports
+//! and bindings, custom kinds with validation, watches, server-side apply, service accounts and
+//! roles. `docs/hub/embedded-control-plane.md` lists what it leaves out. It has no TLS and no
+//! replication: use a real kcp for everything that matters.
 //!
 //! ```
 //! # async fn example() -> std::io::Result<()> {

@@ -10,7 +10,8 @@ use std::process::ExitCode;
 
 /// A small control plane that answers like kcp, for trying and testing
 ///
-/// It has no TLS and no replicas, and leaves out much of Kubernetes. Use a real kcp for everything that matters.
+/// It has no TLS and no replicas, and leaves out much of Kubernetes. Use a real kcp for everything
+/// that matters.
 #[derive(Debug, Parser)]
 #[command(name = "counterpart-plane", version, max_term_width = 110)]
 struct Flags {
@@ -42,9 +43,18 @@ fn run(flags: Flags) -> CommandResult {
 
 async fn serve(flags: Flags) -> CommandResult {
     let mut signals = Signals::listen()?;
-    let settings = Settings { listen: flags.listen, url: flags.url, admin_token: flags.token, data: flags.data };
-    let plane = Plane::start(settings).await.map_err(|error| Failure::new(format!("cannot start: {error}")))?;
-    tracing::warn!("this control plane is for trying and testing; use a real kcp for everything that matters");
+    let settings = Settings {
+        listen: flags.listen,
+        url: flags.url,
+        admin_token: flags.token,
+        data: flags.data,
+    };
+    let plane = Plane::start(settings)
+        .await
+        .map_err(|error| Failure::new(format!("cannot start: {error}")))?;
+    tracing::warn!(
+        "this control plane is for trying and testing; use a real kcp for everything that matters"
+    );
     if let Some(path) = &flags.kubeconfig {
         write_private(path, &plane.kubeconfig()).map_err(|error| Failure::in_file(path, &error))?;
     }
@@ -58,5 +68,11 @@ fn write_private(path: &Path, text: &str) -> std::io::Result<()> {
     use std::io::Write as _;
     use std::os::unix::fs::OpenOptionsExt as _;
     let mut options = std::fs::OpenOptions::new();
-    options.write(true).create(true).truncate(true).mode(0o600).open(path)?.write_all(text.as_bytes())
+    options
+        .write(true)
+        .create(true)
+        .truncate(true)
+        .mode(0o600)
+        .open(path)?
+        .write_all(text.as_bytes())
 }

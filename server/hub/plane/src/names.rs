@@ -12,7 +12,8 @@ pub(crate) fn is_identifier(name: &str) -> bool {
 
 /// The key of a label or an annotation, or a finalizer, such as `example.com/Some_name`.
 pub(crate) fn is_qualified(key: &str) -> bool {
-    let (domain, name) = key.split_once('/').map_or((None, key), |(domain, name)| (Some(domain), name));
+    let (domain, name) =
+        key.split_once('/').map_or((None, key), |(domain, name)| (Some(domain), name));
     let has_valid_ends = name.trim_matches(['-', '_', '.']) == name;
     domain.is_none_or(is_subdomain) && name.len() <= 63 && has_valid_ends && is_data_key(name)
 }
@@ -20,7 +21,10 @@ pub(crate) fn is_qualified(key: &str) -> bool {
 /// A key in the data of a config map or a secret.
 pub(crate) fn is_data_key(key: &str) -> bool {
     let is_allowed = |byte: u8| byte.is_ascii_alphanumeric() || b"-_.".contains(&byte);
-    (1..=253).contains(&key.len()) && key.bytes().all(is_allowed) && key != "." && !key.starts_with("..")
+    (1..=253).contains(&key.len())
+        && key.bytes().all(is_allowed)
+        && key != "."
+        && !key.starts_with("..")
 }
 
 fn is_label(label: &str) -> bool {

@@ -59,7 +59,10 @@ impl Plane {
     pub async fn start(settings: Settings) -> io::Result<Self> {
         let listener = TcpListener::bind(settings.listen).await?;
         let address = listener.local_addr()?;
-        let url = settings.url.map_or_else(|| format!("http://{address}"), |url| url.trim_end_matches('/').to_owned());
+        let url = settings.url.map_or_else(
+            || format!("http://{address}"),
+            |url| url.trim_end_matches('/').to_owned(),
+        );
         let store = settings.data.as_deref().map_or_else(|| Ok(Store::default()), Store::load)?;
         let admin_token = settings.admin_token.unwrap_or_else(|| random_text(40));
         // Bindings look for conflicts with other kinds, so those are defined first.
@@ -80,8 +83,11 @@ impl Plane {
         let (stop, stopped) = oneshot::channel();
         let listener = listener.tap_io(|stream| drop(stream.set_nodelay(true)));
         let server = axum::serve(listener, http::router(shared.clone()));
-        let server =
-            tokio::spawn(server.with_graceful_shutdown(async { stopped.await.unwrap_or_default() }).into_future());
+        let server = tokio::spawn(
+            server
+                .with_graceful_shutdown(async { stopped.await.unwrap_or_default() })
+                .into_future(),
+        );
         Ok(Self { url, admin_token, shared, server: Some(server), _stop_on_drop: stop })
     }
 
@@ -94,7 +100,8 @@ impl Plane {
         }
     }
 
-    /// The base address, such as `http://127.0.0.1:6443`. The address of a workspace is `URL/clusters/ID`.
+    /// The base address, such as `http://127.0.0.1:6443`. The address of a workspace is
+    /// `URL/clusters/ID`.
     pub fn url(&self) -> &str {
         &self.url
     }
@@ -104,13 +111,15 @@ impl Plane {
         &self.admin_token
     }
 
-    /// A configuration for `kubectl` and client libraries, with the contexts `root` and `base` of a kcp.
+    /// A configuration for `kubectl` and client libraries, with the contexts `root` and `base` of a
+    /// kcp.
     ///
     /// The address contains the token too, because `kubectl` sends tokens over TLS only.
     pub fn kubeconfig(&self) -> String {
         let url = self.url.replacen("://", &format!("://kcp-admin:{}@", self.admin_token), 1);
         let cluster = |name: &str, path: &str| json!({"name": name, "cluster": {"server": format!("{url}{path}")}});
-        let context = |name: &str| json!({"name": name, "context": {"cluster": name, "user": "kcp-admin"}});
+        let context =
+            |name: &str| json!({"name": name, "context": {"cluster": name, "user": "kcp-admin"}});
         let config = json!({
             "apiVersion": "v1",
             "kind": "Config",

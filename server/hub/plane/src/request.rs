@@ -56,7 +56,8 @@ pub(crate) struct Options {
 }
 
 impl Address {
-    /// An error about the addressed object. The message continues a sentence that begins with the object's name.
+    /// An error about the addressed object. The message continues a sentence that begins with the
+    /// object's name.
     pub(crate) fn failure(&self, code: u16, reason: &str, message: &str) -> Failure {
         let name = if self.name.is_empty() { String::new() } else { format!(" {:?}", self.name) };
         let message = format!("{}{name} {message}", resource_id(&self.group, &self.plural));
@@ -78,6 +79,11 @@ impl Address {
 }
 
 pub(crate) fn not_found(group: &str, plural: &str, name: &str) -> Failure {
-    let address = Address { group: group.into(), plural: plural.into(), name: name.into(), ..Address::default() };
+    let address = Address {
+        group: group.into(),
+        plural: plural.into(),
+        name: name.into(),
+        ..Address::default()
+    };
     address.failure(404, "NotFound", "not found")
 }

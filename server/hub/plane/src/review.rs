@@ -1,4 +1,5 @@
-//! `SubjectAccessReview`: tells whether any user may do something in a workspace. Reviews are not stored.
+//! `SubjectAccessReview`: tells whether any user may do something in a workspace. Reviews are not
+//! stored.
 
 use crate::access::User;
 use crate::failure::{Failure, cause};
@@ -27,12 +28,16 @@ impl State {
         let user = User {
             name: spec["user"].text().to_owned(),
             groups: spec["groups"].items().iter().map(|group| group.text().to_owned()).collect(),
-            home: spec["extra"]["authentication.kcp.io/cluster-name"][0].as_str().map(str::to_owned),
+            home: spec["extra"]["authentication.kcp.io/cluster-name"][0]
+                .as_str()
+                .map(str::to_owned),
         };
         let (on_path, on_resource) = (&spec["nonResourceAttributes"], &spec["resourceAttributes"]);
-        let resource = format!("{}/{}", on_resource["resource"].text(), on_resource["subresource"].text());
+        let resource =
+            format!("{}/{}", on_resource["resource"].text(), on_resource["subresource"].text());
         let action = if on_path.is_null() {
-            let [verb, group, name] = ["verb", "group", "name"].map(|field| on_resource[field].text());
+            let [verb, group, name] =
+                ["verb", "group", "name"].map(|field| on_resource[field].text());
             Action::Resource { verb, group, resource: resource.trim_end_matches('/'), name }
         } else {
             Action::Path { verb: on_path["verb"].text(), path: on_path["path"].text() }
@@ -48,11 +53,16 @@ impl State {
 fn check_review(review: &Value) -> Vec<Value> {
     let (spec, mut causes) = (&review["spec"], Vec::new());
     if spec["resourceAttributes"].is_null() == spec["nonResourceAttributes"].is_null() {
-        let message = "exactly one of nonResourceAttributes or resourceAttributes must be specified";
+        let message =
+            "exactly one of nonResourceAttributes or resourceAttributes must be specified";
         causes.push(cause("Invalid", "spec.resourceAttributes", message));
     }
     if spec["user"].text().is_empty() && spec["groups"].items().is_empty() {
-        causes.push(cause("Invalid", "spec.user", "at least one of user or group must be specified"));
+        causes.push(cause(
+            "Invalid",
+            "spec.user",
+            "at least one of user or group must be specified",
+        ));
     }
     if review["metadata"].members().next().is_some() {
         causes.push(cause("Invalid", "metadata", "must be empty"));

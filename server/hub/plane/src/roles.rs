@@ -1,7 +1,7 @@
 //! Authorization with cluster roles, in the order of kcp's authorizers.
 //!
-//! A user first needs the verb `access` on the path `/` of a workspace, and then a rule for the action itself.
-//! Roles in other workspaces, such as the parent, have no effect.
+//! A user first needs the verb `access` on the path `/` of a workspace, and then a rule for the
+//! action itself. Roles in other workspaces, such as the parent, have no effect.
 
 use crate::access::{AUTHENTICATED, User};
 use crate::json::ValueExt as _;
@@ -35,15 +35,18 @@ impl State {
 
     /// Service accounts have access to their own workspace without a role.
     pub(crate) fn may_enter(&self, user: &User, cluster: &str) -> bool {
-        user.is_service_account() && user.is_known_in(cluster) || self.is_granted(user, cluster, ACCESS)
+        user.is_service_account() && user.is_known_in(cluster)
+            || self.is_granted(user, cluster, ACCESS)
     }
 
-    /// Checks the rules only. Binding an export and using a workspace type need no access to their workspace.
+    /// Checks the rules only. Binding an export and using a workspace type need no access to their
+    /// workspace.
     pub(crate) fn is_granted(&self, user: &User, cluster: &str, action: Action<'_>) -> bool {
         user.is_admin() || self.rules(user, cluster).iter().any(|rule| allows(rule, action))
     }
 
-    /// Returns true if the user has every permission in these rules, and so gains nothing by granting them.
+    /// Returns true if the user has every permission in these rules, and so gains nothing by
+    /// granting them.
     pub(crate) fn holds_all(&self, user: &User, cluster: &str, rules: &[Value]) -> bool {
         let held = self.rules(user, cluster);
         rules.iter().flat_map(actions).all(|action| held.iter().any(|rule| allows(rule, action)))
@@ -56,9 +59,16 @@ impl State {
     }
 
     fn rules(&self, user: &User, cluster: &str) -> Vec<Value> {
-        let bindings = self.store.below(Key::new(table::ROLE_BINDINGS, cluster, "", "")).map(|(_, text)| parse(text));
-        let applies = |binding: &Value| binding["subjects"].items().iter().any(|it| is_subject(user, cluster, it));
-        let roles = bindings.filter(applies).filter_map(|it| self.role_rules(cluster, it["roleRef"]["name"].text()));
+        let bindings = self
+            .store
+            .below(Key::new(table::ROLE_BINDINGS, cluster, "", ""))
+            .map(|(_, text)| parse(text));
+        let applies = |binding: &Value| {
+            binding["subjects"].items().iter().any(|it| is_subject(user, cluster, it))
+        };
+        let roles = bindings
+            .filter(applies)
+            .filter_map(|it| self.role_rules(cluster, it["roleRef"]["name"].text()));
         let defaults = (cluster == "root" && user.is_in(AUTHENTICATED)).then(rules_in_root);
         roles.chain(defaults).flatten().collect()
     }
@@ -84,7 +94,8 @@ fn allows(rule: &Value, action: Action<'_>) -> bool {
     match action {
         Action::Resource { verb, group, resource, name } => {
             let names = rule["resourceNames"].items();
-            let any_parent = resource.split_once('/').map(|(_, subresource)| format!("*/{subresource}"));
+            let any_parent =
+                resource.split_once('/').map(|(_, subresource)| format!("*/{subresource}"));
             covers(&rule["verbs"], verb)
                 && covers(&rule["apiGroups"], group)
                 && (covers(&rule["resources"], resource)
@@ -92,7 +103,9 @@ fn allows(rule: &Value, action: Action<'_>) -> bool {
                 && (names.is_empty() || names.contains(&name.into()))
         }
         Action::Path { verb, path } => {
-            let matches = |url: &str| url == path || url.strip_suffix('*').is_some_and(|start| path.starts_with(start));
+            let matches = |url: &str| {
+                url == path || url.strip_suffix('*').is_some_and(|start| path.starts_with(start))
+            };
             covers(&rule["verbs"], verb) && texts(&rule["nonResourceURLs"]).any(matches)
         }
     }
@@ -100,13 +113,17 @@ fn allows(rule: &Value, action: Action<'_>) -> bool {
 
 /// Spells out a rule. A `*` stays as it is, so only a rule that also has `*` allows the action.
 fn actions(rule: &Value) -> impl Iterator<Item = Action<'_>> {
-    let names = move || texts(&rule["resourceNames"]).chain(rule["resourceNames"].items().is_empty().then_some(""));
+    let names = move || {
+        texts(&rule["resourceNames"]).chain(rule["resourceNames"].items().is_empty().then_some(""))
+    };
     texts(&rule["verbs"]).flat_map(move |verb| {
         let resources = texts(&rule["apiGroups"]).flat_map(move |group| {
-            texts(&rule["resources"])
-                .flat_map(move |resource| names().map(move |name| Action::Resource { verb, group, resource, name }))
+            texts(&rule["resources"]).flat_map(move |resource| {
+                names().map(move |name| Action::Resource { verb, group, resource, name })
+            })
         });
-        resources.chain(texts(&rule["nonResourceURLs"]).map(move |path| Action::Path { verb, path }))
+        resources
+            .chain(texts(&rule["nonResourceURLs"]).map(move |path| Action::Path { verb, path }))
     })
 }
 
@@ -121,7 +138,9 @@ fn built_in_rules(role: &str) -> Option<Vec<Value>> {
             json!({"verbs": ["*"], "apiGroups": ["*"], "resources": ["*"]}),
             json!({"verbs": ["*"], "nonResourceURLs": ["*"]}),
         ]),
-        "system:kcp:workspace:access" => Some(vec![json!({"verbs": ["access"], "nonResourceURLs": ["/"]})]),
+        "system:kcp:workspace:access" => {
+            Some(vec![json!({"verbs": ["access"], "nonResourceURLs": ["/"]})])
+        }
         _ => None,
     }
 }

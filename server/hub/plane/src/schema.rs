@@ -1,4 +1,5 @@
-//! Structural schemas of Kubernetes: unknown fields are dropped, defaults are filled in, and the rest is validated.
+//! Structural schemas of Kubernetes: unknown fields are dropped, defaults are filled in, and the
+//! rest is validated.
 
 use crate::failure::cause;
 use crate::http::MAX_BODY;
@@ -36,7 +37,8 @@ enum Pass {
 pub(crate) struct Findings {
     pub(crate) warnings: Vec<String>,
     pub(crate) causes: Vec<Value>,
-    /// The size of all added defaults in bytes. A long list would otherwise multiply a large default without limit.
+    /// The size of all added defaults in bytes. A long list would otherwise multiply a large
+    /// default without limit.
     added: usize,
     pass: Pass,
 }
@@ -57,32 +59,40 @@ impl Findings {
 }
 
 impl Schema {
-    /// Every kind has the same `metadata`, and can only restrict the name. The error is a [`cause`].
+    /// Every kind has the same `metadata`, and can only restrict the name. The error is a
+    /// [`cause`].
     pub(crate) fn new(mut root: Value, metadata: &Value) -> Result<Self, Value> {
         json_patch::merge(&mut root["properties"], &json!({"apiVersion": {}, "kind": {}}));
         let name =
-            std::mem::replace(&mut root["properties"]["metadata"], metadata.clone())["properties"]["name"].clone();
+            std::mem::replace(&mut root["properties"]["metadata"], metadata.clone())["properties"]
+                ["name"]
+                .clone();
         let mut patterns = HashMap::new();
         let mut open = vec![&root, &name];
         while let Some(schema) = open.pop() {
             if let Some(pattern) = schema["pattern"].as_str() {
-                let regex = compile(pattern).map_err(|error| cause("Invalid", "spec.versions", &error.to_string()))?;
+                let regex = compile(pattern)
+                    .map_err(|error| cause("Invalid", "spec.versions", &error.to_string()))?;
                 patterns.insert(pattern.to_owned(), regex);
             }
             open.extend(schema["properties"].members().map(|(_, property)| property));
-            open.extend(["items", "additionalProperties", "not"].iter().filter_map(|name| schema.get(name)));
+            open.extend(
+                ["items", "additionalProperties", "not"].iter().filter_map(|name| schema.get(name)),
+            );
             open.extend(["allOf", "anyOf", "oneOf"].iter().flat_map(|name| schema[name].items()));
         }
         Ok(Self { root, name, patterns })
     }
 
-    /// Drops unknown fields and nulls that are not allowed, adds defaults, and validates the result.
+    /// Drops unknown fields and nulls that are not allowed, adds defaults, and validates the
+    /// result.
     pub(crate) fn complete(&self, value: &mut Value) -> Findings {
         self.run(Pass::Complete, value, &self.root, "")
     }
 
-    /// Like [`Self::complete`], but a part that is the same as in the `old` object may be invalid. Kubernetes calls this
-    /// ratcheting. Without it, a stricter schema would block every update of an object, even the removal of a finalizer.
+    /// Like [`Self::complete`], but a part that is the same as in the `old` object may be invalid.
+    /// Kubernetes calls this ratcheting. Without it, a stricter schema would block every update of
+    /// an object, even the removal of a finalizer.
     pub(crate) fn complete_update(&self, new: &mut Value, old: &Value) -> Findings {
         let mut findings = Findings::default();
         self.visit(new, &self.root, At { path: "", old: Some(old) }, &mut findings);
@@ -127,7 +137,11 @@ impl Schema {
         }
         let is_validating = matches!(findings.pass, Pass::Complete | Pass::Validate);
         if !has_type(value, schema["type"].text()) {
-            return findings.report("TypeInvalid", path, &format!("must be of type {}", schema["type"].text()));
+            return findings.report(
+                "TypeInvalid",
+                path,
+                &format!("must be of type {}", schema["type"].text()),
+            );
         }
         if let Value::Object(members) = value {
             self.visit_object(members, schema, at, findings);
@@ -142,9 +156,18 @@ impl Schema {
         }
     }
 
-    fn visit_items(&self, items: &mut [Value], schema: &Value, at: At<'_>, findings: &mut Findings) {
+    fn visit_items(
+        &self,
+        items: &mut [Value],
+        schema: &Value,
+        at: At<'_>,
+        findings: &mut Findings,
+    ) {
         // Only the keys of a map show which item replaces which.
-        let old = at.old.filter(|_| schema["x-kubernetes-list-type"] == "map").map_or(&[][..], Value::items);
+        let old = at
+            .old
+            .filter(|_| schema["x-kubernetes-list-type"] == "map")
+            .map_or(&[][..], Value::items);
         let old: HashMap<_, _> = old.iter().map(|item| (item_step(item, schema), item)).collect();
         let mut seen = HashSet::new();
         for (index, item) in items.iter_mut().enumerate() {
@@ -157,9 +180,16 @@ impl Schema {
         }
     }
 
-    fn visit_object(&self, members: &mut Map<String, Value>, schema: &Value, at: At<'_>, findings: &mut Findings) {
+    fn visit_object(
+        &self,
+        members: &mut Map<String, Value>,
+        schema: &Value,
+        at: At<'_>,
+        findings: &mut Findings,
+    ) {
         let path = at.path;
-        let join = |name: &str| if path.is_empty() { name.to_owned() } else { format!("{path}.{name}") };
+        let join =
+            |name: &str| if path.is_empty() { name.to_owned() } else { format!("{path}.{name}") };
         members.retain(|name, member| match property(schema, name) {
             _ if findings.pass == Pass::Validate => true,
             Value::Null if schema["x-kubernetes-preserve-unknown-fields"] == true => true,
@@ -172,14 +202,19 @@ impl Schema {
         });
         let adds_defaults = matches!(findings.pass, Pass::Normalize | Pass::Complete);
         for (name, declared) in schema["properties"].members().filter(|_| adds_defaults) {
-            let Some(default) = declared.get("default").filter(|_| !members.contains_key(name)) else { continue };
+            let Some(default) = declared.get("default").filter(|_| !members.contains_key(name))
+            else {
+                continue;
+            };
             if findings.added > MAX_BODY {
                 return findings.report("TooLong", path, "is too large with its default values");
             }
             findings.added += name.len() + default.to_string().len();
             members.insert(name.clone(), default.clone());
         }
-        for name in schema["required"].items().iter().filter(|name| !members.contains_key(name.text())) {
+        for name in
+            schema["required"].items().iter().filter(|name| !members.contains_key(name.text()))
+        {
             findings.report("Required", &join(name.text()), "is required");
         }
         for (name, member) in members {
@@ -191,7 +226,9 @@ impl Schema {
     /// Returns the reason if a value violates a keyword.
     fn violation(&self, value: &Value, keyword: &str, schema: &Value) -> Option<&'static str> {
         let rule = &schema[keyword];
-        let holds = |branch: &Value| self.run(Pass::Validate, &mut value.clone(), branch, "").causes.is_empty();
+        let holds = |branch: &Value| {
+            self.run(Pass::Validate, &mut value.clone(), branch, "").causes.is_empty()
+        };
         let limit = rule.as_u64().and_then(|limit| usize::try_from(limit).ok());
         let (is_valid, reason) = match keyword {
             "enum" => (rule.items().contains(value), "NotSupported"),
@@ -199,10 +236,19 @@ impl Schema {
             "anyOf" => (rule.items().iter().any(holds), "Invalid"),
             "oneOf" => (rule.items().iter().filter(|branch| holds(branch)).count() == 1, "Invalid"),
             "not" => (!holds(rule), "Invalid"),
-            "x-kubernetes-int-or-string" => (*rule != true || value.is_i64() || value.is_string(), "TypeInvalid"),
-            "exclusiveMinimum" => (*rule != true || value.as_f64()? > schema["minimum"].as_f64()?, "Invalid"),
-            "exclusiveMaximum" => (*rule != true || value.as_f64()? < schema["maximum"].as_f64()?, "Invalid"),
-            "multipleOf" => (kubernetes::is_multiple(&value.as_number()?.to_string(), rule.as_f64()?), "Invalid"),
+            "x-kubernetes-int-or-string" => {
+                (*rule != true || value.is_i64() || value.is_string(), "TypeInvalid")
+            }
+            "exclusiveMinimum" => {
+                (*rule != true || value.as_f64()? > schema["minimum"].as_f64()?, "Invalid")
+            }
+            "exclusiveMaximum" => {
+                (*rule != true || value.as_f64()? < schema["maximum"].as_f64()?, "Invalid")
+            }
+            "multipleOf" => (
+                kubernetes::is_multiple(&value.as_number()?.to_string(), rule.as_f64()?),
+                "Invalid",
+            ),
             "minProperties" => (value.as_object()?.len() >= limit?, "Invalid"),
             "maxProperties" => (value.as_object()?.len() <= limit?, "TooMany"),
             "minimum" => (value.as_f64()? >= rule.as_f64()?, "Invalid"),
@@ -222,7 +268,10 @@ impl Schema {
 /// Admission refuses a pattern that Go rejects, but a stored definition with one has to be served.
 fn compile(pattern: &str) -> Result<Regex, regex::Error> {
     let build = |pattern: &str| RegexBuilder::new(pattern).size_limit(1 << 20).build();
-    re2::translate(pattern).ok().and_then(|translated| build(&translated).ok()).map_or_else(|| build(pattern), Ok)
+    re2::translate(pattern)
+        .ok()
+        .and_then(|translated| build(&translated).ok())
+        .map_or_else(|| build(pattern), Ok)
 }
 
 /// The schema of a property, or null if it is not declared.
@@ -233,7 +282,9 @@ pub(crate) fn property<'s>(schema: &'s Value, name: &str) -> &'s Value {
 /// Identifies an item of a list that is a set or a map, in the notation of `managedFields`.
 pub(crate) fn item_step(item: &Value, schema: &Value) -> Option<String> {
     let names = schema["x-kubernetes-list-map-keys"].items().iter().map(Value::text);
-    let key = names.map(|name| (name, item.get(name).unwrap_or(&property(&schema["items"], name)["default"]).clone()));
+    let key = names.map(|name| {
+        (name, item.get(name).unwrap_or(&property(&schema["items"], name)["default"]).clone())
+    });
     match schema["x-kubernetes-list-type"].text() {
         "set" => Some(format!("v:{item}")),
         "map" => Some(format!("k:{}", key.collect::<Value>())),
@@ -271,8 +322,10 @@ mod tests {
             (json!({"multipleOf": 2}), json!(10_000_000_000_i64), json!(10_000_000_001_i64)),
             (json!({"multipleOf": 2}), json!(4.0), json!(4.5)),
         ] {
-            let object = Schema::new(json!({"properties": {"value": schema}}), &Value::Null).unwrap();
-            let faults = [valid, invalid].map(|value| object.complete(&mut json!({"value": value})).causes.len());
+            let object =
+                Schema::new(json!({"properties": {"value": schema}}), &Value::Null).unwrap();
+            let faults = [valid, invalid]
+                .map(|value| object.complete(&mut json!({"value": value})).causes.len());
             assert_eq!(faults, [0, 1], "{schema}");
         }
     }

@@ -31,23 +31,35 @@ impl Selector {
     /// Of the fields, only the name and the namespace can be selected.
     pub(crate) fn parse(labels: &str, fields: &str) -> Result<Self, Failure> {
         let fields = parse_conditions(fields)?;
-        match fields.iter().find(|field| !matches!(&*field.name, "metadata.name" | "metadata.namespace")) {
-            Some(field) => Err(Failure::bad_request(&format!("field label not supported: {}", field.name))),
+        match fields
+            .iter()
+            .find(|field| !matches!(&*field.name, "metadata.name" | "metadata.namespace"))
+        {
+            Some(field) => {
+                Err(Failure::bad_request(&format!("field label not supported: {}", field.name)))
+            }
             None => Ok(Self { labels: parse_conditions(labels)?, fields }),
         }
     }
 
     pub(crate) fn matches(&self, key: &Key, text: &str) -> bool {
         let object = LazyCell::new(|| parse(text));
-        let value = |field: &Condition| if field.name == "metadata.name" { &key.name } else { &key.namespace };
+        let value = |field: &Condition| {
+            if field.name == "metadata.name" { &key.name } else { &key.namespace }
+        };
         self.fields.iter().all(|field| field.holds(Some(value(field))))
-            && self.labels.iter().all(|label| label.holds(object["metadata"]["labels"][&label.name].as_str()))
+            && self
+                .labels
+                .iter()
+                .all(|label| label.holds(object["metadata"]["labels"][&label.name].as_str()))
     }
 }
 
 impl Condition {
     fn holds(&self, value: Option<&str>) -> bool {
-        let is_listed = |value| self.values.as_ref().is_none_or(|list| list.split(',').any(|it| it.trim() == value));
+        let is_listed = |value| {
+            self.values.as_ref().is_none_or(|list| list.split(',').any(|it| it.trim() == value))
+        };
         value.is_some_and(is_listed) != self.is_negated
     }
 }
@@ -55,11 +67,16 @@ impl Condition {
 fn parse_conditions(mut text: &str) -> Result<Vec<Condition>, Failure> {
     let mut conditions = Vec::new();
     while !text.trim().is_empty() {
-        let parts =
-            CONDITION.captures(text).ok_or_else(|| Failure::bad_request(&format!("invalid selector {text:?}")))?;
+        let parts = CONDITION
+            .captures(text)
+            .ok_or_else(|| Failure::bad_request(&format!("invalid selector {text:?}")))?;
         let part = |index: usize| parts.get(index).map(|part| part.as_str());
         let is_negated = part(1) == Some("!") || part(3) == Some("!=") || part(5) == Some("notin");
-        conditions.push(Condition { name: parts[2].into(), values: part(4).or(part(6)).map(Into::into), is_negated });
+        conditions.push(Condition {
+            name: parts[2].into(),
+            values: part(4).or(part(6)).map(Into::into),
+            is_negated,
+        });
         text = &text[parts[0].len()..];
     }
     Ok(conditions)
@@ -71,8 +88,11 @@ mod tests {
 
     #[test]
     fn selectors() {
-        let (key, object) = (Key::new("", "", "", ""), r#"{"metadata": {"labels": {"team": "a", "tier": ""}}}"#);
-        let matches = |text: &str| Selector::parse(text, "").ok().map(|selector| selector.matches(&key, object));
+        let (key, object) =
+            (Key::new("", "", "", ""), r#"{"metadata": {"labels": {"team": "a", "tier": ""}}}"#);
+        let matches = |text: &str| {
+            Selector::parse(text, "").ok().map(|selector| selector.matches(&key, object))
+        };
         for text in [
             "",
             "team",

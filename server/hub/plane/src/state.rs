@@ -25,7 +25,8 @@ pub(crate) struct State {
     pub(crate) kinds: HashMap<String, Arc<Versions>>,
     /// Objects that the built-in controllers have to reconcile.
     pub(crate) queue: VecDeque<Key>,
-    /// Objects that finalizers hold and kinds that are missing, with the objects that wait for them.
+    /// Objects that finalizers hold and kinds that are missing, with the objects that wait for
+    /// them.
     pub(crate) waiting: HashMap<Key, BTreeSet<Key>>,
     pub(crate) snapshots: VecDeque<Arc<Snapshot>>,
 }
@@ -49,8 +50,11 @@ impl State {
 
     /// Sets the fields that the control plane gives to a new object.
     pub(crate) fn initialize(&self, key: &Key, object: &mut Value) {
-        let Some(kind) = self.kinds.get(&key.table).map(|versions| &versions.storage) else { return };
-        let has_path = matches!(&*key.table, table::EXPORTS | table::BINDINGS | table::WORKSPACE_TYPES);
+        let Some(kind) = self.kinds.get(&key.table).map(|versions| &versions.storage) else {
+            return;
+        };
+        let has_path =
+            matches!(&*key.table, table::EXPORTS | table::BINDINGS | table::WORKSPACE_TYPES);
         let path = has_path.then(|| self.workspace(&key.cluster)["path"].take());
         let metadata = json!({
             "name": key.name,
@@ -71,7 +75,8 @@ impl State {
         }
     }
 
-    /// Writes an object unless it is unchanged, and returns it. A deleted object without finalizers is removed instead.
+    /// Writes an object unless it is unchanged, and returns it. A deleted object without finalizers
+    /// is removed instead.
     pub(crate) fn commit(&mut self, key: &Key, mut new: Value) -> Value {
         let old = self.store.get(key);
         if old == new {
@@ -109,11 +114,17 @@ impl State {
 
     /// Deletes all objects below some prefixes, and returns the finalizers of those that remain.
     ///
-    /// `waiting` is reconciled again when one remaining object is gone. That object is picked at random, by its uid, so that
-    /// half of the others are gone by then on average and the total work stays linear.
-    pub(crate) fn clear(&mut self, prefixes: impl Iterator<Item = Key>, waiting: &Key) -> Vec<Value> {
+    /// `waiting` is reconciled again when one remaining object is gone. That object is picked at
+    /// random, by its uid, so that half of the others are gone by then on average and the total
+    /// work stays linear.
+    pub(crate) fn clear(
+        &mut self,
+        prefixes: impl Iterator<Item = Key>,
+        waiting: &Key,
+    ) -> Vec<Value> {
         let keys: Vec<Key> = prefixes.flat_map(|prefix| self.store.keys_below(prefix)).collect();
-        let mut rest: Vec<(Value, Key)> = keys.into_iter().map(|key| (self.delete(&key), key)).collect();
+        let mut rest: Vec<(Value, Key)> =
+            keys.into_iter().map(|key| (self.delete(&key), key)).collect();
         rest.retain(|(_, key)| self.store.has(key));
         if let Some((_, key)) = rest.iter().max_by_key(|(object, _)| uid(object)) {
             self.waiting.entry(key.clone()).or_default().insert(waiting.clone());
@@ -121,7 +132,8 @@ impl State {
         rest.iter().flat_map(|(object, _)| finalizers(object)).cloned().collect()
     }
 
-    /// Removes the references to an owner that is gone, and deletes the objects that have no other owner.
+    /// Removes the references to an owner that is gone, and deletes the objects that have no other
+    /// owner.
     pub(crate) fn release_dependents(&mut self, prefix: &Key) {
         for token in self.store.keys_below(Key::new(table::TOKENS, &prefix.cluster, "", "")) {
             self.index(&token, &Value::Null);
@@ -147,12 +159,22 @@ impl State {
             // An owner of an unknown kind may exist.
             self.tables(&key.cluster).iter().any(|table| {
                 let kind = self.kinds.get(table).map(|versions| &versions.storage);
-                kind.filter(|kind| kind.group == group && owner["kind"] == kind.name()).is_some_and(|kind| {
-                    let namespace = if kind.is_namespaced { key.namespace.as_str() } else { "" };
-                    let found = self.store.get(&Key::new(table, &key.cluster, namespace, owner["name"].text()));
-                    // Kubernetes never collects a cluster-scoped object with a namespaced owner.
-                    (!kind.is_namespaced || !namespace.is_empty()) && owner["uid"] != uid(&found)
-                })
+                kind.filter(|kind| kind.group == group && owner["kind"] == kind.name()).is_some_and(
+                    |kind| {
+                        let namespace =
+                            if kind.is_namespaced { key.namespace.as_str() } else { "" };
+                        let found = self.store.get(&Key::new(
+                            table,
+                            &key.cluster,
+                            namespace,
+                            owner["name"].text(),
+                        ));
+                        // Kubernetes never collects a cluster-scoped object with a namespaced
+                        // owner.
+                        (!kind.is_namespaced || !namespace.is_empty())
+                            && owner["uid"] != uid(&found)
+                    },
+                )
             })
         };
         let owners = object["metadata"]["ownerReferences"].items();
@@ -160,7 +182,8 @@ impl State {
     }
 
     fn index_owners(&mut self, object: &Value, entry: &Value) {
-        let owners = object["metadata"]["ownerReferences"].items().iter().map(|owner| &owner["uid"]);
+        let owners =
+            object["metadata"]["ownerReferences"].items().iter().map(|owner| &owner["uid"]);
         let account = &object["metadata"]["annotations"][ACCOUNT_UID];
         for owner in owners.chain([account]).filter_map(Value::as_str) {
             self.index(&Key::new(table::DEPENDENTS, owner, "", uid(object)), entry);
@@ -209,11 +232,14 @@ pub(crate) fn now() -> String {
 
 /// Hexadecimal digits for names, ids and tokens.
 pub(crate) fn random_text(length: usize) -> String {
-    let digits = std::iter::repeat_with(|| Uuid::new_v4().simple().to_string().into_bytes()).flatten();
+    let digits =
+        std::iter::repeat_with(|| Uuid::new_v4().simple().to_string().into_bytes()).flatten();
     digits.take(length).map(char::from).collect()
 }
 
 /// The members whose changes start a new generation.
 fn content(object: &Value) -> impl Iterator<Item = (&String, &Value)> {
-    object.members().filter(|(name, _)| !matches!(name.as_str(), "apiVersion" | "metadata" | "status"))
+    object
+        .members()
+        .filter(|(name, _)| !matches!(name.as_str(), "apiVersion" | "metadata" | "status"))
 }

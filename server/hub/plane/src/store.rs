@@ -1,6 +1,8 @@
-//! One ordered map with all objects as JSON text, which takes a fraction of the memory of parsed values.
+//! One ordered map with all objects as JSON text, which takes a fraction of the memory of parsed
+//! values.
 //!
-//! The optional data file has one line with all changes of each request, so a crash never leaves half of a request.
+//! The optional data file has one line with all changes of each request, so a crash never leaves
+//! half of a request.
 
 use serde::{Deserialize, Serialize};
 use serde_json::Value;
@@ -11,7 +13,8 @@ use std::os::unix::fs::OpenOptionsExt as _;
 use std::path::Path;
 use std::sync::Arc;
 
-/// The place of an object. A key whose last parts are empty is a prefix, and stands for all objects below it.
+/// The place of an object. A key whose last parts are empty is a prefix, and stands for all objects
+/// below it.
 #[derive(Debug, Clone, PartialEq, Eq, PartialOrd, Ord, Hash, Serialize, Deserialize)]
 pub(crate) struct Key {
     pub(crate) table: String,
@@ -30,11 +33,20 @@ pub(crate) struct Store {
 
 impl Key {
     pub(crate) fn new(table: &str, cluster: &str, namespace: &str, name: &str) -> Self {
-        Self { table: table.into(), cluster: cluster.into(), namespace: namespace.into(), name: name.into() }
+        Self {
+            table: table.into(),
+            cluster: cluster.into(),
+            namespace: namespace.into(),
+            name: name.into(),
+        }
     }
 
     pub(crate) fn contains(&self, other: &Self) -> bool {
-        let parts = [(&self.cluster, &other.cluster), (&self.namespace, &other.namespace), (&self.name, &other.name)];
+        let parts = [
+            (&self.cluster, &other.cluster),
+            (&self.namespace, &other.namespace),
+            (&self.name, &other.name),
+        ];
         self.table == other.table && parts.iter().all(|(own, other)| own.is_empty() || own == other)
     }
 }
@@ -47,20 +59,23 @@ impl Store {
         let mut text = Vec::new();
         old.read_to_end(&mut text)?;
         // The last line is incomplete if the process was killed while it wrote.
-        for line in text.split_inclusive(|byte| *byte == b'\n').filter(|line| line.ends_with(b"\n")) {
+        for line in text.split_inclusive(|byte| *byte == b'\n').filter(|line| line.ends_with(b"\n"))
+        {
             for (key, object) in serde_json::from_slice::<Vec<(Key, _)>>(line)? {
                 store.replace(&key, object);
             }
         }
         let new = path.with_added_extension("new");
         store.file.insert(open_locked(&new)?).set_len(0)?;
-        store.pending = store.objects.iter().map(|(key, text)| (key.clone(), Some(text.clone()))).collect();
+        store.pending =
+            store.objects.iter().map(|(key, text)| (key.clone(), Some(text.clone()))).collect();
         store.flush()?;
         std::fs::rename(new, path)?;
         Ok(store)
     }
 
-    /// Appends the changes since the last call to the file. If this fails, the next call tries again.
+    /// Appends the changes since the last call to the file. If this fails, the next call tries
+    /// again.
     pub(crate) fn flush(&mut self) -> io::Result<()> {
         if let Some(file) = self.file.as_mut().filter(|_| !self.pending.is_empty()) {
             let length = file.metadata()?.len();

@@ -1,9 +1,10 @@
 //! Names of the tables in the store.
 //!
-//! A built-in kind has its id as table, the kind of a `CustomResourceDefinition` has `ID@WORKSPACE`, and an exported kind has
-//! `ID:IDENTITY` in the workspaces of all tenants.
+//! A built-in kind has its id as table, the kind of a `CustomResourceDefinition` has
+//! `ID@WORKSPACE`, and an exported kind has `ID:IDENTITY` in the workspaces of all tenants.
 //!
-//! Tables that begin with `#` are indexes, which no request can reach. Their comments list the other three parts of a key.
+//! Tables that begin with `#` are indexes, which no request can reach. Their comments list the
+//! other three parts of a key.
 
 pub(crate) const ACCOUNTS: &str = "serviceaccounts";
 pub(crate) const BINDINGS: &str = "apibindings.apis.kcp.io";
@@ -20,13 +21,16 @@ pub(crate) const SLICES: &str = "apiexportendpointslices.apis.kcp.io";
 pub(crate) const WORKSPACES: &str = "workspaces.tenancy.kcp.io";
 pub(crate) const WORKSPACE_TYPES: &str = "workspacetypes.tenancy.kcp.io";
 
-/// (id or path of a workspace, "", "") to its `id`, its `path`, and whether it `hasTenancy` and thus can have children.
+/// (id or path of a workspace, "", "") to its `id`, its `path`, and whether it `hasTenancy` and
+/// thus can have children.
 pub(crate) const CLUSTERS: &str = "#clusters";
 /// (uid of an owner, "", uid of a dependent) to the key of the dependent.
 pub(crate) const DEPENDENTS: &str = "#dependents";
-/// (workspace, export, table) to a copy of the schema, with which tenants keep their objects when the export is deleted.
+/// (workspace, export, table) to a copy of the schema, with which tenants keep their objects when
+/// the export is deleted.
 pub(crate) const EXPORTED: &str = "#exported";
-/// (workspace, "", id of a kind) to its `table`, the uid of the definition or binding as `source`, and `isTerminating`.
+/// (workspace, "", id of a kind) to its `table`, the uid of the definition or binding as `source`,
+/// and `isTerminating`.
 pub(crate) const SERVED: &str = "#served";
 /// (workspace and name of an export, tenant, binding) to the accepted claims by table.
 pub(crate) const TENANTS: &str = "#tenants";

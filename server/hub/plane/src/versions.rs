@@ -1,7 +1,7 @@
 //! The versions of a kind, with the conversion strategy `None`.
 //!
-//! Objects are stored in the storage version. A conversion changes `apiVersion`, and drops the fields that the target
-//! version does not declare.
+//! Objects are stored in the storage version. A conversion changes `apiVersion`, and drops the
+//! fields that the target version does not declare.
 
 use crate::failure::{Failure, cause};
 use crate::json::ValueExt as _;
@@ -18,13 +18,16 @@ pub(crate) struct Versions {
 }
 
 impl Versions {
-    /// Reads the `spec` of a `CustomResourceDefinition` or an `APIResourceSchema`. The error is a [`cause`].
+    /// Reads the `spec` of a `CustomResourceDefinition` or an `APIResourceSchema`. The error is a
+    /// [`cause`].
     pub(crate) fn parse(spec: &Value) -> Result<Self, Value> {
-        let all = (0..spec["versions"].items().len()).map(|index| Kind::parse(spec, index).map(Arc::new));
+        let all =
+            (0..spec["versions"].items().len()).map(|index| Kind::parse(spec, index).map(Arc::new));
         let all: Vec<_> = all.collect::<Result<_, _>>()?;
         let name = storage_version(spec).text();
         let storage = all.iter().find(|kind| kind.version == name).cloned();
-        let storage = storage.ok_or_else(|| cause("Required", "spec.versions", "must have a version"))?;
+        let storage =
+            storage.ok_or_else(|| cause("Required", "spec.versions", "must have a version"))?;
         Ok(Self { storage, all, spec: spec.clone() })
     }
 
@@ -32,16 +35,19 @@ impl Versions {
         self.all.iter().filter(|kind| kind.is_served)
     }
 
-    /// Converts a stored object for a client. It gets the defaults of the version that it was stored in.
+    /// Converts a stored object for a client. It gets the defaults of the version that it was
+    /// stored in.
     pub(crate) fn present(&self, mut object: Value, target: &Kind) -> Result<Value, Failure> {
         if BUILT_IN.contains_key(&target.id()) {
             return Ok(object);
         }
         let version = object["apiVersion"].text();
-        let stored = self.all.iter().find(|kind| kind.api_version() == version).ok_or_else(|| {
-            let message = format!("an object is stored as {version}, which the schema no longer has");
-            Failure::new(500, "InternalError", &message)
-        })?;
+        let stored =
+            self.all.iter().find(|kind| kind.api_version() == version).ok_or_else(|| {
+                let message =
+                    format!("an object is stored as {version}, which the schema no longer has");
+                Failure::new(500, "InternalError", &message)
+            })?;
         stored.schema.normalize(&mut object);
         Ok(convert(object, target))
     }

@@ -1,7 +1,8 @@
 //! Sends changes to clients as they happen.
 //!
-//! A watch first gets the changes that it has missed from a log, and then new ones from a channel. A change is only sent to
-//! the channels of its table and workspace, so watches elsewhere do not add to the cost of a write.
+//! A watch first gets the changes that it has missed from a log, and then new ones from a channel.
+//! A change is only sent to the channels of its table and workspace, so watches elsewhere do not
+//! add to the cost of a write.
 
 use crate::failure::Failure;
 use crate::json::ValueExt as _;
@@ -60,7 +61,12 @@ struct Watch {
 impl Changes {
     /// Versions start at the time in microseconds, so those of an earlier process count as too old.
     pub(crate) fn new() -> Self {
-        let version = SystemTime::UNIX_EPOCH.elapsed().unwrap_or_default().as_micros().try_into().unwrap_or_default();
+        let version = SystemTime::UNIX_EPOCH
+            .elapsed()
+            .unwrap_or_default()
+            .as_micros()
+            .try_into()
+            .unwrap_or_default();
         Self { version, forgotten: version, ..Self::default() }
     }
 
@@ -102,13 +108,28 @@ impl Changes {
     }
 }
 
-pub(crate) fn start(shared: Shared, state: &mut State, scope: Scope, options: &Options) -> Response {
-    let from = options.resource_version.parse().ok().filter(|version| *version > 0 && !options.send_initial_events);
+pub(crate) fn start(
+    shared: Shared,
+    state: &mut State,
+    scope: Scope,
+    options: &Options,
+) -> Response {
+    let from = options
+        .resource_version
+        .parse()
+        .ok()
+        .filter(|version| *version > 0 && !options.send_initial_events);
     let mut past: Vec<String> = match from.map(|version| state.changes.after(version)) {
-        None => state.selected(&scope).map(|(_, text)| object_line("ADDED", &scope, text)).collect(),
+        None => {
+            state.selected(&scope).map(|(_, text)| object_line("ADDED", &scope, text)).collect()
+        }
         Some(Some(changes)) => changes.filter_map(|change| event(state, &scope, change)).collect(),
         Some(None) => {
-            return (JSON, line("ERROR", Failure::new(410, "Expired", "too old resource version").0)).into_response();
+            return (
+                JSON,
+                line("ERROR", Failure::new(410, "Expired", "too old resource version").0),
+            )
+                .into_response();
         }
     };
     if options.send_initial_events {
@@ -119,8 +140,10 @@ pub(crate) fn start(shared: Shared, state: &mut State, scope: Scope, options: &O
     let changes = state.changes.subscribe(&scope.key);
     let end = Instant::now() + Duration::from_secs(options.timeout_seconds.unwrap_or(1800).into());
     let wants_bookmark = options.allow_watch_bookmarks && !options.send_initial_events;
-    let lines = stream::unfold(Watch { shared, scope, changes, end, wants_bookmark }, Watch::next_line);
-    (JSON, Body::from_stream(stream::iter(past).chain(lines).map(Ok::<_, Infallible>))).into_response()
+    let lines =
+        stream::unfold(Watch { shared, scope, changes, end, wants_bookmark }, Watch::next_line);
+    (JSON, Body::from_stream(stream::iter(past).chain(lines).map(Ok::<_, Infallible>)))
+        .into_response()
 }
 
 impl Watch {
@@ -154,11 +177,16 @@ fn event(state: &State, scope: &Scope, change: &Change) -> Option<String> {
 fn bookmark(state: &State, scope: &Scope, annotations: Value) -> String {
     let mut metadata = json!({"resourceVersion": state.changes.version.to_string()});
     metadata.set("annotations", annotations);
-    line("BOOKMARK", json!({"apiVersion": scope.kind.api_version(), "kind": scope.kind.name(), "metadata": metadata}))
+    line(
+        "BOOKMARK",
+        json!({"apiVersion": scope.kind.api_version(), "kind": scope.kind.name(), "metadata": metadata}),
+    )
 }
 
 fn object_line(kind: &str, scope: &Scope, text: &str) -> String {
-    scope.present(parse(text)).map_or_else(|failure| line("ERROR", failure.0), |object| line(kind, object))
+    scope
+        .present(parse(text))
+        .map_or_else(|failure| line("ERROR", failure.0), |object| line(kind, object))
 }
 
 fn line(kind: &str, object: impl Display) -> String {

@@ -21,15 +21,24 @@ use serde_json::{Value, json};
 pub(crate) const APPLY: &str = "application/apply-patch+yaml";
 
 impl State {
-    pub(crate) fn write(&mut self, mut scope: Scope, mut request: Request) -> Result<Response, Failure> {
+    pub(crate) fn write(
+        &mut self,
+        mut scope: Scope,
+        mut request: Request,
+    ) -> Result<Response, Failure> {
         let is_apply = request.verb == "patch" && request.content_type == APPLY;
         let mut old = Value::Null;
         if request.verb == "create" {
             scope.key.name = new_name(&request.body["metadata"]);
             request.address.name.clone_from(&scope.key.name);
-        } else if is_apply && request.address.subresource.is_empty() && !self.store.has(&scope.key) {
+        } else if is_apply && request.address.subresource.is_empty() && !self.store.has(&scope.key)
+        {
             if !request.body["metadata"]["uid"].text().is_empty() {
-                return Err(request.address.failure(409, "Conflict", "has a uid, and no existing object was found"));
+                return Err(request.address.failure(
+                    409,
+                    "Conflict",
+                    "has a uid, and no existing object was found",
+                ));
             }
             scope = self.scope(&request, "create")?;
         } else {
@@ -63,30 +72,42 @@ impl State {
         if old.is_null() {
             self.initialize(&scope.key, &mut new);
         }
-        let new = if request.options.dry_run.is_some() { new } else { self.commit(&scope.key, new) };
+        let new =
+            if request.options.dry_run.is_some() { new } else { self.commit(&scope.key, new) };
         let code = if old.is_null() { StatusCode::CREATED } else { StatusCode::OK };
         let warnings = warnings.iter().map(|warning| ("warning", format!("299 - {warning:?}")));
         Ok((code, AppendHeaders(warnings), Json(scope.present(new)?)).into_response())
     }
 
-    pub(crate) fn delete_one(&mut self, scope: &Scope, request: &Request) -> Result<Value, Failure> {
+    pub(crate) fn delete_one(
+        &mut self,
+        scope: &Scope,
+        request: &Request,
+    ) -> Result<Value, Failure> {
         let old = self.find(scope)?;
         check_preconditions(&request.address, &request.body["preconditions"], &old)
             .map_err(|failure| failure.details(&json!({"kind": scope.kind.name()})))?;
         if scope.key.table == table::NAMESPACES && scope.key.name == "default" {
             return Err(request.address.forbidden("this namespace may not be deleted"));
         }
-        let object = if is_dry_deletion(request) { old } else { scope.present(self.delete(&scope.key))? };
+        let object =
+            if is_dry_deletion(request) { old } else { scope.present(self.delete(&scope.key))? };
         if self.store.has(&scope.key) {
             return Ok(object);
         }
         let mut details = request.address.details();
         details["uid"] = uid(&object).into();
-        Ok(json!({"kind": "Status", "apiVersion": "v1", "metadata": {}, "status": "Success", "details": details}))
+        Ok(
+            json!({"kind": "Status", "apiVersion": "v1", "metadata": {}, "status": "Success", "details": details}),
+        )
     }
 
     /// Deletes the objects of a list, and returns the list.
-    pub(crate) fn delete_selected(&mut self, scope: &Scope, request: &Request) -> Result<Value, Failure> {
+    pub(crate) fn delete_selected(
+        &mut self,
+        scope: &Scope,
+        request: &Request,
+    ) -> Result<Value, Failure> {
         let list = self.list(scope, &Options::default())?;
         let keys: Vec<Key> = self.selected(scope).map(|(key, _)| key.clone()).collect();
         for key in keys.iter().filter(|_| !is_dry_deletion(request)) {
@@ -119,32 +140,46 @@ fn encode_strings(secret: &mut Value) {
 fn check_body(kind: &Kind, Request { address, body, verb, .. }: &Request) -> Result<(), Failure> {
     for (field, expected) in [("apiVersion", &*kind.api_version()), ("kind", kind.name())] {
         if body[field] != expected {
-            return Err(
-                address.invalid(body["kind"].text(), &[cause("Invalid", field, &format!("must be {expected}"))])
-            );
+            return Err(address.invalid(
+                body["kind"].text(),
+                &[cause("Invalid", field, &format!("must be {expected}"))],
+            ));
         }
     }
     let namespace = body["metadata"]["namespace"].text();
     if kind.is_namespaced && !namespace.is_empty() && namespace != address.namespace {
-        return Err(Failure::bad_request("the namespace of the object does not match the namespace in the URL"));
+        return Err(Failure::bad_request(
+            "the namespace of the object does not match the namespace in the URL",
+        ));
     }
     if *verb == "create" && !body["metadata"]["resourceVersion"].text().is_empty() {
-        return Err(Failure::new(500, "InternalError", "resourceVersion should not be set on objects to be created"));
+        return Err(Failure::new(
+            500,
+            "InternalError",
+            "resourceVersion should not be set on objects to be created",
+        ));
     }
     if *verb == "update" && body["metadata"]["name"] != address.name {
-        return Err(Failure::bad_request("the name of the object does not match the name in the URL"));
+        return Err(Failure::bad_request(
+            "the name of the object does not match the name in the URL",
+        ));
     }
-    if *verb == "update" && kind.is_custom && body["metadata"]["resourceVersion"].text().is_empty() {
+    if *verb == "update" && kind.is_custom && body["metadata"]["resourceVersion"].text().is_empty()
+    {
         let cause = cause("Invalid", "metadata.resourceVersion", "must be specified for an update");
         return Err(address.invalid(kind.plural(), &[cause]));
     }
     Ok(())
 }
 
-/// An apply with unknown fields fails whatever `fieldValidation` specifies, and Kubernetes reports it as its own error.
+/// An apply with unknown fields fails whatever `fieldValidation` specifies, and Kubernetes reports
+/// it as its own error.
 fn check_declared(kind: &Kind, applied: &Value) -> Result<(), Failure> {
     let unknown = kind.schema.prune(&mut applied.clone());
-    let message = format!("failed to create typed patch object: field not declared in schema: {}", unknown.join(", "));
+    let message = format!(
+        "failed to create typed patch object: field not declared in schema: {}",
+        unknown.join(", ")
+    );
     if unknown.is_empty() { Ok(()) } else { Err(Failure::new(500, "", &message)) }
 }
 
@@ -157,15 +192,22 @@ fn check_target(
 ) -> Result<(), Failure> {
     check_preconditions(address, &json!({"resourceVersion": metadata["resourceVersion"]}), old)?;
     check_preconditions(address, metadata, old).map_err(|conflict| match *verb {
-        "patch" => address.invalid(kind.name(), &[cause("Invalid", "metadata.uid", "field is immutable")]),
+        "patch" => {
+            address.invalid(kind.name(), &[cause("Invalid", "metadata.uid", "field is immutable")])
+        }
         _ => conflict,
     })
 }
 
 fn check_preconditions(address: &Address, expected: &Value, old: &Value) -> Result<(), Failure> {
-    let differs = |name: &str| !expected[name].text().is_empty() && expected[name] != old["metadata"][name];
+    let differs =
+        |name: &str| !expected[name].text().is_empty() && expected[name] != old["metadata"][name];
     if !old.is_null() && (differs("uid") || differs("resourceVersion")) {
-        return Err(address.failure(409, "Conflict", "has been modified; apply your changes to the latest version"));
+        return Err(address.failure(
+            409,
+            "Conflict",
+            "has been modified; apply your changes to the latest version",
+        ));
     }
     Ok(())
 }

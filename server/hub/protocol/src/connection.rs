@@ -1,8 +1,9 @@
 //! Sends requests with the present content of a kubeconfig.
 //!
-//! No task watches the file. It is read again before its content is used, at most once per [`CHECK_INTERVAL`], and at once
-//! when a request fails in a way that other credentials could fix. Each read starts from the path, so it makes no
-//! difference whether the file was overwritten, renamed, or swapped by a symbolic link as in a pod.
+//! No task watches the file. It is read again before its content is used, at most once per
+//! [`CHECK_INTERVAL`], and at once when a request fails in a way that other credentials could fix.
+//! Each read starts from the path, so it makes no difference whether the file was overwritten,
+//! renamed, or swapped by a symbolic link as in a pod.
 
 use crate::errors::{invalid_uri, is_tls_failure};
 use crate::kubeconfig::{InvalidKubeconfig, has_credentials, is_same_access, read_kubeconfig};
@@ -71,7 +72,8 @@ impl Connection {
     pub(crate) fn client(self: &Arc<Self>, target: Target, prefix: String) -> Client {
         let (connection, pace) = (self.clone(), WatchPace::default());
         let service = tower::service_fn(move |request: Request<Body>| {
-            let (connection, target, request) = (connection.clone(), target.clone(), with_prefix(request, &prefix));
+            let (connection, target, request) =
+                (connection.clone(), target.clone(), with_prefix(request, &prefix));
             let pace = pace.clone();
             async move {
                 let request = request?;
@@ -85,16 +87,30 @@ impl Connection {
     }
 
     fn new(file: Option<PathBuf>, clients: Clients) -> Self {
-        Self { file, state: Mutex::new(State { clients: Arc::new(clients), checked: Instant::now(), fault: None }) }
+        Self {
+            file,
+            state: Mutex::new(State {
+                clients: Arc::new(clients),
+                checked: Instant::now(),
+                fault: None,
+            }),
+        }
     }
 
-    /// Repeats the request once, if it failed because of credentials that have been replaced in the meantime.
-    async fn send(&self, target: &Target, request: Request<Body>) -> Result<Response<Body>, kube::Error> {
+    /// Repeats the request once, if it failed because of credentials that have been replaced in the
+    /// meantime.
+    async fn send(
+        &self,
+        target: &Target,
+        request: Request<Body>,
+    ) -> Result<Response<Body>, kube::Error> {
         let (clients, copy) = (self.present(), copy_request(&request));
         let is_read = request.method() == Method::GET;
         let result = clients.send(target, request).await;
         let may_be_outdated = match &result {
-            Ok(response) => response.status() == StatusCode::UNAUTHORIZED && *target != Target::Anonymous,
+            Ok(response) => {
+                response.status() == StatusCode::UNAUTHORIZED && *target != Target::Anonymous
+            }
             // After another failure, a write may have taken effect.
             Err(error) => is_read || is_tls_failure(error),
         };
@@ -110,7 +126,8 @@ impl Connection {
     fn not_older_than(&self, age: Duration) -> Arc<Clients> {
         let mut state = lock(&self.state);
         // New clients need a runtime.
-        let is_due = state.checked.elapsed() >= age && tokio::runtime::Handle::try_current().is_ok();
+        let is_due =
+            state.checked.elapsed() >= age && tokio::runtime::Handle::try_current().is_ok();
         if let Some(file) = self.file.as_deref().filter(|_| is_due) {
             let fault = state.follow(file).err();
             if let Some(error) = fault.as_ref().filter(|_| fault != state.fault) {
@@ -134,7 +151,9 @@ impl State {
         }
         let clients = Clients::for_file(file, config)?;
         // After a new token, endpoints must not be reached in another way until the next response.
-        clients.is_hub.store(self.clients.is_hub() && clients.url() == self.clients.url(), Ordering::Relaxed);
+        clients
+            .is_hub
+            .store(self.clients.is_hub() && clients.url() == self.clients.url(), Ordering::Relaxed);
         self.clients = Arc::new(clients);
         tracing::info!(file = %file.display(), "the kubeconfig has changed, and is used from now on");
         Ok(())
@@ -164,18 +183,28 @@ impl Clients {
             // The error itself can contain the output of a credential plugin.
             let fault = match error {
                 kube::Error::Auth(_) => "has a user whose credentials cannot be loaded",
-                kube::Error::InferKubeconfig(_) => "has an invalid certificate or key, or only one of them",
-                kube::Error::RustlsTls(_) => "has no usable certificate authority, or an invalid certificate or key",
+                kube::Error::InferKubeconfig(_) => {
+                    "has an invalid certificate or key, or only one of them"
+                }
+                kube::Error::RustlsTls(_) => {
+                    "has no usable certificate authority, or an invalid certificate or key"
+                }
                 _ => "has a `server` or `proxy-url` that is not supported",
             };
             InvalidKubeconfig::new(file, fault)
         })
     }
 
-    async fn send(&self, target: &Target, request: Request<Body>) -> Result<Response<Body>, kube::Error> {
+    async fn send(
+        &self,
+        target: &Target,
+        request: Request<Body>,
+    ) -> Result<Response<Body>, kube::Error> {
         let client = self.client(target)?;
         let response = tokio::time::timeout(TIMEOUT, client.send(request)).await;
-        let silence = |_| kube::Error::Service(format!("no response within {} seconds", TIMEOUT.as_secs()).into());
+        let silence = |_| {
+            kube::Error::Service(format!("no response within {} seconds", TIMEOUT.as_secs()).into())
+        };
         let response = response.map_err(silence)??;
         if *target == Target::Server && response.headers().contains_key(PASS_THROUGH) {
             self.is_hub.store(true, Ordering::Relaxed);
@@ -197,7 +226,9 @@ impl Clients {
             Target::Shard(origin) => {
                 let shard = origin.parse().map_err(invalid_uri)?;
                 if !is_as_safe(&shard, &config.cluster_url) {
-                    let text = format!("the endpoint at {origin} does not use TLS, so it gets no credentials");
+                    let text = format!(
+                        "the endpoint at {origin} does not use TLS, so it gets no credentials"
+                    );
                     return Err(kube::Error::Service(text.into()));
                 }
                 (config.cluster_url, config.tls_server_name) = (shard, None);
@@ -276,7 +307,11 @@ mod tests {
             ("http://kcp.example", "https://kcp.example", false),
             ("ftp://kcp.example", "http://kcp.example", false),
         ] {
-            assert_eq!(is_as_safe(&shard.parse().unwrap(), &server.parse().unwrap()), expected, "{shard} {server}");
+            assert_eq!(
+                is_as_safe(&shard.parse().unwrap(), &server.parse().unwrap()),
+                expected,
+                "{shard} {server}"
+            );
         }
     }
 }

@@ -15,7 +15,8 @@ use std::fmt::Debug;
 use std::path::Path;
 use std::sync::Arc;
 
-/// A kcp control plane. A workspace is a path below its URL, so that all of them share one pool of connections.
+/// A kcp control plane. A workspace is a path below its URL, so that all of them share one pool of
+/// connections.
 #[derive(Clone)]
 pub struct ControlPlane {
     pub(crate) connection: Arc<Connection>,
@@ -30,11 +31,13 @@ impl ControlPlane {
         Connection::fixed(config).map(Self::with_connection)
     }
 
-    /// Prepares clients that follow a kubeconfig file. This makes no request, but needs a Tokio runtime.
+    /// Prepares clients that follow a kubeconfig file. This makes no request, but needs a Tokio
+    /// runtime.
     ///
-    /// A replaced token, client certificate, authority or server takes effect within a second, also in clients that exist
-    /// already. A request that fails with 401 or in TLS is repeated once if the file has changed. While the file is missing
-    /// or incomplete, its former content stays in use.
+    /// A replaced token, client certificate, authority or server takes effect within a second, also
+    /// in clients that exist already. A request that fails with 401 or in TLS is repeated once if
+    /// the file has changed. While the file is missing or incomplete, its former content stays in
+    /// use.
     pub fn open(kubeconfig: &Path) -> Result<Self, InvalidKubeconfig> {
         Connection::following(kubeconfig).map(Self::with_connection)
     }
@@ -78,12 +81,13 @@ impl ControlPlane {
 
     /// Asks the server whether it is ready. A starting kcp responds to other requests before it is.
     pub async fn check_ready(&self) -> Result<(), kube::Error> {
-        let request = http::Request::get("/readyz").body(Vec::new()).map_err(kube::Error::HttpError)?;
+        let request =
+            http::Request::get("/readyz").body(Vec::new()).map_err(kube::Error::HttpError)?;
         self.connection.client(Target::Server, String::new()).request_text(request).await.map(drop)
     }
 
-    /// A client for the server as the kubeconfig names it now, with its workspace if it has one. This also fits a plain
-    /// Kubernetes cluster.
+    /// A client for the server as the kubeconfig names it now, with its workspace if it has one.
+    /// This also fits a plain Kubernetes cluster.
     pub fn client(&self) -> Client {
         let prefix = self.kubeconfig_workspace().map(|workspace| format!("/clusters/{workspace}"));
         self.connection.client(Target::Server, prefix.unwrap_or_default())
@@ -110,20 +114,38 @@ impl ControlPlane {
         Api::default_namespaced(self.workspace(workspace))
     }
 
-    /// A client for the objects of an export in one logical cluster, or in all that bind it if `cluster` is `*`.
+    /// A client for the objects of an export in one logical cluster, or in all that bind it if
+    /// `cluster` is `*`.
     ///
     /// The host of the endpoint is ignored, which is only right for a single shard. See
-    /// [`virtual_workspaces`](Self::virtual_workspaces) and [`follow_endpoints`](Self::follow_endpoints).
-    pub fn virtual_workspace(&self, endpoint: &Endpoint, cluster: &str) -> Result<Client, kube::Error> {
+    /// [`virtual_workspaces`](Self::virtual_workspaces) and
+    /// [`follow_endpoints`](Self::follow_endpoints).
+    pub fn virtual_workspace(
+        &self,
+        endpoint: &Endpoint,
+        cluster: &str,
+    ) -> Result<Client, kube::Error> {
         let url: http::Uri = endpoint.url.parse().map_err(invalid_uri)?;
-        Ok(self.connection.client(Target::Server, format!("{}/clusters/{cluster}", url.path().trim_end_matches('/'))))
+        Ok(self.connection.client(
+            Target::Server,
+            format!("{}/clusters/{cluster}", url.path().trim_end_matches('/')),
+        ))
     }
 
     /// Reads a path in a workspace with the token of another account.
-    pub async fn get_as(&self, token: &str, workspace: &str, path: &str) -> Result<String, kube::Error> {
-        let request = http::Request::get(path).header(http::header::AUTHORIZATION, format!("Bearer {token}"));
+    pub async fn get_as(
+        &self,
+        token: &str,
+        workspace: &str,
+        path: &str,
+    ) -> Result<String, kube::Error> {
+        let request =
+            http::Request::get(path).header(http::header::AUTHORIZATION, format!("Bearer {token}"));
         let request = request.body(Vec::new()).map_err(kube::Error::HttpError)?;
-        self.connection.client(Target::Anonymous, format!("/clusters/{workspace}")).request_text(request).await
+        self.connection
+            .client(Target::Anonymous, format!("/clusters/{workspace}"))
+            .request_text(request)
+            .await
     }
 }
 

@@ -39,7 +39,8 @@ pub struct WorkspaceStatus {
 impl Workspace {
     /// The id of the logical cluster, once the workspace can be used.
     pub fn ready_cluster(&self) -> Option<&str> {
-        let is_ready = self.status.as_ref().and_then(|status| status.phase.as_deref()) == Some("Ready");
+        let is_ready =
+            self.status.as_ref().and_then(|status| status.phase.as_deref()) == Some("Ready");
         self.spec.cluster.as_deref().filter(|_| is_ready)
     }
 }
@@ -70,31 +71,36 @@ impl APIResourceSchema {
         for version in &mut versions {
             version["schema"] = version.pointer_mut("/schema/openAPIV3Schema")?.take();
         }
-        // kcp ignores the conversion of a single version, which therefore must not change the name of the schema.
+        // kcp ignores the conversion of a single version, which therefore must not change the name
+        // of the schema.
         let conversion = part("conversion").filter(|_| versions.len() > 1);
-        let mut spec =
-            json!({ "group": part("group")?, "names": part("names")?, "scope": part("scope")?, "versions": versions });
+        let mut spec = json!({ "group": part("group")?, "names": part("names")?, "scope": part("scope")?, "versions": versions });
         if let Some(conversion) = conversion {
             spec["conversion"] = conversion.clone();
         }
         let mut schema = Self::new("", spec).with_defaults()?;
         schema.spec.sort_all_objects();
-        let digest = ring::digest::digest(&ring::digest::SHA256, schema.spec.to_string().as_bytes());
+        let digest =
+            ring::digest::digest(&ring::digest::SHA256, schema.spec.to_string().as_bytes());
         let digest = u32::from_be_bytes(*digest.as_ref().first_chunk()?);
-        schema.metadata.name = Some(format!("v{digest:08x}.{}", definition["metadata"]["name"].as_str()?));
+        schema.metadata.name =
+            Some(format!("v{digest:08x}.{}", definition["metadata"]["name"].as_str()?));
         let approval = definition["metadata"]["annotations"][API_APPROVAL].as_str();
-        schema.metadata.annotations = approval.map(|text| [(API_APPROVAL.to_owned(), text.to_owned())].into());
+        schema.metadata.annotations =
+            approval.map(|text| [(API_APPROVAL.to_owned(), text.to_owned())].into());
         Some(schema)
     }
 
-    /// Fills in what Kubernetes adds to a CustomResourceDefinition, but kcp requires of a schema: `names.singular`,
-    /// `names.listKind`, and the conversion `None` between several versions.
+    /// Fills in what Kubernetes adds to a CustomResourceDefinition, but kcp requires of a schema:
+    /// `names.singular`, `names.listKind`, and the conversion `None` between several versions.
     ///
     /// Returns `None` without `names.kind` or `versions`.
     pub fn with_defaults(mut self) -> Option<Self> {
         let is_missing = |value: &Value| value.is_null() || value == "";
         let kind = self.spec["names"]["kind"].as_str()?.to_owned();
-        for (name, default) in [("singular", kind.to_lowercase()), ("listKind", format!("{kind}List"))] {
+        for (name, default) in
+            [("singular", kind.to_lowercase()), ("listKind", format!("{kind}List"))]
+        {
             if is_missing(&self.spec["names"][name]) {
                 self.spec["names"][name] = default.into();
             }
@@ -127,7 +133,8 @@ custom_resource! {
 }
 
 impl APIExport {
-    /// Tells this export from others with the same kinds. kcp assigns it shortly after the creation.
+    /// Tells this export from others with the same kinds. kcp assigns it shortly after the
+    /// creation.
     pub fn identity_hash(&self) -> Option<&str> {
         self.status.as_ref()?["identityHash"].as_str().filter(|hash| !hash.is_empty())
     }
@@ -185,7 +192,11 @@ impl ClaimOrigin {
     /// Classifies a kind by its group and its plural name, as kcp 0.32 does.
     pub fn of(group: &str, resource: &str) -> Self {
         match (group, resource) {
-            ("", "configmaps" | "events" | "namespaces" | "resourcequotas" | "secrets" | "serviceaccounts")
+            (
+                "",
+                "configmaps" | "events" | "namespaces" | "resourcequotas" | "secrets"
+                | "serviceaccounts",
+            )
             | (
                 "admissionregistration.k8s.io",
                 "mutatingadmissionpolicies"
@@ -202,9 +213,10 @@ impl ClaimOrigin {
             | ("coordination.k8s.io", "leases")
             | ("core.kcp.io", "logicalclusters")
             | ("events.k8s.io", "events")
-            | ("rbac.authorization.k8s.io", "clusterrolebindings" | "clusterroles" | "rolebindings" | "roles") => {
-                Self::BuiltIn
-            }
+            | (
+                "rbac.authorization.k8s.io",
+                "clusterrolebindings" | "clusterroles" | "rolebindings" | "roles",
+            ) => Self::BuiltIn,
             ("authentication.k8s.io" | "authorization.k8s.io", _) => Self::Unclaimable,
             _ => Self::Export,
         }
@@ -249,7 +261,8 @@ pub struct Endpoint {
 
 #[derive(Debug, Clone, PartialEq, Serialize, Deserialize)]
 pub struct ExportReference {
-    /// The path of the exporting workspace, or the id of its logical cluster. Empty for the same workspace.
+    /// The path of the exporting workspace, or the id of its logical cluster. Empty for the same
+    /// workspace.
     #[serde(default, skip_serializing_if = "String::is_empty")]
     pub path: String,
     pub name: String,
@@ -325,7 +338,8 @@ mod tests {
         let version = json!({ "name": "v1", "served": true, "storage": true, "schema": { "openAPIV3Schema": { "type": "object" } } });
         let short = json!({ "kind": "Widget", "plural": "widgets" });
         let full = json!({ "kind": "Widget", "plural": "widgets", "singular": "widget", "listKind": "WidgetList" });
-        for (names, conversion) in [(&full, Value::Null), (&full, json!({ "strategy": "None" })), (&short, Value::Null)]
+        for (names, conversion) in
+            [(&full, Value::Null), (&full, json!({ "strategy": "None" })), (&short, Value::Null)]
         {
             let spec = json!({
                 "group": "example.com", "scope": "Cluster", "names": names, "versions": [version], "conversion": conversion,

@@ -9,7 +9,8 @@ use serde_json::{Value, json};
 use std::fmt;
 use std::path::{Path, PathBuf};
 
-/// A kubeconfig cannot be read or used. The text names the file and never quotes it, since it contains a token or a key.
+/// A kubeconfig cannot be read or used. The text names the file and never quotes it, since it
+/// contains a token or a key.
 #[derive(Debug, Clone, PartialEq, Eq)]
 pub struct InvalidKubeconfig {
     path: PathBuf,
@@ -30,10 +31,12 @@ impl fmt::Display for InvalidKubeconfig {
 
 impl std::error::Error for InvalidKubeconfig {}
 
-/// Reads the current context. The result refers to no other file, so that it shows every change of the credentials.
+/// Reads the current context. The result refers to no other file, so that it shows every change of
+/// the credentials.
 pub(crate) fn read_kubeconfig(path: &Path) -> Result<Config, InvalidKubeconfig> {
     let config = Kubeconfig::read_from(path).and_then(Config::try_from);
-    let mut config = config.map_err(|error| InvalidKubeconfig::new(path, describe_fault(&error)))?;
+    let mut config =
+        config.map_err(|error| InvalidKubeconfig::new(path, describe_fault(&error)))?;
     embed_files(&mut config.auth_info).map_err(|fault| InvalidKubeconfig::new(path, fault))?;
     Ok(config)
 }
@@ -63,11 +66,14 @@ pub(crate) fn has_credentials(config: &Config) -> bool {
 
 /// Content in the kubeconfig itself takes precedence over a file, as in kubectl.
 fn embed_files(user: &mut AuthInfo) -> Result<(), String> {
-    let read = |path: String| std::fs::read(&path).map_err(|error| unreadable(Path::new(&path), &error));
+    let read =
+        |path: String| std::fs::read(&path).map_err(|error| unreadable(Path::new(&path), &error));
     if let Some(path) = user.token_file.take().filter(|_| user.token.is_none()) {
         user.token = Some(String::from_utf8_lossy(&read(path)?).trim().into());
     }
-    if let Some(path) = user.client_certificate.take().filter(|_| user.client_certificate_data.is_none()) {
+    if let Some(path) =
+        user.client_certificate.take().filter(|_| user.client_certificate_data.is_none())
+    {
         user.client_certificate_data = Some(STANDARD.encode(read(path)?));
     }
     if let Some(path) = user.client_key.take().filter(|_| user.client_key_data.is_none()) {
@@ -81,7 +87,10 @@ fn describe_fault(error: &KubeconfigError) -> String {
     match error {
         KubeconfigError::ReadConfig(error, _) => format!("cannot be read: {error}"),
         KubeconfigError::Parse(error) => {
-            let line = error.location().map(|at| format!("; check line {}", at.line())).unwrap_or_default();
+            let line = error
+                .location()
+                .map(|at| format!("; check line {}", at.line()))
+                .unwrap_or_default();
             format!("is not a kubeconfig{line}")
         }
         KubeconfigError::CurrentContextNotSet | KubeconfigError::LoadContext(_) => {
@@ -89,9 +98,13 @@ fn describe_fault(error: &KubeconfigError) -> String {
         }
         KubeconfigError::LoadClusterOfContext(_)
         | KubeconfigError::MissingClusterUrl
-        | KubeconfigError::ParseClusterUrl(_) => "has no valid `server` for its current context".to_owned(),
+        | KubeconfigError::ParseClusterUrl(_) => {
+            "has no valid `server` for its current context".to_owned()
+        }
         KubeconfigError::ParseProxyUrl(_) => "has an invalid `proxy-url`".to_owned(),
-        KubeconfigError::LoadCertificateAuthority(LoadDataError::ReadFile(error, path)) => unreadable(path, error),
+        KubeconfigError::LoadCertificateAuthority(LoadDataError::ReadFile(error, path)) => {
+            unreadable(path, error)
+        }
         KubeconfigError::LoadCertificateAuthority(_) | KubeconfigError::ParseCertificates(_) => {
             "has an invalid certificate authority".to_owned()
         }

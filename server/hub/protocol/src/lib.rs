@@ -1,8 +1,9 @@
 //! The parts that a hub and its providers share, and that no contract generates.
 //!
-//! - [`ControlPlane`] gives kube-rs access to the workspaces of a [kcp](https://kcp.io), and [`kinds`] has the objects of
-//!   kcp that both sides use.
-//! - [`ControlPlane::follow_endpoints`] and [`watch_objects`] keep up with shards, restarts and expired watches.
+//! - [`ControlPlane`] gives kube-rs access to the workspaces of a [kcp](https://kcp.io), and
+//!   [`kinds`] has the objects of kcp that both sides use.
+//! - [`ControlPlane::follow_endpoints`] and [`watch_objects`] keep up with shards, restarts and
+//!   expired watches.
 //! - [`token`] signs and verifies the tokens with which the hub vouches for a user.
 //!
 //! ```

@@ -1,10 +1,12 @@
 //! Keeps a client from renewing its watches in a busy loop.
 //!
-//! While a workspace is inactive, kcp 0.32.3 accepts each watch across the workspaces of that shard and ends it at once.
-//! kube-rs takes this for a regular end, and sends the next request without a pause.
+//! While a workspace is inactive, kcp 0.32.3 accepts each watch across the workspaces of that shard
+//! and ends it at once. kube-rs takes this for a regular end, and sends the next request without a
+//! pause.
 //!
-//! Such a watch must not count as a failure: about every second request still delivers a pending event, whereas the
-//! list that follows a failure would not succeed until the workspace is active again.
+//! Such a watch must not count as a failure: about every second request still delivers a pending
+//! event, whereas the list that follows a failure would not succeed until the workspace is active
+//! again.
 
 use crate::connection::lock;
 use std::sync::{Arc, Mutex};

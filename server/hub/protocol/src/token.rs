@@ -1,8 +1,8 @@
 //! Short-lived tokens that name a user to a single provider.
 //!
-//! A provider never receives the token of a user, with which it could act as that user everywhere. It receives one of
-//! these instead. They are JSON Web Tokens with HS256, so that providers in other languages can verify them with any
-//! library.
+//! A provider never receives the token of a user, with which it could act as that user everywhere.
+//! It receives one of these instead. They are JSON Web Tokens with HS256, so that providers in
+//! other languages can verify them with any library.
 //!
 //! ```
 //! use counterpart_hub_protocol::token::{Claims, SigningKey};
@@ -21,7 +21,8 @@ use ring::rand::{SecureRandom, SystemRandom};
 use serde::{Deserialize, Serialize};
 use std::time::{Duration, UNIX_EPOCH};
 
-/// `{"alg":"HS256","typ":"JWT"}` and a dot. No other header is accepted, so a token cannot choose its algorithm.
+/// `{"alg":"HS256","typ":"JWT"}` and a dot. No other header is accepted, so a token cannot choose
+/// its algorithm.
 const HEADER: &str = "eyJhbGciOiJIUzI1NiIsInR5cCI6IkpXVCJ9.";
 
 /// The content of a token.
@@ -54,7 +55,12 @@ pub struct Tenant {
 impl Claims {
     /// Creates claims that are valid from now on.
     pub fn new(user: &str, provider: &str, tenant: Option<Tenant>, lifetime: Duration) -> Self {
-        Self { user: user.to_owned(), provider: provider.to_owned(), tenant, expires: now() + lifetime.as_secs() }
+        Self {
+            user: user.to_owned(),
+            provider: provider.to_owned(),
+            tenant,
+            expires: now() + lifetime.as_secs(),
+        }
     }
 }
 
@@ -68,7 +74,8 @@ impl SigningKey {
     }
 
     pub fn sign(&self, claims: &Claims) -> String {
-        let signed = format!("{HEADER}{}", URL_SAFE_NO_PAD.encode(serde_json::json!(claims).to_string()));
+        let signed =
+            format!("{HEADER}{}", URL_SAFE_NO_PAD.encode(serde_json::json!(claims).to_string()));
         format!("{signed}.{}", URL_SAFE_NO_PAD.encode(hmac::sign(&self.0, signed.as_bytes())))
     }
 
@@ -80,24 +87,32 @@ impl SigningKey {
         serde_json::from_slice(&claims).ok().filter(|claims: &Claims| now() < claims.expires)
     }
 
-    /// Encrypts something that the holder of a token has to carry but must not read. The result is base64url, and only
-    /// [opens](Self::open) together with the same token. Returns `None` if the system has no random numbers.
+    /// Encrypts something that the holder of a token has to carry but must not read. The result is
+    /// base64url, and only [opens](Self::open) together with the same token. Returns `None` if the
+    /// system has no random numbers.
     pub fn seal(&self, content: &[u8], token: &str) -> Option<String> {
         let (mut nonce, mut sealed) = ([0; NONCE_LEN], content.to_vec());
         SystemRandom::new().fill(&mut nonce).ok()?;
         self.cipher()?
-            .seal_in_place_append_tag(Nonce::assume_unique_for_key(nonce), Aad::from(token), &mut sealed)
+            .seal_in_place_append_tag(
+                Nonce::assume_unique_for_key(nonce),
+                Aad::from(token),
+                &mut sealed,
+            )
             .ok()?;
         sealed.extend(nonce);
         Some(URL_SAFE_NO_PAD.encode(sealed))
     }
 
-    /// Returns `None` if the text was changed, or [sealed](Self::seal) with another key or for another token.
+    /// Returns `None` if the text was changed, or [sealed](Self::seal) with another key or for
+    /// another token.
     pub fn open(&self, sealed: &str, token: &str) -> Option<Vec<u8>> {
         let mut bytes = URL_SAFE_NO_PAD.decode(sealed).ok()?;
         let (content, nonce) = bytes.split_last_chunk_mut::<NONCE_LEN>()?;
-        let content =
-            self.cipher()?.open_in_place(Nonce::assume_unique_for_key(*nonce), Aad::from(token), content).ok()?;
+        let content = self
+            .cipher()?
+            .open_in_place(Nonce::assume_unique_for_key(*nonce), Aad::from(token), content)
+            .ok()?;
         Some(content.to_vec())
     }
 
@@ -133,11 +148,18 @@ mod tests {
         assert_eq!(key.open(&sealed, "token").unwrap(), b"staff");
         assert_ne!(key.seal(b"staff", "token").unwrap(), sealed);
         assert!(!URL_SAFE_NO_PAD.decode(&sealed).unwrap().windows(5).any(|part| part == b"staff"));
-        assert_eq!((key.open(&sealed, "other"), SigningKey::new(b"other").open(&sealed, "token")), (None, None));
+        assert_eq!(
+            (key.open(&sealed, "other"), SigningKey::new(b"other").open(&sealed, "token")),
+            (None, None)
+        );
         for (index, character) in sealed.char_indices() {
             let mut changed = sealed.clone();
             changed.replace_range(index..=index, if character == 'A' { "B" } else { "A" });
-            assert_eq!((key.open(&changed, "token"), key.open(&sealed[..index], "token")), (None, None), "{index}");
+            assert_eq!(
+                (key.open(&changed, "token"), key.open(&sealed[..index], "token")),
+                (None, None),
+                "{index}"
+            );
         }
     }
 
@@ -150,9 +172,16 @@ mod tests {
         for (index, character) in token.char_indices() {
             let mut changed = token.clone();
             changed.replace_range(index..=index, if character == 'A' { "B" } else { "A" });
-            assert_eq!((key.verify(&changed), key.verify(&token[..index])), (None, None), "{index}");
+            assert_eq!(
+                (key.verify(&changed), key.verify(&token[..index])),
+                (None, None),
+                "{index}"
+            );
         }
         assert_eq!(SigningKey::new(b"other").verify(&token), None);
-        assert_eq!(key.verify(&key.sign(&Claims::new("ada", "quickstart", None, Duration::ZERO))), None);
+        assert_eq!(
+            key.verify(&key.sign(&Claims::new("ada", "quickstart", None, Duration::ZERO))),
+            None
+        );
     }
 }

@@ -9,25 +9,32 @@ use std::fmt::Debug;
 use std::time::Duration;
 use tokio::time::{Instant, sleep, timeout};
 
-/// Seconds after which the control plane ends a watch. kube-rs gives up on a connection that is silent for five more.
+/// Seconds after which the control plane ends a watch. kube-rs gives up on a connection that is
+/// silent for five more.
 const WATCH_SECONDS: u32 = 20;
 /// Maximum time for one page of a list, for which kube-rs has no limit.
 const PAGE_TIMEOUT: Duration = Duration::from_mins(1);
-/// The pause after a failure doubles up to [`LONGEST_PAUSE`], which is short because recovery waits for it.
+/// The pause after a failure doubles up to [`LONGEST_PAUSE`], which is short because recovery waits
+/// for it.
 const FIRST_PAUSE: Duration = Duration::from_millis(125);
 const LONGEST_PAUSE: Duration = Duration::from_secs(2);
 
-/// Settings for watches and controllers, with which a connection that has died silently is replaced within 25 seconds.
+/// Settings for watches and controllers, with which a connection that has died silently is replaced
+/// within 25 seconds.
 pub fn watch_config() -> Config {
     Config::default().timeout(WATCH_SECONDS)
 }
 
-/// Like kube's `watcher`, but begins with a new list after every error, after a pause of up to two seconds.
+/// Like kube's `watcher`, but begins with a new list after every error, after a pause of up to two
+/// seconds.
 ///
-/// `Event::InitDone` therefore tells that the watch works again, and a control plane that was restored from a backup
-/// leaves no stale objects behind. An expired watch (410) is routine, and is not reported as an error. The stream never
-/// ends.
-pub fn watch_objects<K>(api: Api<K>, config: Config) -> impl Stream<Item = Result<Event<K>, Error>> + Send
+/// `Event::InitDone` therefore tells that the watch works again, and a control plane that was
+/// restored from a backup leaves no stale objects behind. An expired watch (410) is routine, and is
+/// not reported as an error. The stream never ends.
+pub fn watch_objects<K>(
+    api: Api<K>,
+    config: Config,
+) -> impl Stream<Item = Result<Event<K>, Error>> + Send
 where
     K: Resource + Clone + Debug + DeserializeOwned + Send + 'static,
 {
@@ -56,7 +63,10 @@ impl<K: Resource + Clone + Debug + DeserializeOwned + Send + 'static> Watch<K> {
                 attempt
             } else {
                 sleep(self.pause).await;
-                Attempt { events: watcher(self.api.clone(), self.config.clone()).boxed(), listed: None }
+                Attempt {
+                    events: watcher(self.api.clone(), self.config.clone()).boxed(),
+                    listed: None,
+                }
             };
             let error = match attempt.next().await {
                 Ok(event) => {
@@ -66,7 +76,11 @@ impl<K: Resource + Clone + Debug + DeserializeOwned + Send + 'static> Watch<K> {
                 Err(error) => error,
             };
             let has_worked = attempt.listed.is_some_and(|listed| listed.elapsed() > LONGEST_PAUSE);
-            self.pause = if has_worked { FIRST_PAUSE } else { (self.pause * 2).clamp(FIRST_PAUSE, LONGEST_PAUSE) };
+            self.pause = if has_worked {
+                FIRST_PAUSE
+            } else {
+                (self.pause * 2).clamp(FIRST_PAUSE, LONGEST_PAUSE)
+            };
             if !is_expiry(&error) {
                 return Err(error);
             }
@@ -81,7 +95,9 @@ impl<K> Attempt<K> {
         } else {
             timeout(PAGE_TIMEOUT, self.events.next()).await.ok().flatten()
         };
-        let event = event.ok_or_else(|| Error::WatchFailed(kube::Error::Service("the response stalled".into())))??;
+        let event = event.ok_or_else(|| {
+            Error::WatchFailed(kube::Error::Service("the response stalled".into()))
+        })??;
         if matches!(event, Event::InitDone) {
             self.listed = Some(Instant::now());
         }

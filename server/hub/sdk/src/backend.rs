@@ -18,10 +18,12 @@ use std::time::Duration;
 use tokio::net::TcpListener;
 
 impl Provider {
-    /// Serves the routes and `/healthz` until `shutdown` completes, and sends heartbeats if there is a `hub_url`.
+    /// Serves the routes and `/healthz` until `shutdown` completes, and sends heartbeats if there
+    /// is a `hub_url`.
     ///
-    /// Unless the routes have these paths, `/metrics` counts the responses, and `/readyz` responds with 503 while the
-    /// provider cannot use the control plane. After `shutdown`, running requests get 30 seconds.
+    /// Unless the routes have these paths, `/metrics` counts the responses, and `/readyz` responds
+    /// with 503 while the provider cannot use the control plane. After `shutdown`, running requests
+    /// get 30 seconds.
     pub async fn serve(
         &self,
         listener: TcpListener,
@@ -47,7 +49,9 @@ impl Provider {
                  controllers, tools and routes that need a caller wait until the file appears"
             );
         }
-        let routes = routes.layer(Extension(self.clone())).layer(from_fn_with_state(self.clone(), serve_readiness));
+        let routes = routes
+            .layer(Extension(self.clone()))
+            .layer(from_fn_with_state(self.clone(), serve_readiness));
         let server = HttpServer::start_router(listener, routes, Metrics::new(|_| {}), limits());
         tokio::select! {
             () = shutdown => {
@@ -79,20 +83,22 @@ fn limits() -> Limits {
 
 /// The user of a request to the backend, as an axum extractor.
 ///
-/// The identity comes from a token that the hub has signed for this provider, so other programs in the network cannot
-/// forge it. Requests without such a token are rejected with 401, and those that name no workspace with 403. A
-/// provider that runs without a kubeconfig rejects all with 503.
+/// The identity comes from a token that the hub has signed for this provider, so other programs in
+/// the network cannot forge it. Requests without such a token are rejected with 401, and those that
+/// name no workspace with 403. A provider that runs without a kubeconfig rejects all with 503.
 #[derive(Debug, Clone)]
 pub struct Caller {
     /// The subject of the user at the identity provider.
     pub user: String,
-    /// The workspace in which the user acts. The hub has checked that the user may use the provider there.
+    /// The workspace in which the user acts. The hub has checked that the user may use the provider
+    /// there.
     pub tenant: Tenant,
     provider: Provider,
 }
 
 impl Caller {
-    /// A client for the provider's kinds, and for those of accepted claims, in the workspace of this user.
+    /// A client for the provider's kinds, and for those of accepted claims, in the workspace of
+    /// this user.
     pub async fn workspace(&self) -> Result<kube::Client, Error> {
         self.provider.tenant_workspace(&self.tenant.cluster).await
     }
@@ -102,18 +108,25 @@ impl<S: Sync> FromRequestParts<S> for Caller {
     type Rejection = (StatusCode, &'static str);
 
     async fn from_request_parts(parts: &mut Parts, _: &S) -> Result<Self, Self::Rejection> {
-        const INVALID: (StatusCode, &str) = (StatusCode::UNAUTHORIZED, "the request has no valid token of the hub");
+        const INVALID: (StatusCode, &str) =
+            (StatusCode::UNAUTHORIZED, "the request has no valid token of the hub");
         let provider = parts.extensions.get::<Provider>().ok_or(INVALID)?.clone();
         let keys = provider.current_keys();
         if keys.is_empty() {
-            return Err((StatusCode::SERVICE_UNAVAILABLE, "the provider has no kubeconfig, and cannot verify callers"));
+            return Err((
+                StatusCode::SERVICE_UNAVAILABLE,
+                "the provider has no kubeconfig, and cannot verify callers",
+            ));
         }
         let verify = || {
             let token = parts.headers.get(AUTHORIZATION)?.to_str().ok()?.strip_prefix("Bearer ")?;
-            keys.iter().find_map(|key| key.verify(token)).filter(|claims| claims.provider == provider.name())
+            keys.iter()
+                .find_map(|key| key.verify(token))
+                .filter(|claims| claims.provider == provider.name())
         };
         let claims = verify().ok_or(INVALID)?;
-        let tenant = claims.tenant.ok_or((StatusCode::FORBIDDEN, "the request names no workspace"))?;
+        let tenant =
+            claims.tenant.ok_or((StatusCode::FORBIDDEN, "the request names no workspace"))?;
         Ok(Self { user: claims.user, tenant, provider })
     }
 }
@@ -130,12 +143,18 @@ impl<S: Sync> FromRequestParts<S> for Caller {
 ///
 /// let routes = axum::Router::new().route("/mcp", mcp(Tools));
 /// ```
-pub fn mcp<H: ServerHandler>(tools: impl Fn(Caller) -> H + Clone + Send + Sync + 'static) -> MethodRouter {
+pub fn mcp<H: ServerHandler>(
+    tools: impl Fn(Caller) -> H + Clone + Send + Sync + 'static,
+) -> MethodRouter {
     post(move |caller: Caller, request: Request| async move {
-        // The check of the host protects servers without authentication from DNS rebinding. This one requires a token.
-        let config = StreamableHttpServerConfig::default().with_legacy_session_mode(false).disable_allowed_hosts();
+        // The check of the host protects servers without authentication from DNS rebinding. This
+        // one requires a token.
+        let config = StreamableHttpServerConfig::default()
+            .with_legacy_session_mode(false)
+            .disable_allowed_hosts();
         let sessions = Arc::new(NeverSessionManager::default());
-        let service = StreamableHttpService::new(move || Ok(tools(caller.clone())), sessions, config);
+        let service =
+            StreamableHttpService::new(move || Ok(tools(caller.clone())), sessions, config);
         Box::pin(service.handle(request)).await
     })
 }

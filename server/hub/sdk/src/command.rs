@@ -42,7 +42,8 @@ struct CommonFlags {
 
 #[derive(Subcommand)]
 enum Command {
-    /// Create or update the API of the provider, and enter the catalogue. It is safe to run this again
+    /// Create or update the API of the provider, and enter the catalogue. It is safe to run this
+    /// again
     Init(InitFlags),
     /// Run controllers, user interface and backend until SIGTERM or SIGINT
     Serve(ServeFlags),
@@ -50,20 +51,24 @@ enum Command {
 
 #[derive(Args)]
 struct InitFlags {
-    /// Folder whose `*.yaml` and `*.yml` files replace the schemas in the program: CustomResourceDefinitions or
-    /// APIResourceSchemas. Only the default folder may be missing or empty
+    /// Folder whose `*.yaml` and `*.yml` files replace the schemas in the program:
+    /// CustomResourceDefinitions or APIResourceSchemas. Only the default folder may be missing or
+    /// empty
     #[arg(long, env = "KEDGE_SCHEMAS_DIR", value_name = "FOLDER", default_value = BAKED)]
     schemas: PathBuf,
-    /// Address at which the hub reaches this provider [default: the addresses in the catalogue entry]
+    /// Address at which the hub reaches this provider [default: the addresses in the catalogue
+    /// entry]
     #[arg(long, env = "KEDGE_PROVIDER_URL", hide_env_values = true)]
     url: Option<String>,
-    /// Groups that may bind the API directly, without the checks of the hub, such as `system:authenticated`
+    /// Groups that may bind the API directly, without the checks of the hub, such as
+    /// `system:authenticated`
     #[arg(long, env = "KEDGE_BIND_GROUPS", value_name = "GROUPS", value_delimiter = ',')]
     bind_groups: Vec<String>,
     /// How long to try again while the control plane or the workspace of the provider is not ready
     #[arg(long, env = "KEDGE_INIT_WAIT", value_name = "SECONDS", default_value_t = 120)]
     wait: u64,
-    /// Go on although tenants may lose objects, for example because a kind or a stored version is dropped
+    /// Go on although tenants may lose objects, for example because a kind or a stored version is
+    /// dropped
     #[arg(long, env = "KEDGE_ALLOW_DATA_LOSS", value_parser = BoolishValueParser::new())]
     allow_data_loss: bool,
 }
@@ -76,12 +81,12 @@ struct ServeFlags {
     /// Port to listen on
     #[arg(long, env = "PORT", default_value_t = 8081)]
     port: u16,
-    /// Address of the hub. Without it, no heartbeats are sent. They have the token in KEDGE_HUB_TOKEN, or else that of the
-    /// kubeconfig
+    /// Address of the hub. Without it, no heartbeats are sent. They have the token in
+    /// KEDGE_HUB_TOKEN, or else that of the kubeconfig
     #[arg(long, env = "KEDGE_HUB_URL", hide_env_values = true, value_name = "URL")]
     hub_url: Option<String>,
-    /// Certificates of the hub's authority, as PEM [default: those of the system, or of SSL_CERT_FILE]. Without it,
-    /// that of the kubeconfig is trusted too, if its server is the hub
+    /// Certificates of the hub's authority, as PEM [default: those of the system, or of
+    /// SSL_CERT_FILE]. Without it, that of the kubeconfig is trusted too, if its server is the hub
     #[arg(long, env = "KEDGE_HUB_CA_FILE", value_name = "FILE")]
     hub_ca_file: Option<PathBuf>,
     /// Do not verify the certificate of the hub. Only for development
@@ -91,7 +96,8 @@ struct ServeFlags {
 
 /// Runs the command line of a provider. Call it from `main`.
 ///
-/// For `serve`, `start` is called within a Tokio runtime. It spawns the controllers and returns the routes.
+/// For `serve`, `start` is called within a Tokio runtime. It spawns the controllers and returns the
+/// routes.
 pub fn run(manifest: Manifest, start: impl FnOnce(&Provider) -> Router) -> ExitCode {
     let (common, command) = parse(std::env::args_os().collect());
     // This keeps a subscriber that the program has installed.
@@ -102,12 +108,17 @@ pub fn run(manifest: Manifest, start: impl FnOnce(&Provider) -> Router) -> ExitC
             Command::Serve(flags) => flags.serve(&common, manifest, start).await,
         }
     };
-    let runtime = tokio::runtime::Runtime::new().map_err(|error| Error::invalid("the runtime", error));
+    let runtime =
+        tokio::runtime::Runtime::new().map_err(|error| Error::invalid("the runtime", error));
     match runtime.and_then(|runtime| runtime.block_on(execute)) {
         Ok(()) => ExitCode::SUCCESS,
         Err(error) => {
             eprintln!("error: {error}");
-            if matches!(error, Error::Configuration(_)) { ExitCode::from(2) } else { ExitCode::FAILURE }
+            if matches!(error, Error::Configuration(_)) {
+                ExitCode::from(2)
+            } else {
+                ExitCode::FAILURE
+            }
         }
     }
 }
@@ -124,8 +135,12 @@ fn parse(mut arguments: Vec<OsString>) -> (CommonFlags, Command) {
 
 /// Charts often render a value that is not set as an empty variable.
 fn ignore_empty_variables(command: clap::Command) -> clap::Command {
-    let is_empty = |flag: &clap::Arg| flag.get_env().and_then(std::env::var_os).is_some_and(|value| value.is_empty());
-    command.mut_args(|flag| if is_empty(&flag) { flag.env(None) } else { flag }).mut_subcommands(ignore_empty_variables)
+    let is_empty = |flag: &clap::Arg| {
+        flag.get_env().and_then(std::env::var_os).is_some_and(|value| value.is_empty())
+    };
+    command
+        .mut_args(|flag| if is_empty(&flag) { flag.env(None) } else { flag })
+        .mut_subcommands(ignore_empty_variables)
 }
 
 impl CommonFlags {
@@ -151,7 +166,9 @@ impl InitFlags {
         provider.plane()?;
         let options = BootstrapOptions::default().wait(Duration::from_secs(self.wait));
         let options = if self.allow_data_loss { options.allow_data_loss() } else { options };
-        provider.bootstrap_with(&options, |kind, name| println!("{kind} {name} is up to date")).await
+        provider
+            .bootstrap_with(&options, |kind, name| println!("{kind} {name} is up to date"))
+            .await
     }
 
     /// Returns `None` if the schemas in the program apply.
@@ -177,12 +194,14 @@ impl ServeFlags {
         start: impl FnOnce(&Provider) -> Router,
     ) -> Result<(), Error> {
         let provider = common.provider(manifest)?;
-        // A pod may leave the Secret out of this container. Any other path that is missing is a mistake.
+        // A pod may leave the Secret out of this container. Any other path that is missing is a
+        // mistake.
         if common.kubeconfig != Path::new(MOUNTED) || !is_absent(&common.kubeconfig) {
             provider.plane()?;
         }
         let (hub, routes) = (self.hub()?, start(&provider));
-        let mut signals = Signals::listen().map_err(|error| Error::invalid("the signal handlers", error))?;
+        let mut signals =
+            Signals::listen().map_err(|error| Error::invalid("the signal handlers", error))?;
         let shutdown = async move { while signals.next().await != Signal::Stop {} };
         let unusable = |error| Error::invalid(format_args!("port {}", self.port), error);
         let listener = TcpListener::bind((self.address, self.port)).await.map_err(unusable)?;
@@ -197,7 +216,9 @@ impl ServeFlags {
         };
         let mut hub = Hub::new(url);
         // The token has no flag, since other users of a machine can read arguments.
-        if let Some(token) = std::env::var("KEDGE_HUB_TOKEN").ok().filter(|token| !token.trim().is_empty()) {
+        if let Some(token) =
+            std::env::var("KEDGE_HUB_TOKEN").ok().filter(|token| !token.trim().is_empty())
+        {
             hub = hub.with_token(token.trim());
         }
         if let Some(path) = &self.hub_ca_file {

@@ -1,12 +1,14 @@
 //! Controllers over the objects of all tenants.
 //!
-//! kcp shows a provider these objects in a *virtual workspace*. Three things make it differ from an ordinary cluster: each
-//! shard has its own, it only exists while a tenant on that shard has enabled the provider, and objects of different
-//! tenants can have the same name.
+//! kcp shows a provider these objects in a *virtual workspace*. Three things make it differ from an
+//! ordinary cluster: each shard has its own, it only exists while a tenant on that shard has
+//! enabled the provider, and objects of different tenants can have the same name.
 
 use crate::provider::{KUBECONFIG_INTERVAL, own_cluster};
 use crate::{Error, Provider};
-use counterpart_hub_protocol::{ControlPlane, VirtualWorkspace, error_text, watch_config, watch_objects};
+use counterpart_hub_protocol::{
+    ControlPlane, VirtualWorkspace, error_text, watch_config, watch_objects,
+};
 use futures::{FutureExt, Stream, StreamExt, stream};
 use kube::core::{DeserializeGuard, ObjectMeta};
 use kube::runtime::applier;
@@ -29,26 +31,31 @@ const RETRY: Duration = Duration::from_secs(5);
 const CONCURRENCY: u16 = 16;
 
 impl Provider {
-    /// Calls `reconcile` for each object of a kind, in all workspaces that have enabled the provider, whenever the object
-    /// changes. Runs until the future is dropped.
+    /// Calls `reconcile` for each object of a kind, in all workspaces that have enabled the
+    /// provider, whenever the object changes. Runs until the future is dropped.
     ///
-    /// `reconcile` receives a client for the workspace of the object. After an error it is called again in five seconds.
-    /// Objects that do not fit the type are logged and skipped. After an interruption, all objects are reconciled again.
-    pub async fn control<K, F>(self, reconcile: impl Fn(K, Client) -> F + Clone + Send + Sync + 'static)
-    where
+    /// `reconcile` receives a client for the workspace of the object. After an error it is called
+    /// again in five seconds. Objects that do not fit the type are logged and skipped. After an
+    /// interruption, all objects are reconciled again.
+    pub async fn control<K, F>(
+        self,
+        reconcile: impl Fn(K, Client) -> F + Clone + Send + Sync + 'static,
+    ) where
         K: Resource<DynamicType = ()> + Clone + Debug + DeserializeOwned + Send + Sync + 'static,
         F: Future<Output = Result<Action, Error>> + Send + 'static,
     {
-        let slice = self.0.readiness.add_watch(format!("the endpoints of {}", K::plural(&())), None);
+        let slice =
+            self.0.readiness.add_watch(format!("the endpoints of {}", K::plural(&())), None);
         loop {
-            let (plane, export) = match self.plane().and_then(|plane| Ok((plane, self.export_name()?))) {
-                Ok(access) => access,
-                Err(error) => {
-                    slice.fail(&error.to_string());
-                    sleep(KUBECONFIG_INTERVAL).await;
-                    continue;
-                }
-            };
+            let (plane, export) =
+                match self.plane().and_then(|plane| Ok((plane, self.export_name()?))) {
+                    Ok(access) => access,
+                    Err(error) => {
+                        slice.fail(&error.to_string());
+                        sleep(KUBECONFIG_INTERVAL).await;
+                        continue;
+                    }
+                };
             let cluster = own_cluster(plane);
             let observe = |endpoints: Result<_, watcher::Error>| match endpoints {
                 Ok(endpoints) => {
@@ -89,7 +96,14 @@ impl Provider {
             in_own_task(work).boxed()
         };
         let config = Config::default().concurrency(CONCURRENCY);
-        let results = applier(in_workspace, |_, _, _| Action::requeue(RETRY), Arc::new(shard), cache, changes, config);
+        let results = applier(
+            in_workspace,
+            |_, _, _| Action::requeue(RETRY),
+            Arc::new(shard),
+            cache,
+            changes,
+            config,
+        );
         let mut results = results.boxed();
         while let Some(result) = results.next().await {
             if let Err(controller::Error::ReconcilerFailed(error, object)) = result {
@@ -119,7 +133,9 @@ impl Provider {
                         Event::InitDone => {
                             state.recover();
                             let objects = writer.as_reader().state();
-                            changed.extend(objects.iter().map(|object| ObjectRef::from_obj(&**object)));
+                            changed.extend(
+                                objects.iter().map(|object| ObjectRef::from_obj(&**object)),
+                            );
                         }
                         Event::Init | Event::InitApply(_) | Event::Delete(_) => {}
                     }
@@ -138,9 +154,11 @@ async fn workspace_replaced(plane: &ControlPlane, cluster: &str) {
     }
 }
 
-/// Runs the work in parallel with that for other objects, so that a panic ends only this attempt. Dropping the future
-/// cancels the work.
-async fn in_own_task(work: impl Future<Output = Result<Action, Error>> + Send + 'static) -> Result<Action, Error> {
+/// Runs the work in parallel with that for other objects, so that a panic ends only this attempt.
+/// Dropping the future cancels the work.
+async fn in_own_task(
+    work: impl Future<Output = Result<Action, Error>> + Send + 'static,
+) -> Result<Action, Error> {
     let mut task = JoinSet::new();
     task.spawn(work);
     match task.join_next().await {
@@ -149,8 +167,9 @@ async fn in_own_task(work: impl Future<Output = Result<Action, Error>> + Send + 
     }
 }
 
-/// An object under the name `<cluster>/<name>`. The cache of kube-rs identifies objects by namespace and name, and would
-/// otherwise keep only one of the objects that several tenants have named alike.
+/// An object under the name `<cluster>/<name>`. The cache of kube-rs identifies objects by
+/// namespace and name, and would otherwise keep only one of the objects that several tenants have
+/// named alike.
 #[derive(Debug, Clone)]
 struct TenantObject<K> {
     metadata: ObjectMeta,

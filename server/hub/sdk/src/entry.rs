@@ -19,13 +19,18 @@ pub(crate) struct Entry {
 
 impl Entry {
     pub(crate) fn parse(text: &str) -> Result<Self, String> {
-        let is_entry = |object: &Value| object["kind"].is_null() || object["kind"] == "CatalogEntry";
-        let (entries, others): (Vec<_>, Vec<_>) = read_objects(text)?.into_iter().partition(is_entry);
-        let [mut written] =
-            <[Value; 1]>::try_from(entries).map_err(|entries| match (entries.len(), others.first()) {
-                (0, Some(other)) => format!("expected the kind \"CatalogEntry\", found {}", other["kind"]),
+        let is_entry =
+            |object: &Value| object["kind"].is_null() || object["kind"] == "CatalogEntry";
+        let (entries, others): (Vec<_>, Vec<_>) =
+            read_objects(text)?.into_iter().partition(is_entry);
+        let [mut written] = <[Value; 1]>::try_from(entries).map_err(|entries| {
+            match (entries.len(), others.first()) {
+                (0, Some(other)) => {
+                    format!("expected the kind \"CatalogEntry\", found {}", other["kind"])
+                }
                 (count, _) => format!("expected one CatalogEntry, found {count}"),
-            })?;
+            }
+        })?;
         check_annotations(&mut written)?;
         let mut object: CatalogEntry =
             serde_json::from_value(written.clone()).map_err(|error| locate(&error, &written))?;
@@ -33,15 +38,24 @@ impl Entry {
             return Err("`metadata.name` must be the name of the provider".to_owned());
         }
 
-        let mut ignored: Vec<_> =
-            others.iter().map(|other| format!("the object of the kind {}", other["kind"])).collect();
-        ignored.extend(dropped_fields(&written, &json!(object), "").iter().map(|path| format!("the field `{path}`")));
-        let annotations = object.metadata.annotations.iter().flat_map(|annotations| annotations.keys());
-        let unknown = annotations.filter(|name| name.starts_with(ANNOTATION_PREFIX) && *name != PUBLIC_PATHS);
+        let mut ignored: Vec<_> = others
+            .iter()
+            .map(|other| format!("the object of the kind {}", other["kind"]))
+            .collect();
+        ignored.extend(
+            dropped_fields(&written, &json!(object), "")
+                .iter()
+                .map(|path| format!("the field `{path}`")),
+        );
+        let annotations =
+            object.metadata.annotations.iter().flat_map(|annotations| annotations.keys());
+        let unknown =
+            annotations.filter(|name| name.starts_with(ANNOTATION_PREFIX) && *name != PUBLIC_PATHS);
         ignored.extend(unknown.map(|name| format!("the annotation `{name}`")));
         ignored.extend(unknown_verbs(&object));
-        let warnings =
-            ignored.iter().map(|part| format!("the catalogue entry: {part} is not supported, and has no effect"));
+        let warnings = ignored
+            .iter()
+            .map(|part| format!("the catalogue entry: {part} is not supported, and has no effect"));
 
         // A file from `kubectl get` describes an object that may no longer exist.
         object.metadata.resource_version = None;
@@ -55,15 +69,17 @@ impl Entry {
 /// The paths in the errors of `spec` begin below it.
 fn locate(error: &serde_json::Error, entry: &Value) -> String {
     let text = error.to_string();
-    let is_in_spec =
-        text.starts_with('/') && serde_json::from_value::<CatalogEntrySpec>(entry["spec"].clone()).is_err();
+    let is_in_spec = text.starts_with('/')
+        && serde_json::from_value::<CatalogEntrySpec>(entry["spec"].clone()).is_err();
     if is_in_spec { format!("/spec{text}") } else { text }
 }
 
 fn unknown_verbs(entry: &CatalogEntry) -> Vec<String> {
-    let claims = entry.spec.api_export.iter().flat_map(|export| export.permission_claims.iter().flatten());
+    let claims =
+        entry.spec.api_export.iter().flat_map(|export| export.permission_claims.iter().flatten());
     let unknown = claims.flat_map(|claim| {
-        let verbs = claim.verbs.iter().filter(|verb| !VERBS.split(' ').any(|known| known == verb.as_str()));
+        let verbs =
+            claim.verbs.iter().filter(|verb| !VERBS.split(' ').any(|known| known == verb.as_str()));
         verbs.map(|verb| format!("the verb `{verb}` of the claim on `{}`", claim.resource))
     });
     unknown.collect()
@@ -71,12 +87,20 @@ fn unknown_verbs(entry: &CatalogEntry) -> Vec<String> {
 
 /// An annotation without a value is empty, as it is for `kubectl`.
 fn check_annotations(entry: &mut Value) -> Result<(), String> {
-    for (name, value) in entry.pointer_mut("/metadata/annotations").and_then(Value::as_object_mut).into_iter().flatten()
+    for (name, value) in entry
+        .pointer_mut("/metadata/annotations")
+        .and_then(Value::as_object_mut)
+        .into_iter()
+        .flatten()
     {
         match value {
             Value::Null => *value = "".into(),
             Value::String(_) => {}
-            _ => return Err(format!("the annotation `{name}` must be a string; put its value in quotes")),
+            _ => {
+                return Err(format!(
+                    "the annotation `{name}` must be a string; put its value in quotes"
+                ));
+            }
         }
     }
     Ok(())
@@ -86,18 +110,24 @@ fn check_annotations(entry: &mut Value) -> Result<(), String> {
 fn dropped_fields(written: &Value, kept: &Value, path: &str) -> Vec<String> {
     match written {
         Value::Object(fields) => {
-            let dropped = fields.iter().filter(|(_, value)| !value.is_null()).flat_map(|(name, value)| {
-                let path = if path.is_empty() { name.clone() } else { format!("{path}.{name}") };
-                match kept.get(name) {
-                    Some(kept) => dropped_fields(value, kept, &path),
-                    None => vec![path],
-                }
-            });
+            let dropped =
+                fields.iter().filter(|(_, value)| !value.is_null()).flat_map(|(name, value)| {
+                    let path =
+                        if path.is_empty() { name.clone() } else { format!("{path}.{name}") };
+                    match kept.get(name) {
+                        Some(kept) => dropped_fields(value, kept, &path),
+                        None => vec![path],
+                    }
+                });
             dropped.collect()
         }
         Value::Array(items) => {
             let items = items.iter().enumerate();
-            items.flat_map(|(index, item)| dropped_fields(item, &kept[index], &format!("{path}[{index}]"))).collect()
+            items
+                .flat_map(|(index, item)| {
+                    dropped_fields(item, &kept[index], &format!("{path}[{index}]"))
+                })
+                .collect()
         }
         _ => Vec::new(),
     }

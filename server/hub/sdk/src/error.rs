@@ -7,8 +7,8 @@ use std::fmt;
 
 /// The reason why a provider cannot start, or cannot reach the objects of a tenant.
 ///
-/// Handlers of a backend can return it. The user learns why the control plane rejected a request; other causes are only
-/// logged.
+/// Handlers of a backend can return it. The user learns why the control plane rejected a request;
+/// other causes are only logged.
 #[derive(Debug)]
 pub enum Error {
     /// A file or a setting is missing or invalid. The text names it.
@@ -52,13 +52,18 @@ impl IntoResponse for Error {
             Self::NotEnabled => Some(StatusCode::FORBIDDEN),
             Self::Configuration(_) => None,
             Self::ControlPlane(error) => match &**error {
-                kube::Error::Api(status) if matches!(status.code, 403 | 404 | 409 | 422) => status.code.try_into().ok(),
+                kube::Error::Api(status) if matches!(status.code, 403 | 404 | 409 | 422) => {
+                    status.code.try_into().ok()
+                }
                 _ => None,
             },
         };
         let Some(status) = status else {
             tracing::error!(error = %self, "a request failed");
-            return (StatusCode::INTERNAL_SERVER_ERROR, "the provider failed; the reason is in its log")
+            return (
+                StatusCode::INTERNAL_SERVER_ERROR,
+                "the provider failed; the reason is in its log",
+            )
                 .into_response();
         };
         (status, self.to_string()).into_response()

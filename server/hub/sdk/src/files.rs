@@ -1,4 +1,5 @@
-//! Reads the files that replace parts of the manifest. Each is checked here, so that an error can name it.
+//! Reads the files that replace parts of the manifest. Each is checked here, so that an error can
+//! name it.
 
 use crate::entry::Entry;
 use crate::{Error, schemas};
@@ -12,14 +13,16 @@ pub(crate) fn read_entry(path: &Path) -> Result<String, Error> {
 
 /// The texts of the YAML files in a folder, sorted by their names.
 pub(crate) fn read_schemas(folder: &Path) -> Result<Vec<String>, Error> {
-    let paths = std::fs::read_dir(folder).and_then(|entries| entries.map(|entry| Ok(entry?.path())).collect());
+    let paths = std::fs::read_dir(folder)
+        .and_then(|entries| entries.map(|entry| Ok(entry?.path())).collect());
     let mut paths: Vec<PathBuf> = paths.map_err(|error| Error::invalid(folder.display(), error))?;
     paths.retain(|path| is_yaml(path));
     paths.sort();
     let mut parsed = Vec::new();
     let read = |path: &PathBuf| {
         let text = read_text(path)?;
-        schemas::parse_into(&mut parsed, &text).map_err(|reason| Error::invalid(path.display(), reason))?;
+        schemas::parse_into(&mut parsed, &text)
+            .map_err(|reason| Error::invalid(path.display(), reason))?;
         Ok(text)
     };
     paths.iter().map(read).collect()
@@ -40,7 +43,12 @@ fn read_text(path: &Path) -> Result<String, Error> {
         [0xfe, 0xff, rest @ ..] => decode_utf16(rest, u16::from_be_bytes),
         _ => String::from_utf8(bytes).ok(),
     };
-    text.ok_or_else(|| Error::invalid(path.display(), "the encoding of the file is not supported; save it as UTF-8"))
+    text.ok_or_else(|| {
+        Error::invalid(
+            path.display(),
+            "the encoding of the file is not supported; save it as UTF-8",
+        )
+    })
 }
 
 fn decode_utf16(bytes: &[u8], unit: fn([u8; 2]) -> u16) -> Option<String> {

@@ -41,8 +41,9 @@ enum Trust {
 }
 
 impl Hub {
-    /// A hub at this base URL. For `https`, the authorities of the system are trusted, or those of `SSL_CERT_FILE`.
-    /// If the server of the kubeconfig has the same origin, its authority is trusted too.
+    /// A hub at this base URL. For `https`, the authorities of the system are trusted, or those of
+    /// `SSL_CERT_FILE`. If the server of the kubeconfig has the same origin, its authority is
+    /// trusted too.
     pub fn new(url: &str) -> Self {
         Self { url: url.to_owned(), token: None, trust: Trust::System }
     }
@@ -56,13 +57,15 @@ impl Hub {
     /// Trusts only the certificates in a PEM file. Fails if it has none.
     pub fn with_authority(self, path: &Path) -> Result<Self, Error> {
         let pem = std::fs::read(path).map_err(|error| Error::invalid(path.display(), error))?;
-        let certificates = Certificate::from_pem_bundle(&pem).ok().filter(|certificates| !certificates.is_empty());
         let certificates =
-            certificates.ok_or_else(|| Error::invalid(path.display(), "expected certificates as PEM"))?;
+            Certificate::from_pem_bundle(&pem).ok().filter(|certificates| !certificates.is_empty());
+        let certificates = certificates
+            .ok_or_else(|| Error::invalid(path.display(), "expected certificates as PEM"))?;
         Ok(Self { trust: Trust::Authorities(certificates), ..self })
     }
 
-    /// Accepts any certificate. Whoever can intercept the connection then gets the token of the provider.
+    /// Accepts any certificate. Whoever can intercept the connection then gets the token of the
+    /// provider.
     #[must_use]
     pub fn without_verification(self) -> Self {
         Self { trust: Trust::Anybody, ..self }
@@ -72,8 +75,11 @@ impl Hub {
     fn transport(&self, of_kubeconfig: &[Vec<u8>]) -> Result<ReqwestTransport, Error> {
         let builder = reqwest::Client::builder();
         let builder = match &self.trust {
-            Trust::System if of_kubeconfig.is_empty() => return Ok(ReqwestTransport::new(&self.url)),
-            Trust::System => builder.tls_certs_merge(of_kubeconfig.iter().flat_map(|der| Certificate::from_der(der))),
+            Trust::System if of_kubeconfig.is_empty() => {
+                return Ok(ReqwestTransport::new(&self.url));
+            }
+            Trust::System => builder
+                .tls_certs_merge(of_kubeconfig.iter().flat_map(|der| Certificate::from_der(der))),
             Trust::Authorities(certificates) => builder.tls_certs_only(certificates.clone()),
             Trust::Anybody => {
                 tracing::warn!("the certificate of the hub is not verified");
@@ -93,19 +99,25 @@ impl fmt::Debug for Hub {
 }
 
 impl Provider {
-    /// Sends a heartbeat at once, about every 30 seconds, and with each new token. Only returns if a setting is invalid.
+    /// Sends a heartbeat at once, about every 30 seconds, and with each new token. Only returns if
+    /// a setting is invalid.
     pub(crate) async fn send_heartbeats(&self, hub: Option<Hub>) -> Result<(), Error> {
         let Some(hub) = hub else { return std::future::pending().await };
         let name = ProviderName::new(self.name());
-        let name = name.map_err(|error| Error::invalid(format_args!("the name `{}`", self.name()), error))?;
-        let body = Heartbeat { version: self.0.entry.spec.version.clone(), status: Some("serving".to_owned()) };
+        let name = name
+            .map_err(|error| Error::invalid(format_args!("the name `{}`", self.name()), error))?;
+        let body = Heartbeat {
+            version: self.0.entry.spec.version.clone(),
+            status: Some("serving".to_owned()),
+        };
         let request = HeartbeatProviderRequest { name, body };
         let mut authority = self.authority_for(&hub).unwrap_or_default();
         let mut transport = hub.transport(&authority)?;
         let mut retry = FIRST_RETRY;
         loop {
             // The kubeconfig may appear or change at any time.
-            if let Some(present) = self.authority_for(&hub).filter(|present| *present != authority) {
+            if let Some(present) = self.authority_for(&hub).filter(|present| *present != authority)
+            {
                 transport = hub.transport(&present)?;
                 authority = present;
             }
@@ -132,7 +144,8 @@ impl Provider {
     /// The certificates in the kubeconfig, if its server is this hub.
     fn authority_for(&self, hub: &Hub) -> Option<Vec<Vec<u8>>> {
         let config = self.plane().ok()?.config_without_credentials()?;
-        let (server, hub) = (Url::parse(&config.cluster_url.to_string()).ok()?, Url::parse(&hub.url).ok()?);
+        let (server, hub) =
+            (Url::parse(&config.cluster_url.to_string()).ok()?, Url::parse(&hub.url).ok()?);
         (server.origin() == hub.origin()).then(|| config.root_cert.unwrap_or_default())
     }
 }
@@ -150,7 +163,9 @@ async fn send(
         let Err(error) = outcome.map_err(|_| "the hub does not respond")? else { return Ok(()) };
         failure = error_text(&error);
         if failure.contains("invalid peer certificate") {
-            failure.push_str("; name a private authority of the hub in --hub-ca-file (KEDGE_HUB_CA_FILE)");
+            failure.push_str(
+                "; name a private authority of the hub in --hub-ca-file (KEDGE_HUB_CA_FILE)",
+            );
         }
         if !error.status().is_some_and(|status| matches!(status.as_u16(), 401 | 403)) {
             break;

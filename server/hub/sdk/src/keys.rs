@@ -1,4 +1,5 @@
-//! The keys that verify the tokens of the hub. The hub signs them with the token in the provider's kubeconfig.
+//! The keys that verify the tokens of the hub. The hub signs them with the token in the provider's
+//! kubeconfig.
 
 use crate::Provider;
 use crate::provider::{KUBECONFIG_INTERVAL, lock};
@@ -8,7 +9,8 @@ use std::sync::Mutex;
 use std::time::{Duration, Instant};
 use tokio::sync::Notify;
 
-/// How long a replaced key stays valid. The pod may get a new token before each replica of the hub signs with it.
+/// How long a replaced key stays valid. The pod may get a new token before each replica of the hub
+/// signs with it.
 const OVERLAP: Duration = Duration::from_mins(1);
 
 #[derive(Default)]
@@ -39,14 +41,16 @@ impl Provider {
             && let Some(former) = state.token.replace(token)
         {
             tracing::info!("the token in the kubeconfig was replaced");
-            state.former = Some(FormerKey { key: signing_key(&former), expires: Instant::now() + OVERLAP });
+            state.former =
+                Some(FormerKey { key: signing_key(&former), expires: Instant::now() + OVERLAP });
             self.0.keys.replaced.notify_one();
         }
         let former = state.former.iter().filter(|former| Instant::now() < former.expires);
         std::iter::once(present).chain(former.map(|former| former.key.clone())).collect()
     }
 
-    /// Notices a new token without a request, so that the former one expires on time. Runs until the future is dropped.
+    /// Notices a new token without a request, so that the former one expires on time. Runs until
+    /// the future is dropped.
     pub(crate) async fn follow_token(&self) {
         loop {
             self.current_keys();

@@ -1,6 +1,8 @@
-//! Write a provider: a program that adds an API, a user interface and tools to a platform with a Counterpart hub.
+//! Write a provider: a program that adds an API, a user interface and tools to a platform with a
+//! Counterpart hub.
 //!
-//! `counterpart new greetings --template provider` creates a complete one. The smallest has only a backend:
+//! `counterpart new greetings --template provider` creates a complete one. The smallest has only a
+//! backend:
 //!
 //! ```no_run
 //! use axum::{Router, routing::get};
@@ -20,11 +22,14 @@
 //!
 //! [`run`] gives the program two commands:
 //!
-//! - `init` creates the API of the provider in the control plane, and enters the catalogue: [`Provider::bootstrap`].
-//! - `serve` serves the routes, and sends heartbeats to the hub: [`Provider::serve`]. It is the default.
+//! - `init` creates the API of the provider in the control plane, and enters the catalogue:
+//!   [`Provider::bootstrap`].
+//! - `serve` serves the routes, and sends heartbeats to the hub: [`Provider::serve`]. It is the
+//!   default.
 //!
-//! [`Provider::control`] runs a controller for the objects of all tenants, [`Caller`] is the verified user of a request,
-//! and [`mcp`] serves tools for AI assistants. This crate has no features.
+//! [`Provider::control`] runs a controller for the objects of all tenants, [`Caller`] is the
+//! verified user of a request, and [`mcp`] serves tools for AI assistants. This crate has no
+//! features.
 
 #![warn(missing_docs)]
 

@@ -20,19 +20,28 @@ const ENTRY: &str = "the catalogue entry";
 pub struct Manifest {
     /// A `CatalogEntry` with the name of the provider.
     pub catalog_entry: String,
-    /// A `CustomResourceDefinition` or an `APIResourceSchema` for each kind. A text may have several documents.
+    /// A `CustomResourceDefinition` or an `APIResourceSchema` for each kind. A text may have
+    /// several documents.
     pub schemas: Vec<String>,
-    /// Replaces the addresses of the user interface and the backend in the entry, for example during development.
+    /// Replaces the addresses of the user interface and the backend in the entry, for example
+    /// during development.
     pub url: Option<String>,
-    /// Groups whose users may bind the API directly, without the checks of the hub. The hub itself needs no grant.
+    /// Groups whose users may bind the API directly, without the checks of the hub. The hub itself
+    /// needs no grant.
     pub bind_groups: Vec<String>,
 }
 
 impl Manifest {
-    /// Creates a manifest from texts that are compiled into the program, such as the `DEFINITION` of a generated kind.
+    /// Creates a manifest from texts that are compiled into the program, such as the `DEFINITION`
+    /// of a generated kind.
     pub fn new(catalog_entry: &str, schemas: &[&str]) -> Self {
         let schemas = schemas.iter().map(|schema| (*schema).to_owned()).collect();
-        Self { catalog_entry: catalog_entry.to_owned(), schemas, url: None, bind_groups: Vec::new() }
+        Self {
+            catalog_entry: catalog_entry.to_owned(),
+            schemas,
+            url: None,
+            bind_groups: Vec::new(),
+        }
     }
 
     /// Checks the files without a control plane.
@@ -40,8 +49,8 @@ impl Manifest {
         self.warnings().map(drop)
     }
 
-    /// Like [`check`](Self::check), and describes each part of the files that has no effect or needs attention. `init`
-    /// logs these warnings.
+    /// Like [`check`](Self::check), and describes each part of the files that has no effect or
+    /// needs attention. `init` logs these warnings.
     ///
     /// ```
     /// use counterpart_provider::Manifest;
@@ -52,7 +61,10 @@ impl Manifest {
     pub fn warnings(&self) -> Result<Vec<String>, Error> {
         if self.url.as_deref().is_some_and(|url| !is_http_url(url)) {
             // The value is left out, since it may contain a password.
-            return Err(Error::invalid("the address of the provider (`--url`)", "expected an http:// or https:// URL"));
+            return Err(Error::invalid(
+                "the address of the provider (`--url`)",
+                "expected an http:// or https:// URL",
+            ));
         }
         let mut warnings = self.parse_entry()?.warnings;
         warnings.extend(self.parse_schemas()?.iter().filter_map(schemas::webhook_warning));
@@ -60,7 +72,8 @@ impl Manifest {
     }
 
     pub(crate) fn parse_entry(&self) -> Result<Entry, Error> {
-        let mut entry = Entry::parse(&self.catalog_entry).map_err(|reason| Error::invalid(ENTRY, reason))?;
+        let mut entry =
+            Entry::parse(&self.catalog_entry).map_err(|reason| Error::invalid(ENTRY, reason))?;
         let spec = &mut entry.object.spec;
         if spec.api_export.is_none() && !self.schemas.is_empty() {
             return Err(Error::invalid(ENTRY, "a provider with kinds needs `spec.apiExport`"));
@@ -83,15 +96,18 @@ impl Manifest {
 }
 
 fn is_http_url(text: &str) -> bool {
-    text.contains("://") && reqwest::Url::parse(text).is_ok_and(|url| matches!(url.scheme(), "http" | "https"))
+    text.contains("://")
+        && reqwest::Url::parse(text).is_ok_and(|url| matches!(url.scheme(), "http" | "https"))
 }
 
-/// The objects in a YAML text: its documents, and the items of a `List` such as `kubectl get` prints. There is at least
-/// one.
+/// The objects in a YAML text: its documents, and the items of a `List` such as `kubectl get`
+/// prints. There is at least one.
 pub(crate) fn read_objects(text: &str) -> Result<Vec<Value>, String> {
     let mut objects = Vec::new();
     let documents = serde_saphyr::from_multiple::<Value>(text);
-    for mut document in documents.map_err(|error| error.to_string().trim_start_matches("error: ").to_owned())? {
+    for mut document in
+        documents.map_err(|error| error.to_string().trim_start_matches("error: ").to_owned())?
+    {
         let is_list = document["kind"] == "List";
         match document.get_mut("items").and_then(Value::as_array_mut).filter(|_| is_list) {
             Some(items) => objects.append(items),

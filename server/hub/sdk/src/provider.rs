@@ -54,10 +54,13 @@ impl Provider {
     /// A client for the workspace of the provider itself, in which it may do everything.
     pub fn own_workspace(&self) -> Client {
         let provider = self.clone();
-        // The kubeconfig may appear later, and names another workspace after the provider was installed again.
+        // The kubeconfig may appear later, and names another workspace after the provider was
+        // installed again.
         let service = tower::service_fn(move |request: Request<Body>| {
             let client = provider.plane().map(|plane| plane.workspace(&own_cluster(plane)));
-            async move { client.map_err(|error| kube::Error::Service(error.into()))?.send(request).await }
+            async move {
+                client.map_err(|error| kube::Error::Service(error.into()))?.send(request).await
+            }
         });
         Client::new(service, "default")
     }
@@ -79,7 +82,8 @@ impl Provider {
         if let Some(plane) = self.0.plane.get() {
             return Ok(plane);
         }
-        let plane = ControlPlane::open(&self.0.kubeconfig).map_err(|error| Error::Configuration(error.to_string()))?;
+        let plane = ControlPlane::open(&self.0.kubeconfig)
+            .map_err(|error| Error::Configuration(error.to_string()))?;
         if plane.token().is_none() || plane.kubeconfig_workspace().is_none() {
             let reason = "expected the file that `counterpart-hub kubeconfig PROVIDER` prints";
             return Err(Error::invalid(self.0.kubeconfig.display(), reason));
@@ -98,7 +102,9 @@ impl Provider {
 
     pub(crate) fn export_name(&self) -> Result<&str, Error> {
         let export = self.0.entry.spec.api_export.as_ref();
-        Ok(&export.ok_or_else(|| Error::invalid("the catalogue entry", "`spec.apiExport` is missing"))?.name)
+        Ok(&export
+            .ok_or_else(|| Error::invalid("the catalogue entry", "`spec.apiExport` is missing"))?
+            .name)
     }
 }
 
@@ -113,7 +119,8 @@ pub(crate) fn own_cluster(plane: &ControlPlane) -> String {
     plane.kubeconfig_workspace().unwrap_or_default()
 }
 
-/// The state behind the locks of this crate is valid after each statement, so a panic elsewhere does not matter.
+/// The state behind the locks of this crate is valid after each statement, so a panic elsewhere
+/// does not matter.
 pub(crate) fn lock<T>(mutex: &Mutex<T>) -> MutexGuard<'_, T> {
     mutex.lock().unwrap_or_else(PoisonError::into_inner)
 }

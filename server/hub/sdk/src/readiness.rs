@@ -50,7 +50,8 @@ impl Readiness {
         WatchState { subject: name, is_broken }
     }
 
-    /// One working shard suffices, since an unready provider is taken from the tenants of all shards.
+    /// One working shard suffices, since an unready provider is taken from the tenants of all
+    /// shards.
     fn has_broken_subject(&self) -> bool {
         lock(&self.watches).values().any(|watches| {
             let mut shards = watches.iter().filter_map(Weak::upgrade).peekable();
@@ -65,7 +66,11 @@ impl WatchState {
         if self.is_broken.swap(true, Ordering::Relaxed) {
             tracing::debug!(error, "the watch for {} is still interrupted", self.subject);
         } else {
-            tracing::warn!(error, "the watch for {} is interrupted, and will be resumed", self.subject);
+            tracing::warn!(
+                error,
+                "the watch for {} is interrupted, and will be resumed",
+                self.subject
+            );
         }
     }
 
@@ -77,8 +82,13 @@ impl WatchState {
 }
 
 /// Middleware that serves `/readyz` unless the routes have that path.
-pub(crate) async fn serve_readiness(State(provider): State<Provider>, request: Request, routes: Next) -> Response {
-    let is_for_readiness = request.uri().path() == "/readyz" && matches!(*request.method(), Method::GET | Method::HEAD);
+pub(crate) async fn serve_readiness(
+    State(provider): State<Provider>,
+    request: Request,
+    routes: Next,
+) -> Response {
+    let is_for_readiness = request.uri().path() == "/readyz"
+        && matches!(*request.method(), Method::GET | Method::HEAD);
     let response = routes.run(request).await;
     if !is_for_readiness || response.status() != StatusCode::NOT_FOUND {
         return response;
@@ -98,7 +108,11 @@ impl Provider {
             _ => Probe { verdict: self.probe().await, at: Instant::now() },
         };
         last.insert(probe).verdict?;
-        if self.0.readiness.has_broken_subject() { Err("the watch of a controller is interrupted") } else { Ok(()) }
+        if self.0.readiness.has_broken_subject() {
+            Err("the watch of a controller is interrupted")
+        } else {
+            Ok(())
+        }
     }
 
     async fn probe(&self) -> Verdict {

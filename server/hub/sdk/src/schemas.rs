@@ -10,12 +10,17 @@ pub(crate) fn parse_into(schemas: &mut Vec<APIResourceSchema>, text: &str) -> Re
         let schema = convert(object)?;
         let name = kind_name(&schema);
         if schemas.iter().any(|earlier| kind_name(earlier) == name) {
-            return Err(format!("`{name}` is defined twice; put all versions of a kind into one definition"));
-        }
-        if has_webhook(&schema) && !schema.spec["conversion"]["webhook"]["clientConfig"]["url"].is_string() {
             return Err(format!(
-                "`{name}` has a conversion webhook without `clientConfig.url`, and kcp cannot call a Service; \
-                 specify a URL, or use `strategy: None` with versions that have the same fields"
+                "`{name}` is defined twice; put all versions of a kind into one definition"
+            ));
+        }
+        if has_webhook(&schema)
+            && !schema.spec["conversion"]["webhook"]["clientConfig"]["url"].is_string()
+        {
+            return Err(format!(
+                "`{name}` has a conversion webhook without `clientConfig.url`, and kcp cannot \
+                 call a Service; specify a URL, or use `strategy: None` with versions that have \
+                 the same fields"
             ));
         }
         schemas.push(schema);
@@ -49,15 +54,21 @@ fn has_webhook(schema: &APIResourceSchema) -> bool {
 
 fn convert(object: Value) -> Result<APIResourceSchema, String> {
     match object["kind"].as_str() {
-        Some("CustomResourceDefinition") => APIResourceSchema::from_definition(&object).ok_or_else(|| {
-            "a definition needs a name, `group`, `names.kind`, `scope`, and `versions` with `openAPIV3Schema`"
-                .to_owned()
-        }),
+        Some("CustomResourceDefinition") => {
+            APIResourceSchema::from_definition(&object).ok_or_else(|| {
+                "a definition needs a name, `group`, `names.kind`, `scope`, and `versions` with \
+                 `openAPIV3Schema`"
+                    .to_owned()
+            })
+        }
         Some("APIResourceSchema") | None => {
-            let schema: APIResourceSchema = serde_json::from_value(object).map_err(|error| error.to_string())?;
+            let schema: APIResourceSchema =
+                serde_json::from_value(object).map_err(|error| error.to_string())?;
             let complete = schema.with_defaults().filter(|schema| schema.metadata.name.is_some());
             complete.ok_or_else(|| "a schema needs a name, `names.kind` and `versions`".to_owned())
         }
-        Some(other) => Err(format!("expected a CustomResourceDefinition or an APIResourceSchema, found a {other}")),
+        Some(other) => Err(format!(
+            "expected a CustomResourceDefinition or an APIResourceSchema, found a {other}"
+        )),
     }
 }

@@ -1,7 +1,8 @@
 //! Finds the shard of a tenant.
 //!
-//! The endpoint slice of an export has one endpoint for each shard with tenants. An endpoint only serves the tenants of
-//! its own shard, and kcp does not tell which these are, so the provider asks all endpoints for the tenant's binding.
+//! The endpoint slice of an export has one endpoint for each shard with tenants. An endpoint only
+//! serves the tenants of its own shard, and kcp does not tell which these are, so the provider asks
+//! all endpoints for the tenant's binding.
 
 use crate::provider::lock;
 use crate::{Error, Provider};
@@ -25,7 +26,8 @@ pub(crate) struct Shards(Mutex<State>);
 
 #[derive(Default)]
 struct State {
-    /// The endpoints of the last slice that had any. A slice is briefly empty or missing when it is replaced.
+    /// The endpoints of the last slice that had any. A slice is briefly empty or missing when it is
+    /// replaced.
     endpoints: Vec<VirtualWorkspace>,
     endpoints_expire: Option<Instant>,
     /// The endpoints of tenants, by the ids of their logical clusters.
@@ -69,14 +71,17 @@ fn renew(expiry: &mut Option<Instant>, lifetime: Duration) -> bool {
 }
 
 impl Provider {
-    /// A client for the provider's kinds, and for those of accepted claims, in the logical cluster of a tenant.
+    /// A client for the provider's kinds, and for those of accepted claims, in the logical cluster
+    /// of a tenant.
     ///
     /// The client is for the shard that has the tenant now, so get a new one for each task.
     pub async fn tenant_workspace(&self, cluster: &str) -> Result<Client, Error> {
         match self.endpoints().await?.as_slice() {
             [] => Err(Error::NotEnabled),
             [only] => Ok(only.client(cluster)),
-            _ if cluster == "*" => Err(Error::invalid("the cluster `*`", "the tenants are on several shards")),
+            _ if cluster == "*" => {
+                Err(Error::invalid("the cluster `*`", "the tenants are on several shards"))
+            }
             several => {
                 if let Some(home) = self.0.shards.known_home(cluster) {
                     return Ok(home.client(cluster));
@@ -102,12 +107,17 @@ impl Provider {
     }
 }
 
-/// Asks all endpoints at once, so that a shard that is down does not delay the tenants of the others.
-async fn find_home<'e>(endpoints: &'e [VirtualWorkspace], cluster: &str) -> Result<&'e VirtualWorkspace, Error> {
+/// Asks all endpoints at once, so that a shard that is down does not delay the tenants of the
+/// others.
+async fn find_home<'e>(
+    endpoints: &'e [VirtualWorkspace],
+    cluster: &str,
+) -> Result<&'e VirtualWorkspace, Error> {
     let mut responses = FuturesUnordered::new();
     for endpoint in endpoints {
         let bindings = Api::<APIBinding>::all(endpoint.client(cluster));
-        responses.push(async move { bindings.list(&ListParams::default()).await.map(|_| endpoint) });
+        responses
+            .push(async move { bindings.list(&ListParams::default()).await.map(|_| endpoint) });
     }
     let mut failure = Error::NotEnabled;
     while let Some(response) = responses.next().await {

@@ -1,8 +1,9 @@
 //! Elects the replica that runs the controllers. All replicas serve requests.
 //!
-//! The leader renews a Lease. Another replica takes the lease when it has seen no renewal for [`LEASE_DURATION`]. It
-//! measures this on its own clock and ignores the times in the object, so the clocks of the replicas need not agree.
-//! Each write names the version that was read, so only one of several candidates wins.
+//! The leader renews a Lease. Another replica takes the lease when it has seen no renewal for
+//! [`LEASE_DURATION`]. It measures this on its own clock and ignores the times in the object, so
+//! the clocks of the replicas need not agree. Each write names the version that was read, so only
+//! one of several candidates wins.
 
 use crate::platform::{CONTROLLERS, named};
 use counterpart_hub_protocol::{ControlPlane, create_if_missing, error_text, is_unavailable};
@@ -18,14 +19,16 @@ use tokio::time::{Instant, sleep, timeout, timeout_at};
 
 const LEASE: &str = "counterpart-hub";
 const LEASE_DURATION: Duration = Duration::from_secs(12);
-/// A leader that cannot renew the lease for this long stops its work, well before another replica begins.
+/// A leader that cannot renew the lease for this long stops its work, well before another replica
+/// begins.
 const RENEW_DEADLINE: Duration = Duration::from_secs(8);
 /// Pause between two renewals, and between two reads by a candidate.
 const INTERVAL: Duration = Duration::from_secs(2);
 /// A replica that stops waits this long for the control plane. After that, its lease expires.
 const RESIGN_TIMEOUT: Duration = Duration::from_secs(8);
 
-// A candidate notices both the last renewal and the expiry up to one interval late. Operators are promised 20 seconds.
+// A candidate notices both the last renewal and the expiry up to one interval late. Operators are
+// promised 20 seconds.
 const _: () = assert!(LEASE_DURATION.as_secs() + 2 * INTERVAL.as_secs() < 20);
 
 /// This replica as a participant of the election.
@@ -68,7 +71,8 @@ impl Candidate {
         }
     }
 
-    /// Lets another replica take over without waiting for the expiry. Call it after the work has stopped.
+    /// Lets another replica take over without waiting for the expiry. Call it after the work has
+    /// stopped.
     pub(crate) async fn resign(&self) {
         let _ = timeout(RESIGN_TIMEOUT, self.release()).await;
     }
@@ -91,20 +95,28 @@ impl Candidate {
     async fn acquire(&self) -> Instant {
         let (mut version, mut unchanged_since) = (None, Instant::now());
         loop {
-            match create_if_missing(&self.leases, &Lease { metadata: named(LEASE), spec: None }).await {
+            match create_if_missing(&self.leases, &Lease { metadata: named(LEASE), spec: None })
+                .await
+            {
                 Ok(lease) => {
                     let now = Instant::now();
                     if lease.metadata.resource_version != version {
                         (version, unchanged_since) = (lease.metadata.resource_version.clone(), now);
                     }
-                    let is_free = holder(&lease).is_none() || now - unchanged_since >= LEASE_DURATION;
-                    if (is_free || self.holds(&lease)) && self.write(lease, Some(&self.identity)).await.is_ok() {
+                    let is_free =
+                        holder(&lease).is_none() || now - unchanged_since >= LEASE_DURATION;
+                    if (is_free || self.holds(&lease))
+                        && self.write(lease, Some(&self.identity)).await.is_ok()
+                    {
                         return now;
                     }
                 }
                 // The monitor logs outages.
                 Err(error) if is_unavailable(&error) => {}
-                Err(error) => tracing::warn!(error = error_text(&error), "the lease of the leader cannot be read"),
+                Err(error) => tracing::warn!(
+                    error = error_text(&error),
+                    "the lease of the leader cannot be read"
+                ),
             }
             sleep(INTERVAL).await;
         }
@@ -123,7 +135,11 @@ impl Candidate {
             sleep(INTERVAL).await;
             let now = Instant::now();
             let Ok(lease) = self.leases.get_opt(LEASE).await else { continue };
-            if self.write(lease.filter(|lease| self.holds(lease))?, Some(&self.identity)).await.is_ok() {
+            if self
+                .write(lease.filter(|lease| self.holds(lease))?, Some(&self.identity))
+                .await
+                .is_ok()
+            {
                 return Some(now);
             }
         }
@@ -161,7 +177,9 @@ mod tests {
         let recorded = writes.clone();
         let control_plane = axum::Router::new().fallback(move |method: Method, body: String| {
             let mut writes = recorded.lock().unwrap();
-            writes.extend((method == Method::PUT).then(|| serde_json::from_str::<Lease>(&body).unwrap()));
+            writes.extend(
+                (method == Method::PUT).then(|| serde_json::from_str::<Lease>(&body).unwrap()),
+            );
             let metadata = json!({ "name": LEASE, "resourceVersion": writes.len().to_string() });
             let lease = json!({ "metadata": metadata, "spec": { "holderIdentity": "own" } });
             std::future::ready(match (method == Method::PUT, writes.len()) {
@@ -170,10 +188,15 @@ mod tests {
             })
         });
         let leases = Api::default_namespaced(kube::Client::new(control_plane, "default"));
-        Candidate { leases, identity: "own".to_owned(), is_leader: Arc::default() }.release().await.unwrap();
+        Candidate { leases, identity: "own".to_owned(), is_leader: Arc::default() }
+            .release()
+            .await
+            .unwrap();
         let writes = writes.lock().unwrap();
-        let writes: Vec<_> =
-            writes.iter().map(|lease| (lease.metadata.resource_version.as_deref(), holder(lease))).collect();
+        let writes: Vec<_> = writes
+            .iter()
+            .map(|lease| (lease.metadata.resource_version.as_deref(), holder(lease)))
+            .collect();
         assert_eq!(writes, [(Some("0"), None), (Some("1"), None)]);
     }
 }

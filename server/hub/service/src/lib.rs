@@ -1,6 +1,7 @@
 //! The hub of a platform whose APIs come from independent providers.
 //!
-//! The hub works on a [kcp](https://kcp.io) control plane, where every provider and every tenant has a workspace:
+//! The hub works on a [kcp](https://kcp.io) control plane, where every provider and every tenant
+//! has a workspace:
 //!
 //! | module | task |
 //! |---|---|

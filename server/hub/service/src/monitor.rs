@@ -38,7 +38,12 @@ enum Contact {
 
 impl Monitor {
     pub(crate) fn new(catalogue: Catalogue, candidate: Candidate) -> Self {
-        Self { catalogue, candidate, watches: Watches::default(), contact: Arc::new(Mutex::new(Contact::Unknown)) }
+        Self {
+            catalogue,
+            candidate,
+            watches: Watches::default(),
+            contact: Arc::new(Mutex::new(Contact::Unknown)),
+        }
     }
 
     pub(crate) fn metrics(&self) -> Metrics {
@@ -53,7 +58,10 @@ impl Monitor {
         loop {
             let result = self.candidate.read_lease().await;
             let contact = result.as_ref().map_or_else(Contact::after, |_| Contact::Working);
-            let former = std::mem::replace(&mut *self.contact.lock().unwrap_or_else(PoisonError::into_inner), contact);
+            let former = std::mem::replace(
+                &mut *self.contact.lock().unwrap_or_else(PoisonError::into_inner),
+                contact,
+            );
             match (former, contact, result) {
                 (Contact::Unreachable | Contact::Rejected, Contact::Working, _) => {
                     tracing::info!("the control plane is available again");
@@ -77,7 +85,8 @@ impl Contact {
         match error {
             kube::Error::Api(status) if status.code == 401 => Self::Rejected,
             kube::Error::Auth(_) => Self::Rejected,
-            // The lease and its workspace do not exist at the first start. The watches show any other reason.
+            // The lease and its workspace do not exist at the first start. The watches show any
+            // other reason.
             kube::Error::Api(status) if matches!(status.code, 403 | 404) => Self::Working,
             _ => Self::Unreachable,
         }
@@ -100,23 +109,42 @@ impl Probe for Monitor {
 impl Collector for Monitor {
     fn encode(&self, mut encoder: DescriptorEncoder) -> fmt::Result {
         let help = "1 if the control plane responds and accepts the credentials of the hub.";
-        let mut gauge = encoder.encode_descriptor("counterpart_hub_control_plane_up", help, None, MetricType::Gauge)?;
+        let mut gauge = encoder.encode_descriptor(
+            "counterpart_hub_control_plane_up",
+            help,
+            None,
+            MetricType::Gauge,
+        )?;
         gauge.encode_gauge(&i64::from(self.contact() == Contact::Working))?;
 
         let help = "1 if this replica runs the controllers.";
-        let mut gauge = encoder.encode_descriptor("counterpart_hub_leader", help, None, MetricType::Gauge)?;
+        let mut gauge =
+            encoder.encode_descriptor("counterpart_hub_leader", help, None, MetricType::Gauge)?;
         gauge.encode_gauge(&i64::from(self.candidate.is_leader()))?;
 
-        let help = "Shards whose catalogue entries cannot be read, or that are missing from the endpoint slice.";
-        let mut gauge =
-            encoder.encode_descriptor("counterpart_hub_unreadable_shards", help, None, MetricType::Gauge)?;
-        gauge.encode_gauge(&i64::try_from(self.catalogue.unreadable_shards()).unwrap_or(i64::MAX))?;
+        let help = "Shards whose catalogue entries cannot be read, or that are missing from the \
+                    endpoint slice.";
+        let mut gauge = encoder.encode_descriptor(
+            "counterpart_hub_unreadable_shards",
+            help,
+            None,
+            MetricType::Gauge,
+        )?;
+        gauge
+            .encode_gauge(&i64::try_from(self.catalogue.unreadable_shards()).unwrap_or(i64::MAX))?;
 
         let help = "1 if a provider of the catalogue is ready.";
-        let mut gauges = encoder.encode_descriptor("counterpart_hub_provider_ready", help, None, MetricType::Gauge)?;
+        let mut gauges = encoder.encode_descriptor(
+            "counterpart_hub_provider_ready",
+            help,
+            None,
+            MetricType::Gauge,
+        )?;
         for listing in self.catalogue.list().unwrap_or_default() {
             let is_ready = self.catalogue.readiness(&listing.entry).is_ready;
-            gauges.encode_family(&[("provider", listing.name.as_str())])?.encode_gauge(&i64::from(is_ready))?;
+            gauges
+                .encode_family(&[("provider", listing.name.as_str())])?
+                .encode_gauge(&i64::from(is_ready))?;
         }
         Ok(())
     }

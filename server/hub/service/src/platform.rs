@@ -9,8 +9,8 @@
 //! ```
 
 use counterpart_hub_protocol::kinds::{
-    APIExport, APIExportEndpointSlice, APIExportSpec, APIResourceSchema, EndpointSliceSpec, ExportReference, Workspace,
-    WorkspaceSpec, WorkspaceType, WorkspaceTypeReference,
+    APIExport, APIExportEndpointSlice, APIExportSpec, APIResourceSchema, EndpointSliceSpec,
+    ExportReference, Workspace, WorkspaceSpec, WorkspaceType, WorkspaceTypeReference,
 };
 use counterpart_hub_protocol::{ControlPlane, create_if_missing, if_found};
 use counterpart_process::Failure;
@@ -41,8 +41,8 @@ const POLL_INTERVAL: Duration = Duration::from_millis(200);
 /// Keeps the errors of kube-rs as they are, so that the log can describe them.
 type InstallError = Box<dyn std::error::Error + Send + Sync>;
 
-/// Opens a kubeconfig, whose user has to be an administrator of the control plane, and follows its changes. This makes no
-/// request.
+/// Opens a kubeconfig, whose user has to be an administrator of the control plane, and follows its
+/// changes. This makes no request.
 pub async fn connect(kubeconfig: &Path) -> Result<ControlPlane, Failure> {
     Ok(ControlPlane::open(kubeconfig)?)
 }
@@ -68,14 +68,18 @@ pub(crate) async fn install(plane: &ControlPlane) -> Result<(), InstallError> {
 
 /// kcp serves a new kind some seconds before it lists it, and `kubectl` fails until then.
 async fn wait_for_discovery(plane: &ControlPlane) -> Result<(), kube::Error> {
-    let (workspace, version) = (plane.workspace(PROVIDER_OBJECTS), <Provider as kube::Resource>::api_version(&()));
-    while if_found(workspace.list_api_group_resources(&version).await)?.is_none_or(|list| list.resources.is_empty()) {
+    let (workspace, version) =
+        (plane.workspace(PROVIDER_OBJECTS), <Provider as kube::Resource>::api_version(&()));
+    while if_found(workspace.list_api_group_resources(&version).await)?
+        .is_none_or(|list| list.resources.is_empty())
+    {
         tokio::time::sleep(POLL_INTERVAL).await;
     }
     Ok(())
 }
 
-/// The namespace that the hub uses in each workspace. Only some types of workspaces have it from the start.
+/// The namespace that the hub uses in each workspace. Only some types of workspaces have it from
+/// the start.
 pub(crate) fn default_namespace() -> Namespace {
     Namespace { metadata: named("default"), ..Default::default() }
 }
@@ -87,7 +91,8 @@ pub(crate) fn named(name: &str) -> ObjectMeta {
 async fn install_workspace(plane: &ControlPlane, path: &str) -> Result<(), kube::Error> {
     let (parent, name) = path.rsplit_once(':').unwrap_or(("root", path));
     let workspaces = plane.objects::<Workspace>(parent);
-    let universal = WorkspaceTypeReference { name: "universal".to_owned(), path: Some("root".to_owned()) };
+    let universal =
+        WorkspaceTypeReference { name: "universal".to_owned(), path: Some("root".to_owned()) };
     let spec = WorkspaceSpec { r#type: Some(universal), cluster: None };
     let mut workspace = create_if_missing(&workspaces, &Workspace::new(name, spec)).await?;
     while workspace.ready_cluster().is_none() {
@@ -97,9 +102,11 @@ async fn install_workspace(plane: &ControlPlane, path: &str) -> Result<(), kube:
     Ok(())
 }
 
-/// Exports the kind CatalogEntry. Schemas cannot change, so each version of the definition has one of its own.
+/// Exports the kind CatalogEntry. Schemas cannot change, so each version of the definition has one
+/// of its own.
 async fn install_export(plane: &ControlPlane) -> Result<(), InstallError> {
-    let schema = APIResourceSchema::from_definition(&serde_saphyr::from_str(CatalogEntry::DEFINITION)?);
+    let schema =
+        APIResourceSchema::from_definition(&serde_saphyr::from_str(CatalogEntry::DEFINITION)?);
     let schema = schema.ok_or("the definition of CatalogEntry is incomplete")?;
     create_if_missing(&plane.objects(CONTROLLERS), &schema).await?;
     let resources = vec![schema.exported()];
@@ -110,7 +117,8 @@ async fn install_export(plane: &ControlPlane) -> Result<(), InstallError> {
         let patch = Patch::Merge(json!({ "spec": { "resources": resources } }));
         exports.patch(CATALOGUE_EXPORT, &PatchParams::default(), &patch).await?;
     }
-    let export = ExportReference { path: CONTROLLERS.to_owned(), name: CATALOGUE_EXPORT.to_owned() };
+    let export =
+        ExportReference { path: CONTROLLERS.to_owned(), name: CATALOGUE_EXPORT.to_owned() };
     let slice = APIExportEndpointSlice::new(CATALOGUE_EXPORT, EndpointSliceSpec { export });
     create_if_missing(&plane.objects(CONTROLLERS), &slice).await?;
     Ok(())
@@ -133,6 +141,9 @@ mod tests {
         let file = tempfile::NamedTempFile::new().unwrap();
         std::fs::write(&file, "users:\n- name: admin\n  user: {token: hunter2]\n").unwrap();
         let error = super::connect(file.path()).await.map(drop).unwrap_err().to_string();
-        assert!(error.contains("is not a kubeconfig; check line 3") && !error.contains("hunter2"), "{error}");
+        assert!(
+            error.contains("is not a kubeconfig; check line 3") && !error.contains("hunter2"),
+            "{error}"
+        );
     }
 }

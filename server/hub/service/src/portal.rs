@@ -1,13 +1,17 @@
 //! Serves the portal: the page on which tenants enable providers and open their user interfaces.
 //!
-//! The files are in the folder `portal` of this crate. They need no build step, and only use the public operations.
+//! The files are in the folder `portal` of this crate. They need no build step, and only use the
+//! public operations.
 
 use axum::body::Body;
 use axum::response::IntoResponse;
-use http::header::{CACHE_CONTROL, CONTENT_SECURITY_POLICY, CONTENT_TYPE, REFERRER_POLICY, X_CONTENT_TYPE_OPTIONS};
+use http::header::{
+    CACHE_CONTROL, CONTENT_SECURITY_POLICY, CONTENT_TYPE, REFERRER_POLICY, X_CONTENT_TYPE_OPTIONS,
+};
 use http::{Method, Request, Response};
 
-const POLICY: &str = "default-src 'self'; base-uri 'none'; form-action 'none'; frame-ancestors 'none'";
+const POLICY: &str =
+    "default-src 'self'; base-uri 'none'; form-action 'none'; frame-ancestors 'none'";
 const SCRIPT: &str = "text/javascript; charset=utf-8";
 
 /// Returns `None` if the request is not for a file of the portal.

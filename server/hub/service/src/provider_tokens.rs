@@ -6,8 +6,9 @@ use hub_crds::CatalogEntry;
 use kube::Resource;
 use std::time::Duration;
 
-/// How long a token counts as valid. This is far less than the 30 seconds between two heartbeats, so that a revoked token is
-/// noticed at the next one, and only spares the control plane from a provider that sends many more.
+/// How long a token counts as valid. This is far less than the 30 seconds between two heartbeats,
+/// so that a revoked token is noticed at the next one, and only spares the control plane from a
+/// provider that sends many more.
 const MEMORY: Duration = Duration::from_secs(5);
 
 /// The access of a token to a provider's workspace.
@@ -33,8 +34,14 @@ impl ProviderTokens {
         Self { plane, granted: Recent::new(MEMORY, 10_000) }
     }
 
-    /// Whether the token can read the catalogue entry of a provider in the provider's own workspace.
-    pub(crate) async fn access(&self, token: &str, cluster: &str, provider: &str) -> Result<Access, kube::Error> {
+    /// Whether the token can read the catalogue entry of a provider in the provider's own
+    /// workspace.
+    pub(crate) async fn access(
+        &self,
+        token: &str,
+        cluster: &str,
+        provider: &str,
+    ) -> Result<Access, kube::Error> {
         let key = (digest(token), cluster.to_owned());
         if self.granted.get(&key).is_some() {
             return Ok(Access::Granted);
@@ -49,7 +56,8 @@ impl ProviderTokens {
             Err(kube::Error::Api(status)) if matches!(status.code, 403 | 404) => Access::Denied,
             Err(error) => return Err(error),
         };
-        // A starting kcp refuses every account in these ways. The token is only to blame if the hub can read the entry.
+        // A starting kcp refuses every account in these ways. The token is only to blame if the hub
+        // can read the entry.
         self.plane.objects::<CatalogEntry>(cluster).get(provider).await?;
         Ok(refusal)
     }

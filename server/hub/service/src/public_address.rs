@@ -24,7 +24,8 @@ impl PublicAddress {
         let first = |name: &str| Some(headers.get(name)?.to_str().ok()?.split(',').next()?.trim());
         let scheme = if first("x-forwarded-proto") == Some("https") { "https" } else { "http" };
         let is_host = |host: &&str| !host.contains('@') && host.parse::<Authority>().is_ok();
-        let host = [first("x-forwarded-host"), first(HOST.as_str())].into_iter().flatten().find(is_host);
+        let host =
+            [first("x-forwarded-host"), first(HOST.as_str())].into_iter().flatten().find(is_host);
         format!("{scheme}://{}", host.unwrap_or("localhost").to_ascii_lowercase())
     }
 }

@@ -26,7 +26,8 @@ struct Slot<V> {
     outcome: OnceCell<Result<V, Outage>>,
 }
 
-/// Why the control plane is unavailable. Unlike a `kube::Error`, this can be handed to all who have waited.
+/// Why the control plane is unavailable. Unlike a `kube::Error`, this can be handed to all who have
+/// waited.
 #[derive(Debug, Clone)]
 struct Outage(String);
 
@@ -57,8 +58,9 @@ impl<K: Eq + Hash + Clone, V: Clone> Recent<K, V> {
         self.get_or_confirm(key, |_| true, load).await
     }
 
-    /// Like [`get_or_load`](Self::get_or_load), but a value that does not suffice, or an error, always comes from a load
-    /// that began after this call. So nobody is refused because of an old answer.
+    /// Like [`get_or_load`](Self::get_or_load), but a value that does not suffice, or an error,
+    /// always comes from a load that began after this call. So nobody is refused because of an old
+    /// answer.
     pub(crate) async fn get_or_confirm(
         &self,
         key: K,
@@ -119,8 +121,11 @@ impl<K: Eq + Hash + Clone, V: Clone> Recent<K, V> {
     }
 }
 
-/// An outage is shared, so that waiting callers do not add to it. Any other error only reaches the caller that met it.
-async fn outcome_of<V>(load: impl Future<Output = Result<V, kube::Error>>) -> Result<Result<V, Outage>, kube::Error> {
+/// An outage is shared, so that waiting callers do not add to it. Any other error only reaches the
+/// caller that met it.
+async fn outcome_of<V>(
+    load: impl Future<Output = Result<V, kube::Error>>,
+) -> Result<Result<V, Outage>, kube::Error> {
     match load.await {
         Err(error) if is_unavailable(&error) => Ok(Err(Outage(error_text(&error)))),
         result => result.map(Ok),
@@ -158,8 +163,12 @@ mod tests {
         let (recent, counter) = (recent(), Counter::default());
         let values = join_all((0..1000).map(|_| recent.get_or_load(0, counter.load()))).await;
         assert!(values.iter().all(|value| matches!(value, Ok(1))));
-        let values = join_all((0..1000).map(|_| recent.get_or_confirm(0, |_| false, counter.load()))).await;
-        assert!(values.iter().all(|value| matches!(value, Ok(2..))), "the old value is not the answer");
+        let values =
+            join_all((0..1000).map(|_| recent.get_or_confirm(0, |_| false, counter.load()))).await;
+        assert!(
+            values.iter().all(|value| matches!(value, Ok(2..))),
+            "the old value is not the answer"
+        );
         assert!(counter.loads.get() < 100, "{} loads", counter.loads.get());
     }
 

@@ -22,7 +22,8 @@ use tokio::task::JoinSet;
 /// The document that clients are written against: the contract with all shorthands expanded.
 const DOCUMENT: &str = include_str!("../../../../generated/hub-v2/openapi.json");
 const RETRY_INTERVAL: Duration = Duration::from_secs(1);
-/// kcp refuses requests to a new workspace for a moment, so only an installation that takes longer deserves a warning.
+/// kcp refuses requests to a new workspace for a moment, so only an installation that takes longer
+/// deserves a warning.
 const WARNING_INTERVAL: Duration = Duration::from_secs(15);
 
 /// A hub that accepts requests until it is [stopped](Self::stop).
@@ -42,8 +43,8 @@ impl RunningServer {
         self.address
     }
 
-    /// Completes running requests within the drain timeout. Work on the control plane is interrupted; the next hub goes on
-    /// with it.
+    /// Completes running requests within the drain timeout. Work on the control plane is
+    /// interrupted; the next hub goes on with it.
     pub async fn stop(mut self) {
         tracing::info!("shutting down");
         drop(self.passed_watches);
@@ -54,8 +55,8 @@ impl RunningServer {
     }
 }
 
-/// Starts a hub. It accepts requests when this returns, even if the control plane does not respond yet. `/readyz` tells
-/// when the catalogue is complete.
+/// Starts a hub. It accepts requests when this returns, even if the control plane does not respond
+/// yet. `/readyz` tells when the catalogue is complete.
 pub async fn start(settings: Settings) -> Result<RunningServer, Failure> {
     start_with(settings, Options::default()).await
 }
@@ -65,25 +66,34 @@ pub async fn start_with(settings: Settings, options: Options) -> Result<RunningS
     let plane = connect(&settings.kubeconfig).await?;
     let mut rules = options.token_rules.clone();
     rules.principal_type = settings.principal_type.clone();
-    let verifier = TokenVerifier::open_with(settings.keys.clone(), settings.expected.clone(), rules)?;
+    let verifier =
+        TokenVerifier::open_with(settings.keys.clone(), settings.expected.clone(), rules)?;
     let listener = TcpListener::bind(&*settings.listen).await;
-    let listener =
-        listener.map_err(|error| Failure::new(format!("cannot listen on {:?}: {error}", settings.listen)))?;
+    let listener = listener.map_err(|error| {
+        Failure::new(format!("cannot listen on {:?}: {error}", settings.listen))
+    })?;
     let address = listener.local_addr()?;
     let catalogue = Catalogue::new(settings.provider_hosts.clone(), &options);
-    let handlers = Handlers::new(plane.clone(), catalogue.clone(), verifier.clone(), &settings, &options)?;
+    let handlers =
+        Handlers::new(plane.clone(), catalogue.clone(), verifier.clone(), &settings, &options)?;
     let service = handlers.into_service(verifier.clone(), &settings, &options);
     let passed_watches = watch::Sender::new(());
-    let pass_through = PassThrough::new(plane.clone(), Permit::held_by(&passed_watches), &settings, &options);
+    let pass_through =
+        PassThrough::new(plane.clone(), Permit::held_by(&passed_watches), &settings, &options);
     let front = Front::new(service, pass_through, &settings, &options);
-    if [&options.public_url, &settings.provider_server_url].into_iter().flatten().any(|url| url.starts_with("http://"))
+    if [&options.public_url, &settings.provider_server_url]
+        .into_iter()
+        .flatten()
+        .any(|url| url.starts_with("http://"))
     {
         tracing::warn!(
             "kubeconfigs for an `http://` address have the token in their server URL, since kubectl sends none \
              without TLS; use `https://` in --public-url and --provider-server-url"
         );
     }
-    let provisioner = Provisioner::new(plane.clone(), settings.provider_server_url).with_options(&options).await?;
+    let provisioner = Provisioner::new(plane.clone(), settings.provider_server_url)
+        .with_options(&options)
+        .await?;
     let candidate = Candidate::new(&plane);
     let monitor = Monitor::new(catalogue.clone(), candidate.clone());
     let application = Application {
@@ -95,15 +105,28 @@ pub async fn start_with(settings: Settings, options: Options) -> Result<RunningS
     };
     let mut background = JoinSet::new();
     background.spawn(verifier.watch());
-    background.spawn(control(plane, catalogue, candidate.clone(), provisioner, monitor.watches.clone()));
+    background.spawn(control(
+        plane,
+        catalogue,
+        candidate.clone(),
+        provisioner,
+        monitor.watches.clone(),
+    ));
     background.spawn(monitor.check_control_plane());
     if !options.closed_backends {
         tracing::warn!(
-            "backends that list no public paths can be called without a token; --closed-backends closes them"
+            "backends that list no public paths can be called without a token; --closed-backends \
+             closes them"
         );
     }
     tracing::info!(%address, "listening");
-    Ok(RunningServer { address, http: HttpServer::start(listener, application), passed_watches, background, candidate })
+    Ok(RunningServer {
+        address,
+        http: HttpServer::start(listener, application),
+        passed_watches,
+        background,
+        candidate,
+    })
 }
 
 /// Works on the control plane, after everything that all providers need has been created.
@@ -117,8 +140,10 @@ async fn control(
     install_patiently(&plane).await;
     let provisioner = provisioner.with_watches(watches.clone());
     let work_of_leader = || {
-        let (statuses, claims) =
-            (publish(plane.clone(), catalogue.clone()), complete_claims(plane.clone(), catalogue.clone()));
+        let (statuses, claims) = (
+            publish(plane.clone(), catalogue.clone()),
+            complete_claims(plane.clone(), catalogue.clone()),
+        );
         join3(provisioner.clone().run(), statuses, claims)
     };
     tokio::join!(

@@ -1,4 +1,5 @@
-//! The keys of scoped tokens. They are Secrets of the control plane, so all replicas have the same ones.
+//! The keys of scoped tokens. They are Secrets of the control plane, so all replicas have the same
+//! ones.
 //!
 //! | token | sent from, to | key |
 //! |---|---|---|
@@ -46,7 +47,11 @@ impl std::error::Error for TokenMissing {}
 
 impl SigningKeys {
     pub(crate) fn new(plane: ControlPlane) -> Self {
-        Self { plane, pages: Recent::new(PAGE_KEY_LIFETIME, 1), backends: Recent::new(BACKEND_KEY_LIFETIME, 10_000) }
+        Self {
+            plane,
+            pages: Recent::new(PAGE_KEY_LIFETIME, 1),
+            backends: Recent::new(BACKEND_KEY_LIFETIME, 10_000),
+        }
     }
 
     pub(crate) async fn for_pages(&self) -> Result<SigningKey, kube::Error> {
@@ -65,7 +70,9 @@ impl SigningKeys {
         let data = Some([(PROPERTY.to_owned(), ByteString(random))].into());
         let secret = Secret { metadata: named(PAGE_SECRET), data, ..Default::default() };
         let secret = create_if_missing(&self.plane.namespaced(CONTROLLERS), &secret).await?;
-        key_in(secret).ok_or_else(|| kube::Error::Service(format!("the Secret `{PAGE_SECRET}` is empty").into()))
+        key_in(secret).ok_or_else(|| {
+            kube::Error::Service(format!("the Secret `{PAGE_SECRET}` is empty").into())
+        })
     }
 
     async fn read_backend_key(&self, cluster: &str) -> Result<Option<SigningKey>, kube::Error> {

@@ -17,9 +17,13 @@ pub(crate) struct Actor(Client);
 impl Actor {
     /// Paths begin with `/clusters/`, whichever workspace the kubeconfig names.
     pub(crate) async fn of_kubeconfig(text: &str) -> Result<Self, Failure> {
-        let mut config =
-            Config::from_custom_kubeconfig(Kubeconfig::from_yaml(text)?, &KubeConfigOptions::default()).await?;
-        config.cluster_url = config.cluster_url.to_string().trim_end_matches("/clusters/root").parse()?;
+        let mut config = Config::from_custom_kubeconfig(
+            Kubeconfig::from_yaml(text)?,
+            &KubeConfigOptions::default(),
+        )
+        .await?;
+        config.cluster_url =
+            config.cluster_url.to_string().trim_end_matches("/clusters/root").parse()?;
         Self::connect(config)
     }
 
@@ -34,7 +38,8 @@ impl Actor {
         Ok(Self(config.try_into()?))
     }
 
-    /// Repeats the request while its response may be due to kcp, where new kinds, roles and bindings take a moment.
+    /// Repeats the request while its response may be due to kcp, where new kinds, roles and
+    /// bindings take a moment.
     pub(crate) async fn post(&self, path: &str, body: Value) -> Result<(), Failure> {
         println!("> POST {path}\n  {body}");
         let began = Instant::now();
@@ -57,7 +62,11 @@ impl Actor {
     /// Prints the part of a response at a JSON pointer, as soon as there is one.
     pub(crate) async fn show(&self, path: &str, pointer: &str) -> Result<(), Failure> {
         println!("> GET {path}");
-        println!("< {}: {}", pointer.trim_start_matches('/').replace('/', "."), self.wait_for(path, pointer).await?);
+        println!(
+            "< {}: {}",
+            pointer.trim_start_matches('/').replace('/', "."),
+            self.wait_for(path, pointer).await?
+        );
         Ok(())
     }
 
@@ -79,14 +88,22 @@ impl Actor {
                 return Ok(found.clone());
             }
             if began.elapsed() > PATIENCE {
-                return Err(Failure::new(format!("gave up waiting for `{pointer}` of `{path}`: {text}")));
+                return Err(Failure::new(format!(
+                    "gave up waiting for `{pointer}` of `{path}`: {text}"
+                )));
             }
             tokio::time::sleep(PAUSE).await;
         }
     }
 
-    async fn send(&self, method: Method, path: &str, body: String) -> Result<(StatusCode, String), Failure> {
-        let request = Request::builder().method(method).uri(path).header("content-type", "application/json");
+    async fn send(
+        &self,
+        method: Method,
+        path: &str,
+        body: String,
+    ) -> Result<(StatusCode, String), Failure> {
+        let request =
+            Request::builder().method(method).uri(path).header("content-type", "application/json");
         let response = self.0.send(request.body(body.into_bytes().into())?).await?;
         let status = response.status();
         let bytes = response.into_body().collect().await?.to_bytes();

@@ -17,7 +17,10 @@ impl ControlPlane {
             return Ok(Self::Embedded(Plane::start(Settings::default()).await?));
         };
         println!("starting {}", program.display());
-        Kcp::start(&program).await.map(Self::Kcp).map_err(|failure| Failure::new(format!("KCP_BIN: {failure}")))
+        Kcp::start(&program)
+            .await
+            .map(Self::Kcp)
+            .map_err(|failure| Failure::new(format!("KCP_BIN: {failure}")))
     }
 
     /// The text of the administrator's kubeconfig, for the workspace `root`.

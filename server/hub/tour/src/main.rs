@@ -1,7 +1,8 @@
-//! Shows the life of a provider, from its Provider object to the first object of a tenant: `cargo xtask up hub`.
+//! Shows the life of a provider, from its Provider object to the first object of a tenant:
+//! `cargo xtask up hub`.
 //!
-//! A hub and the quickstart provider share this process, and talk to each other over HTTP. So does the embedded control
-//! plane, unless `KCP_BIN` names a kcp program to start instead.
+//! A hub and the quickstart provider share this process, and talk to each other over HTTP. So does
+//! the embedded control plane, unless `KCP_BIN` names a kcp program to start instead.
 
 mod actor;
 mod control_plane;
@@ -12,7 +13,9 @@ use self::control_plane::ControlPlane;
 use self::steps::Tour;
 use clap::Parser;
 use counterpart_hub::{AddressPolicy, Options, RunningServer, Settings};
-use counterpart_identity::{ExpectedClaims, Grant, KeySource, PrincipalType, PrincipalTypeClaim, Secret, mint};
+use counterpart_identity::{
+    ExpectedClaims, Grant, KeySource, PrincipalType, PrincipalTypeClaim, Secret, mint,
+};
 use counterpart_process::command::{CommandResult, exit_code};
 use counterpart_process::{Failure, Limits, LogFormat, Signal, Signals};
 use std::io::Write;
@@ -80,7 +83,9 @@ async fn show(flags: &Flags) -> Result<(RunningServer, ControlPlane), Failure> {
     let url = format!("http://{}", hub.address());
     println!("hub:           {url}");
 
-    for (file, workspace) in [("providers.kubeconfig", steps::PROVIDER_OBJECTS), ("shop.kubeconfig", steps::SHOP)] {
+    for (file, workspace) in
+        [("providers.kubeconfig", steps::PROVIDER_OBJECTS), ("shop.kubeconfig", steps::SHOP)]
+    {
         write_private(&flags.data, file, &plane.kubeconfig().replace("/clusters/root", workspace))?;
     }
     let admin = Actor::of_kubeconfig(&plane.kubeconfig()).await?;

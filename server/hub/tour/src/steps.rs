@@ -32,9 +32,13 @@ impl Tour<'_> {
     }
 
     async fn add_provider(&self) -> Result<(), Failure> {
-        println!("\n# 1. An administrator creates a Provider. The hub gives it a workspace and a kubeconfig.");
-        let (version, spec) = ("admin.kedge.faros.sh/v1alpha1", json!({ "spec": { "displayName": "Quickstart" } }));
-        let provider = self.create(PROVIDER_OBJECTS, (version, "Provider", "quickstart"), spec).await?;
+        println!(
+            "\n# 1. An administrator creates a Provider. The hub gives it a workspace and a kubeconfig."
+        );
+        let (version, spec) =
+            ("admin.kedge.faros.sh/v1alpha1", json!({ "spec": { "displayName": "Quickstart" } }));
+        let provider =
+            self.create(PROVIDER_OBJECTS, (version, "Provider", "quickstart"), spec).await?;
         self.admin.show(&provider, "/status/secretRef").await
     }
 
@@ -46,17 +50,24 @@ impl Tour<'_> {
         let kubeconfig = provider_kubeconfig(&plane, "quickstart").await?.unwrap_or_default();
         let kubeconfig = write_private(self.data, "quickstart.kubeconfig", &kubeconfig)?;
         let listener = TcpListener::bind("127.0.0.1:0").await?;
-        let manifest = Manifest { url: Some(format!("http://{}", listener.local_addr()?)), ..quickstart::manifest() };
+        let manifest = Manifest {
+            url: Some(format!("http://{}", listener.local_addr()?)),
+            ..quickstart::manifest()
+        };
         let provider = Provider::open(manifest, &kubeconfig).await?;
         provider.bootstrap(|kind, name| println!("{kind} {name} is up to date")).await?;
         self.ada.show("/api/providers", "/items/0").await?;
 
-        println!("\n# 3. It starts to serve, and sends POST /api/providers/quickstart/heartbeat every 30 seconds.");
+        println!(
+            "\n# 3. It starts to serve, and sends POST /api/providers/quickstart/heartbeat every 30 seconds."
+        );
         let hub = self.hub.to_owned();
         println!("$ quickstart serve --hub-url {hub}");
         tokio::spawn(async move {
             let routes = quickstart::start(&provider);
-            if let Err(error) = provider.serve(listener, routes, Some(&hub), std::future::pending()).await {
+            if let Err(error) =
+                provider.serve(listener, routes, Some(&hub), std::future::pending()).await
+            {
                 eprintln!("the provider has stopped: {error}");
             }
         });
@@ -65,18 +76,29 @@ impl Tour<'_> {
     }
 
     async fn add_tenant(&self) -> Result<(), Failure> {
-        println!("\n# 4. The administrator creates the organization acme, its workspace shop, and the member Ada.");
-        for (parent, name) in [("/clusters/root:kedge:tenants", "acme"), ("/clusters/root:kedge:tenants:acme", "shop")]
-        {
-            let workspace =
-                self.create(parent, ("tenancy.kcp.io/v1alpha1", "Workspace", name), json!({ "spec": {} })).await?;
+        println!(
+            "\n# 4. The administrator creates the organization acme, its workspace shop, and the member Ada."
+        );
+        for (parent, name) in [
+            ("/clusters/root:kedge:tenants", "acme"),
+            ("/clusters/root:kedge:tenants:acme", "shop"),
+        ] {
+            let workspace = self
+                .create(
+                    parent,
+                    ("tenancy.kcp.io/v1alpha1", "Workspace", name),
+                    json!({ "spec": {} }),
+                )
+                .await?;
             self.admin.wait_until(&workspace, "/status/phase", |phase| phase == "Ready").await?;
         }
         let member = json!({
             "roleRef": { "apiGroup": "rbac.authorization.k8s.io", "kind": "ClusterRole", "name": "cluster-admin" },
             "subjects": [{ "kind": "User", "name": "ada" }],
         });
-        self.create(SHOP, ("rbac.authorization.k8s.io/v1", "ClusterRoleBinding", "ada"), member).await.map(drop)
+        self.create(SHOP, ("rbac.authorization.k8s.io/v1", "ClusterRoleBinding", "ada"), member)
+            .await
+            .map(drop)
     }
 
     async fn use_provider(&self) -> Result<(), Failure> {
@@ -84,9 +106,13 @@ impl Tour<'_> {
         let claims = json!({ "acceptedClaims": [{ "resource": "configmaps" }] });
         self.ada.post("/api/orgs/acme/workspaces/shop/providers/quickstart/enable", claims).await?;
 
-        println!("\n# 6. Greetings are now ordinary objects in her workspace, and the provider reconciles them.");
-        let (version, spec) =
-            ("quickstart.providers.kedge.faros.sh/v1alpha1", json!({ "spec": { "recipient": "Grace" } }));
+        println!(
+            "\n# 6. Greetings are now ordinary objects in her workspace, and the provider reconciles them."
+        );
+        let (version, spec) = (
+            "quickstart.providers.kedge.faros.sh/v1alpha1",
+            json!({ "spec": { "recipient": "Grace" } }),
+        );
         let greeting = self.create(SHOP, (version, "Greeting", "morning"), spec).await?;
         self.admin.show(&greeting, "/status/message").await?;
 

@@ -1,4 +1,5 @@
-//! A program that does not start is reported with its own words. The tests of the hub cover one that does.
+//! A program that does not start is reported with its own words. The tests of the hub cover one
+//! that does.
 
 use counterpart_hub_tour::kcp::Kcp;
 use std::os::unix::fs::PermissionsExt;
@@ -18,6 +19,9 @@ async fn a_failed_start_shows_the_end_of_the_log_and_leaves_no_folder() {
     std::fs::write(&program, script).unwrap();
     std::fs::set_permissions(&program, PermissionsExt::from_mode(0o700)).unwrap();
     let error = Kcp::start(&program).await.unwrap_err().to_string();
-    assert!(error.contains("has ended with exit status: 3") && !error.contains("first line"), "{error}");
+    assert!(
+        error.contains("has ended with exit status: 3") && !error.contains("first line"),
+        "{error}"
+    );
     assert!(!Path::new(error.split_once("100\ncannot write to ").unwrap().1).exists());
 }

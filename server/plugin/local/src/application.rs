@@ -1,7 +1,7 @@
 //! The web application: a list of notes.
 //!
-//! `GET /` shows the notes, `POST /notes` adds one, and `GET /health` tells whether the application works. Adding needs a
-//! token in the header `Authorization`.
+//! `GET /` shows the notes, `POST /notes` adds one, and `GET /health` tells whether the application
+//! works. Adding needs a token in the header `Authorization`.
 
 use std::fs::{File, OpenOptions};
 use std::io::{self, Write};
@@ -23,7 +23,8 @@ use tokio::time::sleep;
 use crate::process::Process;
 use crate::site::{Site, SiteSettings, Token, read, write};
 
-/// The first argument of the program that runs the application. The second one is the folder of its files.
+/// The first argument of the program that runs the application. The second one is the folder of its
+/// files.
 pub const COMMAND: &str = "application";
 
 const MAX_NOTE: usize = 1000;
@@ -50,7 +51,8 @@ async fn serve(site: Site) -> io::Result<()> {
     let _lock = lock(&site).await?;
     let settings: SiteSettings = read(&site.settings())?.ok_or(io::ErrorKind::NotFound)?;
     let listener = listen(&settings, read(&site.process())?.unwrap_or_default()).await?;
-    let process = Process { id: Some(std::process::id().cast_signed()), port: listener.local_addr()?.port() };
+    let process =
+        Process { id: Some(std::process::id().cast_signed()), port: listener.local_addr()?.port() };
     let router = Router::new()
         .route("/", get(notes))
         .route("/health", get(health))
@@ -75,10 +77,14 @@ pub(crate) async fn lock(site: &Site) -> io::Result<File> {
 
 /// Without a port in the settings, the application keeps its last one if it is still free.
 async fn listen(settings: &SiteSettings, last: Process) -> io::Result<TcpListener> {
-    let listener = TcpListener::bind((Ipv4Addr::LOCALHOST, settings.port.unwrap_or(last.port))).await;
+    let listener =
+        TcpListener::bind((Ipv4Addr::LOCALHOST, settings.port.unwrap_or(last.port))).await;
     match listener {
         Err(_) if settings.port.is_none() => TcpListener::bind((Ipv4Addr::LOCALHOST, 0)).await,
-        Err(error) => Err(io::Error::new(error.kind(), format!("port {}: {error}", settings.port.unwrap_or_default()))),
+        Err(error) => Err(io::Error::new(
+            error.kind(),
+            format!("port {}: {error}", settings.port.unwrap_or_default()),
+        )),
         listener => listener,
     }
 }
@@ -86,7 +92,8 @@ async fn listen(settings: &SiteSettings, last: Process) -> io::Result<TcpListene
 type Context = State<(Site, SiteSettings)>;
 
 async fn notes(State((site, settings)): Context) -> Result<String, StatusCode> {
-    let notes = std::fs::read_to_string(site.database()).map_err(|_| StatusCode::INTERNAL_SERVER_ERROR)?;
+    let notes =
+        std::fs::read_to_string(site.database()).map_err(|_| StatusCode::INTERNAL_SERVER_ERROR)?;
     Ok(format!("{}\n\n{notes}", settings.title))
 }
 
@@ -94,8 +101,14 @@ async fn health(State((site, _)): Context) -> StatusCode {
     if site.database().is_file() { StatusCode::OK } else { StatusCode::SERVICE_UNAVAILABLE }
 }
 
-async fn add_note(State((site, settings)): Context, headers: HeaderMap, note: String) -> StatusCode {
-    let token = headers.get(header::AUTHORIZATION).and_then(|value| value.to_str().ok()?.strip_prefix("Bearer "));
+async fn add_note(
+    State((site, settings)): Context,
+    headers: HeaderMap,
+    note: String,
+) -> StatusCode {
+    let token = headers
+        .get(header::AUTHORIZATION)
+        .and_then(|value| value.to_str().ok()?.strip_prefix("Bearer "));
     let mut tokens: Vec<Token> = read(&site.tokens()).ok().flatten().unwrap_or_default();
     tokens.push(settings.password);
     if !token.is_some_and(|text| tokens.iter().any(|token| token.matches(text))) {
@@ -122,5 +135,6 @@ async fn log_request(request: Request, next: Next) -> Response {
 /// Writes a line to the log, which begins with the time.
 pub(crate) fn log(text: &str) {
     // A single call, so that a reader that follows the log never finds half a line.
-    let _ = io::stderr().write_all(format!("{} {text}\n", Timestamp::from(SystemTime::now())).as_bytes());
+    let _ = io::stderr()
+        .write_all(format!("{} {text}\n", Timestamp::from(SystemTime::now())).as_bytes());
 }

@@ -9,7 +9,9 @@ use std::time::SystemTime;
 use counterpart_plugin_sdk::event::log;
 use counterpart_plugin_sdk::operations::RestoreError;
 use counterpart_plugin_sdk::problem::{Integrity, Invalid, NotFound};
-use counterpart_plugin_sdk::types::{BackupItem, BackupRequest, DataClass, LogLine, ProviderState, log_line::Level};
+use counterpart_plugin_sdk::types::{
+    BackupItem, BackupRequest, DataClass, LogLine, ProviderState, log_line::Level,
+};
 use counterpart_plugin_sdk::{Outcome, State};
 use serde::{Deserialize, Serialize};
 use sha2::{Digest, Sha256};
@@ -53,7 +55,8 @@ pub(crate) fn classes(request: &BackupRequest) -> Result<Vec<DataClass>, Invalid
         return Ok(CLASSES.to_vec());
     }
     let known = |number: &i32| CLASSES.into_iter().find(|class| i32::from(*class) == *number);
-    let message = "stacks of this provider consist of a state and a database, and have no other data";
+    let message =
+        "stacks of this provider consist of a state and a database, and have no other data";
     let classes: Option<_> = request.classes.iter().map(known).collect();
     classes.ok_or_else(|| Invalid::new(Outcome::NothingChanged, message))
 }
@@ -71,7 +74,8 @@ impl Backups {
         expires_at: Option<SystemTime>,
     ) -> io::Result<BackupItem> {
         DirBuilder::new().recursive(true).mode(0o700).create(&self.folder)?;
-        let (id, is_folder) = (Uuid::new_v4(), class == DataClass::Database && state.command.is_some());
+        let (id, is_folder) =
+            (Uuid::new_v4(), class == DataClass::Database && state.command.is_some());
         replace(&self.content(id), |file| match class {
             _ if is_folder => self.site.pack_data(BufWriter::new(file)),
             DataClass::Database => {
@@ -86,12 +90,14 @@ impl Backups {
         })?;
         let (bytes, sha256) = (self.content(id).metadata()?.len(), digest(&self.content(id))?);
         let taken_at = SystemTime::now();
-        let backup = Backup { id, class: class.into(), is_folder, bytes, sha256, taken_at, expires_at };
+        let backup =
+            Backup { id, class: class.into(), is_folder, bytes, sha256, taken_at, expires_at };
         write(&self.description(id), &backup)?;
         Ok(self.item(&backup))
     }
 
-    /// Whether a backup is an archive without files, as that of a command which writes outside its data folder.
+    /// Whether a backup is an archive without files, as that of a command which writes outside its
+    /// data folder.
     fn is_empty(&self, item: &BackupItem) -> bool {
         let check = || -> io::Result<bool> {
             let id = Uuid::parse_str(&item.id).map_err(io::Error::other)?;
@@ -101,7 +107,9 @@ impl Backups {
             let mut archive = tar::Archive::new(BufReader::new(File::open(self.content(id))?));
             let mut entries = archive.entries()?;
             // The target of a link is not in the archive.
-            Ok(entries.all(|entry| entry.is_ok_and(|entry| is_folder_or_link(entry.header().entry_type()))))
+            Ok(entries.all(|entry| {
+                entry.is_ok_and(|entry| is_folder_or_link(entry.header().entry_type()))
+            }))
         };
         check().unwrap_or(false)
     }
@@ -110,14 +118,15 @@ impl Backups {
     pub(crate) fn empty_warning(&self, items: &[BackupItem]) -> Option<LogLine> {
         let id = &items.iter().find(|item| self.is_empty(item))?.id;
         let text = format!(
-            "the backup `{id}` contains no files: only the data folder `{}` is backed up and restored, \
-             so make the application write to `{{data}}` or `DATA_DIR`",
+            "the backup `{id}` contains no files: only the data folder `{}` is backed up and \
+             restored, so make the application write to `{{data}}` or `DATA_DIR`",
             self.site.data().display()
         );
         Some(log(Level::Warn, "backups", &text))
     }
 
-    /// Deletes the backups that have expired and that one of the new ones succeeds. Returns their ids.
+    /// Deletes the backups that have expired and that one of the new ones succeeds. Returns their
+    /// ids.
     pub(crate) fn delete_expired(&self, new: &[BackupItem]) -> io::Result<Vec<Uuid>> {
         let mut deleted = Vec::new();
         // An empty backup must not displace the last one with data.
@@ -125,9 +134,12 @@ impl Backups {
         for file in std::fs::read_dir(&self.folder)? {
             let path = file?.path();
             let is_description = path.extension().is_some_and(|extension| extension == "json");
-            let Some(Ok(Some(backup))) = is_description.then(|| read::<Backup>(&path)) else { continue };
+            let Some(Ok(Some(backup))) = is_description.then(|| read::<Backup>(&path)) else {
+                continue;
+            };
             let successor = new.iter().find(|item| item.data_class == backup.class);
-            let is_old = successor.is_some() && new.iter().all(|item| item.id != backup.id.to_string());
+            let is_old =
+                successor.is_some() && new.iter().all(|item| item.id != backup.id.to_string());
             if is_old && backup.expires_at.is_some_and(|end| end <= SystemTime::now()) {
                 std::fs::remove_file(path)?;
                 std::fs::remove_file(self.content(backup.id))?;
@@ -140,7 +152,12 @@ impl Backups {
     /// Finds a backup, and compares its content with its digest.
     pub(crate) fn verified(&self, id: &str) -> Result<Backup, RestoreError> {
         let failed = machine(Outcome::NothingChanged);
-        let missing = || NotFound::new(Outcome::NothingChanged, format!("there is no backup `{}`", id.escape_debug()));
+        let missing = || {
+            NotFound::new(
+                Outcome::NothingChanged,
+                format!("there is no backup `{}`", id.escape_debug()),
+            )
+        };
         // Anything but an id could lead to another file.
         let id = Uuid::parse_str(id).map_err(|_| missing())?;
         let backup: Backup = read(&self.description(id)).map_err(&failed)?.ok_or_else(missing)?;
@@ -152,7 +169,8 @@ impl Backups {
     }
 
     pub(crate) fn state(&self, backup: &Backup) -> io::Result<ProviderState> {
-        let (format, content): (u32, Vec<u8>) = serde_json::from_slice(&std::fs::read(self.content(backup.id))?)?;
+        let (format, content): (u32, Vec<u8>) =
+            serde_json::from_slice(&std::fs::read(self.content(backup.id))?)?;
         Ok(ProviderState { sha256: Sha256::digest(&content).to_vec(), content, format })
     }
 

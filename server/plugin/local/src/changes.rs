@@ -8,11 +8,13 @@ use counterpart_plugin_sdk::types::{ChangeCounts, Health, ResourceChange};
 use crate::site::{Site, SiteSettings};
 use crate::stack::StackState;
 
-/// What `apply` does. It never deletes data: that of a replaced application stays until the stack is destroyed.
+/// What `apply` does. It never deletes data: that of a replaced application stays until the stack
+/// is destroyed.
 #[derive(Debug, Clone)]
 pub(crate) struct Changes {
     pub(crate) database: Action,
-    /// A restart is an update. Only a change between a command and the list of notes replaces the application.
+    /// A restart is an update. Only a change between a command and the list of notes replaces the
+    /// application.
     pub(crate) application: Action,
     database_type: &'static str,
     /// The reasons for a restart.
@@ -23,12 +25,16 @@ impl Changes {
     pub(crate) async fn find(site: &Site, state: &StackState) -> io::Result<Self> {
         let (present, planned) = (site.started_with()?, state.site_settings());
         let database = if site.has_data_for(state) { Action::Same } else { Action::Create };
-        let mut settings = present.as_ref().map(|present| differences(present, &planned)).unwrap_or_default();
+        let mut settings =
+            present.as_ref().map(|present| differences(present, &planned)).unwrap_or_default();
         let application = match present {
-            Some(present) if present.command.is_some() != planned.command.is_some() => Action::Replace,
+            Some(present) if present.command.is_some() != planned.command.is_some() => {
+                Action::Replace
+            }
             _ if site.running()?.is_none() => Action::Create,
             Some(_) if settings.is_empty() => {
-                // The list of notes opens its file for each request, but a command may need a restart to recover.
+                // The list of notes opens its file for each request, but a command may need a
+                // restart to recover.
                 let works = planned.command.is_none() || site.health().await?.0 == Health::Healthy;
                 settings.extend((!works).then(|| "health".to_owned()));
                 if works { Action::Same } else { Action::Update }
@@ -40,7 +46,9 @@ impl Changes {
     }
 
     pub(crate) fn counts(&self) -> ChangeCounts {
-        let count = |action| [self.database, self.application].iter().map(|found| u32::from(*found == action)).sum();
+        let count = |action| {
+            [self.database, self.application].iter().map(|found| u32::from(*found == action)).sum()
+        };
         ChangeCounts {
             create: count(Action::Create),
             update: count(Action::Update),
@@ -67,12 +75,19 @@ impl Changes {
 
 /// The names of the settings that differ.
 fn differences(present: &SiteSettings, planned: &SiteSettings) -> Vec<String> {
-    let mut settings = vec![("port", present.port != planned.port), ("password", present.password != planned.password)];
+    let mut settings = vec![
+        ("port", present.port != planned.port),
+        ("password", present.password != planned.password),
+    ];
     match (&present.command, &planned.command) {
         (None, None) => settings.push(("title", present.title != planned.title)),
         (Some(present), Some(planned)) => {
             let digests = planned.digests.iter();
-            settings.extend(digests.map(|(name, digest)| (name.as_str(), present.digests.get(name) != Some(digest))));
+            settings.extend(
+                digests.map(|(name, digest)| {
+                    (name.as_str(), present.digests.get(name) != Some(digest))
+                }),
+            );
             settings.push(("health", present.probe != planned.probe));
             settings.push(("stop_timeout_seconds", present.stop_seconds != planned.stop_seconds));
         }

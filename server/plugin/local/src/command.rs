@@ -15,7 +15,8 @@ use crate::health::Probe;
 use crate::settings::{Settings, texts};
 use crate::site::{CommandSettings, Site};
 
-/// The only variables of the user's shell that reach the command. The others can be credentials for something else.
+/// The only variables of the user's shell that reach the command. The others can be credentials for
+/// something else.
 const INHERITED: [&str; 8] = ["HOME", "LANG", "LC_ALL", "LOGNAME", "PATH", "TMPDIR", "TZ", "USER"];
 
 const START_SECONDS: u16 = 60;
@@ -68,7 +69,11 @@ impl UserCommand {
             probe: settings.health.as_deref().map_or(Probe::Port, Probe::new),
             start_seconds: settings.start_timeout_seconds.unwrap_or(START_SECONDS),
             stop_seconds: settings.stop_timeout_seconds.unwrap_or(STOP_SECONDS),
-            phases: settings.phases.iter().map(|(name, words)| (name.clone(), texts(words))).collect(),
+            phases: settings
+                .phases
+                .iter()
+                .map(|(name, words)| (name.clone(), texts(words)))
+                .collect(),
         }))
     }
 
@@ -84,16 +89,24 @@ impl UserCommand {
             ("env", json!(self.env)),
             ("secret_env", json!(self.secret_env)),
         ];
-        let digests = settings.map(|(name, value)| (name.to_owned(), Sha256::digest(value.to_string()).to_vec()));
-        CommandSettings { digests: digests.into(), probe: self.probe.clone(), stop_seconds: self.stop_seconds }
+        let digests = settings
+            .map(|(name, value)| (name.to_owned(), Sha256::digest(value.to_string()).to_vec()));
+        CommandSettings {
+            digests: digests.into(),
+            probe: self.probe.clone(),
+            stop_seconds: self.stop_seconds,
+        }
     }
 
     pub(crate) fn launch(&self, site: &Site, port: u16, password: &Secret) -> Launch {
         let (data, number) = (site.data().display().to_string(), port.to_string());
-        let values = [("{data}", data.as_str()), ("{port}", &number), ("{password}", password.reveal())];
+        let values =
+            [("{data}", data.as_str()), ("{port}", &number), ("{password}", password.reveal())];
         let mut env = self.inherited.clone();
         env.extend(self.env.iter().map(|(name, value)| (name.clone(), fill(value, &values))));
-        env.extend(self.secret_env.iter().map(|(name, value)| (name.clone(), value.reveal().to_owned())));
+        env.extend(
+            self.secret_env.iter().map(|(name, value)| (name.clone(), value.reveal().to_owned())),
+        );
         env.extend([("DATA_DIR".to_owned(), data.clone()), ("PORT".to_owned(), number.clone())]);
         Launch {
             arguments: self.arguments.iter().map(|argument| fill(argument, &values)).collect(),
@@ -110,8 +123,11 @@ impl Launch {
     /// A program in the folder and with the variables of the application.
     pub(crate) fn command(&self, program: &str) -> Command {
         // Systems differ in the folder that a relative path begins in.
-        let mut command =
-            Command::new(if program.contains('/') { self.directory.join(program) } else { program.into() });
+        let mut command = Command::new(if program.contains('/') {
+            self.directory.join(program)
+        } else {
+            program.into()
+        });
         command.current_dir(&self.directory).env_clear().envs(&self.env);
         command
     }
@@ -126,7 +142,9 @@ impl Launch {
             let file = self.directory.join(path).metadata();
             file.is_ok_and(|file| file.is_file() && file.permissions().mode() & 0o111 != 0)
         };
-        let search = |path: &String| std::env::split_paths(path).any(|folder| is_program(&folder.join(program)));
+        let search = |path: &String| {
+            std::env::split_paths(path).any(|folder| is_program(&folder.join(program)))
+        };
         match program.contains('/') {
             true if !is_program(program.as_ref()) => {
                 Err(format!("`{}` is no executable file", self.directory.join(program).display()))

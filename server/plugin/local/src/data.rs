@@ -1,7 +1,8 @@
 //! The data folder of a command: its archive, and its replacement by a backup.
 //!
-//! A backup is unpacked to `data.new`. Then `data` is renamed to `data.old`, and `data.new` to `data`. The old data is deleted
-//! only after the application has started with the new data, so that one complete folder exists at any time.
+//! A backup is unpacked to `data.new`. Then `data` is renamed to `data.old`, and `data.new` to
+//! `data`. The old data is deleted only after the application has started with the new data, so
+//! that one complete folder exists at any time.
 
 use std::fs::{self, DirBuilder, File, Permissions};
 use std::io::{self, Read, Write};
@@ -89,7 +90,9 @@ impl Site {
     }
 
     pub(crate) fn delete_data(&self) -> io::Result<()> {
-        [self.new_data(), self.old_data(), self.data()].iter().try_for_each(|folder| remove_folder(folder))
+        [self.new_data(), self.old_data(), self.data()]
+            .iter()
+            .try_for_each(|folder| remove_folder(folder))
     }
 
     fn rename(&self, from: &Path, to: &Path) -> io::Result<()> {
@@ -106,7 +109,8 @@ impl Site {
     }
 }
 
-/// Deletes a folder if it exists, also if a program has made folders in it read-only, as Go does with its modules.
+/// Deletes a folder if it exists, also if a program has made folders in it read-only, as Go does
+/// with its modules.
 pub(crate) fn remove_folder(folder: &Path) -> io::Result<()> {
     match fs::remove_dir_all(folder) {
         Err(error) if error.kind() == io::ErrorKind::NotFound => Ok(()),
@@ -120,9 +124,15 @@ pub(crate) fn remove_folder(folder: &Path) -> io::Result<()> {
     }
 }
 
-/// Visits everything in a folder, each folder before its content, and follows no links. An error names its path.
-fn visit(folder: &Path, action: &mut impl FnMut(&Path, fs::FileType) -> io::Result<()>) -> io::Result<()> {
-    let at = |path: &Path, error: io::Error| io::Error::new(error.kind(), format!("`{}`: {error}", path.display()));
+/// Visits everything in a folder, each folder before its content, and follows no links. An error
+/// names its path.
+fn visit(
+    folder: &Path,
+    action: &mut impl FnMut(&Path, fs::FileType) -> io::Result<()>,
+) -> io::Result<()> {
+    let at = |path: &Path, error: io::Error| {
+        io::Error::new(error.kind(), format!("`{}`: {error}", path.display()))
+    };
     let mut open = vec![folder.to_owned()];
     while let Some(folder) = open.pop() {
         for entry in fs::read_dir(&folder).map_err(|error| at(&folder, error))? {

@@ -22,13 +22,18 @@ use crate::stack::{StackState, machine};
 const CHUNK: usize = 16 << 10;
 
 /// The command of a request, with the folder and the variables of the application.
-pub(crate) fn command(site: &Site, state: &StackState, start: &ExecStart) -> Result<Command, ExecError> {
+pub(crate) fn command(
+    site: &Site,
+    state: &StackState,
+    start: &ExecStart,
+) -> Result<Command, ExecError> {
     let [program, arguments @ ..] = start.command.as_slice() else {
         return Err(Invalid::new(Outcome::NothingChanged, "the command is empty").into());
     };
     let mut command = Command::new(program);
     if let Some(application) = &state.command {
-        let process: Process = read(&site.process()).map_err(machine(Outcome::NothingChanged))?.unwrap_or_default();
+        let process: Process =
+            read(&site.process()).map_err(machine(Outcome::NothingChanged))?.unwrap_or_default();
         command = application.launch(site, process.port, &state.password).command(program).into();
     } else {
         command.current_dir(&site.folder).env("DATABASE", site.database());
@@ -44,14 +49,17 @@ pub(crate) async fn run(
     events: &ExecEventSender,
 ) -> Result<ExecDone, ExecError> {
     command.stdin(Stdio::piped()).stdout(Stdio::piped()).stderr(Stdio::piped()).process_group(0);
-    let mut child = command
-        .spawn()
-        .map_err(|error| NotFound::new(Outcome::NothingChanged, format!("the command cannot be started: {error}")))?;
+    let mut child = command.spawn().map_err(|error| {
+        NotFound::new(Outcome::NothingChanged, format!("the command cannot be started: {error}"))
+    })?;
     let leader = child.id().and_then(|id| Pid::from_raw(id.cast_signed()));
     let group = Group::new(leader.expect("the child has not been waited for"), Stdio::null());
     let (stdin, stdout, stderr) = (child.stdin.take(), child.stdout.take(), child.stderr.take());
     let ended = async {
-        tokio::try_join!(send(stdout, Output::Stdout, events), send(stderr, Output::Stderr, events))?;
+        tokio::try_join!(
+            send(stdout, Output::Stdout, events),
+            send(stderr, Output::Stderr, events)
+        )?;
         Ok::<_, ExecError>(child.wait().await.map_err(machine(Outcome::Unknown))?)
     };
     let status = tokio::select! {
@@ -88,8 +96,13 @@ async fn send(
     Ok(())
 }
 
-/// Passes on input and signals. It never completes without an error, since the end of the input does not end the command.
-async fn forward(mut input: Receiver<ExecInput>, stdin: Option<ChildStdin>, group: &Group) -> Result<(), Interrupted> {
+/// Passes on input and signals. It never completes without an error, since the end of the input
+/// does not end the command.
+async fn forward(
+    mut input: Receiver<ExecInput>,
+    stdin: Option<ChildStdin>,
+    group: &Group,
+) -> Result<(), Interrupted> {
     let mut stdin = stdin;
     while let Some(message) = input.message().await? {
         match message.input {
@@ -105,7 +118,8 @@ async fn forward(mut input: Receiver<ExecInput>, stdin: Option<ChildStdin>, grou
             }
             Some(Input::StdinClosed(_)) => stdin = None,
             Some(Input::Signal(signal)) => {
-                let _ = Signal::from_named_raw(signal).map(|signal| kill_process(group.leader, signal));
+                let _ =
+                    Signal::from_named_raw(signal).map(|signal| kill_process(group.leader, signal));
             }
             // There is no terminal, and `start` is only the first message.
             Some(Input::Resize(_) | Input::Start(_)) | None => {}

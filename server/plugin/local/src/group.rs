@@ -10,8 +10,8 @@ const GUARD: &str = "trap '' HUP INT QUIT TERM USR1 USR2; read -r line; kill -s 
 
 /// A process group that is killed when this value is dropped, or when this process is killed.
 ///
-/// A shell joins the group as its guard, and reads from a pipe that only this process can write to. As long as the guard is
-/// a member, the system cannot give the id of the group to other processes.
+/// A shell joins the group as its guard, and reads from a pipe that only this process can write to.
+/// As long as the guard is a member, the system cannot give the id of the group to other processes.
 pub(crate) struct Group {
     pub(crate) leader: Pid,
     /// Some systems let no process join a group whose leader has already ended.
@@ -20,7 +20,8 @@ pub(crate) struct Group {
 }
 
 impl Group {
-    /// The leader must be a child that has not been waited for. The guard keeps `held` open until the group has ended.
+    /// The leader must be a child that has not been waited for. The guard keeps `held` open until
+    /// the group has ended.
     pub(crate) fn new(leader: Pid, held: Stdio) -> Self {
         let mut guard = Command::new("/bin/sh");
         guard.args(["-c", GUARD]).env_clear().current_dir("/").process_group(leader.as_raw_pid());
@@ -43,7 +44,8 @@ impl Drop for Group {
         if !self.is_released {
             self.signal(Signal::KILL);
         }
-        // It is not killed if it has been waited for, since its id can then belong to another process.
+        // It is not killed if it has been waited for, since its id can then belong to another
+        // process.
         if let Some(guard) = &mut self.guard
             && matches!(guard.try_wait(), Ok(None))
         {

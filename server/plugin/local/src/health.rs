@@ -39,7 +39,9 @@ impl Probe {
     pub(crate) async fn check(&self, port: u16) -> Result<(), String> {
         match timeout(RESPONSE, self.request(port)).await {
             Ok(Ok(checked)) => checked,
-            Ok(Err(error)) => Err(format!("the application does not accept requests on 127.0.0.1:{port}: {error}")),
+            Ok(Err(error)) => Err(format!(
+                "the application does not accept requests on 127.0.0.1:{port}: {error}"
+            )),
             Err(_) => Err("the application does not respond in time".to_owned()),
         }
     }
@@ -50,14 +52,20 @@ impl Probe {
         }
         let mut connection = TcpStream::connect((Ipv4Addr::LOCALHOST, port)).await?;
         let Self::Http(path) = self else { return Ok(Ok(())) };
-        let request = format!("GET {path} HTTP/1.1\r\nHost: 127.0.0.1:{port}\r\nConnection: close\r\n\r\n");
+        let request =
+            format!("GET {path} HTTP/1.1\r\nHost: 127.0.0.1:{port}\r\nConnection: close\r\n\r\n");
         connection.write_all(request.as_bytes()).await?;
         let mut line = [0; "HTTP/1.1 200".len()];
         connection.read_exact(&mut line).await?;
         // Servers log an error if the connection is closed before they have sent the rest.
-        let _ = timeout(Duration::from_secs(1), tokio::io::copy(&mut connection, &mut tokio::io::sink())).await;
+        let _ = timeout(
+            Duration::from_secs(1),
+            tokio::io::copy(&mut connection, &mut tokio::io::sink()),
+        )
+        .await;
         let line = String::from_utf8_lossy(&line);
-        let status = line.strip_prefix("HTTP/").and_then(|rest| rest.split(' ').nth(1)?.parse::<u16>().ok());
+        let status =
+            line.strip_prefix("HTTP/").and_then(|rest| rest.split(' ').nth(1)?.parse::<u16>().ok());
         Ok(match status {
             Some(200..400) => Ok(()),
             Some(status) => Err(format!("`GET {path}` has the status {status}")),
@@ -73,11 +81,16 @@ impl Site {
             return Ok((Health::Unavailable, "the application is not running".to_owned()));
         };
         let command = self.started_with()?.and_then(|settings| settings.command);
-        let missing = if command.is_some() { !self.data().is_dir() } else { !self.database().is_file() };
+        let missing =
+            if command.is_some() { !self.data().is_dir() } else { !self.database().is_file() };
         let probe = command.map_or_else(|| Probe::new("/health"), |command| command.probe);
         Ok(match probe.check(process.port).await {
-            _ if missing => (Health::Unhealthy, "the data of the application is missing".to_owned()),
-            Ok(()) if probe == Probe::Process => (Health::Healthy, "its process is running".to_owned()),
+            _ if missing => {
+                (Health::Unhealthy, "the data of the application is missing".to_owned())
+            }
+            Ok(()) if probe == Probe::Process => {
+                (Health::Healthy, "its process is running".to_owned())
+            }
             Ok(()) => (Health::Healthy, format!("it responds on port {}", process.port)),
             Err(reason) => (Health::Unhealthy, reason),
         })

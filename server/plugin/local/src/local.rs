@@ -21,8 +21,16 @@ pub(crate) const PROFILE: Profile = Profile {
     settings_schema: SCHEMA,
     outputs: &[
         Declaration { key: "url", secret: false, description: "Address of the application" },
-        Declaration { key: "database", secret: false, description: "Path of the data folder, or of the notes" },
-        Declaration { key: "password", secret: true, description: "Value of `{password}`, or token for new notes" },
+        Declaration {
+            key: "database",
+            secret: false,
+            description: "Path of the data folder, or of the notes",
+        },
+        Declaration {
+            key: "password",
+            secret: true,
+            description: "Value of `{password}`, or token for new notes",
+        },
     ],
     capabilities: &["logs.follow"],
     unsupported: &[],
@@ -39,15 +47,20 @@ pub struct Local {
 }
 
 impl Local {
-    /// Keeps stacks in `COUNTERPART_LOCAL_ROOT` or the user's folder for data, and runs the application from this program.
+    /// Keeps stacks in `COUNTERPART_LOCAL_ROOT` or the user's folder for data, and runs the
+    /// application from this program.
     pub fn new() -> Self {
-        let folder = |name: &str| std::env::var_os(name).filter(|value| !value.is_empty()).map(PathBuf::from);
+        let folder = |name: &str| {
+            std::env::var_os(name).filter(|value| !value.is_empty()).map(PathBuf::from)
+        };
         let data = folder("XDG_DATA_HOME").or_else(|| Some(folder("HOME")?.join(".local/share")));
         let root = folder("COUNTERPART_LOCAL_ROOT").and_then(|root| std::path::absolute(root).ok());
         // Hosts can start a provider from memory, and then its path does not exist. The link does.
         let link = PathBuf::from("/proc/self/exe");
         Self {
-            root: root.unwrap_or_else(|| data.unwrap_or_else(std::env::temp_dir).join("counterpart-local")),
+            root: root.unwrap_or_else(|| {
+                data.unwrap_or_else(std::env::temp_dir).join("counterpart-local")
+            }),
             program: if link.exists() { link } else { std::env::current_exe().unwrap_or_default() },
         }
     }
@@ -65,7 +78,8 @@ impl Local {
         if !state.adopts && is_foreign(&stack, &state)? {
             return Err(Integrity::new(Outcome::NothingChanged, foreign_message(&stack)));
         }
-        check_place(&stack, &state).map_err(|message| Integrity::new(Outcome::NothingChanged, message))?;
+        check_place(&stack, &state)
+            .map_err(|message| Integrity::new(Outcome::NothingChanged, message))?;
         Ok((stack, state))
     }
 
@@ -90,7 +104,8 @@ impl Default for Local {
     }
 }
 
-/// Refuses to plan a stack that belongs to another state, unless the user wants to adopt it. Returns a warning about that.
+/// Refuses to plan a stack that belongs to another state, unless the user wants to adopt it.
+/// Returns a warning about that.
 pub(crate) fn check_owner<E: From<Integrity> + From<Invalid>>(
     stack: &Stack,
     state: &StackState,
@@ -99,21 +114,26 @@ pub(crate) fn check_owner<E: From<Integrity> + From<Invalid>>(
     match (is_foreign(stack, state)?, state.adopts) {
         (true, false) => Err(Invalid::new(Outcome::NothingChanged, foreign_message(stack)).into()),
         (true, true) => {
-            let message = "`apply` takes over the existing stack with its data, and locks out its former state";
+            let message = "`apply` takes over the existing stack with its data, and locks out its \
+                           former state";
             Ok(Some(warning("/adopt", "adopt", message)))
         }
         (false, true) => {
-            let message = "there is nothing to adopt; remove `adopt`, since it lets any checkout take over the stack";
+            let message = "there is nothing to adopt; remove `adopt`, since it lets any checkout \
+                           take over the stack";
             Ok(Some(warning("/adopt", "needless-adopt", message)))
         }
         (false, false) => Ok(None),
     }
 }
 
-/// Fails if the stack was applied elsewhere. A folder that was moved here, or mounted on a new machine, is accepted.
+/// Fails if the stack was applied elsewhere. A folder that was moved here, or mounted on a new
+/// machine, is accepted.
 fn check_place(stack: &Stack, state: &StackState) -> Result<(), String> {
     let here = stack.place();
-    let Some(there) = state.place.as_ref().filter(|there| **there != here && !stack.site().exists()) else {
+    let Some(there) =
+        state.place.as_ref().filter(|there| **there != here && !stack.site().exists())
+    else {
         return Ok(());
     };
     Err(format!(
@@ -124,15 +144,20 @@ fn check_place(stack: &Stack, state: &StackState) -> Result<(), String> {
 }
 
 fn is_foreign(stack: &Stack, state: &StackState) -> Result<bool, Integrity> {
-    let unreadable = |error| format!("the owner of `{}` cannot be read: {error}", stack.folder.display());
-    stack.site().is_foreign(state).map_err(|error| Integrity::new(Outcome::NothingChanged, unreadable(error)))
+    let unreadable =
+        |error| format!("the owner of `{}` cannot be read: {error}", stack.folder.display());
+    stack
+        .site()
+        .is_foreign(state)
+        .map_err(|error| Integrity::new(Outcome::NothingChanged, unreadable(error)))
 }
 
 fn foreign_message(stack: &Stack) -> String {
     format!(
-        "the stack exists in `{}`, but was created with another state, such as that of another checkout; \
-         get that state with `state export` and `state import`, or share it; \
-         if it is lost, set `adopt: true` for the provider and run `apply --take-over`, which keeps the data",
+        "the stack exists in `{}`, but was created with another state, such as that of another \
+         checkout; get that state with `state export` and `state import`, or share it; if it is \
+         lost, set `adopt: true` for the provider and run `apply --take-over`, which keeps the \
+         data",
         stack.folder.display()
     )
 }
@@ -140,7 +165,10 @@ fn foreign_message(stack: &Stack) -> String {
 /// Fails unless the stack exists and has the workload. No name stands for all workloads.
 pub(crate) fn check_workload(stack: &Stack, name: &str) -> Result<(), NotFound> {
     if !stack.site().exists() {
-        return Err(NotFound::new(Outcome::NothingChanged, "the stack does not exist; apply its plan first"));
+        return Err(NotFound::new(
+            Outcome::NothingChanged,
+            "the stack does not exist; apply its plan first",
+        ));
     }
     if !["", WORKLOAD].contains(&name) {
         let message = format!("there is no workload `{}`, only `{WORKLOAD}`", name.escape_debug());

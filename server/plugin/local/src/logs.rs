@@ -1,4 +1,5 @@
-//! Reads the application's log, which can be of any length: only one line of it is in memory at a time.
+//! Reads the application's log, which can be of any length: only one line of it is in memory at a
+//! time.
 
 use std::collections::VecDeque;
 use std::io::{self, SeekFrom};
@@ -27,7 +28,8 @@ const RECENT_LINES: usize = 5;
 
 const PAUSE: Duration = Duration::from_millis(200);
 
-/// Sends the last entries that match the request, and with `follow` also those that are added from then on.
+/// Sends the last entries that match the request, and with `follow` also those that are added from
+/// then on.
 pub(crate) async fn send(
     site: &Site,
     source: &str,

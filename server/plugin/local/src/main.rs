@@ -9,8 +9,12 @@ fn main() -> ExitCode {
     let mut arguments = std::env::args_os().skip(1);
     match (arguments.next(), arguments.next()) {
         // The provider starts the application as a process of its own, from the same program.
-        (Some(command), Some(folder)) if command == application::COMMAND => application::run(folder.into()),
-        (Some(command), Some(folder)) if command == supervisor::COMMAND => supervisor::run(folder.into()),
+        (Some(command), Some(folder)) if command == application::COMMAND => {
+            application::run(folder.into())
+        }
+        (Some(command), Some(folder)) if command == supervisor::COMMAND => {
+            supervisor::run(folder.into())
+        }
         _ => serve_with_deploy(Local::new(), Local::new()),
     }
 }

@@ -1,4 +1,5 @@
-//! Steps of a deployment: named commands that run like the application, with the inputs as their standard input.
+//! Steps of a deployment: named commands that run like the application, with the inputs as their
+//! standard input.
 
 use std::process::{ExitStatus, Stdio};
 
@@ -17,13 +18,20 @@ use crate::process::Process;
 use crate::site::{Site, read};
 use crate::stack::{StackState, machine};
 
-/// Bytes that are read of a line. It exceeds what an event keeps, so that the cut does not split a secret in that part.
+/// Bytes that are read of a line. It exceeds what an event keeps, so that the cut does not split a
+/// secret in that part.
 const MAX_LINE: u64 = 64 << 10;
 
 impl Deploy for Local {
-    async fn deploy_app_phase(&self, call: Call, phase: Phase, events: PhaseEventSender) -> Result<(), PhaseError> {
+    async fn deploy_app_phase(
+        &self,
+        call: Call,
+        phase: Phase,
+        events: PhaseEventSender,
+    ) -> Result<(), PhaseError> {
         check_workload(&self.open(phase.envelope.as_ref(), phase.plan.as_ref())?.0, WORKLOAD)?;
-        let (stack, state, _lock) = self.lock::<PhaseError>(phase.envelope.as_ref(), phase.plan.as_ref())?;
+        let (stack, state, _lock) =
+            self.lock::<PhaseError>(phase.envelope.as_ref(), phase.plan.as_ref())?;
         let command = command(&stack.site(), &state, &phase.name)?;
         let mut steps = Steps::start(events, PROFILE.started(phase.context.as_ref()), 1).await?;
         steps.next(Action::Update, WORKLOAD, &phase.name).await?;
@@ -34,28 +42,41 @@ impl Deploy for Local {
         if status.success() {
             return Ok(());
         }
-        Err(Upstream::new(Outcome::Unknown, format!("the phase `{}` has ended with {status}", phase.name)).into())
+        Err(Upstream::new(
+            Outcome::Unknown,
+            format!("the phase `{}` has ended with {status}", phase.name),
+        )
+        .into())
     }
 }
 
 fn command(site: &Site, state: &StackState, name: &str) -> Result<Command, PhaseError> {
-    let process: Process = read(&site.process()).map_err(machine(Outcome::NothingChanged))?.unwrap_or_default();
+    let process: Process =
+        read(&site.process()).map_err(machine(Outcome::NothingChanged))?.unwrap_or_default();
     let Some(phase) = state.command.as_ref().and_then(|application| application.phase(name)) else {
-        let message = format!("there is no phase `{}`; add it to `phases`, and run `apply`", name.escape_debug());
+        let message = format!(
+            "there is no phase `{}`; add it to `phases`, and run `apply`",
+            name.escape_debug()
+        );
         return Err(NotFound::new(Outcome::NothingChanged, message).into());
     };
     let launch = phase.launch(site, process.port, &state.password);
-    let mut command = Command::from(launch.command(launch.arguments.first().map_or("", String::as_str)));
+    let mut command =
+        Command::from(launch.command(launch.arguments.first().map_or("", String::as_str)));
     command.args(launch.arguments.iter().skip(1));
     Ok(command)
 }
 
 /// Dropping the future kills the command with its children.
-async fn run(mut command: Command, phase: &Phase, steps: &Steps<PhaseEventSender>) -> Result<ExitStatus, PhaseError> {
+async fn run(
+    mut command: Command,
+    phase: &Phase,
+    steps: &Steps<PhaseEventSender>,
+) -> Result<ExitStatus, PhaseError> {
     command.stdin(Stdio::piped()).stdout(Stdio::piped()).stderr(Stdio::piped()).process_group(0);
-    let mut child = command
-        .spawn()
-        .map_err(|error| Invalid::new(Outcome::NothingChanged, format!("the phase cannot be started: {error}")))?;
+    let mut child = command.spawn().map_err(|error| {
+        Invalid::new(Outcome::NothingChanged, format!("the phase cannot be started: {error}"))
+    })?;
     let leader = child.id().and_then(|id| Pid::from_raw(id.cast_signed()));
     let group = Group::new(leader.expect("the child has not been waited for"), Stdio::null());
     let (stdin, stdout, stderr) = (child.stdin.take(), child.stdout.take(), child.stderr.take());
@@ -71,8 +92,12 @@ async fn run(mut command: Command, phase: &Phase, steps: &Steps<PhaseEventSender
         group.signal(Signal::KILL);
         status
     };
-    let (status, (), output, errors) =
-        tokio::join!(wait, write, send_lines(stdout, &phase.name, steps), send_lines(stderr, &phase.name, steps));
+    let (status, (), output, errors) = tokio::join!(
+        wait,
+        write,
+        send_lines(stdout, &phase.name, steps),
+        send_lines(stderr, &phase.name, steps)
+    );
     output.and(errors)?;
     Ok(status.map_err(machine(Outcome::Unknown))?)
 }
@@ -87,9 +112,17 @@ async fn send_lines(
     let mut begins_line = true;
     loop {
         let mut line = Vec::new();
-        let Ok(1..) = (&mut stream).take(MAX_LINE).read_until(b'\n', &mut line).await else { return Ok(()) };
+        let Ok(1..) = (&mut stream).take(MAX_LINE).read_until(b'\n', &mut line).await else {
+            return Ok(());
+        };
         if begins_line {
-            steps.log(log(Level::Info, source, String::from_utf8_lossy(&line).trim_end_matches(['\r', '\n']))).await?;
+            steps
+                .log(log(
+                    Level::Info,
+                    source,
+                    String::from_utf8_lossy(&line).trim_end_matches(['\r', '\n']),
+                ))
+                .await?;
         }
         begins_line = line.ends_with(b"\n");
     }

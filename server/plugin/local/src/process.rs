@@ -1,7 +1,7 @@
 //! Finds and stops the process of an application.
 //!
-//! A process id alone proves nothing, since the system uses it again after the process has ended. But the application, or
-//! the supervisor of a command, keeps a file locked as long as it runs.
+//! A process id alone proves nothing, since the system uses it again after the process has ended.
+//! But the application, or the supervisor of a command, keeps a file locked as long as it runs.
 //! While the file is locked, the id in `process.json` belongs to the application.
 
 use std::fs::{File, TryLockError};
@@ -47,8 +47,11 @@ impl Site {
     /// Stops the application. Returns whether it was running.
     pub(crate) async fn stop(&self) -> io::Result<bool> {
         let Some(process) = self.running()? else { return Ok(false) };
-        let Some(target) = process.id.and_then(Pid::from_raw).map(Target::open) else { return Ok(false) };
-        // The file was still locked after `open`, so this is the application, and not another process with its id.
+        let Some(target) = process.id.and_then(Pid::from_raw).map(Target::open) else {
+            return Ok(false);
+        };
+        // The file was still locked after `open`, so this is the application, and not another
+        // process with its id.
         if self.running()? != Some(process) {
             return Ok(true);
         }
@@ -73,7 +76,8 @@ impl Site {
 struct Target {
     /// It could be used again between the check of the lock and the signal.
     id: Pid,
-    /// Keeps the identity of the process even after its end. Old kernels and some sandboxes provide none.
+    /// Keeps the identity of the process even after its end. Old kernels and some sandboxes provide
+    /// none.
     #[cfg(target_os = "linux")]
     handle: Option<std::os::fd::OwnedFd>,
 }

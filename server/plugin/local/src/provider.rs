@@ -4,13 +4,13 @@ use std::time::{Duration, SystemTime};
 
 use counterpart_plugin_sdk::event::{Steps, log, now};
 use counterpart_plugin_sdk::events::{
-    ApplyEventSender, BackupEventSender, DestroyEventSender, ExecEventSender, LogsEventSender, PreviewEventSender,
-    RefreshEventSender, RestoreEventSender, TeardownEventSender,
+    ApplyEventSender, BackupEventSender, DestroyEventSender, ExecEventSender, LogsEventSender,
+    PreviewEventSender, RefreshEventSender, RestoreEventSender, TeardownEventSender,
 };
 use counterpart_plugin_sdk::operations::{
-    ApplyError, BackupError, DescribeError, DestroyError, ExecError, LogsError, OutputsError, PlanError, PreviewError,
-    RedactedOutputsError, RefreshCredentialsError, RefreshError, RestoreError, StatusError, TeardownError,
-    ValidateConfigError,
+    ApplyError, BackupError, DescribeError, DestroyError, ExecError, LogsError, OutputsError,
+    PlanError, PreviewError, RedactedOutputsError, RefreshCredentialsError, RefreshError,
+    RestoreError, StatusError, TeardownError, ValidateConfigError,
 };
 use counterpart_plugin_sdk::problem::{Conflict, Invalid, NotFound, Upstream};
 use counterpart_plugin_sdk::types::exec_input::Input;
@@ -57,18 +57,25 @@ impl Provider for Local {
         Ok(types::ValidateConfigResponse { problems })
     }
 
-    async fn plan(&self, _: Call, request: types::PlanRequest) -> Result<types::PlanResponse, PlanError> {
-        let settings: Settings =
-            settings::read(request.target.as_ref()).map_err(|problem| settings::invalid(vec![problem]))?;
-        let (errors, mut warnings): (Vec<_>, _) = settings.problems().into_iter().partition(settings::is_error);
+    async fn plan(
+        &self,
+        _: Call,
+        request: types::PlanRequest,
+    ) -> Result<types::PlanResponse, PlanError> {
+        let settings: Settings = settings::read(request.target.as_ref())
+            .map_err(|problem| settings::invalid(vec![problem]))?;
+        let (errors, mut warnings): (Vec<_>, _) =
+            settings.problems().into_iter().partition(settings::is_error);
         if !errors.is_empty() {
             return Err(settings::invalid(errors).into());
         }
-        let prior = request.prior_state.as_ref().map(|state| StackState::load(Some(state))).transpose()?;
+        let prior =
+            request.prior_state.as_ref().map(|state| StackState::load(Some(state))).transpose()?;
         let envelope = request.envelope.clone().unwrap_or_default();
         let stack = Stack::new(&self.root, &envelope.stack)?;
         let state = StackState::new(settings, prior).map_err(machine(Outcome::NothingChanged))?;
-        warnings.extend(check_owner::<PlanError>(&stack, &state)?.into_iter().chain(ignored(&request)));
+        warnings
+            .extend(check_owner::<PlanError>(&stack, &state)?.into_iter().chain(ignored(&request)));
         let state = StackState { place: Some(stack.place()), ..state };
         let site = stack.site();
         let gigabytes = blocking(move || site.data_size()).await / 1_000_000_000 + 1;
@@ -81,7 +88,12 @@ impl Provider for Local {
         };
         let cost_inputs = vec![
             cost("local-process", "hour", 730.0, WORKLOAD),
-            cost("local-disk", "gigabyte-month", f64::from(u32::try_from(gigabytes).unwrap_or(u32::MAX)), "database"),
+            cost(
+                "local-disk",
+                "gigabyte-month",
+                f64::from(u32::try_from(gigabytes).unwrap_or(u32::MAX)),
+                "database",
+            ),
         ];
         let plan = PROFILE.plan(request, &state)?;
         Ok(types::PlanResponse { plan: Some(plan), cost_inputs, warnings })
@@ -96,8 +108,13 @@ impl Provider for Local {
         let (stack, state) = self.open(request.envelope.as_ref(), request.plan.as_ref())?;
         let mut steps = Steps::start(events, PROFILE.started(request.context.as_ref()), 1).await?;
         steps.next(Action::Read, WORKLOAD, "compare the stack with its plan").await?;
-        let changes = Changes::find(&stack.site(), &state).await.map_err(machine(Outcome::NothingChanged))?;
-        Ok(types::ChangeReport { counts: Some(changes.counts()), changes: changes.list(), truncated: false })
+        let changes =
+            Changes::find(&stack.site(), &state).await.map_err(machine(Outcome::NothingChanged))?;
+        Ok(types::ChangeReport {
+            counts: Some(changes.counts()),
+            changes: changes.list(),
+            truncated: false,
+        })
     }
 
     async fn apply(
@@ -106,11 +123,15 @@ impl Provider for Local {
         request: types::StackRequest,
         events: ApplyEventSender,
     ) -> Result<types::StackResult, ApplyError> {
-        let (stack, state, _lock) = self.lock::<ApplyError>(request.envelope.as_ref(), request.plan.as_ref())?;
+        let (stack, state, _lock) =
+            self.lock::<ApplyError>(request.envelope.as_ref(), request.plan.as_ref())?;
         let (site, state) = (stack.site(), StackState { adopts: false, ..state });
-        let changes = Changes::find(&site, &state).await.map_err(machine(Outcome::NothingChanged))?;
+        let changes =
+            Changes::find(&site, &state).await.map_err(machine(Outcome::NothingChanged))?;
         if changes.application != Action::Same {
-            site.check_start(&state).await.map_err(|reason| Invalid::new(Outcome::NothingChanged, reason))?;
+            site.check_start(&state)
+                .await
+                .map_err(|reason| Invalid::new(Outcome::NothingChanged, reason))?;
         }
         let mut steps = Steps::start(events, PROFILE.started(request.context.as_ref()), 2).await?;
         steps.next(changes.database, "database", "").await?;
@@ -123,11 +144,17 @@ impl Provider for Local {
                 () = call.cancelled() => return Err(Interrupted::Cancelled.into()),
             };
             if listens(&state) {
-                steps.log(log(Level::Info, WORKLOAD, &format!("listening on port {}", process.port))).await?;
+                steps
+                    .log(log(Level::Info, WORKLOAD, &format!("listening on port {}", process.port)))
+                    .await?;
             }
         }
-        let kept = format!("the data of the former application stays in `{}` until `destroy`", site.folder.display());
-        let warnings = (changes.application == Action::Replace).then(|| settings::warning("/command", "kept", &kept));
+        let kept = format!(
+            "the data of the former application stays in `{}` until `destroy`",
+            site.folder.display()
+        );
+        let warnings = (changes.application == Action::Replace)
+            .then(|| settings::warning("/command", "kept", &kept));
         let (counts, warnings) = (Some(changes.counts()), warnings.into_iter().collect());
         Ok(types::StackResult { counts, state: Some(state.store()?), warnings })
     }
@@ -138,7 +165,8 @@ impl Provider for Local {
         request: types::StackRequest,
         events: DestroyEventSender,
     ) -> Result<types::StackResult, DestroyError> {
-        let (stack, state, _lock) = self.lock::<DestroyError>(request.envelope.as_ref(), request.plan.as_ref())?;
+        let (stack, state, _lock) =
+            self.lock::<DestroyError>(request.envelope.as_ref(), request.plan.as_ref())?;
         if request.envelope.as_ref().is_some_and(|envelope| envelope.protected) {
             return Err(Conflict::new(Outcome::NothingChanged, "the stack is protected").into());
         }
@@ -151,7 +179,11 @@ impl Provider for Local {
         blocking(move || site.delete()).await.map_err(machine(Outcome::PartlyChanged))?;
         let counts = types::ChangeCounts { delete, ..types::ChangeCounts::default() };
         let state = StackState { place: None, ..state };
-        Ok(types::StackResult { counts: Some(counts), state: Some(state.store()?), warnings: Vec::new() })
+        Ok(types::StackResult {
+            counts: Some(counts),
+            state: Some(state.store()?),
+            warnings: Vec::new(),
+        })
     }
 
     async fn refresh(
@@ -164,18 +196,31 @@ impl Provider for Local {
         let mut steps = Steps::start(events, PROFILE.started(request.context.as_ref()), 1).await?;
         steps.next(Action::Read, WORKLOAD, "look for the application").await?;
         // The state contains only settings, so that it cannot become outdated.
-        let needed = Changes::find(&stack.site(), &state).await.map_err(machine(Outcome::NothingChanged))?.counts();
+        let needed = Changes::find(&stack.site(), &state)
+            .await
+            .map_err(machine(Outcome::NothingChanged))?
+            .counts();
         // What `apply` would create has been deleted from the machine.
         let counts = types::ChangeCounts { delete: needed.create, create: 0, ..needed };
-        Ok(types::StackResult { counts: Some(counts), state: Some(state.store()?), warnings: Vec::new() })
+        Ok(types::StackResult {
+            counts: Some(counts),
+            state: Some(state.store()?),
+            warnings: Vec::new(),
+        })
     }
 
-    async fn outputs(&self, _: Call, request: types::OutputsRequest) -> Result<types::OutputsResponse, OutputsError> {
+    async fn outputs(
+        &self,
+        _: Call,
+        request: types::OutputsRequest,
+    ) -> Result<types::OutputsResponse, OutputsError> {
         let (stack, state) = self.open(request.envelope.as_ref(), request.plan.as_ref())?;
         check_workload(&stack, WORKLOAD)?;
-        let process: Process =
-            read(&stack.site().process()).map_err(machine(Outcome::NothingChanged))?.unwrap_or_default();
-        let data = if state.command.is_some() { stack.site().data() } else { stack.site().database() };
+        let process: Process = read(&stack.site().process())
+            .map_err(machine(Outcome::NothingChanged))?
+            .unwrap_or_default();
+        let data =
+            if state.command.is_some() { stack.site().data() } else { stack.site().database() };
         let mut outputs = vec![
             ("database", output::plain(data.display().to_string())),
             ("password", output::secret(&state.password)),
@@ -195,9 +240,14 @@ impl Provider for Local {
         Ok(output::redacted(self.outputs(call, request).await?))
     }
 
-    async fn status(&self, _: Call, request: types::StatusRequest) -> Result<types::StatusResponse, StatusError> {
+    async fn status(
+        &self,
+        _: Call,
+        request: types::StatusRequest,
+    ) -> Result<types::StatusResponse, StatusError> {
         let (stack, _) = self.open(request.envelope.as_ref(), request.plan.as_ref())?;
-        let (health, detail) = stack.site().health().await.map_err(machine(Outcome::NothingChanged))?;
+        let (health, detail) =
+            stack.site().health().await.map_err(machine(Outcome::NothingChanged))?;
         let check = types::Check {
             id: WORKLOAD.to_owned(),
             layer: "process".to_owned(),
@@ -205,7 +255,12 @@ impl Provider for Local {
             health: health.into(),
             detail,
         };
-        Ok(types::StatusResponse { overall: health.into(), checks: vec![check], lock: None, observed_at: now() })
+        Ok(types::StatusResponse {
+            overall: health.into(),
+            checks: vec![check],
+            lock: None,
+            observed_at: now(),
+        })
     }
 
     async fn logs(
@@ -217,7 +272,8 @@ impl Provider for Local {
         let (stack, state) = self.open(request.envelope.as_ref(), request.plan.as_ref())?;
         check_workload(&stack, &request.workload)?;
         events.started(PROFILE.started(None)).await?;
-        let (site, source) = (stack.site(), if state.command.is_some() { "output" } else { "requests" });
+        let (site, source) =
+            (stack.site(), if state.command.is_some() { "output" } else { "requests" });
         tokio::select! {
             done = logs::send(&site, source, &request, &events) => done,
             () = call.cancelled() => Err(Interrupted::Cancelled.into()),
@@ -232,10 +288,16 @@ impl Provider for Local {
     ) -> Result<types::ExecDone, ExecError> {
         let first = messages.message().await?.and_then(|message| message.input);
         let Some(Input::Start(start)) = first else {
-            return Err(Invalid::new(Outcome::NothingChanged, "the first message must name a command").into());
+            return Err(Invalid::new(
+                Outcome::NothingChanged,
+                "the first message must name a command",
+            )
+            .into());
         };
         if start.tty {
-            return Err(Invalid::new(Outcome::NothingChanged, "the provider has no terminals").into());
+            return Err(
+                Invalid::new(Outcome::NothingChanged, "the provider has no terminals").into()
+            );
         }
         let (stack, state) = self.open(start.envelope.as_ref(), start.plan.as_ref())?;
         check_workload(&stack, &start.workload)?;
@@ -251,10 +313,12 @@ impl Provider for Local {
     ) -> Result<types::BackupResult, BackupError> {
         check_workload(&self.open(request.envelope.as_ref(), request.plan.as_ref())?.0, WORKLOAD)?;
         let classes = backups::classes(&request)?;
-        let (stack, state, _lock) = self.lock::<BackupError>(request.envelope.as_ref(), request.plan.as_ref())?;
+        let (stack, state, _lock) =
+            self.lock::<BackupError>(request.envelope.as_ref(), request.plan.as_ref())?;
         let expires_at = request.expires_at.and_then(|end| SystemTime::try_from(end).ok());
         let total = u32::try_from(classes.len()).unwrap_or(u32::MAX);
-        let mut steps = Steps::start(events, PROFILE.started(request.context.as_ref()), total).await?;
+        let mut steps =
+            Steps::start(events, PROFILE.started(request.context.as_ref()), total).await?;
         let mut items = Vec::new();
         for class in classes {
             let resource = if class == types::DataClass::Database { "database" } else { "state" };
@@ -265,11 +329,16 @@ impl Provider for Local {
             steps.log(warning).await?;
         }
         if state.deletes_expired_backups {
-            for id in stack.backups().delete_expired(&items).map_err(machine(Outcome::PartlyChanged))? {
-                steps.log(log(Level::Info, "backups", &format!("deleted the expired backup {id}"))).await?;
+            for id in
+                stack.backups().delete_expired(&items).map_err(machine(Outcome::PartlyChanged))?
+            {
+                steps
+                    .log(log(Level::Info, "backups", &format!("deleted the expired backup {id}")))
+                    .await?;
             }
         } else if expires_at.is_some() {
-            let text = "they stay until `teardown --delete-backups`; `--keep` needs `delete_expired_backups: true`";
+            let text = "they stay until `teardown --delete-backups`; `--keep` needs \
+                        `delete_expired_backups: true`";
             steps.log(log(Level::Info, "backups", text)).await?;
         }
         Ok(types::BackupResult { items })
@@ -281,12 +350,14 @@ impl Provider for Local {
         request: types::RestoreRequest,
         events: RestoreEventSender,
     ) -> Result<types::RestoreResult, RestoreError> {
-        let (stack, state, _lock) = self.lock::<RestoreError>(request.envelope.as_ref(), request.plan.as_ref())?;
+        let (stack, state, _lock) =
+            self.lock::<RestoreError>(request.envelope.as_ref(), request.plan.as_ref())?;
         let backups = stack.backups();
         let mut steps = Steps::start(events, PROFILE.started(request.context.as_ref()), 2).await?;
         steps.next(Action::Read, "backups", "compare the backups with their digests").await?;
         let (storage, ids) = (backups.clone(), request.backup_ids);
-        let verified = move || ids.iter().map(|id| storage.verified(id)).collect::<Result<Vec<_>, _>>();
+        let verified =
+            move || ids.iter().map(|id| storage.verified(id)).collect::<Result<Vec<_>, _>>();
         let found = blocking(verified).await?;
         let restored: Vec<_> = found.iter().map(|backup| backups.item(backup)).collect();
         if let Some(warning) = backups.empty_warning(&restored) {
@@ -345,11 +416,14 @@ impl Provider for Local {
         let (stack, state) = self.open(request.envelope.as_ref(), request.plan.as_ref())?;
         check_workload(&stack, WORKLOAD)?;
         if state.command.is_some() {
-            let message = "only the list of notes accepts tokens; a command can use the output `password`";
+            let message =
+                "only the list of notes accepts tokens; a command can use the output `password`";
             return Err(NotFound::new(Outcome::NothingChanged, message).into());
         }
         if let Some(unknown) = request.audiences.iter().find(|audience| *audience != WORKLOAD) {
-            let message = format!("unknown audience `{unknown}`; the provider has credentials for `{WORKLOAD}`");
+            let message = format!(
+                "unknown audience `{unknown}`; the provider has credentials for `{WORKLOAD}`"
+            );
             return Err(NotFound::new(Outcome::NothingChanged, message).into());
         }
         let (site, expires_at) = (stack.site(), SystemTime::now() + CREDENTIAL_LIFETIME);
@@ -367,7 +441,8 @@ impl Provider for Local {
 }
 
 impl Local {
-    /// Stops a command while its data is copied: the provider does not know which of its files must match each other.
+    /// Stops a command while its data is copied: the provider does not know which of its files must
+    /// match each other.
     async fn back_up(
         &self,
         stack: &Stack,
@@ -378,8 +453,9 @@ impl Local {
         let (site, backups, copy) = (stack.site(), stack.backups(), state.clone());
         let must_stop = class == types::DataClass::Database && state.command.is_some();
         if must_stop && site.running().map_err(machine(Outcome::NothingChanged))?.is_some() {
-            let not_stopped =
-                |reason| format!("the application was not stopped, since it could not start again: {reason}");
+            let not_stopped = |reason| {
+                format!("the application was not stopped, since it could not start again: {reason}")
+            };
             site.check_start(state)
                 .await
                 .map_err(|reason| Upstream::new(Outcome::PartlyChanged, not_stopped(reason)))?;
@@ -388,9 +464,14 @@ impl Local {
         let item = blocking(move || backups.create(class, &copy, expires_at)).await;
         // Also after a failed copy.
         if was_running && let Err(error) = site.start(&self.program, state).await {
-            let copy =
-                item.map_or_else(|error| format!("failed ({error})"), |item| format!("`{}` is complete", item.id));
-            return Err(Upstream { message: format!("the backup {copy}, but {}", error.message), ..error });
+            let copy = item.map_or_else(
+                |error| format!("failed ({error})"),
+                |item| format!("`{}` is complete", item.id),
+            );
+            return Err(Upstream {
+                message: format!("the backup {copy}, but {}", error.message),
+                ..error
+            });
         }
         item.map_err(machine(Outcome::PartlyChanged))
     }

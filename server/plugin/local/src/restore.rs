@@ -20,11 +20,20 @@ pub(crate) struct Restore {
 }
 
 impl Restore {
-    pub(crate) fn new(stack: &Stack, present: &StackState, backups: &[Backup]) -> Result<Self, RestoreError> {
+    pub(crate) fn new(
+        stack: &Stack,
+        present: &StackState,
+        backups: &[Backup],
+    ) -> Result<Self, RestoreError> {
         let mut restored = match only(backups, DataClass::StackState)? {
             Some(backup) => {
-                let stored = stack.backups().state(&backup).map_err(machine(Outcome::NothingChanged))?;
-                StackState { owner: present.owner, adopts: false, ..StackState::load(Some(&stored))? }
+                let stored =
+                    stack.backups().state(&backup).map_err(machine(Outcome::NothingChanged))?;
+                StackState {
+                    owner: present.owner,
+                    adopts: false,
+                    ..StackState::load(Some(&stored))?
+                }
             }
             None => present.clone(),
         };
@@ -45,11 +54,14 @@ impl Restore {
 
     /// Returns the new state. An application that was running is started again.
     pub(crate) async fn run(self, program: &Path) -> Result<StackState, Upstream> {
-        let (site, backups, failed) = (self.stack.site(), self.stack.backups(), machine(Outcome::PartlyChanged));
+        let (site, backups, failed) =
+            (self.stack.site(), self.stack.backups(), machine(Outcome::PartlyChanged));
         if let Some(backup) = self.data.clone() {
             site.claim(&self.restored).map_err(machine(Outcome::NothingChanged))?;
             let backups = backups.clone();
-            blocking(move || backups.stage(&backup)).await.map_err(machine(Outcome::NothingChanged))?;
+            blocking(move || backups.stage(&backup))
+                .await
+                .map_err(machine(Outcome::NothingChanged))?;
         }
         let was_running = site.stop().await.map_err(machine(Outcome::Unknown))?;
         if let Some(backup) = self.data.clone() {
@@ -79,11 +91,16 @@ impl Restore {
         }
         let (outcome, result) = match site.start(program, &self.present).await {
             Ok(_) => (Outcome::NothingChanged, "the application runs with its former data again"),
-            Err(_) => {
-                (Outcome::PartlyChanged, "the former data is back, but the application does not start with it either")
-            }
+            Err(_) => (
+                Outcome::PartlyChanged,
+                "the former data is back, but the application does not start with it either",
+            ),
         };
-        Upstream { outcome, message: format!("with the backup, {}; {result}", error.message), ..error }
+        Upstream {
+            outcome,
+            message: format!("with the backup, {}; {result}", error.message),
+            ..error
+        }
     }
 }
 
@@ -92,7 +109,10 @@ fn only(backups: &[Backup], class: DataClass) -> Result<Option<Backup>, Invalid>
     let mut found = backups.iter().filter(|backup| backup.class == i32::from(class));
     let Some(first) = found.next() else { return Ok(None) };
     if let Some(second) = found.find(|other| other.id != first.id) {
-        let message = format!("`{}` and `{}` are backups of the same data; name one of them", first.id, second.id);
+        let message = format!(
+            "`{}` and `{}` are backups of the same data; name one of them",
+            first.id, second.id
+        );
         return Err(Invalid::new(Outcome::NothingChanged, message));
     }
     Ok(Some(first.clone()))

@@ -84,18 +84,35 @@ impl Settings {
     /// Problems that the schema does not find.
     pub(crate) fn problems(&self) -> Vec<Problem> {
         let mut problems = Vec::new();
-        if self.title.as_ref().is_some_and(|title| title.is_empty() || title.contains(char::is_control)) {
+        if self
+            .title
+            .as_ref()
+            .is_some_and(|title| title.is_empty() || title.contains(char::is_control))
+        {
             problems.push(error("/title", "title", "the title must be a line of text"));
         }
         if self.password.as_ref().is_some_and(|password| password.reveal().len() < 8) {
-            problems.push(error("/password", "password", "the password must have at least 8 characters"));
+            problems.push(error(
+                "/password",
+                "password",
+                "the password must have at least 8 characters",
+            ));
         }
         if self.port.is_some_and(|port| port < 1024) {
             problems.push(warning("/port", "port", "ports below 1024 often need an administrator"));
         }
-        let is_path = |text: &str| text.starts_with('/') && text.bytes().all(|byte| byte.is_ascii_graphic());
-        if self.health.as_deref().is_some_and(|health| !["port", "process"].contains(&health) && !is_path(health)) {
-            problems.push(error("/health", "health", "`health` must be `port`, `process`, or a path such as `/ready`"));
+        let is_path =
+            |text: &str| text.starts_with('/') && text.bytes().all(|byte| byte.is_ascii_graphic());
+        if self
+            .health
+            .as_deref()
+            .is_some_and(|health| !["port", "process"].contains(&health) && !is_path(health))
+        {
+            problems.push(error(
+                "/health",
+                "health",
+                "`health` must be `port`, `process`, or a path such as `/ready`",
+            ));
         }
         problems.extend(self.command_problems());
         problems.extend(self.variable_problems());
@@ -105,18 +122,27 @@ impl Settings {
 
     fn command_problems(&self) -> Vec<Problem> {
         let application = self.command.iter().map(|words| ("/command".to_owned(), words));
-        let phases = self.phases.iter().map(|(name, words)| (format!("/phases/{}", json_pointer::escape(name)), words));
+        let phases = self
+            .phases
+            .iter()
+            .map(|(name, words)| (format!("/phases/{}", json_pointer::escape(name)), words));
         let problem = |(path, words): (String, &Vec<Word>)| {
             let words = texts(words);
-            let is_valid = words.first().is_some_and(|program| !program.is_empty()) && !words.concat().contains('\0');
-            (!is_valid).then(|| error(&path, "command", "the command must name a program, and contain no NUL"))
+            let is_valid = words.first().is_some_and(|program| !program.is_empty())
+                && !words.concat().contains('\0');
+            (!is_valid).then(|| {
+                error(&path, "command", "the command must name a program, and contain no NUL")
+            })
         };
         application.chain(phases).filter_map(problem).collect()
     }
 
     fn variable_problems(&self) -> Vec<Problem> {
         let plain = self.env.iter().map(|(name, value)| ("env", name, value.text()));
-        let secret = self.secret_env.iter().map(|(name, value)| ("secret_env", name, value.reveal().to_owned()));
+        let secret = self
+            .secret_env
+            .iter()
+            .map(|(name, value)| ("secret_env", name, value.reveal().to_owned()));
         let problem = |(key, name, value): (&str, &String, String)| {
             let message = if name.is_empty() || name.contains(['=', '\0']) || value.contains('\0') {
                 "a variable needs a name without `=`, and can contain no NUL".to_owned()
@@ -134,7 +160,8 @@ impl Settings {
 
     fn without_effect(&self) -> Vec<Problem> {
         if self.command.is_some() {
-            let message = "`title` is ignored: it belongs to the list of notes, and `command` runs instead";
+            let message =
+                "`title` is ignored: it belongs to the list of notes, and `command` runs instead";
             return self.title.iter().map(|_| warning("/title", "ignored", message)).collect();
         }
         let settings = [
@@ -146,12 +173,19 @@ impl Settings {
             ("start_timeout_seconds", self.start_timeout_seconds.is_some()),
             ("stop_timeout_seconds", self.stop_timeout_seconds.is_some()),
         ];
-        let ignored = |name| warning(&format!("/{name}"), "ignored", &format!("`{name}` is ignored without `command`"));
+        let ignored = |name| {
+            warning(
+                &format!("/{name}"),
+                "ignored",
+                &format!("`{name}` is ignored without `command`"),
+            )
+        };
         settings.into_iter().filter(|(_, is_set)| *is_set).map(|(name, _)| ignored(name)).collect()
     }
 }
 
-/// Warnings about the settings outside the block that a cloud would observe, and this provider does not.
+/// Warnings about the settings outside the block that a cloud would observe, and this provider does
+/// not.
 pub(crate) fn ignored(request: &PlanRequest) -> Vec<Problem> {
     let application = request.application.clone().unwrap_or_default();
     let envelope = request.envelope.clone().unwrap_or_default();
@@ -164,16 +198,22 @@ pub(crate) fn ignored(request: &PlanRequest) -> Vec<Problem> {
         ("`state_backend`", !envelope.state_backend.is_empty()),
         ("`monthly_budget_cents`", envelope.monthly_budget_cents != 0),
     ];
-    let names: Vec<&str> = settings.into_iter().filter(|(_, is_set)| *is_set).map(|(name, _)| name).collect();
+    let names: Vec<&str> =
+        settings.into_iter().filter(|(_, is_set)| *is_set).map(|(name, _)| name).collect();
     let mut warnings = Vec::new();
     if !names.is_empty() {
-        let message = format!("this provider ignores {}; it runs `command`, or a list of notes", names.join(", "));
+        let message = format!(
+            "this provider ignores {}; it runs `command`, or a list of notes",
+            names.join(", ")
+        );
         warnings.push(warning("", "ignored", &message));
     }
     if let Some(end) = envelope.expires_at {
         let has_expired = SystemTime::try_from(end).is_ok_and(|end| end <= SystemTime::now());
         let verb = if has_expired { "expired" } else { "expires" };
-        let message = format!("the environment {verb} at {end}, but this provider keeps its stack until `destroy`");
+        let message = format!(
+            "the environment {verb} at {end}, but this provider keeps its stack until `destroy`"
+        );
         warnings.push(warning("", "expiry", &message));
     }
     warnings

@@ -22,7 +22,8 @@ pub(crate) struct Site {
     pub(crate) folder: PathBuf,
 }
 
-/// What the application has to know. A running one that was started with other settings is started again.
+/// What the application has to know. A running one that was started with other settings is started
+/// again.
 #[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize)]
 pub(crate) struct SiteSettings {
     pub(crate) title: String,
@@ -82,7 +83,8 @@ impl Site {
         write(&self.owner(), &state.owner)
     }
 
-    /// Whether the stack exists, and was created with another state. Sites without a recorded owner go with such states.
+    /// Whether the stack exists, and was created with another state. Sites without a recorded owner
+    /// go with such states.
     pub(crate) fn is_foreign(&self, state: &StackState) -> io::Result<bool> {
         Ok(match read::<Option<Uuid>>(&self.owner())? {
             Some(owner) => owner != state.owner,
@@ -116,7 +118,8 @@ impl Site {
         read(&self.settings())
     }
 
-    /// Adds a token, and removes those that have expired. Blocks while another process does the same.
+    /// Adds a token, and removes those that have expired. Blocks while another process does the
+    /// same.
     pub(crate) fn add_token(&self, token: Token) -> io::Result<()> {
         let lock = File::open(&self.folder)?;
         lock.lock()?;
@@ -165,7 +168,9 @@ impl Site {
 
 /// Runs work that blocks its thread for a while, such as copying a file.
 pub(crate) async fn blocking<T: Send + 'static>(work: impl FnOnce() -> T + Send + 'static) -> T {
-    tokio::task::spawn_blocking(work).await.unwrap_or_else(|error| std::panic::resume_unwind(error.into_panic()))
+    tokio::task::spawn_blocking(work)
+        .await
+        .unwrap_or_else(|error| std::panic::resume_unwind(error.into_panic()))
 }
 
 /// Reads a JSON file, or nothing if it does not exist.
@@ -183,11 +188,17 @@ pub(crate) fn write(path: &Path, value: &impl Serialize) -> io::Result<()> {
 }
 
 /// Replaces a file as a whole: after a crash, it has the old or the new content.
-pub(crate) fn replace(path: &Path, write: impl FnOnce(&mut File) -> io::Result<()>) -> io::Result<()> {
+pub(crate) fn replace(
+    path: &Path,
+    write: impl FnOnce(&mut File) -> io::Result<()>,
+) -> io::Result<()> {
     let new = path.with_extension("new");
-    let mut file = OpenOptions::new().write(true).create(true).truncate(true).mode(0o600).open(&new)?;
+    let mut file =
+        OpenOptions::new().write(true).create(true).truncate(true).mode(0o600).open(&new)?;
     // Half a backup would keep a full disk full.
-    write(&mut file).and_then(|()| file.sync_all()).inspect_err(|_| drop(std::fs::remove_file(&new)))?;
+    write(&mut file)
+        .and_then(|()| file.sync_all())
+        .inspect_err(|_| drop(std::fs::remove_file(&new)))?;
     std::fs::rename(new, path)?;
     path.parent().map_or(Ok(()), |folder| File::open(folder)?.sync_all())
 }

@@ -23,16 +23,16 @@ pub(crate) struct StackState {
     pub(crate) password: Secret,
     /// Without it, the list of notes runs.
     pub(crate) command: Option<UserCommand>,
-    /// Chosen with the first plan and recorded in the site, so that a checkout with another state cannot change the stack.
-    /// States of format 1 have none.
+    /// Chosen with the first plan and recorded in the site, so that a checkout with another state
+    /// cannot change the stack. States of format 1 have none.
     pub(crate) owner: Option<Uuid>,
     /// Whether `apply` may take the site over from another owner.
     #[serde(default)]
     pub(crate) adopts: bool,
     #[serde(default)]
     pub(crate) deletes_expired_backups: bool,
-    /// Where the stack was planned, until it is destroyed. A shared state also reaches other users and machines, where
-    /// a missing folder does not mean that the stack is gone.
+    /// Where the stack was planned, until it is destroyed. A shared state also reaches other users
+    /// and machines, where a missing folder does not mean that the stack is gone.
     #[serde(default, skip_serializing_if = "Option::is_none")]
     pub(crate) place: Option<Place>,
 }
@@ -52,7 +52,8 @@ impl fmt::Display for Place {
 }
 
 impl State for StackState {
-    // Format 2 only adds properties. It has its own number because a reader of format 1 would ignore the command.
+    // Format 2 only adds properties. It has its own number because a reader of format 1 would
+    // ignore the command.
     const MIGRATIONS: &[Migration] = &[Ok];
 }
 
@@ -82,8 +83,8 @@ impl StackState {
     }
 }
 
-/// The folder of a stack. It contains the application's files and, next to them, the backups, which remain when the stack is
-/// destroyed.
+/// The folder of a stack. It contains the application's files and, next to them, the backups, which
+/// remain when the stack is destroyed.
 #[derive(Debug, Clone)]
 pub(crate) struct Stack {
     pub(crate) folder: PathBuf,
@@ -93,7 +94,11 @@ impl Stack {
     /// The name comes from the host, and must not lead to another folder.
     pub(crate) fn new(root: &Path, name: &str) -> Result<Self, Invalid> {
         let is_safe = |byte: u8| byte.is_ascii_alphanumeric() || b"-_.".contains(&byte);
-        if name.is_empty() || name.len() > 100 || name.starts_with('.') || !name.bytes().all(is_safe) {
+        if name.is_empty()
+            || name.len() > 100
+            || name.starts_with('.')
+            || !name.bytes().all(is_safe)
+        {
             let message = "the name of the stack must consist of letters, digits, `-`, `_` and `.`";
             return Err(Invalid::new(Outcome::NothingChanged, message));
         }
@@ -101,7 +106,9 @@ impl Stack {
     }
 
     pub(crate) fn place(&self) -> Place {
-        let machine = std::fs::read_to_string("/proc/sys/kernel/hostname").ok().map(|name| name.trim().to_owned());
+        let machine = std::fs::read_to_string("/proc/sys/kernel/hostname")
+            .ok()
+            .map(|name| name.trim().to_owned());
         Place { folder: self.folder.display().to_string(), machine }
     }
 
@@ -111,11 +118,14 @@ impl Stack {
 
     /// Rejects other operations on the stack as long as the result exists.
     pub(crate) fn lock(&self) -> Result<StackLock, Conflict> {
-        let conflict =
-            |message: String| Conflict { retryable: true, ..Conflict::new(Outcome::NothingChanged, message) };
+        let conflict = |message: String| Conflict {
+            retryable: true,
+            ..Conflict::new(Outcome::NothingChanged, message)
+        };
         let created = DirBuilder::new().recursive(true).mode(0o700).create(&self.folder);
         let lock = created.and_then(|()| File::create(self.folder.join("operation.lock")));
-        let lock = lock.map_err(|error| conflict(format!("the stack cannot be locked: {error}")))?;
+        let lock =
+            lock.map_err(|error| conflict(format!("the stack cannot be locked: {error}")))?;
         match lock.try_lock() {
             Ok(()) => Ok(StackLock(lock)),
             Err(_) => Err(conflict("another operation is changing the stack".to_owned())),
@@ -125,7 +135,8 @@ impl Stack {
 
 pub(crate) struct StackLock(File);
 
-/// Closing the file is not enough: a process that another thread is just starting shares it for a moment.
+/// Closing the file is not enough: a process that another thread is just starting shares it for a
+/// moment.
 impl Drop for StackLock {
     fn drop(&mut self) {
         let _ = self.0.unlock();

@@ -25,19 +25,27 @@ const SETTLING: Duration = Duration::from_secs(1);
 const BETWEEN_PROBES: Duration = Duration::from_millis(50);
 
 impl Site {
-    /// Finds the reasons for which a command could not start, before the running application is stopped for it.
+    /// Finds the reasons for which a command could not start, before the running application is
+    /// stopped for it.
     pub(crate) async fn check_start(&self, state: &StackState) -> Result<(), String> {
         let Some(command) = &state.command else { return Ok(()) };
         command.launch(self, 0, &state.password).check(self)?;
         let own = self.running().ok().flatten().map(|process| process.port);
         match state.port {
-            Some(port) if own != Some(port) => require_free(port).await.map_err(|error| error.to_string()),
+            Some(port) if own != Some(port) => {
+                require_free(port).await.map_err(|error| error.to_string())
+            }
             _ => Ok(()),
         }
     }
 
-    /// Starts the application. No other one may run. An error has the last lines that the application has logged.
-    pub(crate) async fn start(&self, program: &Path, state: &StackState) -> Result<Process, Upstream> {
+    /// Starts the application. No other one may run. An error has the last lines that the
+    /// application has logged.
+    pub(crate) async fn start(
+        &self,
+        program: &Path,
+        state: &StackState,
+    ) -> Result<Process, Upstream> {
         let earlier = self.log().metadata().map_or(0, |log| log.len());
         match self.start_either(program, state).await {
             Ok(process) => Ok(process),
@@ -57,11 +65,13 @@ impl Site {
         own.env_clear().current_dir("/").stdout(log.try_clone()?).stderr(log);
         let folder = std::path::absolute(&self.folder)?;
         let Some(command) = &state.command else {
-            // A signal to the provider's group must not reach the application, which outlives the provider.
+            // A signal to the provider's group must not reach the application, which outlives the
+            // provider.
             own.arg(application::COMMAND).arg(folder).stdin(Stdio::null()).process_group(0);
             return self.wait_until_running(&mut own.spawn()?).await;
         };
-        let launch = command.launch(self, choose_port(state.port, last.port).await?, &state.password);
+        let launch =
+            command.launch(self, choose_port(state.port, last.port).await?, &state.password);
         let mut child = own.arg(supervisor::COMMAND).arg(folder).stdin(Stdio::piped()).spawn()?;
         if let Some(mut input) = child.stdin.take() {
             input.write_all(&serde_json::to_vec(&launch)?).await?;
@@ -83,7 +93,12 @@ impl Site {
         Err(io::Error::other("the application does not accept requests"))
     }
 
-    async fn wait_until_ready(&self, child: &mut Child, command: &UserCommand, port: u16) -> io::Result<()> {
+    async fn wait_until_ready(
+        &self,
+        child: &mut Child,
+        command: &UserCommand,
+        port: u16,
+    ) -> io::Result<()> {
         let end = Instant::now() + Duration::from_secs(command.start_seconds.into());
         if command.probe == Probe::Process {
             sleep(SETTLING).await;
@@ -97,8 +112,8 @@ impl Site {
                 Err(reason) => {
                     self.stop().await?;
                     return Err(io::Error::other(format!(
-                        "the command was not ready after {} s, and was stopped: {reason}; check that it listens on \
-                         `$PORT`, or change `health` or `start_timeout_seconds`",
+                        "the command was not ready after {} s, and was stopped: {reason}; check \
+                         that it listens on `$PORT`, or change `health` or `start_timeout_seconds`",
                         command.start_seconds
                     )));
                 }
@@ -125,7 +140,10 @@ async fn choose_port(configured: Option<u16>, last: u16) -> io::Result<u16> {
 async fn require_free(port: u16) -> io::Result<()> {
     // Binding would prove less: macOS allows it next to a listener on all addresses.
     match tokio::net::TcpStream::connect((Ipv4Addr::LOCALHOST, port)).await {
-        Ok(_) => Err(io::Error::new(io::ErrorKind::AddrInUse, format!("another program listens on port {port}"))),
+        Ok(_) => Err(io::Error::new(
+            io::ErrorKind::AddrInUse,
+            format!("another program listens on port {port}"),
+        )),
         Err(_) => Ok(()),
     }
 }

@@ -1,8 +1,8 @@
 //! The process that runs the user's command, and outlives the provider.
 //!
-//! A command knows nothing about providers, so the supervisor does for it what the [list of notes](crate::application) does
-//! itself: it holds the lock that proves that the application runs, and adds the time to each line of the log. It ends when
-//! all processes of the command have ended.
+//! A command knows nothing about providers, so the supervisor does for it what the [list of
+//! notes](crate::application) does itself: it holds the lock that proves that the application runs,
+//! and adds the time to each line of the log. It ends when all processes of the command have ended.
 
 use std::fs::File;
 use std::io::{self, BufRead, BufReader, PipeReader, Read};
@@ -23,7 +23,8 @@ use crate::group::Group;
 use crate::process::Process;
 use crate::site::{Site, write};
 
-/// The first argument of the program that runs the supervisor. The second one is the folder of its files.
+/// The first argument of the program that runs the supervisor. The second one is the folder of its
+/// files.
 pub const COMMAND: &str = "supervise";
 
 /// Longer lines of the command are split.
@@ -33,7 +34,8 @@ const MAX_LINE: u64 = 64 << 10;
 const AFTER_KILL: Duration = Duration::from_secs(10);
 const PAUSE: Duration = Duration::from_millis(25);
 
-/// Runs the command that is described on standard input, until it ends or the supervisor receives `SIGTERM`.
+/// Runs the command that is described on standard input, until it ends or the supervisor receives
+/// `SIGTERM`.
 pub fn run(folder: PathBuf) -> ExitCode {
     run_with(supervise(Site { folder }))
 }
@@ -41,7 +43,8 @@ pub fn run(folder: PathBuf) -> ExitCode {
 async fn supervise(site: Site) -> io::Result<()> {
     // Signals for the provider or its terminal must not reach the application.
     setsid()?;
-    let (mut stop, mut child_ended) = (signal(SignalKind::terminate())?, signal(SignalKind::child())?);
+    let (mut stop, mut child_ended) =
+        (signal(SignalKind::terminate())?, signal(SignalKind::child())?);
     let launch: Launch = serde_json::from_reader(io::stdin().lock())?;
     let lock = lock(&site).await?;
     write(&site.process(), &Process { id: Some(getpid().as_raw_pid()), port: launch.port })?;
@@ -53,10 +56,14 @@ async fn supervise(site: Site) -> io::Result<()> {
         }
     }
     group.signal(Signal::TERM);
-    let has_stopped = family.end(Signal::TERM, Duration::from_secs(launch.stop_seconds.into())).await;
+    let has_stopped =
+        family.end(Signal::TERM, Duration::from_secs(launch.stop_seconds.into())).await;
     drop(group);
     if !has_stopped {
-        log(&format!("the command has not stopped within {} s, and is killed", launch.stop_seconds));
+        log(&format!(
+            "the command has not stopped within {} s, and is killed",
+            launch.stop_seconds
+        ));
         family.end(Signal::KILL, AFTER_KILL).await;
     }
     log(&match family.status.map(|status| (status.exit_status(), status.terminating_signal())) {
@@ -79,19 +86,30 @@ struct Family {
 
 impl Family {
     fn start(launch: &Launch, lock: File) -> io::Result<(Self, Group)> {
-        // Processes that leave the group, as daemons do, become children of the supervisor when their parents end.
+        // Processes that leave the group, as daemons do, become children of the supervisor when
+        // their parents end.
         #[cfg(target_os = "linux")]
         let _ = rustix::process::set_child_subreaper(Some(getpid()));
-        let (program, arguments) = launch.arguments.split_first().ok_or(io::ErrorKind::InvalidInput)?;
+        let (program, arguments) =
+            launch.arguments.split_first().ok_or(io::ErrorKind::InvalidInput)?;
         let (reader, writer) = io::pipe()?;
         let mut command = launch.command(program);
-        command.args(arguments).process_group(0).stdin(Stdio::null()).stdout(writer.try_clone()?).stderr(writer);
+        command
+            .args(arguments)
+            .process_group(0)
+            .stdin(Stdio::null())
+            .stdout(writer.try_clone()?)
+            .stderr(writer);
         let started = command.spawn().map(|child| Pid::from_child(&child));
-        let leader =
-            started.map_err(|error| io::Error::other(redacted(&format!("`{program}` cannot be started: {error}"))))?;
+        let leader = started.map_err(|error| {
+            io::Error::other(redacted(&format!("`{program}` cannot be started: {error}")))
+        })?;
         let group = Group::new(leader, lock.into());
         let output = thread::Builder::new().spawn(|| copy_to_log(reader))?;
-        Ok((Self { leader, guard: group.guard.as_ref().map(Pid::from_child), status: None, output }, group))
+        Ok((
+            Self { leader, guard: group.guard.as_ref().map(Pid::from_child), status: None, output },
+            group,
+        ))
     }
 
     fn reap(&mut self) {
@@ -102,12 +120,14 @@ impl Family {
         }
     }
 
-    /// Waits for the end of all processes, and sends a signal to those that have left the group. Returns whether they ended.
+    /// Waits for the end of all processes, and sends a signal to those that have left the group.
+    /// Returns whether they ended.
     async fn end(&mut self, signal: Signal, limit: Duration) -> bool {
         let (end, mut signalled) = (Instant::now() + limit, Vec::new());
         loop {
             self.reap();
-            let left: Vec<Child> = children().into_iter().filter(|child| Some(child.id) != self.guard).collect();
+            let left: Vec<Child> =
+                children().into_iter().filter(|child| Some(child.id) != self.guard).collect();
             if self.status.is_some() && self.output.is_finished() && left.is_empty() {
                 return true;
             }

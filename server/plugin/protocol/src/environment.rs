@@ -21,6 +21,6 @@ pub const MIN_PORT: &str = "PLUGIN_MIN_PORT";
 /// Highest port for plugins that listen on TCP.
 pub const MAX_PORT: &str = "PLUGIN_MAX_PORT";
 
-/// If it is set, the plugin has to report in a seventh field of the handshake whether it can send several logical
-/// connections over one socket.
+/// If it is set, the plugin has to report in a seventh field of the handshake whether it can send
+/// several logical connections over one socket.
 pub const MULTIPLEX: &str = "PLUGIN_MULTIPLEX_GRPC";

@@ -22,7 +22,8 @@ const CORE_VERSION: &str = "1";
 /// `Display` writes the line, without its end.
 #[derive(Debug, Clone, PartialEq, Eq)]
 pub struct Handshake {
-    /// The version of the plugin interface that the plugin has chosen from those that the host offers.
+    /// The version of the plugin interface that the plugin has chosen from those that the host
+    /// offers.
     pub protocol_version: u32,
     /// Where the plugin listens.
     pub address: Address,
@@ -47,7 +48,9 @@ impl Handshake {
         }
         let fields: Vec<&str> = line.trim_end_matches(['\n', '\r']).split('|').collect();
         let (core, version, network, address, transport, certificate) = match fields[..] {
-            [core, version, network, address, transport] => (core, version, network, address, transport, ""),
+            [core, version, network, address, transport] => {
+                (core, version, network, address, transport, "")
+            }
             [core, version, network, address, transport, certificate] => {
                 (core, version, network, address, transport, certificate)
             }
@@ -61,8 +64,13 @@ impl Handshake {
             return Err(InvalidHandshake::Transport);
         }
         let address = Address::parse(network, address).ok_or(InvalidHandshake::Address)?;
-        let certificate = (!certificate.is_empty()).then(|| Certificate::from_base64(certificate)).transpose();
-        Ok(Self { protocol_version, address, certificate: certificate.map_err(|_| InvalidHandshake::Certificate)? })
+        let certificate =
+            (!certificate.is_empty()).then(|| Certificate::from_base64(certificate)).transpose();
+        Ok(Self {
+            protocol_version,
+            address,
+            certificate: certificate.map_err(|_| InvalidHandshake::Certificate)?,
+        })
     }
 }
 
@@ -70,10 +78,16 @@ impl Address {
     fn parse(network: &str, address: &str) -> Option<Self> {
         match network {
             "unix" => {
-                let is_valid = address.starts_with('/') && address.len() <= MAX_SOCKET_PATH && !address.contains('\0');
+                let is_valid = address.starts_with('/')
+                    && address.len() <= MAX_SOCKET_PATH
+                    && !address.contains('\0');
                 is_valid.then(|| Self::Unix(address.into()))
             }
-            "tcp" => address.parse().ok().filter(|address: &SocketAddr| address.ip().is_loopback()).map(Self::Tcp),
+            "tcp" => address
+                .parse()
+                .ok()
+                .filter(|address: &SocketAddr| address.ip().is_loopback())
+                .map(Self::Tcp),
             _ => None,
         }
     }
@@ -82,7 +96,9 @@ impl Address {
 impl fmt::Display for Handshake {
     fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
         write!(f, "{CORE_VERSION}|{}|{}|grpc|", self.protocol_version, self.address)?;
-        self.certificate.as_ref().map_or(Ok(()), |certificate| f.write_str(&certificate.to_base64()))
+        self.certificate
+            .as_ref()
+            .map_or(Ok(()), |certificate| f.write_str(&certificate.to_base64()))
     }
 }
 
@@ -95,7 +111,8 @@ impl fmt::Display for Address {
     }
 }
 
-/// The reason why a line is not a valid [`Handshake`]. The messages contain nothing from the line, which can be anything.
+/// The reason why a line is not a valid [`Handshake`]. The messages contain nothing from the line,
+/// which can be anything.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
 pub enum InvalidHandshake {
     /// The line has more than [`MAX_HANDSHAKE_LENGTH`] bytes.
@@ -115,13 +132,18 @@ pub enum InvalidHandshake {
 impl fmt::Display for InvalidHandshake {
     fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
         f.write_str(match self {
-            Self::TooLong => "the first line of output is longer than 4096 bytes, so it is not a handshake",
+            Self::TooLong => {
+                "the first line of output is longer than 4096 bytes, so it is not a handshake"
+            }
             Self::OtherOutput => {
-                "the first line of output is not a handshake; a plugin must not print anything else to standard output"
+                "the first line of output is not a handshake; a plugin must not print anything \
+                 else to standard output"
             }
             Self::CoreVersion => "the handshake has another core version than 1",
             Self::Transport => "the plugin uses net/rpc; only gRPC is supported",
-            Self::Address => "the handshake does not contain the address of a socket on this machine",
+            Self::Address => {
+                "the handshake does not contain the address of a socket on this machine"
+            }
             Self::Certificate => "the certificate in the handshake is not valid base64",
         })
     }
@@ -135,8 +157,15 @@ mod tests {
 
     #[test]
     fn lines_are_parsed_and_printed() {
-        for line in ["1|1|unix|/tmp/plugin-7|grpc|", "1|2|tcp|127.0.0.1:4096|grpc|AAEC/w", "1|1|tcp|[::1]:1|grpc|"] {
-            assert_eq!(Handshake::parse(line).map(|handshake| handshake.to_string()).as_deref(), Ok(line));
+        for line in [
+            "1|1|unix|/tmp/plugin-7|grpc|",
+            "1|2|tcp|127.0.0.1:4096|grpc|AAEC/w",
+            "1|1|tcp|[::1]:1|grpc|",
+        ] {
+            assert_eq!(
+                Handshake::parse(line).map(|handshake| handshake.to_string()).as_deref(),
+                Ok(line)
+            );
         }
     }
 

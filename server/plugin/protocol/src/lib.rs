@@ -1,10 +1,12 @@
 //! The wire protocol of HashiCorp's [go-plugin], for hosts and plugins in Rust.
 //!
-//! A host starts a plugin as a process of its own and passes [variables](environment). The plugin listens on a socket and
-//! prints one line with its address, the [`Handshake`]. From then on both talk gRPC over this socket, encrypted if the host
-//! has sent its [`Certificate`]. The plugin writes its log to standard error, as one [`LogEntry`] per line.
+//! A host starts a plugin as a process of its own and passes [variables](environment). The plugin
+//! listens on a socket and prints one line with its address, the [`Handshake`]. From then on both
+//! talk gRPC over this socket, encrypted if the host has sent its [`Certificate`]. The plugin
+//! writes its log to standard error, as one [`LogEntry`] per line.
 //!
-//! This crate has the parts that both sides need. Plugins are written with `counterpart-plugin-sdk`.
+//! This crate has the parts that both sides need. Plugins are written with
+//! `counterpart-plugin-sdk`.
 //!
 //! ```
 //! use counterpart_plugin_protocol::{Address, Handshake};
@@ -38,10 +40,10 @@ pub use transcode::transcode;
 /// The name under which plugins report their health.
 pub const HEALTH_SERVICE: &str = "plugin";
 
-/// Size of the headers of a response that hosts accept, in bytes, which is also the default of grpc-go. Errors are sent in
-/// headers.
+/// Size of the headers of a response that hosts accept, in bytes, which is also the default of
+/// grpc-go. Errors are sent in headers.
 pub const MAX_ERROR_SIZE: u32 = 16 << 20;
 
-/// Version of the plugin interface, which hosts offer in [`environment::PROTOCOL_VERSIONS`] and plugins choose in the
-/// handshake. It equals the major version of the provider contract.
+/// Version of the plugin interface, which hosts offer in [`environment::PROTOCOL_VERSIONS`] and
+/// plugins choose in the handshake. It equals the major version of the provider contract.
 pub const PROTOCOL_VERSION: u32 = 1;

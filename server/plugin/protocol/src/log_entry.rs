@@ -1,7 +1,7 @@
 //! Log lines of plugins, in the JSON format of HashiCorp's hclog.
 //!
-//! Hosts written in Go depend on details: every member that begins with `@` has to be a string, and the time needs exactly
-//! six fractional digits.
+//! Hosts written in Go depend on details: every member that begins with `@` has to be a string, and
+//! the time needs exactly six fractional digits.
 
 use std::fmt;
 use std::time::SystemTime;
@@ -38,7 +38,8 @@ impl LogLevel {
         }
     }
 
-    /// The lowest level of a provider's log that a filter in the syntax of `RUST_LOG` selects, if it names one.
+    /// The lowest level of a provider's log that a filter in the syntax of `RUST_LOG` selects, if
+    /// it names one.
     ///
     /// ```
     /// use counterpart_plugin_protocol::LogLevel;
@@ -77,7 +78,10 @@ impl LogEntry {
     /// The level of plain text is that of a prefix such as `[WARN]`, [`LogLevel::Error`] if it
     /// [begins a panic](Self::begins_panic), and otherwise [`LogLevel::Debug`].
     pub fn parse(line: &str) -> Self {
-        Self::parse_with_default(line, if Self::begins_panic(line) { LogLevel::Error } else { LogLevel::Debug })
+        Self::parse_with_default(
+            line,
+            if Self::begins_panic(line) { LogLevel::Error } else { LogLevel::Debug },
+        )
     }
 
     /// Whether this is the first line that a crashing Go program prints. Its stack trace follows.
@@ -90,13 +94,23 @@ impl LogEntry {
         let Ok(Value::Object(mut members)) = serde_json::from_str(line) else {
             let prefix = line.strip_prefix('[').and_then(|rest| rest.split_once(']'));
             let level = prefix.and_then(|(name, _)| LogLevel::from_name(name)).unwrap_or(default);
-            return Self { level, message: line.to_owned(), module: String::new(), fields: Vec::new() };
+            return Self {
+                level,
+                message: line.to_owned(),
+                module: String::new(),
+                fields: Vec::new(),
+            };
         };
         let mut take = |name: &str| members.remove(name).map(text).unwrap_or_default();
         let (level, message, module) = (take("@level"), take("@message"), take("@module"));
         take("@timestamp");
         let level = LogLevel::from_name(&level).unwrap_or(LogLevel::Debug);
-        Self { level, message, module, fields: members.into_iter().map(|(name, value)| (name, text(value))).collect() }
+        Self {
+            level,
+            message,
+            module,
+            fields: members.into_iter().map(|(name, value)| (name, text(value))).collect(),
+        }
     }
 }
 

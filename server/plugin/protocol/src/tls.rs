@@ -1,22 +1,27 @@
 //! Mutual TLS between a host and a plugin, which go-plugin calls AutoMTLS.
 //!
-//! Each side creates a certificate for the life of one plugin process and sends it to the other one: the host in a variable,
-//! the plugin in the handshake. So no authority is needed: a peer is trusted if it presents exactly this certificate and
-//! proves that it has the key.
+//! Each side creates a certificate for the life of one plugin process and sends it to the other
+//! one: the host in a variable, the plugin in the handshake. So no authority is needed: a peer is
+//! trusted if it presents exactly this certificate and proves that it has the key.
 
 use std::fmt;
 use std::sync::Arc;
 
 use base64::Engine;
 use base64::engine::general_purpose::{STANDARD, STANDARD_NO_PAD};
-use rcgen::{CertificateParams, DnType, ExtendedKeyUsagePurpose, KeyPair, KeyUsagePurpose, PKCS_ECDSA_P256_SHA256};
+use rcgen::{
+    CertificateParams, DnType, ExtendedKeyUsagePurpose, KeyPair, KeyUsagePurpose,
+    PKCS_ECDSA_P256_SHA256,
+};
 use rustls::client::danger::{HandshakeSignatureValid, ServerCertVerified, ServerCertVerifier};
 use rustls::crypto::{CryptoProvider, aws_lc_rs, verify_tls12_signature, verify_tls13_signature};
 use rustls::pki_types::pem::PemObject;
 use rustls::pki_types::{CertificateDer, PrivateKeyDer, PrivatePkcs8KeyDer, ServerName, UnixTime};
 use rustls::server::danger::{ClientCertVerified, ClientCertVerifier};
 use rustls::version::TLS13;
-use rustls::{ClientConfig, DigitallySignedStruct, DistinguishedName, ServerConfig, SignatureScheme};
+use rustls::{
+    ClientConfig, DigitallySignedStruct, DistinguishedName, ServerConfig, SignatureScheme,
+};
 
 /// The name in all certificates. Go checks it.
 const NAME: &str = "localhost";
@@ -113,9 +118,13 @@ impl Identity {
         let mut parameters = CertificateParams::new([NAME.to_owned()])?;
         parameters.distinguished_name.push(DnType::CommonName, NAME);
         parameters.key_usages = vec![KeyUsagePurpose::DigitalSignature];
-        parameters.extended_key_usages = vec![ExtendedKeyUsagePurpose::ClientAuth, ExtendedKeyUsagePurpose::ServerAuth];
+        parameters.extended_key_usages =
+            vec![ExtendedKeyUsagePurpose::ClientAuth, ExtendedKeyUsagePurpose::ServerAuth];
         let certificate = parameters.self_signed(&key)?;
-        Ok(Self { certificate: Certificate(certificate.der().clone()), key: key.serialize_der().into() })
+        Ok(Self {
+            certificate: Certificate(certificate.der().clone()),
+            key: key.serialize_der().into(),
+        })
     }
 
     /// The certificate to send to the peer.
@@ -126,19 +135,24 @@ impl Identity {
     /// TLS settings of a plugin that accepts one host only.
     pub fn server_config(&self, host: &Certificate) -> Result<ServerConfig, TlsError> {
         let provider = Arc::new(aws_lc_rs::default_provider());
-        let verifier = Arc::new(PeerVerifier { peer: host.clone(), provider: Arc::clone(&provider) });
-        let config = ServerConfig::builder_with_provider(provider).with_protocol_versions(&[&TLS13])?;
+        let verifier =
+            Arc::new(PeerVerifier { peer: host.clone(), provider: Arc::clone(&provider) });
+        let config =
+            ServerConfig::builder_with_provider(provider).with_protocol_versions(&[&TLS13])?;
         let (chain, key) = self.chain_and_key();
         let mut config = config.with_client_cert_verifier(verifier).with_single_cert(chain, key)?;
         config.alpn_protocols = vec![b"h2".to_vec()];
         Ok(config)
     }
 
-    /// TLS settings of a host that connects to one plugin only. Use `localhost` as the name of the server.
+    /// TLS settings of a host that connects to one plugin only. Use `localhost` as the name of the
+    /// server.
     pub fn client_config(&self, plugin: &Certificate) -> Result<ClientConfig, TlsError> {
         let provider = Arc::new(aws_lc_rs::default_provider());
-        let verifier = Arc::new(PeerVerifier { peer: plugin.clone(), provider: Arc::clone(&provider) });
-        let config = ClientConfig::builder_with_provider(provider).with_protocol_versions(&[&TLS13])?;
+        let verifier =
+            Arc::new(PeerVerifier { peer: plugin.clone(), provider: Arc::clone(&provider) });
+        let config =
+            ClientConfig::builder_with_provider(provider).with_protocol_versions(&[&TLS13])?;
         let config = config.dangerous().with_custom_certificate_verifier(verifier);
         let (chain, key) = self.chain_and_key();
         let mut config = config.with_client_auth_cert(chain, key)?;
@@ -153,7 +167,8 @@ impl Identity {
 
 /// Accepts exactly one certificate.
 ///
-/// The usual verification of chains would reject the certificates of go-plugin, which are marked as authorities.
+/// The usual verification of chains would reject the certificates of go-plugin, which are marked as
+/// authorities.
 #[derive(Debug)]
 struct PeerVerifier {
     peer: Certificate,
@@ -165,7 +180,9 @@ impl PeerVerifier {
         if *presented == self.peer.0 {
             return Ok(());
         }
-        Err(rustls::Error::General("the peer presented another certificate than it announced".to_owned()))
+        Err(rustls::Error::General(
+            "the peer presented another certificate than it announced".to_owned(),
+        ))
     }
 }
 
@@ -187,7 +204,12 @@ impl ServerCertVerifier for PeerVerifier {
         certificate: &CertificateDer<'_>,
         signature: &DigitallySignedStruct,
     ) -> Result<HandshakeSignatureValid, rustls::Error> {
-        verify_tls12_signature(message, certificate, signature, &self.provider.signature_verification_algorithms)
+        verify_tls12_signature(
+            message,
+            certificate,
+            signature,
+            &self.provider.signature_verification_algorithms,
+        )
     }
 
     fn verify_tls13_signature(
@@ -196,7 +218,12 @@ impl ServerCertVerifier for PeerVerifier {
         certificate: &CertificateDer<'_>,
         signature: &DigitallySignedStruct,
     ) -> Result<HandshakeSignatureValid, rustls::Error> {
-        verify_tls13_signature(message, certificate, signature, &self.provider.signature_verification_algorithms)
+        verify_tls13_signature(
+            message,
+            certificate,
+            signature,
+            &self.provider.signature_verification_algorithms,
+        )
     }
 
     fn supported_verify_schemes(&self) -> Vec<SignatureScheme> {
@@ -248,10 +275,15 @@ mod tests {
     use std::io::Cursor;
 
     /// Runs a TLS handshake in memory.
-    fn connect(host: &Identity, expected_host: &Certificate, plugin: &Identity) -> Result<(), rustls::Error> {
+    fn connect(
+        host: &Identity,
+        expected_host: &Certificate,
+        plugin: &Identity,
+    ) -> Result<(), rustls::Error> {
         let server = plugin.server_config(expected_host).unwrap();
         let client = host.client_config(plugin.certificate()).unwrap();
-        let mut client = ClientConnection::new(Arc::new(client), ServerName::try_from(NAME).unwrap()).unwrap();
+        let mut client =
+            ClientConnection::new(Arc::new(client), ServerName::try_from(NAME).unwrap()).unwrap();
         let mut server = ServerConnection::new(Arc::new(server)).unwrap();
         for _ in 0..4 {
             let mut sent = Vec::new();

@@ -2,8 +2,8 @@
 
 use prost::Message;
 
-/// Converts a message into the type that another crate has generated for it, as `counterpart-plugin-deploy` does for the
-/// messages that it imports from the provider contract.
+/// Converts a message into the type that another crate has generated for it, as
+/// `counterpart-plugin-deploy` does for the messages that it imports from the provider contract.
 ///
 /// # Panics
 ///

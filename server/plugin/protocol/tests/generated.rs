@@ -8,8 +8,13 @@ fn generated_code_is_up_to_date() {
     let package = Path::new(env!("CARGO_MANIFEST_DIR"));
     let output = Path::new(env!("CARGO_TARGET_TMPDIR")).join("generated");
     std::fs::create_dir_all(&output).unwrap();
-    let files = protox::compile(["go_plugin.proto", "health.proto"], [package.join("proto")]).unwrap();
-    tonic_prost_build::configure().build_transport(false).out_dir(&output).compile_fds(files).unwrap();
+    let files =
+        protox::compile(["go_plugin.proto", "health.proto"], [package.join("proto")]).unwrap();
+    tonic_prost_build::configure()
+        .build_transport(false)
+        .out_dir(&output)
+        .compile_fds(files)
+        .unwrap();
     let mut stale = Vec::new();
     for (name, generated) in [("go_plugin", "plugin.rs"), ("health", "grpc.health.v1.rs")] {
         let code = std::fs::read_to_string(output.join(generated)).unwrap();

@@ -20,7 +20,8 @@ use crate::state::State;
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
 #[non_exhaustive]
 pub enum Checkpoint {
-    /// The state is durable. The next operation receives it, even if this one fails or the host is killed.
+    /// The state is durable. The next operation receives it, even if this one fails or the host is
+    /// killed.
     Stored,
     /// The host does not take checkpoints. It stores only the state that the operation returns.
     Unsupported,
@@ -28,8 +29,9 @@ pub enum Checkpoint {
 
 /// Passes the present state of a stack to the host, and waits until the host has stored it.
 ///
-/// Call it in `apply`, `destroy`, `refresh` or `restore`, whenever the state has gained something that cannot be found
-/// again, such as a generated password or ID. It also works after the call was cancelled.
+/// Call it in `apply`, `destroy`, `refresh` or `restore`, whenever the state has gained something
+/// that cannot be found again, such as a generated password or ID. It also works after the call was
+/// cancelled.
 ///
 /// ```
 /// use counterpart_plugin_sdk::{Call, State, checkpoint, operations::ApplyError};
@@ -50,15 +52,18 @@ pub enum Checkpoint {
 ///
 /// # Errors
 ///
-/// If the host cannot store the state or is gone, or if the call is not a running one of these four operations.
-/// Pass the error on, so that nothing more is created that no state would name.
+/// If the host cannot store the state or is gone, or if the call is not a running one of these four
+/// operations. Pass the error on, so that nothing more is created that no state would name.
 pub async fn checkpoint(call: &Call, state: &impl State) -> Result<Checkpoint, Internal> {
     // Only `serve` and `TestPlugin` have a connection for checkpoints.
     let Some(link) = call.extensions().get::<Link>() else { return Ok(Checkpoint::Unsupported) };
-    let failed = |reason: &str| Internal::new(Outcome::Unknown, format!("a checkpoint was not stored: {reason}"));
+    let failed = |reason: &str| {
+        Internal::new(Outcome::Unknown, format!("a checkpoint was not stored: {reason}"))
+    };
     let operation_id = lock(&link.operation_id).clone();
-    let operation_id = operation_id
-        .ok_or_else(|| failed("only a running `apply`, `destroy`, `refresh` or `restore` has checkpoints"))?;
+    let operation_id = operation_id.ok_or_else(|| {
+        failed("only a running `apply`, `destroy`, `refresh` or `restore` has checkpoints")
+    })?;
     link.relay.send(operation_id, state.store()?).await.map_err(|reason| failed(&reason))
 }
 
@@ -70,13 +75,15 @@ struct Link {
     operation_id: Arc<Mutex<Option<String>>>,
 }
 
-/// Allows checkpoints for a call until it is dropped. A later one could replace the result of the operation.
+/// Allows checkpoints for a call until it is dropped. A later one could replace the result of the
+/// operation.
 pub(crate) struct Change(Link);
 
 impl Change {
     pub(crate) fn begin(call: &Call, context: Option<&CallContext>) -> Option<Self> {
         let link = call.extensions().get::<Link>()?;
-        *lock(&link.operation_id) = Some(context.map(|context| context.operation_id.clone()).unwrap_or_default());
+        *lock(&link.operation_id) =
+            Some(context.map(|context| context.operation_id.clone()).unwrap_or_default());
         Some(Self(link.clone()))
     }
 }
@@ -96,7 +103,8 @@ pub(crate) struct Relay {
 
 #[derive(Default)]
 struct Exchange {
-    /// The latest stream, even if it is closed: a host that is gone differs from one without checkpoints.
+    /// The latest stream, even if it is closed: a host that is gone differs from one without
+    /// checkpoints.
     host: Option<grpc::Sender<wire::WatchResponse>>,
     last_id: u64,
     unacknowledged: HashMap<u64, oneshot::Sender<Option<String>>>,
@@ -164,7 +172,11 @@ impl Handlers for Relay {
         Ok(wire::AcknowledgeResponse {})
     }
 
-    async fn drain(&self, _: grpc::Call, _: wire::DrainRequest) -> Result<wire::DrainResponse, Failure<DrainError>> {
+    async fn drain(
+        &self,
+        _: grpc::Call,
+        _: wire::DrainRequest,
+    ) -> Result<wire::DrainResponse, Failure<DrainError>> {
         let _attending = self.shutdown.attend();
         self.shutdown.idle().await;
         Ok(wire::DrainResponse {})

@@ -30,12 +30,14 @@ use plugin_deploy::{server, types as wire};
 use crate::event::StepSender;
 use crate::supervisor::Supervisor;
 
-/// A phase has the error codes of `Exec`, so its handler uses the same [problems](crate::problem) as all others.
+/// A phase has the error codes of `Exec`, so its handler uses the same [problems](crate::problem)
+/// as all others.
 pub type PhaseError = plugin::operations::ExecError;
 
 /// Runs phases next to a provider. Pass both to [`serve_with_deploy`](crate::serve_with_deploy).
 pub trait Deploy: Send + Sync + 'static {
-    /// Runs one phase. Call [`Profile::open`](crate::Profile::open) first, and return `NotFound` for an unknown name.
+    /// Runs one phase. Call [`Profile::open`](crate::Profile::open) first, and return `NotFound`
+    /// for an unknown name.
     ///
     /// A phase cannot change the state of the stack, so it has no checkpoints.
     fn deploy_app_phase(
@@ -106,6 +108,8 @@ impl StepSender for PhaseEventSender {
 fn to_wire(error: PhaseError) -> DeployAppPhaseError {
     let code = error.code();
     let mut detail: wire::OperationError = transcode(&error.into_detail());
-    let error = detail.take_fields().and_then(|fields| DeployAppPhaseError::from_detail(code, fields, detail));
+    let error = detail
+        .take_fields()
+        .and_then(|fields| DeployAppPhaseError::from_detail(code, fields, detail));
     error.expect("both operations have the same codes")
 }

@@ -37,7 +37,8 @@ pub fn log(level: log_line::Level, source: &str, text: &str) -> LogLine {
     LogLine { at: now(), level: level.into(), source: source.to_owned(), message, truncated }
 }
 
-/// Reports the steps of an operation. Each function waits while the host is slow, and fails when it has cancelled the call.
+/// Reports the steps of an operation. Each function waits while the host is slow, and fails when it
+/// has cancelled the call.
 #[derive(Debug)]
 pub struct Steps<E> {
     events: E,
@@ -52,8 +53,14 @@ impl<E: StepSender> Steps<E> {
         Ok(Self { events, begun: 0, total })
     }
 
-    /// Reports that the next step begins, and thereby that the one before is done. The message adds details, if any.
-    pub async fn next(&mut self, action: Action, resource: &str, message: &str) -> Result<(), Interrupted> {
+    /// Reports that the next step begins, and thereby that the one before is done. The message adds
+    /// details, if any.
+    pub async fn next(
+        &mut self,
+        action: Action,
+        resource: &str,
+        message: &str,
+    ) -> Result<(), Interrupted> {
         let progress = Progress {
             phase: Phase::Running.into(),
             resource: resource.to_owned(),

@@ -1,7 +1,9 @@
-//! Write a provider once, and run it under every host of the provider contract, whether the host is written in Rust or Go.
+//! Write a provider once, and run it under every host of the provider contract, whether the host is
+//! written in Rust or Go.
 //!
-//! A provider is a program that implements [`Provider`]: it plans, changes and operates stacks of one cloud. A host starts it
-//! as a process of its own and calls it over gRPC, with the protocol of HashiCorp's [go-plugin]. [`serve`] does all of that:
+//! A provider is a program that implements [`Provider`]: it plans, changes and operates stacks of
+//! one cloud. A host starts it as a process of its own and calls it over gRPC, with the protocol of
+//! HashiCorp's [go-plugin]. [`serve`] does all of that:
 //!
 //! ```no_run
 //! use std::process::ExitCode;
@@ -29,15 +31,18 @@
 //! | [`output`] | builds the outputs of a stack |
 //! | [`deploy`] | runs the phases of a deployment, if the provider has any |
 //!
-//! The modules [`types`], [`operations`], [`problem`] and [`events`] are generated from the contract.
+//! The modules [`types`], [`operations`], [`problem`] and [`events`] are generated from the
+//! contract.
 //!
 //! # Rules for handlers
 //!
-//! - Events are sent one at a time: `send` waits while the host is slow. A log of any length needs no more memory.
-//! - When the host cancels a call or ends, [`Call::cancelled`] completes. `counterpart-plugins` waits until the handler
-//!   has cleaned up. Under a host that does not wait, the handler is aborted after ten seconds, or 1.5 seconds after the
-//!   host has asked the plugin to stop.
-//! - Write to the log with the macros of `tracing`. Levels below `INFO` need `RUST_LOG`. Do not print to standard output.
+//! - Events are sent one at a time: `send` waits while the host is slow. A log of any length needs
+//!   no more memory.
+//! - When the host cancels a call or ends, [`Call::cancelled`] completes. `counterpart-plugins`
+//!   waits until the handler has cleaned up. Under a host that does not wait, the handler is
+//!   aborted after ten seconds, or 1.5 seconds after the host has asked the plugin to stop.
+//! - Write to the log with the macros of `tracing`. Levels below `INFO` need `RUST_LOG`. Do not
+//!   print to standard output.
 //! - Received messages have at most [`MAX_MESSAGE_SIZE`] bytes.
 //!
 //! [go-plugin]: https://github.com/hashicorp/go-plugin
@@ -45,7 +50,10 @@
 #![warn(missing_docs)]
 
 #[cfg(not(unix))]
-compile_error!("providers need Unix sockets and signals: the SDK does not support Windows, but you can use it in WSL");
+compile_error!(
+    "providers need Unix sockets and signals: the SDK does not support Windows, but you can use \
+     it in WSL"
+);
 
 mod checkpoint;
 mod connection;

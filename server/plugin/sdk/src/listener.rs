@@ -23,8 +23,8 @@ use crate::start_error::StartError;
 /// Time that a host has for its first connection. Hosts give up on a plugin after one minute too.
 const FIRST_CONNECTION: Duration = Duration::from_mins(1);
 
-/// Time without any connection after which the host is considered gone. It is also the time that handlers have to clean up
-/// after their calls were cancelled.
+/// Time without any connection after which the host is considered gone. It is also the time that
+/// handlers have to clean up after their calls were cancelled.
 const RECONNECTION: Duration = Duration::from_secs(10);
 
 const TLS_HANDSHAKE: Duration = Duration::from_secs(10);
@@ -86,7 +86,12 @@ impl Listener {
                 loop {
                     match self.socket.accept().await {
                         Ok((stream, _)) => {
-                            let connecting = connect(stream, self.tls.clone(), Count::new(&self.open), sender.clone());
+                            let connecting = connect(
+                                stream,
+                                self.tls.clone(),
+                                Count::new(&self.open),
+                                sender.clone(),
+                            );
                             drop(tokio::spawn(connecting));
                         }
                         // The process has too many open files.
@@ -104,7 +109,11 @@ impl Listener {
 }
 
 /// Completes when no connection was open for `later`, or for `first` if there never was one.
-fn unused(open: &watch::Sender<usize>, first: Duration, later: Duration) -> impl Future<Output = ()> + Send + use<> {
+fn unused(
+    open: &watch::Sender<usize>,
+    first: Duration,
+    later: Duration,
+) -> impl Future<Output = ()> + Send + use<> {
     let (sender, mut open) = (open.clone(), open.subscribe());
     async move {
         // Without a sender, `changed` would not wait.
@@ -118,13 +127,22 @@ fn unused(open: &watch::Sender<usize>, first: Duration, later: Duration) -> impl
     }
 }
 
-async fn connect(stream: UnixStream, tls: Option<TlsAcceptor>, count: Count, sender: mpsc::Sender<Connection>) {
+async fn connect(
+    stream: UnixStream,
+    tls: Option<TlsAcceptor>,
+    count: Count,
+    sender: mpsc::Sender<Connection>,
+) {
     let connection = match tls {
         None => Connection::new(stream, count),
         Some(tls) => match tokio::time::timeout(TLS_HANDSHAKE, tls.accept(stream)).await {
             Ok(Ok(stream)) => Connection::new(stream, count),
             Ok(Err(error)) => return tracing::warn!(%error, "a connection was rejected"),
-            Err(_) => return tracing::warn!("a connection was closed, because it did not start TLS in time"),
+            Err(_) => {
+                return tracing::warn!(
+                    "a connection was closed, because it did not start TLS in time"
+                );
+            }
         },
     };
     // An error means that the plugin ends.

@@ -18,13 +18,15 @@ const MAX_TEXT: usize = 8 << 10;
 
 /// Sends entries of `tracing` to the host.
 ///
-/// `RUST_LOG` adds lower levels only for the crate that defines the provider `P`: libraries would log what they receive.
+/// `RUST_LOG` adds lower levels only for the crate that defines the provider `P`: libraries would
+/// log what they receive.
 pub(crate) fn start<P>() {
-    let lowest = match std::env::var("RUST_LOG").ok().and_then(|filter| LogLevel::from_filter(&filter)) {
-        Some(LogLevel::Trace) => Level::TRACE,
-        Some(LogLevel::Debug) => Level::DEBUG,
-        _ => Level::INFO,
-    };
+    let lowest =
+        match std::env::var("RUST_LOG").ok().and_then(|filter| LogLevel::from_filter(&filter)) {
+            Some(LogLevel::Trace) => Level::TRACE,
+            Some(LogLevel::Debug) => Level::DEBUG,
+            _ => Level::INFO,
+        };
     let own_crate = std::any::type_name::<P>().split("::").next().unwrap_or_default();
     let is_sent = move |entry: &Metadata<'_>| {
         let is_own = entry.target().split("::").next() == Some(own_crate);
@@ -51,7 +53,8 @@ impl<S: Subscriber> Layer<S> for HostLog {
             fields: Vec::new(),
         };
         event.record(&mut Fields(&mut entry));
-        // One call, so that lines of several threads do not mix. If standard error is closed, the host is gone.
+        // One call, so that lines of several threads do not mix. If standard error is closed, the
+        // host is gone.
         let _ = std::io::stderr().write_all(format!("{entry}\n").as_bytes());
     }
 }

@@ -3,8 +3,8 @@
 use counterpart_grpc::Outcome;
 use plugin::problem::NotFound;
 use plugin::types::{
-    Output, OutputsRequest, OutputsResponse, Redacted, RedactedOutput, RedactedOutputsResponse, SecretOutput, Value,
-    output, redacted_output, value,
+    Output, OutputsRequest, OutputsResponse, Redacted, RedactedOutput, RedactedOutputsResponse,
+    SecretOutput, Value, output, redacted_output, value,
 };
 
 use crate::secret::Secret;
@@ -26,10 +26,13 @@ pub fn select<'k>(
     all: impl IntoIterator<Item = (&'k str, Output)>,
 ) -> Result<OutputsResponse, NotFound> {
     let all = all.into_iter().map(|(key, output)| (key.to_owned(), output));
-    let outputs = all.filter(|(key, _)| request.keys.is_empty() || request.keys.contains(key)).collect();
+    let outputs =
+        all.filter(|(key, _)| request.keys.is_empty() || request.keys.contains(key)).collect();
     let response = OutputsResponse { outputs };
     match request.keys.iter().find(|key| !response.outputs.contains_key(*key)) {
-        Some(key) => Err(NotFound::new(Outcome::NothingChanged, format!("there is no output `{key}`"))),
+        Some(key) => {
+            Err(NotFound::new(Outcome::NothingChanged, format!("there is no output `{key}`")))
+        }
         None => Ok(response),
     }
 }
@@ -41,7 +44,9 @@ pub fn plain(text: impl Into<String>) -> Output {
 
 /// A text that hosts show only on request.
 pub fn secret(secret: &Secret) -> Output {
-    Output { value: Some(output::Value::Secret(SecretOutput { value: Some(text(secret.reveal())) })) }
+    Output {
+        value: Some(output::Value::Secret(SecretOutput { value: Some(text(secret.reveal())) })),
+    }
 }
 
 fn text(text: impl Into<String>) -> Value {
@@ -59,7 +64,8 @@ pub fn redacted(response: OutputsResponse) -> RedactedOutputsResponse {
         });
         RedactedOutput { value }
     };
-    let outputs = response.outputs.into_iter().map(|(key, output)| (key, redacted(output))).collect();
+    let outputs =
+        response.outputs.into_iter().map(|(key, output)| (key, redacted(output))).collect();
     RedactedOutputsResponse { outputs }
 }
 
@@ -70,8 +76,13 @@ mod tests {
     #[test]
     fn a_request_selects_outputs() {
         let count = |keys: &[&str]| {
-            let request = OutputsRequest { keys: keys.iter().map(ToString::to_string).collect(), ..Default::default() };
-            select(&request, [("a", plain("1")), ("b", plain("2"))]).ok().map(|response| response.outputs.len())
+            let request = OutputsRequest {
+                keys: keys.iter().map(ToString::to_string).collect(),
+                ..Default::default()
+            };
+            select(&request, [("a", plain("1")), ("b", plain("2"))])
+                .ok()
+                .map(|response| response.outputs.len())
         };
         assert_eq!([count(&[]), count(&["b"]), count(&["b", "c"])], [Some(2), Some(1), None]);
     }

@@ -5,8 +5,8 @@ use plugin::method;
 use plugin::operations::PlanError;
 use plugin::problem::{Compatibility, Integrity};
 use plugin::types::{
-    CallContext, ConfigSchema, DescribeRequest, DescribeResponse, Envelope, OperationSupport, OutputDescriptor,
-    PlanRequest, Runtime, Started, StoredPlan, Tier, Version,
+    CallContext, ConfigSchema, DescribeRequest, DescribeResponse, Envelope, OperationSupport,
+    OutputDescriptor, PlanRequest, Runtime, Started, StoredPlan, Tier, Version,
 };
 use sha2::{Digest, Sha256};
 use uuid::Uuid;
@@ -33,28 +33,31 @@ pub struct Profile {
     pub outputs: &'static [Declaration],
     /// Optional features, such as `logs.follow`.
     pub capabilities: &'static [&'static str],
-    /// Operations that are not offered, such as `&method::EXEC`. Hosts refuse the commands that need them.
+    /// Operations that are not offered, such as `&method::EXEC`. Hosts refuse the commands that
+    /// need them.
     pub unsupported: &'static [&'static Method],
 }
 
 impl Profile {
     /// The response to `Describe`. `S` is the type of the provider's states.
-    pub fn describe<S: State>(&self, request: &DescribeRequest) -> Result<DescribeResponse, Compatibility> {
+    pub fn describe<S: State>(
+        &self,
+        request: &DescribeRequest,
+    ) -> Result<DescribeResponse, Compatibility> {
         if let Some(host) = &request.host_protocol
             && host.major != PROTOCOL_MAJOR
         {
             let message = format!(
-                "provider `{}` {} supports version {PROTOCOL_MAJOR} of the protocol, but the host has version {}",
+                "provider `{}` {} supports version {PROTOCOL_MAJOR} of the protocol, but the host \
+                 has version {}",
                 self.id, self.version, host.major
             );
             return Err(Compatibility::new(Outcome::NothingChanged, message));
         }
         let is_offered = |name| self.unsupported.iter().all(|method| method.operation != name);
         let operations = method::METHODS.iter().filter(|method| is_offered(method.operation));
-        let outputs = self.outputs.iter().map(|&Declaration { key, secret, description }| OutputDescriptor {
-            key: key.to_owned(),
-            secret,
-            description: description.to_owned(),
+        let outputs = self.outputs.iter().map(|&Declaration { key, secret, description }| {
+            OutputDescriptor { key: key.to_owned(), secret, description: description.to_owned() }
         });
         Ok(DescribeResponse {
             protocol: Some(Version { major: PROTOCOL_MAJOR, minor: 0 }),
@@ -77,7 +80,8 @@ impl Profile {
         })
     }
 
-    /// Makes a plan for the stack of a request. It contains the state that the following operations need.
+    /// Makes a plan for the stack of a request. It contains the state that the following operations
+    /// need.
     #[expect(clippy::result_large_err, reason = "handlers return this type")]
     pub fn plan<S: State>(&self, request: PlanRequest, state: &S) -> Result<StoredPlan, PlanError> {
         let tier = self.tier(&request)?;
@@ -99,27 +103,40 @@ impl Profile {
         let name = &request.runtime;
         match self.runtimes.iter().find(|(id, _)| id == name) {
             Some((_, tier)) if *tier == Tier::Certified || request.allow_unsupported => Ok(*tier),
-            Some(_) => {
-                rejected(format!("the runtime `{name}` is not certified, and the request does not allow others"))
-            }
+            Some(_) => rejected(format!(
+                "the runtime `{name}` is not certified, and the request does not allow others"
+            )),
             None => {
-                let known: Vec<String> = self.runtimes.iter().map(|(id, _)| format!("`{id}`")).collect();
-                rejected(format!("unknown runtime `{name}`; provider `{}` supports {}", self.id, known.join(", ")))
+                let known: Vec<String> =
+                    self.runtimes.iter().map(|(id, _)| format!("`{id}`")).collect();
+                rejected(format!(
+                    "unknown runtime `{name}`; provider `{}` supports {}",
+                    self.id,
+                    known.join(", ")
+                ))
             }
         }
     }
 
-    /// Returns the state in a plan, after checking that this provider has made the plan for this very stack.
+    /// Returns the state in a plan, after checking that this provider has made the plan for this
+    /// very stack.
     ///
     /// Call it first in every operation that gets a plan.
-    pub fn open<S: State>(&self, envelope: Option<&Envelope>, plan: Option<&StoredPlan>) -> Result<S, Integrity> {
+    pub fn open<S: State>(
+        &self,
+        envelope: Option<&Envelope>,
+        plan: Option<&StoredPlan>,
+    ) -> Result<S, Integrity> {
         let rejected = |message: &str| Err(Integrity::new(Outcome::NothingChanged, message));
         match plan {
             None => rejected("the request has no plan"),
-            Some(plan) if plan.provider_id != self.id => rejected("the plan was made by another provider"),
-            Some(plan) if envelope.is_none() || envelope != plan.envelope.as_ref() => {
-                rejected("the plan was made for another stack, or for other settings of this stack; plan again")
+            Some(plan) if plan.provider_id != self.id => {
+                rejected("the plan was made by another provider")
             }
+            Some(plan) if envelope.is_none() || envelope != plan.envelope.as_ref() => rejected(
+                "the plan was made for another stack, or for other settings of this stack; plan \
+                 again",
+            ),
             Some(plan) => S::load(plan.state.as_ref()),
         }
     }

@@ -9,13 +9,15 @@ const REPLACEMENT: &str = "[redacted]";
 
 const MIN_LINE: usize = 8;
 
-/// All secrets of this process, the longest first, so that none of them hides the rest of a longer one.
+/// All secrets of this process, the longest first, so that none of them hides the rest of a longer
+/// one.
 static KNOWN: RwLock<Vec<String>> = RwLock::new(Vec::new());
 
-/// A text that is removed from the log and from errors, even if it is part of a message of the cloud.
+/// A text that is removed from the log and from errors, even if it is part of a message of the
+/// cloud.
 ///
-/// Use it in the types of [`settings`](crate::settings) and [`State`](crate::State). It is known to the log as soon as it is
-/// read.
+/// Use it in the types of [`settings`](crate::settings) and [`State`](crate::State). It is known to
+/// the log as soon as it is read.
 ///
 /// ```
 /// use counterpart_plugin_sdk::{Secret, redacted};
@@ -35,7 +37,8 @@ impl Secret {
         let text = text.into();
         let escaped = text.escape_debug().to_string();
         let mut known = KNOWN.write().unwrap_or_else(PoisonError::into_inner);
-        // A log has each line of a key separately. Short lines, such as `}`, are too common to be replaced.
+        // A log has each line of a key separately. Short lines, such as `}`, are too common to be
+        // replaced.
         let lines = text.lines().map(str::trim).filter(|line| line.len() >= MIN_LINE);
         for form in [text.as_str(), &escaped].into_iter().chain(lines) {
             if !form.is_empty() && !known.iter().any(|secret| secret == form) {
@@ -71,8 +74,9 @@ impl Serialize for Secret {
     }
 }
 
-/// Replaces every [`Secret`] of this process in a text. Use it for texts from elsewhere that become part of an event or a
-/// response. It is applied automatically to the log, to errors, and to events of the module [`event`](crate::event).
+/// Replaces every [`Secret`] of this process in a text. Use it for texts from elsewhere that become
+/// part of an event or a response. It is applied automatically to the log, to errors, and to events
+/// of the module [`event`](crate::event).
 ///
 /// Use it only for free text, not for IDs and plain outputs: callers need those unchanged.
 pub fn redacted(text: &str) -> String {

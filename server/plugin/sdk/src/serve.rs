@@ -16,7 +16,8 @@ use crate::shutdown::Shutdown;
 use crate::start_error::StartError;
 use crate::{log, services};
 
-/// Time for the last responses after the host has asked the plugin to end. Hosts in Go kill it after two seconds.
+/// Time for the last responses after the host has asked the plugin to end. Hosts in Go kill it
+/// after two seconds.
 const LAST_RESPONSES: Duration = Duration::from_millis(1500);
 
 /// Runs a provider as a plugin until its host ends. Call it first in `main`, and return its result.
@@ -26,7 +27,8 @@ pub fn serve<P: Provider>(provider: P) -> ExitCode {
     exit_code(run::<P>(|shutdown| services::all(provider, &[], shutdown)))
 }
 
-/// Like [`serve`], for a provider that also offers the operation [`deploy-app-phase`](crate::deploy).
+/// Like [`serve`], for a provider that also offers the operation
+/// [`deploy-app-phase`](crate::deploy).
 pub fn serve_with_deploy<P: Provider>(provider: P, phases: impl Deploy) -> ExitCode {
     exit_code(run::<P>(|shutdown| services::with_deploy(provider, phases, shutdown)))
 }
@@ -42,7 +44,8 @@ fn exit_code(ended: Result<(), StartError>) -> ExitCode {
 }
 
 fn run<P: Provider>(services: impl FnOnce(&Shutdown) -> Routes) -> Result<(), StartError> {
-    let host = Host::from_environment(|name| std::env::var(name).ok().filter(|value| !value.is_empty()))?;
+    let host =
+        Host::from_environment(|name| std::env::var(name).ok().filter(|value| !value.is_empty()))?;
     log::start::<P>();
     let runtime = tokio::runtime::Builder::new_multi_thread().enable_all().build()?;
     let ended = runtime.block_on(async {
@@ -72,10 +75,16 @@ impl Host {
         if variable(environment::COOKIE_NAME).as_deref() != Some(environment::COOKIE_VALUE) {
             return Err(StartError::NoHost);
         }
-        let certificate =
-            variable(environment::CLIENT_CERTIFICATE).map(|pem| Certificate::from_pem(&pem)).transpose()?;
-        let socket_folder = variable(environment::SOCKET_FOLDER).map_or_else(std::env::temp_dir, PathBuf::from);
-        Ok(Self { certificate, socket_folder, multiplexes: variable(environment::MULTIPLEX).is_some() })
+        let certificate = variable(environment::CLIENT_CERTIFICATE)
+            .map(|pem| Certificate::from_pem(&pem))
+            .transpose()?;
+        let socket_folder =
+            variable(environment::SOCKET_FOLDER).map_or_else(std::env::temp_dir, PathBuf::from);
+        Ok(Self {
+            certificate,
+            socket_folder,
+            multiplexes: variable(environment::MULTIPLEX).is_some(),
+        })
     }
 
     /// A host in the same process.
@@ -85,7 +94,8 @@ impl Host {
     }
 }
 
-/// Ctrl-C reaches all processes of a terminal, but it is the host that decides what to cancel. SIGTERM ends the plugin.
+/// Ctrl-C reaches all processes of a terminal, but it is the host that decides what to cancel.
+/// SIGTERM ends the plugin.
 fn watch_signals(shutdown: &Shutdown) -> io::Result<()> {
     // From now on the signal has no effect, even when this value is dropped.
     drop(signal(SignalKind::interrupt())?);
@@ -113,7 +123,11 @@ impl Plugin {
         shutdown: Shutdown,
     ) -> Result<Self, StartError> {
         let (listener, certificate) = Listener::bind(host)?;
-        let handshake = Handshake { protocol_version: PROTOCOL_VERSION, address: listener.address(), certificate };
+        let handshake = Handshake {
+            protocol_version: PROTOCOL_VERSION,
+            address: listener.address(),
+            certificate,
+        };
         Ok(Self { handshake, listener, services: services(&shutdown), shutdown })
     }
 
@@ -136,7 +150,9 @@ impl Plugin {
         let router = counterpart_grpc::standard::server().add_routes(self.services);
         let connections = self.listener.accept();
         let serving = async {
-            let served = router.serve_with_incoming_shutdown(connections, self.shutdown.clone().started()).await;
+            let served = router
+                .serve_with_incoming_shutdown(connections, self.shutdown.clone().started())
+                .await;
             // Handlers of cancelled calls outlive their connection.
             self.shutdown.idle().await;
             served.map_err(|error| StartError::System(io::Error::other(error)))
@@ -153,8 +169,9 @@ mod tests {
     use super::*;
 
     fn host(variables: &[(&str, &str)]) -> Result<Host, String> {
-        let value =
-            |name: &str| variables.iter().find(|(known, _)| *known == name).map(|(_, value)| (*value).to_owned());
+        let value = |name: &str| {
+            variables.iter().find(|(known, _)| *known == name).map(|(_, value)| (*value).to_owned())
+        };
         Host::from_environment(value).map_err(|error| error.to_string())
     }
 

@@ -6,7 +6,9 @@ use std::task::{Context, Poll, ready};
 use counterpart_grpc::Method;
 use counterpart_plugin_protocol::HEALTH_SERVICE;
 use counterpart_plugin_protocol::go_plugin::grpc_broker_server::{GrpcBroker, GrpcBrokerServer};
-use counterpart_plugin_protocol::go_plugin::grpc_controller_server::{GrpcController, GrpcControllerServer};
+use counterpart_plugin_protocol::go_plugin::grpc_controller_server::{
+    GrpcController, GrpcControllerServer,
+};
 use counterpart_plugin_protocol::go_plugin::grpc_stdio_server::{GrpcStdio, GrpcStdioServer};
 use counterpart_plugin_protocol::go_plugin::{ConnInfo, Empty, StdioData};
 use counterpart_plugin_protocol::health::health_check_response::ServingStatus;
@@ -26,7 +28,11 @@ use crate::supervisor::Supervisor;
 /// The provider, together with its checkpoints and the services of go-plugin.
 ///
 /// `additions` are the operations of further services.
-pub(crate) fn all<P: Provider>(provider: P, additions: &'static [&'static Method], shutdown: &Shutdown) -> Routes {
+pub(crate) fn all<P: Provider>(
+    provider: P,
+    additions: &'static [&'static Method],
+    shutdown: &Shutdown,
+) -> Routes {
     let relay = Relay::new(shutdown.clone());
     let provider = plugin::server::provider(Supervisor::new(provider, additions, shutdown));
     Routes::new(InterceptedService::new(provider, relay.clone()))
@@ -37,7 +43,11 @@ pub(crate) fn all<P: Provider>(provider: P, additions: &'static [&'static Method
         .add_service(GrpcBrokerServer::new(Control(shutdown.clone())))
 }
 
-pub(crate) fn with_deploy(provider: impl Provider, phases: impl Deploy, shutdown: &Shutdown) -> Routes {
+pub(crate) fn with_deploy(
+    provider: impl Provider,
+    phases: impl Deploy,
+    shutdown: &Shutdown,
+) -> Routes {
     let phases = plugin_deploy::server::deploy(Supervisor::new(phases, &[], shutdown));
     all(provider, plugin_deploy::method::METHODS, shutdown).add_service(phases)
 }
@@ -57,12 +67,16 @@ impl GrpcController for Control {
 impl GrpcStdio for Control {
     type StreamStdioStream = OpenStream<StdioData>;
 
-    async fn stream_stdio(&self, _: Request<()>) -> Result<Response<Self::StreamStdioStream>, Status> {
+    async fn stream_stdio(
+        &self,
+        _: Request<()>,
+    ) -> Result<Response<Self::StreamStdioStream>, Status> {
         Ok(Response::new(OpenStream::new(None, &self.0)))
     }
 }
 
-/// The provider contract needs no further connections, but hosts expect that this stream stays open.
+/// The provider contract needs no further connections, but hosts expect that this stream stays
+/// open.
 #[tonic::async_trait]
 impl GrpcBroker for Control {
     type StartStreamStream = OpenStream<ConnInfo>;
@@ -78,16 +92,24 @@ impl GrpcBroker for Control {
 
 #[tonic::async_trait]
 impl Health for Control {
-    async fn check(&self, request: Request<HealthCheckRequest>) -> Result<Response<HealthCheckResponse>, Status> {
+    async fn check(
+        &self,
+        request: Request<HealthCheckRequest>,
+    ) -> Result<Response<HealthCheckResponse>, Status> {
         match request.into_inner().service.as_str() {
-            "" | HEALTH_SERVICE => Ok(Response::new(HealthCheckResponse { status: ServingStatus::Serving.into() })),
+            "" | HEALTH_SERVICE => {
+                Ok(Response::new(HealthCheckResponse { status: ServingStatus::Serving.into() }))
+            }
             _ => Err(Status::not_found("unknown service")),
         }
     }
 
     type WatchStream = OpenStream<HealthCheckResponse>;
 
-    async fn watch(&self, request: Request<HealthCheckRequest>) -> Result<Response<Self::WatchStream>, Status> {
+    async fn watch(
+        &self,
+        request: Request<HealthCheckRequest>,
+    ) -> Result<Response<Self::WatchStream>, Status> {
         let present = self.check(request).await?.into_inner();
         Ok(Response::new(OpenStream::new(Some(present), &self.0)))
     }

@@ -26,7 +26,9 @@ use serde_path_to_error::Segment;
 /// The message of a problem does not contain the wrong value, which can be a secret.
 pub fn read<T: DeserializeOwned>(block: Option<&TargetBlock>) -> Result<T, Problem> {
     let (media_type, content) = match block {
-        Some(block) if !block.content.is_empty() => (block.media_type.as_str(), block.content.as_slice()),
+        Some(block) if !block.content.is_empty() => {
+            (block.media_type.as_str(), block.content.as_slice())
+        }
         _ => ("application/json", b"{}".as_slice()),
     };
     if media_type != "application/json" {
@@ -34,7 +36,8 @@ pub fn read<T: DeserializeOwned>(block: Option<&TargetBlock>) -> Result<T, Probl
     }
     let mut json = serde_json::Deserializer::from_slice(content);
     serde_path_to_error::deserialize(&mut json).map_err(|wrong| {
-        let path = wrong.path().iter().fold(String::new(), |path, segment| path + &pointer(segment));
+        let path =
+            wrong.path().iter().fold(String::new(), |path, segment| path + &pointer(segment));
         error(&path, "syntax", &explained(&wrong.into_inner()))
     })
 }
@@ -58,7 +61,8 @@ fn explained(wrong: &serde_json::Error) -> String {
     }
 }
 
-/// A problem because of which the block cannot be used. `path` is a JSON pointer, and `rule` a stable id.
+/// A problem because of which the block cannot be used. `path` is a JSON pointer, and `rule` a
+/// stable id.
 pub fn error(path: &str, rule: &str, message: &str) -> Problem {
     problem(Severity::Error, path, rule, message)
 }
@@ -69,7 +73,12 @@ pub fn warning(path: &str, rule: &str, message: &str) -> Problem {
 }
 
 fn problem(severity: Severity, path: &str, rule: &str, message: &str) -> Problem {
-    Problem { severity: severity.into(), path: path.to_owned(), rule: rule.to_owned(), message: message.to_owned() }
+    Problem {
+        severity: severity.into(),
+        path: path.to_owned(),
+        rule: rule.to_owned(),
+        message: message.to_owned(),
+    }
 }
 
 /// Whether the block cannot be used because of a problem.
@@ -79,7 +88,10 @@ pub fn is_error(problem: &Problem) -> bool {
 
 /// The error for an operation whose settings have problems.
 pub fn invalid(problems: Vec<Problem>) -> Invalid {
-    Invalid { problems, ..Invalid::new(Outcome::NothingChanged, "the settings of the provider are invalid") }
+    Invalid {
+        problems,
+        ..Invalid::new(Outcome::NothingChanged, "the settings of the provider are invalid")
+    }
 }
 
 #[cfg(test)]

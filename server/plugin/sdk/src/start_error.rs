@@ -24,10 +24,12 @@ impl fmt::Display for StartError {
             ),
             Self::SocketPath(path) => write!(
                 f,
-                "error: the path of the socket is longer than {MAX_SOCKET_PATH} bytes: `{path}`; set TMPDIR to a folder \
-                 with a shorter path"
+                "error: the path of the socket is longer than {MAX_SOCKET_PATH} bytes: `{path}`; \
+                 set TMPDIR to a folder with a shorter path"
             ),
-            Self::Certificate(error) => write!(f, "error: the certificate of the host is invalid: {error}"),
+            Self::Certificate(error) => {
+                write!(f, "error: the certificate of the host is invalid: {error}")
+            }
             Self::Tls(error) => write!(f, "error: {error}"),
             Self::System(error) => write!(f, "error: the plugin cannot start: {error}"),
         }

@@ -13,7 +13,8 @@ pub type Migration = fn(Value) -> Result<Value, String>;
 
 /// What a provider remembers about a stack between two calls.
 ///
-/// Every release of the provider may change the type, as long as it adds a migration for the states that hosts have stored:
+/// Every release of the provider may change the type, as long as it adds a migration for the states
+/// that hosts have stored:
 ///
 /// ```
 /// use counterpart_plugin_sdk::{Migration, State, types::ProviderState};
@@ -44,7 +45,10 @@ pub trait State: Serialize + DeserializeOwned {
     /// The formats that this type reads and writes.
     fn support() -> StateSupport {
         let migrations = u32::try_from(Self::MIGRATIONS.len()).unwrap_or(u32::MAX);
-        StateSupport { writes: Self::OLDEST_FORMAT.saturating_add(migrations), reads_from: Self::OLDEST_FORMAT }
+        StateSupport {
+            writes: Self::OLDEST_FORMAT.saturating_add(migrations),
+            reads_from: Self::OLDEST_FORMAT,
+        }
     }
 
     /// Writes the state for the host.
@@ -55,7 +59,8 @@ pub trait State: Serialize + DeserializeOwned {
         Ok(ProviderState { content, format: Self::support().writes, sha256 })
     }
 
-    /// Reads a state that the host has stored, in any format since [`OLDEST_FORMAT`](Self::OLDEST_FORMAT).
+    /// Reads a state that the host has stored, in any format since
+    /// [`OLDEST_FORMAT`](Self::OLDEST_FORMAT).
     fn load(stored: Option<&ProviderState>) -> Result<Self, Integrity> {
         let damaged = |message: String| Integrity::new(Outcome::NothingChanged, message);
         let stored = stored.ok_or_else(|| damaged("the state is missing".to_owned()))?;
@@ -63,17 +68,23 @@ pub trait State: Serialize + DeserializeOwned {
             return Err(damaged("the state does not match its digest".to_owned()));
         }
         let StateSupport { writes, reads_from } = Self::support();
-        let migrations = stored.format.checked_sub(reads_from).and_then(|done| Self::MIGRATIONS.get(done as usize..));
+        let migrations = stored
+            .format
+            .checked_sub(reads_from)
+            .and_then(|done| Self::MIGRATIONS.get(done as usize..));
         let migrations = migrations.ok_or_else(|| {
             damaged(format!(
-                "the state has the format {}, but this version of the provider supports the formats {reads_from} to \
-                 {writes}",
+                "the state has the format {}, but this version of the provider supports the \
+                 formats {reads_from} to {writes}",
                 stored.format
             ))
         })?;
         let unreadable = |_| damaged("the state cannot be read".to_owned());
         let state = serde_json::from_slice(&stored.content).map_err(unreadable)?;
-        let state = migrations.iter().try_fold(state, |state: Value, migrate| migrate(state)).map_err(damaged)?;
+        let state = migrations
+            .iter()
+            .try_fold(state, |state: Value, migrate| migrate(state))
+            .map_err(damaged)?;
         serde_json::from_value(state).map_err(unreadable)
     }
 }
@@ -91,7 +102,8 @@ mod tests {
 
     impl State for Third {
         const OLDEST_FORMAT: u32 = 2;
-        const MIGRATIONS: &[Migration] = &[|old| Ok(json!({ "name": old.as_str().ok_or("expected a string")? }))];
+        const MIGRATIONS: &[Migration] =
+            &[|old| Ok(json!({ "name": old.as_str().ok_or("expected a string")? }))];
     }
 
     fn load(format: u32, content: &str) -> Result<String, String> {
@@ -107,7 +119,10 @@ mod tests {
         assert_eq!(load(2, "1"), Err("expected a string".to_owned()));
         assert_eq!(load(3, "{"), Err("the state cannot be read".to_owned()));
         for format in [0, 1, 4, u32::MAX] {
-            assert!(load(format, "{}").unwrap_err().contains("supports the formats 2 to 3"), "{format}");
+            assert!(
+                load(format, "{}").unwrap_err().contains("supports the formats 2 to 3"),
+                "{format}"
+            );
         }
     }
 
@@ -115,7 +130,10 @@ mod tests {
     fn a_damaged_state_is_rejected() {
         let mut state = Third { name: "a".to_owned() }.store().unwrap();
         state.content.push(b' ');
-        assert_eq!(Third::load(Some(&state)).unwrap_err().message, "the state does not match its digest");
+        assert_eq!(
+            Third::load(Some(&state)).unwrap_err().message,
+            "the state does not match its digest"
+        );
         assert!(Third::load(None).is_err());
     }
 }

@@ -1,4 +1,5 @@
-//! Runs around every handler of a provider: removes secrets from its error, and gives it time to clean up.
+//! Runs around every handler of a provider: removes secrets from its error, and gives it time to
+//! clean up.
 
 use std::sync::Arc;
 
@@ -21,14 +22,22 @@ pub(crate) struct Supervisor<P> {
 }
 
 impl<P> Supervisor<P> {
-    pub(crate) fn new(provider: P, additions: &'static [&'static Method], shutdown: &Shutdown) -> Self {
+    pub(crate) fn new(
+        provider: P,
+        additions: &'static [&'static Method],
+        shutdown: &Shutdown,
+    ) -> Self {
         Self { provider: Arc::new(provider), additions, shutdown: shutdown.clone() }
     }
 
     /// Runs a handler in a task of its own, which delays the end of the plugin.
     ///
-    /// The runtime drops this future ten seconds after a cancellation. The task goes on as long as the host waits for it.
-    pub(crate) async fn run<T, E>(&self, handler: impl Future<Output = Result<T, E>> + Send + 'static) -> Result<T, E>
+    /// The runtime drops this future ten seconds after a cancellation. The task goes on as long as
+    /// the host waits for it.
+    pub(crate) async fn run<T, E>(
+        &self,
+        handler: impl Future<Output = Result<T, E>> + Send + 'static,
+    ) -> Result<T, E>
     where
         T: Send + 'static,
         E: MethodError<Detail = types::OperationError>,
@@ -55,7 +64,8 @@ impl<P> Supervisor<P> {
     }
 }
 
-/// `checkpoints in FIELD` marks operations that return a state, and names the context in their request.
+/// `checkpoints in FIELD` marks operations that return a state, and names the context in their
+/// request.
 macro_rules! supervise {
     ($(
         $handler:ident($request:ty $(, $events:ident: $sender:ident)?) -> $response:ident, $error:ident
@@ -86,7 +96,8 @@ impl<P: Provider> Provider for Supervisor<P> {
         request: types::DescribeRequest,
     ) -> Result<types::DescribeResponse, operations::DescribeError> {
         let provider = Arc::clone(&self.provider);
-        let mut description = self.run(Box::pin(async move { provider.describe(call, request).await })).await?;
+        let mut description =
+            self.run(Box::pin(async move { provider.describe(call, request).await })).await?;
         description.operations.extend(self.additions.iter().map(|method| support(method)));
         Ok(description)
     }

@@ -17,12 +17,17 @@ use crate::failure::{failure, machine, unchanged};
 use crate::folder::{BACKUPS, create_private};
 use crate::stack::Stack;
 
-pub(crate) async fn create(stack: &mut Stack, command: &[String]) -> Result<BackupItem, BackupError> {
+pub(crate) async fn create(
+    stack: &mut Stack,
+    command: &[String],
+) -> Result<BackupItem, BackupError> {
     let folder = folder(stack).and_then(|folder| create_private(&folder).map(|()| folder));
-    let file = folder.map_err(machine("create the folder for backups"))?.join(Uuid::now_v7().to_string());
+    let file =
+        folder.map_err(machine("create the folder for backups"))?.join(Uuid::now_v7().to_string());
     let created = match run(stack, command, &file).await {
-        Ok(()) => block_in_place(|| seal(&file))
-            .map_err(|error| machine("use the file that `commands.backup` has to write")(error).into()),
+        Ok(()) => block_in_place(|| seal(&file)).map_err(|error| {
+            machine("use the file that `commands.backup` has to write")(error).into()
+        }),
         Err(error) => Err(unchanged::<BackupError>(error)),
     };
     if created.is_err() {
@@ -49,8 +54,14 @@ pub(crate) fn verify(stack: &Stack, id: &str) -> Result<BackupItem, BackupError>
     Ok(item)
 }
 
-pub(crate) async fn restore(stack: &mut Stack, command: &[String], item: &BackupItem) -> Result<(), BackupError> {
-    run(stack, command, Path::new(&item.location)).await.map_err(|error| failure(Outcome::Unknown, error))
+pub(crate) async fn restore(
+    stack: &mut Stack,
+    command: &[String],
+    item: &BackupItem,
+) -> Result<(), BackupError> {
+    run(stack, command, Path::new(&item.location))
+        .await
+        .map_err(|error| failure(Outcome::Unknown, error))
 }
 
 async fn run(stack: &mut Stack, command: &[String], file: &Path) -> Result<(), Error> {

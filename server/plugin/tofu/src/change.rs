@@ -17,7 +17,8 @@ pub(crate) enum Change<'p> {
 }
 
 impl Change<'_> {
-    /// Returns only when OpenTofu has ended, also after a cancellation, and the host has been sent its last state.
+    /// Returns only when OpenTofu has ended, also after a cancellation, and the host has been sent
+    /// its last state.
     pub(crate) async fn run<S: StepSender>(
         self,
         call: &Call,
@@ -61,7 +62,9 @@ async fn forward<S: StepSender>(
     steps: &mut Steps<S>,
 ) -> Result<(), ApplyError> {
     match event {
-        Event::Started { address, action: started } => steps.next(action(started), &address, "").await?,
+        Event::Started { address, action: started } => {
+            steps.next(action(started), &address, "").await?
+        }
         Event::Finished { .. } => {}
         Event::Message(text) => steps.log(log(Level::Info, "tofu", &text)).await?,
         Event::Warning(text) => steps.log(log(Level::Warn, "tofu", &text)).await?,

@@ -29,8 +29,16 @@ pub(crate) async fn run(
     let process = child.id().and_then(|id| Pid::from_raw(id.cast_signed()));
     let (stdin, stdout, stderr) = (child.stdin.take(), child.stdout.take(), child.stderr.take());
     let ended = async {
-        tokio::try_join!(send(stdout, Stream::Output, events), send(stderr, Stream::Errors, events))?;
-        Ok::<_, ExecError>(child.wait().await.map_err(|error| Upstream::new(Outcome::Unknown, error.to_string()))?)
+        tokio::try_join!(
+            send(stdout, Stream::Output, events),
+            send(stderr, Stream::Errors, events)
+        )?;
+        Ok::<_, ExecError>(
+            child
+                .wait()
+                .await
+                .map_err(|error| Upstream::new(Outcome::Unknown, error.to_string()))?,
+        )
     };
     let status = tokio::select! {
         status = ended => status?,

@@ -9,7 +9,10 @@ use counterpart_tofu::Error;
 use crate::settings::problems;
 
 /// The error of any operation that receives a plan.
-pub(crate) trait StackError: From<Invalid> + From<Integrity> + From<Upstream> + From<Cancelled> {}
+pub(crate) trait StackError:
+    From<Invalid> + From<Integrity> + From<Upstream> + From<Cancelled>
+{
+}
 
 impl<E: From<Invalid> + From<Integrity> + From<Upstream> + From<Cancelled>> StackError for E {}
 
@@ -35,6 +38,8 @@ pub(crate) fn machine(task: &'static str) -> impl Fn(io::Error) -> Upstream {
 
 /// `Describe` cannot tell the host, since it does not receive the settings.
 pub(crate) fn unsupported(command: &str) -> Invalid {
-    let message = format!("`{command}` is unsupported for this stack; set `commands.{command}`, and run `apply`");
+    let message = format!(
+        "`{command}` is unsupported for this stack; set `commands.{command}`, and run `apply`"
+    );
     Invalid::new(Outcome::NothingChanged, message)
 }

@@ -22,7 +22,8 @@ const MARK: &str = "ahead-of-host";
 pub(crate) const LOCK_WAIT: Duration = Duration::from_secs(40);
 const POLL: Duration = Duration::from_millis(50);
 
-/// The locked folder of a stack. The lock of a workspace is not enough, since its module is unpacked before.
+/// The locked folder of a stack. The lock of a workspace is not enough, since its module is
+/// unpacked before.
 pub(crate) struct Folder {
     pub(crate) name: String,
     pub(crate) path: PathBuf,
@@ -32,9 +33,11 @@ pub(crate) struct Folder {
 impl Folder {
     pub(crate) async fn lock<E: From<Invalid> + From<Upstream>>(name: &str) -> Result<Self, E> {
         let is_allowed = |letter: char| letter.is_ascii_alphanumeric() || "-._".contains(letter);
-        if !name.starts_with(|first: char| first.is_ascii_alphanumeric()) || !name.chars().all(is_allowed) {
-            let message =
-                "the name of a stack must begin with a letter or digit, and may also contain `-`, `.` and `_`";
+        if !name.starts_with(|first: char| first.is_ascii_alphanumeric())
+            || !name.chars().all(is_allowed)
+        {
+            let message = "the name of a stack must begin with a letter or digit, and may also \
+                           contain `-`, `.` and `_`";
             return Err(Invalid::new(Outcome::NothingChanged, message).into());
         }
         let failed = machine("use the folder of the stack");
@@ -45,7 +48,8 @@ impl Folder {
 
     /// Call it before OpenTofu changes resources.
     pub(crate) fn mark(&self) -> Result<(), Upstream> {
-        let durable = File::create(self.path.join(MARK)).and_then(|_| File::open(&self.path)?.sync_all());
+        let durable =
+            File::create(self.path.join(MARK)).and_then(|_| File::open(&self.path)?.sync_all());
         durable.map_err(machine("write to the folder of the stack"))
     }
 
@@ -66,10 +70,13 @@ pub(crate) fn create_private(folder: &Path) -> io::Result<()> {
 
 /// The folder for all stacks. A temporary one would not outlast the crash that it is needed for.
 fn root() -> io::Result<PathBuf> {
-    let folder = |name: &str| std::env::var_os(name).filter(|value| !value.is_empty()).map(PathBuf::from);
+    let folder =
+        |name: &str| std::env::var_os(name).filter(|value| !value.is_empty()).map(PathBuf::from);
     let data = folder("XDG_DATA_HOME").or_else(|| Some(folder("HOME")?.join(".local/share")));
     let root = folder("COUNTERPART_TOFU_ROOT").or_else(|| Some(data?.join("counterpart-tofu")));
-    std::path::absolute(root.ok_or_else(|| io::Error::other("neither COUNTERPART_TOFU_ROOT nor HOME is set"))?)
+    std::path::absolute(
+        root.ok_or_else(|| io::Error::other("neither COUNTERPART_TOFU_ROOT nor HOME is set"))?,
+    )
 }
 
 async fn wait_for_lock(folder: &Path) -> io::Result<File> {

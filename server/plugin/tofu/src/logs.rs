@@ -35,7 +35,12 @@ pub(crate) async fn send(
         if !message.contains(&request.filter) {
             continue;
         }
-        let entry = WorkloadLog { at: now(), workload: request.workload.clone(), message, ..WorkloadLog::default() };
+        let entry = WorkloadLog {
+            at: now(),
+            workload: request.workload.clone(),
+            message,
+            ..WorkloadLog::default()
+        };
         if request.follow {
             events.entry(entry).await?;
         } else if done.returned == limit {
@@ -53,12 +58,17 @@ pub(crate) async fn send(
     }
     let status = child.wait().await.map_err(&failed)?;
     if !status.success() {
-        return Err(Upstream::new(Outcome::NothingChanged, format!("`commands.logs` has ended with {status}")).into());
+        return Err(Upstream::new(
+            Outcome::NothingChanged,
+            format!("`commands.logs` has ended with {status}"),
+        )
+        .into());
     }
     Ok(done)
 }
 
-/// Both streams go to one pipe, since programs such as `docker logs` use both. Dropping `command` closes our end of it.
+/// Both streams go to one pipe, since programs such as `docker logs` use both. Dropping `command`
+/// closes our end of it.
 fn start(mut command: Command, request: &LogsRequest) -> io::Result<(Child, BufReader<Receiver>)> {
     command.env("COUNTERPART_WORKLOAD", &request.workload);
     command.env("COUNTERPART_LOGS_SINCE", request.since.unwrap_or_default().to_string());
@@ -71,5 +81,6 @@ fn start(mut command: Command, request: &LogsRequest) -> io::Result<(Child, BufR
 async fn next_line(output: &mut BufReader<Receiver>) -> io::Result<Option<String>> {
     let mut line = Vec::new();
     let length = output.take(MAX_LINE).read_until(b'\n', &mut line).await?;
-    Ok((length > 0).then(|| redacted(String::from_utf8_lossy(&line).trim_end_matches(['\r', '\n']))))
+    Ok((length > 0)
+        .then(|| redacted(String::from_utf8_lossy(&line).trim_end_matches(['\r', '\n']))))
 }

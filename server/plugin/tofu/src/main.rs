@@ -1,7 +1,8 @@
 //! A provider that runs a Terraform module with OpenTofu.
 //!
-//! The host's state has everything about a stack: its settings, the files of its module, and OpenTofu's state.
-//! So any member of a team can change it. The folder on this machine matters only after a kill; see [`stack`].
+//! The host's state has everything about a stack: its settings, the files of its module, and
+//! OpenTofu's state. So any member of a team can change it. The folder on this machine matters only
+//! after a kill; see [`stack`].
 
 #![expect(clippy::result_large_err, reason = "handlers return the errors of the contract")]
 

@@ -1,7 +1,9 @@
-//! The files of a module and of the local modules that it calls, as they were when a stack was planned.
+//! The files of a module and of the local modules that it calls, as they were when a stack was
+//! planned.
 //!
-//! The host takes whatever a preview of the stored plan creates for lost. If that plan read the user's folder, each
-//! resource that was added there would count as lost, and a new variable would break `status` and `destroy`.
+//! The host takes whatever a preview of the stored plan creates for lost. If that plan read the
+//! user's folder, each resource that was added there would count as lost, and a new variable would
+//! break `status` and `destroy`.
 
 use std::collections::{BTreeMap, BTreeSet};
 use std::fs::{self, Permissions};
@@ -20,7 +22,8 @@ const MAX_BYTES: u64 = 8 << 20;
 
 const SKIPPED: [&str; 3] = [".counterpart", ".git", ".terraform"];
 
-/// The place of the root module when it is unpacked. It leaves room for sources that begin with `../`.
+/// The place of the root module when it is unpacked. It leaves room for sources that begin with
+/// `../`.
 const ROOT: &str = "_/_/_/_/_/_";
 
 /// Lists the unpacked files, so that those which a module writes itself are never deleted.
@@ -40,8 +43,9 @@ struct File {
 
 impl Module {
     pub(crate) fn read(folder: &Path) -> io::Result<Self> {
-        let failed =
-            |reason: String| io::Error::other(format!("cannot use the module `{}`: {reason}", folder.display()));
+        let failed = |reason: String| {
+            io::Error::other(format!("cannot use the module `{}`: {reason}", folder.display()))
+        };
         if folder.join("terraform.tfstate").exists() {
             let reason = "the resources in its `terraform.tfstate` would be created a second time; \
                           adopt them with `import` blocks, and move the file away";
@@ -52,7 +56,8 @@ impl Module {
         while let Some(called) = pending.pop() {
             module.add(folder, &called, &mut room).map_err(|error| failed(error.to_string()))?;
             // OpenTofu reports a source that does not exist.
-            let sources = module.sources(&called).into_iter().filter(|source| folder.join(source).is_dir());
+            let sources =
+                module.sources(&called).into_iter().filter(|source| folder.join(source).is_dir());
             pending.extend(sources.filter(|source| seen.insert(source.clone())));
         }
         Ok(module)
@@ -60,7 +65,8 @@ impl Module {
 
     /// Replaces the module in a folder, and returns the place of the root module.
     ///
-    /// That place is the same for each version, since OpenTofu remembers where it has found a called module.
+    /// That place is the same for each version, since OpenTofu remembers where it has found a
+    /// called module.
     pub(crate) fn unpack(&self, folder: &Path) -> io::Result<PathBuf> {
         create_private(&folder.join(ROOT))?;
         let list = folder.join(LIST);
@@ -84,13 +90,21 @@ impl Module {
     /// The local modules that the module in `inner` calls.
     fn sources(&self, inner: &Path) -> Vec<PathBuf> {
         let mut sources = Vec::new();
-        for (_, file) in self.files.iter().filter(|(name, _)| name.parent() == Some(inner) && is_configuration(name)) {
+        for (_, file) in self
+            .files
+            .iter()
+            .filter(|(name, _)| name.parent() == Some(inner) && is_configuration(name))
+        {
             let content = STANDARD.decode(&file.base64).unwrap_or_default();
             let text = String::from_utf8_lossy(&content);
-            let code = text.lines().map(str::trim_start).filter(|line| !line.starts_with(['#', '/']));
-            let rests =
-                code.flat_map(|line| line.match_indices("source").map(move |(at, word)| &line[at + word.len()..]));
-            sources.extend(rests.filter_map(local_source).map(|source| normalize(&inner.join(source))));
+            let code =
+                text.lines().map(str::trim_start).filter(|line| !line.starts_with(['#', '/']));
+            let rests = code.flat_map(|line| {
+                line.match_indices("source").map(move |(at, word)| &line[at + word.len()..])
+            });
+            sources.extend(
+                rests.filter_map(local_source).map(|source| normalize(&inner.join(source))),
+            );
         }
         sources
     }
@@ -100,11 +114,14 @@ impl Module {
             let entry = entry?;
             let name = inner.join(entry.file_name());
             let is_state = entry.file_name().to_string_lossy().contains(".tfstate");
-            if is_state || SKIPPED.iter().any(|skipped| entry.file_name() == *skipped) || self.files.contains_key(&name)
+            if is_state
+                || SKIPPED.iter().any(|skipped| entry.file_name() == *skipped)
+                || self.files.contains_key(&name)
             {
                 continue;
             }
-            let named = |error: io::Error| io::Error::other(format!("`{}`: {error}", name.display()));
+            let named =
+                |error: io::Error| io::Error::other(format!("`{}`: {error}", name.display()));
             // Follows links.
             let metadata = fs::metadata(entry.path()).map_err(named)?;
             if metadata.is_dir() {
@@ -131,13 +148,18 @@ impl File {
             path.parent().map_or(Ok(()), create_private)?;
             fs::write(path, content)?;
         }
-        fs::set_permissions(path, Permissions::from_mode(if self.is_executable { 0o700 } else { 0o600 }))
+        fs::set_permissions(
+            path,
+            Permissions::from_mode(if self.is_executable { 0o700 } else { 0o600 }),
+        )
     }
 }
 
 fn is_configuration(name: &Path) -> bool {
     let name = name.to_string_lossy();
-    Path::new(name.trim_end_matches(".json")).extension().is_some_and(|end| end == "tf" || end == "tofu")
+    Path::new(name.trim_end_matches(".json"))
+        .extension()
+        .is_some_and(|end| end == "tf" || end == "tofu")
 }
 
 /// Reads what follows the word `source`: ` = "../network"`, or `": "../network"` in JSON.

@@ -32,9 +32,13 @@ fn value(json: &Json) -> Value {
     let kind = match json {
         Json::Null => None,
         Json::Bool(flag) => Some(Kind::Flag(*flag)),
-        Json::Number(number) => number.as_i64().map(Kind::Integer).or_else(|| number.as_f64().map(Kind::Number)),
+        Json::Number(number) => {
+            number.as_i64().map(Kind::Integer).or_else(|| number.as_f64().map(Kind::Number))
+        }
         Json::String(text) => Some(Kind::Text(text.clone())),
-        Json::Array(items) => Some(Kind::List(ListValue { items: items.iter().map(value).collect() })),
+        Json::Array(items) => {
+            Some(Kind::List(ListValue { items: items.iter().map(value).collect() }))
+        }
         Json::Object(entries) => {
             let entries = entries.iter().map(|(name, json)| (name.clone(), value(json))).collect();
             Some(Kind::Map(MapValue { entries }))

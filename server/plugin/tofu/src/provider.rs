@@ -5,20 +5,22 @@ use std::sync::{Mutex, PoisonError};
 
 use counterpart_plugin_sdk::event::Steps;
 use counterpart_plugin_sdk::events::{
-    ApplyEventSender, BackupEventSender, DestroyEventSender, ExecEventSender, LogsEventSender, PreviewEventSender,
-    RefreshEventSender, RestoreEventSender, TeardownEventSender,
+    ApplyEventSender, BackupEventSender, DestroyEventSender, ExecEventSender, LogsEventSender,
+    PreviewEventSender, RefreshEventSender, RestoreEventSender, TeardownEventSender,
 };
 use counterpart_plugin_sdk::operations::{
-    ApplyError, BackupError, DescribeError, DestroyError, ExecError, LogsError, OutputsError, PlanError, PreviewError,
-    RedactedOutputsError, RefreshCredentialsError, RefreshError, RestoreError, StatusError, TeardownError,
-    ValidateConfigError,
+    ApplyError, BackupError, DescribeError, DestroyError, ExecError, LogsError, OutputsError,
+    PlanError, PreviewError, RedactedOutputsError, RefreshCredentialsError, RefreshError,
+    RestoreError, StatusError, TeardownError, ValidateConfigError,
 };
 use counterpart_plugin_sdk::problem::{Conflict, Invalid};
 use counterpart_plugin_sdk::settings::invalid;
 use counterpart_plugin_sdk::types::exec_input::Input;
 use counterpart_plugin_sdk::types::progress::Action;
 use counterpart_plugin_sdk::types::{self, DataClass, Tier};
-use counterpart_plugin_sdk::{Call, Interrupted, Outcome, Profile, Provider, Receiver, State, method, output, version};
+use counterpart_plugin_sdk::{
+    Call, Interrupted, Outcome, Profile, Provider, Receiver, State, method, output, version,
+};
 use counterpart_tofu::{Effect, Plan};
 
 use crate::change::Change;
@@ -64,11 +66,19 @@ impl Provider for TofuProvider {
         Ok(types::ValidateConfigResponse { problems })
     }
 
-    async fn plan(&self, _: Call, request: types::PlanRequest) -> Result<types::PlanResponse, PlanError> {
-        let prior = request.prior_state.as_ref().map(|state| StackState::load(Some(state))).transpose()?;
+    async fn plan(
+        &self,
+        _: Call,
+        request: types::PlanRequest,
+    ) -> Result<types::PlanResponse, PlanError> {
+        let prior =
+            request.prior_state.as_ref().map(|state| StackState::load(Some(state))).transpose()?;
         let mut state = settings::check(request.target.as_ref()).await.map_err(invalid)?;
         state.tofu = prior.and_then(|prior| prior.tofu);
-        Ok(types::PlanResponse { plan: Some(PROFILE.plan(request, &state)?), ..types::PlanResponse::default() })
+        Ok(types::PlanResponse {
+            plan: Some(PROFILE.plan(request, &state)?),
+            ..types::PlanResponse::default()
+        })
     }
 
     async fn preview(
@@ -77,10 +87,16 @@ impl Provider for TofuProvider {
         request: types::StackRequest,
         events: PreviewEventSender,
     ) -> Result<types::ChangeReport, PreviewError> {
-        let mut stack = Stack::open::<PreviewError>(&call, request.envelope.as_ref(), request.plan.as_ref()).await?;
+        let mut stack =
+            Stack::open::<PreviewError>(&call, request.envelope.as_ref(), request.plan.as_ref())
+                .await?;
         let mut steps = Steps::start(events, PROFILE.started(request.context.as_ref()), 1).await?;
         steps.next(Action::Read, "resources", "compare them with the module").await?;
-        let plan = stack.workspace.plan(&stack.state.settings.variables).await.map_err(unchanged::<PreviewError>)?;
+        let plan = stack
+            .workspace
+            .plan(&stack.state.settings.variables)
+            .await
+            .map_err(unchanged::<PreviewError>)?;
         let mut previews = self.previews.lock().unwrap_or_else(PoisonError::into_inner);
         previews.insert(plan_id(&request).to_owned(), plan.digest().to_owned());
         Ok(reports::preview(&plan))
@@ -92,15 +108,25 @@ impl Provider for TofuProvider {
         request: types::StackRequest,
         events: ApplyEventSender,
     ) -> Result<types::StackResult, ApplyError> {
-        let mut stack = Stack::open::<ApplyError>(&call, request.envelope.as_ref(), request.plan.as_ref()).await?;
+        let mut stack =
+            Stack::open::<ApplyError>(&call, request.envelope.as_ref(), request.plan.as_ref())
+                .await?;
         // Planning again also finds what has changed while the user was reading the preview.
-        let plan = stack.workspace.plan(&stack.state.settings.variables).await.map_err(unchanged::<ApplyError>)?;
+        let plan = stack
+            .workspace
+            .plan(&stack.state.settings.variables)
+            .await
+            .map_err(unchanged::<ApplyError>)?;
         self.require_previewed(&request, &plan)?;
         let counts = reports::counts(&plan, plan.changes());
         let total = reports::count(plan.changes().len()).saturating_add(counts.replace);
         let steps = Steps::start(events, PROFILE.started(request.context.as_ref()), total).await?;
         Box::pin(Change::Apply(&plan).run(&call, &mut stack, steps)).await?;
-        Ok(types::StackResult { counts: Some(counts), state: Some(stack.state.store()?), warnings: Vec::new() })
+        Ok(types::StackResult {
+            counts: Some(counts),
+            state: Some(stack.state.store()?),
+            warnings: Vec::new(),
+        })
     }
 
     async fn destroy(
@@ -109,7 +135,9 @@ impl Provider for TofuProvider {
         request: types::StackRequest,
         events: DestroyEventSender,
     ) -> Result<types::StackResult, DestroyError> {
-        let mut stack = Stack::open::<DestroyError>(&call, request.envelope.as_ref(), request.plan.as_ref()).await?;
+        let mut stack =
+            Stack::open::<DestroyError>(&call, request.envelope.as_ref(), request.plan.as_ref())
+                .await?;
         if request.envelope.as_ref().is_some_and(|envelope| envelope.protected) {
             return Err(Conflict::new(Outcome::NothingChanged, "the stack is protected").into());
         }
@@ -117,7 +145,11 @@ impl Provider for TofuProvider {
         let steps = Steps::start(events, PROFILE.started(request.context.as_ref()), delete).await?;
         Box::pin(Change::Destroy.run(&call, &mut stack, steps)).await?;
         let counts = types::ChangeCounts { delete, ..types::ChangeCounts::default() };
-        Ok(types::StackResult { counts: Some(counts), state: Some(stack.state.store()?), warnings: Vec::new() })
+        Ok(types::StackResult {
+            counts: Some(counts),
+            state: Some(stack.state.store()?),
+            warnings: Vec::new(),
+        })
     }
 
     async fn refresh(
@@ -127,22 +159,35 @@ impl Provider for TofuProvider {
         events: RefreshEventSender,
     ) -> Result<types::StackResult, RefreshError> {
         let failed = unchanged::<RefreshError>;
-        let mut stack = Stack::open::<RefreshError>(&call, request.envelope.as_ref(), request.plan.as_ref()).await?;
+        let mut stack =
+            Stack::open::<RefreshError>(&call, request.envelope.as_ref(), request.plan.as_ref())
+                .await?;
         let mut steps = Steps::start(events, PROFILE.started(request.context.as_ref()), 1).await?;
         steps.next(Action::Read, "resources", "").await?;
-        let Some(before) = stack.workspace.state().map_err(failed)? else { return Ok(types::StackResult::default()) };
-        let plan = stack.workspace.refresh(&stack.state.settings.variables).await.map_err(failed)?;
+        let Some(before) = stack.workspace.state().map_err(failed)? else {
+            return Ok(types::StackResult::default());
+        };
+        let plan =
+            stack.workspace.refresh(&stack.state.settings.variables).await.map_err(failed)?;
         let applied = stack.workspace.apply(&plan).await;
         let refreshed = applied.and_then(|_| stack.collect_state());
-        // The host may refuse to forget missing resources, so neither a checkpoint nor the folder gets the result.
+        // The host may refuse to forget missing resources, so neither a checkpoint nor the folder
+        // gets the result.
         stack.workspace.replace_state(&before).and(refreshed).map_err(failed)?;
         let counts = Some(reports::counts(&plan, plan.drift()));
         Ok(types::StackResult { counts, state: Some(stack.state.store()?), warnings: Vec::new() })
     }
 
-    async fn outputs(&self, _: Call, request: types::OutputsRequest) -> Result<types::OutputsResponse, OutputsError> {
+    async fn outputs(
+        &self,
+        _: Call,
+        request: types::OutputsRequest,
+    ) -> Result<types::OutputsResponse, OutputsError> {
         let all = StackState::open(request.envelope.as_ref(), request.plan.as_ref())?.outputs()?;
-        Ok(output::select(&request, all.iter().map(|(name, value)| (name.as_str(), outputs::convert(value))))?)
+        Ok(output::select(
+            &request,
+            all.iter().map(|(name, value)| (name.as_str(), outputs::convert(value))),
+        )?)
     }
 
     async fn redacted_outputs(
@@ -153,9 +198,19 @@ impl Provider for TofuProvider {
         Ok(output::redacted(self.outputs(call, request).await?))
     }
 
-    async fn status(&self, call: Call, request: types::StatusRequest) -> Result<types::StatusResponse, StatusError> {
-        let mut stack = Stack::open::<StatusError>(&call, request.envelope.as_ref(), request.plan.as_ref()).await?;
-        let plan = stack.workspace.plan(&stack.state.settings.variables).await.map_err(unchanged::<StatusError>)?;
+    async fn status(
+        &self,
+        call: Call,
+        request: types::StatusRequest,
+    ) -> Result<types::StatusResponse, StatusError> {
+        let mut stack =
+            Stack::open::<StatusError>(&call, request.envelope.as_ref(), request.plan.as_ref())
+                .await?;
+        let plan = stack
+            .workspace
+            .plan(&stack.state.settings.variables)
+            .await
+            .map_err(unchanged::<StatusError>)?;
         Ok(reports::status(&plan))
     }
 
@@ -165,8 +220,11 @@ impl Provider for TofuProvider {
         request: types::LogsRequest,
         events: LogsEventSender,
     ) -> Result<types::LogsDone, LogsError> {
-        let stack = Stack::open::<LogsError>(&call, request.envelope.as_ref(), request.plan.as_ref()).await?;
-        let words = stack.state.settings.commands.logs.as_ref().ok_or_else(|| unsupported("logs"))?;
+        let stack =
+            Stack::open::<LogsError>(&call, request.envelope.as_ref(), request.plan.as_ref())
+                .await?;
+        let words =
+            stack.state.settings.commands.logs.as_ref().ok_or_else(|| unsupported("logs"))?;
         let command = stack.workspace.command(words).map_err(unchanged::<LogsError>)?;
         // A followed log must not block a change.
         drop(stack);
@@ -190,8 +248,10 @@ impl Provider for TofuProvider {
         if start.tty {
             return Err(refusal("the provider has no terminals").into());
         }
-        let stack = Stack::open::<ExecError>(&call, start.envelope.as_ref(), start.plan.as_ref()).await?;
-        let words = stack.state.settings.commands.exec.as_ref().ok_or_else(|| unsupported("exec"))?;
+        let stack =
+            Stack::open::<ExecError>(&call, start.envelope.as_ref(), start.plan.as_ref()).await?;
+        let words =
+            stack.state.settings.commands.exec.as_ref().ok_or_else(|| unsupported("exec"))?;
         let mut command = stack.workspace.command(words).map_err(unchanged::<ExecError>)?;
         drop(stack);
         command.args(&start.command).env("COUNTERPART_WORKLOAD", &start.workload);
@@ -211,8 +271,11 @@ impl Provider for TofuProvider {
         if request.classes != [i32::from(DataClass::Database)] {
             return Err(refusal("the provider backs up only the class `database`").into());
         }
-        let mut stack = Stack::open::<BackupError>(&call, request.envelope.as_ref(), request.plan.as_ref()).await?;
-        let command = stack.state.settings.commands.backup.clone().ok_or_else(|| unsupported("backup"))?;
+        let mut stack =
+            Stack::open::<BackupError>(&call, request.envelope.as_ref(), request.plan.as_ref())
+                .await?;
+        let command =
+            stack.state.settings.commands.backup.clone().ok_or_else(|| unsupported("backup"))?;
         let mut steps = Steps::start(events, PROFILE.started(request.context.as_ref()), 1).await?;
         steps.next(Action::Read, "database", "").await?;
         Ok(types::BackupResult { items: vec![backups::create(&mut stack, &command).await?] })
@@ -227,16 +290,21 @@ impl Provider for TofuProvider {
         let [id] = request.backup_ids.as_slice() else {
             return Err(refusal("the provider restores exactly one backup at a time").into());
         };
-        let mut stack = Stack::open::<RestoreError>(&call, request.envelope.as_ref(), request.plan.as_ref()).await?;
-        let command = stack.state.settings.commands.restore.clone().ok_or_else(|| unsupported("restore"))?;
+        let mut stack =
+            Stack::open::<RestoreError>(&call, request.envelope.as_ref(), request.plan.as_ref())
+                .await?;
+        let command =
+            stack.state.settings.commands.restore.clone().ok_or_else(|| unsupported("restore"))?;
         let mut steps = Steps::start(events, PROFILE.started(request.context.as_ref()), 2).await?;
         steps.next(Action::Read, "backup", "compare it with its digest").await?;
         let item = backups::verify(&stack, id)?;
         if !request.verify_only {
             if stack.collect_state().map_err(unchanged::<RestoreError>)? == 0 {
-                return Err(
-                    Conflict::new(Outcome::NothingChanged, "the stack has no resources; first run `apply`").into()
-                );
+                return Err(Conflict::new(
+                    Outcome::NothingChanged,
+                    "the stack has no resources; first run `apply`",
+                )
+                .into());
             }
             steps.next(Action::Replace, "database", "").await?;
             backups::restore(&mut stack, &command, &item).await?;
@@ -267,14 +335,25 @@ impl Provider for TofuProvider {
 
 impl TofuProvider {
     /// A host that has not asked for a preview gets only changes that keep all data.
-    fn require_previewed(&self, request: &types::StackRequest, plan: &Plan) -> Result<(), Conflict> {
+    fn require_previewed(
+        &self,
+        request: &types::StackRequest,
+        plan: &Plan,
+    ) -> Result<(), Conflict> {
         let previews = self.previews.lock().unwrap_or_else(PoisonError::into_inner);
         let reason = match previews.get(plan_id(request)) {
-            Some(previewed) if previewed != plan.digest() => "the changes differ from their preview",
-            None if plan.effect() == Effect::DeletesData => "changes that delete data need a preview",
+            Some(previewed) if previewed != plan.digest() => {
+                "the changes differ from their preview"
+            }
+            None if plan.effect() == Effect::DeletesData => {
+                "changes that delete data need a preview"
+            }
             _ => return Ok(()),
         };
-        Err(Conflict::new(Outcome::NothingChanged, format!("{reason}, so review them again: {}", plan.summary())))
+        Err(Conflict::new(
+            Outcome::NothingChanged,
+            format!("{reason}, so review them again: {}", plan.summary()),
+        ))
     }
 }
 

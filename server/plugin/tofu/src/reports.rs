@@ -2,7 +2,9 @@
 
 use counterpart_plugin_sdk::event::now;
 use counterpart_plugin_sdk::types::progress::Action;
-use counterpart_plugin_sdk::types::{ChangeCounts, ChangeReport, Check, Health, ResourceChange, StatusResponse};
+use counterpart_plugin_sdk::types::{
+    ChangeCounts, ChangeReport, Check, Health, ResourceChange, StatusResponse,
+};
 use counterpart_tofu::{Action as TofuAction, Change, Plan};
 
 pub(crate) fn action(action: TofuAction) -> Action {
@@ -15,7 +17,8 @@ pub(crate) fn action(action: TofuAction) -> Action {
     }
 }
 
-/// What `apply` would do. A resource that has vanished is created, which is how the host recognizes it.
+/// What `apply` would do. A resource that has vanished is created, which is how the host recognizes
+/// it.
 pub(crate) fn preview(plan: &Plan) -> ChangeReport {
     let changes = plan.changes().iter().map(|change| ResourceChange {
         resource: change.address.clone(),
@@ -23,12 +26,18 @@ pub(crate) fn preview(plan: &Plan) -> ChangeReport {
         action: action(change.action).into(),
         changed_paths: change.attributes.clone(),
     });
-    ChangeReport { counts: Some(counts(plan, plan.changes())), changes: changes.collect(), truncated: false }
+    ChangeReport {
+        counts: Some(counts(plan, plan.changes())),
+        changes: changes.collect(),
+        truncated: false,
+    }
 }
 
 /// Counts the changes or the drift of a plan, and the other resources that exist.
 pub(crate) fn counts(plan: &Plan, changes: &[Change]) -> ChangeCounts {
-    let with = |wanted: Action| count(changes.iter().filter(|change| action(change.action) == wanted).count());
+    let with = |wanted: Action| {
+        count(changes.iter().filter(|change| action(change.action) == wanted).count())
+    };
     ChangeCounts {
         create: with(Action::Create),
         update: with(Action::Update),
@@ -38,10 +47,14 @@ pub(crate) fn counts(plan: &Plan, changes: &[Change]) -> ChangeCounts {
     }
 }
 
-/// A resource is healthy if it exists and matches the module. Drift that `apply` would not undo is harmless.
+/// A resource is healthy if it exists and matches the module. Drift that `apply` would not undo is
+/// harmless.
 pub(crate) fn status(plan: &Plan) -> StatusResponse {
     let mut checks: Vec<Check> = plan.changes().iter().map(differing).collect();
-    checks.extend(untouched(plan, plan.changes()).map(|address| check(address, Health::Healthy, String::new())));
+    checks.extend(
+        untouched(plan, plan.changes())
+            .map(|address| check(address, Health::Healthy, String::new())),
+    );
     let overall = match (plan.changes(), plan.resources()) {
         ([], _) => Health::Healthy,
         (_, []) => Health::Unavailable,
@@ -55,7 +68,9 @@ pub(crate) fn count(number: usize) -> u32 {
 }
 
 fn untouched<'p>(plan: &'p Plan, changes: &'p [Change]) -> impl Iterator<Item = &'p String> {
-    plan.resources().iter().filter(move |address| changes.iter().all(|change| change.address != **address))
+    plan.resources()
+        .iter()
+        .filter(move |address| changes.iter().all(|change| change.address != **address))
 }
 
 fn differing(change: &Change) -> Check {

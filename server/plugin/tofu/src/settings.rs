@@ -22,7 +22,8 @@ pub(crate) struct Settings {
     pub(crate) backup_folder: Option<PathBuf>,
 }
 
-/// The schema of [`Settings`]. That of the variables depends on the module, so [`check`] covers them.
+/// The schema of [`Settings`]. That of the variables depends on the module, so [`check`] covers
+/// them.
 pub(crate) const SCHEMA: &str = r##"{
   "$schema": "https://json-schema.org/draft/2020-12/schema",
   "type": "object",
@@ -48,10 +49,12 @@ pub(crate) const SCHEMA: &str = r##"{
   }
 }"##;
 
-/// Reads a block and its module, and checks the variables against it. Returns the state of a new stack.
+/// Reads a block and its module, and checks the variables against it. Returns the state of a new
+/// stack.
 pub(crate) async fn check(block: Option<&TargetBlock>) -> Result<StackState, Vec<Problem>> {
     let settings: Settings = read(block).map_err(|problem| vec![problem])?;
-    let module = Module::read(&settings.module).map_err(|cause| problems(&Error::Module(cause.to_string())))?;
+    let module = Module::read(&settings.module)
+        .map_err(|cause| problems(&Error::Module(cause.to_string())))?;
     let checked = check_variables(&settings.module, &settings.variables).await;
     let sensitive = checked.map_err(|cause| join_missing(problems(&cause), &settings.variables))?;
     Ok(StackState { settings, module, sensitive, tofu: None })
@@ -60,24 +63,34 @@ pub(crate) async fn check(block: Option<&TargetBlock>) -> Result<StackState, Vec
 /// Returns the names of the sensitive variables.
 async fn check_variables(module: &Path, variables: &Variables) -> Result<Vec<String>, Error> {
     // `ValidateConfig` names no stack whose folder could be used.
-    let folder =
-        tempfile::tempdir().map_err(|cause| Error::Io(format!("cannot create a temporary folder: {cause}")))?;
+    let folder = tempfile::tempdir()
+        .map_err(|cause| Error::Io(format!("cannot create a temporary folder: {cause}")))?;
     let mut workspace = Tofu::find()?.open(module, folder.path()).await?;
     workspace.check(variables).await?;
     let declared = workspace.variables().await?;
-    Ok(declared.into_iter().filter(|variable| variable.sensitive).map(|variable| variable.name).collect())
+    Ok(declared
+        .into_iter()
+        .filter(|variable| variable.sensitive)
+        .map(|variable| variable.name)
+        .collect())
 }
 
 /// The problems in the block that an error stands for.
 pub(crate) fn problems(cause: &Error) -> Vec<Problem> {
-    let Error::Settings(found) = cause else { return vec![error("/module", "module", &cause.to_string())] };
-    found.iter().map(|problem| error(&pointer(&problem.variable), "variable", &problem.to_string())).collect()
+    let Error::Settings(found) = cause else {
+        return vec![error("/module", "module", &cause.to_string())];
+    };
+    found
+        .iter()
+        .map(|problem| error(&pointer(&problem.variable), "variable", &problem.to_string()))
+        .collect()
 }
 
 /// A missing variable has no position of its own, and the host shows one problem for each position.
 fn join_missing(problems: Vec<Problem>, given: &Variables) -> Vec<Problem> {
-    let has_position =
-        |problem: &Problem| problem.rule != "variable" || given.keys().any(|name| pointer(name) == problem.path);
+    let has_position = |problem: &Problem| {
+        problem.rule != "variable" || given.keys().any(|name| pointer(name) == problem.path)
+    };
     let (mut placed, missing): (Vec<_>, Vec<_>) = problems.into_iter().partition(has_position);
     let messages: Vec<String> = missing.into_iter().map(|problem| problem.message).collect();
     if !messages.is_empty() {

@@ -1,8 +1,9 @@
 //! The state of a stack, and the folder in which OpenTofu works on it.
 //!
-//! The host's state replaces that in the folder, even if it is older: the user may have returned to it, or rejected a
-//! refresh. The exception is a change that was killed before its last checkpoint. Only the folder knows what OpenTofu
-//! has created since, so a mark in it lets the newer state win until the host has caught up.
+//! The host's state replaces that in the folder, even if it is older: the user may have returned to
+//! it, or rejected a refresh. The exception is a change that was killed before its last checkpoint.
+//! Only the folder knows what OpenTofu has created since, so a mark in it lets the newer state win
+//! until the host has caught up.
 
 use counterpart_plugin_sdk::problem::Integrity;
 use counterpart_plugin_sdk::types::{Envelope, StoredPlan};
@@ -33,15 +34,28 @@ impl State for StackState {}
 
 impl StackState {
     /// Also makes the secrets of the stack known to the log.
-    pub(crate) fn open(envelope: Option<&Envelope>, plan: Option<&StoredPlan>) -> Result<Self, Integrity> {
+    pub(crate) fn open(
+        envelope: Option<&Envelope>,
+        plan: Option<&StoredPlan>,
+    ) -> Result<Self, Integrity> {
         let state: Self = PROFILE.open(envelope, plan)?;
-        state.sensitive.iter().filter_map(|name| state.settings.variables.get(name)).for_each(keep_secret);
-        state.outputs()?.values().filter(|output| output.sensitive).for_each(|output| keep_secret(&output.value));
+        state
+            .sensitive
+            .iter()
+            .filter_map(|name| state.settings.variables.get(name))
+            .for_each(keep_secret);
+        state
+            .outputs()?
+            .values()
+            .filter(|output| output.sensitive)
+            .for_each(|output| keep_secret(&output.value));
         Ok(state)
     }
 
     pub(crate) fn outputs(&self) -> Result<Outputs, Integrity> {
-        let state = self.tofu_state().map_err(|error| Integrity::new(Outcome::NothingChanged, error.to_string()))?;
+        let state = self
+            .tofu_state()
+            .map_err(|error| Integrity::new(Outcome::NothingChanged, error.to_string()))?;
         Ok(state.map(|state| state.outputs().clone()).unwrap_or_default())
     }
 
@@ -71,7 +85,10 @@ impl Stack {
         let state = StackState::open(envelope, plan)?;
         let folder = Folder::lock::<E>(envelope.map_or("", |envelope| &envelope.stack)).await?;
         let tofu = Tofu::find().map_err(unchanged::<E>)?.wait_for_lock(LOCK_WAIT);
-        let module = state.module.unpack(&folder.path.join(MODULE)).map_err(machine("write a copy of the module"))?;
+        let module = state
+            .module
+            .unpack(&folder.path.join(MODULE))
+            .map_err(machine("write a copy of the module"))?;
         let work = folder.path.join(WORK);
         let opened = tokio::select! {
             opened = tofu.open(&module, &work) => opened,
@@ -88,7 +105,8 @@ impl Stack {
         Ok(stack)
     }
 
-    /// Copies OpenTofu's present state into the one for the host, and returns the number of its resources.
+    /// Copies OpenTofu's present state into the one for the host, and returns the number of its
+    /// resources.
     pub(crate) fn collect_state(&mut self) -> Result<usize, Error> {
         let Some(present) = self.workspace.state()? else { return Ok(0) };
         self.state.set_tofu_state(&present);
@@ -96,7 +114,8 @@ impl Stack {
     }
 
     fn take_state_of_host(&mut self) -> Result<(), Error> {
-        // If the host has lost its state, it learns from the preview that the resources in the folder exist.
+        // If the host has lost its state, it learns from the preview that the resources in the
+        // folder exist.
         let Some(stored) = self.state.tofu_state()? else { return Ok(()) };
         if self.folder.is_ahead() {
             if self.workspace.import_state(&stored)? == Import::Stored {

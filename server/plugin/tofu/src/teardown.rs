@@ -1,4 +1,5 @@
-//! Deletes the files of a destroyed stack on this machine. The request has no plan, so it cannot delete resources.
+//! Deletes the files of a destroyed stack on this machine. The request has no plan, so it cannot
+//! delete resources.
 
 use std::fs;
 
@@ -10,7 +11,10 @@ use counterpart_tofu::State;
 
 use crate::folder::{BACKUPS, Folder, MODULE, WORK};
 
-pub(crate) fn run(folder: &Folder, request: &TeardownRequest) -> Result<TeardownResult, TeardownError> {
+pub(crate) fn run(
+    folder: &Folder,
+    request: &TeardownRequest,
+) -> Result<TeardownResult, TeardownError> {
     let state = State::read(&folder.path.join(WORK))
         .map_err(|error| Upstream::new(Outcome::NothingChanged, error.to_string()))?;
     let resources = state.as_ref().map(State::resources).unwrap_or_default();
@@ -18,23 +22,35 @@ pub(crate) fn run(folder: &Folder, request: &TeardownRequest) -> Result<Teardown
     if !resources.is_empty() {
         // After a success, the host may forget the only state that names them.
         if !request.dry_run {
-            let message = "OpenTofu's state on this machine still has resources; first run `destroy` here";
+            let message =
+                "OpenTofu's state on this machine still has resources; first run `destroy` here";
             return Err(Conflict::new(Outcome::NothingChanged, message).into());
         }
-        let left =
-            |id: &String| OwnedResource { id: id.clone(), r#type: "resource".to_owned(), ..OwnedResource::default() };
+        let left = |id: &String| OwnedResource {
+            id: id.clone(),
+            r#type: "resource".to_owned(),
+            ..OwnedResource::default()
+        };
         result.left.extend(resources.iter().map(left));
         return Ok(result);
     }
     for name in [MODULE, WORK, BACKUPS].into_iter().filter(|name| folder.path.join(name).exists()) {
-        let (path, protected) = (folder.path.join(name), name == BACKUPS && !request.delete_backups);
+        let (path, protected) =
+            (folder.path.join(name), name == BACKUPS && !request.delete_backups);
         if !protected && !request.dry_run {
-            let failed = |error: std::io::Error| format!("cannot delete `{}`: {error}", path.display());
-            fs::remove_dir_all(&path).map_err(|error| Upstream::new(Outcome::PartlyChanged, failed(error)))?;
+            let failed =
+                |error: std::io::Error| format!("cannot delete `{}`: {error}", path.display());
+            fs::remove_dir_all(&path)
+                .map_err(|error| Upstream::new(Outcome::PartlyChanged, failed(error)))?;
         }
         let location = path.display().to_string();
         let list = if protected { &mut result.left } else { &mut result.deleted };
-        list.push(OwnedResource { id: name.to_owned(), r#type: "folder".to_owned(), location, protected });
+        list.push(OwnedResource {
+            id: name.to_owned(),
+            r#type: "folder".to_owned(),
+            location,
+            protected,
+        });
     }
     Ok(result)
 }

@@ -3,9 +3,9 @@
 use counterpart::server::{AuditEntry, EventEntry, Transaction, Unavailable};
 use counterpart_store::{AuditLog, StoreError};
 use provider_bundles::operations::{
-    ListCloudsAudit, ListCloudsResponse, ListProviderBundleCloudsAudit, ListProviderBundleCloudsResponse,
-    ListProviderBundleVersionsAudit, ListProviderBundleVersionsResponse, ListProviderBundlesAudit,
-    ListProviderBundlesResponse,
+    ListCloudsAudit, ListCloudsResponse, ListProviderBundleCloudsAudit,
+    ListProviderBundleCloudsResponse, ListProviderBundleVersionsAudit,
+    ListProviderBundleVersionsResponse, ListProviderBundlesAudit, ListProviderBundlesResponse,
 };
 use provider_bundles::server::Audit;
 
@@ -30,7 +30,10 @@ impl<L: AuditLog> AuditRecorder<L> {
 }
 
 impl<L: AuditLog> Audit for AuditRecorder<L> {
-    fn list_provider_bundles(&self, response: &ListProviderBundlesResponse) -> ListProviderBundlesAudit {
+    fn list_provider_bundles(
+        &self,
+        response: &ListProviderBundlesResponse,
+    ) -> ListProviderBundlesAudit {
         let ListProviderBundlesResponse::Ok(page) = response;
         ListProviderBundlesAudit { item_count: count(&page.items) }
     }
@@ -61,7 +64,8 @@ impl<L: AuditLog> Audit for AuditRecorder<L> {
     }
 }
 
-/// The transaction of a create. Its audit row names the new object, in place of the platform that was checked.
+/// The transaction of a create. Its audit row names the new object, in place of the platform that
+/// was checked.
 pub(crate) struct Creation<'a, T> {
     pub(crate) change: &'a mut T,
     pub(crate) object: &'static str,
@@ -71,8 +75,16 @@ pub(crate) struct Creation<'a, T> {
 impl<T: Transaction> Transaction for Creation<'_, T> {
     type Error = T::Error;
 
-    async fn append(&mut self, audit: Option<AuditEntry>, event: Option<EventEntry>) -> Result<(), T::Error> {
-        let audit = audit.map(|entry| AuditEntry { object: self.object, id: Some(self.id.clone()), ..entry });
+    async fn append(
+        &mut self,
+        audit: Option<AuditEntry>,
+        event: Option<EventEntry>,
+    ) -> Result<(), T::Error> {
+        let audit = audit.map(|entry| AuditEntry {
+            object: self.object,
+            id: Some(self.id.clone()),
+            ..entry
+        });
         self.change.append(audit, event).await
     }
 }

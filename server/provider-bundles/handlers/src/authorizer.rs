@@ -1,13 +1,16 @@
 //! Authorization checks of the contract, decided by a relationship checker.
 //!
-//! Callers must not find out whether an object exists that they have no access to. Therefore a check for an unknown
-//! object takes the same steps, and gets the same response, as one for an existing object.
+//! Callers must not find out whether an object exists that they have no access to. Therefore a
+//! check for an unknown object takes the same steps, and gets the same response, as one for an
+//! existing object.
 
 use std::sync::Arc;
 
 use counterpart::Invalid;
 use counterpart::server::{Caller, Check, RowCheck, Unavailable};
-use counterpart_relationships::{CheckError, Checker, Decision, Object, SharedGraph, Subject, SyntaxError, grants};
+use counterpart_relationships::{
+    CheckError, Checker, Decision, Object, SharedGraph, Subject, SyntaxError, grants,
+};
 use provider_bundles::gate::{Gate, Refusal};
 use provider_bundles::problem::{AuthzUnavailable, PermissionDenied};
 use provider_bundles::types::{DenialReason, Userset};
@@ -20,7 +23,8 @@ pub trait Explainer: Checker {
     /// The relations that would grant the permission on the object, as `type:id#relation`.
     fn explain(&self, object: &Object, permission: &str) -> Vec<String>;
 
-    /// Like [`explain`](Self::explain), for a checker that has to ask another system. The service calls this one.
+    /// Like [`explain`](Self::explain), for a checker that has to ask another system. The service
+    /// calls this one.
     fn look_up_grants(
         &self,
         object: &Object,
@@ -72,7 +76,13 @@ impl<C: Explainer> Authorizer<C> {
         self.decide(caller, BUNDLE, id, OBSERVE).await
     }
 
-    async fn decide(&self, caller: &Caller, object: &str, id: &str, permission: &str) -> Result<(), Refusal> {
+    async fn decide(
+        &self,
+        caller: &Caller,
+        object: &str,
+        id: &str,
+        permission: &str,
+    ) -> Result<(), Refusal> {
         let access = Access::new(caller, object, id).map_err(|error| unavailable(&error))?;
         if self.holds(&access, permission).await? {
             return Ok(());
@@ -82,16 +92,24 @@ impl<C: Explainer> Authorizer<C> {
             None => false,
         };
         let path = if observes {
-            self.checker.look_up_grants(&access.object, permission).await.map_err(|error| unavailable(&error))?
+            self.checker
+                .look_up_grants(&access.object, permission)
+                .await
+                .map_err(|error| unavailable(&error))?
         } else {
             Vec::new()
         };
-        Err(denial(object, permission, observes, path).map_or_else(|invalid| unavailable(&invalid), Refusal::from))
+        Err(denial(object, permission, observes, path)
+            .map_or_else(|invalid| unavailable(&invalid), Refusal::from))
     }
 
     async fn holds(&self, access: &Access, permission: &str) -> Result<bool, Refusal> {
         let Access { subject, object } = access;
-        let decision = self.checker.check(subject, object, permission).await.map_err(|error| unavailable(&error))?;
+        let decision = self
+            .checker
+            .check(subject, object, permission)
+            .await
+            .map_err(|error| unavailable(&error))?;
         Ok(is_held(decision, object, permission))
     }
 }
@@ -102,7 +120,11 @@ impl<C: Explainer> Gate for Authorizer<C> {
         self.decide(caller, object, id, permission).await
     }
 
-    async fn check_rows(&self, caller: &Caller, rows: RowCheck<'_>) -> Result<Vec<bool>, Unavailable> {
+    async fn check_rows(
+        &self,
+        caller: &Caller,
+        rows: RowCheck<'_>,
+    ) -> Result<Vec<bool>, Unavailable> {
         let RowCheck { object, ids, permission, operation: _ } = rows;
         let failed = |error: &dyn std::error::Error| Unavailable::new(error.to_string());
         let subject = subject(caller).map_err(|error| failed(&error))?;
@@ -110,7 +132,11 @@ impl<C: Explainer> Gate for Authorizer<C> {
         let objects = objects.map_err(|error| failed(&error))?;
         let decisions = self.checker.check_bulk(&subject, &objects, permission).await;
         let decisions = decisions.map_err(|error| failed(&error))?;
-        Ok(decisions.iter().zip(&objects).map(|(decision, object)| is_held(*decision, object, permission)).collect())
+        Ok(decisions
+            .iter()
+            .zip(&objects)
+            .map(|(decision, object)| is_held(*decision, object, permission))
+            .collect())
     }
 }
 
@@ -118,13 +144,15 @@ fn subject(caller: &Caller) -> Result<Subject, SyntaxError> {
     Subject::new(caller.kind(), caller.subject())
 }
 
-/// The permission that allows a caller to learn why a stronger one was denied. `None` if there is no weaker one.
+/// The permission that allows a caller to learn why a stronger one was denied. `None` if there is
+/// no weaker one.
 fn weaker_than(object: &str, permission: &str) -> Option<&'static str> {
     let weaker = if object == PLATFORM { READ } else { OBSERVE };
     (permission != weaker).then_some(weaker)
 }
 
-/// Treats an undecided check as denied, and logs it, since the operator has to repair the relationships.
+/// Treats an undecided check as denied, and logs it, since the operator has to repair the
+/// relationships.
 fn is_held(decision: Decision, object: &Object, permission: &str) -> bool {
     match decision {
         Decision::Held => true,
@@ -136,13 +164,21 @@ fn is_held(decision: Decision, object: &Object, permission: &str) -> bool {
     }
 }
 
-fn denial(object: &str, permission: &str, observes: bool, path: Vec<String>) -> Result<PermissionDenied, Invalid> {
-    let reason = if observes { DenialReason::InsufficientRelation } else { DenialReason::OutOfScope };
+fn denial(
+    object: &str,
+    permission: &str,
+    observes: bool,
+    path: Vec<String>,
+) -> Result<PermissionDenied, Invalid> {
+    let reason =
+        if observes { DenialReason::InsufficientRelation } else { DenialReason::OutOfScope };
     Ok(PermissionDenied {
         detail: format!("the caller does not have the permission `{permission}` on this {object}"),
         reason,
         correlation_id: ids::correlation_id()?,
-        relation_path: Some(path.into_iter().filter_map(|userset| Userset::new(userset).ok()).collect()),
+        relation_path: Some(
+            path.into_iter().filter_map(|userset| Userset::new(userset).ok()).collect(),
+        ),
     })
 }
 

@@ -3,23 +3,26 @@
 use counterpart::Cursor;
 use counterpart::server::{Call, Caller, Failure, Granted, Internal, Nothing, Recorded};
 use counterpart_store::{
-    Bundle, BundlePatch, Change, Content, Declaration, DeleteOutcome, InsertOutcome, NewBundle, Store, StoreError,
-    UpdateOutcome,
+    Bundle, BundlePatch, Change, Content, Declaration, DeleteOutcome, InsertOutcome, NewBundle,
+    Store, StoreError, UpdateOutcome,
 };
 use provider_bundles::operations::{
-    CreateProviderBundleError, CreateProviderBundleRequest, CreateProviderBundleResponse, DeleteProviderBundleError,
-    DeleteProviderBundleRequest, DeleteProviderBundleResponse, GetProviderBundleError, GetProviderBundleRequest,
-    GetProviderBundleResponse, ListProviderBundleCloudsError, ListProviderBundleCloudsRequest,
-    ListProviderBundleCloudsResponse, ListProviderBundleVersionsError, ListProviderBundleVersionsRequest,
-    ListProviderBundleVersionsResponse, ListProviderBundlesError, ListProviderBundlesRequest,
-    ListProviderBundlesResponse, PatchProviderBundleAudit, PatchProviderBundleError, PatchProviderBundleRequest,
+    CreateProviderBundleError, CreateProviderBundleRequest, CreateProviderBundleResponse,
+    DeleteProviderBundleError, DeleteProviderBundleRequest, DeleteProviderBundleResponse,
+    GetProviderBundleError, GetProviderBundleRequest, GetProviderBundleResponse,
+    ListProviderBundleCloudsError, ListProviderBundleCloudsRequest,
+    ListProviderBundleCloudsResponse, ListProviderBundleVersionsError,
+    ListProviderBundleVersionsRequest, ListProviderBundleVersionsResponse,
+    ListProviderBundlesError, ListProviderBundlesRequest, ListProviderBundlesResponse,
+    PatchProviderBundleAudit, PatchProviderBundleError, PatchProviderBundleRequest,
     PatchProviderBundleResponse,
 };
 use provider_bundles::server::ProviderBundles;
 use provider_bundles::types::{
-    PatchProviderBundleAuditFieldsItem as Field, ProviderBundleCloudList, ProviderBundleCreateRequest,
-    ProviderBundleCreated, ProviderBundleDeleted, ProviderBundleId, ProviderBundleList, ProviderBundlePatchRequest,
-    ProviderBundleUpdated, ProviderBundleVersionList, Publisher, Subject,
+    PatchProviderBundleAuditFieldsItem as Field, ProviderBundleCloudList,
+    ProviderBundleCreateRequest, ProviderBundleCreated, ProviderBundleDeleted, ProviderBundleId,
+    ProviderBundleList, ProviderBundlePatchRequest, ProviderBundleUpdated,
+    ProviderBundleVersionList, Publisher, Subject,
 };
 use provider_bundles::{gate, problem, version};
 
@@ -60,16 +63,18 @@ impl<S: Store> ProviderBundles for BundleHandlers<S> {
         let mut change = self.store.begin().await?;
         let bundle = match change.insert_bundle(bundle).await? {
             InsertOutcome::Done(bundle) => responses::bundle(bundle),
-            InsertOutcome::SlugTaken => return Err(problem::ProviderBundleSlugConflict::new(slug_taken).into()),
+            InsertOutcome::SlugTaken => {
+                return Err(problem::ProviderBundleSlugConflict::new(slug_taken).into());
+            }
             InsertOutcome::Conflict => {
                 return Err(problem::ProviderBundleConflict::new(
                     "another bundle has the same id; send the request again",
                 )
                 .into());
             }
-            other @ (InsertOutcome::NoBundle | InsertOutcome::OtherProvider | InsertOutcome::NoVersion) => {
-                unexpected_outcome(&other)?
-            }
+            other @ (InsertOutcome::NoBundle
+            | InsertOutcome::OtherProvider
+            | InsertOutcome::NoVersion) => unexpected_outcome(&other)?,
         };
         let event = ProviderBundleCreated {
             id: bundle.id,
@@ -79,7 +84,8 @@ impl<S: Store> ProviderBundles for BundleHandlers<S> {
             created_by: Subject::new(call.caller().to_string())?,
         };
         let location = format!("/v1/provider-bundles/{}", bundle.id.get());
-        let mut creation = Creation { change: &mut change, object: BUNDLE, id: bundle.id.get().to_string() };
+        let mut creation =
+            Creation { change: &mut change, object: BUNDLE, id: bundle.id.get().to_string() };
         let response = CreateProviderBundleResponse::Created { location, body: bundle };
         let recorded = call.record(&mut creation, response, Nothing, event).await?;
         change.commit().await?;
@@ -95,7 +101,8 @@ impl<S: Store> ProviderBundles for BundleHandlers<S> {
         let ListProviderBundlesRequest { limit: _, cursor } = request;
         let after = cursor.and_then(Cursor::into_position);
         let window = self.store.bundles(after, limit).await?;
-        let (items, next_cursor) = responses::page(window, |bundle| bundle.slug.clone(), responses::bundle);
+        let (items, next_cursor) =
+            responses::page(window, |bundle| bundle.slug.clone(), responses::bundle);
         Ok(ListProviderBundlesResponse::Ok(ProviderBundleList { items, next_cursor }))
     }
 
@@ -115,8 +122,8 @@ impl<S: Store> ProviderBundles for BundleHandlers<S> {
         request: PatchProviderBundleRequest,
     ) -> Result<Recorded<PatchProviderBundleResponse>, Failure<PatchProviderBundleError>> {
         let PatchProviderBundleRequest { id, body } = request;
-        // Reads outside of the transaction, which should be short. If the bundle changes in between, the update is
-        // stale.
+        // Reads outside of the transaction, which should be short. If the bundle changes in
+        // between, the update is stale.
         let bundle = self.load(id).await?.ok_or_else(|| missing(id))?;
         let revision = bundle.revision;
         let (patch, fields) = build_patch(call.caller(), bundle, body.check()?)?;
@@ -130,12 +137,13 @@ impl<S: Store> ProviderBundles for BundleHandlers<S> {
                 )
                 .into());
             }
-            other @ (UpdateOutcome::NoBundle | UpdateOutcome::OtherProvider | UpdateOutcome::NoVersion) => {
-                unexpected_outcome(&other)?
-            }
+            other @ (UpdateOutcome::NoBundle
+            | UpdateOutcome::OtherProvider
+            | UpdateOutcome::NoVersion) => unexpected_outcome(&other)?,
         };
         let event = ProviderBundleUpdated { id, latest_version: bundle.latest_version };
-        let (audit, response) = (PatchProviderBundleAudit { fields }, PatchProviderBundleResponse::Ok(bundle));
+        let (audit, response) =
+            (PatchProviderBundleAudit { fields }, PatchProviderBundleResponse::Ok(bundle));
         let recorded = call.record(&mut change, response, audit, event).await?;
         change.commit().await?;
         Ok(recorded)
@@ -153,7 +161,8 @@ impl<S: Store> ProviderBundles for BundleHandlers<S> {
             DeleteOutcome::Missing => return Err(missing(id).into()),
             DeleteOutcome::Referenced(clouds) => return Err(referenced(clouds).into()),
         }
-        let (response, event) = (DeleteProviderBundleResponse::NoContent, ProviderBundleDeleted { id });
+        let (response, event) =
+            (DeleteProviderBundleResponse::NoContent, ProviderBundleDeleted { id });
         let recorded = call.record(&mut change, response, Nothing, event).await?;
         change.commit().await?;
         Ok(recorded)
@@ -185,17 +194,28 @@ impl<S: Store> ProviderBundles for BundleHandlers<S> {
         let window = self.store.versions(id, before, limit).await?;
         // Afterwards, since the page of a bundle that is deleted in between is empty.
         self.load(id).await?.ok_or_else(|| missing(id))?;
-        let (items, next_cursor) = responses::page(window, |version| version.version, responses::version);
+        let (items, next_cursor) =
+            responses::page(window, |version| version.version, responses::version);
         Ok(ListProviderBundleVersionsResponse::Ok(ProviderBundleVersionList { items, next_cursor }))
     }
 }
 
-fn new_bundle(caller: &Caller, request: CreateProviderBundleRequest) -> Result<NewBundle, Internal> {
+fn new_bundle(
+    caller: &Caller,
+    request: CreateProviderBundleRequest,
+) -> Result<NewBundle, Internal> {
     let CreateProviderBundleRequest { body } = request;
-    let ProviderBundleCreateRequest { display_name, slug, provider, provider_packages, provider_config_api_version } =
-        body;
-    let declaration =
-        Declaration { packages: responses::sorted(provider_packages), config_api_version: provider_config_api_version };
+    let ProviderBundleCreateRequest {
+        display_name,
+        slug,
+        provider,
+        provider_packages,
+        provider_config_api_version,
+    } = body;
+    let declaration = Declaration {
+        packages: responses::sorted(provider_packages),
+        config_api_version: provider_config_api_version,
+    };
     let created_by = publisher(caller)?;
     Ok(NewBundle { id: ids::bundle_id()?, display_name, slug, provider, declaration, created_by })
 }
@@ -210,7 +230,8 @@ fn build_patch(
     bundle: Bundle,
     request: ProviderBundlePatchRequest,
 ) -> Result<(BundlePatch, Vec<Field>), Internal> {
-    let ProviderBundlePatchRequest { display_name, provider_packages, provider_config_api_version } = request;
+    let ProviderBundlePatchRequest { display_name, provider_packages, provider_config_api_version } =
+        request;
     let fields = [
         display_name.as_ref().map(|_| Field::DisplayName),
         provider_packages.as_ref().map(|_| Field::ProviderPackages),
@@ -220,7 +241,8 @@ fn build_patch(
     let publishes = provider_packages.is_some() || provider_config_api_version.is_some();
     let declaration = Declaration {
         packages: provider_packages.map_or(bundle.declaration.packages, responses::sorted),
-        config_api_version: provider_config_api_version.unwrap_or(bundle.declaration.config_api_version),
+        config_api_version: provider_config_api_version
+            .unwrap_or(bundle.declaration.config_api_version),
     };
     let created_by = publisher(caller)?;
     let content = publishes.then_some(Content { declaration, created_by });

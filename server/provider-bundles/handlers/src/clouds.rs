@@ -3,17 +3,20 @@
 use counterpart::Cursor;
 use counterpart::server::{Call, Failure, Granted, Nothing, Permission, Recorded};
 use counterpart_store::{
-    AuditLog, Change, Cloud, CloudPatch, DeleteOutcome, InsertOutcome, NewCloud, Source, Store, UpdateOutcome,
+    AuditLog, Change, Cloud, CloudPatch, DeleteOutcome, InsertOutcome, NewCloud, Source, Store,
+    UpdateOutcome,
 };
 use provider_bundles::gate::{self, Refusal};
 use provider_bundles::operations::{
-    CreateCloudError, CreateCloudRequest, CreateCloudResponse, DeleteCloudError, DeleteCloudRequest,
-    DeleteCloudResponse, GetCloudError, GetCloudRequest, GetCloudResponse, ListCloudsError, ListCloudsRequest,
-    ListCloudsResponse, PatchCloudAudit, PatchCloudError, PatchCloudRequest, PatchCloudResponse,
+    CreateCloudError, CreateCloudRequest, CreateCloudResponse, DeleteCloudError,
+    DeleteCloudRequest, DeleteCloudResponse, GetCloudError, GetCloudRequest, GetCloudResponse,
+    ListCloudsError, ListCloudsRequest, ListCloudsResponse, PatchCloudAudit, PatchCloudError,
+    PatchCloudRequest, PatchCloudResponse,
 };
 use provider_bundles::server::Clouds;
 use provider_bundles::types::{
-    CloudCreated, CloudDeleted, CloudId, CloudList, CloudUpdated, ProviderBundleId, Subject, VersionNumber,
+    CloudCreated, CloudDeleted, CloudId, CloudList, CloudUpdated, ProviderBundleId, Subject,
+    VersionNumber,
 };
 use provider_bundles::{problem, version};
 
@@ -31,14 +34,14 @@ pub struct CloudHandlers<S, C, L> {
 }
 
 impl<S: Store, C: Explainer, L: AuditLog> CloudHandlers<S, C, L> {
-    /// Besides the check that every operation has, these handlers check and record access to the bundle that a request
-    /// refers to.
+    /// Besides the check that every operation has, these handlers check and record access to the
+    /// bundle that a request refers to.
     pub fn new(store: S, authorizer: Authorizer<C>, audit: AuditRecorder<L>) -> Self {
         Self { store, authorizer, audit }
     }
 
-    /// Checks that the caller may observe the bundle in the request. The result does not reveal whether the bundle
-    /// exists.
+    /// Checks that the caller may observe the bundle in the request. The result does not reveal
+    /// whether the bundle exists.
     async fn check_bundle_access<P: Permission, E>(
         &self,
         call: &Call<Granted<P>>,
@@ -98,9 +101,14 @@ impl<S: Store, C: Explainer, L: AuditLog> Clouds for CloudHandlers<S, C, L> {
         let mut change = self.store.begin().await?;
         let cloud = match change.insert_cloud(cloud).await? {
             InsertOutcome::Done(cloud) => cloud,
-            InsertOutcome::SlugTaken => return Err(problem::CloudSlugConflict::new(slug_taken).into()),
+            InsertOutcome::SlugTaken => {
+                return Err(problem::CloudSlugConflict::new(slug_taken).into());
+            }
             InsertOutcome::Conflict => {
-                return Err(problem::CloudConflict::new("another Cloud has the same id; send the request again").into());
+                return Err(problem::CloudConflict::new(
+                    "another Cloud has the same id; send the request again",
+                )
+                .into());
             }
             InsertOutcome::NoBundle => return Err(deleted_bundle().into()),
             InsertOutcome::OtherProvider => return Err(other_provider().into()),
@@ -109,10 +117,18 @@ impl<S: Store, C: Explainer, L: AuditLog> Clouds for CloudHandlers<S, C, L> {
         let created_by = Subject::new(call.caller().to_string())?;
         let (provider_bundle_id, provider_bundle_version) = bundle_and_version(&cloud);
         let (id, slug, provider) = (cloud.id, cloud.slug.clone(), cloud.provider);
-        let event = CloudCreated { id, slug, provider, provider_bundle_id, provider_bundle_version, created_by };
+        let event = CloudCreated {
+            id,
+            slug,
+            provider,
+            provider_bundle_id,
+            provider_bundle_version,
+            created_by,
+        };
         let location = format!("/v1/clouds/{}", id.get());
         let response = CreateCloudResponse::Created { location, body: responses::cloud(cloud) };
-        let mut creation = Creation { change: &mut change, object: CLOUD, id: id.get().to_string() };
+        let mut creation =
+            Creation { change: &mut change, object: CLOUD, id: id.get().to_string() };
         let recorded = call.record(&mut creation, response, Nothing, event).await?;
         change.commit().await?;
         Ok(recorded)
@@ -126,7 +142,8 @@ impl<S: Store, C: Explainer, L: AuditLog> Clouds for CloudHandlers<S, C, L> {
         let limit = request.limit();
         let ListCloudsRequest { limit: _, cursor } = request;
         let window = self.store.clouds(cursor.and_then(Cursor::into_position), limit).await?;
-        let (items, next_cursor) = responses::page(window, |cloud| cloud.slug.clone(), responses::cloud);
+        let (items, next_cursor) =
+            responses::page(window, |cloud| cloud.slug.clone(), responses::cloud);
         Ok(ListCloudsResponse::Ok(CloudList { items, next_cursor }))
     }
 
@@ -146,8 +163,8 @@ impl<S: Store, C: Explainer, L: AuditLog> Clouds for CloudHandlers<S, C, L> {
         request: PatchCloudRequest,
     ) -> Result<Recorded<PatchCloudResponse>, Failure<PatchCloudError>> {
         let PatchCloudRequest { id, body } = request;
-        // Reads outside of the transaction, which should be short. If the Cloud changes in between, the update is
-        // stale.
+        // Reads outside of the transaction, which should be short. If the Cloud changes in between,
+        // the update is stale.
         let cloud = self.store.cloud(id).await?.ok_or_else(|| missing(id))?;
         let revision = cloud.revision;
         let declaration_source::CloudChanges { display_name, source, names_bundle, fields } =
@@ -165,7 +182,8 @@ impl<S: Store, C: Explainer, L: AuditLog> Clouds for CloudHandlers<S, C, L> {
         };
         let (provider_bundle_id, provider_bundle_version) = bundle_and_version(&cloud);
         let event = CloudUpdated { id, provider_bundle_id, provider_bundle_version };
-        let (audit, response) = (PatchCloudAudit { fields }, PatchCloudResponse::Ok(responses::cloud(cloud)));
+        let (audit, response) =
+            (PatchCloudAudit { fields }, PatchCloudResponse::Ok(responses::cloud(cloud)));
         let recorded = call.record(&mut change, response, audit, event).await?;
         change.commit().await?;
         Ok(recorded)
@@ -191,5 +209,7 @@ impl<S: Store, C: Explainer, L: AuditLog> Clouds for CloudHandlers<S, C, L> {
 }
 
 fn stale() -> problem::CloudStale {
-    problem::CloudStale::new("the Cloud was changed by another request at the same time; send the patch again")
+    problem::CloudStale::new(
+        "the Cloud was changed by another request at the same time; send the patch again",
+    )
 }

@@ -3,8 +3,9 @@
 use counterpart_store::{Cloud, Declaration, Source};
 use provider_bundles::problem::InvalidCloud;
 use provider_bundles::types::{
-    CloudCreateRequest, CloudPatchRequest, CloudProvider, DisplayName, PatchCloudAuditFieldsItem as Field,
-    ProviderBundleId, ProviderConfigApiVersion, ProviderPackages, Slug, VersionNumber,
+    CloudCreateRequest, CloudPatchRequest, CloudProvider, DisplayName,
+    PatchCloudAuditFieldsItem as Field, ProviderBundleId, ProviderConfigApiVersion,
+    ProviderPackages, Slug, VersionNumber,
 };
 
 use crate::responses::sorted;
@@ -20,15 +21,17 @@ pub(crate) struct CloudNames {
 pub(crate) struct CloudChanges {
     pub(crate) display_name: Option<DisplayName>,
     pub(crate) source: Option<Source>,
-    /// Whether the request names a bundle, which requires access to it. Selecting another version of the current bundle
-    /// does not.
+    /// Whether the request names a bundle, which requires access to it. Selecting another version
+    /// of the current bundle does not.
     pub(crate) names_bundle: bool,
     /// The properties in the request, for the audit log.
     pub(crate) fields: Vec<Field>,
 }
 
 /// Splits a request to create a Cloud. The errors cannot occur after the checks of the contract.
-pub(crate) fn split_create_request(request: CloudCreateRequest) -> Result<(CloudNames, Source), InvalidCloud> {
+pub(crate) fn split_create_request(
+    request: CloudCreateRequest,
+) -> Result<(CloudNames, Source), InvalidCloud> {
     let CloudCreateRequest {
         display_name,
         slug,
@@ -38,7 +41,12 @@ pub(crate) fn split_create_request(request: CloudCreateRequest) -> Result<(Cloud
         provider_packages,
         provider_config_api_version,
     } = request;
-    let source = match (provider_bundle_id, provider_bundle_version, provider_packages, provider_config_api_version) {
+    let source = match (
+        provider_bundle_id,
+        provider_bundle_version,
+        provider_packages,
+        provider_config_api_version,
+    ) {
         (Some(bundle), version, None, None) => Source::Bundle(bundle, version),
         (None, None, Some(packages), Some(version)) => own_source(packages, version),
         (None, None, _, _) => return Err(incomplete_declaration()),
@@ -49,7 +57,10 @@ pub(crate) fn split_create_request(request: CloudCreateRequest) -> Result<(Cloud
 }
 
 /// Interprets a patch for the Cloud that was read.
-pub(crate) fn interpret_patch(cloud: Cloud, request: CloudPatchRequest) -> Result<CloudChanges, InvalidCloud> {
+pub(crate) fn interpret_patch(
+    cloud: Cloud,
+    request: CloudPatchRequest,
+) -> Result<CloudChanges, InvalidCloud> {
     let CloudPatchRequest {
         display_name,
         provider_bundle_id,
@@ -66,13 +77,20 @@ pub(crate) fn interpret_patch(cloud: Cloud, request: CloudPatchRequest) -> Resul
     ];
     let source = match (provider_packages, provider_config_api_version) {
         (None, None) => select_bundle(&cloud, provider_bundle_id, provider_bundle_version)?,
-        (packages, version) if provider_bundle_id.is_none() && provider_bundle_version.is_none() => {
+        (packages, version)
+            if provider_bundle_id.is_none() && provider_bundle_version.is_none() =>
+        {
             Some(own_declaration(cloud, packages, version)?)
         }
         _ => return Err(bundle_and_declaration()),
     };
     let names_bundle = provider_bundle_id.is_some();
-    Ok(CloudChanges { display_name, source, names_bundle, fields: fields.into_iter().flatten().collect() })
+    Ok(CloudChanges {
+        display_name,
+        source,
+        names_bundle,
+        fields: fields.into_iter().flatten().collect(),
+    })
 }
 
 /// Selects a bundle, or another version of the current one.
@@ -91,8 +109,8 @@ fn select_bundle(
     }
 }
 
-/// Selects a declaration of its own. If the Cloud already has one, parts that are missing in the request stay as they
-/// are; otherwise the request must be complete.
+/// Selects a declaration of its own. If the Cloud already has one, parts that are missing in the
+/// request stay as they are; otherwise the request must be complete.
 fn own_declaration(
     cloud: Cloud,
     packages: Option<ProviderPackages>,
@@ -101,7 +119,8 @@ fn own_declaration(
     match (packages, version, cloud.pin) {
         (Some(packages), Some(version), _) => Ok(own_source(packages, version)),
         (packages, version, None) => {
-            let Declaration { packages: old_packages, config_api_version: old_version } = cloud.declaration;
+            let Declaration { packages: old_packages, config_api_version: old_version } =
+                cloud.declaration;
             Ok(own_source(packages.unwrap_or(old_packages), version.unwrap_or(old_version)))
         }
         (_, _, Some(_)) => Err(incomplete_declaration()),
@@ -113,7 +132,9 @@ fn own_source(packages: ProviderPackages, config_api_version: ProviderConfigApiV
 }
 
 fn incomplete_declaration() -> InvalidCloud {
-    InvalidCloud::new("a Cloud without a bundle needs both `provider_packages` and `provider_config_api_version`")
+    InvalidCloud::new(
+        "a Cloud without a bundle needs both `provider_packages` and `provider_config_api_version`",
+    )
 }
 
 fn version_without_bundle() -> InvalidCloud {
@@ -122,6 +143,7 @@ fn version_without_bundle() -> InvalidCloud {
 
 fn bundle_and_declaration() -> InvalidCloud {
     InvalidCloud::new(
-        "a Cloud either uses a bundle or has its own `provider_packages` and `provider_config_api_version`, not both",
+        "a Cloud either uses a bundle or has its own `provider_packages` and \
+         `provider_config_api_version`, not both",
     )
 }

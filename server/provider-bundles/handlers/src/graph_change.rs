@@ -1,6 +1,7 @@
 //! Translates events into changes of the authorization graph.
 //!
-//! Whoever creates a bundle or a Cloud becomes its administrator, and its relationships are deleted together with it.
+//! Whoever creates a bundle or a Cloud becomes its administrator, and its relationships are deleted
+//! together with it.
 
 use std::fmt;
 
@@ -12,7 +13,8 @@ use provider_bundles::types::{
 
 use crate::names::{BUNDLE, BUNDLE_ADMIN, CLOUD, CLOUD_ADMIN, PARENT, PLATFORM, PLEXSPHERE};
 
-/// A change of the graph. Applying it twice has the same result as once, since events can be delivered again.
+/// A change of the graph. Applying it twice has the same result as once, since events can be
+/// delivered again.
 #[derive(Debug, Clone, PartialEq, Eq)]
 pub(crate) enum GraphChange {
     /// Add relationships.
@@ -53,11 +55,15 @@ impl From<SyntaxError> for InvalidEvent {
 pub(crate) fn graph_change(event: &Event) -> Result<GraphChange, InvalidEvent> {
     match &*event.name {
         "ProviderBundleCreated" => {
-            let ProviderBundleCreated { id, created_by, slug: _, provider: _, latest_version: _ } = parse_data(event)?;
+            let ProviderBundleCreated { id, created_by, slug: _, provider: _, latest_version: _ } =
+                parse_data(event)?;
             let bundle = Object::new(BUNDLE, &id.get().to_string())?;
             let platform = Subject::new(PLATFORM, PLEXSPHERE)?;
             let parent = Relationship::new(bundle.clone(), PARENT, platform)?;
-            Ok(GraphChange::Touch(vec![parent, Relationship::new(bundle, BUNDLE_ADMIN, creator(&created_by)?)?]))
+            Ok(GraphChange::Touch(vec![
+                parent,
+                Relationship::new(bundle, BUNDLE_ADMIN, creator(&created_by)?)?,
+            ]))
         }
         "CloudCreated" => {
             let CloudCreated {
@@ -69,7 +75,11 @@ pub(crate) fn graph_change(event: &Event) -> Result<GraphChange, InvalidEvent> {
                 provider_bundle_version: _,
             } = parse_data(event)?;
             let cloud = Object::new(CLOUD, &id.get().to_string())?;
-            Ok(GraphChange::Touch(vec![Relationship::new(cloud, CLOUD_ADMIN, creator(&created_by)?)?]))
+            Ok(GraphChange::Touch(vec![Relationship::new(
+                cloud,
+                CLOUD_ADMIN,
+                creator(&created_by)?,
+            )?]))
         }
         "ProviderBundleDeleted" => {
             let ProviderBundleDeleted { id } = parse_data(event)?;
@@ -113,7 +123,9 @@ mod tests {
             last_error: None,
         };
         match graph_change(&event).map_err(|error| error.to_string())? {
-            GraphChange::Touch(relationships) => Ok(relationships.iter().map(Relationship::to_string).collect()),
+            GraphChange::Touch(relationships) => {
+                Ok(relationships.iter().map(Relationship::to_string).collect())
+            }
             GraphChange::DeleteObject(object) => Ok(vec![format!("-{object}")]),
             GraphChange::Nothing => Ok(Vec::new()),
         }
@@ -121,14 +133,19 @@ mod tests {
 
     #[test]
     fn events_become_relationships() {
-        let created =
-            r#"{"id":"ID","slug":"a","provider":"aws","latest_version":1,"created_by":"service_identity:a/b"}"#;
+        let created = r#"{"id":"ID","slug":"a","provider":"aws","latest_version":1,"created_by":"service_identity:a/b"}"#;
         let parent = format!("provider_bundle:{ID}#parent@platform:plexsphere");
         let admin = format!("provider_bundle:{ID}#bundle_admin@service_identity:a/b");
         assert_eq!(changes("ProviderBundleCreated", created), Ok(vec![parent, admin]));
         let created = r#"{"id":"ID","slug":"a","provider":"aws","created_by":"user:ada"}"#;
-        assert_eq!(changes("CloudCreated", created), Ok(vec![format!("cloud:{ID}#cloud_admin@user:ada")]));
-        assert_eq!(changes("ProviderBundleDeleted", r#"{"id":"ID"}"#), Ok(vec![format!("-provider_bundle:{ID}")]));
+        assert_eq!(
+            changes("CloudCreated", created),
+            Ok(vec![format!("cloud:{ID}#cloud_admin@user:ada")])
+        );
+        assert_eq!(
+            changes("ProviderBundleDeleted", r#"{"id":"ID"}"#),
+            Ok(vec![format!("-provider_bundle:{ID}")])
+        );
         assert_eq!(changes("CloudDeleted", r#"{"id":"ID"}"#), Ok(vec![format!("-cloud:{ID}")]));
         for name in ["ProviderBundleUpdated", "CloudUpdated"] {
             assert_eq!(changes(name, r#"{"id":"ID"}"#), Ok(Vec::new()));
@@ -138,7 +155,10 @@ mod tests {
     #[test]
     fn invalid_events_are_rejected() {
         assert_eq!(changes("Renamed", "{}"), Err("unknown event `Renamed`".to_owned()));
-        let refused = changes("CloudCreated", r#"{"id":"ID","slug":"a","provider":"aws","created_by":"group:all"}"#);
+        let refused = changes(
+            "CloudCreated",
+            r#"{"id":"ID","slug":"a","provider":"aws","created_by":"group:all"}"#,
+        );
         assert!(refused.is_err_and(|reason| reason.starts_with("invalid event: ")));
     }
 }

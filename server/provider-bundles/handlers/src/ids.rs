@@ -17,8 +17,8 @@ pub(crate) fn cloud_id() -> Result<CloudId, Internal> {
     Ok(CloudId::new(Uuid::now_v7())?)
 }
 
-/// The id that a denied caller gets, and that the audit log contains. A UUIDv7 has the same layout as a ULID:
-/// milliseconds, then random bits.
+/// The id that a denied caller gets, and that the audit log contains. A UUIDv7 has the same layout
+/// as a ULID: milliseconds, then random bits.
 pub(crate) fn correlation_id() -> Result<CorrelationId, Invalid> {
     CorrelationId::new(ulid(Uuid::now_v7().as_u128()))
 }

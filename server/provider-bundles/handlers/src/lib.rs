@@ -1,18 +1,19 @@
 //! The provider-bundle service: handlers for its contract, and the authorization around them.
 //!
-//! [`Composition`] builds the service from a store, a relationship checker and an authenticator. For each request the
-//! generated router calls, in this order:
+//! [`Composition`] builds the service from a store, a relationship checker and an authenticator.
+//! For each request the generated router calls, in this order:
 //!
 //! 1. the authenticator ([`BearerAuthenticator`]),
 //! 2. the authorization check ([`Authorizer`]), which asks the checker,
 //! 3. the handler ([`BundleHandlers`], [`CloudHandlers`]), which reads and changes the store,
 //! 4. the audit log ([`AuditRecorder`]).
 //!
-//! A change also writes an event to the outbox. [`AuthzSync`] consumes these events in the background, and gives the
-//! creator access to the new bundle or Cloud. Until it has done so, which usually takes less than a second, reads are
-//! denied.
+//! A change also writes an event to the outbox. [`AuthzSync`] consumes these events in the
+//! background, and gives the creator access to the new bundle or Cloud. Until it has done so, which
+//! usually takes less than a second, reads are denied.
 //!
-//! [`LiveGraph`] is the embedded checker: a graph in memory that follows the relationships in the database.
+//! [`LiveGraph`] is the embedded checker: a graph in memory that follows the relationships in the
+//! database.
 
 mod audit;
 mod authenticator;

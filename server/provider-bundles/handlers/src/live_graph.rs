@@ -1,13 +1,15 @@
 //! The embedded checker: a graph in memory that follows the relationships in the database.
 //!
-//! Writes go only to the database, which numbers each change. Before a check, the graph reads the newest number and
-//! applies what it has missed. So a revocation is in force when it is committed, whichever process has written it.
+//! Writes go only to the database, which numbers each change. Before a check, the graph reads the
+//! newest number and applies what it has missed. So a revocation is in force when it is committed,
+//! whichever process has written it.
 
 use std::sync::atomic::{AtomicU64, Ordering};
 use std::sync::{Arc, PoisonError, RwLock};
 
 use counterpart_relationships::{
-    CheckError, Checker, Decision, Object, Relationship, Schema, SharedGraph, Subject, WriteError, Writer,
+    CheckError, Checker, Decision, Object, Relationship, Schema, SharedGraph, Subject, WriteError,
+    Writer,
 };
 use counterpart_store::{RelationshipChange, RelationshipLog};
 use tokio::sync::Mutex;
@@ -18,7 +20,8 @@ use crate::persistent_graph::{LoadError, PersistentGraph, to_texts, unavailable}
 /// Changes that are read at once.
 const BATCH: u32 = 1000;
 
-/// A graph that is never behind the database. While the database cannot be read, checks fail. Clones share it.
+/// A graph that is never behind the database. While the database cannot be read, checks fail.
+/// Clones share it.
 #[derive(Debug, Clone)]
 pub struct LiveGraph<R> {
     log: R,
@@ -39,10 +42,18 @@ struct View {
 }
 
 impl View {
-    async fn load(log: &impl RelationshipLog, schema: Arc<Schema>, outages: u64) -> Result<Self, LoadError> {
+    async fn load(
+        log: &impl RelationshipLog,
+        schema: Arc<Schema>,
+        outages: u64,
+    ) -> Result<Self, LoadError> {
         // Changes between the two reads are applied a second time, which has no effect.
         let position = log.log_state().await.map_err(LoadError::Store)?.head;
-        Ok(Self { graph: PersistentGraph::load(log.clone(), schema).await?.memory().clone(), position, outages })
+        Ok(Self {
+            graph: PersistentGraph::load(log.clone(), schema).await?.memory().clone(),
+            position,
+            outages,
+        })
     }
 
     async fn apply(&self, change: &RelationshipChange) {
@@ -60,11 +71,17 @@ impl View {
 impl<R: RelationshipLog> LiveGraph<R> {
     pub async fn load(log: R, schema: Arc<Schema>) -> Result<Self, LoadError> {
         let view = View::load(&log, schema, 0).await?;
-        Ok(Self { log, view: Arc::new(RwLock::new(view)), following: Arc::default(), outages: Arc::default() })
+        Ok(Self {
+            log,
+            view: Arc::new(RwLock::new(view)),
+            following: Arc::default(),
+            outages: Arc::default(),
+        })
     }
 
-    /// Takes the number of outages of the database so far. After each new one, the next check loads all relationships again:
-    /// a standby that has taken over may lack changes, and gives their numbers to others.
+    /// Takes the number of outages of the database so far. After each new one, the next check loads
+    /// all relationships again: a standby that has taken over may lack changes, and gives their
+    /// numbers to others.
     pub fn note_outages(&self, outages: u64) {
         self.outages.fetch_max(outages, Ordering::Relaxed);
     }
@@ -76,13 +93,19 @@ impl<R: RelationshipLog> LiveGraph<R> {
     /// The graph with all changes that were committed before this call.
     async fn current(&self) -> Result<SharedGraph, CheckError> {
         let view = self.view();
-        let state = self.log.log_state().await.map_err(|error| CheckError::Unavailable(error.to_string()))?;
+        let state = self
+            .log
+            .log_state()
+            .await
+            .map_err(|error| CheckError::Unavailable(error.to_string()))?;
         if state.head == view.position && view.outages == self.outages.load(Ordering::Relaxed) {
             return Ok(view.graph);
         }
         self.follow().await.map_err(|error| match error {
             LoadError::Store(error) => CheckError::Unavailable(error.to_string()),
-            LoadError::Syntax { .. } | LoadError::Schema { .. } => CheckError::Unavailable(error.to_string()),
+            LoadError::Syntax { .. } | LoadError::Schema { .. } => {
+                CheckError::Unavailable(error.to_string())
+            }
         })
     }
 
@@ -92,7 +115,9 @@ impl<R: RelationshipLog> LiveGraph<R> {
         let head = self.log.log_state().await.map_err(LoadError::Store)?.head;
         let outages = self.outages.load(Ordering::Relaxed);
         if head < view.position || outages > view.outages {
-            tracing::warn!("the database may have an older state than before; loading all relationships again");
+            tracing::warn!(
+                "the database may have an older state than before; loading all relationships again"
+            );
             view = View::load(&self.log, view.graph.schema().clone(), outages).await?;
             self.publish(&view);
         }
@@ -113,7 +138,12 @@ impl<R: RelationshipLog> LiveGraph<R> {
 }
 
 impl<R: RelationshipLog> Checker for LiveGraph<R> {
-    async fn check(&self, subject: &Subject, object: &Object, permission: &str) -> Result<Decision, CheckError> {
+    async fn check(
+        &self,
+        subject: &Subject,
+        object: &Object,
+        permission: &str,
+    ) -> Result<Decision, CheckError> {
         self.current().await?.check(subject, object, permission).await
     }
 
@@ -145,6 +175,9 @@ impl<R: RelationshipLog> Writer for LiveGraph<R> {
     }
 
     async fn delete_object(&self, object: &Object) -> Result<(), WriteError> {
-        self.log.delete_object(object.object_type(), object.id()).await.map_err(|error| unavailable(&error))
+        self.log
+            .delete_object(object.object_type(), object.id())
+            .await
+            .map_err(|error| unavailable(&error))
     }
 }

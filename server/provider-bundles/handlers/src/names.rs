@@ -1,4 +1,5 @@
-//! Names from the authorization schema that the code uses directly. The contract contains the others.
+//! Names from the authorization schema that the code uses directly. The contract contains the
+//! others.
 
 pub(crate) const PLATFORM: &str = "platform";
 /// The id of the only object of type `platform`.

@@ -1,4 +1,5 @@
-//! The ids under which the service checks its objects. A relationship with any other id would have no effect.
+//! The ids under which the service checks its objects. A relationship with any other id would have
+//! no effect.
 
 use std::fmt;
 
@@ -18,9 +19,16 @@ impl fmt::Display for UnknownId {
     fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
         let Self { object_type, id } = self;
         if object_type == PLATFORM {
-            write!(f, "there is no `{PLATFORM}:{id}`; the only platform is `{PLATFORM}:{PLEXSPHERE}`")
+            write!(
+                f,
+                "there is no `{PLATFORM}:{id}`; the only platform is `{PLATFORM}:{PLEXSPHERE}`"
+            )
         } else {
-            write!(f, "`{id}` is not the id of a {object_type}; use the UUID in its property `id`, not its slug")
+            write!(
+                f,
+                "`{id}` is not the id of a {object_type}; use the UUID in its property `id`, not \
+                 its slug"
+            )
         }
     }
 }
@@ -39,7 +47,9 @@ pub fn with_canonical_id(relationship: &Relationship) -> Result<Relationship, Un
 
 fn canonical_id(object_type: &str, id: &str) -> Result<String, UnknownId> {
     let canonical = match object_type {
-        BUNDLE | CLOUD => Uuid::try_parse(id).ok().filter(|id| id.get_version_num() == 7).map(|id| id.to_string()),
+        BUNDLE | CLOUD => {
+            Uuid::try_parse(id).ok().filter(|id| id.get_version_num() == 7).map(|id| id.to_string())
+        }
         PLATFORM => (id == PLEXSPHERE).then(|| id.to_owned()),
         _ => Some(id.to_owned()),
     };
@@ -59,7 +69,10 @@ mod tests {
     #[test]
     fn only_uuids_of_bundles_and_clouds_are_respelled() {
         for id in [ID.to_owned(), ID.to_uppercase(), ID.replace('-', "")] {
-            assert_eq!(canonical(&format!("cloud:{id}#viewer@user:Ada")), Some(format!("cloud:{ID}#viewer@user:Ada")));
+            assert_eq!(
+                canonical(&format!("cloud:{id}#viewer@user:Ada")),
+                Some(format!("cloud:{ID}#viewer@user:Ada"))
+            );
         }
         let group = format!("group:{0}#member@user:{0}", ID.to_uppercase());
         assert_eq!(canonical(&group), Some(group));

@@ -4,18 +4,19 @@ use std::fmt;
 use std::sync::Arc;
 
 use counterpart_relationships::{
-    CheckError, Checker, Decision, Graph, Object, Relationship, Schema, SharedGraph, Subject, SyntaxError, WriteError,
-    Writer,
+    CheckError, Checker, Decision, Graph, Object, Relationship, Schema, SharedGraph, Subject,
+    SyntaxError, WriteError, Writer,
 };
 use counterpart_store::{Relationships, StoreError};
 use tokio::sync::Mutex;
 
 use crate::authorizer::Explainer;
 
-/// A graph that is loaded from the database. Writes go to the database first, so nothing is in effect that a restart
-/// would lose. Clones share it.
+/// A graph that is loaded from the database. Writes go to the database first, so nothing is in
+/// effect that a restart would lose. Clones share it.
 ///
-/// It does not see what other processes write, and knows no revocations. [`LiveGraph`](crate::LiveGraph) does.
+/// It does not see what other processes write, and knows no revocations.
+/// [`LiveGraph`](crate::LiveGraph) does.
 #[derive(Debug, Clone)]
 pub struct PersistentGraph<R> {
     relationships: R,
@@ -44,9 +45,15 @@ impl fmt::Display for LoadError {
     fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
         match self {
             Self::Store(_) => f.write_str("cannot load relationships"),
-            Self::Syntax { text, error: _ } => write!(f, "`{text}` in the database is not a valid relationship"),
+            Self::Syntax { text, error: _ } => {
+                write!(f, "`{text}` in the database is not a valid relationship")
+            }
             Self::Schema { relationship, reason } => {
-                write!(f, "`{relationship}` in the database does not fit the authorization schema: {reason}")
+                write!(
+                    f,
+                    "`{relationship}` in the database does not fit the authorization schema: \
+                     {reason}"
+                )
             }
         }
     }
@@ -83,7 +90,12 @@ impl<R: Relationships> PersistentGraph<R> {
 }
 
 impl<R: Relationships> Checker for PersistentGraph<R> {
-    async fn check(&self, subject: &Subject, object: &Object, permission: &str) -> Result<Decision, CheckError> {
+    async fn check(
+        &self,
+        subject: &Subject,
+        object: &Object,
+        permission: &str,
+    ) -> Result<Decision, CheckError> {
         self.memory.check(subject, object, permission).await
     }
 
@@ -107,13 +119,19 @@ impl<R: Relationships> Writer for PersistentGraph<R> {
     async fn touch(&self, relationships: Vec<Relationship>) -> Result<(), WriteError> {
         self.memory.validate(&relationships)?;
         let _guard = self.write_order.lock().await;
-        self.relationships.touch(to_texts(&relationships)).await.map_err(|error| unavailable(&error))?;
+        self.relationships
+            .touch(to_texts(&relationships))
+            .await
+            .map_err(|error| unavailable(&error))?;
         self.memory.touch(relationships).await
     }
 
     async fn delete(&self, relationships: Vec<Relationship>) -> Result<(), WriteError> {
         let _guard = self.write_order.lock().await;
-        self.relationships.delete(to_texts(&relationships)).await.map_err(|error| unavailable(&error))?;
+        self.relationships
+            .delete(to_texts(&relationships))
+            .await
+            .map_err(|error| unavailable(&error))?;
         self.memory.delete(relationships).await
     }
 

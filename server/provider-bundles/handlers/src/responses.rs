@@ -3,12 +3,22 @@
 use counterpart::Cursor;
 use counterpart_store::{Bundle, BundleCloud, Cloud, Declaration, Page, Version};
 use provider_bundles::types::{
-    CloudResponse, ProviderBundleCloudRef, ProviderBundleResponse, ProviderBundleVersion, ProviderPackages,
+    CloudResponse, ProviderBundleCloudRef, ProviderBundleResponse, ProviderBundleVersion,
+    ProviderPackages,
 };
 
 pub(crate) fn bundle(bundle: Bundle) -> ProviderBundleResponse {
-    let Bundle { id, display_name, slug, provider, declaration, latest_version, created_at, updated_at, revision: _ } =
-        bundle;
+    let Bundle {
+        id,
+        display_name,
+        slug,
+        provider,
+        declaration,
+        latest_version,
+        created_at,
+        updated_at,
+        revision: _,
+    } = bundle;
     let Declaration { packages, config_api_version } = declaration;
     ProviderBundleResponse {
         id,
@@ -24,7 +34,17 @@ pub(crate) fn bundle(bundle: Bundle) -> ProviderBundleResponse {
 }
 
 pub(crate) fn cloud(cloud: Cloud) -> CloudResponse {
-    let Cloud { id, display_name, slug, provider, pin, declaration, created_at, updated_at, revision: _ } = cloud;
+    let Cloud {
+        id,
+        display_name,
+        slug,
+        provider,
+        pin,
+        declaration,
+        created_at,
+        updated_at,
+        revision: _,
+    } = cloud;
     let Declaration { packages, config_api_version } = declaration;
     CloudResponse {
         id,
@@ -57,8 +77,8 @@ pub(crate) fn bundle_cloud(row: BundleCloud) -> ProviderBundleCloudRef {
     ProviderBundleCloudRef { cloud_id: id, slug, display_name, provider_bundle_version: version }
 }
 
-/// Converts a page, and returns the cursor of the next one. The cursor is the position of the last row, even if the
-/// caller may not see that row and it is removed from the response.
+/// Converts a page, and returns the cursor of the next one. The cursor is the position of the last
+/// row, even if the caller may not see that row and it is removed from the response.
 pub(crate) fn page<T, A, P>(
     window: Page<T>,
     position: impl Fn(&T) -> P,

@@ -1,11 +1,11 @@
 //! Consumes the outbox and updates the authorization graph.
 //!
-//! Events about the same object are applied in order, each at least once. An event that the graph rejects is retried
-//! with increasing delays, and is dead after [`SyncOptions::attempts`]. Failures of the database or the graph are
-//! retried forever, and do not count as attempts.
+//! Events about the same object are applied in order, each at least once. An event that the graph
+//! rejects is retried with increasing delays, and is dead after [`SyncOptions::attempts`]. Failures
+//! of the database or the graph are retried forever, and do not count as attempts.
 //!
-//! If an event is delivered very late, it can add relationships of an object that was deleted in the meantime. The
-//! consumer looks for these regularly and deletes them.
+//! If an event is delivered very late, it can add relationships of an object that was deleted in
+//! the meantime. The consumer looks for these regularly and deletes them.
 
 use std::error::Error;
 use std::fmt;
@@ -30,7 +30,8 @@ pub struct SyncOptions {
     pub first_delay: Duration,
     /// Maximum delay after a failure of an event.
     pub max_delay: Duration,
-    /// Maximum pause while the database or the graph is unavailable. It starts with `interval` and doubles.
+    /// Maximum pause while the database or the graph is unavailable. It starts with `interval` and
+    /// doubles.
     pub max_outage_pause: Duration,
     /// Time between searches for relationships of deleted objects.
     pub cleanup_interval: Duration,
@@ -126,7 +127,8 @@ impl<S: Outbox + Relationships, W: Writer> AuthzSync<S, W> {
         Self { store, writer, options }
     }
 
-    /// Runs until `stop` contains `true` or its sender is dropped. Completes the events that it is working on.
+    /// Runs until `stop` contains `true` or its sender is dropped. Completes the events that it is
+    /// working on.
     pub async fn run(self, mut stop: watch::Receiver<bool>) {
         let (mut failures, mut cleaned_up) = (0_u32, None);
         loop {
@@ -192,9 +194,14 @@ impl<S: Outbox + Relationships, W: Writer> AuthzSync<S, W> {
         Ok(events.len())
     }
 
-    /// Applies events that only add relationships with a single write. Separate transactions would delay the requests
-    /// that write at the same time. Returns `false` if the graph rejects any of them; then none is applied.
-    async fn apply_together(&self, events: &[i64], relationships: Vec<Relationship>) -> Result<bool, SyncError> {
+    /// Applies events that only add relationships with a single write. Separate transactions would
+    /// delay the requests that write at the same time. Returns `false` if the graph rejects any of
+    /// them; then none is applied.
+    async fn apply_together(
+        &self,
+        events: &[i64],
+        relationships: Vec<Relationship>,
+    ) -> Result<bool, SyncError> {
         if !relationships.is_empty() {
             match self.writer.touch(relationships).await {
                 Ok(()) => {}
@@ -213,7 +220,8 @@ impl<S: Outbox + Relationships, W: Writer> AuthzSync<S, W> {
             Ok(()) => self.store.delivered(&[event.id]).await?,
             Err(DeliveryError::Invalid(reason)) => {
                 let failures = event.attempts.saturating_add(1);
-                let retry_after = (failures < self.options.attempts).then(|| self.options.retry_delay(failures));
+                let retry_after =
+                    (failures < self.options.attempts).then(|| self.options.retry_delay(failures));
                 let (id, name, aggregate) = (event.id, &event.name, &event.aggregate);
                 tracing::error!(id, %name, %aggregate, %reason, ?retry_after, "cannot apply an event");
                 self.store.refused(event.id, &reason, retry_after).await?;
@@ -240,7 +248,9 @@ impl<S: Outbox + Relationships, W: Writer> AuthzSync<S, W> {
                 Err(error) => Err(WriteError::Invalid(error.to_string())),
             };
             match purged {
-                Ok(()) => tracing::info!(%object, %id, "deleted relationships of an object that no longer exists"),
+                Ok(()) => {
+                    tracing::info!(%object, %id, "deleted relationships of an object that no longer exists")
+                }
                 Err(WriteError::Invalid(reason)) => {
                     tracing::error!(%object, %id, %reason, "cannot delete relationships of an object that no longer exists");
                 }

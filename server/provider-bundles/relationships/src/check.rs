@@ -1,7 +1,8 @@
 //! Decides whether a subject has a permission on an object.
 //!
-//! The search starts at the permission and follows the schema: through the expression of the permission, along arrows to
-//! other objects, and from a relation to the members of a related group. With
+//! The search starts at the permission and follows the schema: through the expression of the
+//! permission, along arrows to other objects, and from a relation to the members of a related
+//! group. With
 //!
 //! ```text
 //! definition folder {
@@ -11,12 +12,14 @@
 //! }
 //! ```
 //!
-//! a check of `view` on `folder:plans` looks at its owners, at the members of groups among them, and then at the parent.
+//! a check of `view` on `folder:plans` looks at its owners, at the members of groups among them,
+//! and then at the parent.
 //!
-//! Relationships can form cycles, so the search takes at most [`MAX_DEPTH`] steps, as SpiceDB does. A permission that only
-//! renames another one takes no step. A part of an expression that lies deeper is unknown, and the result is
-//! [`TooDeep`](Decision::TooDeep) only if it matters: one granted part still decides a union, and one denied part still
-//! decides an intersection. For `a - b`, only `a` can decide early.
+//! Relationships can form cycles, so the search takes at most [`MAX_DEPTH`] steps, as SpiceDB does.
+//! A permission that only renames another one takes no step. A part of an expression that lies
+//! deeper is unknown, and the result is [`TooDeep`](Decision::TooDeep) only if it matters: one
+//! granted part still decides a union, and one denied part still decides an intersection. For
+//! `a - b`, only `a` can decide early.
 
 use std::fmt;
 
@@ -45,7 +48,8 @@ pub enum Decision {
     Held,
     /// The subject does not have the permission.
     NotHeld,
-    /// Undecided after [`MAX_DEPTH`] steps. The relationships are nested too deeply, or form a cycle.
+    /// Undecided after [`MAX_DEPTH`] steps. The relationships are nested too deeply, or form a
+    /// cycle.
     TooDeep,
 }
 
@@ -70,7 +74,9 @@ impl fmt::Display for InvalidCheck {
     fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
         match self {
             Self::UnknownType(name) => write!(f, "the schema has no type `{name}`"),
-            Self::UnknownPermission(name) => write!(f, "the schema has no relation or permission `{name}`"),
+            Self::UnknownPermission(name) => {
+                write!(f, "the schema has no relation or permission `{name}`")
+            }
             Self::Wildcard => f.write_str("the subject of a check cannot be `*`"),
         }
     }
@@ -79,12 +85,17 @@ impl fmt::Display for InvalidCheck {
 impl std::error::Error for InvalidCheck {}
 
 /// Decides whether the subject has the permission, or is in the relation, on the object.
-pub fn check(graph: &Graph, subject: &Subject, object: &Object, permission: &str) -> Result<Decision, InvalidCheck> {
+pub fn check(
+    graph: &Graph,
+    subject: &Subject,
+    object: &Object,
+    permission: &str,
+) -> Result<Decision, InvalidCheck> {
     Search::new(graph, subject)?.decide(subject, object, permission)
 }
 
-/// Decides the same for several objects, and returns the decisions in their order. It is faster than single checks, since
-/// results are reused.
+/// Decides the same for several objects, and returns the decisions in their order. It is faster
+/// than single checks, since results are reused.
 pub fn check_bulk(
     graph: &Graph,
     subject: &Subject,
@@ -114,17 +125,32 @@ impl<'a> Search<'a> {
         }
         let schema = &**graph.schema();
         let definition = definition(schema, subject.object_type())?;
-        let relation =
-            subject.relation().map(|relation| member(schema, subject.object_type(), relation)).transpose()?;
+        let relation = subject
+            .relation()
+            .map(|relation| member(schema, subject.object_type(), relation))
+            .transpose()?;
         let object = graph.key(subject.object_type(), subject.id()).unwrap_or(UNKNOWN_SUBJECT);
         let wildcard = graph.wildcard(definition).map(|object| Entry { relation: None, object });
-        Ok(Self { graph, schema, subject: Entry { relation, object }, definition, wildcard, cache: Cache::default() })
+        Ok(Self {
+            graph,
+            schema,
+            subject: Entry { relation, object },
+            definition,
+            wildcard,
+            cache: Cache::default(),
+        })
     }
 
-    fn decide(&mut self, subject: &Subject, object: &Object, permission: &str) -> Result<Decision, InvalidCheck> {
+    fn decide(
+        &mut self,
+        subject: &Subject,
+        object: &Object,
+        permission: &str,
+    ) -> Result<Decision, InvalidCheck> {
         definition(self.schema, object.object_type())?;
         let permission = member(self.schema, object.object_type(), permission)?;
-        let is_subject = subject.object_type() == object.object_type() && subject.id() == object.id();
+        let is_subject =
+            subject.object_type() == object.object_type() && subject.id() == object.id();
         let unknown = if is_subject { UNKNOWN_SUBJECT } else { UNKNOWN_OBJECT };
         let key = self.graph.key(object.object_type(), object.id()).unwrap_or(unknown);
         Ok(self.member(key, permission, MAX_DEPTH))
@@ -135,8 +161,8 @@ impl<'a> Search<'a> {
         self.subject == Entry { relation: Some(member), object }
     }
 
-    /// Follows permissions that only rename another one. If the subject has the same type, one of the names in between
-    /// may be the subject itself, so each of them is visited.
+    /// Follows permissions that only rename another one. If the subject has the same type, one of
+    /// the names in between may be the subject itself, so each of them is visited.
     fn resolve_alias(&self, id: u32) -> Option<(u32, &'a Member)> {
         let found = self.schema.member(id)?;
         match found.alias.filter(|_| found.definition != self.definition) {
@@ -156,27 +182,37 @@ impl<'a> Search<'a> {
         }
         match &member.kind {
             MemberKind::Relation(_) => self.relation(object, id, depth),
-            MemberKind::Permission(expression) => {
-                self.cached(object, id, depth, |search| search.expression(object, expression, depth))
-            }
+            MemberKind::Permission(expression) => self
+                .cached(object, id, depth, |search| search.expression(object, expression, depth)),
         }
     }
 
-    /// Decides a relation: the subject is in it directly, through the wildcard, or through a userset.
+    /// Decides a relation: the subject is in it directly, through the wildcard, or through a
+    /// userset.
     fn relation(&mut self, object: Key, relation: u32, depth: u8) -> Decision {
         let Some(row) = self.graph.row(object, relation) else { return Decision::NotHeld };
-        if row.contains(self.subject) || self.wildcard.is_some_and(|wildcard| row.contains(wildcard)) {
+        if row.contains(self.subject)
+            || self.wildcard.is_some_and(|wildcard| row.contains(wildcard))
+        {
             return Decision::Held;
         }
         if row.usersets().next().is_none() {
             return Decision::NotHeld;
         }
         self.cached(object, relation, depth, |search| {
-            union(row.usersets().map(|(relation, object)| search.member(object, relation, depth - 1)))
+            union(
+                row.usersets().map(|(relation, object)| search.member(object, relation, depth - 1)),
+            )
         })
     }
 
-    fn cached(&mut self, object: Key, id: u32, depth: u8, decide: impl FnOnce(&mut Self) -> Decision) -> Decision {
+    fn cached(
+        &mut self,
+        object: Key,
+        id: u32,
+        depth: u8,
+        decide: impl FnOnce(&mut Self) -> Decision,
+    ) -> Decision {
         if let Some(decision) = self.cache.get(object, id, depth) {
             return decision;
         }
@@ -189,18 +225,29 @@ impl<'a> Search<'a> {
         match expression {
             Expression::Nil => Decision::NotHeld,
             Expression::Member(id) => self.step(object, *id, depth),
-            Expression::Arrow { relation, targets } => self.arrow(object, *relation, targets, depth),
-            Expression::Union(parts) => union(parts.iter().map(|part| self.expression(object, part, depth))),
+            Expression::Arrow { relation, targets } => {
+                self.arrow(object, *relation, targets, depth)
+            }
+            Expression::Union(parts) => {
+                union(parts.iter().map(|part| self.expression(object, part, depth)))
+            }
             Expression::Intersection(parts) => {
                 intersection(parts.iter().map(|part| self.expression(object, part, depth)))
             }
-            Expression::Exclusion(parts) => exclusion(parts.iter().map(|part| self.expression(object, part, depth))),
+            Expression::Exclusion(parts) => {
+                exclusion(parts.iter().map(|part| self.expression(object, part, depth)))
+            }
         }
     }
 
-    /// Takes one step. SpiceDB compares with the subject before it counts the step, so this does too.
+    /// Takes one step. SpiceDB compares with the subject before it counts the step, so this does
+    /// too.
     fn step(&mut self, object: Key, id: u32, depth: u8) -> Decision {
-        if self.is_subject(object, id) { Decision::Held } else { self.member(object, id, depth - 1) }
+        if self.is_subject(object, id) {
+            Decision::Held
+        } else {
+            self.member(object, id, depth - 1)
+        }
     }
 
     fn arrow(&mut self, object: Key, relation: u32, targets: &[(u32, u32)], depth: u8) -> Decision {

@@ -1,5 +1,5 @@
-//! The traits that a service is written against. The graph in this process implements them, and a client of a SpiceDB
-//! server can too.
+//! The traits that a service is written against. The graph in this process implements them, and a
+//! client of a SpiceDB server can too.
 
 use std::fmt;
 use std::future::Future;
@@ -26,16 +26,24 @@ pub trait Checker: Send + Sync + 'static {
     ) -> impl Future<Output = Result<Vec<Decision>, CheckError>> + Send;
 }
 
-/// Adds and deletes relationships. Each call takes effect completely or not at all, and can be repeated.
+/// Adds and deletes relationships. Each call takes effect completely or not at all, and can be
+/// repeated.
 pub trait Writer: Send + Sync + 'static {
     /// Adds relationships. Those that exist already stay as they are.
-    fn touch(&self, relationships: Vec<Relationship>) -> impl Future<Output = Result<(), WriteError>> + Send;
+    fn touch(
+        &self,
+        relationships: Vec<Relationship>,
+    ) -> impl Future<Output = Result<(), WriteError>> + Send;
 
     /// Deletes relationships. Those that do not exist are ignored.
-    fn delete(&self, relationships: Vec<Relationship>) -> impl Future<Output = Result<(), WriteError>> + Send;
+    fn delete(
+        &self,
+        relationships: Vec<Relationship>,
+    ) -> impl Future<Output = Result<(), WriteError>> + Send;
 
     /// Deletes all relationships of an object. Relationships in which it is the subject are kept.
-    fn delete_object(&self, object: &Object) -> impl Future<Output = Result<(), WriteError>> + Send;
+    fn delete_object(&self, object: &Object)
+    -> impl Future<Output = Result<(), WriteError>> + Send;
 }
 
 /// Why a check has no decision.
@@ -49,7 +57,9 @@ pub enum CheckError {
 impl fmt::Display for CheckError {
     fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
         match self {
-            Self::Unavailable(reason) => write!(f, "the relationship checker is unavailable: {reason}"),
+            Self::Unavailable(reason) => {
+                write!(f, "the relationship checker is unavailable: {reason}")
+            }
             Self::Invalid(_) => f.write_str("the check does not fit the authorization schema"),
         }
     }
@@ -73,7 +83,8 @@ impl From<InvalidCheck> for CheckError {
 /// Why relationships were not written.
 #[derive(Debug, Clone, PartialEq, Eq)]
 pub enum WriteError {
-    /// A failure that may be temporary, for this reason. It is unknown whether the write took effect, so repeat it.
+    /// A failure that may be temporary, for this reason. It is unknown whether the write took
+    /// effect, so repeat it.
     Unavailable(String),
     /// The relationships do not fit the schema. Repeating the write is useless.
     Invalid(String),

@@ -10,13 +10,13 @@
 //!   folder:plans#viewer@group:board#member
 //! ```
 //!
-//! `relationships` contains one relationship per line. Blank lines, and lines that begin with `//`, are ignored.
-//! `schema`, or the file that `schemaFile` names, is optional and must be equivalent to the schema of the graph.
-//! `assertions`, `validation` and `checkWatches`, which SpiceDB's tools use to test a schema, are ignored. Other keys are
-//! rejected.
+//! `relationships` contains one relationship per line. Blank lines, and lines that begin with `//`,
+//! are ignored. `schema`, or the file that `schemaFile` names, is optional and must be equivalent
+//! to the schema of the graph. `assertions`, `validation` and `checkWatches`, which SpiceDB's tools
+//! use to test a schema, are ignored. Other keys are rejected.
 //!
-//! A file can also consist of the lines alone. Each line can have the form that `zed relationship read` prints:
-//! `folder:plans owner user:ada`.
+//! A file can also consist of the lines alone. Each line can have the form that
+//! `zed relationship read` prints: `folder:plans owner user:ada`.
 
 use std::collections::HashSet;
 use std::fmt;
@@ -29,7 +29,8 @@ mod sections;
 
 use sections::Section;
 
-/// Parses a document and returns its relationships in order. If anything is wrong, returns all errors instead.
+/// Parses a document and returns its relationships in order. If anything is wrong, returns all
+/// errors instead.
 ///
 /// Use [`parse_lines`] for documents with a `schemaFile`.
 pub fn parse(text: &str, schema: &Schema) -> Result<Vec<Relationship>, DocumentError> {
@@ -37,15 +38,22 @@ pub fn parse(text: &str, schema: &Schema) -> Result<Vec<Relationship>, DocumentE
     Ok(lines.into_iter().map(|line| line.relationship).collect())
 }
 
-/// Like [`parse`], with line numbers. `read_file` returns the text of the file that `schemaFile` names, or the reason
-/// why it cannot be read.
+/// Like [`parse`], with line numbers. `read_file` returns the text of the file that `schemaFile`
+/// names, or the reason why it cannot be read.
 pub fn parse_lines(
     text: &str,
     schema: &Schema,
     read_file: &dyn Fn(&str) -> Result<String, String>,
 ) -> Result<Vec<Line>, DocumentError> {
-    let sections = sections::read_sections(text).map_err(|fault| DocumentError { errors: vec![fault] })?;
-    let mut parser = DocumentParser { schema, read_file, lines: Vec::new(), seen: HashSet::new(), errors: Vec::new() };
+    let sections =
+        sections::read_sections(text).map_err(|fault| DocumentError { errors: vec![fault] })?;
+    let mut parser = DocumentParser {
+        schema,
+        read_file,
+        lines: Vec::new(),
+        seen: HashSet::new(),
+        errors: Vec::new(),
+    };
     for section in &sections {
         parser.section(section);
     }
@@ -90,27 +98,40 @@ impl DocumentParser<'_> {
     fn section(&mut self, section: &Section) {
         match (&*section.name, &section.text) {
             ("relationships", Some(text)) => {
-                text.lines().zip(&section.numbers).for_each(|(line, number)| self.line(line.trim(), *number));
+                text.lines()
+                    .zip(&section.numbers)
+                    .for_each(|(line, number)| self.line(line.trim(), *number));
             }
             ("schema", Some(text)) => {
                 if let Err(LineError { line, message }) = self.compare_schema(text) {
-                    self.error(section.numbers.get(line - 1).copied().unwrap_or(section.line), message);
+                    self.error(
+                        section.numbers.get(line - 1).copied().unwrap_or(section.line),
+                        message,
+                    );
                 }
             }
             ("relationships" | "schema", None) => {
-                let message = format!("write the lines of `{}` as a block: `{}: |-`", section.name, section.name);
+                let message = format!(
+                    "write the lines of `{}` as a block: `{}: |-`",
+                    section.name, section.name
+                );
                 self.error(section.line, message);
             }
             ("schemaFile", Some(path)) => self.check_schema_file(path.trim(), section.line),
-            ("schemaFile", None) => self.error(section.line, "`schemaFile` must be the path of a file".to_owned()),
+            ("schemaFile", None) => {
+                self.error(section.line, "`schemaFile` must be the path of a file".to_owned())
+            }
             ("assertions" | "validation" | "checkWatches", _) => {}
-            (other, _) => self.error(section.line, format!("unknown key `{}`", other.escape_debug())),
+            (other, _) => {
+                self.error(section.line, format!("unknown key `{}`", other.escape_debug()))
+            }
         }
     }
 
     fn check_schema_file(&mut self, path: &str, line: usize) {
         let compared = (self.read_file)(path).and_then(|text| {
-            self.compare_schema(text.trim_start_matches('\u{feff}')).map_err(|error| error.to_string())
+            self.compare_schema(text.trim_start_matches('\u{feff}'))
+                .map_err(|error| error.to_string())
         });
         if let Err(reason) = compared {
             self.error(line, format!("`{}`: {reason}", path.escape_debug()));
@@ -121,7 +142,10 @@ impl DocumentParser<'_> {
     fn compare_schema(&self, text: &str) -> Result<(), LineError> {
         match Schema::parse(text) {
             Ok(schema) if schema == *self.schema => Ok(()),
-            Ok(_) => Err(LineError { line: 1, message: "this schema differs from the one of the server".to_owned() }),
+            Ok(_) => Err(LineError {
+                line: 1,
+                message: "this schema differs from the one of the server".to_owned(),
+            }),
             Err(error) => Err(LineError { line: error.line, message: error.message }),
         }
     }
@@ -148,7 +172,9 @@ impl DocumentParser<'_> {
 /// Parses `object#relation@subject` or `object relation subject`.
 fn parse_relationship(line: &str) -> Result<Relationship, SyntaxError> {
     match line.split_whitespace().collect::<Vec<_>>()[..] {
-        [object, relation, subject] if !object.contains('#') => format!("{object}#{relation}@{subject}").parse(),
+        [object, relation, subject] if !object.contains('#') => {
+            format!("{object}#{relation}@{subject}").parse()
+        }
         _ => line.parse(),
     }
 }

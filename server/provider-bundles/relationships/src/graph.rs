@@ -15,8 +15,8 @@ pub(crate) use row::{Entry, Row};
 
 /// The relationships of one schema.
 ///
-/// Each name is stored once, and a relationship takes some tens of bytes. To check and write from several tasks, wrap
-/// the graph in a [`SharedGraph`](crate::SharedGraph).
+/// Each name is stored once, and a relationship takes some tens of bytes. To check and write from
+/// several tasks, wrap the graph in a [`SharedGraph`](crate::SharedGraph).
 #[derive(Debug, Clone)]
 pub struct Graph {
     schema: Arc<Schema>,
@@ -69,8 +69,12 @@ impl Graph {
     /// Deletes a relationship, and returns whether it existed.
     pub fn delete(&mut self, relationship: &Relationship) -> bool {
         let object = relationship.object();
-        let Ok(relation) = self.schema.relation_of(object, relationship.relation()) else { return false };
-        let Some((key, entry)) = self.find(relation, object, relationship.subject()) else { return false };
+        let Ok(relation) = self.schema.relation_of(object, relationship.relation()) else {
+            return false;
+        };
+        let Some((key, entry)) = self.find(relation, object, relationship.subject()) else {
+            return false;
+        };
         self.objects.remove(key, relation, entry);
         self.objects.remove_reference(key);
         self.objects.remove_reference(entry.object);
@@ -78,8 +82,8 @@ impl Graph {
         true
     }
 
-    /// Deletes all relationships of an object, and returns their number. Relationships in which it is the subject are
-    /// kept.
+    /// Deletes all relationships of an object, and returns their number. Relationships in which it
+    /// is the subject are kept.
     pub fn delete_object(&mut self, object: &Object) -> usize {
         let Some(key) = self.key(object.object_type(), object.id()) else { return 0 };
         let mut removed = 0;
@@ -104,7 +108,8 @@ impl Graph {
     /// All relationships, sorted by object, relation and subject.
     #[must_use]
     pub fn relationships(&self) -> Vec<Relationship> {
-        let mut all: Vec<Relationship> = self.objects.keys().flat_map(|key| self.relationships_of(key)).collect();
+        let mut all: Vec<Relationship> =
+            self.objects.keys().flat_map(|key| self.relationships_of(key)).collect();
         all.sort_unstable();
         all
     }
@@ -117,7 +122,12 @@ impl Graph {
     }
 
     /// Converts a stored relationship back. Only valid ones are stored, so `None` does not occur.
-    pub(crate) fn to_relationship(&self, object: Key, relation: u32, entry: Entry) -> Option<Relationship> {
+    pub(crate) fn to_relationship(
+        &self,
+        object: Key,
+        relation: u32,
+        entry: Entry,
+    ) -> Option<Relationship> {
         let relation = &self.schema.member(relation)?.name;
         Relationship::new(self.object(object)?, relation, self.subject(entry)?).ok()
     }
@@ -147,7 +157,9 @@ impl Graph {
     }
 
     fn relation_of(&self, subject: &Subject) -> Option<u32> {
-        subject.relation().and_then(|relation| self.schema.member_of(subject.object_type(), relation))
+        subject
+            .relation()
+            .and_then(|relation| self.schema.member_of(subject.object_type(), relation))
     }
 
     /// The key of an object, with a new reference to it.

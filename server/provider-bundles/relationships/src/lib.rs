@@ -1,8 +1,10 @@
-//! Authorization by relationships, in memory: schemas in SpiceDB's language, a graph of relationships, and checks.
+//! Authorization by relationships, in memory: schemas in SpiceDB's language, a graph of
+//! relationships, and checks.
 //!
-//! A *relationship* states that a subject is in a relation to an object: `folder:plans#owner@user:ada`. A *schema*
-//! defines which relations exist and which *permissions* follow from them. A *check* decides whether a subject has a
-//! permission, and gives the same result as SpiceDB for the same schema and relationships.
+//! A *relationship* states that a subject is in a relation to an object:
+//! `folder:plans#owner@user:ada`. A *schema* defines which relations exist and which *permissions*
+//! follow from them. A *check* decides whether a subject has a permission, and gives the same
+//! result as SpiceDB for the same schema and relationships.
 //!
 //! ```
 //! use std::sync::Arc;
@@ -24,11 +26,13 @@
 //! # Ok::<(), Box<dyn std::error::Error>>(())
 //! ```
 //!
-//! Services depend on the traits [`Checker`] and [`Writer`], which [`SharedGraph`] implements. A client of a SpiceDB server
-//! can take its place without a change to the service. This crate does no I/O: whoever keeps relationships in a database
-//! writes them there first, and then to the graph.
+//! Services depend on the traits [`Checker`] and [`Writer`], which [`SharedGraph`] implements. A
+//! client of a SpiceDB server can take its place without a change to the service. This crate does
+//! no I/O: whoever keeps relationships in a database writes them there first, and then to the
+//! graph.
 //!
-//! Caveats, expiring relationships and schema features behind `use` are not supported, and rejected with an error.
+//! Caveats, expiring relationships and schema features behind `use` are not supported, and rejected
+//! with an error.
 
 mod check;
 mod checker;

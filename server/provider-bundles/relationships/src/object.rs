@@ -54,8 +54,9 @@ impl FromStr for Object {
     }
 }
 
-/// A subject is one of three things: a single object (`user:ada`), a userset, which means everyone in a relation to an
-/// object (`group:board#member`), or a wildcard, which means every object of a type (`user:*`).
+/// A subject is one of three things: a single object (`user:ada`), a userset, which means everyone
+/// in a relation to an object (`group:board#member`), or a wildcard, which means every object of a
+/// type (`user:*`).
 #[derive(Debug, Clone, PartialEq, Eq, Hash, PartialOrd, Ord)]
 pub struct Subject {
     object_type: Box<str>,
@@ -125,7 +126,8 @@ impl FromStr for Subject {
     type Err = SyntaxError;
 
     fn from_str(text: &str) -> Result<Self, SyntaxError> {
-        let (object, relation) = text.split_once('#').map_or((text, None), |(object, name)| (object, Some(name)));
+        let (object, relation) =
+            text.split_once('#').map_or((text, None), |(object, name)| (object, Some(name)));
         // SpiceDB also writes a single object as `user:ada#...`.
         let relation = relation.filter(|relation| *relation != "...");
         match (object.split_once(':'), relation) {

@@ -88,14 +88,17 @@ pub enum SyntaxError {
 impl fmt::Display for SyntaxError {
     fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
         match self {
-            Self::Shape => f.write_str("expected `type:id#relation@type:id` or `type:id#relation@type:id#relation`"),
+            Self::Shape => f.write_str(
+                "expected `type:id#relation@type:id` or `type:id#relation@type:id#relation`",
+            ),
             Self::Caveat => f.write_str("caveats and expirations are not supported"),
             Self::WildcardRelation => f.write_str("`*` cannot be combined with a relation"),
             Self::Type(text) => write!(f, "`{}` is not a valid object type", shorten(text)),
             Self::Id(text) => {
                 write!(
                     f,
-                    "`{}` is not a valid id; use 1 to 1024 characters of `a-z`, `A-Z`, `0-9` and `/_|-=+`",
+                    "`{}` is not a valid id; use 1 to 1024 characters of `a-z`, `A-Z`, `0-9` and \
+                     `/_|-=+`",
                     shorten(text)
                 )
             }
@@ -126,9 +129,11 @@ mod tests {
 
     #[test]
     fn relationships_are_printed_as_they_are_parsed() {
-        for text in
-            ["folder:a#viewer@user:b", "acme/folder:a|b=#viewer@acme/group:b/c#member", "folder:a#viewer@user:*"]
-        {
+        for text in [
+            "folder:a#viewer@user:b",
+            "acme/folder:a|b=#viewer@acme/group:b/c#member",
+            "folder:a#viewer@user:*",
+        ] {
             assert_eq!(parse(text).as_deref(), Ok(text));
         }
         assert_eq!(parse("folder:a#viewer@user:b#...").as_deref(), Ok("folder:a#viewer@user:b"));

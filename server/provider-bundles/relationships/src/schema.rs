@@ -18,8 +18,8 @@ pub use shared::ConflictingDefinition;
 
 /// A valid schema.
 ///
-/// Two schemas are equal if they have the same meaning. Formatting, comments, and the order of definitions do not
-/// matter.
+/// Two schemas are equal if they have the same meaning. Formatting, comments, and the order of
+/// definitions do not matter.
 #[derive(Debug, Clone)]
 pub struct Schema {
     definitions: Vec<Definition>,
@@ -78,9 +78,10 @@ pub(crate) enum Expression {
 }
 
 impl Schema {
-    /// Parses SpiceDB's schema language: definitions with relations and permissions, where permissions combine `+`,
-    /// `&`, `-`, parentheses, arrows and `nil`. Other features, such as caveats, are rejected with an error that names
-    /// them. Parentheses may be nested eight levels deep.
+    /// Parses SpiceDB's schema language: definitions with relations and permissions, where
+    /// permissions combine `+`, `&`, `-`, parentheses, arrows and `nil`. Other features, such as
+    /// caveats, are rejected with an error that names them. Parentheses may be nested eight levels
+    /// deep.
     pub fn parse(text: &str) -> Result<Self, SchemaError> {
         resolve::resolve(text, parse::parse(text)?)
     }
@@ -92,7 +93,11 @@ impl Schema {
         match self.member(relation).map(|member| &member.kind) {
             Some(MemberKind::Relation(all)) if all.contains(&taken) => Ok(()),
             _ => Err(InvalidRelationship::SubjectNotAllowed {
-                relation: format!("{}#{}", relationship.object().object_type(), relationship.relation()),
+                relation: format!(
+                    "{}#{}",
+                    relationship.object().object_type(),
+                    relationship.relation()
+                ),
                 subject: subject_kind(relationship.subject()),
             }),
         }
@@ -110,10 +115,13 @@ impl Schema {
         of_it.map(|member| &*member.name)
     }
 
-    /// The subjects that a relation allows, such as `user`, `user:*` or `group#member`. Empty for a permission.
+    /// The subjects that a relation allows, such as `user`, `user:*` or `group#member`. Empty for a
+    /// permission.
     pub fn subjects(&self, object_type: &str, relation: &str) -> Vec<String> {
         let found = self.member_of(object_type, relation).and_then(|found| self.member(found));
-        let Some(MemberKind::Relation(taken)) = found.map(|member| &member.kind) else { return Vec::new() };
+        let Some(MemberKind::Relation(taken)) = found.map(|member| &member.kind) else {
+            return Vec::new();
+        };
         taken.iter().map(|taken| self.allowed_subject_name(*taken)).collect()
     }
 
@@ -150,11 +158,17 @@ impl Schema {
     /// Formats a relation or permission as `type#name`.
     pub(crate) fn member_name(&self, member: u32) -> String {
         let found = self.member(member);
-        found.map_or_else(String::new, |member| format!("{}#{}", self.type_name(member.definition), member.name))
+        found.map_or_else(String::new, |member| {
+            format!("{}#{}", self.type_name(member.definition), member.name)
+        })
     }
 
     /// Finds a relation of an object's type.
-    pub(crate) fn relation_of(&self, object: &Object, relation: &str) -> Result<u32, InvalidRelationship> {
+    pub(crate) fn relation_of(
+        &self,
+        object: &Object,
+        relation: &str,
+    ) -> Result<u32, InvalidRelationship> {
         self.known_type(object.object_type())?;
         let name = || format!("{}#{relation}", object.object_type());
         let member = self
@@ -167,7 +181,8 @@ impl Schema {
     }
 
     fn known_type(&self, object_type: &str) -> Result<u32, InvalidRelationship> {
-        self.definition(object_type).ok_or_else(|| InvalidRelationship::UnknownType(object_type.to_owned()))
+        self.definition(object_type)
+            .ok_or_else(|| InvalidRelationship::UnknownType(object_type.to_owned()))
     }
 
     fn allowed_subject(&self, subject: &Subject) -> Result<AllowedSubject, InvalidRelationship> {
@@ -180,7 +195,9 @@ impl Schema {
             });
         };
         let found = self.member_of(subject.object_type(), relation);
-        found.map(AllowedSubject::Userset).ok_or_else(|| InvalidRelationship::UnknownRelation(subject_kind(subject)))
+        found
+            .map(AllowedSubject::Userset)
+            .ok_or_else(|| InvalidRelationship::UnknownRelation(subject_kind(subject)))
     }
 }
 
@@ -250,7 +267,8 @@ pub enum InvalidRelationship {
     UnknownType(String),
     /// The type has no relation of this name, given as `type#relation`.
     UnknownRelation(String),
-    /// The name, given as `type#name`, is a permission. Permissions follow from relations and cannot be written.
+    /// The name, given as `type#name`, is a permission. Permissions follow from relations and
+    /// cannot be written.
     IsPermission(String),
     /// The relation does not allow such a subject.
     SubjectNotAllowed {
@@ -268,8 +286,12 @@ impl fmt::Display for InvalidRelationship {
         match self {
             Self::UnknownType(name) => write!(f, "the schema has no type `{name}`"),
             Self::UnknownRelation(name) => write!(f, "the schema has no relation `{name}`"),
-            Self::IsPermission(name) => write!(f, "`{name}` is a permission, and only relations can be written"),
-            Self::SubjectNotAllowed { relation, subject } => write!(f, "`{relation}` does not allow `{subject}`"),
+            Self::IsPermission(name) => {
+                write!(f, "`{name}` is a permission, and only relations can be written")
+            }
+            Self::SubjectNotAllowed { relation, subject } => {
+                write!(f, "`{relation}` does not allow `{subject}`")
+            }
             Self::TooManyObjects => f.write_str("there are too many objects"),
         }
     }

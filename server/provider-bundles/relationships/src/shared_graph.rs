@@ -36,7 +36,8 @@ impl SharedGraph {
         self.graph.write().unwrap_or_else(PoisonError::into_inner)
     }
 
-    /// Checks all relationships against the schema before any is written, so that a write is all or nothing.
+    /// Checks all relationships against the schema before any is written, so that a write is all or
+    /// nothing.
     pub fn validate(&self, relationships: &[Relationship]) -> Result<(), WriteError> {
         relationships.iter().try_for_each(|relationship| {
             let valid = self.schema.validate(relationship);
@@ -46,7 +47,12 @@ impl SharedGraph {
 }
 
 impl Checker for SharedGraph {
-    async fn check(&self, subject: &Subject, object: &Object, permission: &str) -> Result<Decision, CheckError> {
+    async fn check(
+        &self,
+        subject: &Subject,
+        object: &Object,
+        permission: &str,
+    ) -> Result<Decision, CheckError> {
         Ok(check::check(&self.read(), subject, object, permission)?)
     }
 
@@ -65,7 +71,9 @@ impl Writer for SharedGraph {
         self.validate(&relationships)?;
         let mut graph = self.write();
         for relationship in &relationships {
-            graph.touch(relationship).map_err(|invalid| WriteError::Invalid(invalid.to_string()))?;
+            graph
+                .touch(relationship)
+                .map_err(|invalid| WriteError::Invalid(invalid.to_string()))?;
         }
         Ok(())
     }
@@ -96,12 +104,17 @@ mod tests {
     #[tokio::test]
     async fn checks_see_writes_at_once() {
         let graph = graph();
-        let (ada, plans) =
-            (Subject::new("user", "ada").expect("valid"), Object::new("folder", "plans").expect("valid"));
+        let (ada, plans) = (
+            Subject::new("user", "ada").expect("valid"),
+            Object::new("folder", "plans").expect("valid"),
+        );
         let owns: Relationship = "folder:plans#own@user:ada".parse().expect("valid");
         assert_eq!(graph.touch(vec![owns.clone()]).await, Ok(()));
         assert_eq!(graph.clone().check(&ada, &plans, "all").await, Ok(Decision::Held));
-        assert_eq!(graph.check_bulk(&ada, std::slice::from_ref(&plans), "own").await, Ok(vec![Decision::Held]));
+        assert_eq!(
+            graph.check_bulk(&ada, std::slice::from_ref(&plans), "own").await,
+            Ok(vec![Decision::Held])
+        );
         assert_eq!(graph.delete_object(&plans).await, Ok(()));
         assert_eq!(graph.check(&ada, &plans, "all").await, Ok(Decision::NotHeld));
         assert!(matches!(graph.check(&ada, &plans, "fly").await, Err(CheckError::Invalid(_))));
@@ -111,9 +124,11 @@ mod tests {
     #[tokio::test]
     async fn one_invalid_relationship_rejects_the_whole_write() {
         let graph = graph();
-        let all = ["folder:plans#own@user:ada", "folder:plans#all@user:ada"].map(|text| text.parse().expect("valid"));
-        let error =
-            "`folder:plans#all@user:ada`: `folder#all` is a permission, and only relations can be written".to_owned();
+        let all = ["folder:plans#own@user:ada", "folder:plans#all@user:ada"]
+            .map(|text| text.parse().expect("valid"));
+        let error = "`folder:plans#all@user:ada`: `folder#all` is a permission, and only \
+                     relations can be written"
+            .to_owned();
         assert_eq!(graph.touch(all.to_vec()).await, Err(WriteError::Invalid(error)));
         assert!(graph.read().is_empty());
     }

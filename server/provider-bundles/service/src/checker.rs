@@ -3,7 +3,9 @@
 use crate::metrics::ServiceMetrics;
 use crate::server_lock::LockStatus;
 use counterpart_provider_bundles::{Explainer, LiveGraph};
-use counterpart_relationships::{CheckError, Checker, Decision, Object, Relationship, Subject, WriteError, Writer};
+use counterpart_relationships::{
+    CheckError, Checker, Decision, Object, Relationship, Subject, WriteError, Writer,
+};
 use counterpart_spicedb::SpiceDb;
 use counterpart_store::Database;
 use prometheus_client::registry::Registry;
@@ -48,7 +50,8 @@ impl Writer for AnyChecker {
     }
 }
 
-/// Records the duration of each check. Without the lock of the server all checks fail, so no operation is served.
+/// Records the duration of each check. Without the lock of the server all checks fail, so no
+/// operation is served.
 #[derive(Debug)]
 pub(crate) struct MeasuredChecker {
     pub(crate) checker: AnyChecker,
@@ -58,7 +61,8 @@ pub(crate) struct MeasuredChecker {
 
 impl MeasuredChecker {
     fn require_lock(&self) -> Result<(), CheckError> {
-        let outages = self.lock.require().map_err(|reason| CheckError::Unavailable(reason.to_owned()))?;
+        let outages =
+            self.lock.require().map_err(|reason| CheckError::Unavailable(reason.to_owned()))?;
         if let AnyChecker::Embedded(graph) = &self.checker {
             graph.note_outages(outages);
         }
@@ -67,10 +71,16 @@ impl MeasuredChecker {
 }
 
 impl Checker for MeasuredChecker {
-    async fn check(&self, subject: &Subject, object: &Object, permission: &str) -> Result<Decision, CheckError> {
+    async fn check(
+        &self,
+        subject: &Subject,
+        object: &Object,
+        permission: &str,
+    ) -> Result<Decision, CheckError> {
         self.require_lock()?;
         let since = Instant::now();
-        let decision = either!(&self.checker, checker => checker.check(subject, object, permission).await);
+        let decision =
+            either!(&self.checker, checker => checker.check(subject, object, permission).await);
         self.metrics.observe_check(since.elapsed());
         decision
     }
@@ -94,7 +104,11 @@ impl Explainer for MeasuredChecker {
         either!(&self.checker, checker => checker.explain(object, permission))
     }
 
-    async fn look_up_grants(&self, object: &Object, permission: &str) -> Result<Vec<String>, CheckError> {
+    async fn look_up_grants(
+        &self,
+        object: &Object,
+        permission: &str,
+    ) -> Result<Vec<String>, CheckError> {
         either!(&self.checker, checker => checker.look_up_grants(object, permission).await)
     }
 }

@@ -1,9 +1,10 @@
 //! The provider-bundle service as a process.
 //!
-//! [`start`] composes the service: database, relationships and keys from [`Settings`], the handlers of the contract, and
-//! the HTTP server that all systems share (`counterpart-process`). The command `counterpart-server serve` calls it, and
-//! tests call it to run a server within their own process. Nothing here depends on individual operations.
-//! [`start_with_options`] also takes the [`Options`] for PostgreSQL and SpiceDB.
+//! [`start`] composes the service: database, relationships and keys from [`Settings`], the handlers
+//! of the contract, and the HTTP server that all systems share (`counterpart-process`). The command
+//! `counterpart-server serve` calls it, and tests call it to run a server within their own process.
+//! Nothing here depends on individual operations. [`start_with_options`] also takes the [`Options`]
+//! for PostgreSQL and SpiceDB.
 //!
 //! ```no_run
 //! # async fn example(settings: counterpart_server::Settings) -> Result<(), counterpart_process::Failure> {

@@ -38,15 +38,33 @@ impl ServiceMetrics {
     pub(crate) fn register(&self, registry: &mut Registry) {
         let help = "Duration of authorization checks; checking the rows of a list counts as one";
         registry.register("counterpart_authz_check_duration_seconds", help, self.checks.clone());
-        let help = "Age of the oldest event in the outbox that is not delivered; NaN if the database does not respond";
+        let help = "Age of the oldest event in the outbox that is not delivered; NaN if the \
+                    database does not respond";
         registry.register("counterpart_outbox_lag_seconds", help, self.lag.clone());
-        registry.register("counterpart_outbox_pending", "Events waiting for delivery", self.pending.clone());
-        registry.register("counterpart_outbox_dead", "Events given up after too many failures", self.dead.clone());
+        registry.register(
+            "counterpart_outbox_pending",
+            "Events waiting for delivery",
+            self.pending.clone(),
+        );
+        registry.register(
+            "counterpart_outbox_dead",
+            "Events given up after too many failures",
+            self.dead.clone(),
+        );
         let help = "Rows of the audit log that are stored, but not yet part of its hash chain";
         registry.register("counterpart_audit_unsealed_rows", help, self.unsealed.clone());
-        registry.register("counterpart_database_round_trips", "Round trips to PostgreSQL", self.round_trips.clone());
-        let help = "The part of the round trips to PostgreSQL that is for the outbox, relationships, the hash chain and probes";
-        registry.register("counterpart_database_background_round_trips", help, self.background_round_trips.clone());
+        registry.register(
+            "counterpart_database_round_trips",
+            "Round trips to PostgreSQL",
+            self.round_trips.clone(),
+        );
+        let help = "The part of the round trips to PostgreSQL that is for the outbox, \
+                    relationships, the hash chain and probes";
+        registry.register(
+            "counterpart_database_background_round_trips",
+            help,
+            self.background_round_trips.clone(),
+        );
     }
 
     pub(crate) fn observe_check(&self, duration: Duration) {
@@ -55,7 +73,9 @@ impl ServiceMetrics {
 
     pub(crate) fn set_round_trips(&self, store: &Database) {
         self.round_trips.inner().fetch_max(store.round_trips(), Ordering::Relaxed);
-        self.background_round_trips.inner().fetch_max(store.background_round_trips(), Ordering::Relaxed);
+        self.background_round_trips
+            .inner()
+            .fetch_max(store.background_round_trips(), Ordering::Relaxed);
     }
 
     pub(crate) fn set_unsealed_rows(&self, rows: u64) {
@@ -83,7 +103,11 @@ mod tests {
         let own = ServiceMetrics::new();
         let metrics = Metrics::new(|registry| own.register(registry));
         own.observe_check(Duration::from_micros(10));
-        own.set_outbox_lag(Some(counterpart_store::Lag { pending: 2, dead: 1, oldest: Duration::from_millis(1500) }));
+        own.set_outbox_lag(Some(counterpart_store::Lag {
+            pending: 2,
+            dead: 1,
+            oldest: Duration::from_millis(1500),
+        }));
         let text = metrics.render();
         for line in [
             "counterpart_authz_check_duration_seconds_count 1",

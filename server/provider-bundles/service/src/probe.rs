@@ -30,10 +30,14 @@ impl EngineProbe {
                     .map_err(|failure| not_ready(failure.reason, &failure.error));
             }
         };
-        let read = timeout(TIMEOUT, self.store.probe()).await.map_err(|_| "the database does not respond")?;
+        let read = timeout(TIMEOUT, self.store.probe())
+            .await
+            .map_err(|_| "the database does not respond")?;
         read.map_err(|error| not_ready("the database cannot be read", &error))?;
         // Even reads need the write lock, for their audit row.
-        let begun = timeout(TIMEOUT, sqlite.begin()).await.map_err(|_| "the database is locked by a long write")?;
+        let begun = timeout(TIMEOUT, sqlite.begin())
+            .await
+            .map_err(|_| "the database is locked by a long write")?;
         begun.map(drop).map_err(|error| not_ready("the database cannot be written", &error))
     }
 }
@@ -44,10 +48,14 @@ impl Probe for EngineProbe {
         self.lock.require()?;
         if let AnyChecker::SpiceDb(spicedb) = &self.checker {
             let probed = timeout(TIMEOUT, spicedb.probe()).await;
-            let probed = probed.map_err(|_| "SpiceDB does not respond, or relationships are being copied to it")?;
+            let probed = probed
+                .map_err(|_| "SpiceDB does not respond, or relationships are being copied to it")?;
             probed.map_err(|error| {
-                let reason =
-                    if error.is_behind() { counterpart_spicedb::Error::BEHIND } else { "SpiceDB cannot be used" };
+                let reason = if error.is_behind() {
+                    counterpart_spicedb::Error::BEHIND
+                } else {
+                    "SpiceDB cannot be used"
+                };
                 not_ready(reason, &error)
             })?;
         }
@@ -55,8 +63,10 @@ impl Probe for EngineProbe {
     }
 
     async fn update_metrics(&self) {
-        let (lag, unsealed) =
-            tokio::join!(timeout(TIMEOUT, self.store.lag()), timeout(TIMEOUT, self.store.unsealed_rows()));
+        let (lag, unsealed) = tokio::join!(
+            timeout(TIMEOUT, self.store.lag()),
+            timeout(TIMEOUT, self.store.unsealed_rows())
+        );
         self.metrics.set_outbox_lag(lag.ok().and_then(Result::ok));
         if let Ok(Ok(rows)) = unsealed {
             self.metrics.set_unsealed_rows(rows);

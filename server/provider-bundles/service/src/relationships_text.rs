@@ -28,12 +28,17 @@ pub(crate) struct Ineffective {
 
 impl RelationshipsText {
     pub(crate) fn read(path: &Path) -> Result<Self, Failure> {
-        Self::parse(path, &std::fs::read_to_string(path).map_err(|error| Failure::in_file(path, &error))?)
+        Self::parse(
+            path,
+            &std::fs::read_to_string(path).map_err(|error| Failure::in_file(path, &error))?,
+        )
     }
 
     pub(crate) fn parse(path: &Path, text: &str) -> Result<Self, Failure> {
         let folder = path.parent().unwrap_or(Path::new(""));
-        let read_file = |name: &str| std::fs::read_to_string(folder.join(name)).map_err(|error| error.to_string());
+        let read_file = |name: &str| {
+            std::fs::read_to_string(folder.join(name)).map_err(|error| error.to_string())
+        };
         let lines = document::parse_lines(text, &*schema()?, &read_file)
             .map_err(|error| Failure::in_file(path, &with_encoded_subjects(error, text)))?;
         let mut content = Self::default();
@@ -56,7 +61,10 @@ impl RelationshipsText {
 }
 
 /// Fails if there is any line, and names all of them.
-pub(crate) fn refuse<'a>(path: &Path, lines: impl IntoIterator<Item = &'a Ineffective>) -> Result<(), Failure> {
+pub(crate) fn refuse<'a>(
+    path: &Path,
+    lines: impl IntoIterator<Item = &'a Ineffective>,
+) -> Result<(), Failure> {
     let errors: Vec<_> = lines.into_iter().map(|line| line.error.clone()).collect();
     if errors.is_empty() { Ok(()) } else { Err(Failure::in_file(path, &DocumentError { errors })) }
 }
@@ -65,7 +73,9 @@ pub(crate) fn refuse<'a>(path: &Path, lines: impl IntoIterator<Item = &'a Ineffe
 fn with_encoded_subjects(mut error: DocumentError, text: &str) -> DocumentError {
     let lines: Vec<_> = text.lines().collect();
     for LineError { line, message } in &mut error.errors {
-        if let Some(subject) = lines.get(line.saturating_sub(1)).and_then(|line| encoded_subject(line)) {
+        if let Some(subject) =
+            lines.get(line.saturating_sub(1)).and_then(|line| encoded_subject(line))
+        {
             message.push_str(&format!("; write this subject as `{subject}`"));
         }
     }
@@ -76,7 +86,8 @@ fn encoded_subject(line: &str) -> Option<String> {
     line.match_indices(['@', ' ', '\t']).find_map(|(at, _)| {
         let (principal_type, subject) = line.get(at + 1..)?.trim_end().split_once(':')?;
         PrincipalType::from_name(principal_type)?;
-        let id = encode_subject(subject).filter(|id| id != subject && !subject.contains([' ', '*', '[']))?;
+        let id = encode_subject(subject)
+            .filter(|id| id != subject && !subject.contains([' ', '*', '[']))?;
         Some(format!("{principal_type}:{id}"))
     })
 }

@@ -1,7 +1,8 @@
-//! The lock in PostgreSQL that keeps a server with the embedded checker alone. Replicas on SpiceDB share it.
+//! The lock in PostgreSQL that keeps a server with the embedded checker alone. Replicas on SpiceDB
+//! share it.
 //!
-//! An outage releases the lock, and another server may take it. So a server stops serving when it loses the lock, and
-//! continues when it has it again.
+//! An outage releases the lock, and another server may take it. So a server stops serving when it
+//! loses the lock, and continues when it has it again.
 
 use counterpart_process::Failure;
 use counterpart_store::{Database, ServerLock, ServerRole, StoreError};
@@ -16,8 +17,8 @@ use tokio::time::{Instant, sleep};
 const PATIENCE: Duration = Duration::from_secs(3);
 const PAUSE: Duration = Duration::from_millis(250);
 
-const TAKEN: &str = "the database is in use by another server; several servers can only run together if all of them use \
-                     SpiceDB (COUNTERPART_SPICEDB_URL)";
+const TAKEN: &str = "the database is in use by another server; several servers can only run \
+                     together if all of them use SpiceDB (COUNTERPART_SPICEDB_URL)";
 
 /// Keeps the lock until it is released or dropped.
 #[derive(Debug)]
@@ -27,7 +28,8 @@ pub(crate) struct KeptLock {
     keeper: JoinHandle<()>,
 }
 
-/// Counts each loss and each return of the lock, so it is even while the server has the lock. Clones share it.
+/// Counts each loss and each return of the lock, so it is even while the server has the lock.
+/// Clones share it.
 #[derive(Debug, Clone, Default)]
 pub(crate) struct LockStatus(Arc<AtomicU64>);
 
@@ -35,7 +37,11 @@ impl LockStatus {
     /// Returns how often the lock was lost before, or fails if it is lost now.
     pub(crate) fn require(&self) -> Result<u64, &'static str> {
         let changes = self.0.load(Ordering::Relaxed);
-        if changes.is_multiple_of(2) { Ok(changes / 2) } else { Err("this server has lost its lock on the database") }
+        if changes.is_multiple_of(2) {
+            Ok(changes / 2)
+        } else {
+            Err("this server has lost its lock on the database")
+        }
     }
 
     fn toggle(&self) {

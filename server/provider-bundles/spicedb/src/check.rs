@@ -1,7 +1,8 @@
 //! Checks, and the explanations of denials.
 //!
-//! Each call also checks for the recorded marker, which SpiceDB does at the same revision. So no decision comes from
-//! relationships that another database has written, or from a SpiceDB that has just lost its data.
+//! Each call also checks for the recorded marker, which SpiceDB does at the same revision. So no
+//! decision comes from relationships that another database has written, or from a SpiceDB that has
+//! just lost its data.
 
 use std::collections::HashSet;
 
@@ -19,26 +20,36 @@ use crate::client::{Error, ErrorKind};
 use crate::copy::marker::{self, Marker};
 use crate::{SpiceDb, messages};
 
-/// Checks in one call. SpiceDB accepts 10,000, but repeats each in its response, which may have 4 MiB.
+/// Checks in one call. SpiceDB accepts 10,000, but repeats each in its response, which may have 4
+/// MiB.
 const BATCH: usize = 1000;
 /// An explanation lists no more relations than this.
 const EXPLAINED: u32 = 64;
 
 impl<R: RelationshipLog> SpiceDb<R> {
-    /// Succeeds if the database is not behind SpiceDB, and a check of each relation and permission gets a decision.
+    /// Succeeds if the database is not behind SpiceDB, and a check of each relation and permission
+    /// gets a decision.
     pub async fn probe(&self) -> Result<(), Error> {
         self.compare_markers(&self.log.log_state().await?.copy).await?;
-        self.client.within(self.client.timeout, Box::pin(self.decide(&self.sample_checks()))).await.map(drop)
+        self.client
+            .within(self.client.timeout, Box::pin(self.decide(&self.sample_checks())))
+            .await
+            .map(drop)
     }
 
     fn sample_checks(&self) -> Vec<api::Check> {
-        let object = |of: &str| Some(api::Object { object_type: of.to_owned(), id: "readiness-probe".to_owned() });
+        let object = |of: &str| {
+            Some(api::Object { object_type: of.to_owned(), id: "readiness-probe".to_owned() })
+        };
         let mut checks = Vec::new();
         for object_type in self.schema.object_types() {
             checks.extend(self.schema.members(object_type).map(|member| api::Check {
                 object: object(object_type),
                 permission: member.to_owned(),
-                subject: Some(api::Subject { object: object(marker::TYPE), relation: String::new() }),
+                subject: Some(api::Subject {
+                    object: object(marker::TYPE),
+                    relation: String::new(),
+                }),
             }));
         }
         checks
@@ -54,36 +65,50 @@ impl<R: RelationshipLog> SpiceDb<R> {
             let copy = self.required_copy().await?;
             match self.decide_with(&copy, checks).await {
                 Ok(Some(decisions)) => return Ok(decisions),
-                Err(error) if error.kind != ErrorKind::RefusedRevision || copy.token.is_empty() => return Err(error),
+                Err(error) if error.kind != ErrorKind::RefusedRevision || copy.token.is_empty() => {
+                    return Err(error);
+                }
                 Ok(None) | Err(_) => {}
             }
-            // Usually a replica has written since. If the newest revision has the marker, the token is at fault.
+            // Usually a replica has written since. If the newest revision has the marker, the token
+            // is at fault.
             if self.compare_markers(&copy).await? && !copy.token.is_empty() {
                 let without_token = CopyProgress { token: String::new(), ..copy.clone() };
                 if self.log.record_copy(&copy.marker, &without_token).await? {
-                    tracing::warn!("SpiceDB does not accept the consistency token; checking at its newest revision");
+                    tracing::warn!(
+                        "SpiceDB does not accept the consistency token; checking at its newest \
+                         revision"
+                    );
                 }
             }
         }
     }
 
     /// Returns `None` if SpiceDB has decided at a revision with another marker.
-    async fn decide_with(&self, copy: &CopyProgress, checks: &[api::Check]) -> Result<Option<Vec<Decision>>, Error> {
+    async fn decide_with(
+        &self,
+        copy: &CopyProgress,
+        checks: &[api::Check],
+    ) -> Result<Option<Vec<Decision>>, Error> {
         let freshness = messages::at_least(copy.token.clone());
         let mut decisions = Vec::with_capacity(checks.len());
         let mut batches: Vec<_> = checks.chunks(BATCH).rev().collect();
         while let Some(batch) = batches.pop() {
-            let mut request = api::CheckRequest { freshness: Some(freshness.clone()), checks: batch.to_vec() };
+            let mut request =
+                api::CheckRequest { freshness: Some(freshness.clone()), checks: batch.to_vec() };
             request.checks.push(Marker(copy.marker.clone()).check());
             let results = self.client.check(request).await?;
             if results.len() != batch.len() + 1 {
-                return Err(Error::new("SpiceDB returned another number of results than of checks"));
+                return Err(Error::new(
+                    "SpiceDB returned another number of results than of checks",
+                ));
             }
             let mut decided = results.into_iter().map(decision).collect::<Result<Vec<_>, _>>()?;
             if decided.pop() != Some(Decision::Held) {
                 return Ok(None);
             }
-            // If one check is too deep, SpiceDB reports that for its neighbours too, which would hide them.
+            // If one check is too deep, SpiceDB reports that for its neighbours too, which would
+            // hide them.
             if batch.len() > 1 && decided.contains(&Decision::TooDeep) {
                 let (first, second) = batch.split_at(batch.len() / 2);
                 batches.extend([second, first]);
@@ -100,16 +125,24 @@ impl<R: RelationshipLog> SpiceDb<R> {
         let (mut graph, mut read) = (self.empty_graph(), HashSet::new());
         for _ in 0..EXPLAINED {
             let followed = arrows(&graph, object, permission).unwrap_or_default();
-            let Some((source, relation)) = followed.into_iter().find(|arrow| read.insert(arrow.clone())) else { break };
+            let Some((source, relation)) =
+                followed.into_iter().find(|arrow| read.insert(arrow.clone()))
+            else {
+                break;
+            };
             let filter = api::Filter {
                 object_type: source.object_type().to_owned(),
                 object_id: source.id().to_owned(),
                 relation: relation.clone(),
                 subject: None,
             };
-            let request =
-                api::ReadRequest { freshness: Some(messages::newest()), filter: Some(filter), limit: EXPLAINED };
-            for target in self.client.read(request).await?.into_iter().filter_map(messages::target) {
+            let request = api::ReadRequest {
+                freshness: Some(messages::newest()),
+                filter: Some(filter),
+                limit: EXPLAINED,
+            };
+            for target in self.client.read(request).await?.into_iter().filter_map(messages::target)
+            {
                 let relationship = Subject::new(&target.object_type, &target.id)
                     .and_then(|subject| Relationship::new(source.clone(), &relation, subject));
                 if !relationship.is_ok_and(|relationship| graph.touch(&relationship).is_ok()) {
@@ -121,12 +154,17 @@ impl<R: RelationshipLog> SpiceDb<R> {
     }
 }
 
-/// Only a depth beyond the limit is a decision. Its status is also that of an exhausted pool, so the reason decides.
+/// Only a depth beyond the limit is a decision. Its status is also that of an exhausted pool, so
+/// the reason decides.
 fn decision(result: api::CheckResult) -> Result<Decision, Error> {
     use api::check_result::Outcome;
     match result.outcome {
-        Some(Outcome::Decision(decision)) if decision.verdict() == api::Verdict::Held => Ok(Decision::Held),
-        Some(Outcome::Decision(decision)) if decision.verdict() == api::Verdict::NotHeld => Ok(Decision::NotHeld),
+        Some(Outcome::Decision(decision)) if decision.verdict() == api::Verdict::Held => {
+            Ok(Decision::Held)
+        }
+        Some(Outcome::Decision(decision)) if decision.verdict() == api::Verdict::NotHeld => {
+            Ok(Decision::NotHeld)
+        }
         Some(Outcome::Failure(failure)) if is_too_deep(&failure) => Ok(Decision::TooDeep),
         Some(Outcome::Failure(failure)) => {
             let mut error = Error::new(format!("SpiceDB cannot decide: {}", failure.message));
@@ -135,19 +173,28 @@ fn decision(result: api::CheckResult) -> Result<Decision, Error> {
             }
             Err(error)
         }
-        Some(Outcome::Decision(_)) | None => Err(Error::new("SpiceDB has neither granted nor denied a check")),
+        Some(Outcome::Decision(_)) | None => {
+            Err(Error::new("SpiceDB has neither granted nor denied a check"))
+        }
     }
 }
 
 fn is_too_deep(failure: &api::CheckFailure) -> bool {
-    let details = failure.details.iter().filter(|detail| detail.type_url.ends_with(ErrorInfo::NAME));
+    let details =
+        failure.details.iter().filter(|detail| detail.type_url.ends_with(ErrorInfo::NAME));
     let mut infos = details.filter_map(|detail| ErrorInfo::decode(&*detail.value).ok());
     infos.any(|info| info.reason == "ERROR_REASON_MAXIMUM_DEPTH_EXCEEDED")
 }
 
 impl<R: RelationshipLog> Checker for SpiceDb<R> {
-    async fn check(&self, subject: &Subject, object: &Object, permission: &str) -> Result<Decision, CheckError> {
-        let mut decisions = self.check_bulk(subject, std::slice::from_ref(object), permission).await?;
+    async fn check(
+        &self,
+        subject: &Subject,
+        object: &Object,
+        permission: &str,
+    ) -> Result<Decision, CheckError> {
+        let mut decisions =
+            self.check_bulk(subject, std::slice::from_ref(object), permission).await?;
         Ok(decisions.pop().expect("there is a decision for each object"))
     }
 
@@ -175,8 +222,15 @@ impl<R: RelationshipLog> Explainer for SpiceDb<R> {
         grants(&self.empty_graph(), object, permission).unwrap_or_default()
     }
 
-    async fn look_up_grants(&self, object: &Object, permission: &str) -> Result<Vec<String>, CheckError> {
-        let graph = self.client.within(self.client.timeout, Box::pin(self.surroundings(object, permission))).await?;
+    async fn look_up_grants(
+        &self,
+        object: &Object,
+        permission: &str,
+    ) -> Result<Vec<String>, CheckError> {
+        let graph = self
+            .client
+            .within(self.client.timeout, Box::pin(self.surroundings(object, permission)))
+            .await?;
         Ok(grants(&graph, object, permission)?)
     }
 }
@@ -188,9 +242,13 @@ mod tests {
     #[test]
     fn an_exhausted_pool_and_an_unknown_verdict_are_no_decisions() {
         use api::check_result::Outcome;
-        let exhausted = api::CheckFailure { code: 8, message: "no connection".to_owned(), details: Vec::new() };
-        for outcome in [Some(Outcome::Failure(exhausted)), Some(Outcome::Decision(api::Decision { verdict: 3 })), None]
-        {
+        let exhausted =
+            api::CheckFailure { code: 8, message: "no connection".to_owned(), details: Vec::new() };
+        for outcome in [
+            Some(Outcome::Failure(exhausted)),
+            Some(Outcome::Decision(api::Decision { verdict: 3 })),
+            None,
+        ] {
             assert!(decision(api::CheckResult { outcome }).is_err());
         }
     }

@@ -19,21 +19,24 @@ use crate::options::Options;
 /// How often a call is sent if it fails for a moment.
 const ATTEMPTS: u32 = 5;
 
-/// Why SpiceDB, or the database that it follows, cannot be used. The message never contains the token.
+/// Why SpiceDB, or the database that it follows, cannot be used. The message never contains the
+/// token.
 #[derive(Debug, Clone)]
 pub struct Error {
     message: String,
     pub(crate) kind: ErrorKind,
 }
 
-/// The errors that a caller handles. SpiceDB uses one status for several, so most are told apart by their reason.
+/// The errors that a caller handles. SpiceDB uses one status for several, so most are told apart by
+/// their reason.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
 pub(crate) enum ErrorKind {
     /// Another write came first.
     Conflict,
     /// There is no schema, or it lacks a definition.
     Undefined,
-    /// The consistency token may be from another datastore, or from a state that a restore has undone.
+    /// The consistency token may be from another datastore, or from a state that a restore has
+    /// undone.
     RefusedRevision,
     /// SpiceDB has a write that the database has not announced.
     Behind,
@@ -42,8 +45,9 @@ pub(crate) enum ErrorKind {
 
 impl Error {
     /// The message of an error that [`is_behind`](Self::is_behind).
-    pub const BEHIND: &'static str = "the database is behind SpiceDB: after a restore or a failover, run \
-        `counterpart-server relationships take-over`; give a copy of the database its own SpiceDB";
+    pub const BEHIND: &'static str = "the database is behind SpiceDB: after a restore or a \
+                                      failover, run `counterpart-server relationships take-over`; \
+                                      give a copy of the database its own SpiceDB";
 
     /// Whether SpiceDB has writes that the database does not know. Only the operator can end that.
     pub fn is_behind(&self) -> bool {
@@ -79,7 +83,8 @@ impl From<Error> for CheckError {
     }
 }
 
-/// Relationships are validated before they are written, so no error of SpiceDB is the fault of an event.
+/// Relationships are validated before they are written, so no error of SpiceDB is the fault of an
+/// event.
 impl From<Error> for WriteError {
     fn from(error: Error) -> Self {
         Self::Unavailable(error.message)
@@ -103,7 +108,8 @@ impl fmt::Debug for Client {
 
 impl Client {
     pub(crate) fn new(options: &Options) -> Result<Self, Error> {
-        let (token, channel, timeout) = (options.read_token()?, options.channel()?, options.timeout);
+        let (token, channel, timeout) =
+            (options.read_token()?, options.channel()?, options.timeout);
         let bearer = format!("Bearer {token}");
         let invalid = |_| Error::new("the token for SpiceDB contains control characters");
         let permissions = permissions_service::Client::new(channel.clone()).with_timeout(timeout);
@@ -118,7 +124,10 @@ impl Client {
         })
     }
 
-    pub(crate) async fn check(&self, request: api::CheckRequest) -> Result<Vec<api::CheckResult>, Error> {
+    pub(crate) async fn check(
+        &self,
+        request: api::CheckRequest,
+    ) -> Result<Vec<api::CheckResult>, Error> {
         let call = || async { self.permissions.check_bulk_permissions(request.clone()).await };
         Ok(self.call("CheckBulkPermissions", call).await?.into_inner().results)
     }
@@ -126,12 +135,25 @@ impl Client {
     /// Returns the token of the new revision.
     pub(crate) async fn write(&self, request: api::WriteRequest) -> Result<String, Error> {
         let call = || async { self.permissions.write_relationships(request.clone()).await };
-        Ok(self.call("WriteRelationships", call).await?.into_inner().revision.unwrap_or_default().token)
+        Ok(self
+            .call("WriteRelationships", call)
+            .await?
+            .into_inner()
+            .revision
+            .unwrap_or_default()
+            .token)
     }
 
     /// A read without a limit has no deadline either.
-    pub(crate) async fn read(&self, request: api::ReadRequest) -> Result<Vec<api::Relationship>, Error> {
-        let permissions = self.permissions.with_timeout(if request.limit == 0 { Duration::MAX } else { self.timeout });
+    pub(crate) async fn read(
+        &self,
+        request: api::ReadRequest,
+    ) -> Result<Vec<api::Relationship>, Error> {
+        let permissions = self.permissions.with_timeout(if request.limit == 0 {
+            Duration::MAX
+        } else {
+            self.timeout
+        });
         let call = || async {
             let mut responses = permissions.read_relationships(request.clone()).await?.into_inner();
             let mut relationships = Vec::new();
@@ -155,7 +177,9 @@ impl Client {
     }
 
     pub(crate) async fn write_schema(&self, text: String) -> Result<(), Error> {
-        let call = || async { self.schemas.write_schema(api::WriteSchemaRequest { text: text.clone() }).await };
+        let call = || async {
+            self.schemas.write_schema(api::WriteSchemaRequest { text: text.clone() }).await
+        };
         self.call("WriteSchema", call).await.map(drop)
     }
 
@@ -165,13 +189,18 @@ impl Client {
         timeout: Duration,
         work: impl Future<Output = Result<T, Error>>,
     ) -> Result<T, Error> {
-        let late =
-            |_| Error::new(format!("no result from the database and SpiceDB at {} within {timeout:?}", self.url));
+        let late = |_| {
+            Error::new(format!(
+                "no result from the database and SpiceDB at {} within {timeout:?}",
+                self.url
+            ))
+        };
         tokio::time::timeout(timeout, work).await.map_err(late)?
     }
 
     /// Repeats a call that has failed for a moment. That is routine: SpiceDB closes each connection
-    /// after 30 seconds. A repeated write of relationships is safe, since its condition fails if the first took effect.
+    /// after 30 seconds. A repeated write of relationships is safe, since its condition fails if
+    /// the first took effect.
     async fn call<T, F>(&self, method: &'static str, call: impl Fn() -> F) -> Result<T, Error>
     where
         F: Future<Output = Result<T, CallError<StatusError>>>,
@@ -180,10 +209,18 @@ impl Client {
         loop {
             attempts += 1;
             self.calls.get_or_create(&[("method", method)]).inc();
-            let span = tracing::debug_span!("spicedb", otel.kind = "client", rpc.system = "grpc", rpc.method = method);
+            let span = tracing::debug_span!(
+                "spicedb",
+                otel.kind = "client",
+                rpc.system = "grpc",
+                rpc.method = method
+            );
             // The futures of tonic are large, and would be part of that of every request.
             match Box::pin(call()).instrument(span).await {
-                Err(error) if is_transient(&error) && attempts < ATTEMPTS && since.elapsed() < self.timeout => {}
+                Err(error)
+                    if is_transient(&error)
+                        && attempts < ATTEMPTS
+                        && since.elapsed() < self.timeout => {}
                 result => return result.map_err(|error| self.describe(method, &error)),
             }
         }
@@ -194,14 +231,23 @@ impl Client {
         let reason = with_causes(error).replace(&self.token, "[token]");
         // This is how rustls reports a response that is not TLS.
         let is_plain = reason.contains("received corrupt message");
-        let help = if is_plain { "; if SpiceDB runs without TLS, its URL begins with `http://`" } else { "" };
-        Error { message: format!("SpiceDB at {}: {method}: {reason}{help}", self.url), kind: classify(error) }
+        let help = if is_plain {
+            "; if SpiceDB runs without TLS, its URL begins with `http://`"
+        } else {
+            ""
+        };
+        Error {
+            message: format!("SpiceDB at {}: {method}: {reason}{help}", self.url),
+            kind: classify(error),
+        }
     }
 }
 
-/// SpiceDB reports a broken connection to its own database as `UNKNOWN`. Under load that happens without any outage.
+/// SpiceDB reports a broken connection to its own database as `UNKNOWN`. Under load that happens
+/// without any outage.
 fn is_transient(error: &CallError<StatusError>) -> bool {
-    matches!(error, CallError::Transport(_)) || matches!(error.code(), Code::Unknown | Code::Unavailable)
+    matches!(error, CallError::Transport(_))
+        || matches!(error.code(), Code::Unknown | Code::Unavailable)
 }
 
 fn classify(error: &CallError<StatusError>) -> ErrorKind {
@@ -212,8 +258,12 @@ fn classify(error: &CallError<StatusError>) -> ErrorKind {
         "ERROR_REASON_UNKNOWN_DEFINITION" => ErrorKind::Undefined,
         _ if error.code() == Code::Aborted => ErrorKind::Conflict,
         // These have no reason. The last is from `--mismatch-zed-token-behavior=error`.
-        _ if matches!(error.code(), Code::InvalidArgument | Code::OutOfRange) => ErrorKind::RefusedRevision,
-        _ if with_causes(error).contains("different datastore instance") => ErrorKind::RefusedRevision,
+        _ if matches!(error.code(), Code::InvalidArgument | Code::OutOfRange) => {
+            ErrorKind::RefusedRevision
+        }
+        _ if with_causes(error).contains("different datastore instance") => {
+            ErrorKind::RefusedRevision
+        }
         _ => ErrorKind::Other,
     }
 }

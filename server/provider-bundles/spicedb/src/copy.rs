@@ -1,21 +1,25 @@
 //! Copies the changes of relationships from the database to SpiceDB.
 //!
-//! The database numbers the changes, and records how far they are copied. Any replica copies the next batch. Moving
-//! from the embedded checker is the same work, beginning at the first change.
+//! The database numbers the changes, and records how far they are copied. Any replica copies the
+//! next batch. Moving from the embedded checker is the same work, beginning at the first change.
 //!
-//! A write can reach SpiceDB long after it was sent, and must not bring back what was revoked in the meantime. No lease
-//! prevents that, so SpiceDB itself refuses it: each write replaces a [`Marker`], on the condition that the marker is
-//! still the one that was read before the changes were.
+//! A write can reach SpiceDB long after it was sent, and must not bring back what was revoked in
+//! the meantime. No lease prevents that, so SpiceDB itself refuses it: each write replaces a
+//! [`Marker`], on the condition that the marker is still the one that was read before the changes
+//! were.
 //!
-//! The database records the marker too, and a write begins only while the two agree. The database also announces each
-//! marker, in a commit between reading the changes and sending them. So a backup or a standby that has the announcement
-//! has those changes, even one that was visible on the primary before it was replicated. If the markers differ,
-//! SpiceDB has one of these:
+//! The database records the marker too, and a write begins only while the two agree. The database
+//! also announces each marker, in a commit between reading the changes and sending them. So a
+//! backup or a standby that has the announcement has those changes, even one that was visible on
+//! the primary before it was replicated. If the markers differ, SpiceDB has one of these:
 //!
-//! - An announced marker that follows the recorded one. Its writer has not recorded it, and the copy continues.
-//! - Another announced marker, or none. SpiceDB was restored or emptied, and everything is copied again.
-//! - A marker that was not announced. The database is behind, and neither decides nor writes: it was restored, or it
-//!   is a copy whose original still needs this SpiceDB, and only the operator knows which.
+//! - An announced marker that follows the recorded one. Its writer has not recorded it, and the
+//!   copy continues.
+//! - Another announced marker, or none. SpiceDB was restored or emptied, and everything is copied
+//!   again.
+//! - A marker that was not announced. The database is behind, and neither decides nor writes: it
+//!   was restored, or it is a copy whose original still needs this SpiceDB, and only the operator
+//!   knows which.
 
 pub(crate) mod marker;
 
@@ -34,13 +38,15 @@ use crate::{SpiceDb, messages};
 pub(crate) const BATCH: u32 = 998;
 /// Time between comparisons of the markers.
 const INTERVAL: Duration = Duration::from_secs(1);
-/// Time for a replica of an earlier release to record its write. It announces none, and runs during a rolling update.
+/// Time for a replica of an earlier release to record its write. It announces none, and runs during
+/// a rolling update.
 const GRACE: Duration = Duration::from_millis(250);
 /// A long copy is logged each time it has passed this many changes.
 const REPORT_EVERY: i64 = 50_000;
 
 impl<R: RelationshipLog> SpiceDb<R> {
-    /// Copies what commands and failed replicas have left, and fills a SpiceDB that has lost its data. Never returns.
+    /// Copies what commands and failed replicas have left, and fills a SpiceDB that has lost its
+    /// data. Never returns.
     pub async fn keep_copying(self) {
         let mut has_failed = false;
         loop {
@@ -64,14 +70,19 @@ impl<R: RelationshipLog> SpiceDb<R> {
         self.copy_up_to(state.head).await.map(drop)
     }
 
-    /// The copy that a check has to see. If a grant or a revocation by an operator is not copied yet, this does it
-    /// first. Relationships from events need not be waited for, since their delivery includes the copy.
+    /// The copy that a check has to see. If a grant or a revocation by an operator is not copied
+    /// yet, this does it first. Relationships from events need not be waited for, since their
+    /// delivery includes the copy.
     pub(crate) async fn required_copy(&self) -> Result<CopyProgress, Error> {
         let mut state = self.log.log_state().await?;
         while self.is_behind.load(Ordering::Relaxed) && !self.compare_markers(&state.copy).await? {
             state = self.log.log_state().await?;
         }
-        if has_reached(&state.copy, state.urgent) { Ok(state.copy) } else { self.copy_up_to(state.urgent).await }
+        if has_reached(&state.copy, state.urgent) {
+            Ok(state.copy)
+        } else {
+            self.copy_up_to(state.urgent).await
+        }
     }
 
     async fn copy_up_to(&self, target: i64) -> Result<CopyProgress, Error> {
@@ -92,8 +103,8 @@ impl<R: RelationshipLog> SpiceDb<R> {
         }
     }
 
-    /// Returns whether SpiceDB has the recorded marker. Otherwise corrects the record, unless it has changed since.
-    /// Fails if the database is behind.
+    /// Returns whether SpiceDB has the recorded marker. Otherwise corrects the record, unless it
+    /// has changed since. Fails if the database is behind.
     pub(crate) async fn compare_markers(&self, recorded: &CopyProgress) -> Result<bool, Error> {
         let (found, lacks_schema) = match Marker::read(&self.client).await {
             Err(error) if error.kind == ErrorKind::Undefined => (Marker::default(), true),
@@ -104,13 +115,20 @@ impl<R: RelationshipLog> SpiceDb<R> {
             return self.confirm_behind(&found, &expected).await.map(|()| false);
         }
         if found.follows(&expected) {
-            // Its writer may have died before it recorded the position. Copying its batch again does no harm.
-            let progress = CopyProgress { position: recorded.position, marker: found.0.clone(), token: String::new() };
+            // Its writer may have died before it recorded the position. Copying its batch again
+            // does no harm.
+            let progress = CopyProgress {
+                position: recorded.position,
+                marker: found.0.clone(),
+                token: String::new(),
+            };
             self.log.record_copy(&expected.0, &progress).await?;
         } else if found != expected {
             let restart = CopyProgress { marker: found.0.clone(), ..CopyProgress::default() };
             if self.log.record_copy(&expected.0, &restart).await? {
-                tracing::warn!("SpiceDB was replaced, restored or taken over; copying all relationships again");
+                tracing::warn!(
+                    "SpiceDB was replaced, restored or taken over; copying all relationships again"
+                );
             }
         }
         self.is_behind.store(false, Ordering::Relaxed);
@@ -142,7 +160,8 @@ impl<R: RelationshipLog> SpiceDb<R> {
     }
 
     async fn copy_batch(&self, state: &LogState) -> Result<(), Error> {
-        // Another installation may have claimed an emptied SpiceDB first. Checks wait for this copy, so they fail too.
+        // Another installation may have claimed an emptied SpiceDB first. Checks wait for this
+        // copy, so they fail too.
         if state.copy.position == 0 {
             self.claim().await?;
         }
@@ -154,28 +173,43 @@ impl<R: RelationshipLog> SpiceDb<R> {
         self.log.announce(&next.0).await?;
         let token = self.client.write(previous.replace(&next, updates)).await?;
         let progress = CopyProgress { position, marker: next.0, token };
-        // Another replica may have found the new marker already, and recorded it without the position.
+        // Another replica may have found the new marker already, and recorded it without the
+        // position.
         if !self.log.record_copy(&previous.0, &progress).await? {
             self.log.record_copy(&progress.marker, &progress).await?;
         }
         if position < state.head && position / REPORT_EVERY > state.copy.position / REPORT_EVERY {
-            tracing::info!(copied = position, total = state.head, "copying relationships to SpiceDB");
+            tracing::info!(
+                copied = position,
+                total = state.head,
+                "copying relationships to SpiceDB"
+            );
         }
         Ok(())
     }
 
-    /// A change that SpiceDB would refuse is skipped, since it would block all later ones, including revocations.
+    /// A change that SpiceDB would refuse is skipped, since it would block all later ones,
+    /// including revocations.
     fn update(&self, change: &RelationshipChange) -> Option<api::Update> {
         let parsed = change.relationship.parse::<Relationship>().ok();
-        let Some(relationship) = parsed.filter(|relationship| self.schema.validate(relationship).is_ok()) else {
-            tracing::error!(sequence = change.sequence, "a relationship in the database is invalid and has no effect");
+        let Some(relationship) =
+            parsed.filter(|relationship| self.schema.validate(relationship).is_ok())
+        else {
+            tracing::error!(
+                sequence = change.sequence,
+                "a relationship in the database is invalid and has no effect"
+            );
             return None;
         };
         let action = if change.present { api::Action::Touch } else { api::Action::Delete };
-        Some(api::Update { action: action.into(), relationship: Some(messages::relationship(&relationship)) })
+        Some(api::Update {
+            action: action.into(),
+            relationship: Some(messages::relationship(&relationship)),
+        })
     }
 
-    /// Copies everything that is in the database now. The limit lets a server stop during a long copy.
+    /// Copies everything that is in the database now. The limit lets a server stop during a long
+    /// copy.
     async fn flush(&self) -> Result<(), WriteError> {
         let copy = async { self.copy_up_to(self.log.log_state().await?.head).await };
         self.client.within(self.client.timeout.saturating_mul(3), copy).await?;
@@ -188,20 +222,26 @@ fn has_reached(copy: &CopyProgress, position: i64) -> bool {
     copy.position >= position && !copy.marker.is_empty()
 }
 
-/// A write is one transaction of the database, and returns when checks see it. SpiceDB gets a large one in parts.
-/// `touch` skips relationships that were revoked.
+/// A write is one transaction of the database, and returns when checks see it. SpiceDB gets a large
+/// one in parts. `touch` skips relationships that were revoked.
 impl<R: RelationshipLog> Writer for SpiceDb<R> {
     async fn touch(&self, relationships: Vec<Relationship>) -> Result<(), WriteError> {
         for relationship in &relationships {
             let valid = self.schema.validate(relationship);
             valid.map_err(|invalid| WriteError::Invalid(format!("`{relationship}`: {invalid}")))?;
         }
-        self.log.touch(relationships.iter().map(ToString::to_string).collect()).await.map_err(Error::from)?;
+        self.log
+            .touch(relationships.iter().map(ToString::to_string).collect())
+            .await
+            .map_err(Error::from)?;
         self.flush().await
     }
 
     async fn delete(&self, relationships: Vec<Relationship>) -> Result<(), WriteError> {
-        self.log.delete(relationships.iter().map(ToString::to_string).collect()).await.map_err(Error::from)?;
+        self.log
+            .delete(relationships.iter().map(ToString::to_string).collect())
+            .await
+            .map_err(Error::from)?;
         self.flush().await
     }
 

@@ -1,11 +1,12 @@
 //! SpiceDB as the checker of the provider-bundle service.
 //!
-//! The database remains the place where relationships are written. [`SpiceDb`] copies its changes to SpiceDB, and sends
-//! checks there together with the revision of the last copy, which all replicas read from the database. It keeps no
-//! relationships in memory.
+//! The database remains the place where relationships are written. [`SpiceDb`] copies its changes
+//! to SpiceDB, and sends checks there together with the revision of the last copy, which all
+//! replicas read from the database. It keeps no relationships in memory.
 //!
-//! The module `copy` explains how several replicas copy at once without bringing back what was revoked, and how a
-//! database notices that it is behind SpiceDB. Only [`SpiceDb::take_over`] ends that state.
+//! The module `copy` explains how several replicas copy at once without bringing back what was
+//! revoked, and how a database notices that it is behind SpiceDB. Only [`SpiceDb::take_over`] ends
+//! that state.
 
 mod check;
 mod client;
@@ -29,7 +30,8 @@ pub use self::client::Error;
 pub use self::options::Options;
 pub use self::take_over::Comparison;
 
-/// Decides checks with a SpiceDB server, and writes relationships to the database and to it. Clones share it.
+/// Decides checks with a SpiceDB server, and writes relationships to the database and to it. Clones
+/// share it.
 #[derive(Debug, Clone)]
 pub struct SpiceDb<R> {
     log: R,
@@ -43,9 +45,11 @@ pub struct SpiceDb<R> {
 }
 
 impl<R: RelationshipLog> SpiceDb<R> {
-    /// Connects, checks the schema and adds its missing definitions, and copies the relationships that SpiceDB lacks.
+    /// Connects, checks the schema and adds its missing definitions, and copies the relationships
+    /// that SpiceDB lacks.
     ///
-    /// A database that is behind SpiceDB is no error here. Checks and writes fail until it has taken SpiceDB over.
+    /// A database that is behind SpiceDB is no error here. Checks and writes fail until it has
+    /// taken SpiceDB over.
     pub async fn connect(options: &Options, log: R, schema: Arc<Schema>) -> Result<Self, Error> {
         let spicedb = Self::new(options, log, schema)?;
         spicedb.install().await?;
@@ -57,12 +61,24 @@ impl<R: RelationshipLog> SpiceDb<R> {
 
     /// Makes no call, so that [`compare`](Self::compare) can look at a SpiceDB without changing it.
     pub fn new(options: &Options, log: R, schema: Arc<Schema>) -> Result<Self, Error> {
-        let (client, installation) = (Arc::new(Client::new(options)?), options.installation.clone());
-        Ok(Self { log, client, schema, installation, copying: Arc::default(), is_behind: Arc::default() })
+        let (client, installation) =
+            (Arc::new(Client::new(options)?), options.installation.clone());
+        Ok(Self {
+            log,
+            client,
+            schema,
+            installation,
+            copying: Arc::default(),
+            is_behind: Arc::default(),
+        })
     }
 
     pub fn register_metrics(&self, registry: &mut Registry) {
-        registry.register("counterpart_spicedb_round_trips", "Calls to SpiceDB", self.client.calls.clone());
+        registry.register(
+            "counterpart_spicedb_round_trips",
+            "Calls to SpiceDB",
+            self.client.calls.clone(),
+        );
     }
 
     /// Adds the missing definitions, and makes sure that SpiceDB belongs to this installation.

@@ -8,8 +8,12 @@ pub(crate) fn object(object: &Object) -> api::Object {
 }
 
 pub(crate) fn subject(subject: &Subject) -> api::Subject {
-    let object = api::Object { object_type: subject.object_type().to_owned(), id: subject.id().to_owned() };
-    api::Subject { object: Some(object), relation: subject.relation().unwrap_or_default().to_owned() }
+    let object =
+        api::Object { object_type: subject.object_type().to_owned(), id: subject.id().to_owned() };
+    api::Subject {
+        object: Some(object),
+        relation: subject.relation().unwrap_or_default().to_owned(),
+    }
 }
 
 pub(crate) fn relationship(relationship: &Relationship) -> api::Relationship {
@@ -25,7 +29,10 @@ pub(crate) fn text(relationship: &api::Relationship) -> String {
     let api::Relationship { object, relation, subject } = relationship.clone();
     let (object, subject) = (object.unwrap_or_default(), subject.unwrap_or_default());
     let target = subject.object.unwrap_or_default();
-    let text = format!("{}:{}#{relation}@{}:{}", object.object_type, object.id, target.object_type, target.id);
+    let text = format!(
+        "{}:{}#{relation}@{}:{}",
+        object.object_type, object.id, target.object_type, target.id
+    );
     if subject.relation.is_empty() { text } else { format!("{text}#{}", subject.relation) }
 }
 

@@ -23,20 +23,31 @@ pub struct Options {
 }
 
 impl Options {
-    /// Takes the address of the gRPC interface, such as `https://spicedb.example.com:50051`, and the file with the
-    /// preshared key. The error does not repeat the URL, which might contain a key.
+    /// Takes the address of the gRPC interface, such as `https://spicedb.example.com:50051`, and
+    /// the file with the preshared key. The error does not repeat the URL, which might contain a
+    /// key.
     pub fn new(url: &str, token_file: impl Into<PathBuf>) -> Result<Self, &'static str> {
-        let url = url.parse::<Uri>().ok().filter(|url| matches!(url.scheme_str(), Some("http" | "https")));
+        let url = url
+            .parse::<Uri>()
+            .ok()
+            .filter(|url| matches!(url.scheme_str(), Some("http" | "https")));
         let url = url.ok_or("is not a URL that begins with `https://` or `http://`")?;
         let has_user = url.authority().is_some_and(|authority| authority.as_str().contains('@'));
         if has_user || url.path() != "/" || url.query().is_some() {
             return Err("may only contain a host and a port");
         }
         let timeout = Duration::from_secs(5);
-        Ok(Self { url, token_file: token_file.into(), authority_file: None, timeout, installation: None })
+        Ok(Self {
+            url,
+            token_file: token_file.into(),
+            authority_file: None,
+            timeout,
+            installation: None,
+        })
     }
 
-    /// Trusts the certificates in this PEM file instead of those of the system. Fails for an `http://` address.
+    /// Trusts the certificates in this PEM file instead of those of the system. Fails for an
+    /// `http://` address.
     pub fn authority_file(self, path: impl Into<PathBuf>) -> Result<Self, &'static str> {
         if self.is_secure() {
             Ok(Self { authority_file: Some(path.into()), ..self })
@@ -51,7 +62,8 @@ impl Options {
         Self { timeout, ..self }
     }
 
-    /// Refuses a SpiceDB that was used with another name than this one, which identifies the database.
+    /// Refuses a SpiceDB that was used with another name than this one, which identifies the
+    /// database.
     #[must_use]
     pub fn installation(self, name: &str) -> Self {
         Self { installation: Some(name.into()), ..self }
@@ -68,17 +80,22 @@ impl Options {
     pub(crate) fn read_token(&self) -> Result<String, Error> {
         let text = read(&self.token_file)?;
         let token = text.trim();
-        if token.is_empty() || !token.chars().all(|character| character == ' ' || character.is_ascii_graphic()) {
+        if token.is_empty()
+            || !token.chars().all(|character| character == ' ' || character.is_ascii_graphic())
+        {
             let path = self.token_file.display();
-            return Err(Error::new(format!("`{path}` must contain the token for SpiceDB: one line of ASCII text")));
+            return Err(Error::new(format!(
+                "`{path}` must contain the token for SpiceDB: one line of ASCII text"
+            )));
         }
         Ok(token.to_owned())
     }
 
     /// The channel connects when it is used, and again after each failure.
     pub(crate) fn channel(&self) -> Result<Channel, Error> {
-        let failed =
-            |error: &dyn std::error::Error| Error::new(format!("SpiceDB at {}: {}", self.url(), with_causes(error)));
+        let failed = |error: &dyn std::error::Error| {
+            Error::new(format!("SpiceDB at {}: {}", self.url(), with_causes(error)))
+        };
         let endpoint = match &self.authority_file {
             None => spicedb::grpc::endpoint(self.url()).map_err(|error| failed(&error))?,
             Some(path) => {
@@ -86,7 +103,8 @@ impl Options {
                 Endpoint::from(self.url.clone()).tls_config(tls).map_err(|error| failed(&error))?
             }
         };
-        let endpoint = endpoint.http2_keep_alive_interval(KEEP_ALIVE).keep_alive_timeout(self.timeout);
+        let endpoint =
+            endpoint.http2_keep_alive_interval(KEEP_ALIVE).keep_alive_timeout(self.timeout);
         Ok(endpoint.connect_timeout(self.timeout).connect_lazy())
     }
 }
@@ -101,6 +119,7 @@ fn read_authority(path: &Path) -> Result<Certificate, Error> {
 }
 
 fn read(path: &Path) -> Result<String, Error> {
-    let text = std::fs::read_to_string(path).map_err(|error| Error::new(format!("`{}`: {error}", path.display())))?;
+    let text = std::fs::read_to_string(path)
+        .map_err(|error| Error::new(format!("`{}`: {error}", path.display())))?;
     Ok(text.trim_start_matches('\u{feff}').to_owned())
 }

@@ -1,7 +1,7 @@
 //! The relationship in SpiceDB that names the installation whose database it follows.
 //!
-//! All installations have the same platform. If two shared a SpiceDB, the administrators of each would administer both,
-//! and each would keep replacing the marker of the other.
+//! All installations have the same platform. If two shared a SpiceDB, the administrators of each
+//! would administer both, and each would keep replacing the marker of the other.
 
 use spicedb::types::authzed::api::v1 as api;
 
@@ -35,13 +35,14 @@ async fn try_claim(client: &Client, installation: &str) -> Result<(), Error> {
 
 /// Fails if the owner is another installation.
 pub(crate) async fn is_claimed(client: &Client, installation: &str) -> Result<bool, Error> {
-    let request = api::ReadRequest { freshness: Some(messages::newest()), filter: Some(filter()), limit: 1 };
+    let request =
+        api::ReadRequest { freshness: Some(messages::newest()), filter: Some(filter()), limit: 1 };
     match client.read(request).await?.pop().and_then(messages::target) {
         None => Ok(false),
         Some(owner) if owner.id == installation => Ok(true),
         Some(_) => Err(Error::new(format!(
-            "SpiceDB at {} has the relationships of another database, which would grant access to this one; \
-             check the URL of the database, or use an empty SpiceDB",
+            "SpiceDB at {} has the relationships of another database, which would grant access to \
+             this one; check the URL of the database, or use an empty SpiceDB",
             client.url
         ))),
     }
@@ -50,13 +51,25 @@ pub(crate) async fn is_claimed(client: &Client, installation: &str) -> Result<bo
 fn first_claim(installation: &str) -> api::WriteRequest {
     let object = |id: &str| Some(api::Object { object_type: TYPE.to_owned(), id: id.to_owned() });
     let subject = Some(api::Subject { object: object(installation), relation: String::new() });
-    let relationship = api::Relationship { object: object(ID), relation: RELATION.to_owned(), subject };
+    let relationship =
+        api::Relationship { object: object(ID), relation: RELATION.to_owned(), subject };
     api::WriteRequest {
-        updates: vec![api::Update { action: api::Action::Touch.into(), relationship: Some(relationship) }],
-        conditions: vec![api::Condition { expectation: api::Expectation::None.into(), filter: Some(filter()) }],
+        updates: vec![api::Update {
+            action: api::Action::Touch.into(),
+            relationship: Some(relationship),
+        }],
+        conditions: vec![api::Condition {
+            expectation: api::Expectation::None.into(),
+            filter: Some(filter()),
+        }],
     }
 }
 
 fn filter() -> api::Filter {
-    api::Filter { object_type: TYPE.to_owned(), object_id: ID.to_owned(), relation: RELATION.to_owned(), subject: None }
+    api::Filter {
+        object_type: TYPE.to_owned(),
+        object_id: ID.to_owned(),
+        relation: RELATION.to_owned(),
+        subject: None,
+    }
 }

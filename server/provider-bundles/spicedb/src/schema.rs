@@ -22,9 +22,9 @@ pub(crate) async fn install(client: &Client, schema: &Schema) -> Result<(), Erro
 
 async fn add_missing(client: &Client, required: &Schema) -> Result<(), Error> {
     let present = client.read_schema().await?;
-    let missing = required
-        .missing_in(&present)
-        .map_err(|conflict| Error::new(format!("the schema of SpiceDB at {} does not fit: {conflict}", client.url)))?;
+    let missing = required.missing_in(&present).map_err(|conflict| {
+        Error::new(format!("the schema of SpiceDB at {} does not fit: {conflict}", client.url))
+    })?;
     if !missing.is_empty() {
         client.write_schema(format!("{present}\n\n{missing}")).await?;
         tracing::info!(spicedb = client.url, "definitions added to the schema of SpiceDB");

@@ -1,7 +1,8 @@
 //! Compares SpiceDB with the database, and makes it equal on the operator's demand.
 //!
-//! A take-over deletes with markers that it does not announce. So until its last write every database is behind: no
-//! server decides or writes, and a take-over that is interrupted can be run again.
+//! A take-over deletes with markers that it does not announce. So until its last write every
+//! database is behind: no server decides or writes, and a take-over that is interrupted can be run
+//! again.
 
 use std::collections::{BTreeMap, BTreeSet};
 
@@ -13,10 +14,12 @@ use crate::copy::BATCH;
 use crate::copy::marker::Marker;
 use crate::{SpiceDb, messages};
 
-/// The differences between a database and its SpiceDB. Changes that are being copied are among them.
+/// The differences between a database and its SpiceDB. Changes that are being copied are among
+/// them.
 #[derive(Debug, Clone)]
 pub struct Comparison {
-    /// Whether SpiceDB has a write that the database does not know. The relationships can be equal all the same.
+    /// Whether SpiceDB has a write that the database does not know. The relationships can be equal
+    /// all the same.
     pub is_behind: bool,
     /// Sorted, and only of the definitions of the service.
     pub only_in_spicedb: Vec<String>,
@@ -41,29 +44,38 @@ struct Plan {
 }
 
 impl SpiceDb<Database> {
-    /// Deletes the relationships that the database lacks, and copies all that it has. Every other copy of the database
-    /// is behind afterwards. Fails if one of them has written since the comparison, which the operator has agreed to.
+    /// Deletes the relationships that the database lacks, and copies all that it has. Every other
+    /// copy of the database is behind afterwards. Fails if one of them has written since the
+    /// comparison, which the operator has agreed to.
     ///
-    /// The audit rows are committed first, so that a take-over that is interrupted has changed nothing without a row.
+    /// The audit rows are committed first, so that a take-over that is interrupted has changed
+    /// nothing without a row.
     pub async fn take_over(&self, agreed: &Comparison, actor: &Actor) -> Result<(), Error> {
         let plan = self.plan_take_over(agreed).await?;
         let deleted: Vec<String> = plan.surplus.keys().cloned().collect();
-        let change = AccessChange::TakeOver { marker: &plan.last.0, deleted: &deleted, added: &plan.missing };
+        let change = AccessChange::TakeOver {
+            marker: &plan.last.0,
+            deleted: &deleted,
+            added: &plan.missing,
+        };
         self.log.change_access(change, actor).await?;
         self.complete_take_over(plan).await
     }
 }
 
 impl<R: RelationshipLog> SpiceDb<R> {
-    /// Reads all relationships of both into memory, and changes neither. Fails for another installation's SpiceDB.
+    /// Reads all relationships of both into memory, and changes neither. Fails for another
+    /// installation's SpiceDB.
     pub async fn compare(&self) -> Result<Comparison, Error> {
         or_empty(self.refuse_other_owner().await)?;
         let marker = or_empty(Marker::read(&self.client).await)?;
         let is_behind = !self.is_recorded_or_own(&marker).await?;
         let copied = self.read_all().await?;
         let stored = BTreeSet::from_iter(self.log.load().await?);
-        let only_in_spicedb = copied.keys().filter(|text| !stored.contains(*text)).cloned().collect();
-        let only_in_database = stored.into_iter().filter(|text| !copied.contains_key(text)).collect();
+        let only_in_spicedb =
+            copied.keys().filter(|text| !stored.contains(*text)).cloned().collect();
+        let only_in_database =
+            stored.into_iter().filter(|text| !copied.contains_key(text)).collect();
         Ok(Comparison { is_behind, only_in_spicedb, only_in_database, marker })
     }
 
@@ -80,8 +92,10 @@ impl<R: RelationshipLog> SpiceDb<R> {
     /// The last marker of the plan has to be announced.
     async fn complete_take_over(&self, plan: Plan) -> Result<(), Error> {
         let Plan { current: mut marker, last, surplus, .. } = plan;
-        let delete =
-            |relationship| api::Update { action: api::Action::Delete.into(), relationship: Some(relationship) };
+        let delete = |relationship| api::Update {
+            action: api::Action::Delete.into(),
+            relationship: Some(relationship),
+        };
         let deletions: Vec<_> = surplus.into_values().map(delete).collect();
         for batch in deletions.chunks(BATCH as usize) {
             let next = marker.next();
@@ -119,11 +133,16 @@ impl<R: RelationshipLog> SpiceDb<R> {
     async fn read_all(&self) -> Result<BTreeMap<String, api::Relationship>, Error> {
         // Other applications may share a definition without relations, such as `user`.
         let has_members = |name: &&str| self.schema.members(name).next().is_some();
-        let object_types: Vec<_> = self.schema.object_types().filter(has_members).map(str::to_owned).collect();
+        let object_types: Vec<_> =
+            self.schema.object_types().filter(has_members).map(str::to_owned).collect();
         let mut all = BTreeMap::new();
         for object_type in object_types {
             let filter = api::Filter { object_type, ..api::Filter::default() };
-            let request = api::ReadRequest { freshness: Some(messages::newest()), filter: Some(filter), limit: 0 };
+            let request = api::ReadRequest {
+                freshness: Some(messages::newest()),
+                filter: Some(filter),
+                limit: 0,
+            };
             for relationship in or_empty(self.client.read(request).await)? {
                 all.insert(messages::text(&relationship), relationship);
             }

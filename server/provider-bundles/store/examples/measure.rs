@@ -1,7 +1,9 @@
-//! Measures reads and writes of the database: `cargo run --release -p counterpart-store --example measure`.
+//! Measures reads and writes of the database:
+//! `cargo run --release -p counterpart-store --example measure`.
 
 use counterpart_store::{
-    AuditLog, AuditRow, Change, Decision, Declaration, NewBundle, Options, Sqlite, Store, StoreError,
+    AuditLog, AuditRow, Change, Decision, Declaration, NewBundle, Options, Sqlite, Store,
+    StoreError,
 };
 use provider_bundles::types::{CloudProvider, ProviderBundleId};
 use std::error::Error;
@@ -11,7 +13,8 @@ use uuid::Uuid;
 type Outcome<T> = Result<T, Box<dyn Error + Send + Sync>>;
 
 fn declaration() -> Outcome<Declaration> {
-    let package = |name| format!(r#"{{"source":"xpkg.example.org/providers/{name}","version":"v1.20.3"}}"#);
+    let package =
+        |name| format!(r#"{{"source":"xpkg.example.org/providers/{name}","version":"v1.20.3"}}"#);
     let packages: Vec<String> = ["aws", "aws-s3", "aws-ec2", "helm"].map(package).to_vec();
     let packages = counterpart::decode(format!("[{}]", packages.join(",")).as_bytes())?;
     Ok(Declaration { packages, config_api_version: "aws.example.org/v1beta1".parse()? })
@@ -42,14 +45,20 @@ async fn fill(store: &Sqlite, from: u64, to: u64) -> Outcome<Vec<ProviderBundleI
 }
 
 /// Prints the mean time of a call, with `at_once` calls running in parallel.
-async fn mean<F, T>(name: &str, calls: usize, at_once: usize, call: impl Fn(usize) -> F) -> Outcome<()>
+async fn mean<F, T>(
+    name: &str,
+    calls: usize,
+    at_once: usize,
+    call: impl Fn(usize) -> F,
+) -> Outcome<()>
 where
     F: Future<Output = Result<T, StoreError>> + Send + 'static,
     T: Send + 'static,
 {
     let (begun, burnt) = (Instant::now(), cpu());
     for group in 0..calls / at_once {
-        let tasks: Vec<_> = (0..at_once).map(|one| tokio::spawn(call(group * at_once + one))).collect();
+        let tasks: Vec<_> =
+            (0..at_once).map(|one| tokio::spawn(call(group * at_once + one))).collect();
         for task in tasks {
             task.await??;
         }

@@ -12,7 +12,8 @@ pub enum Decision {
     Denied,
 }
 
-/// One authorized or denied request, or a change by an [`Actor`]. It contains names and ids, and never a value of the request.
+/// One authorized or denied request, or a change by an [`Actor`]. It contains names and ids, and
+/// never a value of the request.
 #[derive(Debug, Clone, PartialEq)]
 pub struct AuditRow {
     /// Position in the log, from 1. Set to 0 for a row to be appended.
@@ -100,10 +101,15 @@ pub enum Verdict {
 
 /// Appends to the audit log, and reads it.
 pub trait AuditLog: Clone + Send + Sync + 'static {
-    /// Appends a row. It is durable when this returns. Rows that arrive at the same time share one transaction.
+    /// Appends a row. It is durable when this returns. Rows that arrive at the same time share one
+    /// transaction.
     fn append(&self, row: AuditRow) -> impl Future<Output = Result<(), StoreError>> + Send;
     /// Rows after a sequence number, in order.
-    fn rows(&self, after: i64, limit: u32) -> impl Future<Output = Result<Vec<AuditRow>, StoreError>> + Send;
+    fn rows(
+        &self,
+        after: i64,
+        limit: u32,
+    ) -> impl Future<Output = Result<Vec<AuditRow>, StoreError>> + Send;
     fn head(&self) -> impl Future<Output = Result<AuditHead, StoreError>> + Send;
     /// Recomputes the hashes of all rows that are not archived, and compares them.
     fn verify(&self) -> impl Future<Output = Result<Verdict, StoreError>> + Send;

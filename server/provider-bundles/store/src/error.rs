@@ -2,11 +2,12 @@
 
 use std::fmt;
 
-/// A failure of the database. Expected outcomes, such as a slug that is already used, are not errors but part of the
-/// results, for example [`InsertOutcome`](crate::InsertOutcome).
+/// A failure of the database. Expected outcomes, such as a slug that is already used, are not
+/// errors but part of the results, for example [`InsertOutcome`](crate::InsertOutcome).
 #[derive(Debug, Clone)]
 pub enum StoreError {
-    /// Temporary: the database is locked or does not respond, the disk is full, or it cannot be written.
+    /// Temporary: the database is locked or does not respond, the disk is full, or it cannot be
+    /// written.
     Unavailable(String),
     /// The file is damaged, or contains values that the contract does not allow.
     Corrupt(String),

@@ -1,16 +1,19 @@
 //! The database of the provider-bundle service.
 //!
-//! A SQLite file or a PostgreSQL database holds bundles, Clouds, relationships, the audit log and the outbox. [`Sqlite`]
-//! and [`Postgres`] implement a trait for each part: [`Store`], [`Relationships`] with [`RelationshipLog`], [`AuditLog`]
-//! and [`Outbox`]. A [`Database`] is either of them, with a span for each operation. [`copy`] moves the data of a file to
-//! a server.
+//! A SQLite file or a PostgreSQL database holds bundles, Clouds, relationships, the audit log and
+//! the outbox. [`Sqlite`] and [`Postgres`] implement a trait for each part: [`Store`],
+//! [`Relationships`] with [`RelationshipLog`], [`AuditLog`] and [`Outbox`]. A [`Database`] is
+//! either of them, with a span for each operation. [`copy`] moves the data of a file to a server.
 //!
 //! What the database guarantees:
 //!
 //! - **Durability.** When a write returns, it survives a crash of the process and of the machine.
-//! - **Atomicity.** A [`Change`] writes the data, its audit row and its event in one transaction, or nothing at all.
-//! - **No lost updates.** A change names the revision that it is based on, and has no effect if the record has changed since.
-//! - **One server per file.** Commands can read and write next to it. Any number of replicas can share PostgreSQL.
+//! - **Atomicity.** A [`Change`] writes the data, its audit row and its event in one transaction,
+//!   or nothing at all.
+//! - **No lost updates.** A change names the revision that it is based on, and has no effect if the
+//!   record has changed since.
+//! - **One server per file.** Commands can read and write next to it. Any number of replicas can
+//!   share PostgreSQL.
 //!
 //! ```
 //! use counterpart_store::{OpenError, Sqlite, Store};
@@ -29,8 +32,8 @@
 //! # }
 //! ```
 //!
-//! The SQL in `queries` runs on any engine that implements a small trait; `sqlite` and `postgres` contain the rest. The
-//! tests in `tests/suite` run on both.
+//! The SQL in `queries` runs on any engine that implements a small trait; `sqlite` and `postgres`
+//! contain the rest. The tests in `tests/suite` run on both.
 
 mod audit;
 mod copy;
@@ -55,14 +58,17 @@ pub use self::error::StoreError;
 pub use self::location::Location;
 pub use self::outbox::{Event, EventState, Lag, Outbox};
 pub use self::partial_file::PartialFile;
-pub use self::postgres::{NotReady, Postgres, PostgresChange, PostgresOptions, ServerLock, ServerRole};
+pub use self::postgres::{
+    NotReady, Postgres, PostgresChange, PostgresOptions, ServerLock, ServerRole,
+};
 pub use self::queries::Clock;
 pub use self::records::{
-    Bundle, BundleCloud, BundlePatch, Cloud, CloudPatch, Content, Declaration, NewBundle, NewCloud, Page, Pin, Source,
-    Version,
+    Bundle, BundleCloud, BundlePatch, Cloud, CloudPatch, Content, Declaration, NewBundle, NewCloud,
+    Page, Pin, Source, Version,
 };
 pub use self::relationships::{
-    AccessChange, AccessReport, CopyProgress, LogState, RelationshipChange, RelationshipLog, Relationships,
+    AccessChange, AccessReport, CopyProgress, LogState, RelationshipChange, RelationshipLog,
+    Relationships,
 };
 pub use self::sqlite::{Options, Sqlite, SqliteChange};
 pub use self::store::{Change, DeleteOutcome, InsertOutcome, Store, UpdateOutcome};

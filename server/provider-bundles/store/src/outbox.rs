@@ -1,8 +1,8 @@
 //! The outbox: events that still have to be delivered to other systems.
 //!
-//! An event is written in the transaction of the change that it reports, so it is never lost and never reports
-//! something that did not happen. A consumer delivers it afterwards, at least once. Events about the same bundle or
-//! Cloud are delivered in order.
+//! An event is written in the transaction of the change that it reports, so it is never lost and
+//! never reports something that did not happen. A consumer delivers it afterwards, at least once.
+//! Events about the same bundle or Cloud are delivered in order.
 
 use crate::error::StoreError;
 use counterpart::Json;
@@ -13,7 +13,8 @@ use std::time::{Duration, SystemTime};
 pub enum EventState {
     /// Waiting for delivery.
     Pending,
-    /// Given up after too many failures. Later events about the same object wait until it is retried.
+    /// Given up after too many failures. Later events about the same object wait until it is
+    /// retried.
     Dead,
 }
 
@@ -55,10 +56,11 @@ impl Lag {
 
 /// Delivers events at least once, and in order for each object.
 ///
-/// On PostgreSQL, a claim leases the events to this process. Others skip them until the lease ends, and only the process
-/// with the latest lease can mark them as delivered or refused.
+/// On PostgreSQL, a claim leases the events to this process. Others skip them until the lease ends,
+/// and only the process with the latest lease can mark them as delivered or refused.
 pub trait Outbox: Clone + Send + Sync + 'static {
-    /// The next event of each object, if it is due, oldest first. Objects with a dead event have none.
+    /// The next event of each object, if it is due, oldest first. Objects with a dead event have
+    /// none.
     fn claim(&self, limit: u32) -> impl Future<Output = Result<Vec<Event>, StoreError>> + Send;
     /// Marks events as delivered. Repeating it has no effect.
     fn delivered(&self, ids: &[i64]) -> impl Future<Output = Result<(), StoreError>> + Send;

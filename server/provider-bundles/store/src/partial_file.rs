@@ -5,7 +5,8 @@ use std::fs::{File, remove_file, rename};
 use std::io;
 use std::path::{Path, PathBuf};
 
-/// An empty file called `<name>.partial`, which only its owner can read. It is removed unless it is published.
+/// An empty file called `<name>.partial`, which only its owner can read. It is removed unless it is
+/// published.
 #[derive(Debug)]
 pub struct PartialFile {
     path: PathBuf,
@@ -19,8 +20,12 @@ impl PartialFile {
         let path = with_suffix(target, ".partial");
         private_file().create_new(true).write(true).open(&path).map_err(|error| {
             let is_taken = error.kind() == io::ErrorKind::AlreadyExists;
-            let help = if is_taken { "; delete it unless another command is writing it" } else { "" };
-            io::Error::new(error.kind(), format!("cannot create `{}`: {error}{help}", path.display()))
+            let help =
+                if is_taken { "; delete it unless another command is writing it" } else { "" };
+            io::Error::new(
+                error.kind(),
+                format!("cannot create `{}`: {error}{help}", path.display()),
+            )
         })?;
         let file = Self { path, target: target.to_owned(), is_published: false };
         // From here on, no other process can publish a file with this name.

@@ -1,9 +1,10 @@
-//! The stored records. They use the validated types of the contract, so invalid data cannot be written.
+//! The stored records. They use the validated types of the contract, so invalid data cannot be
+//! written.
 
 use counterpart::DateTime;
 use provider_bundles::types::{
-    CloudId, CloudProvider, DisplayName, ProviderBundleId, ProviderConfigApiVersion, ProviderPackages, Publisher, Slug,
-    VersionNumber,
+    CloudId, CloudProvider, DisplayName, ProviderBundleId, ProviderConfigApiVersion,
+    ProviderPackages, Publisher, Slug, VersionNumber,
 };
 
 /// The packages that a bundle or a Cloud installs.

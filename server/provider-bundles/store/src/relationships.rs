@@ -8,23 +8,41 @@ pub trait Relationships: Clone + Send + Sync + 'static {
     /// All relationships, sorted.
     fn load(&self) -> impl Future<Output = Result<Vec<String>, StoreError>> + Send;
     /// Adds relationships. Those that exist already or were revoked are ignored.
-    fn touch(&self, relationships: Vec<String>) -> impl Future<Output = Result<(), StoreError>> + Send;
+    fn touch(
+        &self,
+        relationships: Vec<String>,
+    ) -> impl Future<Output = Result<(), StoreError>> + Send;
     /// Deletes relationships. Those that do not exist are ignored.
-    fn delete(&self, relationships: Vec<String>) -> impl Future<Output = Result<(), StoreError>> + Send;
+    fn delete(
+        &self,
+        relationships: Vec<String>,
+    ) -> impl Future<Output = Result<(), StoreError>> + Send;
     /// Deletes all relationships of an object, given as type and id.
-    fn delete_object(&self, object: &str, id: &str) -> impl Future<Output = Result<(), StoreError>> + Send;
-    /// Deleted objects that have relationships again, as type and id. An event that was delivered late can cause this.
+    fn delete_object(
+        &self,
+        object: &str,
+        id: &str,
+    ) -> impl Future<Output = Result<(), StoreError>> + Send;
+    /// Deleted objects that have relationships again, as type and id. An event that was delivered
+    /// late can cause this.
     fn revived(&self) -> impl Future<Output = Result<Vec<(String, String)>, StoreError>> + Send;
 }
 
-/// The latest change of each relationship, numbered in the order of the commits. A copy of the relationships stays
-/// current by applying the changes after the last one that it has seen.
+/// The latest change of each relationship, numbered in the order of the commits. A copy of the
+/// relationships stays current by applying the changes after the last one that it has seen.
 pub trait RelationshipLog: Relationships {
-    /// Deletes relationships, and keeps [`touch`](Relationships::touch) from adding them again. Each is an urgent change,
-    /// even if it was absent.
-    fn revoke(&self, relationships: Vec<String>) -> impl Future<Output = Result<(), StoreError>> + Send;
-    /// Adds relationships, and returns those that had been revoked. Each is an urgent change, even if it was present.
-    fn grant(&self, relationships: Vec<String>) -> impl Future<Output = Result<Vec<String>, StoreError>> + Send;
+    /// Deletes relationships, and keeps [`touch`](Relationships::touch) from adding them again.
+    /// Each is an urgent change, even if it was absent.
+    fn revoke(
+        &self,
+        relationships: Vec<String>,
+    ) -> impl Future<Output = Result<(), StoreError>> + Send;
+    /// Adds relationships, and returns those that had been revoked. Each is an urgent change, even
+    /// if it was present.
+    fn grant(
+        &self,
+        relationships: Vec<String>,
+    ) -> impl Future<Output = Result<Vec<String>, StoreError>> + Send;
     /// All revoked relationships, sorted.
     fn revoked(&self) -> impl Future<Output = Result<Vec<String>, StoreError>> + Send;
     /// Changes after a sequence number, in order.
@@ -34,16 +52,18 @@ pub trait RelationshipLog: Relationships {
         limit: u32,
     ) -> impl Future<Output = Result<Vec<RelationshipChange>, StoreError>> + Send;
     fn log_state(&self) -> impl Future<Output = Result<LogState, StoreError>> + Send;
-    /// Stores the progress of the copy, and returns `true`, provided that the stored marker is the expected one. If the
-    /// position moves back, all changes become urgent.
+    /// Stores the progress of the copy, and returns `true`, provided that the stored marker is the
+    /// expected one. If the position moves back, all changes become urgent.
     fn record_copy(
         &self,
         expected_marker: &str,
         progress: &CopyProgress,
     ) -> impl Future<Output = Result<bool, StoreError>> + Send;
-    /// Commits the marker of a write before the external checker gets it. It is kept for at least 30 days.
+    /// Commits the marker of a write before the external checker gets it. It is kept for at least
+    /// 30 days.
     ///
-    /// The default keeps nothing, so a write that is not recorded afterwards looks like that of another database.
+    /// The default keeps nothing, so a write that is not recorded afterwards looks like that of
+    /// another database.
     fn announce(&self, _marker: &str) -> impl Future<Output = Result<(), StoreError>> + Send {
         std::future::ready(Ok(()))
     }
@@ -81,7 +101,8 @@ pub struct LogState {
     pub copy: CopyProgress,
 }
 
-/// What an operator does to relationships, for [`Database::change_access`](crate::Database::change_access).
+/// What an operator does to relationships, for
+/// [`Database::change_access`](crate::Database::change_access).
 #[derive(Debug, Clone, Copy)]
 #[non_exhaustive]
 pub enum AccessChange<'a> {
@@ -91,11 +112,11 @@ pub enum AccessChange<'a> {
     Grant(&'a [String]),
     /// Like [`RelationshipLog::revoke`].
     Revoke(&'a [String]),
-    /// Revokes the stored relationships of a subject, and the `pending` ones that events are going to add. The subject
-    /// `group:board` includes `group:board#member`.
+    /// Revokes the stored relationships of a subject, and the `pending` ones that events are going
+    /// to add. The subject `group:board` includes `group:board#member`.
     RemoveSubject { subject: &'a str, pending: &'a [String] },
-    /// Like [`RelationshipLog::announce`], for a take-over that deletes and adds these relationships in the external
-    /// checker. Those of the database do not change.
+    /// Like [`RelationshipLog::announce`], for a take-over that deletes and adds these
+    /// relationships in the external checker. Those of the database do not change.
     TakeOver { marker: &'a str, deleted: &'a [String], added: &'a [String] },
 }
 

@@ -1,7 +1,9 @@
 //! The traits for reading and changing bundles and Clouds.
 
 use crate::error::StoreError;
-use crate::records::{Bundle, BundleCloud, BundlePatch, Cloud, CloudPatch, NewBundle, NewCloud, Page, Version};
+use crate::records::{
+    Bundle, BundleCloud, BundlePatch, Cloud, CloudPatch, NewBundle, NewCloud, Page, Version,
+};
 use counterpart::server::Transaction;
 use provider_bundles::types::{CloudId, ProviderBundleId, Slug, VersionNumber};
 use std::future::Future;
@@ -10,10 +12,16 @@ use std::future::Future;
 pub trait Store: Clone + Send + Sync + 'static {
     type Change: Change;
 
-    fn bundle(&self, id: ProviderBundleId) -> impl Future<Output = Result<Option<Bundle>, StoreError>> + Send;
+    fn bundle(
+        &self,
+        id: ProviderBundleId,
+    ) -> impl Future<Output = Result<Option<Bundle>, StoreError>> + Send;
     /// Bundles after a slug, sorted by the bytes of their slugs.
-    fn bundles(&self, after: Option<Slug>, limit: u32)
-    -> impl Future<Output = Result<Page<Bundle>, StoreError>> + Send;
+    fn bundles(
+        &self,
+        after: Option<Slug>,
+        limit: u32,
+    ) -> impl Future<Output = Result<Page<Bundle>, StoreError>> + Send;
     /// Versions of a bundle before a number, newest first.
     fn versions(
         &self,
@@ -30,7 +38,11 @@ pub trait Store: Clone + Send + Sync + 'static {
     ) -> impl Future<Output = Result<Page<BundleCloud>, StoreError>> + Send;
     fn cloud(&self, id: CloudId) -> impl Future<Output = Result<Option<Cloud>, StoreError>> + Send;
     /// Clouds after a slug, sorted by the bytes of their slugs.
-    fn clouds(&self, after: Option<Slug>, limit: u32) -> impl Future<Output = Result<Page<Cloud>, StoreError>> + Send;
+    fn clouds(
+        &self,
+        after: Option<Slug>,
+        limit: u32,
+    ) -> impl Future<Output = Result<Page<Cloud>, StoreError>> + Send;
     /// Begins a change. With SQLite it waits until no other change is running.
     fn begin(&self) -> impl Future<Output = Result<Self::Change, StoreError>> + Send;
 }
@@ -50,8 +62,10 @@ pub trait Change: Transaction<Error = StoreError> + Send {
         patch: BundlePatch,
     ) -> impl Future<Output = Result<UpdateOutcome<Bundle>, StoreError>> + Send;
     /// Deletes a bundle, provided that no Cloud uses it.
-    fn delete_bundle(&mut self, id: ProviderBundleId)
-    -> impl Future<Output = Result<DeleteOutcome, StoreError>> + Send;
+    fn delete_bundle(
+        &mut self,
+        id: ProviderBundleId,
+    ) -> impl Future<Output = Result<DeleteOutcome, StoreError>> + Send;
 
     fn insert_cloud(
         &mut self,
@@ -64,7 +78,10 @@ pub trait Change: Transaction<Error = StoreError> + Send {
         revision: i64,
         patch: CloudPatch,
     ) -> impl Future<Output = Result<UpdateOutcome<Cloud>, StoreError>> + Send;
-    fn delete_cloud(&mut self, id: CloudId) -> impl Future<Output = Result<DeleteOutcome, StoreError>> + Send;
+    fn delete_cloud(
+        &mut self,
+        id: CloudId,
+    ) -> impl Future<Output = Result<DeleteOutcome, StoreError>> + Send;
 
     /// Makes the change durable. Once this returns, it survives a crash.
     fn commit(self) -> impl Future<Output = Result<(), StoreError>> + Send;
@@ -104,6 +121,7 @@ pub enum UpdateOutcome<T> {
 pub enum DeleteOutcome {
     Done,
     Missing,
-    /// Clouds use the bundle. Their number is unknown if the first one was added during the deletion.
+    /// Clouds use the bundle. Their number is unknown if the first one was added during the
+    /// deletion.
     Referenced(Option<u64>),
 }

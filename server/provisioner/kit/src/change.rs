@@ -32,7 +32,11 @@ impl Change {
     }
 
     pub(crate) fn identity(&self) -> Identity {
-        Identity { application: self.application.clone(), environment: self.environment.clone(), id: self.id.clone() }
+        Identity {
+            application: self.application.clone(),
+            environment: self.environment.clone(),
+            id: self.id.clone(),
+        }
     }
 
     pub(crate) fn is_removal(&self) -> bool {
@@ -77,7 +81,13 @@ impl Change {
 
 impl fmt::Display for Identity {
     fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
-        write!(f, "{} (environment {}, application {})", json!(self.id), json!(self.environment), self.application)
+        write!(
+            f,
+            "{} (environment {}, application {})",
+            json!(self.id),
+            json!(self.environment),
+            self.application
+        )
     }
 }
 
@@ -94,7 +104,8 @@ impl Work {
     }
 
     pub(crate) fn succeeded(&self) -> bool {
-        self.body["outcome"] == "succeeded" && !self.results().iter().any(|result| result["outcome"] == "failed")
+        self.body["outcome"] == "succeeded"
+            && !self.results().iter().any(|result| result["outcome"] == "failed")
     }
 
     /// `None` if the change has no result.
@@ -104,12 +115,17 @@ impl Work {
 
     /// Empty if the change has none.
     pub(crate) fn outputs(&self, change: &Change) -> Settings {
-        self.result(change).and_then(|result| result["outputs"].as_object()).cloned().unwrap_or_default()
+        self.result(change)
+            .and_then(|result| result["outputs"].as_object())
+            .cloned()
+            .unwrap_or_default()
     }
 
     fn result(&self, change: &Change) -> Option<&Value> {
         let environment = json!(change.environment);
-        self.results().iter().find(|one| one["id"] == *change.id && one["environment"] == environment)
+        self.results()
+            .iter()
+            .find(|one| one["id"] == *change.id && one["environment"] == environment)
     }
 
     /// The description of the failure.

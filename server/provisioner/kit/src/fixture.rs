@@ -30,7 +30,8 @@ pub(crate) struct Fixture {
     pub(crate) second: Map<String, Value>,
     /// Valid JSON with which the work fails.
     pub(crate) failing: Option<Map<String, Value>>,
-    /// Settings with a value that the system does not accept, so that a plan can foresee the failure.
+    /// Settings with a value that the system does not accept, so that a plan can foresee the
+    /// failure.
     pub(crate) refused: Option<Map<String, Value>>,
     /// Names of outputs that are secrets.
     #[serde(default)]
@@ -99,7 +100,8 @@ impl Fixture {
 
     /// Reads a fixture from a YAML file.
     pub(crate) fn read(path: &Path) -> Result<Self, String> {
-        let text = std::fs::read_to_string(path).map_err(|error| format!("`{}`: {error}", path.display()))?;
+        let text = std::fs::read_to_string(path)
+            .map_err(|error| format!("`{}`: {error}", path.display()))?;
         Self::parse(&text).map_err(|error| format!("`{}`: {error}", path.display()))
     }
 
@@ -120,19 +122,24 @@ impl Fixture {
 
     /// Values of settings whose names suggest that they are secret, at any depth.
     pub(crate) fn secrets(&self) -> Vec<&str> {
-        let settings = [&self.good, &self.second].into_iter().chain(&self.failing).chain(&self.refused);
+        let settings =
+            [&self.good, &self.second].into_iter().chain(&self.failing).chain(&self.refused);
         settings.flatten().flat_map(|(name, value)| secrets_in(name, value)).collect()
     }
 }
 
 fn secrets_in<'v>(path: &str, value: &'v Value) -> Vec<&'v str> {
     match value {
-        // Reports are often published, and the author has the fixture, so every kind of key is hidden.
-        Value::String(text) if is_secret_name(path) || path.to_lowercase().contains("key") => vec![text],
-        Value::Array(items) => items.iter().flat_map(|item| secrets_in(path, item)).collect(),
-        Value::Object(properties) => {
-            properties.iter().flat_map(|(name, value)| secrets_in(&format!("{path}.{name}"), value)).collect()
+        // Reports are often published, and the author has the fixture, so every kind of key is
+        // hidden.
+        Value::String(text) if is_secret_name(path) || path.to_lowercase().contains("key") => {
+            vec![text]
         }
+        Value::Array(items) => items.iter().flat_map(|item| secrets_in(path, item)).collect(),
+        Value::Object(properties) => properties
+            .iter()
+            .flat_map(|(name, value)| secrets_in(&format!("{path}.{name}"), value))
+            .collect(),
         _ => Vec::new(),
     }
 }

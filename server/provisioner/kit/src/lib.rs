@@ -1,7 +1,8 @@
-//! Checks whether a provisioner keeps to the provisioner API 0.2.0. It can be written in any language.
+//! Checks whether a provisioner keeps to the provisioner API 0.2.0. It can be written in any
+//! language.
 //!
-//! `counterpart-provisioner check URL` calls [`check`], and so can a test. [`RULES`] lists what is checked, and a fixture
-//! describes the resource type that the checks work with.
+//! `counterpart-provisioner check URL` calls [`check`], and so can a test. [`RULES`] lists what is
+//! checked, and a fixture describes the resource type that the checks work with.
 //!
 //! ```no_run
 //! use counterpart_provisioner_kit::{Run, check};
@@ -43,7 +44,8 @@ pub struct Run {
     pub url: String,
     /// Header fields for each request.
     pub headers: Vec<(String, String)>,
-    /// A file that describes the resource type. Without one, it is the type `directory` of the reference provisioner.
+    /// A file that describes the resource type. Without one, it is the type `directory` of the
+    /// reference provisioner.
     pub fixture: Option<PathBuf>,
     /// The time after which a response has to arrive.
     pub timeout: Duration,
@@ -56,7 +58,8 @@ pub struct Run {
 }
 
 impl Run {
-    /// A run with a report for people, a minute for each response, and 30 minutes for each operation.
+    /// A run with a report for people, a minute for each response, and 30 minutes for each
+    /// operation.
     pub fn new(url: impl Into<String>) -> Self {
         Self {
             url: url.into(),
@@ -70,21 +73,24 @@ impl Run {
     }
 }
 
-/// Checks a provisioner and prints a report. Returns the exit code: 1 if a rule is broken, and 2 if a hook has failed.
+/// Checks a provisioner and prints a report. Returns the exit code: 1 if a rule is broken, and 2 if
+/// a hook has failed.
 ///
-/// The error is a sentence about invalid arguments, a missing connection, or an interruption. The function blocks, so do
-/// not call it from asynchronous code.
+/// The error is a sentence about invalid arguments, a missing connection, or an interruption. The
+/// function blocks, so do not call it from asynchronous code.
 pub fn check(run: &Run) -> Result<u8, String> {
     check_rules(run, &[])
 }
 
-/// Like [`check`], but only sends the requests that these rules need; with no rules, all. Other rules are still reported if
-/// these requests break them.
+/// Like [`check`], but only sends the requests that these rules need; with no rules, all. Other
+/// rules are still reported if these requests break them.
 pub fn check_rules(run: &Run, rules: &[&Rule]) -> Result<u8, String> {
     let fixture = run.fixture.as_deref().map_or_else(Fixture::directory, Fixture::read)?;
     let mut client = Client::new(&run.url, run.headers.clone(), run.timeout)?;
     fixture.secrets().into_iter().for_each(|secret| client.hide(secret));
-    if let Err(SendError::Unreachable(reason)) = client.send(&Request::new("POST", "/plan").with_json("{}")) {
+    if let Err(SendError::Unreachable(reason)) =
+        client.send(&Request::new("POST", "/plan").with_json("{}"))
+    {
         return Err(reason);
     }
     let document = Document::parse(CONTRACT)?;
@@ -114,21 +120,32 @@ pub fn check_rules(run: &Run, rules: &[&Rule]) -> Result<u8, String> {
         });
     }
     let code = report.finish("provisioner");
-    if run.interrupted.load(Ordering::Relaxed) { Err("the run was interrupted".to_owned()) } else { Ok(code) }
+    if run.interrupted.load(Ordering::Relaxed) {
+        Err("the run was interrupted".to_owned())
+    } else {
+        Ok(code)
+    }
 }
 
 fn run_scenarios(session: &mut Session<'_>, selected: &[&Rule]) {
-    let is_selected = |scenario: &Scenario| selected.iter().any(|rule| scenario.rules.contains(&rule.id));
+    let is_selected =
+        |scenario: &Scenario| selected.iter().any(|rule| scenario.rules.contains(&rule.id));
     // Rules without a scenario are about all responses.
-    let has_scenario = |rule: &&Rule| SCENARIOS.iter().any(|scenario| scenario.rules.contains(&rule.id));
+    let has_scenario =
+        |rule: &&Rule| SCENARIOS.iter().any(|scenario| scenario.rules.contains(&rule.id));
     let needs_all = selected.is_empty() || !selected.iter().all(has_scenario);
     for scenario in SCENARIOS {
         if !(needs_all || scenario.is_basic || is_selected(scenario)) {
-            scenario.rules.iter().for_each(|id| session.set_verdict(id, Outcome::Skip, "the rule is not selected"));
+            scenario
+                .rules
+                .iter()
+                .for_each(|id| session.set_verdict(id, Outcome::Skip, "the rule is not selected"));
             continue;
         }
         let rule = scenario.rules.first().and_then(|id| Rule::find(id));
-        session.progress(&rule.map_or_else(String::new, |rule| format!("{} {}", rule.id, rule.sentence)));
+        session.progress(
+            &rule.map_or_else(String::new, |rule| format!("{} {}", rule.id, rule.sentence)),
+        );
         session.begin_scenario();
         let result = (scenario.run)(session);
         for id in scenario.rules {
@@ -145,10 +162,19 @@ fn conclude(session: &Session<'_>, rule: &Rule) -> Check {
     let (outcome, message, curl) = match session.verdict(rule.id) {
         Some(verdict) => (verdict.outcome, verdict.message.clone(), verdict.curl.clone()),
         None if session.was_exercised(rule.id) => (Outcome::Pass, String::new(), None),
-        None if rule.is_about_operations() && !session.was_exercised("P-50") => {
-            (Outcome::Skip, "the provisioner has answered no request with status 202".to_owned(), None)
-        }
+        None if rule.is_about_operations() && !session.was_exercised("P-50") => (
+            Outcome::Skip,
+            "the provisioner has answered no request with status 202".to_owned(),
+            None,
+        ),
         None => (Outcome::Skip, "there was no response to check".to_owned(), None),
     };
-    Check { id: rule.id.to_owned(), rule: rule.sentence.to_owned(), level: rule.level, outcome, message, curl }
+    Check {
+        id: rule.id.to_owned(),
+        rule: rule.sentence.to_owned(),
+        level: rule.level,
+        outcome,
+        message,
+        curl,
+    }
 }

@@ -1,4 +1,5 @@
-//! Rules about single responses. Each function returns the first rule that is broken, so that one cause is one failure.
+//! Rules about single responses. Each function returns the first rule that is broken, so that one
+//! cause is one failure.
 
 use counterpart_conform::{Side, Validator};
 use serde_json::{Value, json};
@@ -35,27 +36,39 @@ impl Source {
 /// The rules that [`check_inspection`] checks.
 pub(crate) const INSPECT: &[&str] = &["P-03", "P-60", "P-63"];
 
-pub(crate) fn check_outcome(fixture: &Fixture, changes: &[Change], body: &Value, source: Source) -> Option<Broken> {
+pub(crate) fn check_outcome(
+    fixture: &Fixture,
+    changes: &[Change],
+    body: &Value,
+    source: Source,
+) -> Option<Broken> {
     if body["outcome"] == "in_progress" {
         return Some(("P-04", "the outcome of a 200 response is `in_progress`".to_owned()));
     }
     let results = body["results"].as_array()?;
     check_matching(changes, results, source).or_else(|| {
         let is_failed = |part: &&Value| part["outcome"] == "failed";
-        let is_silent = |part: &Value| part["description"].as_str().is_some_and(|text| text.trim().is_empty());
+        let is_silent =
+            |part: &Value| part["description"].as_str().is_some_and(|text| text.trim().is_empty());
         if is_failed(&body) && is_silent(body) {
             return Some(("P-05", "a failed outcome has an empty description".to_owned()));
         }
         if results.iter().filter(is_failed).any(|result| !result["outputs"].is_null()) {
             return Some(("P-10", "a failed result has outputs".to_owned()));
         }
-        if let Some(broken) = results.iter().find_map(|result| check_outputs(fixture, &result["outputs"])) {
+        if let Some(broken) =
+            results.iter().find_map(|result| check_outputs(fixture, &result["outputs"]))
+        {
             return Some(broken);
         }
         // Warnings come last, so that they hide no failure.
-        let expected = if results.iter().any(|result| is_failed(&result)) { "failed" } else { "succeeded" };
+        let expected =
+            if results.iter().any(|result| is_failed(&result)) { "failed" } else { "succeeded" };
         if !results.is_empty() && body["outcome"] != expected {
-            let message = format!("the outcome is {}, and the results are those of `{expected}`", body["outcome"]);
+            let message = format!(
+                "the outcome is {}, and the results are those of `{expected}`",
+                body["outcome"]
+            );
             return Some(("P-11", message));
         }
         let has_silent_result = results.iter().filter(is_failed).any(is_silent);
@@ -71,17 +84,24 @@ fn check_matching(changes: &[Change], results: &[Value], source: Source) -> Opti
     }
     for change in changes {
         let environment = json!(change.environment);
-        let own = |result: &&Value| result["id"] == *change.id && result["environment"] == environment;
+        let own =
+            |result: &&Value| result["id"] == *change.id && result["environment"] == environment;
         match results.iter().filter(own).count() {
             1 => {}
             0 => {
                 return Some((
                     "P-08",
-                    format!("no result has the id {} and the environment {environment}", json!(change.id)),
+                    format!(
+                        "no result has the id {} and the environment {environment}",
+                        json!(change.id)
+                    ),
                 ));
             }
             count => {
-                return Some((source.count_rule(), format!("the change {} has {count} results", json!(change.id))));
+                return Some((
+                    source.count_rule(),
+                    format!("the change {} has {count} results", json!(change.id)),
+                ));
             }
         }
     }
@@ -92,7 +112,8 @@ fn check_outputs(fixture: &Fixture, outputs: &Value) -> Option<Broken> {
     let members = outputs.as_object()?;
     // The message must not contain the value, which may be the secret itself.
     let is_reference = |value: &Value| value.as_str().is_some_and(is_secret_url);
-    let mut sensitive = members.iter().filter(|(name, value)| fixture.sensitive.contains(name) && !value.is_null());
+    let mut sensitive =
+        members.iter().filter(|(name, value)| fixture.sensitive.contains(name) && !value.is_null());
     if let Some((name, _)) = sensitive.find(|(_, value)| !is_reference(value)) {
         return Some(("P-12", format!("the output `{name}` is not such a URL")));
     }
@@ -112,10 +133,14 @@ fn is_secret_url(text: &str) -> bool {
 
 pub(crate) fn check_inspection(resources: &[Change], body: &Value) -> Option<Broken> {
     let results = body["results"].as_array()?;
-    let own = |resource: &Change| results.iter().filter(|result| result["id"] == *resource.id).count();
+    let own =
+        |resource: &Change| results.iter().filter(|result| result["id"] == *resource.id).count();
     let has_one = resources.iter().all(|resource| own(resource) == 1);
     if results.len() != resources.len() || !has_one {
-        return Some(("P-60", format!("{} resources have {} results", resources.len(), results.len())));
+        return Some((
+            "P-60",
+            format!("{} resources have {} results", resources.len(), results.len()),
+        ));
     }
     results.iter().find_map(|result| {
         let (state, spec, reason) = (result["state"].as_str()?, &result["spec"], &result["reason"]);
@@ -127,8 +152,12 @@ pub(crate) fn check_inspection(resources: &[Change], body: &Value) -> Option<Bro
             "absent" | "unknown" if !spec.is_null() => {
                 Some(("P-62", format!("the `spec` of a resource that is {state} is not null")))
             }
-            "unknown" if !has_reason => Some(("P-63", "the state `unknown` has no reason".to_owned())),
-            "present" | "absent" if !reason.is_null() => Some(("P-63", format!("the state `{state}` has a reason"))),
+            "unknown" if !has_reason => {
+                Some(("P-63", "the state `unknown` has no reason".to_owned()))
+            }
+            "present" | "absent" if !reason.is_null() => {
+                Some(("P-63", format!("the state `{state}` has a reason")))
+            }
             _ => None,
         }
     })
@@ -143,7 +172,14 @@ mod tests {
         for text in ["https://vault.example/a", "https://vault:8200", "https://vault?id=a@b"] {
             assert!(is_secret_url(text), "{text}");
         }
-        for text in ["http://vault/a", "https://", "https:///a", "https://me:pw@vault/a", "hunter2", "https://:80/"] {
+        for text in [
+            "http://vault/a",
+            "https://",
+            "https:///a",
+            "https://me:pw@vault/a",
+            "hunter2",
+            "https://:80/",
+        ] {
             assert!(!is_secret_url(text), "{text}");
         }
     }

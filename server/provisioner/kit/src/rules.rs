@@ -38,21 +38,37 @@ const fn should(id: &'static str, sentence: &'static str) -> Rule {
 /// A rule has the level `must` only if the reference of the API forbids what breaks it.
 pub const RULES: &[Rule] = &[
     must("P-01", "`POST /plan` and `POST /apply` exist below the address of the provisioner."),
-    must("P-02", "A valid request is answered with status 200; only plan and apply may also answer 202."),
+    must(
+        "P-02",
+        "A valid request is answered with status 200; only plan and apply may also answer 202.",
+    ),
     must("P-03", "Response bodies have exactly the properties, types and limits of the contract."),
-    must("P-04", "The outcome `in_progress` only occurs in operations, never in a response of plan or apply."),
+    must(
+        "P-04",
+        "The outcome `in_progress` only occurs in operations, never in a response of plan or \
+         apply.",
+    ),
     must("P-05", "A failed outcome has a description that is not empty."),
     should("P-06", "The result of a failed change has a description that is not empty."),
     must("P-07", "Plan and apply return exactly one result for each change."),
     must("P-08", "The id and environment of a result are those of the change, byte for byte."),
     must("P-10", "The outputs of a failed change are null."),
     should("P-11", "The outcome is `failed` if a change has failed, and otherwise `succeeded`."),
-    must("P-12", "A sensitive output is an https URL with a host and without user name or password."),
+    must(
+        "P-12",
+        "A sensitive output is an https URL with a host and without user name or password.",
+    ),
     must("P-13", "Outputs match the catalogue entry of the type."),
     should("P-14", "The result of a change does not depend on the order of the changes."),
-    must("P-15", "Changes with the same id in two environments are two resources, with a result each."),
+    must(
+        "P-15",
+        "Changes with the same id in two environments are two resources, with a result each.",
+    ),
     must("P-16", "The same id in two applications names two resources."),
-    must("P-17", "Ids and environments that differ name different resources, however similar they are."),
+    must(
+        "P-17",
+        "Ids and environments that differ name different resources, however similar they are.",
+    ),
     must("P-18", "A change leaves all other resources as they are."),
     should("P-19", "Outputs that tell some resources apart tell all of them apart."),
     must("P-20", "Plan changes nothing."),
@@ -61,7 +77,10 @@ pub const RULES: &[Rule] = &[
     should("P-23", "Apply works without a plan before it."),
     must("P-24", "Plan accepts a change that apply then makes."),
     must("P-25", "Plan fails for settings that the system behind the provisioner does not accept."),
-    should("P-29", "A change that fails neither removes its resource, nor looks as if it was made."),
+    should(
+        "P-29",
+        "A change that fails neither removes its resource, nor looks as if it was made.",
+    ),
     must("P-30", "Applying a change set again succeeds, and leads to the same state."),
     must("P-31", "Removing a resource that no longer exists succeeds."),
     must("P-32", "Creating a resource that is already correct succeeds."),
@@ -74,11 +93,15 @@ pub const RULES: &[Rule] = &[
     should("P-39", "A resource can be created again, and keeps nothing of earlier settings."),
     must(
         "P-40",
-        "For an unknown type, plan and apply answer 200 with a failed result for each change, and change nothing.",
+        "For an unknown type, plan and apply answer 200 with a failed result for each change, and \
+         change nothing.",
     ),
     must("P-41", "For a kind that the provisioner does not handle, plan and apply do the same."),
     should("P-42", "The state of a resource of an unknown type is `unknown`, with a reason."),
-    must("P-50", "The body of a 202 response has an `operationId`, which is a UUID, and nothing else."),
+    must(
+        "P-50",
+        "The body of a 202 response has an `operationId`, which is a UUID, and nothing else.",
+    ),
     must("P-51", "The response for an accepted operation always has status 200."),
     must("P-52", "An operation in progress has no results."),
     must("P-53", "The final response of an operation has exactly one result for each change."),
@@ -93,22 +116,51 @@ pub const RULES: &[Rule] = &[
     must("P-62", "The `spec` of a resource that is absent or unknown is null."),
     must("P-63", "Only the state `unknown` has a reason, and it is not empty."),
     must("P-64", "A resource that was never created is not present."),
-    must("P-65", "After apply, the resource is not absent, and no setting is reported with another value."),
+    must(
+        "P-65",
+        "After apply, the resource is not absent, and no setting is reported with another value.",
+    ),
     must("P-66", "Inspect changes nothing: inspecting again returns the same state."),
     should("P-67", "Inspect only reports settings that the request contains."),
-    must("P-68", "While the system behind the provisioner is down, a resource is neither present nor absent."),
-    should("P-69", "Inspect can tell the state and some settings of a resource that was just changed."),
+    must(
+        "P-68",
+        "While the system behind the provisioner is down, a resource is neither present nor \
+         absent.",
+    ),
+    should(
+        "P-69",
+        "Inspect can tell the state and some settings of a resource that was just changed.",
+    ),
     must("P-70", "Invalid requests do not succeed."),
-    should("P-71", "A provisioner that is written with the starter lists every violation of an invalid request."),
+    should(
+        "P-71",
+        "A provisioner that is written with the starter lists every violation of an invalid \
+         request.",
+    ),
     must("P-72", "Requests at the limits of the contract are accepted."),
     should("P-73", "A request that contains a property twice is refused."),
     should("P-74", "Deeply nested and very large requests do not end the provisioner."),
-    should("P-75", "Descriptions contain no control characters, and shorten names from the request."),
+    should(
+        "P-75",
+        "Descriptions contain no control characters, and shorten names from the request.",
+    ),
     should("P-76", "Limits count code points, not units of UTF-16."),
     should("P-77", "Names and settings with special characters do no harm."),
     should("P-78", "An invalid request is refused by its status, not by a failed outcome."),
-    should("P-79", "An invalid request is not answered with a status from 500 to 599, which invites another attempt."),
+    should(
+        "P-79",
+        "An invalid request is not answered with a status from 500 to 599, which invites another \
+         attempt.",
+    ),
     must("P-80", "`POST /inspect` exists. Without it, the provisioner implements version 0.1.0."),
-    must("P-81", "Inspect reports the settings of the resource, not those of the request or of an earlier inspection."),
-    must("P-82", "Inspect does not report a setting that the request omits because its value is a reference."),
+    must(
+        "P-81",
+        "Inspect reports the settings of the resource, not those of the request or of an earlier \
+         inspection.",
+    ),
+    must(
+        "P-82",
+        "Inspect does not report a setting that the request omits because its value is a \
+         reference.",
+    ),
 ];

@@ -19,15 +19,16 @@ impl State {
         if result["state"] == "absent" {
             return Some(Self::Absent);
         }
-        let mut settings = result["spec"].as_object().filter(|_| result["state"] == "present")?.clone();
+        let mut settings =
+            result["spec"].as_object().filter(|_| result["state"] == "present")?.clone();
         settings.retain(|name, _| asked.spec.as_ref().is_some_and(|spec| spec.contains_key(name)));
         Some(Self::Present(settings))
     }
 
     /// How the resource has changed, as the end of a sentence.
     ///
-    /// A setting that appears or disappears may only have become readable or unreadable. But one that appears although it
-    /// is not among the `applied` ones has been set.
+    /// A setting that appears or disappears may only have become readable or unreadable. But one
+    /// that appears although it is not among the `applied` ones has been set.
     pub(crate) fn change_since(&self, before: &Self, applied: Option<&Settings>) -> Option<String> {
         match (before, self) {
             (Self::Absent, Self::Absent) => None,
@@ -36,9 +37,15 @@ impl State {
             (Self::Present(before), Self::Present(after)) => {
                 let has_changed = |(name, value): &(&String, &Value)| match before.get(*name) {
                     Some(earlier) => earlier != *value,
-                    None => !value.is_null() && applied.is_some_and(|applied| !applied.contains_key(*name)),
+                    None => {
+                        !value.is_null()
+                            && applied.is_some_and(|applied| !applied.contains_key(*name))
+                    }
                 };
-                after.iter().find(has_changed).map(|(name, _)| format!("has another value of `{name}`"))
+                after
+                    .iter()
+                    .find(has_changed)
+                    .map(|(name, _)| format!("has another value of `{name}`"))
             }
         }
     }
@@ -50,30 +57,39 @@ impl State {
             (Self::Absent, Some(_)) => Some("is absent".to_owned()),
             (Self::Present(_), None) => Some("is still present".to_owned()),
             (Self::Present(found), Some(applied)) => {
-                let differs =
-                    |(name, value): &(&String, &Value)| found.get(*name).is_some_and(|found| !is_same(value, found));
-                applied.iter().find(differs).map(|(name, _)| format!("does not have the applied value of `{name}`"))
+                let differs = |(name, value): &(&String, &Value)| {
+                    found.get(*name).is_some_and(|found| !is_same(value, found))
+                };
+                applied
+                    .iter()
+                    .find(differs)
+                    .map(|(name, _)| format!("does not have the applied value of `{name}`"))
             }
         }
     }
 }
 
-/// Whether a reported value agrees with the applied one: `20.0` with `20`, and objects in the properties that both have.
+/// Whether a reported value agrees with the applied one: `20.0` with `20`, and objects in the
+/// properties that both have.
 pub(crate) fn is_same(applied: &Value, found: &Value) -> bool {
     match (applied, found) {
-        (Value::Number(applied), Value::Number(found)) => applied == found || applied.as_f64() == found.as_f64(),
+        (Value::Number(applied), Value::Number(found)) => {
+            applied == found || applied.as_f64() == found.as_f64()
+        }
         (Value::Array(applied), Value::Array(found)) => {
-            applied.len() == found.len() && applied.iter().zip(found).all(|(applied, found)| is_same(applied, found))
+            applied.len() == found.len()
+                && applied.iter().zip(found).all(|(applied, found)| is_same(applied, found))
         }
-        (Value::Object(applied), Value::Object(found)) => {
-            applied.iter().all(|(name, applied)| found.get(name).is_none_or(|found| is_same(applied, found)))
-        }
+        (Value::Object(applied), Value::Object(found)) => applied
+            .iter()
+            .all(|(name, applied)| found.get(name).is_none_or(|found| is_same(applied, found))),
         _ => applied == found,
     }
 }
 
 /// The names of the outputs that both results have, with different values.
 pub(crate) fn differing_outputs(one: &Settings, other: &Settings) -> Vec<String> {
-    let differing = one.iter().filter(|(name, value)| other.get(*name).is_some_and(|other| other != *value));
+    let differing =
+        one.iter().filter(|(name, value)| other.get(*name).is_some_and(|other| other != *value));
     differing.map(|(name, _)| name.clone()).collect()
 }

@@ -12,8 +12,8 @@ use tokio::fs;
 
 use crate::secrets::Secrets;
 
-/// The extension of an empty file that records that a directory has a key. It tells a lost key from that of a directory
-/// which was created without `--secrets-url`.
+/// The extension of an empty file that records that a directory has a key. It tells a lost key from
+/// that of a directory which was created without `--secrets-url`.
 const MARK: &str = "has-key";
 
 #[derive(Debug)]
@@ -41,11 +41,16 @@ pub(crate) struct Outputs {
 }
 
 impl Directory {
-    pub(crate) fn open(folder: &Path, secrets: Option<Secrets>, pause: Duration) -> Result<Self, Failure> {
+    pub(crate) fn open(
+        folder: &Path,
+        secrets: Option<Secrets>,
+        pause: Duration,
+    ) -> Result<Self, Failure> {
         let folder = std::fs::create_dir_all(folder).and_then(|()| folder.canonicalize());
         let folder = folder?;
         if let Some(secrets) = &secrets {
-            mark_existing_keys(&folder, secrets).map_err(|error| Failure::in_file(&folder, &error))?;
+            mark_existing_keys(&folder, secrets)
+                .map_err(|error| Failure::in_file(&folder, &error))?;
         }
         Ok(Self { folder, secrets, pause })
     }
@@ -56,9 +61,13 @@ impl Directory {
         (path, note)
     }
 
-    /// Without the folder, for example because a disk is not mounted, it is unknown which directories exist.
+    /// Without the folder, for example because a disk is not mounted, it is unknown which
+    /// directories exist.
     async fn check_folder(&self) -> Result<(), Failure> {
-        fs::metadata(&self.folder).await.map(drop).map_err(|error| Failure::in_file(&self.folder, &error))
+        fs::metadata(&self.folder)
+            .await
+            .map(drop)
+            .map_err(|error| Failure::in_file(&self.folder, &error))
     }
 
     fn mark(&self, target: &Target) -> PathBuf {
@@ -71,7 +80,8 @@ impl Directory {
         let file = secrets.path(&secret_name(&target.safe_name()));
         if fs::try_exists(self.mark(target)).await? && !fs::try_exists(&file).await? {
             return Err(Failure::new(format!(
-                "the key file is missing; correct `--secrets`, or write the former or a new key into `{}`",
+                "the key file is missing; correct `--secrets`, or write the former or a new key \
+                 into `{}`",
                 file.display()
             )));
         }
@@ -94,7 +104,8 @@ fn secret_name(directory: &str) -> String {
 fn mark_existing_keys(folder: &Path, secrets: &Secrets) -> io::Result<()> {
     for entry in std::fs::read_dir(folder)? {
         let entry = entry?;
-        let (path, key) = (entry.path(), secrets.path(&secret_name(&entry.file_name().to_string_lossy())));
+        let (path, key) =
+            (entry.path(), secrets.path(&secret_name(&entry.file_name().to_string_lossy())));
         if key.exists() && !path.with_extension(MARK).exists() {
             std::fs::write(path.with_extension(MARK), "")?;
         }
@@ -105,7 +116,9 @@ fn mark_existing_keys(folder: &Path, secrets: &Secrets) -> io::Result<()> {
 fn parse_mode(settings: &Settings) -> Result<u32, Failure> {
     let digits = Some(&settings.mode).filter(|mode| mode.len() == 3 && mode.starts_with('7'));
     let mode = digits.and_then(|digits| u32::from_str_radix(digits, 8).ok());
-    mode.ok_or_else(|| Failure::new("`mode` must be three octal digits that begin with 7, such as `750`"))
+    mode.ok_or_else(|| {
+        Failure::new("`mode` must be three octal digits that begin with 7, such as `750`")
+    })
 }
 
 /// Accepts one kind of error.
@@ -128,7 +141,12 @@ impl Resource for Directory {
     }
 
     async fn plan_removal(&self, target: &Target) -> Result<Option<String>, Failure> {
-        let deleted = |_| format!("the directory {} and all data in it are deleted", self.paths(target).0.display());
+        let deleted = |_| {
+            format!(
+                "the directory {} and all data in it are deleted",
+                self.paths(target).0.display()
+            )
+        };
         Ok(self.inspect(target).await?.map(deleted))
     }
 
@@ -172,8 +190,13 @@ impl Resource for Directory {
         let (path, note) = self.paths(target);
         self.check_folder().await?;
         self.check_key(target).await?;
-        let Some(metadata) = unless(ErrorKind::NotFound, fs::metadata(&path).await)? else { return Ok(None) };
+        let Some(metadata) = unless(ErrorKind::NotFound, fs::metadata(&path).await)? else {
+            return Ok(None);
+        };
         let mode = format!("{:03o}", metadata.permissions().mode() & 0o777);
-        Ok(Some(Settings { mode, note: unless(ErrorKind::NotFound, fs::read_to_string(&note).await)? }))
+        Ok(Some(Settings {
+            mode,
+            note: unless(ErrorKind::NotFound, fs::read_to_string(&note).await)?,
+        }))
     }
 }

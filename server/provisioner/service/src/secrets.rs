@@ -39,7 +39,8 @@ impl Secrets {
         self.url.join(name)
     }
 
-    /// The file of a secret. The path is absolute, so that a message reveals a wrong working directory.
+    /// The file of a secret. The path is absolute, so that a message reveals a wrong working
+    /// directory.
     pub(crate) fn path(&self, name: &str) -> PathBuf {
         let path = self.folder.join(name);
         std::path::absolute(&path).unwrap_or(path)
@@ -57,8 +58,11 @@ impl Secrets {
                 )),
             }),
             Err(error) if error.kind() == ErrorKind::NotFound => {
-                // Without the folder, for example because a disk is not mounted, it is unknown which secrets exist.
-                fs::metadata(&self.folder).await.map_err(|error| Failure::in_file(&self.folder, &error))?;
+                // Without the folder, for example because a disk is not mounted, it is unknown
+                // which secrets exist.
+                fs::metadata(&self.folder)
+                    .await
+                    .map_err(|error| Failure::in_file(&self.folder, &error))?;
                 Ok(Stored::Missing)
             }
             Err(error) => Err(Failure::in_file(&path, &error)),
@@ -71,8 +75,12 @@ impl Secrets {
             Stored::Usable(secret) => Ok(secret),
             Stored::Unusable(reason) => Err(Failure::new(reason)),
             Stored::Missing => {
-                let secret = random::<32>()?.iter().fold(String::new(), |text, byte| text + &format!("{byte:02x}"));
-                self.write(name, &secret).await.map_err(|error| Failure::in_file(&self.folder, &error))?;
+                let secret = random::<32>()?
+                    .iter()
+                    .fold(String::new(), |text, byte| text + &format!("{byte:02x}"));
+                self.write(name, &secret)
+                    .await
+                    .map_err(|error| Failure::in_file(&self.folder, &error))?;
                 Ok(secret)
             }
         }
@@ -88,7 +96,9 @@ impl Secrets {
     pub(crate) async fn remove(&self, name: &str) -> Result<(), Failure> {
         let path = self.folder.join(name);
         match fs::remove_file(&path).await {
-            Err(error) if error.kind() != ErrorKind::NotFound => Err(Failure::in_file(&path, &error)),
+            Err(error) if error.kind() != ErrorKind::NotFound => {
+                Err(Failure::in_file(&path, &error))
+            }
             _ => Ok(()),
         }
     }
@@ -96,8 +106,13 @@ impl Secrets {
     /// The file is renamed at the end, so that a crash cannot leave half a secret.
     pub(crate) async fn write(&self, name: &str, secret: &str) -> io::Result<()> {
         let partial = self.partial(name);
-        let mut file =
-            fs::OpenOptions::new().write(true).create(true).truncate(true).mode(0o600).open(&partial).await?;
+        let mut file = fs::OpenOptions::new()
+            .write(true)
+            .create(true)
+            .truncate(true)
+            .mode(0o600)
+            .open(&partial)
+            .await?;
         file.set_permissions(Permissions::from_mode(0o600)).await?;
         file.write_all(secret.as_bytes()).await?;
         file.flush().await?;
@@ -124,22 +139,26 @@ fn parse(bytes: &[u8]) -> Result<&str, &'static str> {
     }
 }
 
-/// What PostgreSQL stores instead of the password (RFC 5803). The password itself is never part of a statement, because
-/// servers can log them.
+/// What PostgreSQL stores instead of the password (RFC 5803). The password itself is never part of
+/// a statement, because servers can log them.
 pub(crate) fn scram_verifier(password: &str) -> Result<String, Failure> {
-    const ITERATIONS: std::num::NonZeroU32 = std::num::NonZeroU32::new(4096).expect("it is not zero");
+    const ITERATIONS: std::num::NonZeroU32 =
+        std::num::NonZeroU32::new(4096).expect("it is not zero");
     // Clients normalise a password in the same way, and use it as it is if that fails.
     let password = stringprep::saslprep(password).unwrap_or(password.into());
     let (salt, mut salted) = (random::<16>()?, [0; 32]);
     pbkdf2::derive(pbkdf2::PBKDF2_HMAC_SHA256, ITERATIONS, &salt, password.as_bytes(), &mut salted);
     let sign = |text: &[u8]| hmac::sign(&hmac::Key::new(hmac::HMAC_SHA256, &salted), text);
     let stored = digest::digest(&digest::SHA256, sign(b"Client Key").as_ref());
-    let [salt, stored, server] = [&salt, stored.as_ref(), sign(b"Server Key").as_ref()].map(|key| BASE64.encode(key));
+    let [salt, stored, server] =
+        [&salt, stored.as_ref(), sign(b"Server Key").as_ref()].map(|key| BASE64.encode(key));
     Ok(format!("SCRAM-SHA-256${ITERATIONS}:{salt}${stored}:{server}"))
 }
 
 fn random<const LENGTH: usize>() -> Result<[u8; LENGTH], Failure> {
     let mut bytes = [0; LENGTH];
-    SystemRandom::new().fill(&mut bytes).map_err(|_| Failure::new("the system provides no random bytes"))?;
+    SystemRandom::new()
+        .fill(&mut bytes)
+        .map_err(|_| Failure::new("the system provides no random bytes"))?;
     Ok(bytes)
 }

@@ -6,8 +6,15 @@ use std::process::Command;
 fn run(arguments: &str) -> (Option<i32>, String) {
     let folder = tempfile::tempdir().expect("a folder can be created");
     let mut command = Command::new(env!("CARGO_BIN_EXE_counterpart-provisioner"));
-    let output = command.args(arguments.split(' ')).current_dir(&folder).output().expect("the program starts");
-    (output.status.code(), String::from_utf8_lossy(&[output.stdout, output.stderr].concat()).into_owned())
+    let output = command
+        .args(arguments.split(' '))
+        .current_dir(&folder)
+        .output()
+        .expect("the program starts");
+    (
+        output.status.code(),
+        String::from_utf8_lossy(&[output.stdout, output.stderr].concat()).into_owned(),
+    )
 }
 
 #[test]
@@ -23,8 +30,14 @@ fn wrong_usage_has_exit_code_2_and_shows_no_password() {
         ("explain P-99", "there is no such rule"),
         ("serve --broken P-99", "there is no such rule"),
         ("serve --postgres postgres://admin:hunter2@localhost", "--postgres needs"),
-        ("serve --postgres postgres://admin:hunter2@localhost?channel_binding=require", "`channel_binding` is not"),
-        ("adopt --application 9b1e6f0a-3c58-4d27-8f41-6a0d2be7c913 --environment test --id a", "`adopt` needs"),
+        (
+            "serve --postgres postgres://admin:hunter2@localhost?channel_binding=require",
+            "`channel_binding` is not",
+        ),
+        (
+            "adopt --application 9b1e6f0a-3c58-4d27-8f41-6a0d2be7c913 --environment test --id a",
+            "`adopt` needs",
+        ),
         ("serve --secrets-url https://admin:hunter2@vault.example", "--secrets-url"),
         ("serve --provisioner-token-file hunter2", "--provisioner-token-file) cannot be read"),
         ("serve --module hunter2", "expected a table"),
@@ -33,7 +46,10 @@ fn wrong_usage_has_exit_code_2_and_shows_no_password() {
         (r#"serve --module {"type":"../a","folder":"."}"#, "`type` must be"),
         (r#"serve --module {"type":"a","folder":".","kind":"db"}"#, "`kind` must be"),
         (r#"serve --module {"type":"a","folder":".","variables":"hunter2"}"#, "must be a table"),
-        (r#"serve --module {"type":"a","folder":".","variable":"hunter2"}"#, "unknown field `variable`"),
+        (
+            r#"serve --module {"type":"a","folder":".","variable":"hunter2"}"#,
+            "unknown field `variable`",
+        ),
         (r#"serve --module {"type":"directory","folder":"."}"#, "already has a type"),
         ("check http://admin:hunter2@127.0.0.1:1", "must not contain a password"),
         ("check http://127.0.0.1:1", "cannot connect"),
@@ -47,7 +63,8 @@ fn wrong_usage_has_exit_code_2_and_shows_no_password() {
 
 #[test]
 fn a_url_in_place_of_the_database_file_is_not_shown() {
-    let (code, text) = run("serve --listen 127.0.0.1:0 --database postgres://admin:hunter2@localhost/shop");
+    let (code, text) =
+        run("serve --listen 127.0.0.1:0 --database postgres://admin:hunter2@localhost/shop");
     assert_ne!(code, Some(0));
     assert!(text.contains("not a URL") && !text.contains("hunter2"), "{text}");
 }

@@ -1,7 +1,7 @@
 //! Refuses callers without the token, before their request is routed or its body is read.
 //!
-//! The contract has no security scheme, so this is a layer around the generated service. The pages for operators, such
-//! as `/readyz`, do not pass through it.
+//! The contract has no security scheme, so this is a layer around the generated service. The pages
+//! for operators, such as `/readyz`, do not pass through it.
 
 use axum::body::Body;
 use counterpart::server::Service;
@@ -35,10 +35,15 @@ impl Operations for Authenticated {
 }
 
 fn check(token: &Token, headers: &HeaderMap) -> Result<(), &'static str> {
-    let sent = bearer_token(headers).ok_or("this provisioner needs the header `Authorization: Bearer TOKEN`")?;
+    let sent = bearer_token(headers)
+        .ok_or("this provisioner needs the header `Authorization: Bearer TOKEN`")?;
     // Digests have one length, so the time does not tell that of the token either.
     let (sent, expected) = (Sha256::digest(sent), Sha256::digest(token.expose()));
-    if bool::from(sent[..].ct_eq(&expected[..])) { Ok(()) } else { Err("the token is not that of this provisioner") }
+    if bool::from(sent[..].ct_eq(&expected[..])) {
+        Ok(())
+    } else {
+        Err("the token is not that of this provisioner")
+    }
 }
 
 fn bearer_token(headers: &HeaderMap) -> Option<&str> {
@@ -47,8 +52,7 @@ fn bearer_token(headers: &HeaderMap) -> Option<&str> {
 }
 
 fn refusal(path: &str, detail: &str) -> Response<Body> {
-    let problem =
-        json!({ "type": "about:blank", "title": "Unauthorized", "status": 401, "detail": detail, "instance": path });
+    let problem = json!({ "type": "about:blank", "title": "Unauthorized", "status": 401, "detail": detail, "instance": path });
     let mut response = Response::new(Body::from(problem.to_string()));
     *response.status_mut() = StatusCode::UNAUTHORIZED;
     let headers = response.headers_mut();

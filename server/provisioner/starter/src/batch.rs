@@ -30,7 +30,8 @@ impl<T: Send + 'static> Batch<T> {
             }
             match self.running.join_next().await? {
                 Ok(result) => return Some(result),
-                // Only a runtime that shuts down cancels a task. The work has not failed: it continues after the restart.
+                // Only a runtime that shuts down cancels a task. The work has not failed: it
+                // continues after the restart.
                 Err(error) if error.is_cancelled() => return std::future::pending().await,
                 Err(error) => tracing::error!(%error, "the implementation of a resource panicked"),
             }

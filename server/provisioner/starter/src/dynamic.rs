@@ -9,16 +9,17 @@ use serde_json::{Map, Value};
 
 use crate::effect::Effect;
 use crate::resource_type::{
-    ResourceType, Step, Success, Work, applied, check_resolved, inspected, planned_removal, planned_with_placeholders,
+    ResourceType, Step, Success, Work, applied, check_resolved, inspected, planned_removal,
+    planned_with_placeholders,
 };
 use crate::settings::{read_settings, to_object};
 use crate::target::Target;
 
 /// Like [`Resource`](crate::Resource), for a type that a program reads from its configuration.
 ///
-/// Settings and outputs are JSON objects, so the implementation has to refuse unknown settings itself. It also describes
-/// its plans itself, which suits systems that have plans of their own. The rules of `Resource` about errors, secrets and
-/// cancellation apply.
+/// Settings and outputs are JSON objects, so the implementation has to refuse unknown settings
+/// itself. It also describes its plans itself, which suits systems that have plans of their own.
+/// The rules of `Resource` about errors, secrets and cancellation apply.
 pub trait DynamicResource: Send + Sync + 'static {
     /// The category of the type in the catalogue.
     fn kind(&self) -> Kind;
@@ -36,13 +37,18 @@ pub trait DynamicResource: Send + Sync + 'static {
         settings: Map<String, Value>,
     ) -> impl Future<Output = Result<Planned, Failure>> + Send;
 
-    /// The names of the settings whose values a plan must not show, even if the catalogue does not mark them.
+    /// The names of the settings whose values a plan must not show, even if the catalogue does not
+    /// mark them.
     fn sensitive_settings(&self) -> impl Future<Output = Result<Vec<String>, Failure>> + Send {
         std::future::ready(Ok(Vec::new()))
     }
 
-    /// Tells users what [`remove`](Self::remove) would delete; `None` if there is nothing. Must not change the resource.
-    fn plan_removal(&self, target: &Target) -> impl Future<Output = Result<Option<String>, Failure>> + Send;
+    /// Tells users what [`remove`](Self::remove) would delete; `None` if there is nothing. Must not
+    /// change the resource.
+    fn plan_removal(
+        &self,
+        target: &Target,
+    ) -> impl Future<Output = Result<Option<String>, Failure>> + Send;
 
     /// Creates the resource, or changes it to these settings, and returns its outputs.
     fn apply(
@@ -55,10 +61,15 @@ pub trait DynamicResource: Send + Sync + 'static {
     /// Removes the resource. Must succeed if it does not exist.
     fn remove(&self, target: &Target) -> impl Future<Output = Result<(), Failure>> + Send;
 
-    /// Reads the present state; `None` if the resource does not exist. An error makes the state unknown.
-    fn inspect(&self, target: &Target) -> impl Future<Output = Result<Option<Inspected>, Failure>> + Send;
+    /// Reads the present state; `None` if the resource does not exist. An error makes the state
+    /// unknown.
+    fn inspect(
+        &self,
+        target: &Target,
+    ) -> impl Future<Output = Result<Option<Inspected>, Failure>> + Send;
 
-    /// Checks that the system behind the resources can be used. After an error, `/readyz` responds with status 503.
+    /// Checks that the system behind the resources can be used. After an error, `/readyz` responds
+    /// with status 503.
     fn check_ready(&self) -> impl Future<Output = Result<(), Failure>> + Send {
         std::future::ready(Ok(()))
     }
@@ -86,7 +97,8 @@ pub struct Inspected {
 }
 
 impl Inspected {
-    /// The settings that can be read, and texts as those of [`Resource::damage`](crate::Resource::damage).
+    /// The settings that can be read, and texts as those of
+    /// [`Resource::damage`](crate::Resource::damage).
     pub fn new(settings: Map<String, Value>, damage: Vec<String>) -> Self {
         Self { settings, damage }
     }
@@ -97,14 +109,20 @@ pub(crate) struct Dynamic<D>(pub(crate) D);
 impl<D: DynamicResource> Dynamic<D> {
     async fn plan(&self, change: &Change, target: &Target) -> Result<Success, Failure> {
         if !change.unresolved_fields.is_empty() {
-            return self.name_sensitive(planned_with_placeholders(change, target, Effect::Unknown)?).await;
+            return self
+                .name_sensitive(planned_with_placeholders(change, target, Effect::Unknown)?)
+                .await;
         }
-        let Some(settings) = &change.spec else { return planned_removal(target, self.0.plan_removal(target).await?) };
-        let Planned { text, effect } = self.0.plan(target, change.action, read_settings(settings)?).await?;
+        let Some(settings) = &change.spec else {
+            return planned_removal(target, self.0.plan_removal(target).await?);
+        };
+        let Planned { text, effect } =
+            self.0.plan(target, change.action, read_settings(settings)?).await?;
         self.name_sensitive(Success::planned(target, &text, effect)?).await
     }
 
-    /// Like the effect, the output `x-sensitive` only reaches a control plane that has asked for effects.
+    /// Like the effect, the output `x-sensitive` only reaches a control plane that has asked for
+    /// effects.
     async fn name_sensitive(&self, mut planned: Success) -> Result<Success, Failure> {
         let names = self.0.sensitive_settings().await?;
         if !names.is_empty() {
@@ -137,7 +155,12 @@ impl<D: DynamicResource> ResourceType for Dynamic<D> {
         self.0.name()
     }
 
-    fn run_change(self: Arc<Self>, step: Step, change: Change, target: Target) -> Work<Result<Success, Failure>> {
+    fn run_change(
+        self: Arc<Self>,
+        step: Step,
+        change: Change,
+        target: Target,
+    ) -> Work<Result<Success, Failure>> {
         Box::pin(async move {
             match step {
                 Step::Plan => self.plan(&change, &target).await,
@@ -152,7 +175,9 @@ impl<D: DynamicResource> ResourceType for Dynamic<D> {
         target: Target,
     ) -> Work<Result<Option<JsonObject>, Failure>> {
         Box::pin(async move {
-            let Some(Inspected { settings, damage }) = self.0.inspect(&target).await? else { return Ok(None) };
+            let Some(Inspected { settings, damage }) = self.0.inspect(&target).await? else {
+                return Ok(None);
+            };
             let requested = requested.members().into_iter().map(|(name, _)| name).collect();
             inspected(settings, &requested, &damage).map(Some)
         })

@@ -1,8 +1,8 @@
 //! What a change does to the data of a resource, in a form for programs.
 //!
-//! The API has no field for that, and forbids parsing descriptions. So the result of a plan has the output `x-effect`, but
-//! only if the request has the header `Prefer: x-effect`: another control plane may check the outputs of a plan against its
-//! catalogue.
+//! The API has no field for that, and forbids parsing descriptions. So the result of a plan has the
+//! output `x-effect`, but only if the request has the header `Prefer: x-effect`: another control
+//! plane may check the outputs of a plan against its catalogue.
 
 use counterpart::JsonObject;
 use counterpart::server::Call;
@@ -24,8 +24,8 @@ pub enum Effect {
     KeepsData,
     /// The control plane needs agreement, and refuses the change for a protected resource.
     MayDeleteData,
-    /// Parts that have vanished are created again without their data, and the others keep theirs. The control plane needs
-    /// agreement, and `--allow-missing` for a protected resource.
+    /// Parts that have vanished are created again without their data, and the others keep theirs.
+    /// The control plane needs agreement, and `--allow-missing` for a protected resource.
     CreatesMissing,
 }
 
@@ -45,5 +45,7 @@ impl Effect {
 /// Whether the header `Prefer` (RFC 7240) of a request asks for effects.
 pub(crate) fn is_requested(call: &Call) -> bool {
     let lists = call.headers().get_all("prefer").iter().filter_map(|value| value.to_str().ok());
-    lists.flat_map(|list| list.split(',')).any(|preference| preference.trim().eq_ignore_ascii_case(EFFECT))
+    lists
+        .flat_map(|list| list.split(','))
+        .any(|preference| preference.trim().eq_ignore_ascii_case(EFFECT))
 }

@@ -8,21 +8,24 @@ use std::time::Duration;
 use counterpart::Uuid;
 use counterpart_process::Failure;
 use provisioner::types::{
-    Change, ChangeSet, InspectOutcome, InspectRequest, InspectResource, InspectResult, OperationOutcome,
-    OperationState, Outcome, ResultSchema,
+    Change, ChangeSet, InspectOutcome, InspectRequest, InspectResource, InspectResult,
+    OperationOutcome, OperationState, Outcome, ResultSchema,
 };
 use tokio::sync::oneshot;
 use tokio::time::{Instant, sleep, timeout, timeout_at};
 
 use crate::batch::Batch;
 use crate::operations::{OperationRecord, Operations};
-use crate::outcome::{change_result, inspect_result, operation_outcome, summarize, without_results};
+use crate::outcome::{
+    change_result, inspect_result, operation_outcome, summarize, without_results,
+};
 use crate::resource_type::{ResourceType, Step, Work};
 use crate::target::{Progress, Target};
 use crate::text::shorten_name;
 use crate::turns::{Turn, Turns};
 
-/// The control plane stops waiting for an operation after this time. Continuing later could undo newer changes.
+/// The control plane stops waiting for an operation after this time. Continuing later could undo
+/// newer changes.
 const OPERATION_LIMIT: Duration = Duration::from_mins(30);
 /// Inspections have no operations, so they must end before clients give up.
 const INSPECTION_LIMIT: Duration = Duration::from_secs(20);
@@ -39,7 +42,8 @@ pub(crate) enum Answer {
 pub(crate) struct Job {
     step: Step,
     set: ChangeSet,
-    /// Whether the results of a plan have effects. It is not saved, so after a restart the effects are unknown.
+    /// Whether the results of a plan have effects. It is not saved, so after a restart the effects
+    /// are unknown.
     pub(crate) states_effects: bool,
     /// In the order of the changes.
     results: Vec<Option<ResultSchema>>,
@@ -55,7 +59,16 @@ impl Job {
     pub(crate) fn new(step: Step, set: ChangeSet) -> Self {
         let results = set.changes.iter().map(|_| None).collect();
         let (deadline, progress) = (Instant::now() + OPERATION_LIMIT, Progress::default());
-        Self { step, set, states_effects: false, results, deadline, progress, operation: None, answer: None }
+        Self {
+            step,
+            set,
+            states_effects: false,
+            results,
+            deadline,
+            progress,
+            operation: None,
+            answer: None,
+        }
     }
 }
 
@@ -70,18 +83,28 @@ pub(crate) struct Engine {
 }
 
 impl Engine {
-    pub(crate) fn new(types: Vec<Arc<dyn ResourceType>>, patience: Duration, operations: Operations) -> Self {
+    pub(crate) fn new(
+        types: Vec<Arc<dyn ResourceType>>,
+        patience: Duration,
+        operations: Operations,
+    ) -> Self {
         Self { types, patience, operations, turns: Turns::default(), running: Mutex::default() }
     }
 
-    /// Starts a change set. The response follows when all changes have ended, or when it has become an operation.
+    /// Starts a change set. The response follows when all changes have ended, or when it has become
+    /// an operation.
     pub(crate) async fn start(self: &Arc<Self>, mut job: Job) -> oneshot::Receiver<Answer> {
         let (sender, receiver) = oneshot::channel();
         job.answer = Some(sender).filter(|_| job.operation.is_none());
         let queue = match job.step {
             // Plans change nothing, and need not wait.
             Step::Plan => Uuid::now_v7().to_string(),
-            Step::Apply => format!("{} {} {}", job.set.application_id.get(), job.set.kind, job.set.resource_type),
+            Step::Apply => format!(
+                "{} {} {}",
+                job.set.application_id.get(),
+                job.set.kind,
+                job.set.resource_type
+            ),
         };
         let turn = self.turns.join(queue).await;
         tokio::spawn(self.clone().run(job, turn));
@@ -92,8 +115,11 @@ impl Engine {
     pub(crate) async fn resume(self: &Arc<Self>) -> Result<(), Failure> {
         for unfinished in self.operations.unfinished().await? {
             let Some(set) = unfinished.set else {
-                let reason = "the work was interrupted, and the present version of the provisioner cannot continue it";
-                self.operations.end(unfinished.id, &without_results(OperationState::Failed, reason)).await?;
+                let reason = "the work was interrupted, and the present version of the \
+                              provisioner cannot continue it";
+                self.operations
+                    .end(unfinished.id, &without_results(OperationState::Failed, reason))
+                    .await?;
                 continue;
             };
             let mut job = Job::new(unfinished.step, set);
@@ -132,7 +158,8 @@ impl Engine {
         self.end(job).await;
     }
 
-    /// Turns a change set into an operation, and responds. If that fails, the response is sent at the end.
+    /// Turns a change set into an operation, and responds. If that fails, the response is sent at
+    /// the end.
     async fn accept(&self, job: &mut Job) {
         if job.answer.is_none() {
             return;
@@ -157,9 +184,13 @@ impl Engine {
     }
 
     async fn end(&self, mut job: Job) {
-        let missing = |change: &Change| change_result(change, Err(Failure::new("the provisioner failed unexpectedly")));
+        let missing = |change: &Change| {
+            change_result(change, Err(Failure::new("the provisioner failed unexpectedly")))
+        };
         let results = job.set.changes.iter().zip(std::mem::take(&mut job.results));
-        let outcome = summarize(results.map(|(change, result)| result.unwrap_or_else(|| missing(change))).collect());
+        let outcome = summarize(
+            results.map(|(change, result)| result.unwrap_or_else(|| missing(change))).collect(),
+        );
         let Some(id) = job.operation else { return job.respond(Answer::Done(outcome)) };
         let outcome = operation_outcome(outcome);
         while let Err(error) = self.operations.end(id, &outcome).await {
@@ -172,7 +203,13 @@ impl Engine {
 
     fn remaining_changes(&self, job: &Job) -> Vec<(usize, Work<ResultSchema>)> {
         let resource_type = self.find(job.set.kind.as_str(), job.set.resource_type.as_str());
-        let changes = job.set.changes.iter().zip(&job.results).enumerate().filter(|(_, (_, result))| result.is_none());
+        let changes = job
+            .set
+            .changes
+            .iter()
+            .zip(&job.results)
+            .enumerate()
+            .filter(|(_, (_, result))| result.is_none());
         let work = changes.map(|(position, (change, _))| {
             let target = Target {
                 application: *job.set.application_id.get(),
@@ -206,7 +243,8 @@ impl Engine {
     fn find(&self, kind: &str, name: &str) -> Result<Arc<dyn ResourceType>, String> {
         let found = self.types.iter().find(|own| own.kind().as_str() == kind && own.name() == name);
         found.cloned().ok_or_else(|| {
-            let own: Vec<String> = self.types.iter().map(|own| format!("{}/{}", own.kind(), own.name())).collect();
+            let own: Vec<String> =
+                self.types.iter().map(|own| format!("{}/{}", own.kind(), own.name())).collect();
             let (kind, name) = (shorten_name(kind), shorten_name(name));
             format!("this provisioner handles {}, not {kind}/{name}", own.join(" and "))
         })
@@ -234,11 +272,14 @@ impl Engine {
         };
         // The state of resources without a result is unknown.
         let _ = timeout(INSPECTION_LIMIT, all).await;
-        let missing =
-            |resource| inspect_result(resource, Err(Failure::new("the provisioner did not find out in time")));
+        let missing = |resource| {
+            inspect_result(resource, Err(Failure::new("the provisioner did not find out in time")))
+        };
         let results = resources.iter().zip(results);
         InspectOutcome {
-            results: results.map(|(resource, result)| result.unwrap_or_else(|| missing(resource))).collect(),
+            results: results
+                .map(|(resource, result)| result.unwrap_or_else(|| missing(resource)))
+                .collect(),
         }
     }
 
@@ -246,7 +287,9 @@ impl Engine {
         let resource_type = self.find(resource.kind.as_str(), resource.resource_type.as_str());
         Box::pin(async move {
             let found = match resource_type {
-                Ok(resource_type) => resource_type.run_inspection(resource.spec.clone(), target).await,
+                Ok(resource_type) => {
+                    resource_type.run_inspection(resource.spec.clone(), target).await
+                }
                 Err(reason) => Err(Failure::new(reason)),
             };
             inspect_result(&resource, found)

@@ -1,8 +1,9 @@
 //! Write a provisioner: a service that creates, changes and removes resources for a control plane.
 //!
-//! Implement [`Resource`] for each type of resource, and pass it to [`run`]. The starter implements the rest of the
-//! provisioner API 0.2.0: it validates requests, dispatches by kind and type, reports a result for each change, continues
-//! slow work in the background and after a restart, and keeps all texts within their limits.
+//! Implement [`Resource`] for each type of resource, and pass it to [`run`]. The starter implements
+//! the rest of the provisioner API 0.2.0: it validates requests, dispatches by kind and type,
+//! reports a result for each change, continues slow work in the background and after a restart, and
+//! keeps all texts within their limits.
 //!
 //! ```no_run
 //! use std::process::ExitCode;

@@ -44,7 +44,8 @@ impl Operations {
     ///
     /// A file of another program, or of a newer version, is refused and stays unchanged.
     pub async fn open(path: &Path) -> Result<Self, Failure> {
-        // With a single connection, the lock of SQLite keeps other processes out, and no lock file is needed.
+        // With a single connection, the lock of SQLite keeps other processes out, and no lock file
+        // is needed.
         let options = connect_options(path).locking_mode(SqliteLockingMode::Exclusive);
         let connection = SCHEMA.open(&options.busy_timeout(Duration::from_secs(2))).await?;
         Ok(Self(Arc::new(Mutex::new(connection))))
@@ -75,7 +76,9 @@ impl Operations {
             .bind(encode_to_string(set))
             .execute(&mut *transaction)
             .await?;
-        for (position, result) in results.iter().enumerate().filter_map(|(at, result)| Some((at, result.as_ref()?))) {
+        for (position, result) in
+            results.iter().enumerate().filter_map(|(at, result)| Some((at, result.as_ref()?)))
+        {
             insert_result(&mut transaction, id, position, result).await?;
         }
         transaction.commit().await?;
@@ -83,12 +86,21 @@ impl Operations {
     }
 
     /// Saves the result of a change, so that the change is not repeated after a restart.
-    pub(crate) async fn record(&self, id: Uuid, position: usize, result: &ResultSchema) -> Result<(), sqlx::Error> {
+    pub(crate) async fn record(
+        &self,
+        id: Uuid,
+        position: usize,
+        result: &ResultSchema,
+    ) -> Result<(), sqlx::Error> {
         insert_result(&mut *self.0.lock().await, id, position, result).await
     }
 
     /// Saves the final response.
-    pub(crate) async fn end(&self, id: Uuid, outcome: &OperationOutcome) -> Result<(), sqlx::Error> {
+    pub(crate) async fn end(
+        &self,
+        id: Uuid,
+        outcome: &OperationOutcome,
+    ) -> Result<(), sqlx::Error> {
         let mut connection = self.0.lock().await;
         let mut transaction = connection.begin().await?;
         query("UPDATE operations SET outcome = ?, changes = NULL WHERE id = ? AND outcome IS NULL")
@@ -96,23 +108,35 @@ impl Operations {
             .bind(id.to_string())
             .execute(&mut *transaction)
             .await?;
-        query("DELETE FROM results WHERE operation = ?").bind(id.to_string()).execute(&mut *transaction).await?;
+        query("DELETE FROM results WHERE operation = ?")
+            .bind(id.to_string())
+            .execute(&mut *transaction)
+            .await?;
         transaction.commit().await
     }
 
     /// `None` if there is no operation with this id.
     pub(crate) async fn find(&self, id: Uuid) -> Result<Option<OperationRecord>, Failure> {
         let found = query("SELECT outcome FROM operations WHERE id = ?").bind(id.to_string());
-        let Some(row) = found.fetch_optional(&mut *self.0.lock().await).await? else { return Ok(None) };
+        let Some(row) = found.fetch_optional(&mut *self.0.lock().await).await? else {
+            return Ok(None);
+        };
         let outcome: Option<&str> = row.try_get(0)?;
-        Ok(Some(outcome.map(decode).transpose()?.map_or(OperationRecord::Running, OperationRecord::Ended)))
+        Ok(Some(
+            outcome
+                .map(decode)
+                .transpose()?
+                .map_or(OperationRecord::Running, OperationRecord::Ended),
+        ))
     }
 
     /// All operations that have not ended, in the order in which they were accepted.
     pub(crate) async fn unfinished(&self) -> Result<Vec<Unfinished>, Failure> {
         let mut connection = self.0.lock().await;
-        let rows =
-            query("SELECT id, accepted, is_plan, changes FROM operations WHERE outcome IS NULL ORDER BY position");
+        let rows = query(
+            "SELECT id, accepted, is_plan, changes FROM operations WHERE outcome IS NULL ORDER BY \
+             position",
+        );
         let mut unfinished = Vec::new();
         for row in rows.fetch_all(&mut *connection).await? {
             let id: &str = row.try_get(0)?;

@@ -2,15 +2,16 @@
 
 use counterpart_process::Failure;
 use provisioner::types::{
-    Change, Description, InspectResource, InspectResult, OperationOutcome, OperationState, Outcome, ResourceState,
-    ResultSchema, Results, WorkOutcome,
+    Change, Description, InspectResource, InspectResult, OperationOutcome, OperationState, Outcome,
+    ResourceState, ResultSchema, Results, WorkOutcome,
 };
 
 use crate::resource_type::Success;
 use crate::text::{self, explain, shorten_name};
 
 pub(crate) fn describe(text: &str) -> Description {
-    Description::new(explain(text, text::DESCRIPTION)).expect("the text was shortened to the limit of the contract")
+    Description::new(explain(text, text::DESCRIPTION))
+        .expect("the text was shortened to the limit of the contract")
 }
 
 /// The result of a change. The contract requires that id and environment are returned unchanged.
@@ -33,19 +34,26 @@ pub(crate) fn summarize(results: Vec<ResultSchema>) -> Outcome {
     let count = results.len();
     let mut failed = results.iter().filter(|result| result.outcome == WorkOutcome::Failed);
     let (outcome, description) = match (failed.next(), results.as_slice()) {
-        (failed, [only]) => (failed.map_or(WorkOutcome::Succeeded, |_| WorkOutcome::Failed), only.description.clone()),
+        (failed, [only]) => (
+            failed.map_or(WorkOutcome::Succeeded, |_| WorkOutcome::Failed),
+            only.description.clone(),
+        ),
         (None, _) => (WorkOutcome::Succeeded, describe(&format!("all {count} changes succeeded"))),
         (Some(first), _) => {
-            let (id, reason, failed) = (shorten_name(first.id.as_str()), &first.description, failed.count() + 1);
+            let (id, reason, failed) =
+                (shorten_name(first.id.as_str()), &first.description, failed.count() + 1);
             let text = format!("{failed} of {count} changes failed; the first is {id}: {reason}");
             (WorkOutcome::Failed, describe(&text))
         }
     };
-    let results = Results::new(results).expect("change sets and results have the same maximum length");
+    let results =
+        Results::new(results).expect("change sets and results have the same maximum length");
     Outcome { outcome, description, results }
 }
 
-pub(crate) fn operation_outcome(Outcome { outcome, description, results }: Outcome) -> OperationOutcome {
+pub(crate) fn operation_outcome(
+    Outcome { outcome, description, results }: Outcome,
+) -> OperationOutcome {
     let outcome = match outcome {
         WorkOutcome::Succeeded => OperationState::Succeeded,
         WorkOutcome::Failed => OperationState::Failed,
@@ -66,7 +74,9 @@ pub(crate) fn inspect_result(
     let (state, spec, reason) = match found {
         Ok(Some(settings)) => (ResourceState::Present, Some(settings), None),
         Ok(None) => (ResourceState::Absent, None, None),
-        Err(failure) => (ResourceState::Unknown, None, Some(explain(&failure.to_string(), text::REASON))),
+        Err(failure) => {
+            (ResourceState::Unknown, None, Some(explain(&failure.to_string(), text::REASON)))
+        }
     };
     InspectResult { id: resource.id.clone(), state, spec, reason }
 }

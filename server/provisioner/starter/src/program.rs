@@ -7,7 +7,9 @@ use std::process::ExitCode;
 use clap::Parser;
 use counterpart::server::Service;
 use counterpart_process::command::{CommandResult, exit_code, print};
-use counterpart_process::settings::{ConfigFlag, InvalidSettings, SettingsCheck, parse, parse_listen};
+use counterpart_process::settings::{
+    ConfigFlag, InvalidSettings, SettingsCheck, parse, parse_listen,
+};
 use counterpart_process::{
     ApiDocument, Application, Failure, HttpServer, Limits, LogFormat, Metrics, Signal, Signals, log,
 };
@@ -46,23 +48,33 @@ pub struct ServerFlags {
     #[arg(default_value = "provisioner.db")]
     database: PathBuf,
     /// Format of the log on standard error: `text` or `json`
-    #[arg(long, env = "COUNTERPART_LOG", hide_env_values = true, value_name = "FORMAT", default_value = "text")]
+    #[arg(
+        long,
+        env = "COUNTERPART_LOG",
+        hide_env_values = true,
+        value_name = "FORMAT",
+        default_value = "text"
+    )]
     log: String,
     #[command(flatten)]
     token: TokenFlag,
 }
 
-/// The whole `main` of a provisioner. `create` receives the flags that the program has besides [`ServerFlags`]: a struct
-/// that derives [`clap::Args`], or `()`.
-pub fn run<Own: clap::Args>(create: impl AsyncFnOnce(Own) -> Result<Provisioner, Failure>) -> ExitCode {
-    exit_code(parse::<CommandLine<Own>>().map_err(Into::into).and_then(|CommandLine { server, own, .. }| {
-        server.block_on(async |server| {
-            let provisioner = create(own).await?;
-            let readiness = provisioner.readiness();
-            let service = provisioner.into_service(server.operations().await?).await?;
-            server.serve_with_readiness(service, readiness).await
-        })
-    }))
+/// The whole `main` of a provisioner. `create` receives the flags that the program has
+/// besides [`ServerFlags`]: a struct that derives [`clap::Args`], or `()`.
+pub fn run<Own: clap::Args>(
+    create: impl AsyncFnOnce(Own) -> Result<Provisioner, Failure>,
+) -> ExitCode {
+    exit_code(parse::<CommandLine<Own>>().map_err(Into::into).and_then(
+        |CommandLine { server, own, .. }| {
+            server.block_on(async |server| {
+                let provisioner = create(own).await?;
+                let readiness = provisioner.readiness();
+                let service = provisioner.into_service(server.operations().await?).await?;
+                server.serve_with_readiness(service, readiness).await
+            })
+        },
+    ))
 }
 
 impl ServerFlags {
@@ -86,13 +98,15 @@ impl ServerFlags {
         Operations::open(&self.database).await
     }
 
-    /// Serves until SIGTERM or SIGINT, and then completes running requests. Work that is not complete by then continues
-    /// after the next start. With a [token](TokenFlag), requests without it get status 401.
+    /// Serves until SIGTERM or SIGINT, and then completes running requests. Work that is not
+    /// complete by then continues after the next start. With a [token](TokenFlag), requests without
+    /// it get status 401.
     pub async fn serve(&self, service: Service) -> CommandResult {
         self.serve_with_readiness(service, Readiness::default()).await
     }
 
-    /// Like [`serve`](Self::serve), but `/readyz` also runs the checks from [`Provisioner::readiness`].
+    /// Like [`serve`](Self::serve), but `/readyz` also runs the checks from
+    /// [`Provisioner::readiness`].
     pub async fn serve_with_readiness(&self, service: Service, probe: Readiness) -> CommandResult {
         let mut signals = Signals::listen()?;
         let token = self.read_token()?;
@@ -104,7 +118,8 @@ impl ServerFlags {
         let limits = limits_for(&service);
         let service = Authenticated { service, token };
         let (document, metrics) = (ApiDocument::new(DOCUMENT)?, Metrics::new(|_| {}));
-        let server = HttpServer::start(listener, Application { service, document, probe, metrics, limits });
+        let server =
+            HttpServer::start(listener, Application { service, document, probe, metrics, limits });
         print(&format!("listening on http://{address}\n"))?;
         while signals.next().await != Signal::Stop {}
         server.drain().await;
@@ -114,7 +129,8 @@ impl ServerFlags {
     async fn bind(&self) -> Result<TcpListener, counterpart_process::command::CommandError> {
         let addresses = self.addresses()?;
         let bound = TcpListener::bind(&*addresses).await;
-        Ok(bound.map_err(|error| Failure::new(format!("cannot listen on {}: {error}", self.listen)))?)
+        Ok(bound
+            .map_err(|error| Failure::new(format!("cannot listen on {}: {error}", self.listen)))?)
     }
 
     fn read_token(&self) -> Result<Option<Token>, InvalidSettings> {
@@ -134,7 +150,8 @@ fn is_exposed(address: SocketAddr, token: Option<&Token>) -> bool {
     token.is_none() && !address.ip().to_canonical().is_loopback()
 }
 
-/// The server must not end a request before the deadline of the service, which grows with the patience.
+/// The server must not end a request before the deadline of the service, which grows with the
+/// patience.
 fn limits_for(service: &Service) -> Limits {
     let usual = Limits::default();
     let request_timeout = usual.request_timeout.max(service.options().deadline.unwrap_or_default());
@@ -149,7 +166,14 @@ mod tests {
 
     #[test]
     fn only_loopback_needs_no_token() {
-        let addresses = ["127.0.0.1:80", "[::1]:80", "[::ffff:127.0.0.1]:80", "0.0.0.0:80", "[::]:80", "192.0.2.1:80"];
+        let addresses = [
+            "127.0.0.1:80",
+            "[::1]:80",
+            "[::ffff:127.0.0.1]:80",
+            "0.0.0.0:80",
+            "[::]:80",
+            "192.0.2.1:80",
+        ];
         let exposed = addresses.map(|address| is_exposed(address.parse().unwrap(), None));
         assert_eq!(exposed, [false, false, false, true, true, true]);
     }

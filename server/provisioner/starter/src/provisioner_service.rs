@@ -6,8 +6,9 @@ use std::time::Duration;
 
 use counterpart::server::{Call, Failure, Internal, Options, Service};
 use provisioner::operations::{
-    ApplyError, ApplyRequest, ApplyResponse, GetOperationError, GetOperationRequest, GetOperationResponse,
-    InspectError, InspectRequest, InspectResponse, PlanError, PlanRequest, PlanResponse,
+    ApplyError, ApplyRequest, ApplyResponse, GetOperationError, GetOperationRequest,
+    GetOperationResponse, InspectError, InspectRequest, InspectResponse, PlanError, PlanRequest,
+    PlanResponse,
 };
 use provisioner::server::Router;
 use provisioner::types::{Accepted, OperationId};
@@ -53,8 +54,9 @@ impl Provisioner {
         self
     }
 
-    /// Sets the time after which a change set becomes an operation: the control plane then no longer waits for the
-    /// response, and asks for the outcome later. The default is 5 seconds. With zero, every change set does.
+    /// Sets the time after which a change set becomes an operation: the control plane then no
+    /// longer waits for the response, and asks for the outcome later. The default is 5 seconds.
+    /// With zero, every change set does.
     #[must_use]
     pub fn with_patience(self, patience: Duration) -> Self {
         Self { patience, ..self }
@@ -65,11 +67,14 @@ impl Provisioner {
         Readiness(self.types.clone())
     }
 
-    /// Continues unfinished operations, and returns the service. It can be served with [`ServerFlags`], or be called
-    /// directly by a client in tests.
+    /// Continues unfinished operations, and returns the service. It can be served with
+    /// [`ServerFlags`], or be called directly by a client in tests.
     ///
     /// [`ServerFlags`]: crate::ServerFlags
-    pub async fn into_service(self, operations: Operations) -> Result<Service, counterpart_process::Failure> {
+    pub async fn into_service(
+        self,
+        operations: Operations,
+    ) -> Result<Service, counterpart_process::Failure> {
         let engine = Arc::new(Engine::new(self.types, self.patience, operations));
         engine.resume().await?;
         let mut options = Options::default();
@@ -80,7 +85,9 @@ impl Provisioner {
 
 impl fmt::Debug for Provisioner {
     fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
-        f.debug_list().entries(self.types.iter().map(|own| format!("{}/{}", own.kind(), own.name()))).finish()
+        f.debug_list()
+            .entries(self.types.iter().map(|own| format!("{}/{}", own.kind(), own.name())))
+            .finish()
     }
 }
 
@@ -99,7 +106,11 @@ fn accepted(id: counterpart::Uuid) -> Result<Accepted, Internal> {
 impl provisioner::server::Provisioner for Handlers {
     type Implements = version::V0_2_0;
 
-    async fn plan(&self, call: Call, request: PlanRequest) -> Result<PlanResponse, Failure<PlanError>> {
+    async fn plan(
+        &self,
+        call: Call,
+        request: PlanRequest,
+    ) -> Result<PlanResponse, Failure<PlanError>> {
         let PlanRequest { body } = request;
         let mut job = Job::new(Step::Plan, body);
         job.states_effects = effect::is_requested(&call);
@@ -109,7 +120,11 @@ impl provisioner::server::Provisioner for Handlers {
         })
     }
 
-    async fn apply(&self, _call: Call, request: ApplyRequest) -> Result<ApplyResponse, Failure<ApplyError>> {
+    async fn apply(
+        &self,
+        _call: Call,
+        request: ApplyRequest,
+    ) -> Result<ApplyResponse, Failure<ApplyError>> {
         let ApplyRequest { body } = request;
         Ok(match self.run(Job::new(Step::Apply, body)).await? {
             Answer::Done(outcome) => ApplyResponse::Ok(outcome),
@@ -117,7 +132,11 @@ impl provisioner::server::Provisioner for Handlers {
         })
     }
 
-    async fn inspect(&self, _call: Call, request: InspectRequest) -> Result<InspectResponse, Failure<InspectError>> {
+    async fn inspect(
+        &self,
+        _call: Call,
+        request: InspectRequest,
+    ) -> Result<InspectResponse, Failure<InspectError>> {
         Ok(InspectResponse::Ok(self.0.inspect(request.body).await))
     }
 
@@ -127,7 +146,11 @@ impl provisioner::server::Provisioner for Handlers {
         request: GetOperationRequest,
     ) -> Result<GetOperationResponse, Failure<GetOperationError>> {
         let GetOperationRequest { operation_id } = request;
-        let outcome = self.0.operation(operation_id.into_inner()).await.map_err(|failure| failure.to_string())?;
+        let outcome = self
+            .0
+            .operation(operation_id.into_inner())
+            .await
+            .map_err(|failure| failure.to_string())?;
         Ok(GetOperationResponse::Ok(outcome.ok_or(GetOperationError::NotFound)?))
     }
 }

@@ -7,7 +7,8 @@ use counterpart_process::Probe;
 
 use crate::resource_type::ResourceType;
 
-/// Runs [`Resource::check_ready`](crate::Resource::check_ready) for each type of a provisioner. The default has no checks.
+/// Runs [`Resource::check_ready`](crate::Resource::check_ready) for each type of a provisioner. The
+/// default has no checks.
 #[derive(Clone, Default)]
 pub struct Readiness(pub(crate) Vec<Arc<dyn ResourceType>>);
 
@@ -16,7 +17,9 @@ impl Probe for Readiness {
         for resource_type in &self.0 {
             if let Err(error) = resource_type.clone().run_readiness_check().await {
                 tracing::warn!(%error, resource_type = resource_type.name(), "not ready");
-                return Err("the system behind a type of resource cannot be used; the log has the reason");
+                return Err(
+                    "the system behind a type of resource cannot be used; the log has the reason",
+                );
             }
         }
         Ok(())

@@ -32,14 +32,22 @@ pub(crate) struct Success {
 
 impl Success {
     pub(crate) fn planned(target: &Target, text: &str, effect: Effect) -> Result<Self, Failure> {
-        Ok(Self { description: format!("{} {text}", shorten_name(&target.id)), outputs: effect.to_outputs()? })
+        Ok(Self {
+            description: format!("{} {text}", shorten_name(&target.id)),
+            outputs: effect.to_outputs()?,
+        })
     }
 }
 
 pub(crate) trait ResourceType: Send + Sync {
     fn kind(&self) -> Kind;
     fn name(&self) -> &str;
-    fn run_change(self: Arc<Self>, step: Step, change: Change, target: Target) -> Work<Result<Success, Failure>>;
+    fn run_change(
+        self: Arc<Self>,
+        step: Step,
+        change: Change,
+        target: Target,
+    ) -> Work<Result<Success, Failure>>;
     /// Returns the present settings among `requested`; `None` if the resource does not exist.
     fn run_inspection(
         self: Arc<Self>,
@@ -58,7 +66,12 @@ impl<R: Resource> ResourceType for R {
         R::TYPE
     }
 
-    fn run_change(self: Arc<Self>, step: Step, change: Change, target: Target) -> Work<Result<Success, Failure>> {
+    fn run_change(
+        self: Arc<Self>,
+        step: Step,
+        change: Change,
+        target: Target,
+    ) -> Work<Result<Success, Failure>> {
         Box::pin(async move {
             match step {
                 Step::Plan => plan(&*self, &change, &target).await,
@@ -75,7 +88,8 @@ impl<R: Resource> ResourceType for R {
         Box::pin(async move {
             let Some(settings) = self.inspect(&target).await? else { return Ok(None) };
             let present = to_properties(&settings)?;
-            let requested: BTreeSet<String> = requested.members().into_iter().map(|(name, _)| name).collect();
+            let requested: BTreeSet<String> =
+                requested.members().into_iter().map(|(name, _)| name).collect();
             let damage = self.damage(&target, &requested).await?;
             inspected(present, &requested, &damage).map(Some)
         })
@@ -86,22 +100,31 @@ impl<R: Resource> ResourceType for R {
     }
 }
 
-async fn plan<R: Resource>(resource: &R, change: &Change, target: &Target) -> Result<Success, Failure> {
+async fn plan<R: Resource>(
+    resource: &R,
+    change: &Change,
+    target: &Target,
+) -> Result<Success, Failure> {
     if !change.unresolved_fields.is_empty() {
         return planned_with_placeholders(change, target, R::UPDATE_EFFECT);
     }
-    let Some(settings) = &change.spec else { return planned_removal(target, resource.plan_removal(target).await?) };
+    let Some(settings) = &change.spec else {
+        return planned_removal(target, resource.plan_removal(target).await?);
+    };
     let settings: R::Settings = read_settings(settings)?;
     resource.plan(target, &settings).await?;
     let own = resource.describe_apply(target, &settings).await?;
     let Some(present) = resource.inspect(target).await? else {
         // The control plane expects data behind an update, and would get an empty resource.
-        let effect = if change.action == Action::Created { Effect::KeepsData } else { Effect::Unknown };
-        let text = own.map_or_else(|| "will be created".to_owned(), |own| format!("will be created: {own}"));
+        let effect =
+            if change.action == Action::Created { Effect::KeepsData } else { Effect::Unknown };
+        let text = own
+            .map_or_else(|| "will be created".to_owned(), |own| format!("will be created: {own}"));
         return Success::planned(target, &text, effect);
     };
     let wanted = to_properties(&settings)?;
-    let differences = Some(differences(&to_properties(&present)?, &wanted)).filter(|text| !text.is_empty());
+    let differences =
+        Some(differences(&to_properties(&present)?, &wanted)).filter(|text| !text.is_empty());
     let changes: Vec<String> = differences.into_iter().chain(own).collect();
     let changes = (!changes.is_empty()).then(|| format!("will change: {}", changes.join("; ")));
     let repairs = match resource.damage(target, &wanted.keys().cloned().collect()).await {
@@ -117,12 +140,20 @@ async fn plan<R: Resource>(resource: &R, change: &Change, target: &Target) -> Re
 
 /// Lists the settings that can be read and have another value than the wanted one.
 fn differences(present: &Map<String, Value>, wanted: &Map<String, Value>) -> String {
-    let differing = present.iter().filter_map(|(name, present)| Some((name, present, wanted.get(name)?)));
+    let differing =
+        present.iter().filter_map(|(name, present)| Some((name, present, wanted.get(name)?)));
     let differing = differing.filter(|(_, present, wanted)| present != wanted);
-    differing.map(|(name, present, wanted)| format!("{name} from {present} to {wanted}")).collect::<Vec<_>>().join(", ")
+    differing
+        .map(|(name, present, wanted)| format!("{name} from {present} to {wanted}"))
+        .collect::<Vec<_>>()
+        .join(", ")
 }
 
-async fn apply<R: Resource>(resource: &R, change: &Change, target: &Target) -> Result<Success, Failure> {
+async fn apply<R: Resource>(
+    resource: &R,
+    change: &Change,
+    target: &Target,
+) -> Result<Success, Failure> {
     check_resolved(change)?;
     let outputs = match &change.spec {
         Some(settings) => to_properties(&resource.apply(target, read_settings(settings)?).await?)?,
@@ -131,14 +162,24 @@ async fn apply<R: Resource>(resource: &R, change: &Change, target: &Target) -> R
     applied(change, target, &outputs)
 }
 
-pub(crate) fn planned_with_placeholders(change: &Change, target: &Target, effect: Effect) -> Result<Success, Failure> {
+pub(crate) fn planned_with_placeholders(
+    change: &Change,
+    target: &Target,
+    effect: Effect,
+) -> Result<Success, Failure> {
     let fields = change.unresolved_fields.join(", ");
-    let text = format!("will be checked when it is applied, because these settings are not known yet: {fields}");
+    let text = format!(
+        "will be checked when it is applied, because these settings are not known yet: {fields}"
+    );
     Success::planned(target, &text, effect)
 }
 
-pub(crate) fn planned_removal(target: &Target, deleted: Option<String>) -> Result<Success, Failure> {
-    let text = deleted.map_or_else(|| "does not exist".to_owned(), |text| format!("will be removed: {text}"));
+pub(crate) fn planned_removal(
+    target: &Target,
+    deleted: Option<String>,
+) -> Result<Success, Failure> {
+    let text = deleted
+        .map_or_else(|| "does not exist".to_owned(), |text| format!("will be removed: {text}"));
     Success::planned(target, &text, Effect::MayDeleteData)
 }
 
@@ -150,9 +191,16 @@ pub(crate) fn check_resolved(change: &Change) -> Result<(), Failure> {
     Err(Failure::new(format!("these settings still have placeholders instead of values: {fields}")))
 }
 
-pub(crate) fn applied(change: &Change, target: &Target, outputs: &Map<String, Value>) -> Result<Success, Failure> {
+pub(crate) fn applied(
+    change: &Change,
+    target: &Target,
+    outputs: &Map<String, Value>,
+) -> Result<Success, Failure> {
     let outputs = if outputs.is_empty() { None } else { Some(to_object(outputs)?) };
-    Ok(Success { description: format!("{} was {}", shorten_name(&target.id), change.action), outputs })
+    Ok(Success {
+        description: format!("{} was {}", shorten_name(&target.id), change.action),
+        outputs,
+    })
 }
 
 /// The `spec` of an inspection.

@@ -5,9 +5,11 @@ use std::fmt;
 use http::Uri;
 use serde::{Serialize, Serializer};
 
-/// The address where a sensitive output is stored, which the control plane passes on instead of the value.
+/// The address where a sensitive output is stored, which the control plane passes on instead of the
+/// value.
 ///
-/// It is an `https` URL without user name and password, so that the value itself cannot be sent by mistake.
+/// It is an `https` URL without user name and password, so that the value itself cannot be sent by
+/// mistake.
 ///
 /// ```
 /// use counterpart_provisioner_starter::SecretUrl;
@@ -32,14 +34,21 @@ impl SecretUrl {
         };
         let is_https = uri.scheme_str() == Some("https");
         let is_plain = url.chars().all(|c| c.is_ascii_graphic() && !matches!(c, '\\' | '#'));
-        if is_https && is_plain && is_address(&uri) == Some(true) { Ok(Self(url)) } else { Err(InvalidSecretUrl) }
+        if is_https && is_plain && is_address(&uri) == Some(true) {
+            Ok(Self(url))
+        } else {
+            Err(InvalidSecretUrl)
+        }
     }
 
-    /// The address of a secret below this one. Characters other than ASCII letters, digits, `-`, `_` and `.` are left out
-    /// of the name.
+    /// The address of a secret below this one. Characters other than ASCII letters, digits, `-`,
+    /// `_` and `.` are left out of the name.
     #[must_use]
     pub fn join(&self, name: &str) -> Self {
-        let name: String = name.chars().filter(|c| c.is_ascii_alphanumeric() || matches!(c, '-' | '_' | '.')).collect();
+        let name: String = name
+            .chars()
+            .filter(|c| c.is_ascii_alphanumeric() || matches!(c, '-' | '_' | '.'))
+            .collect();
         Self(format!("{}/{name}", self.0.trim_end_matches('/')))
     }
 
@@ -55,13 +64,17 @@ impl Serialize for SecretUrl {
     }
 }
 
-/// The text is not a valid [`SecretUrl`]. The error does not contain it, since it could be a secret.
+/// The text is not a valid [`SecretUrl`]. The error does not contain it, since it could be a
+/// secret.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
 pub struct InvalidSecretUrl;
 
 impl fmt::Display for InvalidSecretUrl {
     fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
-        f.write_str("the address of a secret must begin with `https://` and a host, without user name and password")
+        f.write_str(
+            "the address of a secret must begin with `https://` and a host, without user name and \
+             password",
+        )
     }
 }
 
@@ -73,7 +86,9 @@ mod tests {
 
     #[test]
     fn only_addresses_are_accepted() {
-        for url in ["https://vault.example.com/a/b?version=2", "https://[::1]:8200/x", "https://localhost"] {
+        for url in
+            ["https://vault.example.com/a/b?version=2", "https://[::1]:8200/x", "https://localhost"]
+        {
             assert_eq!(SecretUrl::new(url).as_ref().map(SecretUrl::as_str), Ok(url));
         }
         for text in [

@@ -10,16 +10,25 @@ use serde_json::{Map, Value};
 pub(crate) fn read_settings<T: DeserializeOwned>(settings: &JsonObject) -> Result<T, Failure> {
     let settings: Value = serde_json::from_str(settings.as_json().as_raw())?;
     let mut unknown = Vec::new();
-    let mut ignore = |path: serde_ignored::Path<'_>| unknown.push(format!("`{}`", path.to_string().replace(".?", "")));
-    let read = serde_path_to_error::deserialize(serde_ignored::Deserializer::new(settings, &mut ignore));
+    let mut ignore = |path: serde_ignored::Path<'_>| {
+        unknown.push(format!("`{}`", path.to_string().replace(".?", "")))
+    };
+    let read =
+        serde_path_to_error::deserialize(serde_ignored::Deserializer::new(settings, &mut ignore));
     let read = read.map_err(|error| Failure::new(format!("invalid settings: {error}")))?;
-    if unknown.is_empty() { Ok(read) } else { Err(Failure::new(format!("unknown settings: {}", unknown.join(", ")))) }
+    if unknown.is_empty() {
+        Ok(read)
+    } else {
+        Err(Failure::new(format!("unknown settings: {}", unknown.join(", "))))
+    }
 }
 
 /// The properties of a value, without those that are null. `()` has none.
 pub(crate) fn to_properties(value: &impl Serialize) -> Result<Map<String, Value>, Failure> {
     match serde_json::to_value(value)? {
-        Value::Object(properties) => Ok(properties.into_iter().filter(|(_, value)| !value.is_null()).collect()),
+        Value::Object(properties) => {
+            Ok(properties.into_iter().filter(|(_, value)| !value.is_null()).collect())
+        }
         Value::Null => Ok(Map::new()),
         _ => Err(Failure::new("settings and outputs must be structs with named fields")),
     }
@@ -53,9 +62,15 @@ mod tests {
         assert_eq!(read(r#"{"storage-gb":2}"#), Ok(Settings { storage_gb: 2, owner: None }));
         for (text, expected) in [
             (r"{}", "invalid settings: missing field `storage-gb`"),
-            (r#"{"storage-gb":"2"}"#, "invalid settings: storage-gb: invalid type: string \"2\", expected u32"),
+            (
+                r#"{"storage-gb":"2"}"#,
+                "invalid settings: storage-gb: invalid type: string \"2\", expected u32",
+            ),
             (r#"{"storage-gb":2,"storage":3}"#, "unknown settings: `storage`"),
-            (r#"{"storage-gb":2,"owner":{"name":"a","mail":"b"}}"#, "unknown settings: `owner.mail`"),
+            (
+                r#"{"storage-gb":2,"owner":{"name":"a","mail":"b"}}"#,
+                "unknown settings: `owner.mail`",
+            ),
         ] {
             assert_eq!(read(text), Err(expected.to_owned()), "{text}");
         }
@@ -64,7 +79,10 @@ mod tests {
     #[test]
     fn null_and_unit_are_left_out() {
         let settings = Settings { storage_gb: 2, owner: None };
-        assert_eq!(to_object(&to_properties(&settings).unwrap()).unwrap().as_json().as_raw(), r#"{"storage-gb":2}"#);
+        assert_eq!(
+            to_object(&to_properties(&settings).unwrap()).unwrap().as_json().as_raw(),
+            r#"{"storage-gb":2}"#
+        );
         assert!(to_properties(&()).unwrap().is_empty());
         assert!(to_properties(&7).is_err());
     }

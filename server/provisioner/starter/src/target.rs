@@ -36,20 +36,24 @@ impl Target {
         self.application
     }
 
-    /// The environment, as the control plane names it; `None` for changes of tooling. Can contain any characters.
+    /// The environment, as the control plane names it; `None` for changes of tooling. Can contain
+    /// any characters.
     pub fn environment(&self) -> Option<&str> {
         self.environment.as_deref()
     }
 
-    /// The id that users gave the resource. Can contain any characters, so prefer [`safe_name`](Self::safe_name).
+    /// The id that users gave the resource. Can contain any characters, so prefer
+    /// [`safe_name`](Self::safe_name).
     pub fn id(&self) -> &str {
         &self.id
     }
 
-    /// A name for files, databases and the like, such as `shop_db_4f1c…`. No other resource has the same.
+    /// A name for files, databases and the like, such as `shop_db_4f1c…`. No other resource has the
+    /// same.
     ///
-    /// It consists of up to 53 lower-case letters, digits and underscores, and can begin with any of them. Add a prefix if
-    /// your system reserves some beginnings, as PostgreSQL does with `pg_`.
+    /// It consists of up to 53 lower-case letters, digits and underscores, and can begin with any
+    /// of them. Add a prefix if your system reserves some beginnings, as PostgreSQL does with
+    /// `pg_`.
     pub fn safe_name(&self) -> String {
         let mut hash = Sha256::new();
         hash.update(self.application);
@@ -59,8 +63,9 @@ impl Target {
             hash.update(part.unwrap_or_default());
         }
         let readable = self.id.chars().take(20);
-        let mut name: String =
-            readable.map(|c| if c.is_ascii_alphanumeric() { c.to_ascii_lowercase() } else { '_' }).collect();
+        let mut name: String = readable
+            .map(|c| if c.is_ascii_alphanumeric() { c.to_ascii_lowercase() } else { '_' })
+            .collect();
         name.push('_');
         for byte in hash.finalize().iter().take(16) {
             // Writing into a `String` cannot fail.
@@ -69,7 +74,8 @@ impl Target {
         name
     }
 
-    /// Tells users what is happening, for example `waiting for the load balancer`. They see it while slow work continues.
+    /// Tells users what is happening, for example `waiting for the load balancer`. They see it
+    /// while slow work continues.
     pub fn report_progress(&self, note: &str) {
         self.progress.lock().note = format!("{}: {note}", text::shorten_name(&self.id));
     }
@@ -114,17 +120,37 @@ mod tests {
     #[test]
     fn safe_names_are_safe_and_distinct() {
         let long = "a".repeat(255);
-        let ids = ["", "shop-db", "shop_db", "Shop-DB", "../../etc", "a\0b", "'; DROP--", "ä", "a\u{308}", "🦀", &long];
+        let ids = [
+            "",
+            "shop-db",
+            "shop_db",
+            "Shop-DB",
+            "../../etc",
+            "a\0b",
+            "'; DROP--",
+            "ä",
+            "a\u{308}",
+            "🦀",
+            &long,
+        ];
         let environments = [None, Some(""), Some("test"), Some("tes")];
         let mut names = std::collections::BTreeSet::new();
-        for (environment, id) in environments.iter().flat_map(|environment| ids.map(|id| (*environment, id))) {
+        for (environment, id) in
+            environments.iter().flat_map(|environment| ids.map(|id| (*environment, id)))
+        {
             let name = target(environment, id).safe_name();
-            assert!(name.chars().all(|c| c.is_ascii_lowercase() || c.is_ascii_digit() || c == '_'), "{name}");
+            assert!(
+                name.chars().all(|c| c.is_ascii_lowercase() || c.is_ascii_digit() || c == '_'),
+                "{name}"
+            );
             assert!(name.len() <= 53, "{name}");
             assert!(names.insert(name), "{environment:?} {id}");
         }
         assert!(target(Some("test"), "shop-db").safe_name().starts_with("shop_db_"));
         // Resources keep their names after an update of the starter.
-        assert_eq!(target(Some("test"), "shop-db").safe_name(), "shop_db_0925083b31a5de08060d7efd7bd53acb");
+        assert_eq!(
+            target(Some("test"), "shop-db").safe_name(),
+            "shop_db_0925083b31a5de08060d7efd7bd53acb"
+        );
     }
 }

@@ -8,15 +8,19 @@ use std::path::{Path, PathBuf};
 const VARIABLE: &str = "COUNTERPART_PROVISIONER_TOKEN";
 
 /// The flag `--provisioner-token-file`, for [`clap`].
-// The names are long because a provisioner may have a `--token-file` of its own, and its environment other tokens.
+// The names are long because a provisioner may have a `--token-file` of its own, and its
+// environment other tokens.
 #[derive(Debug, Clone, clap::Args)]
 #[group(skip)]
 pub struct TokenFlag {
-    #[arg(long, env = "COUNTERPART_PROVISIONER_TOKEN_FILE", hide_env_values = true, value_name = "FILE")]
     #[arg(
-        help = "File with the bearer token that callers of the provisioner send. Without it, the token is the value \
-                  of COUNTERPART_PROVISIONER_TOKEN, if that is set"
+        long,
+        env = "COUNTERPART_PROVISIONER_TOKEN_FILE",
+        hide_env_values = true,
+        value_name = "FILE"
     )]
+    #[arg(help = "File with the bearer token that callers of the provisioner send. Without it, \
+                  the token is the value of COUNTERPART_PROVISIONER_TOKEN, if that is set")]
     provisioner_token_file: Option<PathBuf>,
 }
 
@@ -25,13 +29,16 @@ pub struct TokenFlag {
 pub struct Token(String);
 
 impl TokenFlag {
-    /// Reads the token from the file, or else from `COUNTERPART_PROVISIONER_TOKEN`; `None` if neither is set.
+    /// Reads the token from the file, or else from `COUNTERPART_PROVISIONER_TOKEN`; `None` if
+    /// neither is set.
     ///
     /// The error is a sentence for the operator, and never contains the token.
     pub fn read(&self) -> Result<Option<Token>, String> {
         match (&self.provisioner_token_file, std::env::var(VARIABLE)) {
             (Some(path), _) => Token::read(path).map(Some),
-            (None, Ok(text)) => Token::parse(&text).map(Some).map_err(|fault| format!("{VARIABLE} {fault}")),
+            (None, Ok(text)) => {
+                Token::parse(&text).map(Some).map_err(|fault| format!("{VARIABLE} {fault}"))
+            }
             (None, Err(VarError::NotUnicode(_))) => Err(format!("{VARIABLE} is not UTF-8")),
             (None, Err(VarError::NotPresent)) => Ok(None),
         }
@@ -46,8 +53,10 @@ impl Token {
 
     /// Errors do not name the path, which may be a token that was given in its place.
     fn read(path: &Path) -> Result<Self, String> {
-        let invalid = |fault: &str| format!("the file in {VARIABLE}_FILE (--provisioner-token-file) {fault}");
-        let text = std::fs::read_to_string(path).map_err(|error| invalid(&format!("cannot be read: {error}")))?;
+        let invalid =
+            |fault: &str| format!("the file in {VARIABLE}_FILE (--provisioner-token-file) {fault}");
+        let text = std::fs::read_to_string(path)
+            .map_err(|error| invalid(&format!("cannot be read: {error}")))?;
         Self::parse(&text).map_err(invalid)
     }
 
@@ -55,7 +64,9 @@ impl Token {
     fn parse(text: &str) -> Result<Self, &'static str> {
         match text.trim_start_matches('\u{feff}').trim() {
             "" => Err("is empty; `openssl rand -hex 32` prints a token"),
-            token if token.bytes().all(|byte| byte.is_ascii_graphic()) => Ok(Self(token.to_owned())),
+            token if token.bytes().all(|byte| byte.is_ascii_graphic()) => {
+                Ok(Self(token.to_owned()))
+            }
             _ => Err("must contain one token, of ASCII characters without spaces"),
         }
     }

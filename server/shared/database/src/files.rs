@@ -5,10 +5,11 @@ use std::ffi::OsString;
 use std::fs::{File, OpenOptions, TryLockError};
 use std::path::{Path, PathBuf};
 
-/// A lock on a file whose name is that of a database with a suffix. It ends when it is dropped or the process ends, even
-/// after a crash.
+/// A lock on a file whose name is that of a database with a suffix. It ends when it is dropped or
+/// the process ends, even after a crash.
 ///
-/// The file is never deleted: a process could otherwise lock the deleted file while another one locks its successor.
+/// The file is never deleted: a process could otherwise lock the deleted file while another one
+/// locks its successor.
 #[derive(Debug)]
 pub struct FileLock {
     file: File,
@@ -35,8 +36,8 @@ impl FileLock {
 
 impl Drop for FileLock {
     fn drop(&mut self) {
-        // Closing is not enough: a child process that another thread is starting shares the lock until it has loaded its
-        // program. If this fails, closing still releases the lock.
+        // Closing is not enough: a child process that another thread is starting shares the lock
+        // until it has loaded its program. If this fails, closing still releases the lock.
         let _ = self.file.unlock();
     }
 }
@@ -61,13 +62,16 @@ pub fn directory(path: &Path) -> &Path {
     path.parent().filter(|parent| !parent.as_os_str().is_empty()).unwrap_or(Path::new("."))
 }
 
-/// Creates the database file if it is missing. SQLite gives its `-wal` and `-shm` files the same permissions.
+/// Creates the database file if it is missing. SQLite gives its `-wal` and `-shm` files the same
+/// permissions.
 pub(crate) fn create(database: &Path) -> Result<(), OpenError> {
-    // Closing a file releases all POSIX locks that this process has on it, including those of SQLite.
+    // Closing a file releases all POSIX locks that this process has on it, including those of
+    // SQLite.
     if database.exists() { Ok(()) } else { open_or_create(database, "").map(drop) }
 }
 
 fn open_or_create(database: &Path, suffix: &str) -> Result<File, OpenError> {
-    let file = private_file().create(true).truncate(false).write(true).open(with_suffix(database, suffix));
+    let file =
+        private_file().create(true).truncate(false).write(true).open(with_suffix(database, suffix));
     file.map_err(|error| OpenError::from_io(database, &error))
 }

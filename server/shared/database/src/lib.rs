@@ -1,7 +1,8 @@
 //! Creates, locks, identifies and migrates SQLite files.
 //!
-//! The header of a file names its program (`application_id`) and counts its migrations (`user_version`). A [`Schema`]
-//! checks both before it writes anything, so a mistyped path cannot damage the data of another program.
+//! The header of a file names its program (`application_id`) and counts its migrations
+//! (`user_version`). A [`Schema`] checks both before it writes anything, so a mistyped path cannot
+//! damage the data of another program.
 //!
 //! ```
 //! use counterpart_database::{FileLock, Schema, connect_options};

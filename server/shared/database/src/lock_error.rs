@@ -40,11 +40,16 @@ impl fmt::Display for LockError {
             Self::TakenOver { subject } => {
                 write!(
                     f,
-                    "the connection that held the lock of `{subject}` has ended, and another process has taken over"
+                    "the connection that held the lock of `{subject}` has ended, and another \
+                     process has taken over"
                 )
             }
             Self::Lost { subject, reason } => {
-                write!(f, "the lock of `{subject}` has ended with its connection, and cannot be taken again: {reason}")
+                write!(
+                    f,
+                    "the lock of `{subject}` has ended with its connection, and cannot be taken \
+                     again: {reason}"
+                )
             }
         }
     }

@@ -1,7 +1,9 @@
 //! Errors while a database is opened, with advice for the operator.
 
 use crate::LockError;
-use crate::result_code::{self, BUSY, CANNOT_OPEN, CORRUPT, FULL, LOCKED, NOT_A_DATABASE, READ_ONLY};
+use crate::result_code::{
+    self, BUSY, CANNOT_OPEN, CORRUPT, FULL, LOCKED, NOT_A_DATABASE, READ_ONLY,
+};
 use std::fmt;
 use std::io::{self, ErrorKind};
 use std::path::{Path, PathBuf};
@@ -63,7 +65,9 @@ impl OpenError {
         let path = database.to_owned();
         match error.kind() {
             ErrorKind::NotFound => Self::NoDirectory(path),
-            ErrorKind::PermissionDenied | ErrorKind::ReadOnlyFilesystem => Self::ReadOnly(path, error.to_string()),
+            ErrorKind::PermissionDenied | ErrorKind::ReadOnlyFilesystem => {
+                Self::ReadOnly(path, error.to_string())
+            }
             ErrorKind::StorageFull | ErrorKind::QuotaExceeded => Self::DiskFull(path),
             _ => Self::Failed(path, error.to_string()),
         }
@@ -72,7 +76,9 @@ impl OpenError {
     /// Interprets an error of a connection to a database.
     pub fn from_sqlx(database: &Path, error: &sqlx::Error) -> Self {
         let path = database.to_owned();
-        let Some(error) = error.as_database_error() else { return Self::Failed(path, error.to_string()) };
+        let Some(error) = error.as_database_error() else {
+            return Self::Failed(path, error.to_string());
+        };
         let reason = error.message().to_owned();
         match result_code::primary(error) {
             BUSY | LOCKED => Self::InUse(path),
@@ -93,11 +99,17 @@ impl OpenError {
             Self::ReadOnly(..) => "make file and directory writable for this user",
             Self::Unreadable(..) => "make the file readable for this user",
             Self::DiskFull(_) => "free some space; no data was lost",
-            Self::Corrupt(..) => "restore the latest backup, and keep the damaged file for analysis",
+            Self::Corrupt(..) => {
+                "restore the latest backup, and keep the damaged file for analysis"
+            }
             Self::Foreign(_) => "name another file",
-            Self::Newer { .. } => "run the newer version of this program, or restore a backup from before the update",
+            Self::Newer { .. } => {
+                "run the newer version of this program, or restore a backup from before the update"
+            }
             Self::Older { .. } => "run `migrate`, or start the server",
-            Self::Failed(..) | Self::Server { .. } | Self::Lock(_) => "no further advice is available",
+            Self::Failed(..) | Self::Server { .. } | Self::Lock(_) => {
+                "no further advice is available"
+            }
         }
     }
 }
@@ -106,34 +118,52 @@ impl fmt::Display for OpenError {
     fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
         match self {
             // The URL of a database server can contain a password.
-            Self::NoDirectory(path) | Self::NoFile(path) if path.to_string_lossy().contains("://") => {
+            Self::NoDirectory(path) | Self::NoFile(path)
+                if path.to_string_lossy().contains("://") =>
+            {
                 return f.write_str("the database must be the path of a SQLite file, not a URL");
             }
-            Self::Server { address, reason } => return write!(f, "the database `{address}` cannot be used: {reason}"),
+            Self::Server { address, reason } => {
+                return write!(f, "the database `{address}` cannot be used: {reason}");
+            }
             Self::Lock(error) => return fmt::Display::fmt(error, f),
-            Self::NoDirectory(path) => write!(f, "the directory of the database `{}` does not exist", path.display()),
+            Self::NoDirectory(path) => {
+                write!(f, "the directory of the database `{}` does not exist", path.display())
+            }
             Self::NoFile(path) => write!(f, "the database `{}` does not exist", path.display()),
-            Self::InUse(path) => write!(f, "the database `{}` is in use by another process", path.display()),
+            Self::InUse(path) => {
+                write!(f, "the database `{}` is in use by another process", path.display())
+            }
             Self::ReadOnly(path, reason) => {
                 write!(f, "the database `{}` cannot be written: {reason}", path.display())
             }
-            Self::Unreadable(path, reason) => write!(f, "the database `{}` cannot be read: {reason}", path.display()),
-            Self::DiskFull(path) => write!(f, "the disk of the database `{}` is full", path.display()),
+            Self::Unreadable(path, reason) => {
+                write!(f, "the database `{}` cannot be read: {reason}", path.display())
+            }
+            Self::DiskFull(path) => {
+                write!(f, "the disk of the database `{}` is full", path.display())
+            }
             Self::Corrupt(path, reason) => {
                 write!(f, "the file `{}` is damaged or not a database: {reason}", path.display())
             }
-            Self::Foreign(path) => write!(f, "the file `{}` belongs to another program", path.display()),
+            Self::Foreign(path) => {
+                write!(f, "the file `{}` belongs to another program", path.display())
+            }
             Self::Newer { path, found, known } => write!(
                 f,
-                "the database `{}` has schema version {found}, but this program supports only versions up to {known}",
+                "the database `{}` has schema version {found}, but this program supports only \
+                 versions up to {known}",
                 path.display()
             ),
             Self::Older { path, found, known } => write!(
                 f,
-                "the database `{}` has schema version {found}, but this program requires version {known}",
+                "the database `{}` has schema version {found}, but this program requires version \
+                 {known}",
                 path.display()
             ),
-            Self::Failed(path, reason) => write!(f, "the database `{}` cannot be opened: {reason}", path.display()),
+            Self::Failed(path, reason) => {
+                write!(f, "the database `{}` cannot be opened: {reason}", path.display())
+            }
         }?;
         write!(f, "; {}", self.help())
     }

@@ -1,4 +1,5 @@
-//! The primary [result codes](https://sqlite.org/rescode.html) of SQLite that an operator can act on.
+//! The primary [result codes](https://sqlite.org/rescode.html) of SQLite that an operator can act
+//! on.
 
 use sqlx::error::DatabaseError;
 

@@ -23,7 +23,8 @@ fn new_path() -> (TempDir, PathBuf) {
 
 async fn notes(schema: Schema<'_>, path: &Path) -> Vec<String> {
     let mut connection = schema.open(&connect_options(path)).await.unwrap();
-    let notes = sqlx::query_scalar("SELECT text FROM note").fetch_all(&mut connection).await.unwrap();
+    let notes =
+        sqlx::query_scalar("SELECT text FROM note").fetch_all(&mut connection).await.unwrap();
     connection.close().await.unwrap();
     notes
 }
@@ -43,7 +44,11 @@ async fn new_files_are_private_and_have_the_application_id() {
     let mut connection = FIRST.open(&connect_options(&path)).await.unwrap();
     sqlx::query(UPDATE).execute(&mut connection).await.unwrap();
     for suffix in ["", "-wal", "-shm", ".lock"] {
-        assert_eq!(fs::metadata(with_suffix(&path, suffix)).unwrap().permissions().mode() & 0o777, 0o600, "{suffix}");
+        assert_eq!(
+            fs::metadata(with_suffix(&path, suffix)).unwrap().permissions().mode() & 0o777,
+            0o600,
+            "{suffix}"
+        );
     }
     assert_eq!(&fs::read(&path).unwrap()[68..72], b"NOTE");
 }
@@ -53,7 +58,10 @@ async fn each_migration_runs_once() {
     let (_folder, path) = new_path();
     let reader = connect_options(&path).read_only(true);
     assert_eq!(notes(FIRST, &path).await, ["first"]);
-    assert!(matches!(SECOND.check(&reader).await, Err(OpenError::Older { found: 1, known: 2, .. })));
+    assert!(matches!(
+        SECOND.check(&reader).await,
+        Err(OpenError::Older { found: 1, known: 2, .. })
+    ));
     for _ in 0..2 {
         assert_eq!(notes(SECOND, &path).await, ["first, second"]);
     }

@@ -41,8 +41,9 @@ pub enum PrincipalTypeClaim {
     /// Every token must have the claim `principal_type`.
     #[default]
     Required,
-    /// Tokens without the claim of this name belong to users. Common identity providers do not have such a claim.
-    /// Their subjects, such as e-mail addresses, may consist of any visible ASCII characters.
+    /// Tokens without the claim of this name belong to users. Common identity providers do not have
+    /// such a claim. Their subjects, such as e-mail addresses, may consist of any visible ASCII
+    /// characters.
     Optional(String),
 }
 
@@ -56,7 +57,8 @@ impl PrincipalTypeClaim {
         match self {
             Self::Required => is_subject(subject),
             Self::Optional(_) => {
-                (1..=MAX_SUBJECT).contains(&subject.len()) && subject.bytes().all(|byte| byte.is_ascii_graphic())
+                (1..=MAX_SUBJECT).contains(&subject.len())
+                    && subject.bytes().all(|byte| byte.is_ascii_graphic())
             }
         }
     }
@@ -101,7 +103,9 @@ impl ExpectedClaims {
         let kind = rules.principal_type.read(claims)?;
         let subject = string_claim(claims, "sub")?;
         let subject = match rules.subjects {
-            SubjectForm::Unchanged => rules.principal_type.allows_subject(subject).then(|| subject.to_owned()),
+            SubjectForm::Unchanged => {
+                rules.principal_type.allows_subject(subject).then(|| subject.to_owned())
+            }
             SubjectForm::Encoded => encode_subject(subject),
         };
         Ok(Caller::new(kind.name(), subject.ok_or(TokenError::Claim("sub"))?))
@@ -116,7 +120,8 @@ impl ExpectedClaims {
     }
 }
 
-/// Whether a subject can be used as an object id in relationships: no wildcard, no separator, 1 to 1,024 characters.
+/// Whether a subject can be used as an object id in relationships: no wildcard, no separator, 1 to
+/// 1,024 characters.
 pub fn is_subject(subject: &str) -> bool {
     let allowed = |byte: u8| byte.is_ascii_alphanumeric() || b"/_|=+-".contains(&byte);
     (1..=MAX_SUBJECT).contains(&subject.len()) && subject.bytes().all(allowed)
@@ -131,13 +136,17 @@ fn check_times(claims: &Map<String, Value>, now: f64) -> Result<(), TokenError> 
     if now + LEEWAY < starts { Err(TokenError::NotYetValid) } else { Ok(()) }
 }
 
-/// Reads a time in seconds since 1970, with or without a fraction. A missing claim is `None`; any other type is an error.
+/// Reads a time in seconds since 1970, with or without a fraction. A missing claim is `None`; any
+/// other type is an error.
 fn time_claim(claims: &Map<String, Value>, name: &'static str) -> Result<Option<f64>, TokenError> {
     let Some(value) = claims.get(name) else { return Ok(None) };
     let seconds = value.as_f64().filter(|seconds| (0.0..=LAST_SECOND).contains(seconds));
     seconds.map(Some).ok_or(TokenError::Claim(name))
 }
 
-fn string_claim<'c>(claims: &'c Map<String, Value>, name: &'static str) -> Result<&'c str, TokenError> {
+fn string_claim<'c>(
+    claims: &'c Map<String, Value>,
+    name: &'static str,
+) -> Result<&'c str, TokenError> {
     claims.get(name).and_then(Value::as_str).ok_or(TokenError::Claim(name))
 }

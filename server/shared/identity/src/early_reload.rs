@@ -1,6 +1,7 @@
 //! Reloads that a token causes by naming an unknown key.
 //!
-//! Anybody can send such a token. The issuer is therefore asked rarely, and only few requests wait for it.
+//! Anybody can send such a token. The issuer is therefore asked rarely, and only few requests wait
+//! for it.
 
 use std::sync::Arc;
 use std::time::Duration;
@@ -9,7 +10,8 @@ use tokio::time::Instant;
 
 /// Minimum time between the end of a reload and the next one.
 const PAUSE: Duration = Duration::from_secs(5);
-/// Well below the requests that a server handles at once, so that a silent issuer cannot occupy them all.
+/// Well below the requests that a server handles at once, so that a silent issuer cannot occupy
+/// them all.
 const MAX_WAITING: usize = 64;
 
 pub(crate) struct EarlyReload {

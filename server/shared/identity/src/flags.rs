@@ -1,8 +1,9 @@
-//! The settings about tokens, and the command `token`. The doc comments of flags are the texts of `--help`.
+//! The settings about tokens, and the command `token`. The doc comments of flags are the texts of
+//! `--help`.
 
 use crate::{
-    ExpectedClaims, Grant, KeySource, PrincipalType, PrincipalTypeClaim, Secret, TokenRules, TokenType, encode_subject,
-    mint,
+    ExpectedClaims, Grant, KeySource, PrincipalType, PrincipalTypeClaim, Secret, TokenRules,
+    TokenType, encode_subject, mint,
 };
 use counterpart_process::Failure;
 use counterpart_process::command::{CommandResult, print};
@@ -20,12 +21,17 @@ pub trait Audience {
 /// For commands that sign or verify tokens.
 #[derive(Debug, Clone, clap::Args)]
 pub struct TokenFlags<A: Audience> {
-    /// File with the secret that signs tokens (HS256), at least 32 bytes long; a line end does not count.
-    /// Reloaded when it changes
+    /// File with the secret that signs tokens (HS256), at least 32 bytes long; a line end does not
+    /// count. Reloaded when it changes
     #[arg(long, env = "COUNTERPART_JWT_SECRET_FILE", value_name = "FILE")]
     jwt_secret_file: Option<String>,
     /// Issuer that tokens must have (claim `iss`)
-    #[arg(long, env = "COUNTERPART_JWT_ISSUER", value_name = "TEXT", default_value = "counterpart")]
+    #[arg(
+        long,
+        env = "COUNTERPART_JWT_ISSUER",
+        value_name = "TEXT",
+        default_value = "counterpart"
+    )]
     jwt_issuer: String,
     /// Audience that tokens must have (claim `aud`)
     #[arg(long, env = "COUNTERPART_JWT_AUDIENCE", value_name = "TEXT", default_value = A::NAME)]
@@ -37,8 +43,8 @@ pub struct TokenFlags<A: Audience> {
 /// For servers that verify tokens.
 #[derive(Debug, Clone, clap::Args)]
 pub struct RuleFlags {
-    /// Claim that tells whether a token belongs to a `user` or a `service_identity`; tokens without it belong to users
-    /// [default: principal_type]
+    /// Claim that tells whether a token belongs to a `user` or a `service_identity`; tokens without
+    /// it belong to users [default: principal_type]
     #[arg(long, env = "COUNTERPART_PRINCIPAL_TYPE_CLAIM", value_name = "NAME")]
     principal_type_claim: Option<String>,
     /// Other spellings of the issuer that its tokens may have, separated by commas
@@ -55,7 +61,11 @@ impl RuleFlags {
         rules.token_type = match self.jwt_type.as_deref() {
             None | Some("any") => TokenType::Any,
             Some("at+jwt") => TokenType::AccessToken,
-            Some(_) => return Err("COUNTERPART_JWT_TYPE (--jwt-type) is neither `any` nor `at+jwt`".to_owned()),
+            Some(_) => {
+                return Err(
+                    "COUNTERPART_JWT_TYPE (--jwt-type) is neither `any` nor `at+jwt`".to_owned()
+                );
+            }
         };
         let aliases = self.jwt_issuer_aliases.unwrap_or_default();
         let aliases = aliases.split(',').map(str::trim).filter(|alias| !alias.is_empty());
@@ -89,33 +99,44 @@ impl<A: Audience> TokenFlags<A> {
     /// Chooses between the secret and the value of `--jwks-file`. Returns `None` if neither is set.
     pub fn key_file(&self, jwks_file: Option<String>) -> Result<Option<KeySource>, String> {
         match (self.secret_file()?, parse_path("COUNTERPART_JWKS_FILE", jwks_file)?) {
-            (Some(_), Some(_)) => {
-                Err("COUNTERPART_JWT_SECRET_FILE and COUNTERPART_JWKS_FILE are both set; unset one of them".to_owned())
-            }
+            (Some(_), Some(_)) => Err("COUNTERPART_JWT_SECRET_FILE and COUNTERPART_JWKS_FILE are \
+                                       both set; unset one of them"
+                .to_owned()),
             (secret, jwks) => Ok(secret.map(KeySource::Secret).or(jwks.map(KeySource::Jwks))),
         }
     }
 
-    /// Like [`key_file`](Self::key_file), but an issuer that is a URL publishes its keys, so nothing else needs to be set.
+    /// Like [`key_file`](Self::key_file), but an issuer that is a URL publishes its keys, so
+    /// nothing else needs to be set.
     #[cfg(feature = "discovery")]
     pub fn key_source(&self, jwks_file: Option<String>) -> Result<KeySource, String> {
-        let missing = "no keys to verify tokens; set COUNTERPART_JWT_ISSUER (--jwt-issuer) to the https:// URL of an \
-                       OpenID Connect issuer, COUNTERPART_JWKS_FILE (--jwks-file) or COUNTERPART_JWT_SECRET_FILE (--jwt-secret-file)";
+        let missing = "no keys to verify tokens; set COUNTERPART_JWT_ISSUER (--jwt-issuer) to the https:// \
+             URL of an OpenID Connect issuer, COUNTERPART_JWKS_FILE (--jwks-file) or \
+             COUNTERPART_JWT_SECRET_FILE (--jwt-secret-file)";
         let issuer = Some(&self.jwt_issuer).filter(|url| crate::discovery::is_trustworthy(url));
-        self.key_file(jwks_file)?.or(issuer.cloned().map(KeySource::Issuer)).ok_or_else(|| missing.to_owned())
+        self.key_file(jwks_file)?
+            .or(issuer.cloned().map(KeySource::Issuer))
+            .ok_or_else(|| missing.to_owned())
     }
 
     /// Prints a token that a server with the same settings accepts.
     pub fn print_token(&self, grant: &GrantFlags, principal_type: PrincipalType) -> CommandResult {
         let mut check = SettingsCheck::default();
-        let missing = || "COUNTERPART_JWT_SECRET_FILE (--jwt-secret-file) is required to sign tokens".to_owned();
+        let missing = || {
+            "COUNTERPART_JWT_SECRET_FILE (--jwt-secret-file) is required to sign tokens".to_owned()
+        };
         let file = check.take(self.secret_file().and_then(|path| path.ok_or_else(missing)));
         let expected = check.take(self.expected_claims());
         let (file, expected) = check.finish(file.zip(expected))?;
 
         let bytes = std::fs::read(&file).map_err(|error| Failure::in_file(&file, &error))?;
         let secret = Secret::parse(&bytes).map_err(|error| Failure::in_file(&file, &error))?;
-        let grant = Grant { subject: &grant.subject, principal_type, from: SystemTime::now(), ttl: grant.ttl };
+        let grant = Grant {
+            subject: &grant.subject,
+            principal_type,
+            from: SystemTime::now(),
+            ttl: grant.ttl,
+        };
         print(&format!("{}\n", mint(&secret, &expected, &grant)))
     }
 
@@ -125,8 +146,9 @@ impl<A: Audience> TokenFlags<A> {
 }
 
 fn parse_subject(text: &str) -> Result<String, String> {
-    let allowed =
-        "use 1 to 1024 visible ASCII characters, of which those outside A-Z a-z 0-9 / _ | = + - count as three";
-    let is_valid = text.bytes().all(|byte| byte.is_ascii_graphic()) && encode_subject(text).is_some();
+    let allowed = "use 1 to 1024 visible ASCII characters, of which those outside A-Z a-z 0-9 / _ \
+                   | = + - count as three";
+    let is_valid =
+        text.bytes().all(|byte| byte.is_ascii_graphic()) && encode_subject(text).is_some();
     if is_valid { Ok(text.to_owned()) } else { Err(allowed.to_owned()) }
 }

@@ -4,7 +4,8 @@ use serde::de::{Deserialize, Deserializer, Error, MapAccess, SeqAccess, Visitor}
 use serde_json::{Map, Number, Value};
 use std::fmt;
 
-/// Parses exactly one object. Returns `None` for anything else, and for duplicate names at any depth.
+/// Parses exactly one object. Returns `None` for anything else, and for duplicate names at any
+/// depth.
 pub(crate) fn parse_object(bytes: &[u8]) -> Option<Map<String, Value>> {
     match serde_json::from_slice(bytes).ok()? {
         Strict(Value::Object(members)) => Some(members),
@@ -12,8 +13,8 @@ pub(crate) fn parse_object(bytes: &[u8]) -> Option<Map<String, Value>> {
     }
 }
 
-/// A value without duplicate names. Some parsers keep the first of two equal names and some the last, so that the issuer
-/// and this server could disagree about what was signed.
+/// A value without duplicate names. Some parsers keep the first of two equal names and some the
+/// last, so that the issuer and this server could disagree about what was signed.
 struct Strict(Value);
 
 impl<'de> Deserialize<'de> for Strict {
@@ -43,7 +44,9 @@ impl<'de> Visitor<'de> for StrictVisitor {
         Ok(Value::Number(value.into()))
     }
     fn visit_f64<E: Error>(self, value: f64) -> Result<Value, E> {
-        Number::from_f64(value).map(Value::Number).ok_or_else(|| E::custom("a number that is not finite"))
+        Number::from_f64(value)
+            .map(Value::Number)
+            .ok_or_else(|| E::custom("a number that is not finite"))
     }
     fn visit_str<E: Error>(self, value: &str) -> Result<Value, E> {
         Ok(Value::String(value.to_owned()))

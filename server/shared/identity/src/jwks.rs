@@ -13,8 +13,9 @@ const RSA_BITS: std::ops::RangeInclusive<usize> = 2048..=8192;
 
 type Members = Map<String, Value>;
 
-/// Reads the keys that verify signatures, with their ids. A key that cannot be used is skipped with a warning (RFC 7517,
-/// section 5): if it voided the set, the keys that the set has withdrawn would stay in force.
+/// Reads the keys that verify signatures, with their ids. A key that cannot be used is skipped with
+/// a warning (RFC 7517, section 5): if it voided the set, the keys that the set has withdrawn would
+/// stay in force.
 pub(crate) fn parse(bytes: &[u8]) -> Result<Vec<(String, PublicKey)>, InvalidKeys> {
     let broken = |reason: &str| InvalidKeys(reason.to_owned());
     if bytes.starts_with(&[0xff, 0xfe]) || bytes.starts_with(&[0xfe, 0xff]) {
@@ -22,9 +23,13 @@ pub(crate) fn parse(bytes: &[u8]) -> Result<Vec<(String, PublicKey)>, InvalidKey
     }
     let set = json::parse_object(bytes.strip_prefix(BYTE_ORDER_MARK).unwrap_or(bytes))
         .ok_or_else(|| broken("the key set is not a JSON object, or contains a name twice"))?;
-    let Some(Value::Array(list)) = set.get("keys") else { return Err(broken("the key set has no array `keys`")) };
+    let Some(Value::Array(list)) = set.get("keys") else {
+        return Err(broken("the key set has no array `keys`"));
+    };
     let (mut keys, mut skipped) = (Vec::new(), Vec::new());
-    for (number, value) in (1..).zip(list).filter(|(_, value)| value.as_object().is_none_or(is_for_signatures)) {
+    for (number, value) in
+        (1..).zip(list).filter(|(_, value)| value.as_object().is_none_or(is_for_signatures))
+    {
         match key(value) {
             Ok(key) => keys.push(key),
             Err(reason) => skipped.push(format!("key {number} of the set {reason}")),
@@ -39,8 +44,11 @@ pub(crate) fn parse(bytes: &[u8]) -> Result<Vec<(String, PublicKey)>, InvalidKey
 }
 
 fn is_for_signatures(members: &Members) -> bool {
-    let verifies = |operations: &Value| operations.as_array().is_some_and(|all| all.contains(&"verify".into()));
-    members.get("use").is_none_or(|purpose| purpose == "sig") && members.get("key_ops").is_none_or(verifies)
+    let verifies = |operations: &Value| {
+        operations.as_array().is_some_and(|all| all.contains(&"verify".into()))
+    };
+    members.get("use").is_none_or(|purpose| purpose == "sig")
+        && members.get("key_ops").is_none_or(verifies)
 }
 
 fn key(value: &Value) -> Result<(String, PublicKey), String> {
@@ -50,7 +58,9 @@ fn key(value: &Value) -> Result<(String, PublicKey), String> {
     }
     let id = string(members, "kid").filter(|id| !id.is_empty()).ok_or("has no `kid`")?;
     let key_type = string(members, "kty");
-    let is_its_curve = |curve: &&Curve| key_type == Some(curve.key_type) && string(members, "crv") == Some(curve.name);
+    let is_its_curve = |curve: &&Curve| {
+        key_type == Some(curve.key_type) && string(members, "crv") == Some(curve.name)
+    };
     let key = match CURVES.iter().find(is_its_curve) {
         Some(curve) => elliptic(members, curve)?,
         None if key_type == Some("RSA") => rsa(members)?,
@@ -60,7 +70,10 @@ fn key(value: &Value) -> Result<(String, PublicKey), String> {
 }
 
 /// The `alg` of a key, which must be one of these if it is present.
-fn algorithm(members: &Members, supported: &[&'static str]) -> Result<Option<&'static str>, String> {
+fn algorithm(
+    members: &Members,
+    supported: &[&'static str],
+) -> Result<Option<&'static str>, String> {
     let find = |stated: &Value| supported.iter().copied().find(|name| stated == name);
     let unsupported = || format!("has an `alg` other than {}", supported.join(", "));
     members.get("alg").map(|stated| find(stated).ok_or_else(unsupported)).transpose()
@@ -84,11 +97,15 @@ fn elliptic(members: &Members, curve: &'static Curve) -> Result<PublicKey, Strin
     let coordinate = |name: &str| {
         let length = curve.coordinate_length;
         let coordinate = Some(decode(members, name)?).filter(|bytes| bytes.len() == length);
-        coordinate.ok_or_else(|| format!("has a coordinate `{name}` that is not {length} bytes long"))
+        coordinate
+            .ok_or_else(|| format!("has a coordinate `{name}` that is not {length} bytes long"))
     };
     // The byte 4 marks an uncompressed point. Keys of the other type consist of one coordinate.
-    let point =
-        if curve.key_type == "EC" { [vec![4], coordinate("x")?, coordinate("y")?].concat() } else { coordinate("x")? };
+    let point = if curve.key_type == "EC" {
+        [vec![4], coordinate("x")?, coordinate("y")?].concat()
+    } else {
+        coordinate("x")?
+    };
     Ok(PublicKey::Elliptic { curve, point })
 }
 

@@ -10,7 +10,8 @@ use std::fmt;
 /// A shared secret for HS256, which signs and verifies.
 pub struct Secret {
     key: hmac::Key,
-    /// The key with the file's byte order mark and carriage return, which those who sign tokens may include.
+    /// The key with the file's byte order mark and carriage return, which those who sign tokens may
+    /// include.
     whole_line: Option<Box<hmac::Key>>,
 }
 
@@ -20,12 +21,15 @@ pub(crate) const BYTE_ORDER_MARK: &[u8] = "\u{feff}".as_bytes();
 const MIN_SECRET: usize = 32;
 
 impl Secret {
-    /// Takes the content of a secret file. A byte order mark and one line end are not part of the secret.
+    /// Takes the content of a secret file. A byte order mark and one line end are not part of the
+    /// secret.
     pub fn parse(bytes: &[u8]) -> Result<Self, InvalidKeys> {
         let line = bytes.strip_suffix(b"\n").unwrap_or(bytes);
         if line.len() < MIN_SECRET {
             let length = line.len();
-            return Err(InvalidKeys(format!("the secret has {length} bytes; at least {MIN_SECRET} are required")));
+            return Err(InvalidKeys(format!(
+                "the secret has {length} bytes; at least {MIN_SECRET} are required"
+            )));
         }
         let text = bytes.strip_suffix(b"\r\n").unwrap_or(line);
         let text = text.strip_prefix(BYTE_ORDER_MARK).unwrap_or(text);
@@ -89,11 +93,13 @@ impl PublicKey {
         let stated = token.algorithm.as_str();
         let verified = match self {
             Self::Rsa { components, algorithm } if algorithm.is_none_or(|own| own == stated) => {
-                let (_, parameters) = RSA.iter().find(|(name, _)| *name == stated).ok_or(TokenError::Algorithm)?;
+                let (_, parameters) =
+                    RSA.iter().find(|(name, _)| *name == stated).ok_or(TokenError::Algorithm)?;
                 components.verify(parameters, token.signed, &token.signature)
             }
             Self::Elliptic { curve, point } if curve.algorithms.contains(&stated) => {
-                UnparsedPublicKey::new(curve.verification, point).verify(token.signed, &token.signature)
+                UnparsedPublicKey::new(curve.verification, point)
+                    .verify(token.signed, &token.signature)
             }
             _ => return Err(TokenError::Algorithm),
         };
@@ -109,7 +115,8 @@ pub(crate) enum Keys {
 }
 
 impl Keys {
-    /// Verifies a token's signature with the key that its `kid` selects, by the algorithm of that key.
+    /// Verifies a token's signature with the key that its `kid` selects, by the algorithm of that
+    /// key.
     pub(crate) fn verify(&self, token: &UnverifiedToken<'_>) -> Result<(), TokenError> {
         let keys = match self {
             Self::Secret(secret) => return secret.verify(token),
@@ -129,7 +136,9 @@ impl fmt::Debug for Keys {
     fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
         match self {
             Self::Secret(secret) => secret.fmt(f),
-            Self::Public(keys) => f.debug_map().entries(keys.iter().map(|(id, key)| (id, key.description()))).finish(),
+            Self::Public(keys) => {
+                f.debug_map().entries(keys.iter().map(|(id, key)| (id, key.description()))).finish()
+            }
         }
     }
 }

@@ -1,16 +1,20 @@
 //! Authenticates callers by JSON Web Token. Every system of this repository can use it.
 //!
-//! [`TokenVerifier`] turns the bearer token of a request into a [`Caller`](counterpart::server::Caller), or into a reason
-//! for the log. Its keys are one shared secret (HS256) or a set of public keys (RSA, P-256, P-384, Ed25519), from a file or from an
-//! OpenID Connect issuer. [`TokenVerifier::watch`] loads them again, so keys are rotated without a restart.
+//! [`TokenVerifier`] turns the bearer token of a request into a
+//! [`Caller`](counterpart::server::Caller), or into a reason for the log. Its keys are one shared
+//! secret (HS256) or a set of public keys (RSA, P-256, P-384, Ed25519), from a file or from an
+//! OpenID Connect issuer. [`TokenVerifier::watch`] loads them again, so keys are rotated without a
+//! restart.
 //!
-//! Tokens are read more strictly than RFC 7519 demands, because lenient readers are how tokens get forged:
+//! Tokens are read more strictly than RFC 7519 demands, because lenient readers are how tokens get
+//! forged:
 //!
 //! - The key decides on the algorithm. The `alg` header only has to agree with it.
-//! - Base64url has exactly one spelling for the same bytes, and no JSON object may contain a name twice.
+//! - Base64url has exactly one spelling for the same bytes, and no JSON object may contain a name
+//!   twice.
 //! - A header with `crit` is rejected, since no extension is supported.
-//! - `iss`, `aud`, `sub` and `exp` are required and have to be of the right type. So is `principal_type`, unless
-//!   [`PrincipalTypeClaim`] makes it optional.
+//! - `iss`, `aud`, `sub` and `exp` are required and have to be of the right type. So is
+//!   `principal_type`, unless [`PrincipalTypeClaim`] makes it optional.
 //!
 //! A system implements its generated `Authenticator` trait in a few lines:
 //!

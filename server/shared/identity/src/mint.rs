@@ -17,7 +17,8 @@ pub struct Grant<'a> {
     pub ttl: Duration,
 }
 
-/// Signs a token that a [`TokenVerifier`](crate::TokenVerifier) with the same secret and claims accepts.
+/// Signs a token that a [`TokenVerifier`](crate::TokenVerifier) with the same secret and claims
+/// accepts.
 ///
 /// ```
 /// use counterpart_identity::{ExpectedClaims, Grant, PrincipalType, Secret, mint};
@@ -41,7 +42,8 @@ pub fn mint(secret: &Secret, expected: &ExpectedClaims, grant: &Grant<'_>) -> St
         "exp": seconds(grant.from).saturating_add(grant.ttl.as_secs()),
     });
     let encode = |text: &str| URL_SAFE_NO_PAD.encode(text);
-    let signed = format!("{}.{}", encode(r#"{"alg":"HS256","typ":"JWT"}"#), encode(&claims.to_string()));
+    let signed =
+        format!("{}.{}", encode(r#"{"alg":"HS256","typ":"JWT"}"#), encode(&claims.to_string()));
     let signature = URL_SAFE_NO_PAD.encode(secret.sign(signed.as_bytes()));
     format!("{signed}.{signature}")
 }

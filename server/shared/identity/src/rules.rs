@@ -35,8 +35,13 @@ pub enum SubjectForm {
 }
 
 impl TokenRules {
-    /// Accepts the ordinary tokens of identity providers, and gives each caller an id for relationships.
+    /// Accepts the ordinary tokens of identity providers, and gives each caller an id for
+    /// relationships.
     pub fn for_relationships() -> Self {
-        Self { principal_type: PrincipalTypeClaim::optional(None), subjects: SubjectForm::Encoded, ..Self::default() }
+        Self {
+            principal_type: PrincipalTypeClaim::optional(None),
+            subjects: SubjectForm::Encoded,
+            ..Self::default()
+        }
     }
 }

@@ -1,7 +1,8 @@
-//! Subjects of tokens as ids of relationships, whose alphabet lacks characters such as `@`, `.` and `:`.
+//! Subjects of tokens as ids of relationships, whose alphabet lacks characters such as `@`, `.` and
+//! `:`.
 //!
-//! A subject that is a valid id stays as it is. Any other gets the prefix `==`, and `=` with two hexadecimal digits for
-//! each byte outside the alphabet:
+//! A subject that is a valid id stays as it is. Any other gets the prefix `==`, and `=` with two
+//! hexadecimal digits for each byte outside the alphabet:
 //!
 //! ```
 //! use counterpart_identity::{decode_subject, encode_subject};
@@ -11,19 +12,22 @@
 //! assert_eq!(decode_subject("==ada=40example=2Ecom"), "ada@example.com");
 //! ```
 //!
-//! A subject that is itself the encoding of another one is encoded again, so no two subjects get the same id.
+//! A subject that is itself the encoding of another one is encoded again, so no two subjects get
+//! the same id.
 
 use crate::claims::is_subject;
 
 /// Neither Base64 nor the subjects of known issuers begin like this.
 const PREFIX: &str = "==";
 
-/// The id of a subject. `None` if the subject is empty or has control characters, or if the id would exceed 1,024 bytes.
+/// The id of a subject. `None` if the subject is empty or has control characters, or if the id
+/// would exceed 1,024 bytes.
 pub fn encode_subject(subject: &str) -> Option<String> {
     if subject.is_empty() || subject.contains(char::is_control) {
         return None;
     }
-    Some(if needs_encoding(subject) { escape(subject) } else { subject.to_owned() }).filter(|id| is_subject(id))
+    Some(if needs_encoding(subject) { escape(subject) } else { subject.to_owned() })
+        .filter(|id| is_subject(id))
 }
 
 /// The subject that has this id.
@@ -87,8 +91,10 @@ mod tests {
     fn each_short_subject_and_its_ids_can_be_restored() {
         let mut subjects = vec![String::new()];
         for _ in 0..6 {
-            subjects =
-                subjects.iter().flat_map(|start| "=40@a".chars().map(move |end| format!("{start}{end}"))).collect();
+            subjects = subjects
+                .iter()
+                .flat_map(|start| "=40@a".chars().map(move |end| format!("{start}{end}")))
+                .collect();
             for subject in &subjects {
                 let id = encode_subject(subject).unwrap();
                 assert_eq!(decode_subject(&id), *subject);

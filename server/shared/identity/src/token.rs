@@ -6,9 +6,11 @@ use base64::Engine;
 use base64::engine::general_purpose::URL_SAFE_NO_PAD;
 use serde_json::{Map, Value};
 
-/// Maximum length of a token. It is that of the header section, since tokens that list groups exceed 10 KiB.
+/// Maximum length of a token. It is that of the header section, since tokens that list groups
+/// exceed 10 KiB.
 const MAX_LENGTH: usize = 16 << 10;
-/// Values of `typ` that access tokens have. Tokens for other purposes, such as `logout+jwt`, are rejected.
+/// Values of `typ` that access tokens have. Tokens for other purposes, such as `logout+jwt`, are
+/// rejected.
 const TYPES: [&str; 3] = ["jwt", "at+jwt", "application/at+jwt"];
 
 /// A token whose signature has not been verified yet.
@@ -36,14 +38,23 @@ impl<'t> UnverifiedToken<'t> {
         if header.contains_key("crit") {
             return Err(TokenError::CriticalHeader);
         }
-        let kind = header.get("typ").map_or(Some("jwt"), Value::as_str).map(str::to_ascii_lowercase);
+        let kind =
+            header.get("typ").map_or(Some("jwt"), Value::as_str).map(str::to_ascii_lowercase);
         let kind = kind.filter(|kind| TYPES.contains(&kind.as_str())).ok_or(TokenError::Type)?;
         let is_access_token = kind.ends_with("at+jwt");
-        let algorithm = header.get("alg").and_then(Value::as_str).ok_or(TokenError::Algorithm)?.to_owned();
+        let algorithm =
+            header.get("alg").and_then(Value::as_str).ok_or(TokenError::Algorithm)?.to_owned();
         let string = |value: &Value| value.as_str().map(str::to_owned).ok_or(TokenError::KeyId);
         let key_id = header.get("kid").map(string).transpose()?;
         let signature = decode_base64url(signature)?;
-        Ok(Self { signed: signed.as_bytes(), signature, algorithm, key_id, is_access_token, claims })
+        Ok(Self {
+            signed: signed.as_bytes(),
+            signature,
+            algorithm,
+            key_id,
+            is_access_token,
+            claims,
+        })
     }
 
     /// Decodes the claims. Do not trust them before the signature is verified.
@@ -56,7 +67,8 @@ fn decode_object(part: &str) -> Result<Map<String, Value>, TokenError> {
     json::parse_object(&decode_base64url(part)?).ok_or(TokenError::Malformed)
 }
 
-/// Accepts exactly one text for the same bytes: no padding, no white space, no stray bits in the last character.
+/// Accepts exactly one text for the same bytes: no padding, no white space, no stray bits in the
+/// last character.
 fn decode_base64url(part: &str) -> Result<Vec<u8>, TokenError> {
     URL_SAFE_NO_PAD.decode(part).map_err(|_| TokenError::Malformed)
 }

@@ -42,12 +42,16 @@ impl fmt::Display for TokenError {
             Self::KeyId => "the token has no `kid`",
             Self::UnknownKey => "no key has the token's `kid`",
             Self::Signature => "the token's signature is invalid",
-            Self::Claim(name) => return write!(f, "the token's claim `{name}` is missing or invalid"),
+            Self::Claim(name) => {
+                return write!(f, "the token's claim `{name}` is missing or invalid");
+            }
             Self::Expired => "the token has expired",
             Self::NotYetValid => "the token is not valid yet",
             Self::Issuer => "the token has another issuer",
             Self::Audience => "the token is for another audience",
-            Self::PrincipalType => "the token's principal type is neither `user` nor `service_identity`",
+            Self::PrincipalType => {
+                "the token's principal type is neither `user` nor `service_identity`"
+            }
         })
     }
 }

@@ -1,4 +1,5 @@
-//! Verifies bearer tokens with the keys of a file or an issuer, and loads these keys again when they change.
+//! Verifies bearer tokens with the keys of a file or an issuer, and loads these keys again when
+//! they change.
 
 use crate::claims::{ExpectedClaims, PrincipalTypeClaim};
 use crate::early_reload::EarlyReload;
@@ -14,9 +15,11 @@ use std::path::PathBuf;
 use std::sync::{Arc, Mutex, PoisonError, RwLock};
 use std::time::{Duration, SystemTime};
 
-/// How often the key file is checked. Operators are promised that new keys are in force within ten seconds.
+/// How often the key file is checked. Operators are promised that new keys are in force within ten
+/// seconds.
 const POLL_INTERVAL: Duration = Duration::from_secs(4);
-/// How often an issuer is asked for its keys, so that withdrawn ones end. New ones are fetched when a token names them.
+/// How often an issuer is asked for its keys, so that withdrawn ones end. New ones are fetched when
+/// a token names them.
 #[cfg(feature = "discovery")]
 const ISSUER_INTERVAL: Duration = Duration::from_mins(5);
 
@@ -36,9 +39,13 @@ impl KeySource {
     /// Blocks until the keys are there.
     fn read(&self) -> Result<Vec<u8>, InvalidKeys> {
         match self {
-            Self::Secret(path) | Self::Jwks(path) => std::fs::read(path).map_err(|error| self.error(&error)),
+            Self::Secret(path) | Self::Jwks(path) => {
+                std::fs::read(path).map_err(|error| self.error(&error))
+            }
             #[cfg(feature = "discovery")]
-            Self::Issuer(url) => crate::discovery::fetch_keys(url).map_err(|error| self.error(&error)),
+            Self::Issuer(url) => {
+                crate::discovery::fetch_keys(url).map_err(|error| self.error(&error))
+            }
         }
     }
     fn parse(&self, bytes: &[u8]) -> Result<Keys, InvalidKeys> {
@@ -50,7 +57,9 @@ impl KeySource {
     }
     fn error(&self, error: &dyn fmt::Display) -> InvalidKeys {
         match self {
-            Self::Secret(path) | Self::Jwks(path) => InvalidKeys(format!("{}: {error}", path.display())),
+            Self::Secret(path) | Self::Jwks(path) => {
+                InvalidKeys(format!("{}: {error}", path.display()))
+            }
             #[cfg(feature = "discovery")]
             Self::Issuer(url) => InvalidKeys(format!("{url}: {error}")),
         }
@@ -90,8 +99,8 @@ struct Inner {
     rules: TokenRules,
     early_reload: EarlyReload,
     keys: RwLock<Arc<Keys>>,
-    /// Digest of the keys at the last check, or the reason why they could not be used. Comparing with it is what
-    /// makes each change, and each fault, be reported only once.
+    /// Digest of the keys at the last check, or the reason why they could not be used. Comparing
+    /// with it is what makes each change, and each fault, be reported only once.
     last_check: Mutex<Result<ring::digest::Digest, InvalidKeys>>,
 }
 
@@ -115,7 +124,11 @@ impl TokenVerifier {
     }
 
     /// Loads the keys, for tokens that follow these rules.
-    pub fn open_with(source: KeySource, expected: ExpectedClaims, rules: TokenRules) -> Result<Self, InvalidKeys> {
+    pub fn open_with(
+        source: KeySource,
+        expected: ExpectedClaims,
+        rules: TokenRules,
+    ) -> Result<Self, InvalidKeys> {
         let bytes = source.read()?;
         let keys = RwLock::new(Arc::new(source.parse(&bytes)?));
         let last_check = Mutex::new(Ok(digest(&bytes)));
@@ -123,10 +136,15 @@ impl TokenVerifier {
         Ok(Self(Arc::new(Inner { source, expected, rules, early_reload, keys, last_check })))
     }
 
-    /// Verifies the token of a request. If it names an unknown key, the keys are loaded again first, at most once in five
-    /// seconds. The reason for a refusal is logged: callers do not learn it, but an operator who sets up an issuer needs it.
-    pub async fn verify_request(&self, bearer: Option<&Token>) -> Result<VerifiedToken, Unauthenticated> {
-        let token = bearer.ok_or_else(|| Unauthenticated::new("the request has no bearer token"))?;
+    /// Verifies the token of a request. If it names an unknown key, the keys are loaded again
+    /// first, at most once in five seconds. The reason for a refusal is logged: callers do not
+    /// learn it, but an operator who sets up an issuer needs it.
+    pub async fn verify_request(
+        &self,
+        bearer: Option<&Token>,
+    ) -> Result<VerifiedToken, Unauthenticated> {
+        let token =
+            bearer.ok_or_else(|| Unauthenticated::new("the request has no bearer token"))?;
         let verify = || self.verify_with_claims(token.reveal(), SystemTime::now());
         let mut verified = verify();
         if matches!(verified, Err(TokenError::UnknownKey)) {
@@ -139,10 +157,13 @@ impl TokenVerifier {
         })
     }
 
-    /// Returns the caller of a request, or why the request is not authenticated. It uses only the keys that are in force.
+    /// Returns the caller of a request, or why the request is not authenticated. It uses only the
+    /// keys that are in force.
     pub fn authenticate(&self, bearer: Option<&Token>) -> Result<Caller, Unauthenticated> {
-        let token = bearer.ok_or_else(|| Unauthenticated::new("the request has no bearer token"))?;
-        self.verify(token.reveal(), SystemTime::now()).map_err(|error| Unauthenticated::new(error.to_string()))
+        let token =
+            bearer.ok_or_else(|| Unauthenticated::new("the request has no bearer token"))?;
+        self.verify(token.reveal(), SystemTime::now())
+            .map_err(|error| Unauthenticated::new(error.to_string()))
     }
 
     /// Verifies signature and claims of a token at the given time.
@@ -150,8 +171,13 @@ impl TokenVerifier {
         self.verify_with_claims(token, now).map(|verified| verified.caller)
     }
 
-    /// Like [`verify`](Self::verify), for servers that need further claims, such as groups or a nonce.
-    pub fn verify_with_claims(&self, token: &str, now: SystemTime) -> Result<VerifiedToken, TokenError> {
+    /// Like [`verify`](Self::verify), for servers that need further claims, such as groups or a
+    /// nonce.
+    pub fn verify_with_claims(
+        &self,
+        token: &str,
+        now: SystemTime,
+    ) -> Result<VerifiedToken, TokenError> {
         let token = UnverifiedToken::parse(token)?;
         if self.0.rules.token_type == TokenType::AccessToken && !token.is_access_token {
             return Err(TokenError::Type);
@@ -159,14 +185,18 @@ impl TokenVerifier {
         self.verify_against(&token, &self.0.expected, now)
     }
 
-    /// Verifies a token of the same issuer for another audience, such as an ID token for a client of this server.
+    /// Verifies a token of the same issuer for another audience, such as an ID token for a client
+    /// of this server.
     pub fn verify_for_audience(
         &self,
         token: &str,
         audience: &str,
         now: SystemTime,
     ) -> Result<VerifiedToken, TokenError> {
-        let expected = ExpectedClaims { issuer: self.0.expected.issuer.clone(), audience: audience.to_owned() };
+        let expected = ExpectedClaims {
+            issuer: self.0.expected.issuer.clone(),
+            audience: audience.to_owned(),
+        };
         self.verify_against(&UnverifiedToken::parse(token)?, &expected, now)
     }
 

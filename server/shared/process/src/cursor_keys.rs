@@ -7,11 +7,13 @@ use std::io::{ErrorKind, Write};
 use std::os::unix::fs::{MetadataExt, OpenOptionsExt};
 use std::path::{Path, PathBuf};
 
-/// Loads the configured file. Without one, loads the file next to the database, such as `bundles.db.cursor-keys` for
-/// `bundles.db`, and creates it with a new key if it is missing.
+/// Loads the configured file. Without one, loads the file next to the database, such as
+/// `bundles.db.cursor-keys` for `bundles.db`, and creates it with a new key if it is missing.
 pub fn load(configured: Option<&Path>, database: &Path) -> Result<CursorKeys, Failure> {
     let path = configured.map_or_else(|| with_suffix(database, ".cursor-keys"), Path::to_owned);
-    if configured.is_none() && !path.try_exists().map_err(|error| Failure::in_file(&path, &error))? {
+    if configured.is_none()
+        && !path.try_exists().map_err(|error| Failure::in_file(&path, &error))?
+    {
         create(&path).map_err(|error| Failure::in_file(&path, &*error))?;
         tracing::info!(file = %path.display(), "cursor keys created");
     }

@@ -34,11 +34,14 @@ impl<E: Error> From<E> for Failure {
 
 /// The message of an error and those of its causes, in one line.
 ///
-/// Often only the last cause tells an unknown certificate authority from a refused connection. A cause that the line
-/// contains already is skipped, since the layers of libraries such as tonic repeat each other's messages.
+/// Often only the last cause tells an unknown certificate authority from a refused connection. A
+/// cause that the line contains already is skipped, since the layers of libraries such as tonic
+/// repeat each other's messages.
 pub fn with_causes(error: &dyn Error) -> String {
     let mut message = error.to_string();
-    for cause in std::iter::successors(error.source(), |&cause| cause.source()).map(ToString::to_string) {
+    for cause in
+        std::iter::successors(error.source(), |&cause| cause.source()).map(ToString::to_string)
+    {
         if !message.contains(&cause) {
             message = format!("{message}: {cause}");
         }
@@ -68,8 +71,9 @@ mod tests {
     #[test]
     fn each_cause_is_shown_once() {
         let wrap = |cause, message| Layer(message, Some(Box::new(cause)));
-        let error =
-            ["cannot connect", "cannot connect", "the call failed"].into_iter().fold(Layer("refused", None), wrap);
+        let error = ["cannot connect", "cannot connect", "the call failed"]
+            .into_iter()
+            .fold(Layer("refused", None), wrap);
         assert_eq!(with_causes(&error), "the call failed: cannot connect: refused");
     }
 }

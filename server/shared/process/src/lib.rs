@@ -1,7 +1,7 @@
 //! The life of a service process, for every system that is served over HTTP.
 //!
-//! A system brings its generated [`Service`](counterpart::server::Service) with handlers, and a [`Probe`] that knows
-//! whether its database responds. This crate does the rest:
+//! A system brings its generated [`Service`](counterpart::server::Service) with handlers, and a
+//! [`Probe`] that knows whether its database responds. This crate does the rest:
 //!
 //! | module or type | task |
 //! |---|---|
@@ -13,8 +13,8 @@
 //! | [`Signals`] | waits for SIGTERM, SIGINT, SIGHUP and SIGUSR1 |
 //! | [`cursor_keys`] | loads the keys of pagination cursors, and creates them on the first start |
 //!
-//! Besides the operations of the contract, an [`HttpServer`] responds to `/healthz`, `/readyz`, `/metrics`,
-//! `/openapi.json`, `/openapi.yaml` and `/docs`.
+//! Besides the operations of the contract, an [`HttpServer`] responds to `/healthz`, `/readyz`,
+//! `/metrics`, `/openapi.json`, `/openapi.yaml` and `/docs`.
 //!
 //! The `serve` command of a system is a short composition:
 //!
@@ -60,7 +60,9 @@ mod signals;
 pub mod traces;
 
 pub use self::failure::{Failure, with_causes};
-pub use self::http::{ApiDocument, Application, HttpServer, Limits, Operations, Probe, ProblemTypeBase};
+pub use self::http::{
+    ApiDocument, Application, HttpServer, Limits, Operations, Probe, ProblemTypeBase,
+};
 pub use self::log::LogFormat;
 pub use self::metrics::Metrics;
 pub use self::open_files::allow_open_files;

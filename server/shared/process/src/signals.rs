@@ -45,8 +45,8 @@ impl Signals {
         }
     }
 
-    /// Runs a startup that [`Signal::Stop`] may interrupt; then it returns `None`. Other signals are kept for
-    /// [`next`](Self::next).
+    /// Runs a startup that [`Signal::Stop`] may interrupt; then it returns `None`. Other signals
+    /// are kept for [`next`](Self::next).
     pub async fn unless_stopped<T>(&mut self, startup: impl Future<Output = T>) -> Option<T> {
         tokio::select! {
             started = startup => Some(started),

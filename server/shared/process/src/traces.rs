@@ -12,7 +12,8 @@ pub use counterpart_traces::traceparent;
 static RUNNING: Mutex<Option<Traces>> = Mutex::new(None);
 
 /// Starts the export under the name of the program, and returns its layer.
-pub(crate) fn start<S: Subscriber + for<'s> LookupSpan<'s>>() -> Result<Option<impl Layer<S>>, InvalidSettings> {
+pub(crate) fn start<S: Subscriber + for<'s> LookupSpan<'s>>()
+-> Result<Option<impl Layer<S>>, InvalidSettings> {
     let mut running = RUNNING.lock().unwrap_or_else(PoisonError::into_inner);
     if running.is_some() {
         return Ok(None);

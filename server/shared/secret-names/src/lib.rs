@@ -9,7 +9,8 @@
 
 #![warn(missing_docs)]
 
-/// A name is that of a secret if it contains one of these, in any case. `_` also matches `-`, `.` and nothing.
+/// A name is that of a secret if it contains one of these, in any case. `_` also matches `-`, `.`
+/// and nothing.
 pub const SECRET_WORDS: &[&str] = &[
     "access_key",
     "api_key",

@@ -1,7 +1,7 @@
 //! Keeps a copy of the user's module, in which OpenTofu and the module may write.
 //!
-//! The copy lies a few folders deep. Those folders have links to what surrounds the original, so that a source such as
-//! `../network` is found.
+//! The copy lies a few folders deep. Those folders have links to what surrounds the original, so
+//! that a source such as `../network` is found.
 
 use std::collections::BTreeMap;
 use std::ffi::OsStr;
@@ -23,16 +23,21 @@ const SKIPPED: &[&str] = &[".git", ".terraform", ".counterpart"];
 /// The digests of the module's files, by their relative paths.
 type Manifest = BTreeMap<PathBuf, String>;
 
-/// Updates the copy. If it differs from the module, the files `derived` are deleted from the instance's folder first.
+/// Updates the copy. If it differs from the module, the files `derived` are deleted from the
+/// instance's folder first.
 pub(crate) fn update(module: &Path, folder: &Path, derived: &[&str]) -> Result<(), Error> {
     let mut scan = Scan { module, folder, files: Manifest::new(), levels: 0 };
     scan.visit(Path::new(""))?;
     if !scan.files.keys().any(|path| path.components().count() == 1 && is_configuration(path)) {
-        return Err(Error::Module(format!("{} is not a module: it has no .tf or .tofu files", module.display())));
+        return Err(Error::Module(format!(
+            "{} is not a module: it has no .tf or .tofu files",
+            module.display()
+        )));
     }
     let (copy, manifest) = (folder.join(COPY), folder.join(MANIFEST));
-    let copied: Manifest =
-        read_if_present(&manifest)?.and_then(|bytes| serde_json::from_slice(&bytes).ok()).unwrap_or_default();
+    let copied: Manifest = read_if_present(&manifest)?
+        .and_then(|bytes| serde_json::from_slice(&bytes).ok())
+        .unwrap_or_default();
     if copied != scan.files || !copy.exists() {
         // Files that the module has written itself are in neither list, and stay.
         let outdated = copied.keys().chain(scan.files.keys()).map(|path| copy.join(path));
@@ -42,7 +47,10 @@ pub(crate) fn update(module: &Path, folder: &Path, derived: &[&str]) -> Result<(
             }
         }
         // An interrupted copy matches no module, and all its files are listed.
-        write_manifest(&manifest, &scan.files.keys().map(|path| (path.clone(), String::new())).collect())?;
+        write_manifest(
+            &manifest,
+            &scan.files.keys().map(|path| (path.clone(), String::new())).collect(),
+        )?;
         for path in scan.files.keys() {
             copy_entry(&module.join(path), &copy.join(path))?;
         }
@@ -88,12 +96,17 @@ impl Scan<'_> {
                 let content = fs::read(&path).at(&path)?;
                 if is_configuration(&path) {
                     let text = String::from_utf8_lossy(&content);
-                    let levels = (1..=LEVELS).take_while(|count| text.contains(&vec![".."; *count].join("/"))).count();
+                    let levels = (1..=LEVELS)
+                        .take_while(|count| text.contains(&vec![".."; *count].join("/")))
+                        .count();
                     self.levels = self.levels.max(levels);
                 }
                 self.files.insert(relative.join(name), digest(&content));
             } else if path.is_dir() && path.is_symlink() {
-                self.files.insert(relative.join(name), path.canonicalize().at(&path)?.display().to_string());
+                self.files.insert(
+                    relative.join(name),
+                    path.canonicalize().at(&path)?.display().to_string(),
+                );
             } else if path.is_dir() {
                 self.visit(&relative.join(name))?;
             }
@@ -113,7 +126,10 @@ pub(crate) fn digest(content: &[u8]) -> String {
 
 fn is_configuration(path: &Path) -> bool {
     let name = path.to_string_lossy();
-    matches!(Path::new(name.trim_end_matches(".json")).extension().and_then(OsStr::to_str), Some("tf" | "tofu"))
+    matches!(
+        Path::new(name.trim_end_matches(".json")).extension().and_then(OsStr::to_str),
+        Some("tf" | "tofu")
+    )
 }
 
 fn write_manifest(path: &Path, manifest: &Manifest) -> Result<(), Error> {

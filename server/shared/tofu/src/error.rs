@@ -50,14 +50,18 @@ impl fmt::Display for Error {
             Self::Settings(problems) => {
                 f.write_str(&problems.iter().map(Problem::to_string).collect::<Vec<_>>().join("; "))
             }
-            Self::Busy => f.write_str("OpenTofu is still working on this instance; try again when it has finished"),
+            Self::Busy => f.write_str(
+                "OpenTofu is still working on this instance; try again when it has finished",
+            ),
             Self::Cancelled => f.write_str("the operation was cancelled"),
             Self::Failed(text) => write!(f, "OpenTofu failed: {text}"),
             Self::OtherLineage => f.write_str(
                 "the instance's folder has another state with resources (its lineage differs); \
                  move the folder away if those resources are gone or managed elsewhere",
             ),
-            Self::Module(text) | Self::State(text) | Self::Command(text) | Self::Io(text) => f.write_str(text),
+            Self::Module(text) | Self::State(text) | Self::Command(text) | Self::Io(text) => {
+                f.write_str(text)
+            }
         }
     }
 }

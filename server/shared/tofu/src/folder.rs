@@ -48,7 +48,8 @@ impl Folder {
         }
     }
 
-    /// An empty file for standard error. A process that has it open shares our lock, and keeps it if we are killed.
+    /// An empty file for standard error. A process that has it open shares our lock, and keeps it
+    /// if we are killed.
     pub(crate) fn share_lock(&self) -> Result<File, Error> {
         self.lock.set_len(0).and_then(|()| self.lock.try_clone()).at(&self.path(LOCK))
     }
@@ -77,9 +78,11 @@ impl Folder {
         }
     }
 
-    /// If OpenTofu could not write its state, puts back one that it has truncated, and notes the resources that it lacks.
+    /// If OpenTofu could not write its state, puts back one that it has truncated, and notes the
+    /// resources that it lacks.
     pub(crate) fn recover(&self) -> Result<(), Error> {
-        // On a full disk it ends in order but leaves an empty file, from which it would create everything again.
+        // On a full disk it ends in order but leaves an empty file, from which it would create
+        // everything again.
         let is_truncated = self.path(STATE).metadata().is_ok_and(|file| file.len() == 0);
         if is_truncated || self.path(LOCK_INFO).exists() {
             let state = State::read(&self.root)?;
@@ -87,10 +90,15 @@ impl Folder {
                 self.write(STATE, state.as_bytes())?;
             }
             let before = self.read(PREVIOUS_STATE)?.and_then(|bytes| State::from_bytes(bytes).ok());
-            let lines: Vec<String> = attempted_creations(&self.read(APPLY_LOG)?.unwrap_or_default())
-                .into_iter()
-                .filter(|address| state.as_ref().is_none_or(|state| !state.has_created(address, before.as_ref())))
-                .collect();
+            let lines: Vec<String> =
+                attempted_creations(&self.read(APPLY_LOG)?.unwrap_or_default())
+                    .into_iter()
+                    .filter(|address| {
+                        state
+                            .as_ref()
+                            .is_none_or(|state| !state.has_created(address, before.as_ref()))
+                    })
+                    .collect();
             if !lines.is_empty() {
                 self.write(UNRECORDED, lines.join("\n").as_bytes())?;
                 // The log has the IDs. They stay out of messages, since an ID can be a secret.
@@ -106,8 +114,8 @@ impl Folder {
     pub(crate) fn check_recorded(&self) -> Result<(), Error> {
         let Some(addresses) = self.read(UNRECORDED)? else { return Ok(()) };
         Err(Error::State(format!(
-            "OpenTofu ended before it recorded these resources, which may exist: {}; import or delete them \
-             (killed-apply.log has the known IDs), and then delete {}",
+            "OpenTofu ended before it recorded these resources, which may exist: {}; import or \
+             delete them (killed-apply.log has the known IDs), and then delete {}",
             String::from_utf8_lossy(&addresses).replace('\n', ", "),
             self.path(UNRECORDED).display()
         )))

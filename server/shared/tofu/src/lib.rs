@@ -1,7 +1,7 @@
 //! Runs an unchanged OpenTofu module with the real `tofu`, version 1.11 or later.
 //!
-//! Each instance of a module has a folder with a copy of the module and the state. [`Tofu::open`] locks that folder for
-//! one operation:
+//! Each instance of a module has a folder with a copy of the module and the state. [`Tofu::open`]
+//! locks that folder for one operation:
 //!
 //! ```no_run
 //! use std::path::Path;

@@ -64,13 +64,17 @@ pub(crate) fn failure(lines: &[u8], secrets: &Secrets) -> Option<Error> {
     if errors.is_empty() {
         return None;
     }
-    if errors.iter().any(|error| text(&error["summary"]).contains("ackend initialization required")) {
+    if errors.iter().any(|error| text(&error["summary"]).contains("ackend initialization required"))
+    {
         // To override it would hide the resources of that state, and create them again.
-        let reason = "the module declares a `backend` or `cloud` block, but Counterpart keeps the state of each instance; \
-                      remove the block, or call the module from one without it";
+        let reason = "the module declares a `backend` or `cloud` block, but Counterpart keeps the \
+                      state of each instance; remove the block, or call the module from one \
+                      without it";
         return Some(Error::Module(reason.to_owned()));
     }
-    if let Some(problems) = errors.iter().map(|error| problem(error, secrets)).collect::<Option<Vec<_>>>() {
+    if let Some(problems) =
+        errors.iter().map(|error| problem(error, secrets)).collect::<Option<Vec<_>>>()
+    {
         return Some(Error::Settings(problems));
     }
     let mut texts: Vec<String> = errors.iter().map(|error| describe(error, secrets)).collect();
@@ -81,7 +85,11 @@ pub(crate) fn failure(lines: &[u8], secrets: &Secrets) -> Option<Error> {
 /// Puts a text on one line. Secrets go first, since they can contain line breaks.
 pub(crate) fn one_line(text: &str, secrets: &Secrets) -> String {
     let redacted = secrets.redact(text);
-    redacted.split_whitespace().filter(|word| !["╷", "│", "╵"].contains(word)).collect::<Vec<_>>().join(" ")
+    redacted
+        .split_whitespace()
+        .filter(|word| !["╷", "│", "╵"].contains(word))
+        .collect::<Vec<_>>()
+        .join(" ")
 }
 
 fn parse(lines: &[u8]) -> impl Iterator<Item = Value> {
@@ -94,7 +102,9 @@ fn event(message: &Value, secrets: &Secrets) -> Option<Event> {
     match text(&message["type"]) {
         "apply_start" => Some(Event::Started { address, action: action? }),
         "apply_complete" => Some(Event::Finished { address, action: action? }),
-        "apply_progress" | "provision_progress" => Some(Event::Message(secrets.redact(text(&message["@message"])))),
+        "apply_progress" | "provision_progress" => {
+            Some(Event::Message(secrets.redact(text(&message["@message"]))))
+        }
         "diagnostic" if message["diagnostic"]["severity"] == "warning" => {
             Some(Event::Warning(describe(&message["diagnostic"], secrets)))
         }
@@ -104,11 +114,14 @@ fn event(message: &Value, secrets: &Secrets) -> Option<Event> {
 
 fn problem(error: &Value, secrets: &Secrets) -> Option<Problem> {
     // The files of a child module are in another folder, and its variables are not settings.
-    if !ABOUT_VALUES.contains(&text(&error["summary"])) || text(&error["range"]["filename"]).contains('/') {
+    if !ABOUT_VALUES.contains(&text(&error["summary"]))
+        || text(&error["range"]["filename"]).contains('/')
+    {
         return None;
     }
     let declaration = text(&error["snippet"]["code"]).trim_start().strip_prefix("variable")?;
-    let variable = declaration.split(['"', ' ', '\t', '{']).find(|word| !word.is_empty())?.to_owned();
+    let variable =
+        declaration.split(['"', ' ', '\t', '{']).find(|word| !word.is_empty())?.to_owned();
     Some(Problem { variable, message: one_line(text(&error["detail"]), secrets) })
 }
 
@@ -117,7 +130,10 @@ fn describe(diagnostic: &Value, secrets: &Secrets) -> String {
     let range = &diagnostic["range"];
     let line = range["filename"].as_str().map(|file| format!("{file}:{}", range["start"]["line"]));
     let place = diagnostic["address"].as_str().map(str::to_owned).or(line).unwrap_or_default();
-    let parts =
-        [place, one_line(text(&diagnostic["summary"]), secrets), one_line(text(&diagnostic["detail"]), secrets)];
+    let parts = [
+        place,
+        one_line(text(&diagnostic["summary"]), secrets),
+        one_line(text(&diagnostic["detail"]), secrets),
+    ];
     parts.into_iter().filter(|part| !part.is_empty()).collect::<Vec<_>>().join(": ")
 }

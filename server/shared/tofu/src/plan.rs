@@ -78,7 +78,11 @@ impl Plan {
 
     /// The addresses of the resources that are deleted or replaced.
     pub fn losses(&self) -> Vec<&str> {
-        self.changes.iter().filter(|change| change.is_loss()).map(|change| change.address.as_str()).collect()
+        self.changes
+            .iter()
+            .filter(|change| change.is_loss())
+            .map(|change| change.address.as_str())
+            .collect()
     }
 
     /// What was updated or deleted outside of OpenTofu since the state was written.
@@ -96,7 +100,8 @@ impl Plan {
         &self.outputs
     }
 
-    /// SHA-256 of the changes with their values, except sensitive ones, in hexadecimal. Equal plans have equal digests.
+    /// SHA-256 of the changes with their values, except sensitive ones, in hexadecimal. Equal plans
+    /// have equal digests.
     pub fn digest(&self) -> &str {
         &self.digest
     }
@@ -104,30 +109,48 @@ impl Plan {
     /// One line without values, such as `create a.b, replace c.d (name)`.
     pub fn summary(&self) -> String {
         if self.changes.is_empty() {
-            return if self.effect == Effect::Nothing { "no changes" } else { "only outputs change" }.to_owned();
+            return if self.effect == Effect::Nothing {
+                "no changes"
+            } else {
+                "only outputs change"
+            }
+            .to_owned();
         }
         let describe = |Change { action, address, attributes, .. }: &Change| {
-            let names = if attributes.is_empty() { String::new() } else { format!(" ({})", attributes.join(", ")) };
+            let names = if attributes.is_empty() {
+                String::new()
+            } else {
+                format!(" ({})", attributes.join(", "))
+            };
             format!("{action} {address}{names}")
         };
         self.changes.iter().map(describe).collect::<Vec<_>>().join(", ")
     }
 
     /// Reads the output of `tofu show -json`, and adds the sensitive values in it to `secrets`.
-    pub(crate) fn parse(shown: &[u8], variables: Arc<Variables>, secrets: &mut Secrets) -> Result<Self, Error> {
+    pub(crate) fn parse(
+        shown: &[u8],
+        variables: Arc<Variables>,
+        secrets: &mut Secrets,
+    ) -> Result<Self, Error> {
         let plan: Value = serde_json::from_slice(shown).unwrap_or_default();
         if !text(&plan["format_version"]).starts_with("1.") {
-            return Err(Error::Failed("its plan has a format that this version of Counterpart cannot read".to_owned()));
+            return Err(Error::Failed(
+                "its plan has a format that this version of Counterpart cannot read".to_owned(),
+            ));
         }
         let (mut changes, mut digested) = (Vec::new(), BTreeSet::new());
         for entry in items(&plan["resource_changes"]) {
             let values = public_values(&entry["change"], secrets);
             if let Some(change) = Change::parse(entry) {
-                digested.insert(json!([entry["address"], entry["previous_address"], values]).to_string());
+                digested.insert(
+                    json!([entry["address"], entry["previous_address"], values]).to_string(),
+                );
                 changes.push(change);
             }
         }
-        for (name, change) in properties(&plan["output_changes"]).filter(|(_, change)| change["actions"][0] != "no-op")
+        for (name, change) in properties(&plan["output_changes"])
+            .filter(|(_, change)| change["actions"][0] != "no-op")
         {
             digested.insert(json!([name, public_values(change, secrets)]).to_string());
         }
@@ -138,13 +161,23 @@ impl Plan {
             (false, true) => Effect::Nothing,
         };
         let drift = items(&plan["resource_drift"]).iter().filter_map(Change::parse);
-        let drift = drift.filter(|change| change.action != Action::Update || !change.attributes.is_empty()).collect();
+        let drift = drift
+            .filter(|change| change.action != Action::Update || !change.attributes.is_empty())
+            .collect();
         let mut resources = BTreeSet::new();
         collect_addresses(&plan["prior_state"]["values"]["root_module"], &mut resources);
         let outputs = known_outputs(&plan["planned_values"]["outputs"]);
         secrets.add_outputs(&outputs);
         let digest = digest(json!(digested).to_string().as_bytes());
-        Ok(Self { effect, changes, drift, resources: resources.into_iter().collect(), outputs, digest, variables })
+        Ok(Self {
+            effect,
+            changes,
+            drift,
+            resources: resources.into_iter().collect(),
+            outputs,
+            digest,
+            variables,
+        })
     }
 }
 
@@ -156,14 +189,18 @@ impl Change {
         let change = &entry["change"];
         let actions: Vec<&str> = items(&change["actions"]).iter().map(text).collect();
         let action = match actions[..] {
-            ["no-op"] if entry["previous_address"].is_null() && change["importing"].is_null() => return None,
+            ["no-op"] if entry["previous_address"].is_null() && change["importing"].is_null() => {
+                return None;
+            }
             ["no-op"] => Action::Update,
             // An action of a later version counts as a loss.
             [name] => Action::from_name(name).unwrap_or(Action::Replace),
             _ => Action::Replace,
         };
         let attributes: BTreeSet<&str> = match action {
-            Action::Replace => items(&change["replace_paths"]).iter().filter_map(|path| path[0].as_str()).collect(),
+            Action::Replace => {
+                items(&change["replace_paths"]).iter().filter_map(|path| path[0].as_str()).collect()
+            }
             Action::Update => differing(&change["before"], &change["after"]).collect(),
             Action::Create | Action::Delete | Action::Forget => BTreeSet::new(),
         };
@@ -206,11 +243,15 @@ impl fmt::Display for Action {
 
 impl fmt::Debug for Plan {
     fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
-        f.debug_struct("Plan").field("changes", &self.changes).field("drift", &self.drift).finish_non_exhaustive()
+        f.debug_struct("Plan")
+            .field("changes", &self.changes)
+            .field("drift", &self.drift)
+            .finish_non_exhaustive()
     }
 }
 
-/// The keys of `after` with another value. Providers turn `null` into an empty value at the first refresh; that is none.
+/// The keys of `after` with another value. Providers turn `null` into an empty value at the first
+/// refresh; that is none.
 fn differing<'a>(before: &'a Value, after: &'a Value) -> impl Iterator<Item = &'a str> {
     properties(after)
         .filter(move |(name, value)| !is_alike(&before[name.as_str()], value))
@@ -232,7 +273,8 @@ fn is_alike(before: &Value, after: &Value) -> bool {
     }
 }
 
-/// What the digest covers of a change. A digest is shown to users, who could test guesses of a secret against it.
+/// What the digest covers of a change. A digest is shown to users, who could test guesses of a
+/// secret against it.
 fn public_values(change: &Value, secrets: &mut Secrets) -> Value {
     let before = mask(&change["before"], &change["before_sensitive"], secrets);
     let after = mask(&change["after"], &change["after_sensitive"], secrets);
@@ -246,18 +288,24 @@ fn mask(value: &Value, marks: &Value, secrets: &mut Secrets) -> Value {
             secrets.add(value);
             Value::Null
         }
-        Value::Array(items) => {
-            items.iter().enumerate().map(|(index, item)| mask(item, &marks[index], secrets)).collect()
-        }
+        Value::Array(items) => items
+            .iter()
+            .enumerate()
+            .map(|(index, item)| mask(item, &marks[index], secrets))
+            .collect(),
         Value::Object(properties) => Value::Object(
-            properties.iter().map(|(key, item)| (key.clone(), mask(item, &marks[key.as_str()], secrets))).collect(),
+            properties
+                .iter()
+                .map(|(key, item)| (key.clone(), mask(item, &marks[key.as_str()], secrets)))
+                .collect(),
         ),
         _ => value.clone(),
     }
 }
 
 fn collect_addresses(module: &Value, addresses: &mut BTreeSet<String>) {
-    let managed = items(&module["resources"]).iter().filter(|resource| resource["mode"] == "managed");
+    let managed =
+        items(&module["resources"]).iter().filter(|resource| resource["mode"] == "managed");
     addresses.extend(managed.map(|resource| text(&resource["address"]).to_owned()));
     for child in items(&module["child_modules"]) {
         collect_addresses(child, addresses);

@@ -1,8 +1,9 @@
 //! Runs a process so that it stops in order, whatever happens to us.
 //!
-//! During an apply, OpenTofu writes its state at most every 20 seconds, and at the end. SIGKILL, a second SIGINT, or a closed
-//! pipe as standard output end it without that. So it writes to a file, has a process group of its own, which Ctrl-C in a
-//! terminal does not reach, and gets its only signal from a [`Lifeline`].
+//! During an apply, OpenTofu writes its state at most every 20 seconds, and at the end. SIGKILL, a
+//! second SIGINT, or a closed pipe as standard output end it without that. So it writes to a file,
+//! has a process group of its own, which Ctrl-C in a terminal does not reach, and gets its only
+//! signal from a [`Lifeline`].
 
 use std::fs::File;
 use std::io::Read;
@@ -23,7 +24,8 @@ pub(crate) const POLL: Duration = Duration::from_millis(50);
 pub struct Canceller(watch::Sender<bool>);
 
 impl Canceller {
-    /// Sends OpenTofu one SIGINT. The running call returns when OpenTofu has stopped, and later calls start nothing.
+    /// Sends OpenTofu one SIGINT. The running call returns when OpenTofu has stopped, and later
+    /// calls start nothing.
     pub fn cancel(&self) {
         self.0.send_replace(true);
     }
@@ -42,7 +44,8 @@ impl Canceller {
     }
 }
 
-/// A shell that sends a signal when its input closes: when this value is dropped, or when our process ends in any way.
+/// A shell that sends a signal when its input closes: when this value is dropped, or when our
+/// process ends in any way.
 pub(crate) struct Lifeline {
     shell: Child,
     input: Option<ChildStdin>,
@@ -65,18 +68,27 @@ impl Lifeline {
     }
 
     fn start(leader: &Child, script: &str) -> Result<Self, Error> {
-        let id = leader.id().and_then(|id| i32::try_from(id).ok()).expect("the process has not been awaited");
+        let id = leader
+            .id()
+            .and_then(|id| i32::try_from(id).ok())
+            .expect("the process has not been awaited");
         let program = Path::new("/bin/sh");
         let mut command = Command::new(program);
-        // In the leader's group, the shell survives a signal to ours, and keeps the leader's ID from being used again.
+        // In the leader's group, the shell survives a signal to ours, and keeps the leader's ID
+        // from being used again.
         command.args(["-c", script, "sh"]).arg(id.to_string()).process_group(id).env_clear();
-        let mut shell =
-            command.stdin(Stdio::piped()).stdout(Stdio::null()).stderr(Stdio::null()).spawn().at(program)?;
+        let mut shell = command
+            .stdin(Stdio::piped())
+            .stdout(Stdio::null())
+            .stderr(Stdio::null())
+            .spawn()
+            .at(program)?;
         Ok(Self { input: shell.stdin.take(), shell })
     }
 }
 
-/// Waits for OpenTofu. Meanwhile it calls `report` regularly, with the new complete lines of the file `output`.
+/// Waits for OpenTofu. Meanwhile it calls `report` regularly, with the new complete lines of the
+/// file `output`.
 pub(crate) async fn follow(
     tofu: &mut Child,
     output: &Path,

@@ -11,11 +11,17 @@ use tokio::process::Command;
 use crate::error::{AtPath, Error};
 use crate::workspace::Workspace;
 
-/// Prefixes of our variables that are not passed on. OpenTofu's providers would take those of go-plugin for their own.
-/// The others would change the plan, move the state, log secrets or delay the writing of the state: OpenTofu crashes if
-/// that interval is below its default.
-const WITHHELD: &[&str] =
-    &["PLUGIN_", "TF_CLI_ARGS", "TF_DATA_DIR", "TF_LOG", "TF_STATE_PERSIST_INTERVAL", "TF_WORKSPACE"];
+/// Prefixes of our variables that are not passed on. OpenTofu's providers would take those of
+/// go-plugin for their own. The others would change the plan, move the state, log secrets or delay
+/// the writing of the state: OpenTofu crashes if that interval is below its default.
+const WITHHELD: &[&str] = &[
+    "PLUGIN_",
+    "TF_CLI_ARGS",
+    "TF_DATA_DIR",
+    "TF_LOG",
+    "TF_STATE_PERSIST_INTERVAL",
+    "TF_WORKSPACE",
+];
 
 /// The program `tofu`.
 #[derive(Clone)]
@@ -61,9 +67,11 @@ impl Tofu {
         self
     }
 
-    /// Creates and locks the folder of an instance, and copies the module into it. The folder holds the state.
+    /// Creates and locks the folder of an instance, and copies the module into it. The folder holds
+    /// the state.
     ///
-    /// The lock lasts until the workspace is dropped and its last `tofu` has ended, even if this process is killed.
+    /// The lock lasts until the workspace is dropped and its last `tofu` has ended, even if this
+    /// process is killed.
     pub async fn open(&self, module: &Path, folder: &Path) -> Result<Workspace, Error> {
         Workspace::open(self.clone(), module, folder).await
     }
@@ -71,7 +79,8 @@ impl Tofu {
     pub(crate) fn command(&self, program: &Path) -> Command {
         let mut command = Command::new(program);
         for (name, _) in std::env::vars_os() {
-            if WITHHELD.iter().any(|prefix| name.as_encoded_bytes().starts_with(prefix.as_bytes())) {
+            if WITHHELD.iter().any(|prefix| name.as_encoded_bytes().starts_with(prefix.as_bytes()))
+            {
                 command.env_remove(name);
             }
         }
@@ -82,8 +91,13 @@ impl Tofu {
     /// The value that the environment gives to a variable of the module.
     pub(crate) fn preset(&self, variable: &str) -> Option<String> {
         let name = format!("TF_VAR_{variable}");
-        let added = self.environment.iter().rfind(|(added, _)| added.as_os_str() == OsStr::new(&name));
-        added.map(|(_, value)| value.clone()).or_else(|| std::env::var_os(&name))?.into_string().ok()
+        let added =
+            self.environment.iter().rfind(|(added, _)| added.as_os_str() == OsStr::new(&name));
+        added
+            .map(|(_, value)| value.clone())
+            .or_else(|| std::env::var_os(&name))?
+            .into_string()
+            .ok()
     }
 }
 

@@ -20,13 +20,18 @@ impl Secrets {
             }
             Value::Number(number) => _ = self.0.insert(number.to_string()),
             Value::Array(items) => items.iter().for_each(|item| self.add(item)),
-            Value::Object(properties) => properties.values().for_each(|property| self.add(property)),
+            Value::Object(properties) => {
+                properties.values().for_each(|property| self.add(property))
+            }
             Value::String(_) | Value::Bool(_) | Value::Null => {}
         }
     }
 
     pub(crate) fn add_outputs(&mut self, outputs: &Outputs) {
-        outputs.values().filter(|output| output.sensitive).for_each(|output| self.add(&output.value));
+        outputs
+            .values()
+            .filter(|output| output.sensitive)
+            .for_each(|output| self.add(&output.value));
     }
 
     pub(crate) fn add_state(&mut self, state: &State) {

@@ -33,7 +33,8 @@ pub struct State {
     pub(crate) sensitive_attributes: Vec<Value>,
 }
 
-/// What the address of a managed resource refers to. A replacement keeps the address, and usually changes the ID.
+/// What the address of a managed resource refers to. A replacement keeps the address, and usually
+/// changes the ID.
 #[derive(Clone, PartialEq, Eq, PartialOrd, Ord)]
 struct Object {
     address: String,
@@ -59,7 +60,9 @@ impl Output {
 impl State {
     /// Parses the content of a state file.
     pub fn from_bytes(bytes: Vec<u8>) -> Result<Self, Error> {
-        let damaged = || Error::State("OpenTofu's state is damaged or encrypted, and cannot be read".to_owned());
+        let damaged = || {
+            Error::State("OpenTofu's state is damaged or encrypted, and cannot be read".to_owned())
+        };
         let file: Value = serde_json::from_slice(&bytes).map_err(|_| damaged())?;
         let mut state = Self {
             serial: file["serial"].as_u64().ok_or_else(damaged)?,
@@ -74,10 +77,14 @@ impl State {
             for instance in items(&resource["instances"]) {
                 if resource["mode"] == "managed" {
                     let id = instance["attributes"]["id"].to_string();
-                    state.objects.insert(Object { address: instance_address(resource, instance), id });
+                    state
+                        .objects
+                        .insert(Object { address: instance_address(resource, instance), id });
                 }
                 let paths = items(&instance["sensitive_attributes"]).iter();
-                state.sensitive_attributes.extend(paths.map(|path| attribute(&instance["attributes"], path).clone()));
+                state
+                    .sensitive_attributes
+                    .extend(paths.map(|path| attribute(&instance["attributes"], path).clone()));
             }
         }
         // An object that awaits its deletion has the address of its replacement.
@@ -86,7 +93,8 @@ impl State {
         Ok(state)
     }
 
-    /// Reads the state in the folder of an instance, without waiting for its lock. `None` if nothing was applied.
+    /// Reads the state in the folder of an instance, without waiting for its lock. `None` if
+    /// nothing was applied.
     pub fn read(folder: &Path) -> Result<Option<Self>, Error> {
         let bytes = match read_if_present(&folder.join(STATE))? {
             // OpenTofu empties the file before it writes to it.
@@ -130,7 +138,11 @@ impl State {
     /// Decides whether this state may replace the stored one without losing track of a resource.
     pub(crate) fn import_over(&self, stored: &Self) -> Result<Import, Error> {
         if self.lineage == stored.lineage {
-            return Ok(if stored.serial > self.serial { Import::KeptNewer } else { Import::Stored });
+            return Ok(if stored.serial > self.serial {
+                Import::KeptNewer
+            } else {
+                Import::Stored
+            });
         }
         match (stored.resources.is_empty(), self.resources.is_empty()) {
             (true, _) => Ok(Import::Stored),
@@ -148,14 +160,20 @@ impl fmt::Debug for Output {
 
 impl fmt::Debug for State {
     fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
-        f.debug_struct("State").field("serial", &self.serial).field("lineage", &self.lineage).finish_non_exhaustive()
+        f.debug_struct("State")
+            .field("serial", &self.serial)
+            .field("lineage", &self.lineage)
+            .finish_non_exhaustive()
     }
 }
 
 /// Reads the outputs of a state or plan.
 pub(crate) fn known_outputs(outputs: &Value) -> Outputs {
     let known = properties(outputs).filter_map(|(name, output)| {
-        Some((name.clone(), Output { value: output.get("value")?.clone(), sensitive: output["sensitive"] == true }))
+        Some((
+            name.clone(),
+            Output { value: output.get("value")?.clone(), sensitive: output["sensitive"] == true },
+        ))
     });
     known.collect()
 }

@@ -1,6 +1,7 @@
 //! The variables that a module declares, and the check of settings against them.
 //!
-//! OpenTofu only warns about an unknown variable, and drops an unknown attribute silently, so a typo would select a default.
+//! OpenTofu only warns about an unknown variable, and drops an unknown attribute silently, so a
+//! typo would select a default.
 
 use serde_json::{Map, Value, json};
 
@@ -18,7 +19,8 @@ pub struct Variable {
     pub name: String,
     /// The module's text for users.
     pub description: Option<String>,
-    /// Whether settings must have it. Not if it has a default, or may get a value from `TF_VAR_…` or a `.tfvars` file.
+    /// Whether settings must have it. Not if it has a default, or may get a value from `TF_VAR_…`
+    /// or a `.tfvars` file.
     pub required: bool,
     /// Whether it is `sensitive` or `ephemeral`.
     pub sensitive: bool,
@@ -48,7 +50,9 @@ pub(crate) fn parse(shown: &[u8]) -> Result<Vec<Variable>, Error> {
 
 pub(crate) fn check(declared: &[Variable], values: &Variables) -> Result<(), Error> {
     let mut problems = Vec::new();
-    for name in values.keys().filter(|name| !declared.iter().any(|variable| variable.name == **name)) {
+    for name in
+        values.keys().filter(|name| !declared.iter().any(|variable| variable.name == **name))
+    {
         let names: Vec<&str> = declared.iter().map(|variable| variable.name.as_str()).collect();
         let names = if names.is_empty() { "none".to_owned() } else { names.join(", ") };
         let message = format!("the module has no such variable; it has {names}");
@@ -60,7 +64,8 @@ pub(crate) fn check(declared: &[Variable], values: &Variables) -> Result<(), Err
             Some(value) if !value.is_null() => mismatch(&variable.schema, value),
             _ => variable.required.then(|| "the module requires a value".to_owned()),
         };
-        problems.extend(message.map(|message| Problem { variable: variable.name.clone(), message }));
+        problems
+            .extend(message.map(|message| Problem { variable: variable.name.clone(), message }));
     }
     if problems.is_empty() { Ok(()) } else { Err(Error::Settings(problems)) }
 }
@@ -72,19 +77,25 @@ fn schema(kind: &Value) -> Value {
         name @ ("string" | "number") => json!({ "type": name }),
         "bool" => json!({ "type": "boolean" }),
         "list" | "set" => json!({ "type": "array", "items": schema(inner) }),
-        "tuple" => json!({ "type": "array", "prefixItems": items(inner).iter().map(schema).collect::<Vec<_>>() }),
+        "tuple" => {
+            json!({ "type": "array", "prefixItems": items(inner).iter().map(schema).collect::<Vec<_>>() })
+        }
         "map" => json!({ "type": "object", "additionalProperties": schema(inner) }),
         "object" => {
-            let all: Variables = properties(inner).map(|(name, kind)| (name.clone(), schema(kind))).collect();
-            let is_optional = |name: &str| items(&kind[2]).iter().any(|optional| text(optional) == name);
-            let required: Vec<String> = all.keys().filter(|name| !is_optional(name)).cloned().collect();
+            let all: Variables =
+                properties(inner).map(|(name, kind)| (name.clone(), schema(kind))).collect();
+            let is_optional =
+                |name: &str| items(&kind[2]).iter().any(|optional| text(optional) == name);
+            let required: Vec<String> =
+                all.keys().filter(|name| !is_optional(name)).cloned().collect();
             json!({ "type": "object", "properties": all, "required": required, "additionalProperties": false })
         }
         _ => json!({}),
     }
 }
 
-/// Finds the first part of a value that OpenTofu cannot convert to its type. The text quotes no value.
+/// Finds the first part of a value that OpenTofu cannot convert to its type. The text quotes no
+/// value.
 fn mismatch(schema: &Value, value: &Value) -> Option<String> {
     match (schema["type"].as_str()?, value) {
         (_, Value::Null)
@@ -92,9 +103,14 @@ fn mismatch(schema: &Value, value: &Value) -> Option<String> {
         | ("number", Value::Number(_))
         | ("boolean", Value::Bool(_)) => None,
         ("number", Value::String(text)) if text.parse::<f64>().is_ok() => None,
-        ("boolean", Value::String(text)) if ["true", "false", "1", "0"].contains(&text.as_str()) => None,
+        ("boolean", Value::String(text))
+            if ["true", "false", "1", "0"].contains(&text.as_str()) =>
+        {
+            None
+        }
         ("array", Value::Array(values)) => values.iter().enumerate().find_map(|(index, value)| {
-            let reason = mismatch(schema.get("items").unwrap_or(&schema["prefixItems"][index]), value)?;
+            let reason =
+                mismatch(schema.get("items").unwrap_or(&schema["prefixItems"][index]), value)?;
             Some(format!("item {index}: {reason}"))
         }),
         ("object", Value::Object(values)) => object_mismatch(schema, values),
@@ -104,7 +120,9 @@ fn mismatch(schema: &Value, value: &Value) -> Option<String> {
 }
 
 fn object_mismatch(schema: &Value, values: &Variables) -> Option<String> {
-    if let Some(missing) = items(&schema["required"]).iter().map(text).find(|name| !values.contains_key(*name)) {
+    if let Some(missing) =
+        items(&schema["required"]).iter().map(text).find(|name| !values.contains_key(*name))
+    {
         return Some(format!("attribute `{missing}` is required"));
     }
     values.iter().find_map(|(name, value)| {

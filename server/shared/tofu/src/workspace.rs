@@ -30,7 +30,8 @@ const OUTPUT: &str = "output.log";
 
 /// One instance of a module, locked. It runs `tofu init` when that is needed.
 ///
-/// If the future of a call is dropped or this process is killed, OpenTofu gets one SIGINT and stops in order.
+/// If the future of a call is dropped or this process is killed, OpenTofu gets one SIGINT and stops
+/// in order.
 #[derive(Debug)]
 pub struct Workspace {
     pub(crate) tofu: Tofu,
@@ -67,7 +68,8 @@ impl Workspace {
         self.declared()
     }
 
-    /// Finds unknown names, missing variables and wrong types. Only [`plan`](Self::plan) runs `validation` blocks.
+    /// Finds unknown names, missing variables and wrong types. Only [`plan`](Self::plan) runs
+    /// `validation` blocks.
     pub async fn check(&mut self, variables: &Variables) -> Result<(), Error> {
         let declared = self.variables().await?;
         self.add_secrets(&declared, variables);
@@ -86,7 +88,8 @@ impl Workspace {
         self.save_plan(&["-destroy"], variables).await
     }
 
-    /// Finds drift and the present resources, and changes nothing. Applying the result only updates the state.
+    /// Finds drift and the present resources, and changes nothing. Applying the result only updates
+    /// the state.
     pub async fn refresh(&mut self, variables: &Variables) -> Result<Plan, Error> {
         self.save_plan(&["-refresh-only"], variables).await
     }
@@ -96,7 +99,9 @@ impl Workspace {
     /// Even after an error, [`state`](Self::state) has what was created.
     pub async fn apply(&mut self, plan: &Plan) -> Result<Outputs, Error> {
         if !self.saved_plan.ptr_eq(&Arc::downgrade(&plan.variables)) {
-            return Err(Error::Failed("the plan was applied already, or is not the latest; plan again".to_owned()));
+            return Err(Error::Failed(
+                "the plan was applied already, or is not the latest; plan again".to_owned(),
+            ));
         }
         self.saved_plan = Weak::new();
         self.canceller.check()?;
@@ -134,9 +139,11 @@ impl Workspace {
         Ok(self.state()?.map(|state| state.outputs().clone()).unwrap_or_default())
     }
 
-    /// Stores a state, unless the stored one is newer. Of two unrelated states, the one with resources counts as newer.
+    /// Stores a state, unless the stored one is newer. Of two unrelated states, the one with
+    /// resources counts as newer.
     pub fn import_state(&mut self, state: &State) -> Result<Import, Error> {
-        let import = self.state()?.map_or(Ok(Import::Stored), |stored| state.import_over(&stored))?;
+        let import =
+            self.state()?.map_or(Ok(Import::Stored), |stored| state.import_over(&stored))?;
         if import == Import::Stored {
             self.replace_state(state)?;
         }
@@ -159,20 +166,28 @@ impl Workspace {
     /// The variables of the latest apply that was started in this folder.
     pub fn applied_variables(&self) -> Result<Option<Variables>, Error> {
         let Some(bytes) = self.folder.read(APPLIED_VARIABLES)? else { return Ok(None) };
-        let damaged = |_| Error::State(format!("{} is damaged", self.folder.path(APPLIED_VARIABLES).display()));
+        let damaged = |_| {
+            Error::State(format!("{} is damaged", self.folder.path(APPLIED_VARIABLES).display()))
+        };
         serde_json::from_slice(&bytes).map(Some).map_err(damaged)
     }
 
-    /// Replaces the sensitive variables, attributes and outputs that this workspace has seen by `(sensitive)`.
+    /// Replaces the sensitive variables, attributes and outputs that this workspace has seen by
+    /// `(sensitive)`.
     pub fn redact(&self, text: &str) -> String {
         self.secrets.redact(text)
     }
 
     pub(crate) async fn open(tofu: Tofu, module: &Path, folder: &Path) -> Result<Self, Error> {
-        let missing = |error| Error::Module(format!("the module {} cannot be read: {error}", module.display()));
+        let missing = |error| {
+            Error::Module(format!("the module {} cannot be read: {error}", module.display()))
+        };
         let module = module.canonicalize().map_err(missing)?;
         if folder.canonicalize().is_ok_and(|folder| module.starts_with(folder)) {
-            return Err(Error::Module(format!("the module {} is in the folder of its instance", module.display())));
+            return Err(Error::Module(format!(
+                "the module {} is in the folder of its instance",
+                module.display()
+            )));
         }
         let folder = Folder::lock(folder, tofu.lock_wait).await?;
         folder.recover()?;
@@ -181,12 +196,24 @@ impl Workspace {
         let copying = tokio::task::spawn_blocking(move || {
             copy::update(&original, &folder.root, &[INITIALIZED, DECLARATIONS]).map(|()| folder)
         });
-        let folder = copying.await.map_err(|error| Error::Io(format!("the module was not copied: {error}")))??;
+        let folder = copying
+            .await
+            .map_err(|error| Error::Io(format!("the module was not copied: {error}")))??;
         let (canceller, secrets) = (Canceller::new(), Secrets::default());
-        let mut workspace =
-            Self { tofu, module, canceller, folder, secrets, events: None, saved_plan: Weak::new(), running: None };
+        let mut workspace = Self {
+            tofu,
+            module,
+            canceller,
+            folder,
+            secrets,
+            events: None,
+            saved_plan: Weak::new(),
+            running: None,
+        };
         workspace.add_stored_secrets();
-        if let (Ok(declared), Ok(Some(applied))) = (workspace.declared(), workspace.applied_variables()) {
+        if let (Ok(declared), Ok(Some(applied))) =
+            (workspace.declared(), workspace.applied_variables())
+        {
             workspace.add_secrets(&declared, &applied);
         }
         Ok(workspace)
@@ -203,7 +230,9 @@ impl Workspace {
 
     fn add_secrets(&mut self, declared: &[Variable], values: &Variables) {
         for Variable { name, .. } in declared.iter().filter(|variable| variable.sensitive) {
-            if let Some(value) = values.get(name).cloned().or_else(|| self.tofu.preset(name).map(Into::into)) {
+            if let Some(value) =
+                values.get(name).cloned().or_else(|| self.tofu.preset(name).map(Into::into))
+            {
                 self.secrets.add(&value);
             }
         }
@@ -216,7 +245,8 @@ impl Workspace {
     }
 
     fn write_variables(&self, name: &str, variables: &Variables) -> Result<(), Error> {
-        self.folder.write(name, &serde_json::to_vec(variables).expect("JSON values can be serialized"))
+        self.folder
+            .write(name, &serde_json::to_vec(variables).expect("JSON values can be serialized"))
     }
 
     fn keep_previous_state(&self) -> Result<(), Error> {
@@ -237,12 +267,15 @@ impl Workspace {
     }
 
     async fn init(&mut self) -> Result<(), Error> {
-        // A backend of the module is never contacted; the next run reports it. Sources of modules can use variables.
+        // A backend of the module is never contacted; the next run reports it. Sources of modules
+        // can use variables.
         let values = self.path_flag("-var-file", VARIABLES);
-        let mut arguments = vec!["init", "-json", "-input=false", "-backend=false", values.as_str()];
+        let mut arguments =
+            vec!["init", "-json", "-input=false", "-backend=false", values.as_str()];
         let has_lock_file = self.module.join(".terraform.lock.hcl").exists();
         match self.run_tofu(&arguments, OUTPUT).await {
-            // The lock file of an earlier `init` keeps the providers' versions only while the module allows them.
+            // The lock file of an earlier `init` keeps the providers' versions only while the
+            // module allows them.
             Err(Error::Failed(text)) if !has_lock_file && text.contains("init -upgrade") => {
                 arguments.push("-upgrade");
                 self.run_tofu(&arguments, OUTPUT).await?
@@ -255,8 +288,11 @@ impl Workspace {
     async fn save_plan(&mut self, mode: &[&str], variables: &Variables) -> Result<Plan, Error> {
         self.saved_plan = Weak::new();
         self.prepare(variables).await?;
-        let files =
-            [self.path_flag("-state", STATE), self.path_flag("-var-file", VARIABLES), self.path_flag("-out", PLAN)];
+        let files = [
+            self.path_flag("-state", STATE),
+            self.path_flag("-var-file", VARIABLES),
+            self.path_flag("-out", PLAN),
+        ];
         let mut arguments = vec!["plan", "-json", "-input=false"];
         arguments.extend(mode);
         arguments.extend(files.iter().map(String::as_str));
@@ -268,7 +304,8 @@ impl Workspace {
             result => result?,
         };
         let file = self.folder.path(PLAN);
-        let shown = self.run_tofu(&["show", "-json", "-no-color", &file.to_string_lossy()], OUTPUT).await?;
+        let shown =
+            self.run_tofu(&["show", "-json", "-no-color", &file.to_string_lossy()], OUTPUT).await?;
         let plan = Plan::parse(&shown, Arc::new(variables.clone()), &mut self.secrets)?;
         self.saved_plan = Arc::downgrade(&plan.variables);
         Ok(plan)
@@ -299,11 +336,19 @@ impl Workspace {
         self.canceller.check()?;
         let path = self.folder.path(log);
         let mut command = self.tofu.command(&self.tofu.program);
-        command.args(arguments).current_dir(self.folder.path(COPY)).env("TF_IN_AUTOMATION", "1").process_group(0);
-        command.stdin(Stdio::null()).stdout(File::create(&path).at(&path)?).stderr(self.folder.share_lock()?);
+        command
+            .args(arguments)
+            .current_dir(self.folder.path(COPY))
+            .env("TF_IN_AUTOMATION", "1")
+            .process_group(0);
+        command
+            .stdin(Stdio::null())
+            .stdout(File::create(&path).at(&path)?)
+            .stderr(self.folder.share_lock()?);
         let mut reporter = Reporter::new(self.events.as_ref(), &self.folder, &mut self.secrets);
         let tofu = self.running.insert(command.spawn().at(&self.tofu.program)?);
-        let status = process::follow(tofu, &path, &self.canceller, |lines| reporter.report(lines)).await?;
+        let status =
+            process::follow(tofu, &path, &self.canceller, |lines| reporter.report(lines)).await?;
         let output = self.folder.read(log)?.unwrap_or_default();
         self.settle().await?;
         if status.success() {
@@ -343,7 +388,11 @@ struct Reporter<'a> {
 }
 
 impl<'a> Reporter<'a> {
-    fn new(events: Option<&'a UnboundedSender<Event>>, folder: &'a Folder, secrets: &'a mut Secrets) -> Self {
+    fn new(
+        events: Option<&'a UnboundedSender<Event>>,
+        folder: &'a Folder,
+        secrets: &'a mut Secrets,
+    ) -> Self {
         Self { events, folder, secrets, known_state: folder.read(STATE).ok().flatten() }
     }
 
@@ -359,7 +408,9 @@ impl<'a> Reporter<'a> {
         if let Some(state) = &state {
             self.secrets.add_state(state);
         }
-        for event in messages::events(lines, self.secrets).into_iter().chain(state.map(Event::State)) {
+        for event in
+            messages::events(lines, self.secrets).into_iter().chain(state.map(Event::State))
+        {
             _ = sender.send(event);
         }
     }

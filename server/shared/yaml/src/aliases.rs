@@ -43,12 +43,17 @@ impl Anchors {
     /// # Errors
     ///
     /// The problem, unless it was returned for an earlier alias.
-    pub(crate) fn repeat(&mut self, anchor: Option<usize>, depth: usize) -> Result<Value, Option<&'static str>> {
+    pub(crate) fn repeat(
+        &mut self,
+        anchor: Option<usize>,
+        depth: usize,
+    ) -> Result<Value, Option<&'static str>> {
         if self.repeated > MAX_REPEATED {
             return Err(None);
         }
         let anchor = anchor.ok_or("no anchor with this name precedes the alias")?;
-        let known = self.values.get(&anchor).ok_or("an alias cannot be inside of its own anchor")?;
+        let known =
+            self.values.get(&anchor).ok_or("an alias cannot be inside of its own anchor")?;
         self.repeated += known.as_ref().map_or(MAX_REPEATED + 1, |(_, size)| size.bytes);
         match known {
             Some((_, size)) if depth + size.depth > MAX_DEPTH => {
@@ -60,7 +65,8 @@ impl Anchors {
     }
 }
 
-/// Replaces the merge key at a position by the entries of its mappings. Own entries win, and then earlier mappings.
+/// Replaces the merge key at a position by the entries of its mappings. Own entries win, and then
+/// earlier mappings.
 pub(crate) fn merge(entries: &mut Vec<Entry>, key: Position) -> Result<(), Problem> {
     let Some(index) = entries.iter().position(|entry| entry.at == key) else { return Ok(()) };
     let merged = entries.remove(index).node;
@@ -79,11 +85,16 @@ fn measure(value: &Value) -> Size {
     let empty = Size { bytes: VALUE_BYTES, depth: 1 };
     let add = |outer: Size, name: &str, node: &Node| {
         let inner = measure(&node.value);
-        Size { bytes: outer.bytes + name.len() + inner.bytes, depth: outer.depth.max(inner.depth + 1) }
+        Size {
+            bytes: outer.bytes + name.len() + inner.bytes,
+            depth: outer.depth.max(inner.depth + 1),
+        }
     };
     match value {
         Value::List(items) => items.iter().fold(empty, |size, item| add(size, "", item)),
-        Value::Map(entries) => entries.iter().fold(empty, |size, entry| add(size, &entry.name, &entry.node)),
+        Value::Map(entries) => {
+            entries.iter().fold(empty, |size, entry| add(size, &entry.name, &entry.node))
+        }
         Value::Text(text) => Size { bytes: VALUE_BYTES + text.len(), depth: 0 },
         Value::Null | Value::Flag(_) | Value::Number(_) => Size { bytes: VALUE_BYTES, depth: 0 },
     }

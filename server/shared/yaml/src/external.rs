@@ -24,11 +24,16 @@ impl External {
     pub fn new(Tagged { at, tag, text }: Tagged) -> Result<Self, Problem> {
         let external = match tag.as_str() {
             "!env" if is_variable_name(&text) => Ok(Self::Variable(text)),
-            "!env" => Err("`!env` must be followed by the name of a variable, such as `DB_PASSWORD`"),
-            "!file" if !["", "~", "null", "Null", "NULL"].contains(&text.as_str()) => Ok(Self::File(text)),
+            "!env" => {
+                Err("`!env` must be followed by the name of a variable, such as `DB_PASSWORD`")
+            }
+            "!file" if !["", "~", "null", "Null", "NULL"].contains(&text.as_str()) => {
+                Ok(Self::File(text))
+            }
             "!file" => Err("`!file` must be followed by the path of a file"),
             // Not quoted in the message: it can be a password that begins with `!`.
-            _ => Err("the only tags are `!env NAME` and `!file PATH`; put text that begins with `!` in quotes"),
+            _ => Err("the only tags are `!env NAME` and `!file PATH`; put text that begins with \
+                      `!` in quotes"),
         };
         external.map_err(|message| Problem::error(at, message))
     }
@@ -47,7 +52,10 @@ impl External {
             }
         };
         // CI systems pass a secret that they do not have as empty text.
-        let value = value.and_then(|value| if value.is_empty() { Err("is empty".to_owned()) } else { Ok(value) });
+        let value =
+            value.and_then(
+                |value| if value.is_empty() { Err("is empty".to_owned()) } else { Ok(value) },
+            );
         value.map_err(|reason| format!("{name} {reason}"))
     }
 }
@@ -56,7 +64,9 @@ impl External {
 ///
 /// `$NAME` counts only as a whole value, since shell commands contain it on purpose.
 pub fn looks_like_reference(text: &str) -> bool {
-    let encloses = |open, close| text.split_once(open).is_some_and(|(_, rest): (_, &str)| rest.contains(close));
+    let encloses = |open, close| {
+        text.split_once(open).is_some_and(|(_, rest): (_, &str)| rest.contains(close))
+    };
     let is_whole = |(open, close)| {
         let name = text.strip_prefix(open).and_then(|rest: &str| rest.strip_suffix(close));
         name.is_some_and(is_variable_name)
@@ -87,7 +97,10 @@ fn read_file(path: &Path) -> Result<String, String> {
         return Err("is larger than 1 MiB".to_owned());
     }
     // UTF-16 without a byte order mark can be valid UTF-8.
-    let text = String::from_utf8(bytes).ok().filter(|text| !text.contains('\0')).ok_or("is not text in UTF-8")?;
+    let text = String::from_utf8(bytes)
+        .ok()
+        .filter(|text| !text.contains('\0'))
+        .ok_or("is not text in UTF-8")?;
     let text = text.trim_start_matches('\u{feff}').replace("\r\n", "\n");
     // An editor ends a password with a line end, but a key in several lines can need its last one.
     let line = text.trim_end_matches('\n');
@@ -117,11 +130,21 @@ mod tests {
 
     #[test]
     fn the_references_of_other_programs_are_recognized() {
-        for text in ["${A}", "db://a:${B:-c}@d", "${{ secrets.A }}", "$A", "$(A)", "%A%", "{{ a }}", "env:A", "!env A"]
-        {
+        for text in [
+            "${A}",
+            "db://a:${B:-c}@d",
+            "${{ secrets.A }}",
+            "$A",
+            "$(A)",
+            "%A%",
+            "{{ a }}",
+            "env:A",
+            "!env A",
+        ] {
             assert!(looks_like_reference(text), "{text}");
         }
-        for text in ["", "$", "$5", "100%", "%%", "{port}", "exec app --port $PORT", "$2b$12$hash"] {
+        for text in ["", "$", "$5", "100%", "%%", "{port}", "exec app --port $PORT", "$2b$12$hash"]
+        {
             assert!(!looks_like_reference(text), "{text}");
         }
     }

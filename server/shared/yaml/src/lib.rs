@@ -1,7 +1,7 @@
 //! YAML files of command-line programs, with positions for error messages.
 //!
-//! [`read`] returns a tree in which each value has its position. A program can convert it to JSON, check that with a JSON
-//! schema, and [locate](Node::locate) the errors in the file:
+//! [`read`] returns a tree in which each value has its position. A program can convert it to JSON,
+//! check that with a JSON schema, and [locate](Node::locate) the errors in the file:
 //!
 //! ```
 //! use counterpart_yaml::{Problem, read};
@@ -13,8 +13,9 @@
 //! assert_eq!(problems[0].to_string(), "3:7: error: expected a string, found a number");
 //! ```
 //!
-//! Tags are reported, and so are aliases. [`read_with_aliases`] resolves aliases up to a limit, so that a small file cannot
-//! expand to a large one. [`read_with_tags`] leaves tags such as `!env NAME` to the program.
+//! Tags are reported, and so are aliases. [`read_with_aliases`] resolves aliases up to a limit, so
+//! that a small file cannot expand to a large one. [`read_with_tags`] leaves tags such as
+//! `!env NAME` to the program.
 
 mod aliases;
 mod external;
@@ -25,4 +26,6 @@ mod reader;
 pub use self::external::{External, looks_like_reference};
 pub use self::node::{Entry, Node, Tagged, Value};
 pub use self::problem::{Position, Problem, Severity};
-pub use self::reader::{read, read_top_level, read_with_aliases, read_with_aliases_and_tags, read_with_tags};
+pub use self::reader::{
+    read, read_top_level, read_with_aliases, read_with_aliases_and_tags, read_with_tags,
+};

@@ -49,27 +49,37 @@ impl Node {
             Value::Number(number) => Json::Number(number.clone()),
             Value::Text(text) => Json::String(text.clone()),
             Value::List(items) => items.iter().map(Self::to_json).collect(),
-            Value::Map(entries) => entries.iter().map(|entry| (entry.name.clone(), entry.node.to_json())).collect(),
+            Value::Map(entries) => {
+                entries.iter().map(|entry| (entry.name.clone(), entry.node.to_json())).collect()
+            }
         }
     }
 
-    /// The position of the value at a JSON pointer (RFC 6901), or of the innermost existing value that contains it.
+    /// The position of the value at a JSON pointer (RFC 6901), or of the innermost existing value
+    /// that contains it.
     pub fn locate(&self, pointer: &str) -> Position {
         let (mut node, mut at) = (self, self.at);
         for token in pointer.split('/').skip(1) {
             let token = json_pointer::unescape(token);
             let next = match &node.value {
-                Value::Map(entries) => {
-                    entries.iter().find(|entry| entry.name == token).map(|entry| (&entry.node, entry.at))
-                }
-                Value::List(items) => {
-                    token.parse().ok().and_then(|index: usize| items.get(index)).map(|item| (item, item.at))
-                }
+                Value::Map(entries) => entries
+                    .iter()
+                    .find(|entry| entry.name == token)
+                    .map(|entry| (&entry.node, entry.at)),
+                Value::List(items) => token
+                    .parse()
+                    .ok()
+                    .and_then(|index: usize| items.get(index))
+                    .map(|item| (item, item.at)),
                 _ => None,
             };
             let Some((inner, begins)) = next else { break };
             // A key is a better position than the first line below it.
-            at = if matches!(inner.value, Value::List(_) | Value::Map(_)) { begins } else { inner.at };
+            at = if matches!(inner.value, Value::List(_) | Value::Map(_)) {
+                begins
+            } else {
+                inner.at
+            };
             node = inner;
         }
         at

@@ -10,30 +10,42 @@ use crate::{Entry, Node, Position, Problem, Tagged, Value};
 /// Maximum nesting of lists and mappings.
 pub(crate) const MAX_DEPTH: usize = 64;
 
-/// Reads a document. Problems are added to `problems`; what can be understood is returned nevertheless.
+/// Reads a document. Problems are added to `problems`; what can be understood is returned
+/// nevertheless.
 pub fn read(text: &str, problems: &mut Vec<Problem>) -> Option<Node> {
     read_scope(text, Scope::Everything, Extra::None, problems)
 }
 
 /// Like [`read`], but aliases (`*name`) and merge keys (`<<: *name`) are resolved.
 ///
-/// All aliases of a document can repeat about 8 MiB, where each value counts as 64 bytes plus its text.
+/// All aliases of a document can repeat about 8 MiB, where each value counts as 64 bytes plus its
+/// text.
 pub fn read_with_aliases(text: &str, problems: &mut Vec<Problem>) -> Option<Node> {
     read_scope(text, Scope::Everything, Extra::Aliases, problems)
 }
 
-/// Like [`read`], but scalars with local tags are added to `tagged`, not reported. The tree has them without their tags.
-pub fn read_with_tags(text: &str, tagged: &mut Vec<Tagged>, problems: &mut Vec<Problem>) -> Option<Node> {
+/// Like [`read`], but scalars with local tags are added to `tagged`, not reported. The tree has
+/// them without their tags.
+pub fn read_with_tags(
+    text: &str,
+    tagged: &mut Vec<Tagged>,
+    problems: &mut Vec<Problem>,
+) -> Option<Node> {
     read_scope(text, Scope::Everything, Extra::Tags(tagged), problems)
 }
 
-/// Both [`read_with_aliases`] and [`read_with_tags`]. The alias of a scalar has the tag of that scalar.
-pub fn read_with_aliases_and_tags(text: &str, tagged: &mut Vec<Tagged>, problems: &mut Vec<Problem>) -> Option<Node> {
+/// Both [`read_with_aliases`] and [`read_with_tags`]. The alias of a scalar has the tag of that
+/// scalar.
+pub fn read_with_aliases_and_tags(
+    text: &str,
+    tagged: &mut Vec<Tagged>,
+    problems: &mut Vec<Problem>,
+) -> Option<Node> {
     read_scope(text, Scope::Everything, Extra::AliasesAndTags(tagged), problems)
 }
 
-/// Like [`read`], for a file that has sections for other programs. Lists and mappings below the top level only need to be
-/// valid YAML, and are returned empty. Tags are ignored.
+/// Like [`read`], for a file that has sections for other programs. Lists and mappings below the top
+/// level only need to be valid YAML, and are returned empty. Tags are ignored.
 pub fn read_top_level(text: &str, problems: &mut Vec<Problem>) -> Option<Node> {
     read_scope(text, Scope::TopLevel { depth: 0 }, Extra::None, problems)
 }
@@ -58,14 +70,21 @@ impl Scope {
         let before = *depth;
         match event {
             Event::SequenceStart { .. } | Event::MappingStart { .. } => *depth += 1,
-            Event::SequenceEnd { .. } | Event::MappingEnd { .. } => *depth = before.saturating_sub(1),
+            Event::SequenceEnd { .. } | Event::MappingEnd { .. } => {
+                *depth = before.saturating_sub(1)
+            }
             _ => {}
         }
         before.min(*depth) <= 1
     }
 }
 
-fn read_scope(text: &str, scope: Scope, extra: Extra<'_>, problems: &mut Vec<Problem>) -> Option<Node> {
+fn read_scope(
+    text: &str,
+    scope: Scope,
+    extra: Extra<'_>,
+    problems: &mut Vec<Problem>,
+) -> Option<Node> {
     let options = granit_parser::options! {
         emit_unresolved_aliases: true,
         emit_comments: false,
@@ -73,7 +92,11 @@ fn read_scope(text: &str, scope: Scope, extra: Extra<'_>, problems: &mut Vec<Pro
         block_nesting_limit: MAX_DEPTH,
     };
     let anchors = matches!(extra, Extra::Aliases | Extra::AliasesAndTags(_)).then(Anchors::default);
-    let tagged = if let Extra::Tags(tagged) | Extra::AliasesAndTags(tagged) = extra { Some(tagged) } else { None };
+    let tagged = if let Extra::Tags(tagged) | Extra::AliasesAndTags(tagged) = extra {
+        Some(tagged)
+    } else {
+        None
+    };
     let mut reader = Reader {
         scope,
         anchors,
@@ -135,14 +158,19 @@ impl Reader<'_> {
         if !self.scope.includes(&event) {
             return;
         }
-        if let Some(tag) = event.tag().filter(|_| matches!(self.scope, Scope::Everything)).map(ToString::to_string) {
+        if let Some(tag) =
+            event.tag().filter(|_| matches!(self.scope, Scope::Everything)).map(ToString::to_string)
+        {
             match (&mut self.tagged, &event) {
                 (Some(tagged), Event::Scalar { value, .. }) if tag.starts_with('!') => {
                     let scalar = Tagged { at, tag, text: value.to_string() };
-                    self.anchored_tags.extend(event.anchor_id().map(|anchor| (anchor, scalar.clone())));
+                    self.anchored_tags
+                        .extend(event.anchor_id().map(|anchor| (anchor, scalar.clone())));
                     tagged.push(scalar);
                 }
-                (Some(_), _) if tag.starts_with('!') => self.report(at, "a list or a mapping cannot have a tag"),
+                (Some(_), _) if tag.starts_with('!') => {
+                    self.report(at, "a list or a mapping cannot have a tag")
+                }
                 _ => self.report(at, "tags such as `!!str` are not supported; use quotes for text"),
             }
         }
@@ -155,8 +183,14 @@ impl Reader<'_> {
                 }
             }
             Event::Scalar { value, style, .. } => {
-                let node =
-                    Node { at, value: if style.is_plain() { plain(&value) } else { Value::Text(value.to_string()) } };
+                let node = Node {
+                    at,
+                    value: if style.is_plain() {
+                        plain(&value)
+                    } else {
+                        Value::Text(value.to_string())
+                    },
+                };
                 self.remember(anchor, &node);
                 self.scalar(&value, style, node);
             }
@@ -184,14 +218,21 @@ impl Reader<'_> {
             self.report(at, message);
         }
         // The scalars inside of a list or mapping keep their positions, and so their tags.
-        if let (Some(tagged), Some(scalar)) = (&mut self.tagged, anchor.and_then(|id| self.anchored_tags.get(&id))) {
+        if let (Some(tagged), Some(scalar)) =
+            (&mut self.tagged, anchor.and_then(|id| self.anchored_tags.get(&id)))
+        {
             tagged.push(Tagged { at, ..scalar.clone() });
         }
         self.add(Node { at, value: value.unwrap_or(Value::Null) });
     }
 
     fn start(&mut self, value: Value, anchor: Option<usize>, at: Position) {
-        self.open.push(Open { node: Node { at, value }, next: Next::Name, anchor, merge_key: None });
+        self.open.push(Open {
+            node: Node { at, value },
+            next: Next::Name,
+            anchor,
+            merge_key: None,
+        });
     }
 
     fn end(&mut self) {
@@ -203,7 +244,11 @@ impl Reader<'_> {
                 if let [first, second] = pair
                     && first.name == second.name
                 {
-                    let message = format!("`{}` is already set in line {}", first.name.escape_debug(), first.at.line);
+                    let message = format!(
+                        "`{}` is already set in line {}",
+                        first.name.escape_debug(),
+                        first.at.line
+                    );
                     self.problems.push(Problem::error(second.at, message));
                 }
             }
@@ -216,7 +261,8 @@ impl Reader<'_> {
     }
 
     fn scalar(&mut self, text: &str, style: ScalarStyle, node: Node) {
-        if let Some(Open { node: Node { value: Value::Map(_), .. }, next, merge_key, .. }) = self.open.last_mut()
+        if let Some(Open { node: Node { value: Value::Map(_), .. }, next, merge_key, .. }) =
+            self.open.last_mut()
             && matches!(next, Next::Name)
         {
             if self.anchors.is_some() && style.is_plain() && text == MERGE_KEY {
@@ -240,7 +286,10 @@ impl Reader<'_> {
                 Next::Skipped => {}
                 Next::Name => {
                     *next = Next::Skipped;
-                    self.problems.push(Problem::error(node.at, "expected a name, found a list, a mapping or an alias"));
+                    self.problems.push(Problem::error(
+                        node.at,
+                        "expected a name, found a list, a mapping or an alias",
+                    ));
                 }
             },
             _ => {}
@@ -248,7 +297,8 @@ impl Reader<'_> {
     }
 }
 
-/// The value of an unquoted scalar. Numbers are those of JSON, so `012`, `0x1F` and `1_000` are text.
+/// The value of an unquoted scalar. Numbers are those of JSON, so `012`, `0x1F` and `1_000` are
+/// text.
 fn plain(text: &str) -> Value {
     match text {
         "" | "~" | "null" | "Null" | "NULL" => Value::Null,

@@ -22,7 +22,10 @@ fn node(text: &str) -> Node {
 fn values_have_the_types_of_json() {
     for (text, value) in [
         ("[1, -2.5, 1e3, 012, 0x1F, 1_000]", json!([1, -2.5, 1e3, "012", "0x1F", "1_000"])),
-        ("[true, False, yes, 'true', ~, null, '']", json!([true, false, "yes", "true", null, null, ""])),
+        (
+            "[true, False, yes, 'true', ~, null, '']",
+            json!([true, false, "yes", "true", null, null, ""]),
+        ),
         ("a:\n  b: |\n    two\n    lines\n", json!({"a": {"b": "two\nlines\n"}})),
         ("version: 16.10\n", json!({"version": 16.10})),
     ] {
@@ -63,7 +66,9 @@ fn all_problems_are_reported_with_their_positions() {
 
 #[test]
 fn hostile_documents_end_with_a_problem() {
-    for text in ["[".repeat(100_000), "a: ".repeat(1000), "\u{0}".to_owned(), "\t- a\n b: [".to_owned()] {
+    for text in
+        ["[".repeat(100_000), "a: ".repeat(1000), "\u{0}".to_owned(), "\t- a\n b: [".to_owned()]
+    {
         assert_eq!(problems(&text).len(), 1, "{}", text.get(..10).unwrap_or(&text));
     }
 }
@@ -81,7 +86,10 @@ fn aliases_and_merge_keys_are_resolved_on_request() {
     for (text, value) in [
         ("[&a 1, *a, &a [2], *a]", json!([1, 1, [2], [2]])),
         ("[&a {x: 1, y: 1}, {y: 2, <<: *a}]", json!([{"x": 1, "y": 1}, {"x": 1, "y": 2}])),
-        ("[&a {x: 1}, &b {x: 2, y: 2}, {<<: [*a, *b]}]", json!([{"x": 1}, {"x": 2, "y": 2}, {"x": 1, "y": 2}])),
+        (
+            "[&a {x: 1}, &b {x: 2, y: 2}, {<<: [*a, *b]}]",
+            json!([{"x": 1}, {"x": 2, "y": 2}, {"x": 1, "y": 2}]),
+        ),
         ("{'<<': 1}", json!({"<<": 1})),
     ] {
         assert_eq!(with_aliases(text), Ok(value), "{text}");
@@ -92,12 +100,17 @@ fn aliases_and_merge_keys_are_resolved_on_request() {
 #[test]
 fn aliases_cannot_expand_without_a_limit() {
     let levels = |count: usize, copies: usize| {
-        let level = |number: usize| format!("- &a{} [{}]\n", number + 1, format!("*a{number}, ").repeat(copies));
+        let level = |number: usize| {
+            format!("- &a{} [{}]\n", number + 1, format!("*a{number}, ").repeat(copies))
+        };
         "- &a0 text\n".to_owned() + &(0..count).map(level).collect::<String>()
     };
     for (text, message) in [
         (levels(20, 9), "the aliases repeat more than 8 MiB"),
-        (format!("- &a {}\n- [{}]", "x".repeat(100_000), "*a, ".repeat(100)), "the aliases repeat more than 8 MiB"),
+        (
+            format!("- &a {}\n- [{}]", "x".repeat(100_000), "*a, ".repeat(100)),
+            "the aliases repeat more than 8 MiB",
+        ),
         (levels(64, 1), "the alias nests values more than 64 levels deep"),
         ("&a [*a]".to_owned(), "an alias cannot be inside of its own anchor"),
         ("[*a]".to_owned(), "no anchor with this name precedes the alias"),
@@ -112,7 +125,8 @@ fn aliases_cannot_expand_without_a_limit() {
 fn local_tags_are_returned_on_request() {
     let (mut tagged, mut problems) = (Vec::new(), Vec::new());
     let node = read_with_tags("a: !file 1.10\nb: !!str c\n", &mut tagged, &mut problems).unwrap();
-    let found: Vec<_> = tagged.iter().map(|found| (found.at, found.tag.as_str(), found.text.as_str())).collect();
+    let found: Vec<_> =
+        tagged.iter().map(|found| (found.at, found.tag.as_str(), found.text.as_str())).collect();
     assert_eq!(found, [(node.locate("/a"), "!file", "1.10")]);
     assert_eq!(problems.iter().map(|problem| problem.at.line).collect::<Vec<_>>(), [2]);
 }

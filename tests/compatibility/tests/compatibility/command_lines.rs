@@ -1,7 +1,8 @@
 //! The programs accept the subcommands, flags, values and variables of each release.
 //!
-//! A line of `command-lines.tsv` is a command line that the release accepted, and the variable of its flag if it has one.
-//! With `--help` at the end, a program parses the line and does nothing else.
+//! A line of `command-lines.tsv` is a command line that the release accepted, and the variable of
+//! its flag if it has one. With `--help` at the end, a program parses the line and does nothing
+//! else.
 
 use std::process::Command;
 
@@ -10,9 +11,15 @@ use counterpart_test_support::programs::program;
 use crate::sample::fixture;
 
 fn check(row: &str) -> Result<(), String> {
-    let (line, variable) = row.split_once('\t').map_or((row, None), |(line, variable)| (line, Some(variable)));
+    let (line, variable) =
+        row.split_once('\t').map_or((row, None), |(line, variable)| (line, Some(variable)));
     let words: Vec<&str> = line.split(' ').collect();
-    let output = Command::new(program(words[0])).args(&words[1..]).arg("--help").env_clear().output().unwrap();
+    let output = Command::new(program(words[0]))
+        .args(&words[1..])
+        .arg("--help")
+        .env_clear()
+        .output()
+        .unwrap();
     if !output.status.success() {
         return Err(format!("{line}: {}", String::from_utf8_lossy(&output.stderr)));
     }
@@ -27,9 +34,12 @@ fn check(row: &str) -> Result<(), String> {
 /// The variable that clap reads for a flag, which it shows as `[env: NAME]` or `[env: NAME=]`.
 fn variable_of<'h>(flag: &str, help: &'h str) -> Option<&'h str> {
     let starts_entry = |line: &str| line.starts_with("  -") || line.starts_with("      --");
-    let names_flag = |line: &str| starts_entry(line) && line.split_whitespace().take(2).any(|word| word == flag);
-    let entry =
-        help.lines().skip_while(|line| !names_flag(line)).take_while(|line| names_flag(line) || !starts_entry(line));
+    let names_flag =
+        |line: &str| starts_entry(line) && line.split_whitespace().take(2).any(|word| word == flag);
+    let entry = help
+        .lines()
+        .skip_while(|line| !names_flag(line))
+        .take_while(|line| names_flag(line) || !starts_entry(line));
     let name = entry.flat_map(str::split_whitespace).skip_while(|word| *word != "[env:").nth(1)?;
     Some(name.trim_end_matches(['=', ']']))
 }

@@ -1,10 +1,12 @@
-//! The generator reads the `counterpart.toml`, the published versions and the accepted changes that each release wrote.
+//! The generator reads the `counterpart.toml`, the published versions and the accepted changes that
+//! each release wrote.
 
 use std::fs;
 
 use counterpart_build::diagnostic::render::{self, Style};
 use counterpart_build::{
-    Product, Project, ProjectKind, Publication, Settings, generate, generate_proto, projects, publish,
+    Product, Project, ProjectKind, Publication, Settings, generate, generate_proto, projects,
+    publish,
 };
 use serde_json::{Value, json};
 
@@ -13,8 +15,11 @@ use crate::sample::Sample;
 /// The sample, with the folder that its `counterpart.toml` names as the runtime.
 fn generator_sample(release: &str) -> Sample {
     let sample = Sample::open(release, "generator");
-    std::os::unix::fs::symlink(counterpart_test_support::root().join("codegen/runtime"), sample.path("runtime"))
-        .unwrap();
+    std::os::unix::fs::symlink(
+        counterpart_test_support::root().join("codegen/runtime"),
+        sample.path("runtime"),
+    )
+    .unwrap();
     sample
 }
 
@@ -30,8 +35,13 @@ fn stored_options_apply() {
         let stored = sample.read("api/counterpart.toml");
         sample.run("counterpart generate --output api");
         let manifest = sample.read("api/Cargo.toml");
-        assert!(manifest.contains("name = \"visitors\"") && manifest.contains("runtime\""), "{manifest}");
-        assert!(sample.path("api/src/client.rs").exists() && !sample.path("api/src/server.rs").exists());
+        assert!(
+            manifest.contains("name = \"visitors\"") && manifest.contains("runtime\""),
+            "{manifest}"
+        );
+        assert!(
+            sample.path("api/src/client.rs").exists() && !sample.path("api/src/server.rs").exists()
+        );
         assert_eq!(sample.read("api/counterpart.toml"), stored);
         sample.run("counterpart generate --output api --check --interface v1 --runtime runtime");
     }
@@ -51,15 +61,30 @@ fn stored_options_for_enums_and_progenitor_apply() {
 #[test]
 fn a_new_crate_keeps_its_interface() {
     let sample = generator_sample("58d03e5");
-    for (name, flag, error) in [("v2", "", "Failure<SignError>"), ("legacy", " --interface legacy", "SignError")] {
+    for (name, flag, error) in
+        [("v2", "", "Failure<SignError>"), ("legacy", " --interface legacy", "SignError")]
+    {
         sample.run(&format!("counterpart generate openapi.yaml --output {name}{flag}"));
-        assert!(sample.read(&format!("{name}/counterpart.toml")).contains(&format!("interface = \"{name}\"")));
-        assert!(sample.read(&format!("{name}/src/server.rs")).contains(&format!("Result<SignResponse, {error}>")));
+        assert!(
+            sample
+                .read(&format!("{name}/counterpart.toml"))
+                .contains(&format!("interface = \"{name}\""))
+        );
+        assert!(
+            sample
+                .read(&format!("{name}/src/server.rs"))
+                .contains(&format!("Result<SignResponse, {error}>"))
+        );
         sample.run(&format!("counterpart generate --output {name} --check"));
     }
-    let refused = sample.command("counterpart generate --output legacy --client progenitor").output().unwrap();
+    let refused = sample
+        .command("counterpart generate --output legacy --client progenitor")
+        .output()
+        .unwrap();
     assert_eq!(refused.status.code(), Some(2));
-    assert!(String::from_utf8_lossy(&refused.stderr).contains("`--interface legacy` has no effect"));
+    assert!(
+        String::from_utf8_lossy(&refused.stderr).contains("`--interface legacy` has no effect")
+    );
 }
 
 #[test]
@@ -108,7 +133,8 @@ fn accepted_changes_stay_accepted() {
     for file in ["openapi.yaml", "orders.proto", "crd.yaml"] {
         let diff = format!("counterpart diff old/{file} new/{file} --format json");
         assert_eq!(sample.command(&diff).output().unwrap().status.code(), Some(1), "{file}");
-        let report: Value = serde_json::from_str(&sample.run(&format!("{diff} --accept {file}.accepted"))).unwrap();
+        let report: Value =
+            serde_json::from_str(&sample.run(&format!("{diff} --accept {file}.accepted"))).unwrap();
         assert_eq!(report["unused_entries"], json!([]), "{file}");
     }
 }

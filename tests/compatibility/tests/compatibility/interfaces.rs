@@ -1,7 +1,8 @@
 //! A script that generates into a new folder gets the interface that it got from the release.
 //!
-//! Most generated items are declared inside macros, so the interface is read from tokens. It has the public items with
-//! their fields, variants, derives and signatures, but not comments, bodies, or the rules that follow a `=`.
+//! Most generated items are declared inside macros, so the interface is read from tokens. It has
+//! the public items with their fields, variants, derives and signatures, but not comments, bodies,
+//! or the rules that follow a `=`.
 
 use std::collections::BTreeSet;
 use std::fs;
@@ -24,7 +25,8 @@ fn the_script_generates_the_same_interfaces() {
     output(script.env_clear().env("PATH", path));
 
     for entry in fs::read_dir(fixture("50d1d47/crates")).unwrap().map(Result::unwrap) {
-        let (released, present) = (entry.path(), sample.path("50d1d47/crates").join(entry.file_name()));
+        let (released, present) =
+            (entry.path(), sample.path("50d1d47/crates").join(entry.file_name()));
         let name = entry.file_name().display().to_string();
         let (promised, offered) = (Interface::of_crate(&released), Interface::of_crate(&present));
         assert!(!promised.0.is_empty(), "{name}");
@@ -32,11 +34,16 @@ fn the_script_generates_the_same_interfaces() {
         let added: Vec<_> = offered.0.difference(&promised.0).collect();
         assert!(lost.is_empty(), "{name} has lost {lost:#?}\nand gained {added:#?}");
 
-        let (old, new) = (read_toml(&released.join("manifest.toml")), read_toml(&present.join("Cargo.toml")));
+        let (old, new) =
+            (read_toml(&released.join("manifest.toml")), read_toml(&present.join("Cargo.toml")));
         assert_eq!(old["package"]["name"], new["package"]["name"]);
         assert_eq!(old["features"]["default"], new["features"]["default"], "{name}");
-        for feature in old["features"].as_object().into_iter().flat_map(|features| features.keys()) {
-            assert!(new["features"].get(feature).is_some(), "{name} has lost the feature {feature}");
+        for feature in old["features"].as_object().into_iter().flat_map(|features| features.keys())
+        {
+            assert!(
+                new["features"].get(feature).is_some(),
+                "{name} has lost the feature {feature}"
+            );
         }
     }
 }
@@ -55,8 +62,15 @@ fn only_changes_of_the_interface_are_noticed() {
         interface.add_items(code.parse().unwrap(), Path::new(""), "crate");
         interface.0
     };
-    let is_kept = |(old, new)| interface(CODE).is_subset(&interface(&CODE.replacen::<&str>(old, new, 1)));
-    let harmless = [("value", "other"), ("types::", ""), ("call(1)", ""), ("private", "p"), ("Eq", "Hash, Eq")];
+    let is_kept =
+        |(old, new)| interface(CODE).is_subset(&interface(&CODE.replacen::<&str>(old, new, 1)));
+    let harmless = [
+        ("value", "other"),
+        ("types::", ""),
+        ("call(1)", ""),
+        ("private", "p"),
+        ("Eq", "Hash, Eq"),
+    ];
     assert_eq!(harmless.map(is_kept), [true; 5]);
     let breaking = [
         ("u8>", "u16>"),
@@ -74,8 +88,8 @@ fn read_toml(path: &Path) -> Value {
     toml::from_str(&fs::read_to_string(path).unwrap()).unwrap()
 }
 
-/// A line for each public item. Fields, variants and required methods are in the line of their item, because one more
-/// of them breaks programs too.
+/// A line for each public item. Fields, variants and required methods are in the line of their
+/// item, because one more of them breaks programs too.
 #[derive(Default)]
 struct Interface(BTreeSet<String>);
 
@@ -86,7 +100,8 @@ impl Interface {
         interface
     }
 
-    /// Reads a module and the files of its children. The items of a private child count as its own, which exports them.
+    /// Reads a module and the files of its children. The items of a private child count as its own,
+    /// which exports them.
     fn add_module(&mut self, folder: &Path, name: &str, scope: &str) {
         let text = fs::read_to_string(folder.join(format!("{name}.rs")));
         let text = text.or_else(|_| fs::read_to_string(folder.join(name).join("mod.rs"))).unwrap();
@@ -101,7 +116,9 @@ impl Interface {
             let scope_of_item = format!("{scope}: {}", words[..words.len().min(3)].join(" "));
             match (&words[..], body) {
                 _ if attributes.iter().any(|attribute| attribute == "doc ( hidden )") => {}
-                (["pub", "mod", name], None) => self.add_module(folder, name, &format!("{scope}::{name}")),
+                (["pub", "mod", name], None) => {
+                    self.add_module(folder, name, &format!("{scope}::{name}"))
+                }
                 (["pub", "mod", name], Some(body)) => {
                     self.add_items(body, &folder.join(name), &format!("{scope}::{name}"));
                 }
@@ -110,22 +127,36 @@ impl Interface {
                     let tuple = head.get(3).filter(|token| matches!(token, TokenTree::Group(_)));
                     let members = body.map(members).or(tuple.map(|tuple| text(&[tuple.clone()])));
                     self.0.insert(format!("{scope_of_item} {}", members.unwrap_or_default()));
-                    let derives = attributes.iter().filter_map(|attribute| attribute.strip_prefix("derive "));
-                    self.0.extend(derives.flat_map(|list| list.split(' ')).map(|it| format!("{scope_of_item} {it}")));
+                    let derives =
+                        attributes.iter().filter_map(|attribute| attribute.strip_prefix("derive "));
+                    self.0.extend(
+                        derives
+                            .flat_map(|list| list.split(' '))
+                            .map(|it| format!("{scope_of_item} {it}")),
+                    );
                 }
                 (["pub", "trait", ..], Some(body)) => {
                     let (provided, required): (Vec<_>, Vec<_>) =
                         items(body).into_iter().partition(|it| it.body.is_some());
-                    let required: BTreeSet<String> = required.iter().map(|item| text(&item.head)).collect();
+                    let required: BTreeSet<String> =
+                        required.iter().map(|item| text(&item.head)).collect();
                     self.0.insert(format!("{scope}: {head_text} {required:?}"));
-                    self.0.extend(provided.iter().map(|item| format!("{scope_of_item} {}", text(&item.head))));
+                    self.0.extend(
+                        provided.iter().map(|item| format!("{scope_of_item} {}", text(&item.head))),
+                    );
                 }
-                (["pub", "use", ..], _) => self.0.extend(exported(&head).map(|name| format!("{scope}: use {name}"))),
+                (["pub", "use", ..], _) => {
+                    self.0.extend(exported(&head).map(|name| format!("{scope}: use {name}")))
+                }
                 // Private items, and conversions, which the frozen programs check.
                 (["pub", "(", ..] | ["widens", "!"], _) => {}
-                (["pub", "type", ..], _) => drop(self.0.insert(format!("{scope}: {}", text(&head)))),
+                (["pub", "type", ..], _) => {
+                    drop(self.0.insert(format!("{scope}: {}", text(&head))))
+                }
                 (["pub" | "new", ..], _) => drop(self.0.insert(format!("{scope}: {head_text}"))),
-                (["impl", ..], Some(body)) => self.add_items(body, folder, &format!("{scope}: {head_text}")),
+                (["impl", ..], Some(body)) => {
+                    self.add_items(body, folder, &format!("{scope}: {head_text}"))
+                }
                 ([.., "!"], Some(body)) => self.add_items(body, folder, scope),
                 // The macros for gRPC take the name of a type without `pub enum`.
                 ([name, ..], Some(body)) if name.starts_with(char::is_uppercase) => {
@@ -165,15 +196,20 @@ fn items(tokens: TokenStream) -> Vec<Item> {
     all
 }
 
-/// The fields of a struct or the variants of an enum, without the statuses before them and the rules after them.
+/// The fields of a struct or the variants of an enum, without the statuses before them and the
+/// rules after them.
 fn members(body: TokenStream) -> String {
     let tokens = Vec::from_iter(body);
     let mut found = Vec::new();
     for member in tokens.split(outside_of_generics(&[","])) {
-        let start = member.iter().position(|token| matches!(token, TokenTree::Ident(_))).unwrap_or(member.len());
+        let start = member
+            .iter()
+            .position(|token| matches!(token, TokenTree::Ident(_)))
+            .unwrap_or(member.len());
         let member = until_equals(&member[start..]);
         let is_field = member.first().is_some_and(|first| is(first, "pub"));
-        let is_variant = member.first().is_some_and(|first| first.to_string().starts_with(char::is_uppercase));
+        let is_variant =
+            member.first().is_some_and(|first| first.to_string().starts_with(char::is_uppercase));
         match member {
             _ if is_field => found.push(text(member)),
             [name, TokenTree::Group(fields), ..] if fields.delimiter() == Delimiter::Brace => {
@@ -182,7 +218,9 @@ fn members(body: TokenStream) -> String {
             [name, payload @ TokenTree::Group(_), ..] if is_variant => {
                 found.push(text(&[name.clone(), payload.clone()]))
             }
-            _ if is_variant || member.get(1).is_some_and(|second| is(second, ":")) => found.push(text(member)),
+            _ if is_variant || member.get(1).is_some_and(|second| is(second, ":")) => {
+                found.push(text(member))
+            }
             _ => {}
         }
     }
@@ -207,14 +245,19 @@ fn outside_of_generics(separators: &[&str]) -> impl FnMut(&TokenTree) -> bool {
     }
 }
 
-/// Tokens with a space between them. Paths lose their modules, which depend on the imports of a file.
+/// Tokens with a space between them. Paths lose their modules, which depend on the imports of a
+/// file.
 fn text(tokens: &[TokenTree]) -> String {
     let mut words: Vec<String> = Vec::new();
     let mut tokens = tokens.iter();
     while let Some(token) = tokens.next() {
         match token {
-            TokenTree::Group(group) => words.push(format!("( {} )", text(&Vec::from_iter(group.stream())))),
-            TokenTree::Punct(colon) if colon.as_char() == ':' && colon.spacing() == Spacing::Joint => {
+            TokenTree::Group(group) => {
+                words.push(format!("( {} )", text(&Vec::from_iter(group.stream()))))
+            }
+            TokenTree::Punct(colon)
+                if colon.as_char() == ':' && colon.spacing() == Spacing::Joint =>
+            {
                 tokens.next();
                 words.pop_if(|module| module.starts_with(char::is_alphabetic));
             }

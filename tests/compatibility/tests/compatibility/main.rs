@@ -1,4 +1,5 @@
-//! Programs, command lines and data of earlier releases keep working. See the README of this package.
+//! Programs, command lines and data of earlier releases keep working. See the README of this
+//! package.
 
 mod command_lines;
 mod contracts;

@@ -3,7 +3,9 @@
 use std::process::Command;
 
 use counterpart::server::{Caller, Check, Failure, SecurityRequirement, Unauthenticated};
-use counterpart_compatibility::{crates_50d1d47, release_50d1d47, release_58d03e5, release_f3c8d93};
+use counterpart_compatibility::{
+    crates_50d1d47, release_50d1d47, release_58d03e5, release_f3c8d93,
+};
 use tonic::transport::server::TcpIncoming;
 use tonic::transport::{Endpoint, Server};
 
@@ -32,7 +34,8 @@ async fn legacy_handlers_respond_as_they_did() {
     assert_eq!(crates_50d1d47::jobs_program::run().await, expected);
 }
 
-/// Connects the clients of a release to its servers. The releases have types of their own, with the same names.
+/// Connects the clients of a release to its servers. The releases have types of their own, with the
+/// same names.
 macro_rules! clients_and_servers {
     ($tests:ident, $release:ident, $unauthenticated:ty) => {
         mod $tests {
@@ -62,7 +65,9 @@ macro_rules! clients_and_servers {
 
             #[tokio::test]
             async fn the_http_client_calls_the_server() {
-                let service = Router { chests: Vault, keys: Vault, authenticator: Open, gate: Open }.into_service();
+                let service =
+                    Router { chests: Vault, keys: Vault, authenticator: Open, gate: Open }
+                        .into_service();
                 let client = http_client::connect(service).with_bearer("token");
                 assert_eq!(http_client::read(&client).await.unwrap(), 7);
                 assert_eq!(http_client::fill(&client).await, "was full");
@@ -72,7 +77,9 @@ macro_rules! clients_and_servers {
             #[tokio::test]
             async fn the_grpc_client_calls_the_server() {
                 let incoming = TcpIncoming::bind(([127, 0, 0, 1], 0).into()).unwrap();
-                let endpoint = Endpoint::from_shared(format!("http://{}", incoming.local_addr().unwrap())).unwrap();
+                let endpoint =
+                    Endpoint::from_shared(format!("http://{}", incoming.local_addr().unwrap()))
+                        .unwrap();
                 let server = Server::builder().add_service(grpc::server::vault(grpc_server::Boxes));
                 tokio::spawn(server.serve_with_incoming(incoming));
                 let client = grpc_client::connect(endpoint.connect().await.unwrap());

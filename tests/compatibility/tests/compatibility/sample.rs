@@ -22,7 +22,11 @@ pub fn fixture(path: &str) -> PathBuf {
 pub fn output(command: &mut Command) -> String {
     let output = command.output().unwrap();
     let text = String::from_utf8(output.stdout).unwrap();
-    assert!(output.status.success(), "{command:?}\n{text}{}", String::from_utf8_lossy(&output.stderr));
+    assert!(
+        output.status.success(),
+        "{command:?}\n{text}{}",
+        String::from_utf8_lossy(&output.stderr)
+    );
     text
 }
 
@@ -49,7 +53,8 @@ impl Sample {
         self
     }
 
-    /// A server with the database that `pg_dump` wrote to `postgres.sql`. `None` if PostgreSQL is not installed.
+    /// A server with the database that `pg_dump` wrote to `postgres.sql`. `None` if PostgreSQL is
+    /// not installed.
     pub fn restore_dump(&self) -> Option<Postgres> {
         let postgres = Postgres::start()?;
         // `psql --command` does not take its own commands, such as `\restrict`, together with SQL.
@@ -86,14 +91,17 @@ impl Sample {
     /// Starts a program that prints `listening on URL`. Requests to it carry the token.
     pub fn serve(&self, line: &str, token: &str) -> Server {
         let log = tempfile::NamedTempFile::new().unwrap();
-        let child = Program::start(self.command(line).stdout(Stdio::piped()).stderr(log.reopen().unwrap()));
+        let child =
+            Program::start(self.command(line).stdout(Stdio::piped()).stderr(log.reopen().unwrap()));
         let client = Client::builder().no_proxy().timeout(Duration::from_secs(60)).build().unwrap();
         let headers = vec![("authorization", format!("Bearer {}", token.trim()))];
         let mut server = Server { child, client, url: String::new(), headers };
         let mut first = String::new();
         BufReader::new(server.child.stdout.as_mut().unwrap()).read_line(&mut first).unwrap();
         let url = first.trim().strip_prefix("listening on ");
-        server.url = url.unwrap_or_else(|| panic!("{line}\n{}", fs::read_to_string(&log).unwrap())).to_owned();
+        server.url = url
+            .unwrap_or_else(|| panic!("{line}\n{}", fs::read_to_string(&log).unwrap()))
+            .to_owned();
         server
     }
 
@@ -106,7 +114,8 @@ impl Sample {
     pub fn check_adjusted_commands(&self, recording: &str, adjust: fn(&mut Value)) {
         for (line, recorded) in self.recording(recording) {
             let text = self.run(&line);
-            let values = serde_json::Deserializer::from_str(&text).into_iter::<Value>().map(Result::unwrap);
+            let values =
+                serde_json::Deserializer::from_str(&text).into_iter::<Value>().map(Result::unwrap);
             let mut present = values.collect();
             adjust(&mut present);
             assert_eq!(difference(&recorded, &present), None, "{line}");
@@ -120,12 +129,14 @@ impl Sample {
         }
     }
 
-    /// Each line of the file is a command or a path, a tab, and the JSON that the release returned for it.
+    /// Each line of the file is a command or a path, a tab, and the JSON that the release returned
+    /// for it.
     fn recording(&self, file: &str) -> Vec<(String, Value)> {
         let text = self.read(file);
         assert!(!text.is_empty(), "{file}");
         let rows = text.lines().map(|row| row.split_once('\t').unwrap());
-        rows.map(|(request, json)| (request.to_owned(), serde_json::from_str(json).unwrap())).collect()
+        rows.map(|(request, json)| (request.to_owned(), serde_json::from_str(json).unwrap()))
+            .collect()
     }
 }
 
@@ -179,13 +190,17 @@ impl Server {
 /// The first recorded value that is lost or changed. Objects may gain properties.
 pub fn difference(recorded: &Value, present: &Value) -> Option<String> {
     match (recorded, present) {
-        (Value::Object(recorded), Value::Object(present)) => recorded.iter().find_map(|(name, recorded)| {
-            let Some(present) = present.get(name) else { return Some(format!("/{name} is missing")) };
-            Some(format!("/{name}{}", difference(recorded, present)?))
-        }),
-        (Value::Array(recorded), Value::Array(present)) if recorded.len() == present.len() => {
-            (0..recorded.len()).find_map(|at| Some(format!("/{at}{}", difference(&recorded[at], &present[at])?)))
+        (Value::Object(recorded), Value::Object(present)) => {
+            recorded.iter().find_map(|(name, recorded)| {
+                let Some(present) = present.get(name) else {
+                    return Some(format!("/{name} is missing"));
+                };
+                Some(format!("/{name}{}", difference(recorded, present)?))
+            })
         }
+        (Value::Array(recorded), Value::Array(present)) if recorded.len() == present.len() => (0
+            ..recorded.len())
+            .find_map(|at| Some(format!("/{at}{}", difference(&recorded[at], &present[at])?))),
         _ => (recorded != present).then(|| format!(" was {recorded}, and is {present}")),
     }
 }

@@ -1,11 +1,14 @@
-//! The control plane decides what a user may do, and providers are only available where they are enabled.
+//! The control plane decides what a user may do, and providers are only available where they are
+//! enabled.
 
 mod manual;
 mod tls;
 
 use base64::Engine;
 use base64::engine::general_purpose::URL_SAFE_NO_PAD;
-use counterpart_hub_tests::{Backend, ENTRIES, Reply, Trouble, World, catalogue_entry, eventually, token};
+use counterpart_hub_tests::{
+    Backend, ENTRIES, Reply, Trouble, World, catalogue_entry, eventually, token,
+};
 use counterpart_plane::Plane;
 use futures::future::join_all;
 use http::Request;
@@ -33,10 +36,14 @@ impl<'w> Visitor<'w> {
     fn with_claim(world: &'w World, name: &str, claim: &str, value: Value) -> Self {
         let plain = token(name);
         let parts: Vec<_> = plain.split('.').collect();
-        let mut claims: Value = serde_json::from_slice(&URL_SAFE_NO_PAD.decode(parts[1]).unwrap()).unwrap();
+        let mut claims: Value =
+            serde_json::from_slice(&URL_SAFE_NO_PAD.decode(parts[1]).unwrap()).unwrap();
         claims[claim] = value;
         let signed = format!("{}.{}", parts[0], URL_SAFE_NO_PAD.encode(claims.to_string()));
-        let key = hmac::Key::new(hmac::HMAC_SHA256, &std::fs::read(world.folder.path().join("secret")).unwrap());
+        let key = hmac::Key::new(
+            hmac::HMAC_SHA256,
+            &std::fs::read(world.folder.path().join("secret")).unwrap(),
+        );
         let signature = URL_SAFE_NO_PAD.encode(hmac::sign(&key, signed.as_bytes()));
         Self { world, header: "authorization", credentials: format!("Bearer {signed}.{signature}") }
     }
@@ -54,14 +61,19 @@ impl<'w> Visitor<'w> {
     }
 
     async fn accept_claim(&self, provider: &str) -> Reply {
-        let request =
-            Request::post(format!("{PROVIDERS}/{provider}/enable")).header("content-type", "application/json");
-        self.send(request, json!({ "acceptedClaims": [{ "resource": "configmaps" }] }).to_string()).await
+        let request = Request::post(format!("{PROVIDERS}/{provider}/enable"))
+            .header("content-type", "application/json");
+        self.send(request, json!({ "acceptedClaims": [{ "resource": "configmaps" }] }).to_string())
+            .await
     }
 
     async fn backend(&self, provider: &str) -> Reply {
         let request = Request::get(format!("/services/providers/{provider}/x"));
-        self.send(request.header("x-kedge-org", SHOP.0).header("x-kedge-workspace", SHOP.1), String::new()).await
+        self.send(
+            request.header("x-kedge-org", SHOP.0).header("x-kedge-workspace", SHOP.1),
+            String::new(),
+        )
+        .await
     }
 
     async fn page(&self, provider: &str) -> Self {
@@ -76,7 +88,8 @@ impl<'w> Visitor<'w> {
         eventually("the user may enter", async || {
             let reply = self.get(&format!("{PROVIDERS}/enabled")).await;
             let list = reply.json();
-            (reply.status == 200).then(|| json!([list["mayEnable"], list["mayDisable"], list["usable"]]))
+            (reply.status == 200)
+                .then(|| json!([list["mayEnable"], list["mayDisable"], list["usable"]]))
         })
         .await
     }
@@ -92,7 +105,8 @@ fn assert_lacks(reply: &Reply, right: &str) {
 async fn grant_roles(world: &World, cluster: &str) {
     let lists = format!("/clusters/{cluster}/apis/{RBAC}/v1");
     let documents = MANUAL.split_once("```yaml\n").unwrap().1.split_once("```").unwrap().0;
-    let mut roles: Vec<Value> = documents.split("---\n").map(|text| serde_saphyr::from_str(text).unwrap()).collect();
+    let mut roles: Vec<Value> =
+        documents.split("---\n").map(|text| serde_saphyr::from_str(text).unwrap()).collect();
     let mut creator = roles[0].clone();
     creator["metadata"]["name"] = json!("creator");
     creator["rules"][1]["verbs"] = json!(["create"]);
@@ -107,7 +121,14 @@ async fn grant_roles(world: &World, cluster: &str) {
         ("manager", "provider-manager", "User", "linus"),
         ("creator", "creator", "User", "ken"),
     ] {
-        grant(world, cluster, binding, role, json!({ "apiGroup": RBAC, "kind": kind, "name": name })).await;
+        grant(
+            world,
+            cluster,
+            binding,
+            role,
+            json!({ "apiGroup": RBAC, "kind": kind, "name": name }),
+        )
+        .await;
     }
 }
 
@@ -119,7 +140,10 @@ async fn grant(world: &World, cluster: &str, name: &str, role: &str, subject: Va
         "roleRef": { "apiGroup": RBAC, "kind": "ClusterRole", "name": role },
         "subjects": [subject],
     });
-    world.admin.create(&format!("/clusters/{cluster}/apis/{RBAC}/v1/clusterrolebindings"), &binding).await;
+    world
+        .admin
+        .create(&format!("/clusters/{cluster}/apis/{RBAC}/v1/clusterrolebindings"), &binding)
+        .await;
 }
 
 #[tokio::test(flavor = "multi_thread")]
@@ -129,7 +153,9 @@ async fn roles_of_the_workspace_decide() {
     for name in ["quickstart", "other"] {
         world.add_provider(name, catalogue_entry(name, &backend.url)).await;
     }
-    world.add_provider("bare", json!({ "displayName": "bare", "backend": { "url": backend.url } })).await;
+    world
+        .add_provider("bare", json!({ "displayName": "bare", "backend": { "url": backend.url } }))
+        .await;
     let cluster = world.add_tenant(SHOP, "ada").await;
     grant_roles(&world, &cluster).await;
     enabling_is_split_into_rights(&world).await;
@@ -154,18 +180,28 @@ async fn enabling_is_split_into_rights(world: &World) {
     assert_eq!(ken.rights().await, json!([true, false, []]));
     assert_eq!(linus.rights().await, json!([true, true, ["bare"]]));
     for provider in ["quickstart", "other"] {
-        eventually("it is enabled", async || ken.post(&format!("{provider}/enable")).await.status == 200).await;
+        eventually("it is enabled", async || {
+            ken.post(&format!("{provider}/enable")).await.status == 200
+        })
+        .await;
     }
     assert_eq!(ken.post("other/enable").await.status, 200, "a repetition changes nothing");
     assert_lacks(&ken.accept_claim("other").await, "`update` or `patch`");
     assert_lacks(&ken.post("other/disable").await, "`delete`");
     assert_lacks(&ken.post("other/token").await, "`use`");
-    assert_eq!(linus.accept_claim("other").await.json()["acceptedClaims"][0]["resource"], "configmaps");
-    assert_eq!(Visitor::user(world, "ada").rights().await, json!([true, true, ["bare", "other", "quickstart"]]));
+    assert_eq!(
+        linus.accept_claim("other").await.json()["acceptedClaims"][0]["resource"],
+        "configmaps"
+    );
+    assert_eq!(
+        Visitor::user(world, "ada").rights().await,
+        json!([true, true, ["bare", "other", "quickstart"]])
+    );
 }
 
 async fn strangers_learn_nothing(world: &World) {
-    let missing = Visitor::user(world, "ada").get("/api/orgs/acme/workspaces/none/providers/enabled").await;
+    let missing =
+        Visitor::user(world, "ada").get("/api/orgs/acme/workspaces/none/providers/enabled").await;
     let detail = missing.json()["detail"].as_str().unwrap().to_owned();
     for stranger in [
         Visitor::user(world, "eve"),
@@ -174,7 +210,9 @@ async fn strangers_learn_nothing(world: &World) {
     ] {
         assert_lacks(&stranger.get(&format!("{PROVIDERS}/enabled")).await, &detail);
         assert_lacks(&stranger.backend("quickstart").await, &detail);
-        for action in ["quickstart/enable", "quickstart/disable", "quickstart/token", "unknown/token"] {
+        for action in
+            ["quickstart/enable", "quickstart/disable", "quickstart/token", "unknown/token"]
+        {
             assert_lacks(&stranger.post(action).await, &detail);
         }
     }
@@ -204,7 +242,8 @@ async fn groups_use_providers(world: &World) {
 }
 
 async fn page_tokens_carry_groups(world: &World, cluster: &str) {
-    let groups: Vec<_> = (0..140).map(|number| format!("{number:036}")).chain(["staff".to_owned()]).collect();
+    let groups: Vec<_> =
+        (0..140).map(|number| format!("{number:036}")).chain(["staff".to_owned()]).collect();
     let grace = Visitor::with_claim(world, "grace", "teams", json!(groups));
     let page = grace.page("quickstart").await;
     assert_eq!(page.backend("quickstart").await.json()["headers"]["x-kedge-user"], "grace");
@@ -214,10 +253,19 @@ async fn page_tokens_carry_groups(world: &World, cluster: &str) {
     }
     let own = Visitor::user(world, "ada").page("quickstart").await;
     let borrowed = format!("{}~{}", own.credentials, page.credentials.split_once('~').unwrap().1);
-    assert_eq!(Visitor { credentials: borrowed, ..own }.backend("quickstart").await.code(), "unauthenticated");
+    assert_eq!(
+        Visitor { credentials: borrowed, ..own }.backend("quickstart").await.code(),
+        "unauthenticated"
+    );
 
-    world.admin.delete(&format!("/clusters/{cluster}/apis/{RBAC}/v1/clusterrolebindings/staff")).await;
-    eventually("the right ends", async || page.backend("quickstart").await.code() == "not_a_member").await;
+    world
+        .admin
+        .delete(&format!("/clusters/{cluster}/apis/{RBAC}/v1/clusterrolebindings/staff"))
+        .await;
+    eventually("the right ends", async || {
+        page.backend("quickstart").await.code() == "not_a_member"
+    })
+    .await;
 }
 
 async fn another_claim_names_users(world: &World, cluster: &str) {
@@ -229,7 +277,10 @@ async fn another_claim_names_users(world: &World, cluster: &str) {
     let names = json!({ "name": "joan@example.com", "groups": ["system:authenticated"] });
     assert_eq!(joan.get("/api/portal/user").await.json(), names);
     for visitor in [&joan, &joan.page("quickstart").await] {
-        assert_eq!(visitor.backend("quickstart").await.json()["headers"]["x-kedge-user"], "joan@example.com");
+        assert_eq!(
+            visitor.backend("quickstart").await.json()["headers"]["x-kedge-user"],
+            "joan@example.com"
+        );
     }
     assert_eq!(Visitor::user(world, "ada").get("/api/providers").await.code(), "unauthenticated");
     let reserved = Visitor::with_claim(world, "eve", "email", json!("system:eve"));
@@ -240,8 +291,12 @@ async fn workspaces_are_listed(world: &World) {
     let lobby = world.add_tenant(("abc", "lobby"), "ada").await;
     let everyone = json!({ "apiGroup": RBAC, "kind": "Group", "name": "system:authenticated" });
     grant(world, &lobby, "everyone", "system:kcp:workspace:access", everyone).await;
-    let (lobby, shop) = (json!({ "org": "abc", "name": "lobby" }), json!({ "org": "acme", "name": "shop" }));
-    let (eve, barbara) = (Visitor::user(world, "eve"), Visitor::with_claim(world, "barbara", "teams", json!("users")));
+    let (lobby, shop) =
+        (json!({ "org": "abc", "name": "lobby" }), json!({ "org": "acme", "name": "shop" }));
+    let (eve, barbara) = (
+        Visitor::user(world, "eve"),
+        Visitor::with_claim(world, "barbara", "teams", json!("users")),
+    );
     for (visitor, query, items) in [
         (&eve, "", json!([lobby])),
         (&barbara, "", json!([lobby, shop])),
@@ -251,7 +306,10 @@ async fn workspaces_are_listed(world: &World) {
     ] {
         let expected = json!({ "items": items, "complete": true });
         let path = format!("/api/workspaces{query}");
-        eventually(&format!("{path} is {expected}"), async || visitor.get(&path).await.json() == expected).await;
+        eventually(&format!("{path} is {expected}"), async || {
+            visitor.get(&path).await.json() == expected
+        })
+        .await;
     }
 }
 
@@ -259,7 +317,8 @@ async fn workspaces_are_listed(world: &World) {
 async fn a_backend_is_available_from_enable_until_disable() {
     let world = World::start().await;
     let backend = Backend::start().await;
-    let provider = world.add_provider("quickstart", catalogue_entry("quickstart", &backend.url)).await;
+    let provider =
+        world.add_provider("quickstart", catalogue_entry("quickstart", &backend.url)).await;
     let cluster = world.add_tenant(SHOP, "ada").await;
     let ada = Visitor::user(&world, "ada");
     ada.rights().await;
@@ -268,7 +327,11 @@ async fn a_backend_is_available_from_enable_until_disable() {
 
     world.enable(SHOP, "quickstart").await;
     simultaneous_requests_share_their_checks(&ada, &cluster, 200).await;
-    assert_eq!(ada.get("/services/providers/quickstart/x").await.code(), "provider_not_enabled", "no workspace");
+    assert_eq!(
+        ada.get("/services/providers/quickstart/x").await.code(),
+        "provider_not_enabled",
+        "no workspace"
+    );
     let page = ada.page("quickstart").await;
     assert_eq!(page.backend("quickstart").await.status, 200);
     let bindings = format!("/clusters/{cluster}/apis/apis.kcp.io/v1alpha2/apibindings");
@@ -282,35 +345,59 @@ async fn a_backend_is_available_from_enable_until_disable() {
     // The administrator does what another replica would do.
     assert_eq!(page.backend("quickstart").await.code(), "provider_not_enabled");
     let metadata = json!({ "name": "quickstart" });
-    let binding =
-        json!({ "apiVersion": "apis.kcp.io/v1alpha2", "kind": "APIBinding", "metadata": metadata, "spec": spec });
+    let binding = json!({ "apiVersion": "apis.kcp.io/v1alpha2", "kind": "APIBinding", "metadata": metadata, "spec": spec });
     world.admin.create(&bindings, &binding).await;
     eventually("the API is bound", async || {
-        world.admin.get(&format!("{bindings}/quickstart")).await.is_some_and(|own| own["status"]["phase"] == "Bound")
+        world
+            .admin
+            .get(&format!("{bindings}/quickstart"))
+            .await
+            .is_some_and(|own| own["status"]["phase"] == "Bound")
     })
     .await;
     assert_eq!(page.backend("quickstart").await.status, 200, "no refusal is remembered");
     world.admin.delete(&format!("{bindings}/quickstart")).await;
-    eventually("access ends", async || page.backend("quickstart").await.code() == "provider_not_enabled").await;
+    eventually("access ends", async || {
+        page.backend("quickstart").await.code() == "provider_not_enabled"
+    })
+    .await;
 
-    let anonymous = async |path: &str| world.get(&format!("/services/providers/quickstart{path}"), None).await.status;
+    let anonymous = async |path: &str| {
+        world.get(&format!("/services/providers/quickstart{path}"), None).await.status
+    };
     assert_eq!(anonymous("/admin").await, 200);
     let annotations = json!({ "providers.kedge.faros.sh/public-paths": "/hooks" });
     provider
         .account
-        .patch(&format!("{ENTRIES}/quickstart"), &json!({ "metadata": { "annotations": annotations } }))
+        .patch(
+            &format!("{ENTRIES}/quickstart"),
+            &json!({ "metadata": { "annotations": annotations } }),
+        )
         .await;
     eventually("the annotation is in force", async || anonymous("/admin").await == 401).await;
-    for (path, status) in [("/hooks", 200), ("/hooks/a", 200), ("", 401), ("/hooks2", 401), ("/hooks/%2E./admin", 401)]
-    {
+    for (path, status) in [
+        ("/hooks", 200),
+        ("/hooks/a", 200),
+        ("", 401),
+        ("/hooks2", 401),
+        ("/hooks/%2E./admin", 401),
+    ] {
         assert_eq!(anonymous(path).await, status, "{path}");
     }
     world.enable(SHOP, "quickstart").await;
-    assert_eq!(ada.backend("quickstart").await.status, 200, "the annotation does not concern users");
+    assert_eq!(
+        ada.backend("quickstart").await.status,
+        200,
+        "the annotation does not concern users"
+    );
 }
 
 /// On its own, each request would need three of the control plane.
-async fn simultaneous_requests_share_their_checks(visitor: &Visitor<'_>, cluster: &str, status: u16) {
+async fn simultaneous_requests_share_their_checks(
+    visitor: &Visitor<'_>,
+    cluster: &str,
+    status: u16,
+) {
     visitor.world.relay.cause(Trouble::None);
     for reply in join_all((0..100).map(|_| visitor.backend("quickstart"))).await {
         assert_eq!(reply.status, status, "{reply:?}");
@@ -320,7 +407,8 @@ async fn simultaneous_requests_share_their_checks(visitor: &Visitor<'_>, cluster
     assert!(checks.len() < 75, "{checks:?}");
 }
 
-/// kcp would need minutes for this many workspaces, so this always runs on the embedded control plane.
+/// kcp would need minutes for this many workspaces, so this always runs on the embedded control
+/// plane.
 #[tokio::test(flavor = "multi_thread")]
 async fn the_search_for_workspaces_is_limited() {
     let plane = Plane::start(counterpart_plane::Settings::default()).await.unwrap();
@@ -337,7 +425,10 @@ async fn the_search_for_workspaces_is_limited() {
         });
         world
             .admin
-            .create("/clusters/root:kedge:tenants:acme/apis/tenancy.kcp.io/v1alpha1/workspaces", &workspace)
+            .create(
+                "/clusters/root:kedge:tenants:acme/apis/tenancy.kcp.io/v1alpha1/workspaces",
+                &workspace,
+            )
             .await;
     }
     world.add_tenant(("zenith", "lab"), "ada").await;
@@ -345,7 +436,15 @@ async fn the_search_for_workspaces_is_limited() {
     world.relay.cause(Trouble::None);
     let first = json!({ "items": [{ "org": "acme", "name": "shop" }], "complete": false });
     assert_eq!(ada.get("/api/workspaces").await.json(), first);
-    assert_eq!(world.relay.requests().iter().filter(|request| request.ends_with("/subjectaccessreviews")).count(), 250);
+    assert_eq!(
+        world
+            .relay
+            .requests()
+            .iter()
+            .filter(|request| request.ends_with("/subjectaccessreviews"))
+            .count(),
+        250
+    );
     let named = json!({ "items": [{ "org": "zenith", "name": "lab" }], "complete": true });
     assert_eq!(ada.get("/api/workspaces?organization=zenith").await.json(), named);
 }

@@ -14,8 +14,7 @@ const GROUP: &str = "example.com";
 fn definition(kind: &str, versions: &[&str]) -> Value {
     let plural = format!("{}s", kind.to_lowercase());
     let schema = json!({ "openAPIV3Schema": { "type": "object", "properties": { "size": { "type": "integer" } } } });
-    let version =
-        |name| json!({ "name": name, "served": true, "storage": versions.last() == Some(name), "schema": schema });
+    let version = |name| json!({ "name": name, "served": true, "storage": versions.last() == Some(name), "schema": schema });
     json!({
         "kind": "CustomResourceDefinition",
         "metadata": { "name": format!("{plural}.{GROUP}") },
@@ -33,7 +32,10 @@ fn entry(name: &str) -> Value {
 }
 
 fn manifest(entry: &Value, definitions: &[Value]) -> Manifest {
-    Manifest { schemas: definitions.iter().map(Value::to_string).collect(), ..Manifest::new(&entry.to_string(), &[]) }
+    Manifest {
+        schemas: definitions.iter().map(Value::to_string).collect(),
+        ..Manifest::new(&entry.to_string(), &[])
+    }
 }
 
 async fn export(access: &ProviderAccess) -> Value {
@@ -50,9 +52,14 @@ async fn create_widget(world: &World, cluster: &str, version: &str, name: &str) 
 
 #[test]
 fn the_address_of_a_provider_needs_http_or_https() {
-    let check = |url: &str| Manifest { url: Some(url.to_owned()), ..manifest(&entry("widgets"), &[]) }.check();
+    let check = |url: &str| {
+        Manifest { url: Some(url.to_owned()), ..manifest(&entry("widgets"), &[]) }.check()
+    };
     for url in ["127.0.0.1:8081", "localhost:8081", "ftp://example.com", "http://"] {
-        assert!(check(url).unwrap_err().to_string().contains("expected an http:// or https:// URL"), "{url}");
+        assert!(
+            check(url).unwrap_err().to_string().contains("expected an http:// or https:// URL"),
+            "{url}"
+        );
     }
     check("https://example.com/widgets").unwrap();
 }
@@ -61,20 +68,28 @@ fn the_address_of_a_provider_needs_http_or_https() {
 fn a_conversion_webhook_is_explained() {
     let warnings = |client: Value| {
         let mut widgets = definition("Widget", &["v1", "v2"]);
-        widgets["spec"]["conversion"] = json!({ "strategy": "Webhook", "webhook": { "clientConfig": client } });
+        widgets["spec"]["conversion"] =
+            json!({ "strategy": "Webhook", "webhook": { "clientConfig": client } });
         manifest(&entry("widgets"), &[widgets]).warnings()
     };
     let error = warnings(json!({ "service": { "name": "converter" } })).unwrap_err().to_string();
-    assert!(error.contains("`widgets.example.com` has a conversion webhook without `clientConfig.url`"), "{error}");
+    assert!(
+        error.contains("`widgets.example.com` has a conversion webhook without `clientConfig.url`"),
+        "{error}"
+    );
     let warnings = warnings(json!({ "url": "https://converter.example" })).unwrap();
-    assert!(warnings.len() == 1 && warnings[0].contains("which this program does not serve"), "{warnings:?}");
+    assert!(
+        warnings.len() == 1 && warnings[0].contains("which this program does not serve"),
+        "{warnings:?}"
+    );
 }
 
 #[tokio::test(flavor = "multi_thread")]
 async fn an_upgrade_keeps_the_objects_of_tenants_or_is_refused() {
     let world = World::start().await;
     let (access, own) = (world.provision("widgets").await, entry("widgets"));
-    let with_versions = |versions| manifest(&own, &[definition("Widget", versions), definition("Gadget", &["v1"])]);
+    let with_versions =
+        |versions| manifest(&own, &[definition("Widget", versions), definition("Gadget", &["v1"])]);
     init(&access, with_versions(&["v1"])).await.unwrap();
     world.listed("widgets").await;
     let cluster = world.add_tenant(SHOP, "ada").await;
@@ -87,18 +102,23 @@ async fn an_upgrade_keeps_the_objects_of_tenants_or_is_refused() {
     create_widget(&world, &cluster, "v2", "new").await;
     for version in ["v1", "v2"] {
         let list = format!("/clusters/{cluster}/apis/{GROUP}/{version}/widgets");
-        eventually("both objects are listed", async || world.admin.names(&list).await == ["new", "old"]).await;
+        eventually("both objects are listed", async || {
+            world.admin.names(&list).await == ["new", "old"]
+        })
+        .await;
         assert_eq!(world.admin.get(&format!("{list}/old")).await.unwrap()["size"], 7);
     }
 
     let mut namespaced = with_versions(&["v1", "v2"]);
     namespaced.schemas[0] = namespaced.schemas[0].replace("Cluster", "Namespaced");
     let mut renamed = with_versions(&["v1", "v2"]);
-    renamed.catalog_entry =
-        renamed.catalog_entry.replace(r#""apiExport":{"name":"widgets"}"#, r#""apiExport":{"name":"w"}"#);
+    renamed.catalog_entry = renamed
+        .catalog_entry
+        .replace(r#""apiExport":{"name":"widgets"}"#, r#""apiExport":{"name":"w"}"#);
     let without_gadgets = manifest(&own, &[definition("Widget", &["v1", "v2"])]);
     let schemas = format!("{KCP}/v1alpha1/apiresourceschemas");
-    let state = async || (export(&access).await["spec"].take(), access.account.names(&schemas).await);
+    let state =
+        async || (export(&access).await["spec"].take(), access.account.names(&schemas).await);
     let before = state().await;
     for (next, expected) in [
         (with_versions(&["v2"]), "drops the stored version `v1` of `widgets.example.com`"),
@@ -133,8 +153,9 @@ async fn wait_for_claims(access: &ProviderAccess, mut expected: Value) {
     eventually(&format!("the claims are {expected}"), async || {
         let claims = export(access).await["spec"]["permissionClaims"].take();
         let claims = claims.as_array().unwrap().iter();
-        let hashes =
-            claims.map(|claim| (claim["resource"].as_str().unwrap(), claim["identityHash"].as_str().unwrap_or("")));
+        let hashes = claims.map(|claim| {
+            (claim["resource"].as_str().unwrap(), claim["identityHash"].as_str().unwrap_or(""))
+        });
         hashes.collect::<Value>() == expected
     })
     .await;
@@ -142,7 +163,9 @@ async fn wait_for_claims(access: &ProviderAccess, mut expected: Value) {
 
 fn consumer(resources: &[&str], dependencies: &[&str]) -> Manifest {
     let mut own = entry("consumer");
-    let claims = resources.iter().map(|resource| json!({ "group": GROUP, "resource": resource, "verbs": ["list"] }));
+    let claims = resources
+        .iter()
+        .map(|resource| json!({ "group": GROUP, "resource": resource, "verbs": ["list"] }));
     own["spec"]["apiExport"]["permissionClaims"] =
         claims.chain([json!({ "resource": "secrets", "verbs": ["get"] })]).collect();
     own["spec"]["dependencies"] = dependencies.iter().map(|name| json!({ "name": name })).collect();
@@ -164,11 +187,13 @@ async fn the_hub_completes_claims_on_kinds_of_other_providers() {
     world.enable(SHOP, "widgets").await;
     create_widget(&world, &cluster, "v1", "claimed").await;
     let accepted = json!({ "acceptedClaims": [{ "group": GROUP, "resource": "widgets" }] });
-    let enable = async || world.tenant("ada", SHOP, "consumer/enable", Some(accepted.clone())).await;
+    let enable =
+        async || world.tenant("ada", SHOP, "consumer/enable", Some(accepted.clone())).await;
     eventually("the consumer is enabled", async || enable().await.status == 200).await;
     let kind = ApiResource::from_gvk(&GroupVersionKind::gvk(GROUP, "v1", "Widget"));
     eventually("the consumer sees the widget", async || {
-        let widgets = Api::<DynamicObject>::all_with(provider.tenant_workspace(&cluster).await.ok()?, &kind);
+        let widgets =
+            Api::<DynamicObject>::all_with(provider.tenant_workspace(&cluster).await.ok()?, &kind);
         widgets.list(&ListParams::default()).await.ok()?.items.pop()
     })
     .await;

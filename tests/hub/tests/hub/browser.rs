@@ -22,7 +22,8 @@ pub(crate) struct Browser {
 impl Browser {
     /// Returns `None` if the programs are not installed.
     pub(crate) async fn start() -> Option<Self> {
-        let (chromium, driver) = (component("COUNTERPART_CHROMIUM")?, component("COUNTERPART_CHROMEDRIVER")?);
+        let (chromium, driver) =
+            (component("COUNTERPART_CHROMIUM")?, component("COUNTERPART_CHROMEDRIVER")?);
         let folder = tempfile::tempdir().unwrap();
         let log = folder.path().join("log");
         let mut command = Command::new(driver);
@@ -34,28 +35,44 @@ impl Browser {
             // It picks a free port of IPv6, and exits if another test has the same port of IPv4.
             let mut driver = driver.borrow_mut();
             if let Some(status) = driver.try_wait().unwrap() {
-                eprintln!("the driver ended with {status}: {}", std::fs::read_to_string(&log).unwrap());
+                eprintln!(
+                    "the driver ended with {status}: {}",
+                    std::fs::read_to_string(&log).unwrap()
+                );
                 **driver = command.borrow_mut().spawn().unwrap();
             }
             let log = std::fs::read_to_string(&log).ok()?;
-            Some(format!("http://127.0.0.1:{}", log.split_once("successfully on port ")?.1.split_once('.')?.0))
+            Some(format!(
+                "http://127.0.0.1:{}",
+                log.split_once("successfully on port ")?.1.split_once('.')?.0
+            ))
         })
         .await;
         browser.url = url;
-        let mut args = vec!["--headless", "--disable-gpu", "--disable-dev-shm-usage", "--window-size=1280,940"];
+        let mut args = vec![
+            "--headless",
+            "--disable-gpu",
+            "--disable-dev-shm-usage",
+            "--window-size=1280,940",
+        ];
         args.extend([
             "--disable-background-networking",
             "--disable-component-update",
             "--disable-quic",
             "--disable-lcd-text",
         ]);
-        args.extend(["--no-proxy-server", "--host-resolver-rules=MAP * ~NOTFOUND, EXCLUDE 127.0.0.1"]);
+        args.extend([
+            "--no-proxy-server",
+            "--host-resolver-rules=MAP * ~NOTFOUND, EXCLUDE 127.0.0.1",
+        ]);
         let is_root = browser.folder.path().metadata().unwrap().uid() == 0;
         args.extend(is_root.then_some("--no-sandbox"));
         // The issuer of the tests has a private authority.
-        let options =
-            json!({ "acceptInsecureCerts": true, "goog:chromeOptions": { "binary": chromium, "args": args } });
-        let session = browser.post("session", json!({ "capabilities": { "alwaysMatch": options } })).await.unwrap();
+        let options = json!({ "acceptInsecureCerts": true, "goog:chromeOptions": { "binary": chromium, "args": args } });
+        let session = browser
+            .post("session", json!({ "capabilities": { "alwaysMatch": options } }))
+            .await
+            .unwrap();
         browser.url += &format!("/session/{}", session["sessionId"].as_str().unwrap());
         Some(browser)
     }
@@ -70,7 +87,8 @@ impl Browser {
 
     /// Sets the size of the viewport, which is smaller than the window.
     pub(crate) async fn resize(&self, width: u32, height: u32) {
-        let metrics = json!({ "width": width, "height": height, "deviceScaleFactor": 1, "mobile": false });
+        let metrics =
+            json!({ "width": width, "height": height, "deviceScaleFactor": 1, "mobile": false });
         let command = json!({ "cmd": "Emulation.setDeviceMetricsOverride", "params": metrics });
         self.post("goog/cdp/execute", command).await.unwrap();
         self.holds(&format!("innerWidth == {width} && innerHeight == {height}")).await;
@@ -85,11 +103,16 @@ impl Browser {
     pub(crate) async fn download(&self, selector: &str, name: &str) -> String {
         let folder = tempfile::tempdir().unwrap();
         let behavior = json!({ "behavior": "allow", "downloadPath": folder.path() });
-        self.post("goog/cdp/execute", json!({ "cmd": "Browser.setDownloadBehavior", "params": behavior }))
-            .await
-            .unwrap();
+        self.post(
+            "goog/cdp/execute",
+            json!({ "cmd": "Browser.setDownloadBehavior", "params": behavior }),
+        )
+        .await
+        .unwrap();
         self.click(selector).await;
-        let content = async || std::fs::read_to_string(folder.path().join(name)).ok().filter(|text| !text.is_empty());
+        let content = async || {
+            std::fs::read_to_string(folder.path().join(name)).ok().filter(|text| !text.is_empty())
+        };
         eventually("the file is saved", content).await
     }
 
@@ -99,8 +122,10 @@ impl Browser {
 
     /// Waits until an element is visible and contains a text.
     pub(crate) async fn sees(&self, selector: &str, text: &str) {
-        let script =
-            format!("[...document.querySelectorAll({selector:?})].find(node => node.checkVisibility()).innerText");
+        let script = format!(
+            "[...document.querySelectorAll({selector:?})].find(node => \
+             node.checkVisibility()).innerText"
+        );
         self.holds(&format!("{script}.includes({text:?})")).await;
     }
 
@@ -115,7 +140,10 @@ impl Browser {
 
     /// Selects a frame by its index for further commands, or the page itself.
     pub(crate) async fn select_frame(&self, index: Option<u32>) {
-        eventually("the frame exists", async || self.post("frame", json!({ "id": index })).await.ok()).await;
+        eventually("the frame exists", async || {
+            self.post("frame", json!({ "id": index })).await.ok()
+        })
+        .await;
     }
 
     /// Writes `target/tmp/portal-NAME.png`, for people who change the portal.
@@ -129,12 +157,16 @@ impl Browser {
     }
 
     async fn evaluate(&self, expression: &str) -> Result<Value, Value> {
-        self.post("execute/sync", json!({ "script": format!("return {expression}"), "args": [] })).await
+        self.post("execute/sync", json!({ "script": format!("return {expression}"), "args": [] }))
+            .await
     }
 
     async fn on_element(&self, selector: &str, command: &str, body: Value) {
         eventually(&format!("`{selector}` can be used"), async || {
-            let found = self.post("element", json!({ "using": "css selector", "value": selector })).await.ok()?;
+            let found = self
+                .post("element", json!({ "using": "css selector", "value": selector }))
+                .await
+                .ok()?;
             let id = found.as_object()?.values().next()?.as_str()?;
             self.post(&format!("element/{id}/{command}"), body.clone()).await.ok()
         })
@@ -142,7 +174,8 @@ impl Browser {
     }
 
     async fn post(&self, command: &str, body: Value) -> Result<Value, Value> {
-        let response = self.http.post(format!("{}/{command}", self.url)).json(&body).send().await.unwrap();
+        let response =
+            self.http.post(format!("{}/{command}", self.url)).json(&body).send().await.unwrap();
         let outcome = if response.status().is_success() { Ok } else { Err };
         outcome(response.json::<Value>().await.unwrap()["value"].take())
     }

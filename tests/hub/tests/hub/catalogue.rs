@@ -1,7 +1,9 @@
 //! The list of providers, and their readiness.
 
 use counterpart_hub_protocol::PUBLIC_PATHS;
-use counterpart_hub_tests::{Backend, ENTRIES, ProviderAccess, Trouble, World, catalogue_entry, eventually, token};
+use counterpart_hub_tests::{
+    Backend, ENTRIES, ProviderAccess, Trouble, World, catalogue_entry, eventually, token,
+};
 use serde_json::json;
 use tokio::io::{AsyncReadExt, AsyncWriteExt};
 use tokio::net::TcpStream;
@@ -53,12 +55,15 @@ async fn the_status_warns_while_a_whole_backend_is_public() {
         eventually("the warning follows entry and hub", async || {
             let entry = provider.account.get(&format!("{ENTRIES}/open")).await?;
             let ready = &entry["status"]["conditions"][0];
-            (ready["status"] == "True" && ready["message"].as_str()?.contains(PUBLIC_PATHS) == expected).then_some(())
+            (ready["status"] == "True"
+                && ready["message"].as_str()?.contains(PUBLIC_PATHS) == expected)
+                .then_some(())
         })
         .await;
     }
     let mut world = World::start().await;
-    let provider = world.add_provider("open", catalogue_entry("open", &Backend::start().await.url)).await;
+    let provider =
+        world.add_provider("open", catalogue_entry("open", &Backend::start().await.url)).await;
     wait_for_warning(&provider, true).await;
     for paths in [Some(""), None] {
         let changes = json!({ "metadata": { "annotations": { PUBLIC_PATHS: paths } } });
@@ -74,8 +79,11 @@ async fn the_status_warns_while_a_whole_backend_is_public() {
 async fn heartbeats_survive_a_restart_and_count_for_the_condition_too() {
     let mut world = World::start().await;
     let backend = Backend::start().await;
-    let provider = world.add_provider("quickstart", catalogue_entry("quickstart", &backend.url)).await;
-    let reply = world.heartbeat("quickstart", &provider.token, r#"{"version":"1.2.3","status":"fine"}"#).await;
+    let provider =
+        world.add_provider("quickstart", catalogue_entry("quickstart", &backend.url)).await;
+    let reply = world
+        .heartbeat("quickstart", &provider.token, r#"{"version":"1.2.3","status":"fine"}"#)
+        .await;
     assert_eq!((reply.status, reply.text.as_str()), (200, r#"{"status":"ok"}"#));
     eventually("the version is listed", async || {
         (world.listed("quickstart").await["version"] == "1.2.3").then_some(())
@@ -104,7 +112,8 @@ async fn heartbeats_survive_a_restart_and_count_for_the_condition_too() {
 async fn writes_of_heartbeats_are_throttled() {
     let world = World::start().await;
     let backend = Backend::start().await;
-    let provider = world.add_provider("quickstart", catalogue_entry("quickstart", &backend.url)).await;
+    let provider =
+        world.add_provider("quickstart", catalogue_entry("quickstart", &backend.url)).await;
     assert_eq!(world.heartbeat("quickstart", &provider.token, "{}").await.status, 200);
     eventually("the hub has seen its own write", async || {
         let entry = provider.account.get(&format!("{ENTRIES}/quickstart")).await?;
@@ -128,7 +137,9 @@ async fn writes_of_heartbeats_are_throttled() {
 #[tokio::test(flavor = "multi_thread")]
 async fn a_backend_that_fails_its_health_check_is_not_ready() {
     let world = World::start().await;
-    let provider = world.add_provider("quickstart", catalogue_entry("quickstart", &Backend::start().await.url)).await;
+    let provider = world
+        .add_provider("quickstart", catalogue_entry("quickstart", &Backend::start().await.url))
+        .await;
     for (path, ready) in [("/missing", false), ("/healthz", true)] {
         let changes = json!({ "spec": { "backend": { "healthPath": path } } });
         provider.account.patch(&format!("{ENTRIES}/quickstart"), &changes).await;
@@ -143,7 +154,9 @@ async fn a_backend_that_fails_its_health_check_is_not_ready() {
 #[tokio::test(flavor = "multi_thread")]
 async fn a_heartbeat_without_a_content_length_is_read() {
     let world = World::start().await;
-    let provider = world.add_provider("quickstart", catalogue_entry("quickstart", &Backend::start().await.url)).await;
+    let provider = world
+        .add_provider("quickstart", catalogue_entry("quickstart", &Backend::start().await.url))
+        .await;
     let request = format!(
         "POST /api/providers/quickstart/heartbeat HTTP/1.1\r\nHost: hub\r\nAuthorization: Bearer {}\r\n\
          Content-Type: application/json\r\nTransfer-Encoding: chunked\r\nConnection: close\r\n\r\n\

@@ -1,4 +1,5 @@
-//! The charts of the hub and of the provider template, and the programs in the pods that they describe.
+//! The charts of the hub and of the provider template, and the programs in the pods that they
+//! describe.
 
 mod front;
 mod node;
@@ -7,7 +8,9 @@ use self::front::Front;
 use self::node::{Node, Pod};
 use crate::delivery::{PodCluster, revoke_token};
 use counterpart_hub_tests::{ENTRIES, PROVIDERS, Reply, World, eventually};
-use counterpart_test_support::charts::helm::{Helm, Installation, copy_folder, documented, items, text, variables};
+use counterpart_test_support::charts::helm::{
+    Helm, Installation, copy_folder, documented, items, text, variables,
+};
 use counterpart_test_support::charts::image::{Image, can_run_containers};
 use counterpart_test_support::root;
 use http::{Method, Request};
@@ -19,10 +22,14 @@ const HUB: &str = "server/hub/service";
 const TEMPLATE: &str = "codegen/cli/templates/provider";
 
 fn hub(changes: &Value) -> Installation {
-    let values =
-        json!({ "image": "hub", "kubeconfig": { "secretName": "kcp" }, "issuer": { "url": "https://id.example" } });
+    let values = json!({ "image": "hub", "kubeconfig": { "secretName": "kcp" }, "issuer": { "url": "https://id.example" } });
     let chart = root().join(HUB).join("chart");
-    Installation { name: "counterpart-hub", namespace: "counterpart", chart, values: with(values, changes) }
+    Installation {
+        name: "counterpart-hub",
+        namespace: "counterpart",
+        chart,
+        values: with(values, changes),
+    }
 }
 
 fn provider(changes: &Value) -> Installation {
@@ -47,9 +54,15 @@ fn mistakes_in_values_are_named() {
         (hub(&json!({ "image": "" })), "set image"),
         (hub(&json!({ "kubeconfig": {} })), "set kubeconfig.secretName"),
         (hub(&json!({ "issuer": {} })), "set issuer.url"),
-        (hub(&json!({ "issuer": { "url": "https://id.example", "authority": "ca.pem" } })), "BEGIN CERTIFICATE"),
+        (
+            hub(&json!({ "issuer": { "url": "https://id.example", "authority": "ca.pem" } })),
+            "BEGIN CERTIFICATE",
+        ),
         (hub(&json!({ "ingress": { "enabled": true } })), "set publicUrl"),
-        (hub(&json!({ "providers": { "cluster": { "secretName": "other" } } })), "set providers.hosts"),
+        (
+            hub(&json!({ "providers": { "cluster": { "secretName": "other" } } })),
+            "set providers.hosts",
+        ),
         (hub(&json!({ "providers": { "throughHub": true } })), "set publicUrl"),
         (hub(&json!({ "providers": { "namspace": "kedge" } })), "namspace"),
         (provider(&json!({ "image": "" })), "set image"),
@@ -111,11 +124,13 @@ fn the_chart_of_a_provider_names_its_service_and_known_variables() {
     let complete = Installation { name: "other", namespace: "tools", ..provider(&values) };
     assert_eq!(helm.lint(&complete), Ok(()));
     let release = helm.render(&complete).unwrap();
-    let known = &documented("quickstart", "init", "KEDGE_") | &documented("quickstart", "serve", "KEDGE_");
+    let known =
+        &documented("quickstart", "init", "KEDGE_") | &documented("quickstart", "serve", "KEDGE_");
     assert_eq!(&variables(&release) - &known, ["PORT".to_owned()].into());
 
     let manifest = std::fs::read_to_string(root().join(TEMPLATE).join("manifest.yaml")).unwrap();
-    let manifest = manifest.replace("quickstart.kedge.svc.cluster.local:8081", "other.tools.svc.cluster.local:80");
+    let manifest = manifest
+        .replace("quickstart.kedge.svc.cluster.local:8081", "other.tools.svc.cluster.local:80");
     assert_eq!(release.catalogue_entry(), serde_saphyr::from_str::<Value>(&manifest).unwrap());
 }
 
@@ -137,7 +152,8 @@ impl Platform {
         world.end().await;
         let kubeconfig = std::fs::read_to_string(&world.kubeconfig).unwrap();
         cluster.create_secret("counterpart", "kcp", ("kubeconfig", &kubeconfig)).await;
-        let client = counterpart_hub::connect(&world.kubeconfig).await.unwrap().workspace(&cluster.id);
+        let client =
+            counterpart_hub::connect(&world.kubeconfig).await.unwrap().workspace(&cluster.id);
         let front = Front::start(client).await;
 
         let values = json!({ "issuer": { "url": front.issuer, "authority": front.certificate } });
@@ -146,7 +162,9 @@ impl Platform {
         let verbs = items(&release.find("Role").unwrap()["rules"][0]["verbs"]);
         let granted = verbs.iter().map(|verb| text(verb).to_owned()).collect();
         let mut node = Node::new(cluster, front);
-        let hub = node.start(&release, &Image::read(&root().join(HUB).join("Containerfile"), &root())).await;
+        let hub = node
+            .start(&release, &Image::read(&root().join(HUB).join("Containerfile"), &root()))
+            .await;
         world.url.clone_from(&hub.url);
         Self { hub, helm, node, granted, world }
     }
@@ -161,7 +179,8 @@ impl Platform {
     async fn send(&self, method: Method, path: &str, fields: &[(&str, &str)]) -> Reply {
         let token = format!("Bearer {}", self.node.front.token("ada"));
         let request = Request::builder().method(method).uri(path).header("authorization", token);
-        let request = fields.iter().fold(request, |request, (name, value)| request.header(*name, *value));
+        let request =
+            fields.iter().fold(request, |request, (name, value)| request.header(*name, *value));
         self.world.send(request.body(String::new()).unwrap()).await
     }
 
@@ -176,18 +195,22 @@ impl Platform {
     async fn wait_for_backend(&self) {
         let workspace = [("x-kedge-org", "acme"), ("x-kedge-workspace", "shop")];
         eventually("the backend lists the greeting", async || {
-            let reply = self.send(Method::GET, "/services/providers/quickstart/greetings", &workspace).await;
+            let reply = self
+                .send(Method::GET, "/services/providers/quickstart/greetings", &workspace)
+                .await;
             reply.json() == json!(["Hello, Grace!"])
         })
         .await;
     }
 }
 
-/// The chart of the template, with the manifest of the lifecycle's specification in place of its own.
+/// The chart of the template, with the manifest of the lifecycle's specification in place of its
+/// own.
 fn chart_with_specified_manifest(world: &World) -> PathBuf {
     let chart = world.folder.path().join("chart");
     copy_folder(&root().join(TEMPLATE).join("chart"), &chart);
-    std::fs::write(chart.join("manifest.yaml"), include_str!("charts/kedge-style/manifest.yaml")).unwrap();
+    std::fs::write(chart.join("manifest.yaml"), include_str!("charts/kedge-style/manifest.yaml"))
+        .unwrap();
     chart
 }
 
@@ -197,12 +220,18 @@ async fn the_rendered_pods_serve_a_tenant() {
     let mut platform = Box::pin(Platform::install(helm)).await;
     let object = serde_saphyr::from_str(include_str!("charts/kedge-style/provider.yaml")).unwrap();
     platform.world.admin.create(PROVIDERS, &object).await;
-    let specified = Installation { chart: chart_with_specified_manifest(&platform.world), ..provider(&json!({})) };
+    let specified = Installation {
+        chart: chart_with_specified_manifest(&platform.world),
+        ..provider(&json!({}))
+    };
     let pod = platform.install_provider(&specified).await;
     platform.wait_until_listed("kedge").await;
     let world = &platform.world;
     eventually("a heartbeat has arrived", async || {
-        let entry = world.admin.get(&format!("/clusters/root:kedge:providers:quickstart{ENTRIES}/quickstart")).await;
+        let entry = world
+            .admin
+            .get(&format!("/clusters/root:kedge:providers:quickstart{ENTRIES}/quickstart"))
+            .await;
         entry.unwrap()["status"]["lastHeartbeat"].is_string()
     })
     .await;
@@ -216,7 +245,10 @@ async fn the_rendered_pods_serve_a_tenant() {
         reply.status == 200
     })
     .await;
-    assert_eq!(world.greet(&tenant, "quickstart.providers.kedge.faros.sh", "Grace").await, "Hello, Grace!");
+    assert_eq!(
+        world.greet(&tenant, "quickstart.providers.kedge.faros.sh", "Grace").await,
+        "Hello, Grace!"
+    );
 
     // A new token reaches the running pod.
     let cluster = &platform.node.cluster;
@@ -230,10 +262,17 @@ async fn the_rendered_pods_serve_a_tenant() {
     // An upgrade to the template as it is, with a Secret that was made by hand.
     let name = "kedge-provider-kubeconfig";
     cluster.create_secret("kedge", name, (name, &kubeconfig)).await;
-    world.admin.patch(&format!("{PROVIDERS}/quickstart"), &json!({ "spec": { "secretName": "unused" } })).await;
-    eventually("the former copy is gone", async || cluster.kubeconfig("quickstart-kubeconfig").await.is_none()).await;
-    let _pod =
-        platform.install_provider(&provider(&json!({ "kubeconfig": { "secretName": name, "key": name } }))).await;
+    world
+        .admin
+        .patch(&format!("{PROVIDERS}/quickstart"), &json!({ "spec": { "secretName": "unused" } }))
+        .await;
+    eventually("the former copy is gone", async || {
+        cluster.kubeconfig("quickstart-kubeconfig").await.is_none()
+    })
+    .await;
+    let _pod = platform
+        .install_provider(&provider(&json!({ "kubeconfig": { "secretName": name, "key": name } })))
+        .await;
     platform.wait_until_listed("Example").await;
     platform.wait_for_backend().await;
 

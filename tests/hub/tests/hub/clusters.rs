@@ -1,4 +1,5 @@
-//! Requests that the hub passes on to the control plane. `lifecycle/through_hub.rs` covers `kubectl` and the SDK.
+//! Requests that the hub passes on to the control plane. `lifecycle/through_hub.rs` covers
+//! `kubectl` and the SDK.
 
 use crate::forwarding::SecureBackend;
 use crate::proxies::read_until;
@@ -8,7 +9,9 @@ use axum::Router;
 use axum::body::{Body, Bytes};
 use base64::Engine;
 use base64::engine::general_purpose::STANDARD;
-use counterpart_hub_tests::{Backend, ENTRIES, Identity, PROVIDERS, ProviderAccess, World, eventually};
+use counterpart_hub_tests::{
+    Backend, ENTRIES, Identity, PROVIDERS, ProviderAccess, World, eventually,
+};
 use http::{HeaderMap, Request, StatusCode, Uri};
 use serde_json::{Value, json};
 use std::sync::Arc;
@@ -57,8 +60,10 @@ async fn counting_backend() -> (Backend, Arc<AtomicUsize>) {
 async fn the_control_plane_decides_by_the_token_of_the_caller() {
     let world = World::start().await;
     let provider = world.provision("one").await;
-    let (own, token) = (format!("/clusters/{}/{CONFIG_MAPS}", provider.cluster), Some(provider.token.as_str()));
-    eventually("it reads its own workspace", async || world.get(&own, token).await.status == 200).await;
+    let (own, token) =
+        (format!("/clusters/{}/{CONFIG_MAPS}", provider.cluster), Some(provider.token.as_str()));
+    eventually("it reads its own workspace", async || world.get(&own, token).await.status == 200)
+        .await;
     assert_eq!(world.get(PROVIDERS, token).await.status, 403);
     assert_eq!(world.get(PROVIDERS, Some(&admin_token(&world))).await.status, 200);
     for token in [None, Some("wrong")] {
@@ -70,22 +75,32 @@ async fn the_control_plane_decides_by_the_token_of_the_caller() {
     let password = format!("Basic {}", STANDARD.encode(format!("provider:{}", provider.token)));
     let request = || Request::get(&own).header("authorization", &password);
     assert_eq!(world.send(request().body(String::new()).unwrap()).await.status, 200);
-    let refused = world.send(request().header("impersonate-user", "ada").body(String::new()).unwrap()).await;
-    assert!(refused.status == 403 && refused.text.contains("does not pass on impersonation"), "{refused:?}");
+    let refused =
+        world.send(request().header("impersonate-user", "ada").body(String::new()).unwrap()).await;
+    assert!(
+        refused.status == 403 && refused.text.contains("does not pass on impersonation"),
+        "{refused:?}"
+    );
 }
 
 #[tokio::test(flavor = "multi_thread")]
 async fn the_hub_adds_no_credentials_and_passes_on_no_claims() {
     let mut world = World::without_hub().await;
-    let (echo, path) = (Backend::start().await, format!("/clusters/root/{CONFIG_MAPS}?labelSelector=a%3Db"));
+    let (echo, path) =
+        (Backend::start().await, format!("/clusters/root/{CONFIG_MAPS}?labelSelector=a%3Db"));
     restart_with(&mut world, json!({ "server": echo.url }), json!({ "token": "of-the-hub" })).await;
-    let mut request = Request::get(&path).header("authorization", "Bearer own").header("accept", "application/json");
+    let mut request = Request::get(&path)
+        .header("authorization", "Bearer own")
+        .header("accept", "application/json");
     for name in ["x-remote-user", "x-remote-group", "x-forwarded-for", "x-custom-user", "cookie"] {
         request = request.header(name, "claimed");
     }
     let seen = world.send(request.body(String::new()).unwrap()).await.json();
     let host = echo.url.replace("http://", "");
-    assert_eq!(seen["headers"], json!({ "authorization": "Bearer own", "accept": "application/json", "host": host }));
+    assert_eq!(
+        seen["headers"],
+        json!({ "authorization": "Bearer own", "accept": "application/json", "host": host })
+    );
     assert_eq!(seen["target"], path);
 
     // A proxy in front of the control plane would be adding them.
@@ -95,7 +110,8 @@ async fn the_hub_adds_no_credentials_and_passes_on_no_claims() {
     let (client, mut roots) = (Identity::generate(), RootCertStore::empty());
     roots.add(client.authority.der().clone()).unwrap();
     let algorithms = Arc::new(crypto::aws_lc_rs::default_provider());
-    let clients = WebPkiClientVerifier::builder_with_provider(Arc::new(roots), algorithms).build().unwrap();
+    let clients =
+        WebPkiClientVerifier::builder_with_provider(Arc::new(roots), algorithms).build().unwrap();
     let (backend, requests) = counting_backend().await;
     let secure = SecureBackend::with_clients(&backend.url, clients).await;
     let cluster = json!({ "server": secure.url, "certificate-authority-data": STANDARD.encode(&secure.authority) });
@@ -104,27 +120,47 @@ async fn the_hub_adds_no_credentials_and_passes_on_no_claims() {
         "client-key-data": STANDARD.encode(client.key.serialize_pem()),
     });
     restart_with(&mut world, cluster, user).await;
-    eventually("the hub's own requests have the certificate", async || requests.load(Ordering::Relaxed) > 0).await;
-    assert_eq!(world.get(&path, Some("own")).await.status, 503, "the server insists on a certificate");
+    eventually("the hub's own requests have the certificate", async || {
+        requests.load(Ordering::Relaxed) > 0
+    })
+    .await;
+    assert_eq!(
+        world.get(&path, Some("own")).await.status,
+        503,
+        "the server insists on a certificate"
+    );
 }
 
 #[tokio::test(flavor = "multi_thread")]
 async fn the_watches_of_one_caller_leave_room_for_others() {
     let mut world = World::without_hub().await;
     world.options.provider_requests = 1;
-    let endless = || std::future::ready(Body::from_stream(futures::stream::pending::<std::io::Result<Bytes>>()));
-    let routes = Router::new().route("/clusters/a/watch", axum::routing::get(endless)).fallback(async || "other");
+    let endless = || {
+        std::future::ready(Body::from_stream(futures::stream::pending::<std::io::Result<Bytes>>()))
+    };
+    let routes = Router::new()
+        .route("/clusters/a/watch", axum::routing::get(endless))
+        .fallback(async || "other");
     let plane = Backend::serve(routes).await;
-    restart_with(&mut world, json!({ "server": plane.url }), json!({ "token": "of-the-hub" })).await;
+    restart_with(&mut world, json!({ "server": plane.url }), json!({ "token": "of-the-hub" }))
+        .await;
     let mut watch = TcpStream::connect(world.url.replace("http://", "")).await.unwrap();
-    watch.write_all(b"GET /clusters/a/watch HTTP/1.1\r\nHost: hub\r\nAuthorization: Bearer ada\r\n\r\n").await.unwrap();
+    watch
+        .write_all(
+            b"GET /clusters/a/watch HTTP/1.1\r\nHost: hub\r\nAuthorization: Bearer ada\r\n\r\n",
+        )
+        .await
+        .unwrap();
     assert!(read_until(&mut watch, "\r\n\r\n").await.starts_with("HTTP/1.1 200"));
 
     for (token, expected) in [("ada", 429), ("ada again", 401), ("bob", 200)] {
         assert_eq!(world.get("/clusters/a/api", Some(token)).await.status, expected, "{token}");
     }
     drop(watch);
-    eventually("the place is free", async || world.get("/clusters/a/api", Some("ada")).await.status == 200).await;
+    eventually("the place is free", async || {
+        world.get("/clusters/a/api", Some("ada")).await.status == 200
+    })
+    .await;
 }
 
 #[tokio::test(flavor = "multi_thread")]
@@ -137,12 +173,19 @@ async fn a_watch_is_cut_when_the_control_plane_refuses_its_repetition() {
     let counter = requests.clone();
     let respond = move |headers: HeaderMap| {
         assert_eq!(headers["authorization"], "Bearer ada");
-        let status = StatusCode::from_u16(STATUSES[counter.fetch_add(1, Ordering::Relaxed)]).unwrap();
-        std::future::ready((status, Body::from_stream(futures::stream::pending::<std::io::Result<Bytes>>())))
+        let status =
+            StatusCode::from_u16(STATUSES[counter.fetch_add(1, Ordering::Relaxed)]).unwrap();
+        std::future::ready((
+            status,
+            Body::from_stream(futures::stream::pending::<std::io::Result<Bytes>>()),
+        ))
     };
-    let plane = Backend::serve(Router::new().route("/clusters/a/api", axum::routing::get(respond))).await;
-    restart_with(&mut world, json!({ "server": plane.url }), json!({ "token": "of-the-hub" })).await;
-    let head = "GET /clusters/a/api?watch=true HTTP/1.1\r\nHost: hub\r\nAuthorization: Bearer ada\r\n\r\n";
+    let plane =
+        Backend::serve(Router::new().route("/clusters/a/api", axum::routing::get(respond))).await;
+    restart_with(&mut world, json!({ "server": plane.url }), json!({ "token": "of-the-hub" }))
+        .await;
+    let head =
+        "GET /clusters/a/api?watch=true HTTP/1.1\r\nHost: hub\r\nAuthorization: Bearer ada\r\n\r\n";
     assert_cut(send(&world, head).await).await;
     assert_eq!(requests.load(Ordering::Relaxed), STATUSES.len());
 }
@@ -156,8 +199,13 @@ async fn a_watch_lasts_until_its_role_binding_is_deleted() {
     world.wait_until_ready().await;
     let ProviderAccess { cluster, token, .. } = world.provision("one").await;
     let list = format!("/clusters/{cluster}/{CONFIG_MAPS}");
-    eventually("it reads its own workspace", async || world.get(&list, Some(&token)).await.status == 200).await;
-    let head = format!("GET {list}?watch=true HTTP/1.1\r\nHost: hub\r\nAuthorization: Bearer {token}\r\n\r\n");
+    eventually("it reads its own workspace", async || {
+        world.get(&list, Some(&token)).await.status == 200
+    })
+    .await;
+    let head = format!(
+        "GET {list}?watch=true HTTP/1.1\r\nHost: hub\r\nAuthorization: Bearer {token}\r\n\r\n"
+    );
     let mut watch = send(&world, &head).await;
     assert!(read_until(&mut watch, "\r\n\r\n").await.starts_with("HTTP/1.1 200"));
 
@@ -165,11 +213,15 @@ async fn a_watch_lasts_until_its_role_binding_is_deleted() {
     tokio::time::sleep(10 * world.options.access_check_interval).await;
     world
         .admin
-        .create(&list, &json!({ "apiVersion": "v1", "kind": "ConfigMap", "metadata": { "name": "late" } }))
+        .create(
+            &list,
+            &json!({ "apiVersion": "v1", "kind": "ConfigMap", "metadata": { "name": "late" } }),
+        )
         .await;
     read_until(&mut watch, "\"late\"").await;
 
-    let bindings = format!("/clusters/{cluster}/apis/rbac.authorization.k8s.io/v1/clusterrolebindings");
+    let bindings =
+        format!("/clusters/{cluster}/apis/rbac.authorization.k8s.io/v1/clusterrolebindings");
     world.admin.delete(&format!("{bindings}/kedge:providers:sa:provider")).await;
     assert_cut(watch).await;
 }
@@ -188,24 +240,39 @@ async fn each_listed_shard_is_reached_and_no_other_host() {
     world.listed("one").await;
 
     let token = admin_token(&world);
-    let slices = "/clusters/root:kedge:system:controllers/apis/apis.kcp.io/v1alpha1/apiexportendpointslices";
+    let slices =
+        "/clusters/root:kedge:system:controllers/apis/apis.kcp.io/v1alpha1/apiexportendpointslices";
     let slice = world.get(&format!("{slices}/providers.kedge.faros.sh"), Some(&token)).await.json();
-    let endpoint = |shard: usize| slice["status"]["endpoints"][shard]["url"].as_str().unwrap().parse::<Uri>().unwrap();
+    let endpoint = |shard: usize| {
+        slice["status"]["endpoints"][shard]["url"].as_str().unwrap().parse::<Uri>().unwrap()
+    };
     let entries = format!("{}/clusters/*{ENTRIES}", endpoint(0).path());
     for (shard, expected) in [(0, 0), (1, 1)] {
-        let reply =
-            world.get(&format!("/shards/{}{entries}", endpoint(shard).authority().unwrap()), Some(&token)).await;
+        let reply = world
+            .get(
+                &format!("/shards/{}{entries}", endpoint(shard).authority().unwrap()),
+                Some(&token),
+            )
+            .await;
         assert_eq!(reply.json()["items"].as_array().map(Vec::len), Some(expected), "{reply:?}");
     }
-    assert_eq!(world.get(&entries, Some(&token)).await.status, 200, "the server of the hub's kubeconfig");
+    assert_eq!(
+        world.get(&entries, Some(&token)).await.status,
+        200,
+        "the server of the hub's kubeconfig"
+    );
 
     // An unknown host makes the hub read its list again, which fails the second time.
     let (other, requests) = counting_backend().await;
     for failure in [None, Some(503)] {
         shards.fail_front(failure);
-        let reply = world.get(&format!("/shards/{}{entries}", other.url.replace("http://", "")), Some(&token)).await;
+        let reply = world
+            .get(&format!("/shards/{}{entries}", other.url.replace("http://", "")), Some(&token))
+            .await;
         assert_eq!((reply.status, requests.load(Ordering::Relaxed)), (503, 0));
     }
-    let reply = world.get(&format!("/shards/{}{entries}", endpoint(1).authority().unwrap()), Some(&token)).await;
+    let reply = world
+        .get(&format!("/shards/{}{entries}", endpoint(1).authority().unwrap()), Some(&token))
+        .await;
     assert_eq!(reply.status, 200, "{reply:?}");
 }

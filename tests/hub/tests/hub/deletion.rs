@@ -5,7 +5,9 @@ use crate::sdk::{SHOP, create_slice_without_path};
 use axum::Router;
 use axum::routing::{any, get};
 use counterpart_hub::{Provisioner, connect};
-use counterpart_hub_tests::{Backend, PROVIDERS, ProviderAccess, Trouble, WORKSPACES, World, eventually};
+use counterpart_hub_tests::{
+    Backend, PROVIDERS, ProviderAccess, Trouble, WORKSPACES, World, eventually,
+};
 use http::{Method, StatusCode};
 use kube::runtime::controller::Action;
 use serde_json::{Value, json};
@@ -16,7 +18,8 @@ const ORGANIZATION: &str = "root:kedge:tenants:acme";
 const TENANT: &str = "root:kedge:tenants:acme:shop";
 const PAST: &str = "2026-01-01T00:00:00Z";
 
-/// A tenant, and a provider whose slice does not show its tenants. Also returns the address of the slice.
+/// A tenant, and a provider whose slice does not show its tenants. Also returns the address of the
+/// slice.
 async fn stage() -> (World, ProviderAccess, String) {
     let world = World::start().await;
     let provider = world.provision("greeter").await;
@@ -42,7 +45,8 @@ async fn use_api(world: &World, workspace: &str, path: &str) -> String {
     world.admin.create(&bindings, &binding).await;
     let greeting = json!({ "apiVersion": format!("{EXPORT}/v1"), "kind": "Greeting", "metadata": { "name": "kept" } });
     eventually("the API is served", async || {
-        (world.admin.request(Method::POST, &greetings(workspace), Some(&greeting)).await.0 == 201).then_some(())
+        (world.admin.request(Method::POST, &greetings(workspace), Some(&greeting)).await.0 == 201)
+            .then_some(())
     })
     .await;
     format!("{bindings}/any")
@@ -59,11 +63,17 @@ async fn check_deletion_is_held_by(world: &World, workspace: &str) {
         (condition["reason"] == "InUse").then_some(condition)
     })
     .await;
-    assert!(condition["message"].as_str().unwrap().contains(&format!("`{workspace}`")), "{condition}");
+    assert!(
+        condition["message"].as_str().unwrap().contains(&format!("`{workspace}`")),
+        "{condition}"
+    );
 }
 
 async fn wait_for_deletion(world: &World) {
-    eventually("the provider is gone", async || provider_object(world).await.is_none().then_some(())).await;
+    eventually("the provider is gone", async || {
+        provider_object(world).await.is_none().then_some(())
+    })
+    .await;
 }
 
 #[tokio::test(flavor = "multi_thread")]
@@ -110,10 +120,14 @@ async fn no_failed_request_makes_a_provider_look_unused() {
     let mut reasons = Vec::new();
     for number in 1.. {
         world.relay.cause(Trouble::LostRequest(number));
-        let _ = provisioner.reconcile(&serde_json::from_value(provider_object(&world).await.unwrap()).unwrap()).await;
+        let _ = provisioner
+            .reconcile(&serde_json::from_value(provider_object(&world).await.unwrap()).unwrap())
+            .await;
         let workspace = world.admin.get(&format!("{WORKSPACES}/greeter")).await.unwrap();
         assert_eq!(workspace["metadata"]["deletionTimestamp"], Value::Null, "request {number}");
-        reasons.push(provider_object(&world).await.unwrap()["status"]["conditions"][0]["reason"].take());
+        reasons.push(
+            provider_object(&world).await.unwrap()["status"]["conditions"][0]["reason"].take(),
+        );
         if number > world.relay.requests().len() {
             break;
         }
@@ -130,7 +144,8 @@ async fn deactivate(world: &World, workspace: &str) {
     annotate_cluster(world, workspace, json!("true")).await;
     let bindings = format!("/clusters/{workspace}/apis/apis.kcp.io/v1alpha2/apibindings");
     // kcp responds with 504 to a request that the deactivation cancels.
-    let is_refused = async || matches!(world.admin.request(Method::GET, &bindings, None).await, (403 | 404, _));
+    let is_refused =
+        async || matches!(world.admin.request(Method::GET, &bindings, None).await, (403 | 404, _));
     eventually("the workspace is inactive", is_refused).await;
 }
 
@@ -143,8 +158,15 @@ async fn wait_for_message(world: &World, provider: &str, text: &str) {
 }
 
 async fn annotate_cluster(world: &World, workspace: &str, inactive: Value) {
-    let cluster = format!("/clusters/{workspace}/apis/core.kcp.io/v1alpha1/logicalclusters/cluster");
-    world.admin.patch(&cluster, &json!({ "metadata": { "annotations": { "core.kcp.io/inactive": inactive } } })).await;
+    let cluster =
+        format!("/clusters/{workspace}/apis/core.kcp.io/v1alpha1/logicalclusters/cluster");
+    world
+        .admin
+        .patch(
+            &cluster,
+            &json!({ "metadata": { "annotations": { "core.kcp.io/inactive": inactive } } }),
+        )
+        .await;
 }
 
 #[tokio::test(flavor = "multi_thread")]
@@ -156,7 +178,8 @@ async fn an_inactive_workspace_is_skipped_without_dropping_the_guard_for_others(
         let changes = json!({ "metadata": { "annotations": { SKIP: paths } } });
         world.admin.patch(&format!("{PROVIDERS}/{provider}"), &changes).await;
     };
-    // An inactive workspace also interrupts the watches of kcp's own controllers, so their work comes first.
+    // An inactive workspace also interrupts the watches of kcp's own controllers, so their work
+    // comes first.
     world.provision("unused").await;
     use_api(&world, TENANT, PATH).await;
     world.add_tenant(("acme", "idle"), "ada").await;
@@ -192,16 +215,21 @@ async fn installing_a_provider_again_does_not_bring_objects_back() {
     let successor = world.provision("greeter").await;
     successor.export_api().await;
     eventually("the binding serves the new export, without objects", async || {
-        let is_moved = world.admin.get(&binding).await?["status"]["apiExportClusterName"] == *successor.cluster;
+        let is_moved = world.admin.get(&binding).await?["status"]["apiExportClusterName"]
+            == *successor.cluster;
         let (_, list) = world.admin.request(Method::GET, &greetings(TENANT), None).await;
         (is_moved && list["items"] == json!([])).then_some(())
     })
     .await;
 }
 
-/// Reconciles a deleted provider once, and returns the request for its workspace. The control plane is a mock, because
-/// kcp only has unscheduled workspaces for a moment, and the embedded one never does.
-async fn request_for_workspace(deletion_timestamp: Option<&str>, cluster: Option<&str>) -> Option<(Method, Value)> {
+/// Reconciles a deleted provider once, and returns the request for its workspace. The control plane
+/// is a mock, because kcp only has unscheduled workspaces for a moment, and the embedded one never
+/// does.
+async fn request_for_workspace(
+    deletion_timestamp: Option<&str>,
+    cluster: Option<&str>,
+) -> Option<(Method, Value)> {
     let provider = json!({
         "apiVersion": "admin.kedge.faros.sh/v1alpha1",
         "kind": "Provider",
@@ -219,7 +247,9 @@ async fn request_for_workspace(deletion_timestamp: Option<&str>, cluster: Option
     let record = move |method: Method, body: String| {
         // kcp has changed the workspace since the list.
         let response = match method {
-            Method::DELETE => (StatusCode::CONFLICT, json!({ "status": "Failure", "code": 409 }).to_string()),
+            Method::DELETE => {
+                (StatusCode::CONFLICT, json!({ "status": "Failure", "code": 409 }).to_string())
+            }
             _ => (StatusCode::OK, workspace.to_string()),
         };
         sender.send((method, serde_json::from_str::<Value>(&body).unwrap())).unwrap();
@@ -247,7 +277,8 @@ async fn an_unscheduled_workspace_is_only_deleted_if_it_is_unchanged() {
 
 #[tokio::test]
 async fn kcp_is_reminded_of_a_deleted_workspace_only_if_it_is_unscheduled() {
-    let reminder = json!({ "metadata": { "annotations": { "admin.kedge.faros.sh/deletion-reminder": "7" } } });
+    let reminder =
+        json!({ "metadata": { "annotations": { "admin.kedge.faros.sh/deletion-reminder": "7" } } });
     assert_eq!(request_for_workspace(Some(PAST), None).await, Some((Method::PATCH, reminder)));
     assert_eq!(request_for_workspace(Some(PAST), Some("a")).await, None);
 }

@@ -18,7 +18,10 @@ pub(crate) struct PodCluster {
 
 impl PodCluster {
     pub(crate) async fn create(world: &World, namespaces: &[&str]) -> Self {
-        let cluster = Self { id: world.add_tenant(("acme", "pods"), "operator").await, admin: world.admin.clone() };
+        let cluster = Self {
+            id: world.add_tenant(("acme", "pods"), "operator").await,
+            admin: world.admin.clone(),
+        };
         for name in namespaces {
             cluster.create_namespace(name).await;
         }
@@ -26,7 +29,11 @@ impl PodCluster {
     }
 
     /// The decoded data of a Secret.
-    pub(crate) async fn secret(&self, namespace: &str, name: &str) -> Option<BTreeMap<String, String>> {
+    pub(crate) async fn secret(
+        &self,
+        namespace: &str,
+        name: &str,
+    ) -> Option<BTreeMap<String, String>> {
         let mut secret = self.admin.get(&format!("{}/{name}", self.secrets(namespace))).await?;
         let data: BTreeMap<String, String> = serde_json::from_value(secret["data"].take()).unwrap();
         let decode = |value| String::from_utf8(STANDARD.decode(value).unwrap()).unwrap();
@@ -45,16 +52,25 @@ impl PodCluster {
         .await
     }
 
-    /// The Secret has the label of a provider, as one from that provider's chart could, but not that of the hub.
-    pub(crate) async fn create_secret(&self, namespace: &str, name: &str, (key, value): (&str, &str)) {
-        let metadata = json!({ "name": name, "labels": { "providers.kedge.faros.sh/provider": "one" } });
+    /// The Secret has the label of a provider, as one from that provider's chart could, but not
+    /// that of the hub.
+    pub(crate) async fn create_secret(
+        &self,
+        namespace: &str,
+        name: &str,
+        (key, value): (&str, &str),
+    ) {
+        let metadata =
+            json!({ "name": name, "labels": { "providers.kedge.faros.sh/provider": "one" } });
         let data = json!({ key: STANDARD.encode(value) });
-        let secret = json!({ "apiVersion": "v1", "kind": "Secret", "metadata": metadata, "data": data });
+        let secret =
+            json!({ "apiVersion": "v1", "kind": "Secret", "metadata": metadata, "data": data });
         self.admin.create(&self.secrets(namespace), &secret).await;
     }
 
     async fn create_namespace(&self, name: &str) {
-        let namespace = json!({ "apiVersion": "v1", "kind": "Namespace", "metadata": { "name": name } });
+        let namespace =
+            json!({ "apiVersion": "v1", "kind": "Namespace", "metadata": { "name": name } });
         self.admin.create(&format!("/clusters/{}/api/v1/namespaces", self.id), &namespace).await;
     }
 
@@ -69,7 +85,8 @@ impl PodCluster {
 
 /// The procedure of `docs/hub/deploying.md`.
 pub(crate) async fn revoke_token(world: &World, provider: &str) {
-    let secrets = format!("/clusters/root:kedge:providers:{provider}/api/v1/namespaces/default/secrets");
+    let secrets =
+        format!("/clusters/root:kedge:providers:{provider}/api/v1/namespaces/default/secrets");
     world.admin.delete(&format!("{secrets}/provider-token")).await;
 }
 
@@ -92,7 +109,10 @@ async fn the_copy_follows_the_provider_and_spares_secrets_of_others() {
     cluster.create_secret("kedge", "one-kubeconfig", ("kubeconfig", "by hand")).await;
     world.create_provider("one").await;
     let message = wait_for_condition(&world, "one", "SecretError").await;
-    assert!(message.contains("`kedge`") && message.contains("`one-kubeconfig` that the hub has not"), "{message}");
+    assert!(
+        message.contains("`kedge`") && message.contains("`one-kubeconfig` that the hub has not"),
+        "{message}"
+    );
     let original = provider_kubeconfig(&plane, "one").await.unwrap().unwrap();
 
     world.admin.patch(&object, &json!({ "spec": { "secretName": "renamed" } })).await;
@@ -128,7 +148,8 @@ async fn an_outage_of_the_cluster_is_reported_and_need_not_block_a_deletion() {
     let force = "admin.kedge.faros.sh/delete-with-tenants";
     eventually("the condition tells the way out", async || {
         let condition = world.admin.get(&object).await.unwrap()["status"]["conditions"][0].take();
-        condition["reason"] == "SecretError" && condition["message"].as_str().unwrap().contains(force)
+        condition["reason"] == "SecretError"
+            && condition["message"].as_str().unwrap().contains(force)
     })
     .await;
     world.admin.patch(&object, &json!({ "metadata": { "annotations": { force: "true" } } })).await;
@@ -139,9 +160,22 @@ async fn an_outage_of_the_cluster_is_reported_and_need_not_block_a_deletion() {
 async fn a_hub_outside_a_pod_asks_for_the_kubeconfig_of_the_cluster() {
     let world = World::without_hub().await;
     let mut hub = Command::new(program("counterpart-hub"));
-    hub.args(["serve", "--listen", "127.0.0.1:0", "--jwt-secret-file", "secret", "--pod-namespace", "kedge"]);
-    let output =
-        hub.arg("--kubeconfig").arg(&world.kubeconfig).current_dir(&world.folder).env_clear().output().unwrap();
+    hub.args([
+        "serve",
+        "--listen",
+        "127.0.0.1:0",
+        "--jwt-secret-file",
+        "secret",
+        "--pod-namespace",
+        "kedge",
+    ]);
+    let output = hub
+        .arg("--kubeconfig")
+        .arg(&world.kubeconfig)
+        .current_dir(&world.folder)
+        .env_clear()
+        .output()
+        .unwrap();
     let error = String::from_utf8(output.stderr).unwrap();
     assert!(!output.status.success() && error.contains("--pod-kubeconfig"), "{error}");
 }

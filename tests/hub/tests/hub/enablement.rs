@@ -1,6 +1,8 @@
 //! Tenants enable and disable providers.
 
-use counterpart_hub_tests::{Backend, ENTRIES, ProviderAccess, Reply, World, catalogue_entry, eventually, token};
+use counterpart_hub_tests::{
+    Backend, ENTRIES, ProviderAccess, Reply, World, catalogue_entry, eventually, token,
+};
 use http::Request;
 use hub::counterpart::client::ReqwestTransport;
 use hub::operations::{
@@ -27,17 +29,20 @@ impl Shop {
     async fn open() -> Self {
         let world = World::start().await;
         let backend = Backend::start().await;
-        let provider = world.add_provider("quickstart", catalogue_entry("quickstart", &backend.url)).await;
+        let provider =
+            world.add_provider("quickstart", catalogue_entry("quickstart", &backend.url)).await;
         let cluster = world.add_tenant(TENANT, "ada").await;
         Self { world, provider, cluster }
     }
 
-    /// Enables a provider, and repeats the request while the control plane is working. Without a body, the request has no
-    /// header field but the token.
+    /// Enables a provider, and repeats the request while the control plane is working. Without a
+    /// body, the request has no header field but the token.
     async fn enable(&self, provider: &str, body: Option<Value>) -> Reply {
         eventually("the control plane has decided", async || {
-            let mut request = Request::post(format!("/api/orgs/acme/workspaces/shop/providers/{provider}/enable"))
-                .header("authorization", format!("Bearer {}", token("ada")));
+            let mut request = Request::post(format!(
+                "/api/orgs/acme/workspaces/shop/providers/{provider}/enable"
+            ))
+            .header("authorization", format!("Bearer {}", token("ada")));
             if body.is_some() {
                 request = request.header("content-type", "application/json");
             }
@@ -50,13 +55,22 @@ impl Shop {
 
     async fn disable(&self, provider: &str) {
         let path = format!("{provider}/disable");
-        eventually("it is disabled", async || self.world.tenant("ada", TENANT, &path, None).await.status == 204).await;
+        eventually("it is disabled", async || {
+            self.world.tenant("ada", TENANT, &path, None).await.status == 204
+        })
+        .await;
     }
 
     /// The item of a provider in the list of the workspace, or `null`.
     async fn item(&self, provider: &str) -> Value {
         let list = self.world.tenant("ada", TENANT, "enabled", None).await.json();
-        list["items"].as_array().unwrap().iter().find(|item| item["provider"] == provider).cloned().unwrap_or_default()
+        list["items"]
+            .as_array()
+            .unwrap()
+            .iter()
+            .find(|item| item["provider"] == provider)
+            .cloned()
+            .unwrap_or_default()
     }
 
     async fn binding(&self, name: &str) -> Option<Value> {
@@ -82,7 +96,10 @@ impl Shop {
         let version = format!("{provider}.example.com/v1");
         self.world
             .admin
-            .create(&list, &json!({ "apiVersion": version, "kind": "Greeting", "metadata": metadata }))
+            .create(
+                &list,
+                &json!({ "apiVersion": version, "kind": "Greeting", "metadata": metadata }),
+            )
             .await;
         path
     }
@@ -106,7 +123,8 @@ pub(crate) async fn export_greetings_of(provider: &ProviderAccess, kind: &str) {
     provider.account.create("/apis/apis.kcp.io/v1alpha1/apiresourceschemas", &schema).await;
     let export = format!("{EXPORTS}/{}.example.com", provider.name);
     let mut resources = provider.account.get(&export).await.unwrap()["spec"]["resources"].take();
-    let added = json!({ "group": group, "name": "greetings", "schema": name, "storage": { "crd": {} } });
+    let added =
+        json!({ "group": group, "name": "greetings", "schema": name, "storage": { "crd": {} } });
     resources.as_array_mut().unwrap().push(added);
     provider.account.patch(&export, &json!({ "spec": { "resources": resources } })).await;
 }
@@ -127,14 +145,24 @@ async fn a_tenant_creates_objects_until_the_provider_is_disabled() {
     });
     let enable = || shop.enable("quickstart", Some(accepting(&["configmaps"])));
     for reply in futures::future::join_all([enable(), enable(), enable(), enable()]).await {
-        assert_eq!((reply.status, reply.json()), (200, expected.clone()), "simultaneous requests agree");
+        assert_eq!(
+            (reply.status, reply.json()),
+            (200, expected.clone()),
+            "simultaneous requests agree"
+        );
     }
     assert_eq!(shop.item("quickstart").await, expected);
 
-    let greeting = shop.greet("quickstart", json!({ "name": "morning", "finalizers": ["example.com/keep"] })).await;
+    let greeting = shop
+        .greet("quickstart", json!({ "name": "morning", "finalizers": ["example.com/keep"] }))
+        .await;
     let removing = eventually("the finalizer is named", async || {
         let reply = world.tenant("ada", TENANT, "quickstart/disable", None).await;
-        assert_eq!((reply.status, &reply.json()["state"]), (202, &json!("disabling")), "a finalizer blocks it");
+        assert_eq!(
+            (reply.status, &reply.json()["state"]),
+            (202, &json!("disabling")),
+            "a finalizer blocks it"
+        );
         reply.json()["message"].as_str()?.contains("example.com/keep").then_some(reply)
     })
     .await;
@@ -151,28 +179,48 @@ async fn a_tenant_creates_objects_until_the_provider_is_disabled() {
 
 async fn only_bindings_of_providers_are_deleted(shop: &Shop) {
     shop.bind("platform", "root:kedge:system:controllers", "providers.kedge.faros.sh").await;
-    assert_eq!(shop.world.tenant("ada", TENANT, "platform/disable", None).await.code(), "not_a_provider_binding");
-    assert_eq!(shop.binding("platform").await.unwrap()["metadata"]["deletionTimestamp"], Value::Null);
+    assert_eq!(
+        shop.world.tenant("ada", TENANT, "platform/disable", None).await.code(),
+        "not_a_provider_binding"
+    );
+    assert_eq!(
+        shop.binding("platform").await.unwrap()["metadata"]["deletionTimestamp"],
+        Value::Null
+    );
 }
 
 /// The crate `hub` is the client of the first version of the contract.
 async fn the_released_client_works(world: &World) {
-    let client = hub::client::Client::new(ReqwestTransport::new(&world.url)).with_bearer(token("ada"));
-    let (org, ws) = (|| WorkspaceName::new(TENANT.0).unwrap(), || WorkspaceName::new(TENANT.1).unwrap());
-    let (name, body) = (ProviderName::new("quickstart").unwrap(), EnableRequest { accepted_claims: None });
-    let enable = EnableProviderRequest::new(org(), ws(), name, TENANT.0.into(), TENANT.1.into(), body);
+    let client =
+        hub::client::Client::new(ReqwestTransport::new(&world.url)).with_bearer(token("ada"));
+    let (org, ws) =
+        (|| WorkspaceName::new(TENANT.0).unwrap(), || WorkspaceName::new(TENANT.1).unwrap());
+    let (name, body) =
+        (ProviderName::new("quickstart").unwrap(), EnableRequest { accepted_claims: None });
+    let enable =
+        EnableProviderRequest::new(org(), ws(), name, TENANT.0.into(), TENANT.1.into(), body);
     eventually("it is enabled", async || {
         matches!(client.enable_provider(&enable).await.unwrap(), EnableProviderResponse::Ok(_))
     })
     .await;
     let list = ListEnabledProvidersRequest::new(org(), ws(), TENANT.0.into(), TENANT.1.into());
-    let ListEnabledProvidersResponse::Ok(enabled) = client.list_enabled_providers(&list).await.unwrap();
+    let ListEnabledProvidersResponse::Ok(enabled) =
+        client.list_enabled_providers(&list).await.unwrap();
     let item = &enabled.items[0];
     assert_eq!((item.provider.as_str(), &item.state), ("quickstart", &EnablementState::Enabled));
     assert_eq!(item.rejected_claims[0].resource, "configmaps");
-    let disable = DisableProviderRequest::new(org(), ws(), "quickstart".into(), TENANT.0.into(), TENANT.1.into());
+    let disable = DisableProviderRequest::new(
+        org(),
+        ws(),
+        "quickstart".into(),
+        TENANT.0.into(),
+        TENANT.1.into(),
+    );
     eventually("it is disabled", async || {
-        matches!(client.disable_provider(&disable).await.unwrap(), DisableProviderResponse::NoContent)
+        matches!(
+            client.disable_provider(&disable).await.unwrap(),
+            DisableProviderResponse::NoContent
+        )
     })
     .await;
 }
@@ -184,10 +232,13 @@ fn accepting(resources: &[&str]) -> Value {
 /// The accepted, rejected and undecided claims of an item, as `resource:verb,verb`.
 fn claims(item: &Value) -> [String; 3] {
     let text = |claim: &Value| {
-        let verbs: Vec<_> = claim["verbs"].as_array().unwrap().iter().map(|verb| verb.as_str().unwrap()).collect();
+        let verbs: Vec<_> =
+            claim["verbs"].as_array().unwrap().iter().map(|verb| verb.as_str().unwrap()).collect();
         format!("{}:{}", claim["resource"].as_str().unwrap(), verbs.join(","))
     };
-    let list = |name: &str| item[name].as_array().into_iter().flatten().map(text).collect::<Vec<_>>().join(" ");
+    let list = |name: &str| {
+        item[name].as_array().into_iter().flatten().map(text).collect::<Vec<_>>().join(" ")
+    };
     ["acceptedClaims", "rejectedClaims", "undecidedClaims"].map(list)
 }
 
@@ -211,19 +262,34 @@ async fn only_accepted_claims_are_shown_as_accepted() {
     let (widened, both) = ("configmaps:get,list,delete", "configmaps:get,list,delete secrets:get");
     let entry = json!({ "spec": { "apiExport": { "permissionClaims": more } } });
     shop.provider.account.patch(&format!("{ENTRIES}/quickstart"), &entry).await;
-    eventually("the claims are undecided", async || claims(&shop.item("quickstart").await) == [reading, both, both])
-        .await;
-    assert!(shop.item("quickstart").await["message"].as_str().unwrap().contains("`configmaps`, `secrets`"));
+    eventually("the claims are undecided", async || {
+        claims(&shop.item("quickstart").await) == [reading, both, both]
+    })
+    .await;
+    assert!(
+        shop.item("quickstart").await["message"]
+            .as_str()
+            .unwrap()
+            .contains("`configmaps`, `secrets`")
+    );
     assert_eq!(enable(None).await, [reading, both, both]);
-    let early = shop.world.tenant("ada", TENANT, "quickstart/enable", Some(accepting(&["secrets"]))).await;
+    let early =
+        shop.world.tenant("ada", TENANT, "quickstart/enable", Some(accepting(&["secrets"]))).await;
     assert_eq!(early.code(), "provider_not_provisioned");
-    assert_eq!(enable(Some(json!({}))).await, ["", both, ""], "a claim can be rejected before it is exported");
+    assert_eq!(
+        enable(Some(json!({}))).await,
+        ["", both, ""],
+        "a claim can be rejected before it is exported"
+    );
 
     let export = json!({ "spec": { "permissionClaims": more } });
     shop.provider.account.patch(&format!("{EXPORTS}/quickstart.example.com"), &export).await;
     assert_eq!(enable(Some(accepting(&["secrets"]))).await, ["secrets:get", widened, ""]);
     let decided = shop.binding("quickstart").await.unwrap()["spec"]["permissionClaims"].take();
-    assert_eq!((&decided[0]["state"], &decided[1]["state"]), (&json!("Rejected"), &json!("Accepted")));
+    assert_eq!(
+        (&decided[0]["state"], &decided[1]["state"]),
+        (&json!("Rejected"), &json!("Accepted"))
+    );
     eventually("nothing is left to report", async || {
         let item = shop.item("quickstart").await;
         claims(&item) == ["secrets:get", widened, ""] && item["message"].is_null()
@@ -234,7 +300,8 @@ async fn only_accepted_claims_are_shown_as_accepted() {
 #[tokio::test(flavor = "multi_thread")]
 async fn a_naming_conflict_is_refused_and_costs_no_object() {
     let shop = Shop::open().await;
-    let twin = shop.world.add_provider("twin", catalogue_entry("twin", &Backend::start().await.url)).await;
+    let twin =
+        shop.world.add_provider("twin", catalogue_entry("twin", &Backend::start().await.url)).await;
     shop.world.enable(TENANT, "quickstart").await;
     shop.world.enable(TENANT, "twin").await;
     let first = shop.greet("quickstart", json!({ "name": "morning" })).await;
@@ -242,7 +309,8 @@ async fn a_naming_conflict_is_refused_and_costs_no_object() {
 
     // An upgrade brings the conflict to a binding that works.
     export_greetings_of(&twin, GREETINGS).await;
-    eventually("the conflict is reported", async || shop.item("twin").await["message"].is_string()).await;
+    eventually("the conflict is reported", async || shop.item("twin").await["message"].is_string())
+        .await;
     assert_eq!(shop.enable("twin", None).await.json()["state"], "enabled");
     assert!(shop.world.admin.get(&second).await.is_some());
 
@@ -259,10 +327,19 @@ async fn a_naming_conflict_is_refused_and_costs_no_object() {
     let third = shop.greet("twin", json!({ "name": "evening" })).await;
     let refused = shop.enable("twin", None).await;
     assert_eq!(refused.code(), "naming_conflict");
-    assert!(refused.json()["detail"].as_str().unwrap().contains("remains until Disable"), "{refused:?}");
+    assert!(
+        refused.json()["detail"].as_str().unwrap().contains("remains until Disable"),
+        "{refused:?}"
+    );
     assert_eq!(shop.item("twin").await["state"], "broken");
-    assert_eq!(shop.world.tenant("ada", TENANT, "twin/token", None).await.code(), "provider_not_enabled");
+    assert_eq!(
+        shop.world.tenant("ada", TENANT, "twin/token", None).await.code(),
+        "provider_not_enabled"
+    );
     for object in [first, third] {
-        assert_eq!(shop.world.admin.get(&object).await.unwrap()["metadata"]["deletionTimestamp"], Value::Null);
+        assert_eq!(
+            shop.world.admin.get(&object).await.unwrap()["metadata"]["deletionTimestamp"],
+            Value::Null
+        );
     }
 }

@@ -32,7 +32,9 @@ async fn a_backend_knows_its_public_address_and_its_redirects_lead_there() {
         (StatusCode::TEMPORARY_REDIRECT, [("location", location)]).into_response()
     };
     let redirecting = Backend::serve(Router::new().fallback(redirect)).await;
-    world.add_provider("moved", catalogue_entry("moved", &format!("{}/base", redirecting.url))).await;
+    world
+        .add_provider("moved", catalogue_entry("moved", &format!("{}/base", redirecting.url)))
+        .await;
     for (sent, received) in [
         ("/base/target?a=b", "/services/providers/moved/target?a=b"),
         ("http://OWN/base/folder/", "/services/providers/moved/folder/"),
@@ -41,14 +43,19 @@ async fn a_backend_knows_its_public_address_and_its_redirects_lead_there() {
         ("https://id.example/base/login", "https://id.example/base/login"),
     ] {
         let request = http::Request::get("/services/providers/moved/x").header("x-target", sent);
-        assert_eq!(world.send(request.body(String::new()).unwrap()).await.headers["location"], received);
+        assert_eq!(
+            world.send(request.body(String::new()).unwrap()).await.headers["location"],
+            received
+        );
     }
 
     let mut entry = catalogue_entry("echo", &Backend::start().await.url);
     entry["ui"]["children"] = json!([{ "displayName": "Daily", "builtinRoute": "reports.daily" }]);
     world.add_provider("echo", entry).await;
-    let request = http::Request::post("/services/providers/echo/x").header("x-forwarded-proto", "https");
-    let reply = world.send(request.header("host", "hub.example").body("four".to_owned()).unwrap()).await;
+    let request =
+        http::Request::post("/services/providers/echo/x").header("x-forwarded-proto", "https");
+    let reply =
+        world.send(request.header("host", "hub.example").body("four".to_owned()).unwrap()).await;
     for (name, value) in [
         ("x-forwarded-proto", "https"),
         ("x-forwarded-host", "hub.example"),
@@ -59,7 +66,10 @@ async fn a_backend_knows_its_public_address_and_its_redirects_lead_there() {
         assert_eq!(reply.json()["headers"][name], value, "{name}");
     }
     assert_eq!(reply.headers["access-control-expose-headers"], "*");
-    assert_eq!(world.get("/ui/providers/echo/reports.daily", None).await.json()["target"], "/index.html");
+    assert_eq!(
+        world.get("/ui/providers/echo/reports.daily", None).await.json()["target"],
+        "/index.html"
+    );
     let missing = world.get("/services/providers/nobody/a/b", None).await;
     assert_eq!(missing.json()["instance"], "/services/providers/nobody/a/b");
 }
@@ -76,11 +86,19 @@ impl SecureBackend {
         Self::with_clients(plain_url, WebPkiClientVerifier::no_client_auth()).await
     }
 
-    pub(crate) async fn with_clients(plain_url: &str, clients: Arc<dyn ClientCertVerifier>) -> Self {
+    pub(crate) async fn with_clients(
+        plain_url: &str,
+        clients: Arc<dyn ClientCertVerifier>,
+    ) -> Self {
         let Identity { authority, certificate, key } = Identity::generate();
-        let config = ServerConfig::builder_with_provider(Arc::new(crypto::aws_lc_rs::default_provider()));
-        let config = config.with_safe_default_protocol_versions().unwrap().with_client_cert_verifier(clients);
-        let config = config.with_single_cert(vec![certificate.into()], key.serialize_der().try_into().unwrap());
+        let config =
+            ServerConfig::builder_with_provider(Arc::new(crypto::aws_lc_rs::default_provider()));
+        let config = config
+            .with_safe_default_protocol_versions()
+            .unwrap()
+            .with_client_cert_verifier(clients);
+        let config = config
+            .with_single_cert(vec![certificate.into()], key.serialize_der().try_into().unwrap());
         let acceptor = TlsAcceptor::from(Arc::new(config.unwrap()));
 
         let listener = TcpListener::bind("127.0.0.1:0").await.unwrap();
@@ -88,8 +106,11 @@ impl SecureBackend {
         let plain = plain_url.replace("http://", "");
         tokio::spawn(async move {
             while let Ok((stream, _)) = listener.accept().await {
-                let (handshake, plain) = (acceptor.accept(stream), TcpStream::connect(plain.clone()));
-                tokio::spawn(async { tokio::io::copy_bidirectional(&mut handshake.await?, &mut plain.await?).await });
+                let (handshake, plain) =
+                    (acceptor.accept(stream), TcpStream::connect(plain.clone()));
+                tokio::spawn(async {
+                    tokio::io::copy_bidirectional(&mut handshake.await?, &mut plain.await?).await
+                });
             }
         });
         Self { url, authority: authority.pem() }
@@ -99,11 +120,16 @@ impl SecureBackend {
 #[tokio::test(flavor = "multi_thread")]
 async fn a_provider_behind_tls_needs_a_known_authority() {
     let mut world = World::start().await;
-    let tools = post(async |body: String| crate::mcp::respond(&serde_json::from_str(&body).unwrap(), 1));
-    let backend = Backend::serve(Router::new().route("/mcp", tools).fallback(async || "secure")).await;
+    let tools =
+        post(async |body: String| crate::mcp::respond(&serde_json::from_str(&body).unwrap(), 1));
+    let backend =
+        Backend::serve(Router::new().route("/mcp", tools).fallback(async || "secure")).await;
     let secure = SecureBackend::start(&backend.url).await;
     let provider = world.add_provider("secure", catalogue_entry("secure", &secure.url)).await;
-    assert_eq!(world.get("/services/providers/secure/x", None).await.code(), "provider_unreachable");
+    assert_eq!(
+        world.get("/services/providers/secure/x", None).await.code(),
+        "provider_unreachable"
+    );
 
     let file = world.folder.path().join("authority.pem");
     // As an editor of Windows saves it.
@@ -124,7 +150,10 @@ async fn a_provider_behind_tls_needs_a_known_authority() {
 #[tokio::test(flavor = "multi_thread")]
 async fn a_steady_upload_may_take_longer_than_a_request() {
     let mut world = World::start().await;
-    let backend = Backend::serve(Router::new().fallback(async |body: String| format!("{} bytes.", body.len()))).await;
+    let backend = Backend::serve(
+        Router::new().fallback(async |body: String| format!("{} bytes.", body.len())),
+    )
+    .await;
     world.add_provider("store", catalogue_entry("store", &backend.url)).await;
     // A busy machine must not pause for four fifths of this time.
     world.request_timeout = Duration::from_secs(15);
@@ -132,7 +161,8 @@ async fn a_steady_upload_may_take_longer_than_a_request() {
     world.wait_until_ready().await;
 
     let mut stream = TcpStream::connect(world.url.replace("http://", "")).await.unwrap();
-    let head = "PUT /services/providers/store/file HTTP/1.1\r\nHost: hub\r\nContent-Length: 180\r\n\r\n";
+    let head =
+        "PUT /services/providers/store/file HTTP/1.1\r\nHost: hub\r\nContent-Length: 180\r\n\r\n";
     stream.write_all(head.as_bytes()).await.unwrap();
     // The server cancels other requests two seconds after their time.
     for _ in 0..180 {
@@ -143,8 +173,8 @@ async fn a_steady_upload_may_take_longer_than_a_request() {
     assert_eq!(read_until(&mut stream, ".").await, "180 bytes.");
 }
 
-/// Starts a server whose listen queue holds a burst of connections. With the usual 128 places, the hub would have to wait
-/// for the server in order to connect, and could give up.
+/// Starts a server whose listen queue holds a burst of connections. With the usual 128 places, the
+/// hub would have to wait for the server in order to connect, and could give up.
 fn serve_with_long_queue(routes: Router) -> String {
     let socket = TcpSocket::new_v4().unwrap();
     socket.bind("127.0.0.1:0".parse().unwrap()).unwrap();
@@ -158,28 +188,46 @@ fn serve_with_long_queue(routes: Router) -> String {
 async fn a_thousand_requests_for_a_slow_provider_hold_up_no_other() {
     const REQUESTS: usize = 1000;
     const SHARE: usize = 256;
-    assert!(counterpart_process::allow_open_files(4096) >= 4096, "this test needs 4,096 open files");
+    assert!(
+        counterpart_process::allow_open_files(4096) >= 4096,
+        "this test needs 4,096 open files"
+    );
     let mut world = World::without_hub().await;
     world.request_timeout = Duration::from_mins(10);
     let _hub = world.spawn_hub(&program("counterpart-hub"), &world.kubeconfig.clone());
     world.wait_until_ready().await;
     let release = watch::Sender::new(false);
-    let wait = async |State(mut release): State<watch::Receiver<bool>>| drop(release.wait_for(|go| *go).await);
-    let slow = serve_with_long_queue(Router::new().route("/slow", get(wait)).with_state(release.subscribe()));
+    let wait = async |State(mut release): State<watch::Receiver<bool>>| {
+        drop(release.wait_for(|go| *go).await)
+    };
+    let slow = serve_with_long_queue(
+        Router::new().route("/slow", get(wait)).with_state(release.subscribe()),
+    );
     world.add_provider("slow", catalogue_entry("slow", &slow)).await;
-    let other = world.add_provider("other", catalogue_entry("other", &Backend::start().await.url)).await;
+    let other =
+        world.add_provider("other", catalogue_entry("other", &Backend::start().await.url)).await;
 
     // All connections stay open, also those whose request is refused.
     let mut callers = FuturesUnordered::new();
     for _ in 0..REQUESTS {
         let mut stream = TcpStream::connect(world.url.replace("http://", "")).await.unwrap();
-        stream.write_all(b"GET /services/providers/slow/slow HTTP/1.1\r\nHost: hub\r\n\r\n").await.unwrap();
+        stream
+            .write_all(b"GET /services/providers/slow/slow HTTP/1.1\r\nHost: hub\r\n\r\n")
+            .await
+            .unwrap();
         callers.push(async { (read_until(&mut stream, "\r\n\r\n").await, stream) });
     }
     let refused: Vec<_> = callers.by_ref().take(REQUESTS - SHARE).collect().await;
-    assert!(refused.iter().all(|(head, _)| head.starts_with("HTTP/1.1 503") && head.contains("retry-after: 1")));
+    assert!(
+        refused
+            .iter()
+            .all(|(head, _)| head.starts_with("HTTP/1.1 503") && head.contains("retry-after: 1"))
+    );
 
-    assert_eq!(world.get("/services/providers/slow/slow", None).await.code(), "provider_overloaded");
+    assert_eq!(
+        world.get("/services/providers/slow/slow", None).await.code(),
+        "provider_overloaded"
+    );
     report_health(&world, &other, "2").await;
     for path in ["/", "/api/providers", "/ui/providers/other/"] {
         assert_eq!(world.get(path, Some(&token("ada"))).await.status, 200, "{path}");
@@ -189,5 +237,9 @@ async fn a_thousand_requests_for_a_slow_provider_hold_up_no_other() {
     release.send_replace(true);
     let served: Vec<_> = callers.collect().await;
     assert!(served.iter().all(|(head, _)| head.starts_with("HTTP/1.1 200")));
-    assert_eq!(world.get("/services/providers/slow/slow", None).await.status, 200, "the places are free again");
+    assert_eq!(
+        world.get("/services/providers/slow/slow", None).await.status,
+        200,
+        "the places are free again"
+    );
 }

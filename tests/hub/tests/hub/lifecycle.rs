@@ -1,7 +1,9 @@
-//! The life of a platform, with the commands of `docs/hub/operating.md` and `docs/hub/writing-a-provider.md` in order.
+//! The life of a platform, with the commands of `docs/hub/operating.md` and
+//! `docs/hub/writing-a-provider.md` in order.
 //!
-//! Hubs and the provider are the real programs, and reach the control plane without a relay. On kcp, this covers TLS and
-//! the authority in the kubeconfigs of providers. `template.rs` covers `counterpart new`.
+//! Hubs and the provider are the real programs, and reach the control plane without a relay. On
+//! kcp, this covers TLS and the authority in the kubeconfigs of providers. `template.rs` covers
+//! `counterpart new`.
 
 mod through_hub;
 
@@ -74,14 +76,18 @@ struct Platform {
 
 impl Platform {
     fn prepare(world: World, kubectl: &Path) -> Self {
-        let mut platform = Self { world, server: String::new(), provider_port: reserve_address().port() };
+        let mut platform =
+            Self { world, server: String::new(), provider_port: reserve_address().port() };
         let folder = platform.world.folder.path();
         std::fs::create_dir(folder.join("bin")).unwrap();
         std::os::unix::fs::symlink(kubectl, folder.join("bin/kubectl")).unwrap();
         for name in ["counterpart-hub", "quickstart"] {
             std::os::unix::fs::symlink(program(name), folder.join("bin").join(name)).unwrap();
         }
-        platform.write("provider.yaml", include_str!("../../../../server/hub/quickstart/provider.yaml"));
+        platform.write(
+            "provider.yaml",
+            include_str!("../../../../server/hub/quickstart/provider.yaml"),
+        );
         platform.take_credentials();
         platform
     }
@@ -89,8 +95,12 @@ impl Platform {
     /// Does what kcp does with its `admin.kubeconfig` at each start.
     fn take_credentials(&mut self) {
         self.write("admin.kubeconfig", &self.world.admin_kubeconfig());
-        let server = "kubectl config view --minify --output 'jsonpath={.clusters[0].cluster.server}'";
-        self.run(&format!("{server} | sed 's|/clusters/.*||'")).unwrap().trim().clone_into(&mut self.server);
+        let server =
+            "kubectl config view --minify --output 'jsonpath={.clusters[0].cluster.server}'";
+        self.run(&format!("{server} | sed 's|/clusters/.*||'"))
+            .unwrap()
+            .trim()
+            .clone_into(&mut self.server);
     }
 
     /// Requests go to this hub from now on.
@@ -109,9 +119,16 @@ impl Platform {
         self.kubectl(PROVIDER_OBJECTS, "apply -f provider.yaml").await;
         self.wait_for_reason(PROVIDER_OBJECTS, "provider quickstart", "Provisioned").await;
         assert!(self.kubectl(PROVIDER_OBJECTS, "get providers").await.contains("quickstart"));
-        self.run("counterpart-hub kubeconfig --kubeconfig admin.kubeconfig quickstart > provider.kubeconfig").unwrap();
+        self.run(
+            "counterpart-hub kubeconfig --kubeconfig admin.kubeconfig quickstart > \
+             provider.kubeconfig",
+        )
+        .unwrap();
         let file = self.read("provider.kubeconfig");
-        assert_eq!(file.contains("certificate-authority-data"), self.server.starts_with("https://"));
+        assert_eq!(
+            file.contains("certificate-authority-data"),
+            self.server.starts_with("https://")
+        );
     }
 
     async fn start_provider(&self) -> Program {
@@ -121,24 +138,38 @@ impl Platform {
     /// Runs `init` and `serve`, as a new pod does.
     async fn start_provider_with(&self, hub_flags: &str) -> Program {
         let port = self.provider_port;
-        let schemas = if self.world.folder.path().join("schemas").exists() { "--schemas schemas" } else { "" };
+        let schemas = if self.world.folder.path().join("schemas").exists() {
+            "--schemas schemas"
+        } else {
+            ""
+        };
         self.run(&format!("quickstart init --url http://127.0.0.1:{port} {schemas}")).unwrap();
-        let provider = self.spawn(&format!("quickstart serve --address 127.0.0.1 --port {port} {hub_flags}"));
-        self.wait_for_reason(PROVIDER_WORKSPACE, "catalogentry quickstart", "EndpointsResolved").await;
-        assert!(self.kubectl(PROVIDER_WORKSPACE, "get catalogentries").await.contains("quickstart"));
-        eventually("it is ready", async || self.world.listed("quickstart").await["ready"] == true).await;
+        let provider =
+            self.spawn(&format!("quickstart serve --address 127.0.0.1 --port {port} {hub_flags}"));
+        self.wait_for_reason(PROVIDER_WORKSPACE, "catalogentry quickstart", "EndpointsResolved")
+            .await;
+        assert!(
+            self.kubectl(PROVIDER_WORKSPACE, "get catalogentries").await.contains("quickstart")
+        );
+        eventually("it is ready", async || self.world.listed("quickstart").await["ready"] == true)
+            .await;
         provider
     }
 
     async fn add_tenant(&self) {
-        for (parent, name) in [("root:kedge:tenants", "acme"), ("root:kedge:tenants:acme", "shop")] {
+        for (parent, name) in [("root:kedge:tenants", "acme"), ("root:kedge:tenants:acme", "shop")]
+        {
             let metadata = json!({ "name": name });
             self.apply(
                 parent,
                 &json!({ "apiVersion": "tenancy.kcp.io/v1alpha1", "kind": "Workspace", "metadata": metadata }),
             )
             .await;
-            self.kubectl(parent, &format!("wait workspace {name} --for=jsonpath={{.status.phase}}=Ready")).await;
+            self.kubectl(
+                parent,
+                &format!("wait workspace {name} --for=jsonpath={{.status.phase}}=Ready"),
+            )
+            .await;
         }
         let grant = "create clusterrolebinding ada --clusterrole=cluster-admin --user=ada";
         if self.world.is_on_kcp() {
@@ -155,7 +186,11 @@ impl Platform {
         self.request_until(200, "quickstart/enable", Some(claims)).await;
         let metadata = json!({ "name": "greetings", "namespace": "default" });
         let data = json!({ "signature": "Acme" });
-        self.apply(SHOP, &json!({ "apiVersion": "v1", "kind": "ConfigMap", "metadata": metadata, "data": data })).await;
+        self.apply(
+            SHOP,
+            &json!({ "apiVersion": "v1", "kind": "ConfigMap", "metadata": metadata, "data": data }),
+        )
+        .await;
     }
 
     /// Creates a greeting, and waits until the controller has written a message.
@@ -189,7 +224,8 @@ impl Platform {
 
     /// The next `init` adds `v1`, and makes it the version in which objects are stored.
     fn add_version(&self) {
-        let mut definition: Value = serde_saphyr::from_str(&quickstart::manifest().schemas[0]).unwrap();
+        let mut definition: Value =
+            serde_saphyr::from_str(&quickstart::manifest().schemas[0]).unwrap();
         let mut old = definition["spec"]["versions"][0].take();
         let mut new = old.clone();
         (old["storage"], new["name"]) = (json!(false), json!("v1"));
@@ -198,12 +234,16 @@ impl Platform {
         self.write("schemas/greetings.yaml", &definition.to_string());
     }
 
-    /// Kills the leader and the control plane while another provider is being added. Only the control plane comes back.
+    /// Kills the leader and the control plane while another provider is being added. Only the
+    /// control plane comes back.
     async fn crash(&mut self, leader: Program) {
         self.world.create_provider("latecomer").await;
         drop(leader);
         self.world.stop_control_plane().await;
-        eventually("the hub is not ready", async || self.world.get("/readyz", None).await.status == 503).await;
+        eventually("the hub is not ready", async || {
+            self.world.get("/readyz", None).await.status == 503
+        })
+        .await;
         assert_eq!(self.world.get("/healthz", None).await.status, 200);
         self.world.start_control_plane().await;
         self.take_credentials();
@@ -215,7 +255,9 @@ impl Platform {
         self.kubectl(PROVIDER_WORKSPACE, "delete secret provider-token").await;
         let former = self.read("provider.kubeconfig");
         let renewed = eventually("there is a new kubeconfig", async || {
-            let text = self.run("counterpart-hub kubeconfig --kubeconfig admin.kubeconfig quickstart").ok()?;
+            let text = self
+                .run("counterpart-hub kubeconfig --kubeconfig admin.kubeconfig quickstart")
+                .ok()?;
             (text != former).then_some(text)
         })
         .await;
@@ -225,7 +267,10 @@ impl Platform {
     async fn remove_by_force(&self) {
         let annotate = "annotate provider quickstart admin.kedge.faros.sh/delete-with-tenants=true";
         self.kubectl(PROVIDER_OBJECTS, annotate).await;
-        eventually("the provider is gone", async || self.world.admin.names(PROVIDERS).await == ["latecomer"]).await;
+        eventually("the provider is gone", async || {
+            self.world.admin.names(PROVIDERS).await == ["latecomer"]
+        })
+        .await;
         eventually("the tenant sees that", async || {
             self.request_until(200, "enabled", None).await["items"][0]["state"] == "broken"
         })
@@ -242,10 +287,12 @@ impl Platform {
         .await
     }
 
-    /// Waits until the provider's backend, called through the hub, lists a message for each recipient.
+    /// Waits until the provider's backend, called through the hub, lists a message for each
+    /// recipient.
     async fn wait_for_backend(&self, recipients: &[&str]) {
-        let token =
-            self.run("counterpart-hub token --jwt-issuer tests --jwt-secret-file secret --subject ada").unwrap();
+        let token = self
+            .run("counterpart-hub token --jwt-issuer tests --jwt-secret-file secret --subject ada")
+            .unwrap();
         eventually("the backend lists the greetings", async || {
             let request = Request::get("/services/providers/quickstart/greetings")
                 .header("authorization", format!("Bearer {}", token.trim()))
@@ -258,8 +305,11 @@ impl Platform {
     }
 
     async fn wait_for_reason(&self, workspace: &str, object: &str, reason: &str) {
-        self.kubectl(workspace, &format!("wait {object} '--for=jsonpath={{.status.conditions[0].reason}}={reason}'"))
-            .await;
+        self.kubectl(
+            workspace,
+            &format!("wait {object} '--for=jsonpath={{.status.conditions[0].reason}}={reason}'"),
+        )
+        .await;
     }
 
     async fn apply(&self, workspace: &str, object: &Value) {
@@ -284,7 +334,8 @@ impl Platform {
     /// Returns the output of a command, or else its errors.
     fn run(&self, line: &str) -> Result<String, String> {
         let output = self.shell(line).output().unwrap();
-        let [stdout, stderr] = [output.stdout, output.stderr].map(|bytes| String::from_utf8(bytes).unwrap());
+        let [stdout, stderr] =
+            [output.stdout, output.stderr].map(|bytes| String::from_utf8(bytes).unwrap());
         if output.status.success() { Ok(stdout) } else { Err(format!("{line}: {stderr}")) }
     }
 

@@ -5,8 +5,8 @@ use crate::resilience::report_health;
 use counterpart_build::Build;
 use counterpart_build::coverage::{Coverage, State};
 use counterpart_hub_tests::{
-    Backend, ENTRIES, PROVIDERS, ProviderAccess, Reply, Trouble, World, catalogue_entry, eventually, external_turn,
-    token,
+    Backend, ENTRIES, PROVIDERS, ProviderAccess, Reply, Trouble, World, catalogue_entry,
+    eventually, external_turn, token,
 };
 use counterpart_test_support::records::Records;
 use counterpart_test_support::root;
@@ -14,11 +14,14 @@ use http::{Method, Request};
 use hub_v2::counterpart::server::{
     Caller, Exchange, Failure, HandlerFuture, SecurityRequirement, Unauthenticated, Unimplemented,
 };
-use hub_v2::server::{Authenticator, Credentials, ProvidersHandlers, ProxiesHandlers, Router, ToolsHandlers};
+use hub_v2::server::{
+    Authenticator, Credentials, ProvidersHandlers, ProxiesHandlers, Router, ToolsHandlers,
+};
 use serde_json::{Value, json};
 
 const TENANT: (&str, &str) = ("acme", "shop");
-const IN_WORKSPACE: [&str; 4] = ["ListEnabledProviders", "EnableProvider", "DisableProvider", "CreatePageToken"];
+const IN_WORKSPACE: [&str; 4] =
+    ["ListEnabledProviders", "EnableProvider", "DisableProvider", "CreatePageToken"];
 const PROXIES: [&str; 2] = ["ProxyProviderUi", "ProxyProviderBackend"];
 const METADATA: [&str; 2] = ["DescribeHubResource", "DescribeMcpResource"];
 const PORTAL: [&str; 2] = ["ListKinds", "DescribeCluster"];
@@ -30,7 +33,10 @@ fn check_problem(operation: &str, code: &str, reply: &Reply) {
     assert_eq!(reply.code(), code, "{operation}: {reply:?}");
     assert_eq!(body["status"], reply.status, "{operation}: {reply:?}");
     assert_eq!(reply.headers["content-type"], "application/problem+json");
-    assert!(body["title"].is_string() && body["detail"].is_string() && body["instance"].is_string(), "{body}");
+    assert!(
+        body["title"].is_string() && body["detail"].is_string() && body["instance"].is_string(),
+        "{body}"
+    );
     let is_retryable = [
         "control_plane_unavailable",
         "provider_not_provisioned",
@@ -38,7 +44,11 @@ fn check_problem(operation: &str, code: &str, reply: &Reply) {
         "provider_not_ready",
         "provider_overloaded",
     ];
-    assert_eq!(reply.headers.contains_key("retry-after"), is_retryable.contains(&code), "{operation}: {reply:?}");
+    assert_eq!(
+        reply.headers.contains_key("retry-after"),
+        is_retryable.contains(&code),
+        "{operation}: {reply:?}"
+    );
 }
 
 /// A request that would succeed, before a part of it is changed.
@@ -57,10 +67,14 @@ impl Draft {
         let (method, path) = match operation {
             "ListWorkspaces" => (Method::GET, "/api/workspaces".to_owned()),
             "DescribeHubResource" => (Method::GET, WELL_KNOWN.to_owned()),
-            "DescribeMcpResource" => (Method::GET, format!("{WELL_KNOWN}{}", crate::mcp::path("default"))),
+            "DescribeMcpResource" => {
+                (Method::GET, format!("{WELL_KNOWN}{}", crate::mcp::path("default")))
+            }
             "DescribeUser" => (Method::GET, "/api/portal/user".to_owned()),
             "ListKinds" => (Method::GET, format!("/api/portal/providers/{provider}/kinds")),
-            "DescribeCluster" => (Method::GET, format!("/api/portal/orgs/{org}/workspaces/{workspace}/cluster")),
+            "DescribeCluster" => {
+                (Method::GET, format!("/api/portal/orgs/{org}/workspaces/{workspace}/cluster"))
+            }
             "ListProviders" => (Method::GET, "/api/providers".to_owned()),
             "HeartbeatProvider" => (Method::POST, format!("/api/providers/{provider}/heartbeat")),
             "ListEnabledProviders" => (Method::GET, format!("{tenant}/enabled")),
@@ -94,7 +108,10 @@ impl Draft {
     }
     async fn send(&self, world: &World) -> Reply {
         let request = Request::builder().method(&self.method).uri(&self.path);
-        let request = self.headers.iter().fold(request, |request, (name, value)| request.header(*name, value));
+        let request = self
+            .headers
+            .iter()
+            .fold(request, |request, (name, value)| request.header(*name, value));
         world.send(request.body(self.body.clone()).unwrap()).await
     }
     async fn fails(self, code: &str, world: &World) {
@@ -102,7 +119,10 @@ impl Draft {
     }
     /// Repeats the request until the hub or the control plane has noticed a change.
     async fn comes_to_fail(self, code: &str, world: &World) {
-        let reply = eventually(code, async || Some(self.send(world).await).filter(|reply| reply.code() == code)).await;
+        let reply = eventually(code, async || {
+            Some(self.send(world).await).filter(|reply| reply.code() == code)
+        })
+        .await;
         check_problem(self.operation, code, &reply);
     }
 }
@@ -110,12 +130,23 @@ impl Draft {
 #[tokio::test(flavor = "multi_thread")]
 async fn every_problem_of_every_operation() {
     let _turn = if Records::is_second_process() { None } else { external_turn().await };
-    let Some(records) = Records::of("pairs::every_problem_of_every_operation", provoke).await else { return };
-    let contract = |name: &str| Build::new(root().join(format!("contracts/{name}/openapi.yaml"))).name(name);
+    let Some(records) = Records::of("pairs::every_problem_of_every_operation", provoke).await
+    else {
+        return;
+    };
+    let contract =
+        |name: &str| Build::new(root().join(format!("contracts/{name}/openapi.yaml"))).name(name);
     let coverage = Coverage::default().contract(&contract("hub-v2")).unwrap();
     // This operation only repeats the token.
-    let coverage = coverage.contract(&contract("hub-portal")).unwrap().exempt("hub-portal DescribeUser 500 internal");
-    let report = coverage.handlers("counterpart_hub").handlers("hub::pairs::Defect").report(records.folder()).unwrap();
+    let coverage = coverage
+        .contract(&contract("hub-portal"))
+        .unwrap()
+        .exempt("hub-portal DescribeUser 500 internal");
+    let report = coverage
+        .handlers("counterpart_hub")
+        .handlers("hub::pairs::Defect")
+        .report(records.folder())
+        .unwrap();
     assert!(report.is_complete(), "{report}");
     assert_eq!(report.lines(State::Undeclared), [""; 0]);
 }
@@ -127,7 +158,8 @@ async fn provoke() {
     let mut world = World::without_hub().await;
     unavailable(&mut world).await;
     let backend = Backend::start().await;
-    let provider = world.add_provider("quickstart", catalogue_entry("quickstart", &backend.url)).await;
+    let provider =
+        world.add_provider("quickstart", catalogue_entry("quickstart", &backend.url)).await;
     world.add_tenant(TENANT, "ada").await;
     callers(&world, &provider).await;
     portal(&world).await;
@@ -158,17 +190,23 @@ async fn unavailable(world: &mut World) {
 /// The responses of the control plane have no meaning, and then there are none.
 async fn nonsense(world: &World, provider: &ProviderAccess) {
     world.relay.cause(Trouble::Garbage);
-    for operation in IN_WORKSPACE.into_iter().chain(["ListWorkspaces", "ProxyProviderBackend", "CallMcp"]) {
+    for operation in
+        IN_WORKSPACE.into_iter().chain(["ListWorkspaces", "ProxyProviderBackend", "CallMcp"])
+    {
         Draft::new(operation, "headless").fails("internal", world).await;
     }
     for operation in PORTAL {
         Draft::new(operation, "quickstart").fails("internal", world).await;
     }
     let heartbeat = Draft::new("HeartbeatProvider", "quickstart").body(r#"{"version":"next"}"#);
-    heartbeat.with("authorization", &format!("Bearer {}", provider.token)).fails("internal", world).await;
+    heartbeat
+        .with("authorization", &format!("Bearer {}", provider.token))
+        .fails("internal", world)
+        .await;
     // Since its restart, the hub has not read the key of page tokens.
     world.relay.cause(Trouble::Outage);
-    let page = Request::get("/services/providers/headless/x").header("x-kedge-page-token", "unverifiable");
+    let page =
+        Request::get("/services/providers/headless/x").header("x-kedge-page-token", "unverifiable");
     check_problem(
         "ProxyProviderBackend",
         "control_plane_unavailable",
@@ -192,12 +230,17 @@ macro_rules! defective {
 defective!(ProvidersHandlers, ProxiesHandlers, ToolsHandlers);
 
 impl Authenticator for Defect {
-    async fn authenticate(&self, _: Credentials, _: SecurityRequirement) -> Result<Caller, Failure<Unauthenticated>> {
+    async fn authenticate(
+        &self,
+        _: Credentials,
+        _: SecurityRequirement,
+    ) -> Result<Caller, Failure<Unauthenticated>> {
         Ok(Caller::new("user", "ada"))
     }
 }
 
-/// These operations answer from memory, so only a defect of the hub makes them fail. This replaces the hub with its router.
+/// These operations answer from memory, so only a defect of the hub makes them fail. This replaces
+/// the hub with its router.
 async fn defects(world: &mut World) {
     let router = Router {
         sign_in: Unimplemented,
@@ -208,7 +251,8 @@ async fn defects(world: &mut World) {
         tools: Defect,
         authenticator: Defect,
     };
-    world.url = Backend::serve(axum::Router::new().fallback_service(router.into_service())).await.url;
+    world.url =
+        Backend::serve(axum::Router::new().fallback_service(router.into_service())).await.url;
     for operation in METADATA.into_iter().chain(["ListProviders", "ProxyProviderUi"]) {
         Draft::new(operation, "quickstart").fails("internal", world).await;
     }
@@ -223,7 +267,10 @@ async fn portal(world: &World) {
     }
     Draft::new("ListKinds", "unknown").fails("provider_not_found", world).await;
     let cluster = || Draft::new("DescribeCluster", "");
-    cluster().with("authorization", &format!("Bearer {}", token("eve"))).fails("not_a_member", world).await;
+    cluster()
+        .with("authorization", &format!("Bearer {}", token("eve")))
+        .fails("not_a_member", world)
+        .await;
     cluster().at("/shop/", "/shop:x/").fails("not_a_member", world).await;
 }
 
@@ -240,12 +287,18 @@ async fn callers(world: &World, provider: &ProviderAccess) {
         "CreatePageToken",
         "CallMcp",
     ] {
-        draft(operation).with("authorization", "Bearer forged").fails("unauthenticated", world).await;
+        draft(operation)
+            .with("authorization", "Bearer forged")
+            .fails("unauthenticated", world)
+            .await;
     }
     draft("ListProviders").with("authorization", "").fails("unauthenticated", world).await;
     let other = world.provision("other").await;
     let foreign = format!("Bearer {}", other.token);
-    draft("HeartbeatProvider").with("authorization", &foreign).fails("not_this_provider", world).await;
+    draft("HeartbeatProvider")
+        .with("authorization", &foreign)
+        .fails("not_this_provider", world)
+        .await;
     report_health(world, provider, "1").await;
     for operation in IN_WORKSPACE {
         draft(operation).with("x-kedge-org", "else").fails("tenant_mismatch", world).await;
@@ -268,7 +321,10 @@ async fn tools(world: &World) {
     let draft = |operation| Draft::new(operation, "");
     let bob = format!("Bearer {}", token("bob"));
     draft("CallMcp").with("authorization", &bob).fails("not_a_member", world).await;
-    draft("CallMcp").with("origin", "https://other.example").fails("origin_not_allowed", world).await;
+    draft("CallMcp")
+        .with("origin", "https://other.example")
+        .fails("origin_not_allowed", world)
+        .await;
     for operation in ["CallMcp", "DescribeMcpResource"] {
         draft(operation).at("/default/", "/deleted/").fails("mcp_server_not_found", world).await;
         draft(operation).at(":tenants:", ":providers:").fails("not_a_member", world).await;
@@ -280,12 +336,16 @@ async fn tools(world: &World) {
 
 async fn bodies(world: &World, provider: &ProviderAccess) {
     for operation in ["HeartbeatProvider", "EnableProvider", "CallMcp"] {
-        let token = if operation == "HeartbeatProvider" { provider.token.clone() } else { token("ada") };
-        let draft = || Draft::new(operation, "quickstart").with("authorization", &format!("Bearer {token}"));
+        let token =
+            if operation == "HeartbeatProvider" { provider.token.clone() } else { token("ada") };
+        let draft = || {
+            Draft::new(operation, "quickstart").with("authorization", &format!("Bearer {token}"))
+        };
         draft().body("{").fails("invalid_body", world).await;
         draft().body("[]").fails("invalid_body", world).await;
         draft().body(r#"{"more":1}"#).fails("invalid_body", world).await;
-        // The body is only announced, because the hub would close the connection while it is being sent.
+        // The body is only announced, because the hub would close the connection while it is being
+        // sent.
         draft().with("content-length", "2000000").body("").fails("body_too_large", world).await;
         draft().with("content-type", "text/plain").fails("unsupported_media_type", world).await;
     }
@@ -300,7 +360,8 @@ async fn enabling(world: &World, backend: &Backend) {
     let draft = |provider: &str| Draft::new("EnableProvider", provider);
     let claim = json!({ "acceptedClaims": [{ "resource": "secrets" }] }).to_string();
     draft("quickstart").body(claim).fails("claim_not_declared", world).await;
-    let bare = json!({ "displayName": "bare", "ui": { "url": backend.url, "indexPath": "/never" } });
+    let bare =
+        json!({ "displayName": "bare", "ui": { "url": backend.url, "indexPath": "/never" } });
     world.add_provider("bare", bare).await;
     draft("bare").fails("provider_has_no_export", world).await;
     let mut spec = catalogue_entry("dependent", &backend.url);
@@ -315,7 +376,8 @@ async fn enabling(world: &World, backend: &Backend) {
     late.export_api().await;
     let cluster = world.add_tenant(TENANT, "ada").await;
     let bindings = format!("/clusters/{cluster}/apis/apis.kcp.io/v1alpha2/apibindings");
-    let export = json!({ "path": "root:kedge:system:controllers", "name": "providers.kedge.faros.sh" });
+    let export =
+        json!({ "path": "root:kedge:system:controllers", "name": "providers.kedge.faros.sh" });
     let binding = json!({
         "apiVersion": "apis.kcp.io/v1alpha2",
         "kind": "APIBinding",
@@ -343,7 +405,10 @@ async fn disabling(world: &World) {
     world.admin.create(&greetings, &greeting).await;
     assert_eq!(world.tenant("ada", TENANT, "dependent/disable", None).await.status, 202);
     Draft::new("EnableProvider", "dependent").fails("disable_in_progress", world).await;
-    world.admin.patch(&format!("{greetings}/morning"), &json!({ "metadata": { "finalizers": null } })).await;
+    world
+        .admin
+        .patch(&format!("{greetings}/morning"), &json!({ "metadata": { "finalizers": null } }))
+        .await;
 }
 
 async fn conflicts(world: &World, backend: &Backend) {
@@ -352,7 +417,8 @@ async fn conflicts(world: &World, backend: &Backend) {
     world.enable(("acme", "bank"), "twin").await;
     export_greetings_of(&twin, GREETINGS).await;
     eventually("the control plane has read the export", async || {
-        let greetings = "/clusters/root:kedge:tenants:acme:bank/apis/quickstart.example.com/v1/greetings";
+        let greetings =
+            "/clusters/root:kedge:tenants:acme:bank/apis/quickstart.example.com/v1/greetings";
         world.admin.get(greetings).await
     })
     .await;
@@ -361,9 +427,14 @@ async fn conflicts(world: &World, backend: &Backend) {
     world.admin.delete(&format!("{PROVIDERS}/twin")).await;
     // This claim keeps the request from succeeding before the hub has seen the deletion.
     let claim = json!({ "acceptedClaims": [{ "resource": "secrets" }] }).to_string();
-    eventually("the binding is gone", async || world.tenant("ada", TENANT, "twin/disable", None).await.status == 204)
+    eventually("the binding is gone", async || {
+        world.tenant("ada", TENANT, "twin/disable", None).await.status == 204
+    })
+    .await;
+    Draft::new("EnableProvider", "twin")
+        .body(claim)
+        .comes_to_fail("provider_being_deleted", world)
         .await;
-    Draft::new("EnableProvider", "twin").body(claim).comes_to_fail("provider_being_deleted", world).await;
     let kept = world.tenant("ada", ("acme", "bank"), "twin/enable", Some(json!({}))).await;
     assert_eq!(kept.status, 200, "a workspace that has the provider keeps it: {kept:?}");
 }
@@ -386,7 +457,10 @@ async fn proxies(world: &World, backend: &Backend) {
     Draft::new("ProxyProviderUi", "headless").fails("provider_has_no_ui", world).await;
     let url = closing_server().await;
     let gone = world
-        .add_provider("gone", json!({ "displayName": "gone", "ui": { "url": url }, "backend": { "url": url } }))
+        .add_provider(
+            "gone",
+            json!({ "displayName": "gone", "ui": { "url": url }, "backend": { "url": url } }),
+        )
         .await;
     for operation in PROXIES {
         Draft::new(operation, "gone").fails("provider_unreachable", world).await;
@@ -403,7 +477,8 @@ async fn proxies(world: &World, backend: &Backend) {
     }
 }
 
-/// On a busy machine, the first request can time out before the second arrives. Both are then repeated.
+/// On a busy machine, the first request can time out before the second arrives. Both are then
+/// repeated.
 async fn get_twice_at_once(world: &World, path: &str) -> [Reply; 2] {
     eventually("the requests overlap", async || {
         let (first, second) = tokio::join!(world.get(path, None), world.get(path, None));
@@ -418,8 +493,9 @@ async fn slow_providers(world: &mut World) {
     world.options.provider_requests = 1;
     world.restart().await;
     world.wait_until_ready().await;
-    // These providers have sent no heartbeat that could expire. Without a caller to look up in the control plane, the hub
-    // begins to wait at once, so the provider's timeout comes before the deadline of the request.
+    // These providers have sent no heartbeat that could expire. Without a caller to look up in the
+    // control plane, the hub begins to wait at once, so the provider's timeout comes before the
+    // deadline of the request.
     let (pages, backends) = tokio::join!(
         get_twice_at_once(world, "/ui/providers/bare/"),
         get_twice_at_once(world, "/services/providers/headless/never"),

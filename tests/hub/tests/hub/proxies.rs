@@ -30,7 +30,10 @@ async fn a_backend_receives_the_verified_identity_and_a_token_of_its_own() {
     let reply = world.send(request.body(String::new()).unwrap()).await;
     assert_eq!(reply.status, 200, "{reply:?}");
     let seen = reply.json();
-    assert_eq!((&seen["method"], &seen["target"]), (&json!("DELETE"), &json!("/api/a%2Fb?x=1&y=%20")));
+    assert_eq!(
+        (&seen["method"], &seen["target"]),
+        (&json!("DELETE"), &json!("/api/a%2Fb?x=1&y=%20"))
+    );
     let headers = &seen["headers"];
     for (name, value) in [
         ("x-kedge-user", json!("ada")),
@@ -44,9 +47,17 @@ async fn a_backend_receives_the_verified_identity_and_a_token_of_its_own() {
         assert_eq!(headers[name], value, "{name}");
     }
     let key = SigningKey::new(world.provision("quickstart").await.token.as_bytes());
-    let claims = key.verify(headers["authorization"].as_str().unwrap().strip_prefix("Bearer ").unwrap()).unwrap();
-    assert_eq!((&*claims.user, &*claims.provider, claims.tenant.unwrap().cluster), ("ada", "quickstart", cluster));
-    assert!(reply.headers["content-security-policy"].to_str().unwrap().starts_with("sandbox "), "it could be HTML");
+    let claims = key
+        .verify(headers["authorization"].as_str().unwrap().strip_prefix("Bearer ").unwrap())
+        .unwrap();
+    assert_eq!(
+        (&*claims.user, &*claims.provider, claims.tenant.unwrap().cluster),
+        ("ada", "quickstart", cluster)
+    );
+    assert!(
+        reply.headers["content-security-policy"].to_str().unwrap().starts_with("sandbox "),
+        "it could be HTML"
+    );
     assert_eq!(reply.headers.get("x-own").unwrap(), "kept");
     assert!(!reply.headers.contains_key("set-cookie"), "it would be a cookie of the portal");
 }
@@ -70,13 +81,17 @@ async fn with_closed_backends_no_path_is_public_until_it_is_listed() {
     let entry = json!({ "displayName": "Store", "backend": { "url": Backend::start().await.url } });
     let provider = world.add_provider("store", entry).await;
     let (bucket, hook) = ("/services/providers/store/buckets/1", "/services/providers/store/hooks");
-    assert_eq!(world.send(Request::delete(bucket).body(String::new()).unwrap()).await.code(), "unauthenticated");
+    assert_eq!(
+        world.send(Request::delete(bucket).body(String::new()).unwrap()).await.code(),
+        "unauthenticated"
+    );
     assert_eq!(world.get(hook, None).await.code(), "unauthenticated");
     assert_eq!(world.get(bucket, Some(&token("ada"))).await.status, 200);
 
     let listed = json!({ "metadata": { "annotations": { "providers.kedge.faros.sh/public-paths": "/hooks" } } });
     provider.account.patch(&format!("{ENTRIES}/store"), &listed).await;
-    eventually("the listed path is public", async || world.get(hook, None).await.status == 200).await;
+    eventually("the listed path is public", async || world.get(hook, None).await.status == 200)
+        .await;
     assert_eq!(world.get(bucket, None).await.code(), "unauthenticated");
 }
 
@@ -89,10 +104,19 @@ async fn pages_are_isolated_and_have_addresses_of_their_own() {
         ("/greetings/morning", "/index.html"),
         ("/assets/main.js?v=1", "/assets/main.js?v=1"),
     ] {
-        let reply = world.get(&format!("/ui/providers/quickstart{path}"), Some(&token("ada"))).await;
+        let reply =
+            world.get(&format!("/ui/providers/quickstart{path}"), Some(&token("ada"))).await;
         assert_eq!(reply.json()["target"], target, "{path}");
         assert_eq!(reply.json()["headers"]["authorization"], Value::Null);
-        assert!(reply.headers.get("content-security-policy").unwrap().to_str().unwrap().starts_with("sandbox "));
+        assert!(
+            reply
+                .headers
+                .get("content-security-policy")
+                .unwrap()
+                .to_str()
+                .unwrap()
+                .starts_with("sandbox ")
+        );
     }
     let post = Request::post("/ui/providers/quickstart/x").body(String::new()).unwrap();
     assert_eq!(world.send(post).await.status, 405);
@@ -101,7 +125,8 @@ async fn pages_are_isolated_and_have_addresses_of_their_own() {
 #[tokio::test(flavor = "multi_thread")]
 async fn a_page_token_only_opens_the_backend_of_its_provider() {
     let mut world = world().await;
-    let other = world.add_provider("other", catalogue_entry("other", &Backend::start().await.url)).await;
+    let other =
+        world.add_provider("other", catalogue_entry("other", &Backend::start().await.url)).await;
     world.add_tenant(("acme", "shop"), "ada").await;
     world.add_tenant(("acme", "bank"), "ada").await;
     world.enable(("acme", "shop"), "quickstart").await;
@@ -110,18 +135,34 @@ async fn a_page_token_only_opens_the_backend_of_its_provider() {
     world.restart().await;
     world.wait_until_ready().await;
     let get = async |path: &str, page: &str| {
-        let request = Request::get(path).header("x-kedge-org", "acme").header("x-kedge-workspace", "bank");
+        let request =
+            Request::get(path).header("x-kedge-org", "acme").header("x-kedge-workspace", "bank");
         world.send(request.header("x-kedge-page-token", page).body(String::new()).unwrap()).await
     };
     let seen = &get("/services/providers/quickstart/x", page).await.json()["headers"];
-    assert_eq!((&seen["x-kedge-user"], &seen["x-kedge-workspace"]), (&json!("ada"), &json!("shop")));
-    for path in ["/services/providers/other/x", "/api/providers", "/api/orgs/acme/workspaces/bank/providers/enabled"] {
+    assert_eq!(
+        (&seen["x-kedge-user"], &seen["x-kedge-workspace"]),
+        (&json!("ada"), &json!("shop"))
+    );
+    for path in [
+        "/services/providers/other/x",
+        "/api/providers",
+        "/api/orgs/acme/workspaces/bank/providers/enabled",
+    ] {
         assert_eq!(get(path, page).await.status, 401, "{path}");
         assert_eq!(world.get(path, Some(page)).await.status, 401, "{path}");
     }
-    let forged =
-        SigningKey::new(other.token.as_bytes()).sign(&Claims::new("ada", "other", None, Duration::from_hours(1)));
-    assert_eq!(get("/services/providers/other/x", &forged).await.status, 401, "providers cannot sign page tokens");
+    let forged = SigningKey::new(other.token.as_bytes()).sign(&Claims::new(
+        "ada",
+        "other",
+        None,
+        Duration::from_hours(1),
+    ));
+    assert_eq!(
+        get("/services/providers/other/x", &forged).await.status,
+        401,
+        "providers cannot sign page tokens"
+    );
 }
 
 /// Reads until a text has arrived.
@@ -154,7 +195,10 @@ async fn other_protocols_are_passed_on() {
     let head = "GET /services/providers/quickstart/upgrade HTTP/1.1\r\nHost: hub\r\nConnection: Upgrade\r\nUpgrade: echo\r\n\r\n";
     stream.write_all(head.as_bytes()).await.unwrap();
     let response = read_until(&mut stream, "\r\n\r\n").await.to_lowercase();
-    assert!(response.starts_with("http/1.1 101") && response.contains("upgrade: echo"), "{response}");
+    assert!(
+        response.starts_with("http/1.1 101") && response.contains("upgrade: echo"),
+        "{response}"
+    );
     for text in ["one", "two"] {
         stream.write_all(text.as_bytes()).await.unwrap();
         read_until(&mut stream, text).await;

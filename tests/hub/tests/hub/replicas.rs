@@ -3,7 +3,8 @@
 use crate::resilience::metric;
 use crate::sdk::SHOP;
 use counterpart_hub_tests::{
-    Backend, LEASE, PROVIDERS, Program, SECRETS, Trouble, WORKSPACES, World, catalogue_entry, eventually,
+    Backend, LEASE, PROVIDERS, Program, SECRETS, Trouble, WORKSPACES, World, catalogue_entry,
+    eventually,
 };
 use counterpart_test_support::programs::program;
 use counterpart_test_support::random::seed;
@@ -28,22 +29,28 @@ async fn both_replicas_serve_and_the_second_takes_over_from_a_killed_leader() {
     world.wait_until_ready().await;
 
     relay.cause(Trouble::None);
-    let provider = world.add_provider("one", catalogue_entry("one", &Backend::start().await.url)).await;
+    let provider =
+        world.add_provider("one", catalogue_entry("one", &Backend::start().await.url)).await;
     assert_eq!(relay.writes(), [""; 0], "only the leader runs controllers");
     assert_eq!(metric(&world, "counterpart_hub_leader").await, Some(0));
     assert_eq!(world.heartbeat("one", &provider.token, r#"{"version":"2"}"#).await.status, 200);
     world.add_tenant(SHOP, "ada").await;
     for replica in [&first, &second] {
         world.url.clone_from(&replica.url);
-        eventually("it knows the heartbeat", async || (world.listed("one").await["version"] == "2").then_some(()))
-            .await;
+        eventually("it knows the heartbeat", async || {
+            (world.listed("one").await["version"] == "2").then_some(())
+        })
+        .await;
         world.enable(SHOP, "one").await;
     }
 
     drop(first);
     world.next_leader(&leader).await;
     world.provision("two").await;
-    eventually("it reports that it leads", async || metric(&world, "counterpart_hub_leader").await == Some(1)).await;
+    eventually("it reports that it leads", async || {
+        metric(&world, "counterpart_hub_leader").await == Some(1)
+    })
+    .await;
 }
 
 #[tokio::test(flavor = "multi_thread")]
@@ -85,7 +92,10 @@ async fn kills_leave_no_orphans() {
             world.create_provider(wanted.last().unwrap()).await;
         }
         for _ in 0..2 {
-            world.admin.delete(&format!("{PROVIDERS}/{}", wanted.remove(random.usize(..wanted.len())))).await;
+            world
+                .admin
+                .delete(&format!("{PROVIDERS}/{}", wanted.remove(random.usize(..wanted.len()))))
+                .await;
         }
         // This saves waiting for the expiry.
         world.admin.delete(LEASE).await;
@@ -100,10 +110,15 @@ async fn kills_leave_no_orphans() {
         };
         tokio::time::timeout(Duration::from_mins(2), working).await.unwrap();
     }
-    eventually("deleted providers are gone", async || (world.admin.names(PROVIDERS).await == wanted).then_some(()))
-        .await;
+    eventually("deleted providers are gone", async || {
+        (world.admin.names(PROVIDERS).await == wanted).then_some(())
+    })
+    .await;
     for name in &wanted {
-        assert!(world.provision(name).await.account.get("/api/v1/namespaces").await.is_some(), "{name}");
+        assert!(
+            world.provision(name).await.account.get("/api/v1/namespaces").await.is_some(),
+            "{name}"
+        );
     }
     assert_eq!(world.admin.names(WORKSPACES).await, wanted);
     let mut secrets = world.admin.names(SECRETS).await;

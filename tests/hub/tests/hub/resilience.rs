@@ -1,11 +1,14 @@
-//! The hub outlasts restarts of the control plane, replaced credentials and expired watches, and reports them.
+//! The hub outlasts restarts of the control plane, replaced credentials and expired watches, and
+//! reports them.
 
 mod credentials;
 
 use base64::Engine;
 use base64::engine::general_purpose::STANDARD;
 use counterpart_hub_protocol::token::SigningKey;
-use counterpart_hub_tests::{Backend, ENTRIES, ProviderAccess, Reply, Trouble, World, eventually, token};
+use counterpart_hub_tests::{
+    Backend, ENTRIES, ProviderAccess, Reply, Trouble, World, eventually, token,
+};
 use http::Request;
 use serde_json::json;
 
@@ -31,7 +34,12 @@ pub(crate) async fn wait_for_reason(world: &World, reason: &str) {
 /// The providers that the hub lists now.
 pub(crate) async fn names(world: &World) -> Vec<String> {
     let list = world.get("/api/providers", Some(&token("ada"))).await.json();
-    list["items"].as_array().unwrap().iter().map(|item| item["name"].as_str().unwrap().to_owned()).collect()
+    list["items"]
+        .as_array()
+        .unwrap()
+        .iter()
+        .map(|item| item["name"].as_str().unwrap().to_owned())
+        .collect()
 }
 
 pub(crate) async fn rename(provider: &ProviderAccess, display_name: &str) {
@@ -40,16 +48,19 @@ pub(crate) async fn rename(provider: &ProviderAccess, display_name: &str) {
 }
 
 pub(crate) async fn wait_for_name(world: &World, provider: &str, display_name: &str) {
-    eventually(display_name, async || world.listed(provider).await["displayName"] == display_name).await;
+    eventually(display_name, async || world.listed(provider).await["displayName"] == display_name)
+        .await;
 }
 
 /// A heartbeat with a new version has to be written.
 pub(crate) async fn heartbeat(world: &World, provider: &ProviderAccess, version: &str) -> Reply {
-    world.heartbeat(&provider.name, &provider.token, &json!({ "version": version }).to_string()).await
+    world
+        .heartbeat(&provider.name, &provider.token, &json!({ "version": version }).to_string())
+        .await
 }
 
-/// Sends a heartbeat, and waits until the hub lists the provider as ready with its version. On a busy machine, the health
-/// check can take too long, and only another heartbeat repeats it.
+/// Sends a heartbeat, and waits until the hub lists the provider as ready with its version. On a
+/// busy machine, the health check can take too long, and only another heartbeat repeats it.
 pub(crate) async fn report_health(world: &World, provider: &ProviderAccess, version: &str) {
     eventually("the health check succeeds", async || {
         assert_eq!(heartbeat(world, provider, version).await.status, 200);
@@ -92,8 +103,10 @@ async fn the_hub_outlasts_expired_watches_and_a_restart_with_new_credentials() {
     for (series, value) in [(UP, 0), (BROKEN, 1)] {
         eventually(series, async || metric(&world, series).await == Some(value)).await;
     }
-    let failures =
-        eventually(FAILURES, async || metric(&world, FAILURES).await.filter(|count| *count > at_first)).await;
+    let failures = eventually(FAILURES, async || {
+        metric(&world, FAILURES).await.filter(|count| *count > at_first)
+    })
+    .await;
     assert_eq!(heartbeat(&world, &provider, "1").await.code(), "control_plane_unavailable");
     assert_eq!(names(&world).await, ["one"]);
 
@@ -131,30 +144,50 @@ async fn a_replaced_token_of_a_provider_takes_effect() {
         let reply = world.send(request.body(String::new()).unwrap()).await;
         assert_ne!(reply.status, 500, "{reply:?}");
         let received = reply.json();
-        let signed = received["headers"]["authorization"].as_str().and_then(|value| value.strip_prefix("Bearer "));
+        let signed = received["headers"]["authorization"]
+            .as_str()
+            .and_then(|value| value.strip_prefix("Bearer "));
         signed.is_some_and(|signed| SigningKey::new(key.as_bytes()).verify(signed).is_some())
     };
-    eventually("the backend can verify its callers", async || is_signed_with(&provider.token).await).await;
+    eventually("the backend can verify its callers", async || {
+        is_signed_with(&provider.token).await
+    })
+    .await;
     report_health(&world, &provider, "1").await;
 
-    let secret = format!("/clusters/{}/api/v1/namespaces/default/secrets/provider-token", provider.cluster);
+    let secret =
+        format!("/clusters/{}/api/v1/namespaces/default/secrets/provider-token", provider.cluster);
     world.admin.delete(&secret).await;
     let new_token = eventually("the hub signs with a new token", async || {
         let encoded = world.admin.get(&secret).await.unwrap_or_default()["data"]["token"].take();
-        let present = String::from_utf8(STANDARD.decode(encoded.as_str().unwrap_or_default()).unwrap()).unwrap();
+        let present =
+            String::from_utf8(STANDARD.decode(encoded.as_str().unwrap_or_default()).unwrap())
+                .unwrap();
         (is_signed_with(&present).await && present != provider.token).then_some(present)
     })
     .await;
-    eventually("the former token is rejected", async || heartbeat(&world, &provider, "2").await.status == 401).await;
-    eventually("the new one is accepted", async || world.heartbeat("one", &new_token, "{}").await.status == 200).await;
+    eventually("the former token is rejected", async || {
+        heartbeat(&world, &provider, "2").await.status == 401
+    })
+    .await;
+    eventually("the new one is accepted", async || {
+        world.heartbeat("one", &new_token, "{}").await.status == 200
+    })
+    .await;
 }
 
 #[tokio::test(flavor = "multi_thread")]
 async fn the_denials_of_a_starting_control_plane_are_not_passed_on() {
     let world = World::start().await;
     world.relay.cause(Trouble::Starting);
-    assert_eq!(world.tenant("ada", ("acme", "shop"), "enabled", None).await.code(), "control_plane_unavailable");
-    assert_eq!(world.get("/api/workspaces", Some(&token("ada"))).await.code(), "control_plane_unavailable");
+    assert_eq!(
+        world.tenant("ada", ("acme", "shop"), "enabled", None).await.code(),
+        "control_plane_unavailable"
+    );
+    assert_eq!(
+        world.get("/api/workspaces", Some(&token("ada"))).await.code(),
+        "control_plane_unavailable"
+    );
     world.relay.cause(Trouble::None);
     assert_eq!(world.tenant("ada", ("acme", "shop"), "enabled", None).await.code(), "not_a_member");
 }

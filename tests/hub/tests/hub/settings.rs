@@ -16,9 +16,18 @@ use tokio::net::TcpStream;
 fn serve(world: &mut World, flags: &[&str]) -> (Program, String) {
     let log = world.folder.path().join("log");
     let mut command = Command::new(program("counterpart-hub"));
-    command.args(["serve", "--listen", "127.0.0.1:0", "--jwt-issuer", "tests", "--jwt-secret-file", "secret"]);
+    command.args([
+        "serve",
+        "--listen",
+        "127.0.0.1:0",
+        "--jwt-issuer",
+        "tests",
+        "--jwt-secret-file",
+        "secret",
+    ]);
     command.args(flags).arg("--kubeconfig").arg(&world.kubeconfig).current_dir(&world.folder);
-    let mut hub = Program::start(command.stdout(Stdio::piped()).stderr(File::create(&log).unwrap()));
+    let mut hub =
+        Program::start(command.stdout(Stdio::piped()).stderr(File::create(&log).unwrap()));
     world.url = format!("http://{}", hub.read_address().unwrap());
     (hub, std::fs::read_to_string(log).unwrap())
 }
@@ -28,7 +37,8 @@ async fn a_hub_warns_unless_its_backends_are_closed() {
     let mut world = World::without_hub().await;
     for flags in [&[][..], &["--closed-backends"][..]] {
         let (_hub, log) = serve(&mut world, flags);
-        let has_warning = log.lines().any(|line| line.contains("WARN") && line.contains("--closed-backends"));
+        let has_warning =
+            log.lines().any(|line| line.contains("WARN") && line.contains("--closed-backends"));
         assert_eq!(has_warning, flags.is_empty(), "{log}");
     }
 }
@@ -45,20 +55,31 @@ async fn a_hub_without_tls_warns_about_tokens_in_addresses() {
 #[tokio::test(flavor = "multi_thread")]
 async fn a_shutdown_ends_watches_and_waits_for_other_responses() {
     let mut world = World::without_hub().await;
-    let endless = || std::future::ready(Body::from_stream(futures::stream::pending::<std::io::Result<Bytes>>()));
-    let plane = Backend::serve(Router::new().route("/clusters/a/api", axum::routing::get(endless))).await;
-    std::fs::write(&world.kubeconfig, kubeconfig(&json!({ "server": plane.url }), &json!({ "token": "own" }))).unwrap();
+    let endless = || {
+        std::future::ready(Body::from_stream(futures::stream::pending::<std::io::Result<Bytes>>()))
+    };
+    let plane =
+        Backend::serve(Router::new().route("/clusters/a/api", axum::routing::get(endless))).await;
+    std::fs::write(
+        &world.kubeconfig,
+        kubeconfig(&json!({ "server": plane.url }), &json!({ "token": "own" })),
+    )
+    .unwrap();
     let (hub, _) = serve(&mut world, &[]);
     let open = async |query: &str| {
         let mut stream = TcpStream::connect(world.url.replace("http://", "")).await.unwrap();
-        let head = format!("GET /clusters/a/api?{query} HTTP/1.1\r\nHost: hub\r\nAuthorization: Bearer ada\r\n\r\n");
+        let head = format!(
+            "GET /clusters/a/api?{query} HTTP/1.1\r\nHost: hub\r\nAuthorization: Bearer ada\r\n\r\n"
+        );
         stream.write_all(head.as_bytes()).await.unwrap();
         let response = read_until(&mut stream, "\r\n\r\n").await;
         assert!(response.contains("x-accel-buffering: no"), "{response}");
         stream
     };
     let (mut watch, list) = (open("limit=1&watch=true").await, open("watch=false").await);
-    assert!(Command::new("sh").args(["-c", &format!("kill {}", hub.id())]).status().unwrap().success());
+    assert!(
+        Command::new("sh").args(["-c", &format!("kill {}", hub.id())]).status().unwrap().success()
+    );
     assert!(watch.read_u8().await.is_err());
     let log = std::fs::read_to_string(world.folder.path().join("log")).unwrap();
     assert!(!log.contains("shutdown timeout"), "{log}");
@@ -70,7 +91,11 @@ async fn the_problems_of_both_contracts_have_the_base_of_the_operator() {
     let mut world = World::without_hub().await;
     let (_hub, _) = serve(&mut world, &["--problem-type-base", "urn:shop:"]);
     for path in ["/api/providers", "/api/portal/user"] {
-        assert_eq!(world.get(path, None).await.json()["type"], "urn:shop:unauthenticated", "{path}");
+        assert_eq!(
+            world.get(path, None).await.json()["type"],
+            "urn:shop:unauthenticated",
+            "{path}"
+        );
     }
     assert!(!world.get("/openapi.json", None).await.text.contains("errors.example.com"));
 }

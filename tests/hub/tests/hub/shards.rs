@@ -43,11 +43,15 @@ async fn sharded_world() -> (World, Shards, [ProviderAccess; 2]) {
 }
 
 async fn check_ready_without(world: &World, shards: u64) {
-    eventually("the metric counts the shards", async || metric(world, UNREADABLE).await == Some(shards)).await;
+    eventually("the metric counts the shards", async || {
+        metric(world, UNREADABLE).await == Some(shards)
+    })
+    .await;
     world.wait_until_ready().await;
 }
 
-/// Declares a claim on the kind of `two`, and returns the identity hash with which the hub completes it.
+/// Declares a claim on the kind of `two`, and returns the identity hash with which the hub
+/// completes it.
 async fn claim_greetings(one: &ProviderAccess, verb: &str) -> Value {
     let claim = json!({ "group": "two.example.com", "resource": "greetings", "verbs": [verb], "tenantScoped": true });
     let changes = json!({ "spec": { "apiExport": { "permissionClaims": [claim] } } });
@@ -55,7 +59,8 @@ async fn claim_greetings(one: &ProviderAccess, verb: &str) -> Value {
     eventually("the export has the claim", async || {
         let export = one.account.get(&format!("{KCP}/v1alpha2/apiexports/one.example.com")).await?;
         let mut claims = export["spec"]["permissionClaims"].as_array()?.iter();
-        let own = claims.find(|own| own["resource"] == "greetings" && own["verbs"] == claim["verbs"])?;
+        let own =
+            claims.find(|own| own["resource"] == "greetings" && own["verbs"] == claim["verbs"])?;
         Some(own["identityHash"].clone())
     })
     .await
@@ -73,14 +78,21 @@ async fn check_start_after(damage: fn(&Shards)) {
 
     assert_eq!(names(&world).await, ["one"]);
     for (provider, status) in [("one", 200), ("two", 503), ("none", 404)] {
-        assert_eq!(world.get(&format!("/ui/providers/{provider}/icon.svg"), None).await.status, status, "{provider}");
+        assert_eq!(
+            world.get(&format!("/ui/providers/{provider}/icon.svg"), None).await.status,
+            status,
+            "{provider}"
+        );
     }
     assert_eq!(heartbeat(&world, &one, "1").await.status, 200);
     assert_eq!(heartbeat(&world, &two, "1").await.code(), "control_plane_unavailable");
 
     world.enable(SHOP, "one").await;
     let enabled = world.tenant("ada", SHOP, "enabled", None).await.json();
-    assert_eq!(enabled["items"][1]["state"], "enabled", "`two` is not taken for deleted: {enabled}");
+    assert_eq!(
+        enabled["items"][1]["state"], "enabled",
+        "`two` is not taken for deleted: {enabled}"
+    );
     let disabled = world.tenant("ada", SHOP, "one/disable", None).await;
     assert_eq!(disabled.code(), "control_plane_unavailable", "`two` may require it");
     assert_eq!(claim_greetings(&one, "list").await, hash, "the claim outlasts the shard");
@@ -106,7 +118,8 @@ async fn a_watch_that_ends_at_once_is_renewed_after_a_pause() {
     let (world, shards, [_, two]) = sharded_world().await;
     let start = Instant::now();
     shards.fail(1, Some(200));
-    eventually("the watch is renewed", async || shards.failed_requests("catalogentries") >= 6).await;
+    eventually("the watch is renewed", async || shards.failed_requests("catalogentries") >= 6)
+        .await;
     // A slow machine only adds to the pauses.
     assert!(start.elapsed() >= Duration::from_secs(1), "six requests within {:?}", start.elapsed());
     assert_eq!(metric(&world, UNREADABLE).await, Some(0), "the watch goes on without a new list");
@@ -133,9 +146,11 @@ async fn a_user_finds_the_workspaces_that_can_be_read() {
 async fn a_provider_reaches_all_shards_through_the_hub() {
     let (world, shards) = hub_behind_front().await;
     let access = world.provision("quickstart").await;
-    // Without TLS, a provider only sends its token to the host of its kubeconfig, and the shards are at `127.0.0.1`.
+    // Without TLS, a provider only sends its token to the host of its kubeconfig, and the shards
+    // are at `127.0.0.1`.
     let hub = world.url.replace("127.0.0.1", "localhost");
-    let mut file: Value = serde_json::from_str(&std::fs::read_to_string(&access.kubeconfig).unwrap()).unwrap();
+    let mut file: Value =
+        serde_json::from_str(&std::fs::read_to_string(&access.kubeconfig).unwrap()).unwrap();
     file["clusters"][0]["cluster"]["server"] = json!(format!("{hub}/clusters/{}", access.cluster));
     std::fs::write(&access.kubeconfig, file.to_string()).unwrap();
     let provider = init(&access, quickstart::manifest()).await.unwrap();
@@ -146,7 +161,10 @@ async fn a_provider_reaches_all_shards_through_the_hub() {
         shards.place(&cluster, shard);
         world.enable(tenant, "quickstart").await;
         assert_eq!(world.greet(&cluster, GROUP, "Grace").await, "Hello, Grace!");
-        eventually("a backend finds the tenant", async || provider.tenant_workspace(&cluster).await.is_ok()).await;
+        eventually("a backend finds the tenant", async || {
+            provider.tenant_workspace(&cluster).await.is_ok()
+        })
+        .await;
     }
 }
 
@@ -173,10 +191,16 @@ async fn a_shard_that_fails_or_leaves_does_not_affect_the_other() {
     two.account.delete(&format!("{ENTRIES}/two")).await;
     assert_eq!(names(&world).await, ["one", "two"]);
     shards.fail(1, None);
-    eventually("the new list of the shard replaces only its own", async || names(&world).await == ["one"]).await;
+    eventually("the new list of the shard replaces only its own", async || {
+        names(&world).await == ["one"]
+    })
+    .await;
     eventually("no watch is broken", async || metric(&world, broken).await == Some(0)).await;
     assert_eq!(metric(&world, r#"counterpart_hub_provider_ready{provider="two"}"#).await, None);
-    eventually("it is unknown", async || heartbeat(&world, &two, "1").await.code() == "provider_not_found").await;
+    eventually("it is unknown", async || {
+        heartbeat(&world, &two, "1").await.code() == "provider_not_found"
+    })
+    .await;
 
     wait_for_name(&world, "one", "after the silence").await;
     world.wait_until_ready().await;
@@ -189,8 +213,16 @@ async fn a_starting_control_plane_does_not_empty_the_catalogue() {
         shards.fail_front(Some(status));
         wait_for_reason(&world, "the watch for providers is broken").await;
         assert_eq!(names(&world).await, ["one", "two"]);
-        assert_eq!(heartbeat(&world, &one, "1").await.code(), "control_plane_unavailable", "{status}");
-        assert_eq!(world.heartbeat("new", &one.token, "{}").await.code(), "control_plane_unavailable", "{status}");
+        assert_eq!(
+            heartbeat(&world, &one, "1").await.code(),
+            "control_plane_unavailable",
+            "{status}"
+        );
+        assert_eq!(
+            world.heartbeat("new", &one.token, "{}").await.code(),
+            "control_plane_unavailable",
+            "{status}"
+        );
         shards.fail_front(None);
         world.wait_until_ready().await;
     }
@@ -200,12 +232,16 @@ async fn a_starting_control_plane_does_not_empty_the_catalogue() {
     assert_eq!(names(&world).await, ["one", "two"]);
     assert_eq!(heartbeat(&world, &one, "2").await.status, 200);
 
-    // A hub that starts now has no former content, and must not take the empty slice for an empty catalogue.
+    // A hub that starts now has no former content, and must not take the empty slice for an empty
+    // catalogue.
     world.restart().await;
     let endpoints = r#"counterpart_hub_broken_watches{watch="endpoints"}"#;
     eventually("the hub watches the slice", async || metric(&world, endpoints).await).await;
     world.provision("three").await;
-    assert_eq!(world.get("/api/providers", Some(&token("ada"))).await.code(), "control_plane_unavailable");
+    assert_eq!(
+        world.get("/api/providers", Some(&token("ada"))).await.code(),
+        "control_plane_unavailable"
+    );
     assert_eq!(heartbeat(&world, &one, "3").await.code(), "control_plane_unavailable");
     shards.announce(&[0, 1]);
     world.wait_until_ready().await;

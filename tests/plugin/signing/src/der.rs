@@ -30,6 +30,7 @@ fn sizes(element: &[u8]) -> (usize, usize) {
         return (2, first);
     }
     let count = first - 0x80;
-    let length = element[2..2 + count].iter().fold(0, |length, byte| length << 8 | usize::from(*byte));
+    let length =
+        element[2..2 + count].iter().fold(0, |length, byte| length << 8 | usize::from(*byte));
     (2 + count, length)
 }

@@ -1,9 +1,10 @@
 //! Signs files like Cosign, with a certificate authority and logs that exist in memory only.
 //!
-//! A Sigstore bundle proves more than a signature: the signer's certificate was issued by an authority and recorded in a
-//! certificate log, and the signature was recorded in a second log at a time when the certificate was valid.
-//! [`Authority`] creates all of this, and the trust root against which such a bundle is verified.
-//! [`release`] packs signed files, and [`server`] publishes them.
+//! A Sigstore bundle proves more than a signature: the signer's certificate was issued by an
+//! authority and recorded in a certificate log, and the signature was recorded in a second log at a
+//! time when the certificate was valid. [`Authority`] creates all of this, and the trust root
+//! against which such a bundle is verified. [`release`] packs signed files, and [`server`]
+//! publishes them.
 
 #![expect(clippy::missing_panics_doc, reason = "a test fails by a panic")]
 
@@ -18,9 +19,9 @@ use aws_lc_rs::digest::{SHA256, digest};
 use base64::Engine;
 use base64::prelude::BASE64_STANDARD;
 use rcgen::{
-    BasicConstraints, Certificate, CertificateParams, CertifiedIssuer, CustomExtension, DistinguishedName, DnType,
-    ExtendedKeyUsagePurpose, IsCa, KeyPair, KeyUsagePurpose, PKCS_ECDSA_P256_SHA256, PublicKeyData, SanType,
-    SigningKey, date_time_ymd,
+    BasicConstraints, Certificate, CertificateParams, CertifiedIssuer, CustomExtension,
+    DistinguishedName, DnType, ExtendedKeyUsagePurpose, IsCa, KeyPair, KeyUsagePurpose,
+    PKCS_ECDSA_P256_SHA256, PublicKeyData, SanType, SigningKey, date_time_ymd,
 };
 use serde_json::{Value, json};
 
@@ -40,7 +41,8 @@ pub struct Signer<'s> {
     pub issuer: &'s str,
 }
 
-/// A certificate authority with its logs. Each one has new keys, so none accepts the signatures of another.
+/// A certificate authority with its logs. Each one has new keys, so none accepts the signatures of
+/// another.
 #[derive(Debug)]
 pub struct Authority {
     root: CertifiedIssuer<'static, KeyPair>,
@@ -56,7 +58,8 @@ impl Authority {
         parameters.distinguished_name.push(DnType::CommonName, "Authority for tests");
         parameters.is_ca = IsCa::Ca(BasicConstraints::Unconstrained);
         parameters.key_usages = vec![KeyUsagePurpose::KeyCertSign];
-        let root = CertifiedIssuer::self_signed(parameters, new_key()).expect("the parameters are valid");
+        let root =
+            CertifiedIssuer::self_signed(parameters, new_key()).expect("the parameters are valid");
         Self { root, certificates: Log::new(), signatures: Log::new() }
     }
 
@@ -83,7 +86,8 @@ impl Authority {
         self.sign_at(file, signer, SystemTime::now())
     }
 
-    /// Signs a file, and logs the signature with the given time. Certificates are valid from 2020 to 2048.
+    /// Signs a file, and logs the signature with the given time. Certificates are valid from 2020
+    /// to 2048.
     pub fn sign_at(&self, file: &[u8], signer: Signer<'_>, time: SystemTime) -> String {
         let key = new_key();
         let certificate = self.certificate(&key, signer);
@@ -116,12 +120,15 @@ impl Authority {
 
     /// Signs a file, and returns a bundle as Cosign 2 writes it without `--new-bundle-format`.
     pub fn sign_in_old_format(&self, file: &[u8], signer: Signer<'_>) -> String {
-        let bundle: Value = serde_json::from_str(&self.sign(file, signer)).expect("the bundle is JSON");
+        let bundle: Value =
+            serde_json::from_str(&self.sign(file, signer)).expect("the bundle is JSON");
         let entry = &bundle["verificationMaterial"]["tlogEntries"][0];
         let text = |value: &Value| value.as_str().expect("the value is a string").to_owned();
         let number = |name: &str| text(&entry[name]).parse::<u64>().expect("the value is a number");
-        let bytes = |value: &Value| BASE64_STANDARD.decode(text(value)).expect("the value is Base64");
-        let body: Value = serde_json::from_slice(&bytes(&entry["canonicalizedBody"])).expect("the body is JSON");
+        let bytes =
+            |value: &Value| BASE64_STANDARD.decode(text(value)).expect("the value is Base64");
+        let body: Value =
+            serde_json::from_slice(&bytes(&entry["canonicalizedBody"])).expect("the body is JSON");
         let old = json!({
             "base64Signature": bundle["messageSignature"]["signature"],
             "cert": body["spec"]["signature"]["publicKey"]["content"],
@@ -141,19 +148,26 @@ impl Authority {
     fn certificate(&self, key: &KeyPair, signer: Signer<'_>) -> Certificate {
         let identity = signer.identity.try_into().expect("the identity is ASCII");
         let mut parameters = parameters();
-        parameters.subject_alt_names =
-            vec![if signer.identity.contains("://") { SanType::URI(identity) } else { SanType::Rfc822Name(identity) }];
+        parameters.subject_alt_names = vec![if signer.identity.contains("://") {
+            SanType::URI(identity)
+        } else {
+            SanType::Rfc822Name(identity)
+        }];
         parameters.key_usages = vec![KeyUsagePurpose::DigitalSignature];
         parameters.extended_key_usages = vec![ExtendedKeyUsagePurpose::CodeSigning];
         let issuer = der::encode(der::UTF8_STRING, signer.issuer.as_bytes());
-        parameters.custom_extensions = vec![CustomExtension::from_oid_content(ISSUER_EXTENSION, issuer)];
+        parameters.custom_extensions =
+            vec![CustomExtension::from_oid_content(ISSUER_EXTENSION, issuer)];
         // The log signs the certificate as it is without the proof that it was logged.
         let unlogged = parameters.signed_by(key, &self.root).expect("the parameters are valid");
-        let proof = self
-            .certificates
-            .certificate_proof(der::first_element(unlogged.der()), &self.root.key().subject_public_key_info());
+        let proof = self.certificates.certificate_proof(
+            der::first_element(unlogged.der()),
+            &self.root.key().subject_public_key_info(),
+        );
         let proof = der::encode(der::OCTET_STRING, &proof);
-        parameters.custom_extensions.push(CustomExtension::from_oid_content(LOGGED_EXTENSION, proof));
+        parameters
+            .custom_extensions
+            .push(CustomExtension::from_oid_content(LOGGED_EXTENSION, proof));
         parameters.signed_by(key, &self.root).expect("the parameters are valid")
     }
 }

@@ -44,7 +44,8 @@ impl Log {
     /// Proves that a certificate was logged: a list with one signed timestamp.
     pub(crate) fn certificate_proof(&self, certificate: &[u8], issuer_key: &[u8]) -> Vec<u8> {
         let time = (seconds(SystemTime::now()) * 1000).to_be_bytes();
-        let [_, size @ ..] = u32::try_from(certificate.len()).expect("certificates are short").to_be_bytes();
+        let [_, size @ ..] =
+            u32::try_from(certificate.len()).expect("certificates are short").to_be_bytes();
         let signed = [
             // Numbers of the version and of the type of the signature.
             &[0, 0][..],
@@ -69,7 +70,8 @@ impl Log {
         let root = BASE64_STANDARD.encode(sha256(&[&[1][..], &other, &entry].concat()));
         let body = BASE64_STANDARD.encode(body);
         let id = hex(&self.id());
-        let promised = format!(r#"{{"body":"{body}","integratedTime":{time},"logID":"{id}","logIndex":1}}"#);
+        let promised =
+            format!(r#"{{"body":"{body}","integratedTime":{time},"logID":"{id}","logIndex":1}}"#);
         json!({
             "logIndex": "1",
             "logId": { "keyId": BASE64_STANDARD.encode(self.id()) },

@@ -1,7 +1,8 @@
-//! `counterpart-test-sign IDENTITY ISSUER TRUST_ROOT FILE…` signs files for tests and demonstrations.
+//! `counterpart-test-sign IDENTITY ISSUER TRUST_ROOT FILE…` signs files for tests and
+//! demonstrations.
 //!
-//! It writes `FILE.sigstore.json` next to each file, and the trust root to `TRUST_ROOT`. Each run has a new authority:
-//! files that share a trust root have to be signed together.
+//! It writes `FILE.sigstore.json` next to each file, and the trust root to `TRUST_ROOT`. Each run
+//! has a new authority: files that share a trust root have to be signed together.
 
 use std::error::Error;
 use std::fs;

@@ -36,7 +36,11 @@ pub fn digest(content: &[u8]) -> String {
 
 /// What `sha256sum` prints.
 pub fn checksums(files: &[File<'_>]) -> String {
-    files.iter().map(|(name, content)| format!("{}  {name}\n", digest(content))).collect::<Vec<_>>().concat()
+    files
+        .iter()
+        .map(|(name, content)| format!("{}  {name}\n", digest(content)))
+        .collect::<Vec<_>>()
+        .concat()
 }
 
 /// A `.tar.gz` archive. A name such as `link -> target` adds a symbolic link.

@@ -1,7 +1,8 @@
 //! `counterpart-bench-plugin PROVIDER CALLS EVENTS` measures a provider over mutual TLS.
 //!
-//! It prints two numbers in seconds: the median of `CALLS` calls of `Status`, and the time for `EVENTS` entries of `Logs`.
-//! `tests/plugin/go/host` does the same in Go, and `cargo xtask bench --part plugin` compares them.
+//! It prints two numbers in seconds: the median of `CALLS` calls of `Status`, and the time for
+//! `EVENTS` entries of `Logs`. `tests/plugin/go/host` does the same in Go, and
+//! `cargo xtask bench --part plugin` compares them.
 
 use std::fs;
 use std::path::Path;
@@ -16,11 +17,17 @@ type Result<T> = std::result::Result<T, Box<dyn std::error::Error>>;
 #[tokio::main(flavor = "current_thread")]
 async fn main() -> Result<()> {
     let arguments: Vec<String> = std::env::args().skip(1).collect();
-    let [program, calls, events] = &*arguments else { return Err("expected PROVIDER CALLS EVENTS".into()) };
+    let [program, calls, events] = &*arguments else {
+        return Err("expected PROVIDER CALLS EVENTS".into());
+    };
     let folder = tempfile::tempdir()?;
     let provider = install_and_start(&fs::read(program)?, folder.path()).await?;
     let envelope = Some(Envelope { stack: "shop.staging".to_owned(), ..Envelope::default() });
-    let request = PlanRequest { envelope: envelope.clone(), runtime: "container".to_owned(), ..PlanRequest::default() };
+    let request = PlanRequest {
+        envelope: envelope.clone(),
+        runtime: "container".to_owned(),
+        ..PlanRequest::default()
+    };
     let plan = provider.plan(request).await?.plan;
 
     let mut latencies = Vec::new();
@@ -33,7 +40,11 @@ async fn main() -> Result<()> {
     let median = latencies.get(latencies.len() / 2).ok_or("expected at least one call")?;
 
     let (limit, begun) = (events.parse()?, Instant::now());
-    let done = provider.logs(LogsRequest { envelope, plan, limit, ..LogsRequest::default() }).await?.done().await?;
+    let done = provider
+        .logs(LogsRequest { envelope, plan, limit, ..LogsRequest::default() })
+        .await?
+        .done()
+        .await?;
     assert_eq!(done.returned, limit);
     println!("{} {}", median.as_secs_f64(), begun.elapsed().as_secs_f64());
     provider.stop().await;
@@ -42,12 +53,15 @@ async fn main() -> Result<()> {
 
 async fn install_and_start(program: &[u8], folder: &Path) -> Result<Connection> {
     let (identity, issuer) = ("release@example.com", "https://accounts.example.com");
-    let (authority, path, trust_root) = (Authority::new(), folder.join("provider"), folder.join("trust-root.json"));
+    let (authority, path, trust_root) =
+        (Authority::new(), folder.join("provider"), folder.join("trust-root.json"));
     let bundle = authority.sign(program, counterpart_test_signing::Signer { identity, issuer });
     fs::write(&path, program)?;
     fs::write(path.with_extension("sigstore.json"), bundle)?;
     fs::write(&trust_root, authority.trust_root())?;
     let launcher = Launcher::new(folder.join("lock.json"), TrustRoot::read(&trust_root)?);
-    let (id, _) = launcher.install(&path, Signer { identity: identity.into(), issuer: issuer.into() }).await?;
+    let (id, _) = launcher
+        .install(&path, Signer { identity: identity.into(), issuer: issuer.into() })
+        .await?;
     Ok(launcher.start(id.as_str(), &[]).await?)
 }

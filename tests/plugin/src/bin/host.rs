@@ -1,4 +1,5 @@
-//! `counterpart-test-host LOCK_FILE TRUST_ROOT` starts the provider `faulty` and calls `Status`, until its input ends.
+//! `counterpart-test-host LOCK_FILE TRUST_ROOT` starts the provider `faulty` and calls `Status`,
+//! until its input ends.
 
 use std::error::Error;
 use std::path::Path;

@@ -105,13 +105,18 @@ async fn start(variables: &[(&str, &str)]) -> (TestPlugin, StackRequest) {
 }
 
 fn revisions(states: &[ProviderState]) -> Vec<Value> {
-    states.iter().map(|state| serde_json::from_slice::<Value>(&state.content).unwrap()["revision"].take()).collect()
+    states
+        .iter()
+        .map(|state| serde_json::from_slice::<Value>(&state.content).unwrap()["revision"].take())
+        .collect()
 }
 
 #[tokio::test]
 async fn a_provider_runs_under_a_host_without_checkpoints_and_fails_if_one_is_refused() {
     let (plugin, request) = start(&[("EXAMPLE_CHECKPOINT", "apply")]).await;
-    let apply = async || plugin.apply(request.clone()).await.unwrap().done().await.map_err(|error| error.to_string());
+    let apply = async || {
+        plugin.apply(request.clone()).await.unwrap().done().await.map_err(|error| error.to_string())
+    };
     apply().await.unwrap();
     let checkpoints = plugin.record_checkpoints().await;
     apply().await.unwrap();
@@ -124,7 +129,8 @@ async fn a_provider_runs_under_a_host_without_checkpoints_and_fails_if_one_is_re
 
 #[tokio::test]
 async fn a_test_sees_the_checkpoints_of_a_cancelled_change() {
-    let (plugin, request) = start(&[("EXAMPLE_CHECKPOINT", "apply"), ("EXAMPLE_WAIT", "apply")]).await;
+    let (plugin, request) =
+        start(&[("EXAMPLE_CHECKPOINT", "apply"), ("EXAMPLE_WAIT", "apply")]).await;
     let checkpoints = plugin.record_checkpoints().await;
     let events = plugin.apply(request).await.unwrap();
     eventually("the first checkpoint", async || !checkpoints.states().is_empty()).await;

@@ -20,7 +20,10 @@ pub(crate) const STATUS: &[&str] = &["status", "staging"];
 impl World {
     /// The environment `staging` has the volume `db.ssd` in the region `eu`.
     pub(crate) fn cloud() -> Self {
-        let mut world = Self::with_provider(Path::new(env!("CARGO_BIN_EXE_counterpart-test-cloud")), "cloud: {}");
+        let mut world = Self::with_provider(
+            Path::new(env!("CARGO_BIN_EXE_counterpart-test-cloud")),
+            "cloud: {}",
+        );
         world.set("CLOUD_ROOT", world.path("cloud").to_str().unwrap());
         world.declare("region: eu", "db: ssd");
         world
@@ -36,7 +39,9 @@ impl World {
 
     pub(crate) fn declare(&self, environment: &str, volumes: &str) {
         let target = format!("target: {{cloud: {{volumes: {{{volumes}}}}}}}");
-        self.configure(&format!("project: shop\nenvironments: {{staging: {{{environment}}}}}\n{target}\n"));
+        self.configure(&format!(
+            "project: shop\nenvironments: {{staging: {{{environment}}}}}\n{target}\n"
+        ));
     }
 
     /// The content of all volumes and backups, by paths such as `eu/shop.staging/volumes/db.ssd`.
@@ -44,7 +49,9 @@ impl World {
         let (root, mut data) = (self.path("cloud"), BTreeMap::new());
         let mut folders = vec![root.clone()];
         while let Some(folder) = folders.pop() {
-            for path in fs::read_dir(&folder).into_iter().flatten().map(|entry| entry.unwrap().path()) {
+            for path in
+                fs::read_dir(&folder).into_iter().flatten().map(|entry| entry.unwrap().path())
+            {
                 if path.is_dir() {
                     folders.push(path);
                 } else if folder != root {
@@ -62,7 +69,10 @@ impl World {
         let (before, finished) = (self.data(), self.run(command));
         let text = finished.text();
         assert_eq!(finished.code, Some(code), "{command:?}: {text}");
-        assert!(texts.iter().all(|expected| text.contains(expected)), "{command:?}: no {texts:?} in: {text}");
+        assert!(
+            texts.iter().all(|expected| text.contains(expected)),
+            "{command:?}: no {texts:?} in: {text}"
+        );
         assert_eq!(self.data(), before, "{command:?}");
     }
 
@@ -72,7 +82,11 @@ impl World {
 
     /// Starts a command, and waits until its provider has done half of the work.
     pub(crate) fn pause(&self, command: &[&str]) -> Child {
-        let host = self.command(command).env("CLOUD_FAULT", format!("{}:pause", command[0])).spawn().unwrap();
+        let host = self
+            .command(command)
+            .env("CLOUD_FAULT", format!("{}:pause", command[0]))
+            .spawn()
+            .unwrap();
         self.wait_for_pause();
         host
     }
@@ -109,13 +123,16 @@ impl World {
 pub(crate) struct Terminal(File);
 
 impl Terminal {
-    /// Starts a command whose standard input and standard error are a terminal of 80 by 24 characters.
+    /// Starts a command whose standard input and standard error are a terminal of 80 by 24
+    /// characters.
     pub(crate) fn start(world: &World, command: &[&str]) -> (Self, Child) {
-        let pair = openpty(&Winsize { ws_row: 24, ws_col: 80, ws_xpixel: 0, ws_ypixel: 0 }, None).unwrap();
+        let pair =
+            openpty(&Winsize { ws_row: 24, ws_col: 80, ws_xpixel: 0, ws_ypixel: 0 }, None).unwrap();
         // Unlike the originals, the copies are not inherited by the programs of other tests.
         let (screen, line) = (pair.master.try_clone().unwrap(), pair.slave.try_clone().unwrap());
         drop(pair);
-        let host = world.command(command).stdin(line.try_clone().unwrap()).stderr(line).spawn().unwrap();
+        let host =
+            world.command(command).stdin(line.try_clone().unwrap()).stderr(line).spawn().unwrap();
         (Self(screen.into()), host)
     }
 
@@ -123,7 +140,11 @@ impl Terminal {
     pub(crate) fn read_until(&mut self, text: &str) -> String {
         let (mut seen, mut byte) = (Vec::new(), [0]);
         while !seen.ends_with(text.as_bytes()) {
-            assert!(self.0.read_exact(&mut byte).is_ok(), "no `{text}` in: {}", String::from_utf8_lossy(&seen));
+            assert!(
+                self.0.read_exact(&mut byte).is_ok(),
+                "no `{text}` in: {}",
+                String::from_utf8_lossy(&seen)
+            );
             seen.push(byte[0]);
         }
         String::from_utf8(seen).unwrap()

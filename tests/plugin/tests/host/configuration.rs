@@ -1,4 +1,5 @@
-//! Problems in the configuration, found by the host, by the schema of a provider, and by the provider.
+//! Problems in the configuration, found by the host, by the schema of a provider, and by the
+//! provider.
 
 use std::fs;
 
@@ -25,7 +26,9 @@ fn warnings_do_not_prevent_anything() {
     let finished = world.run(&["apply", "staging"]);
     assert_eq!(finished.code, Some(0), "{}", finished.text());
     assert!(
-        finished.stderr.contains("counterpart.yaml:3:26: warning: [redacted] protects a small site"),
+        finished
+            .stderr
+            .contains("counterpart.yaml:3:26: warning: [redacted] protects a small site"),
         "{}",
         finished.stderr
     );
@@ -34,10 +37,16 @@ fn warnings_do_not_prevent_anything() {
 #[test]
 fn an_unknown_provider_is_reported_when_it_is_needed() {
     let world = World::new();
-    world.configure("project: shop\nenvironments: {staging: {target: other-cloud}}\ntarget: {other-cloud: {a: 1}}\n");
+    world.configure(
+        "project: shop\nenvironments: {staging: {target: other-cloud}}\ntarget: {other-cloud: {a: 1}}\n",
+    );
     let finished = world.run(&["apply", "staging"]);
     assert_eq!(finished.code, Some(1));
-    assert!(finished.stderr.contains("provider `other-cloud`: it is not installed"), "{}", finished.stderr);
+    assert!(
+        finished.stderr.contains("provider `other-cloud`: it is not installed"),
+        "{}",
+        finished.stderr
+    );
     assert!(finished.stderr.contains("`counterpart-plugins install PATH`"), "{}", finished.stderr);
 }
 
@@ -45,9 +54,18 @@ fn an_unknown_provider_is_reported_when_it_is_needed() {
 fn wrong_commands_explain_themselves() {
     let world = World::new();
     for (arguments, expected) in [
-        (&["status", "staging"][..], "error: the stack `shop.staging` does not exist yet; `apply` creates it\n"),
-        (&["apply", "stagin"], "error: unknown environment `stagin`; the configuration has `staging`\n"),
-        (&["--file", "none.yaml", "validate"], "error: the configuration `none.yaml` cannot be read: "),
+        (
+            &["status", "staging"][..],
+            "error: the stack `shop.staging` does not exist yet; `apply` creates it\n",
+        ),
+        (
+            &["apply", "stagin"],
+            "error: unknown environment `stagin`; the configuration has `staging`\n",
+        ),
+        (
+            &["--file", "none.yaml", "validate"],
+            "error: the configuration `none.yaml` cannot be read: ",
+        ),
     ] {
         let finished = world.run(arguments);
         assert!(finished.stderr.contains(expected), "{}", finished.stderr);
@@ -79,7 +97,10 @@ fn secrets_come_from_variables_and_files_of_the_environment_in_use() {
     assert!(world.succeed(&["status", "staging"]).contains("revision 1 with [redacted]"));
     world.set("SHOP_PASSWORD", "");
     let finished = world.run(&["apply", "staging"]);
-    assert!(finished.stderr.contains("4:31: error: the variable `SHOP_PASSWORD` is empty"), "{finished:?}");
+    assert!(
+        finished.stderr.contains("4:31: error: the variable `SHOP_PASSWORD` is empty"),
+        "{finished:?}"
+    );
 
     // Relative to the configuration, wherever the program is started.
     fs::create_dir(world.path("secrets")).unwrap();
@@ -97,11 +118,15 @@ fn secrets_come_from_variables_and_files_of_the_environment_in_use() {
 #[test]
 fn text_that_looks_like_a_reference_is_used_as_it_is_with_a_warning() {
     let world = World::new();
-    world
-        .configure("project: shop\nenvironments: {staging: {}}\ntarget:\n  example:\n    password: ${SHOP_PASSWORD}\n");
+    world.configure(
+        "project: shop\nenvironments: {staging: {}}\ntarget:\n  example:\n    password: ${SHOP_PASSWORD}\n",
+    );
     let finished = world.run(&["apply", "staging"]);
     assert_eq!(finished.code, Some(0), "{finished:?}");
-    assert!(finished.stderr.contains("counterpart.yaml:5:15: warning: this looks like a reference"), "{finished:?}");
+    assert!(
+        finished.stderr.contains("counterpart.yaml:5:15: warning: this looks like a reference"),
+        "{finished:?}"
+    );
 }
 
 #[test]
@@ -110,8 +135,13 @@ fn the_host_refuses_an_uncertified_runtime() {
     world.set("EXAMPLE_TIER", "experimental");
     let finished = world.run(&["apply", "staging"]);
     assert_eq!(finished.code, Some(2), "{finished:?}");
-    assert!(finished.stderr.contains("3:3: error: the provider `example` does not certify"), "{finished:?}");
-    world.configure("project: shop\nenvironments: {staging: {allow_uncertified_runtime: true}}\ntarget: {example: }");
+    assert!(
+        finished.stderr.contains("3:3: error: the provider `example` does not certify"),
+        "{finished:?}"
+    );
+    world.configure(
+        "project: shop\nenvironments: {staging: {allow_uncertified_runtime: true}}\ntarget: {example: }",
+    );
     world.succeed(&["apply", "staging"]);
 }
 
@@ -121,12 +151,18 @@ fn a_state_is_not_passed_to_a_release_that_cannot_read_its_format() {
     world.succeed(&["apply", "staging"]);
     world.record();
     world.set("EXAMPLE_FORMAT", "2");
-    for command in
-        [&["apply", "staging"][..], &["refresh", "staging"], &["status", "staging"], &["destroy", "staging", "--yes"]]
-    {
+    for command in [
+        &["apply", "staging"][..],
+        &["refresh", "staging"],
+        &["status", "staging"],
+        &["destroy", "staging", "--yes"],
+    ] {
         let finished = world.run(command);
         assert_eq!(finished.code, Some(1), "{finished:?}");
-        assert!(finished.stderr.contains("the state of `shop.staging` has the format 1, but"), "{finished:?}");
+        assert!(
+            finished.stderr.contains("the state of `shop.staging` has the format 1, but"),
+            "{finished:?}"
+        );
     }
     let calls = world.record();
     assert!(calls.iter().all(|call| call.starts_with("validate-config")), "{calls:?}");

@@ -6,8 +6,11 @@ use crate::world::World;
 const RENEWED: &str = "using the present values of `!env` and `!file`";
 
 fn declare(world: &World, region: &str, volumes: &str) {
-    let target = format!("target:\n  cloud:\n    volumes: {{{volumes}}}\n    token: !env SHOP_TOKEN\n");
-    world.configure(&format!("project: shop\nenvironments: {{staging: {{region: {region}}}}}\n{target}"));
+    let target =
+        format!("target:\n  cloud:\n    volumes: {{{volumes}}}\n    token: !env SHOP_TOKEN\n");
+    world.configure(&format!(
+        "project: shop\nenvironments: {{staging: {{region: {region}}}}}\n{target}"
+    ));
 }
 
 /// The cloud accepts only the new token from now on.
@@ -36,7 +39,9 @@ fn commands_use_a_renewed_token_but_no_other_new_setting() {
     world.succeed(STATUS);
 
     let teardown = &["teardown", "staging", "--delete-backups", "--yes"][..];
-    for (token, command) in [("token-3", &["backup", "staging"][..]), ("token-4", DESTROY), ("token-5", teardown)] {
+    for (token, command) in
+        [("token-3", &["backup", "staging"][..]), ("token-4", DESTROY), ("token-5", teardown)]
+    {
         renew(&mut world, token);
         world.succeed(command);
     }

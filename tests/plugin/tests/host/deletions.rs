@@ -8,7 +8,8 @@ use crate::cloud::{APPLY, DESTROY, Terminal};
 use crate::world::{LOCAL, World, signal};
 
 const APPLY_YES: &[&str] = &["apply", "staging", "--yes"];
-const TEARDOWN: &[&str] = &["teardown", "staging", "--without-destroy", "--delete-backups", "--yes"];
+const TEARDOWN: &[&str] =
+    &["teardown", "staging", "--without-destroy", "--delete-backups", "--yes"];
 const RESTORE: &[&str] = &["restore", "staging", "copy-1", "--yes"];
 
 /// The same command without its last argument, `--yes`.
@@ -55,16 +56,19 @@ fn a_broken_configuration_or_a_failed_check_deletes_nothing() {
     world.refuse(RESTORE, 1, &["there is no such backup"]);
     world.succeed(&["backup", "staging"]);
     world.declare("region: eu", "");
-    for (fault, commands) in [("preview", &[APPLY_YES, DESTROY][..]), ("check", &[DESTROY, TEARDOWN, RESTORE])] {
+    for (fault, commands) in
+        [("preview", &[APPLY_YES, DESTROY][..]), ("check", &[DESTROY, TEARDOWN, RESTORE])]
+    {
         world.set("CLOUD_FAULT", &format!("{fault}:refuse"));
-        commands
-            .iter()
-            .for_each(|command| world.refuse(command, 1, &["the change was not begun", "the cloud is busy"]));
+        commands.iter().for_each(|command| {
+            world.refuse(command, 1, &["the change was not begun", "the cloud is busy"])
+        });
     }
     world.set("CLOUD_FAULT", "");
-    for rest in
-        ["{staging: {protectd: true}}\ntarget: {cloud: {}}", "{staging: {}}\ntarget: {cloud: {protected: true}}"]
-    {
+    for rest in [
+        "{staging: {protectd: true}}\ntarget: {cloud: {}}",
+        "{staging: {}}\ntarget: {cloud: {protected: true}}",
+    ] {
         world.configure(&format!("project: shop\nenvironments: {rest}\n"));
         for command in [APPLY_YES, DESTROY, TEARDOWN, RESTORE] {
             world.refuse(command, 2, &["must be corrected first"]);
@@ -86,7 +90,8 @@ fn a_protected_stack_can_only_grow() {
     world.declare("region: eu", "db: ssd, media: disk");
     assert_eq!(world.run_with_fault(APPLY, "apply:partly").code, Some(1));
     world.declare("region: eu", "db: ssd");
-    for command in [APPLY_YES, DESTROY, TEARDOWN, RESTORE, &["state", "forget", "staging", "--yes"]] {
+    for command in [APPLY_YES, DESTROY, TEARDOWN, RESTORE, &["state", "forget", "staging", "--yes"]]
+    {
         world.refuse(command, 1, &["is protected"]);
     }
     world.succeed(&["restore", "staging", "copy-1", "--despite-protection", "--yes"]);
@@ -124,7 +129,10 @@ fn without_a_preview_the_effect_is_unknown() {
     world.set("CLOUD_NO_PREVIEW", "1");
     world.succeed(APPLY);
     let again = world.run(APPLY);
-    assert!(again.code == Some(0) && again.stderr.contains("it is unknown whether `apply` deletes"), "{again:?}");
+    assert!(
+        again.code == Some(0) && again.stderr.contains("it is unknown whether `apply` deletes"),
+        "{again:?}"
+    );
     world.declare("region: us", "db: ssd");
     world.refuse(APPLY, 2, &["moves from region `eu`", "will be lost"]);
     world.declare("region: us, protected: true", "db: ssd");
@@ -163,7 +171,11 @@ fn a_rename_does_not_silently_orphan_a_stack() {
     assert!(world.run(&["plan", "test"]).stderr.contains(warning));
     world.refuse(&["apply", "test"], 2, &[warning, "would take the domain `shop.example`"]);
 
-    world.configure(&original.replace("project: shop", "project: store").replace("shop.example", "store.example"));
+    world.configure(
+        &original
+            .replace("project: shop", "project: store")
+            .replace("shop.example", "store.example"),
+    );
     let applied = world.run(APPLY);
     assert!(applied.code == Some(0) && applied.stderr.contains(warning), "{applied:?}");
     assert_eq!(world.column(&["stacks"], "configured"), [false, true]);
@@ -182,7 +194,11 @@ fn a_stack_of_another_state_is_neither_taken_over_nor_torn_down() {
     fs::remove_file(world.path(".counterpart/stacks.db")).unwrap();
     world.refuse(APPLY_YES, 1, &["the provider finds resources of it", "`--take-over`"]);
     world.refuse(&["teardown", "staging", "--yes"], 1, &["`db.ssd`", "`--without-destroy`"]);
-    world.refuse(&["status", "staging"], 1, &["the state is `other.db`", "if the stack was applied elsewhere"]);
+    world.refuse(
+        &["status", "staging"],
+        1,
+        &["the state is `other.db`", "if the stack was applied elsewhere"],
+    );
     world.succeed(&["apply", "staging", "--take-over"]);
 
     let before = world.data();

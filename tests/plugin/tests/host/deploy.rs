@@ -3,7 +3,9 @@
 use std::fs::{self, File};
 use std::sync::Arc;
 
-use counterpart_plugin_sdk::deploy::{Deploy, DeployAppPhaseError, Phase, PhaseError, PhaseEventSender};
+use counterpart_plugin_sdk::deploy::{
+    Deploy, DeployAppPhaseError, Phase, PhaseError, PhaseEventSender,
+};
 use counterpart_plugin_sdk::problem::{Credential, Internal};
 use counterpart_plugin_sdk::testing::TestPlugin;
 use counterpart_plugin_sdk::{Call, CallError, Outcome, Secret};
@@ -32,7 +34,10 @@ fn applied() -> World {
 #[track_caller]
 fn assert_fails(world: &World, arguments: &[&str], expected: &str) {
     let failed = world.run(&[&["deploy", "staging"], arguments].concat());
-    assert!(failed.code.is_some_and(|code| code != 0) && failed.stderr.contains(expected), "{failed:?}");
+    assert!(
+        failed.code.is_some_and(|code| code != 0) && failed.stderr.contains(expected),
+        "{failed:?}"
+    );
 }
 
 #[test]
@@ -47,7 +52,8 @@ fn a_phase_gets_its_inputs_unchanged_and_is_recorded() {
     assert!(history.contains("deploy-app-phase") && history.contains("migrate"), "{history}");
     assert_fails(&world, &["migrate", "--inputs", "absent"], "`absent` cannot be read");
     File::create(world.path("inputs")).unwrap().set_len((16 << 20) + 1).unwrap();
-    let oversized = world.command(&["deploy", "staging", "migrate", "--inputs", "inputs"]).output().unwrap();
+    let oversized =
+        world.command(&["deploy", "staging", "migrate", "--inputs", "inputs"]).output().unwrap();
     assert!(String::from_utf8_lossy(&oversized.stderr).contains("exceed 16 MiB"), "{oversized:?}");
     fs::remove_file(world.path("inputs")).unwrap();
 
@@ -70,7 +76,10 @@ fn a_failed_phase_has_its_code_and_leaves_the_stack_as_it_is() {
     let mut host = world.command(&["deploy", "staging", "hang"]).spawn().unwrap();
     read_until(&mut host, "hang: waiting");
     let second = world.run(&["deploy", "staging", "migrate"]);
-    assert!(second.code != Some(0) && !second.stderr.contains("CONFLICT"), "the host has a lock too: {second:?}");
+    assert!(
+        second.code != Some(0) && !second.stderr.contains("CONFLICT"),
+        "the host has a lock too: {second:?}"
+    );
     signal(&host.id().to_string(), Signal::SIGINT);
     let cancelled = world.finish(host);
     assert!(cancelled.stderr.contains("(CANCELLED)"), "{cancelled:?}");
@@ -80,7 +89,8 @@ fn a_failed_phase_has_its_code_and_leaves_the_stack_as_it_is() {
     assert_fails(&world, &["migrate"], "(CONFLICT)");
     lock.unlock().unwrap();
 
-    let [root, other] = ["sites", "other"].map(|name| world.path(name).to_str().unwrap().to_owned());
+    let [root, other] =
+        ["sites", "other"].map(|name| world.path(name).to_str().unwrap().to_owned());
     world.set("COUNTERPART_LOCAL_ROOT", &other);
     assert_fails(&world, &["migrate"], "(INTEGRITY)");
     world.set("COUNTERPART_LOCAL_ROOT", &root);
@@ -99,10 +109,18 @@ fn a_provider_without_phases_is_refused() {
 struct Failing;
 
 impl Deploy for Failing {
-    async fn deploy_app_phase(&self, _: Call, phase: Phase, _: PhaseEventSender) -> Result<(), PhaseError> {
+    async fn deploy_app_phase(
+        &self,
+        _: Call,
+        phase: Phase,
+        _: PhaseEventSender,
+    ) -> Result<(), PhaseError> {
         let token = Secret::new("an-expired-token".to_owned());
         Err(match phase.name.as_str() {
-            "sign-in" => Credential::new(Outcome::NothingChanged, format!("refused {}", token.reveal())).into(),
+            "sign-in" => {
+                Credential::new(Outcome::NothingChanged, format!("refused {}", token.reveal()))
+                    .into()
+            }
             _ => Internal::new(Outcome::Unknown, "a bug").into(),
         })
     }
@@ -110,7 +128,8 @@ impl Deploy for Failing {
 
 #[tokio::test]
 async fn errors_of_a_handler_arrive_without_secrets() {
-    let plugin = TestPlugin::in_process_with_deploy(Scripted { script: Arc::default() }, Failing).await;
+    let plugin =
+        TestPlugin::in_process_with_deploy(Scripted { script: Arc::default() }, Failing).await;
     let refused = plugin.deploy_app_phase(None, "sign-in", b"").await;
     assert!(
         matches!(&refused, Err(CallError::Problem(DeployAppPhaseError::Credential(problem)))
@@ -118,6 +137,9 @@ async fn errors_of_a_handler_arrive_without_secrets() {
         "{refused:?}"
     );
     let failed = plugin.deploy_app_phase(None, "other", b"").await;
-    assert!(matches!(failed, Err(CallError::Problem(DeployAppPhaseError::Internal(_)))), "{failed:?}");
+    assert!(
+        matches!(failed, Err(CallError::Problem(DeployAppPhaseError::Internal(_)))),
+        "{failed:?}"
+    );
     plugin.stop().await;
 }

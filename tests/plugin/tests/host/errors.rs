@@ -42,7 +42,10 @@ fn a_failed_call_is_an_event() {
     let lines = world.json(&["apply", "staging"]);
     let failed = lines.last().unwrap();
     assert_eq!(failed["event"], "failed");
-    assert_eq!((&failed["code"], &failed["outcome"]), (&Value::from("UPSTREAM"), &Value::from("PARTLY_CHANGED")));
+    assert_eq!(
+        (&failed["code"], &failed["outcome"]),
+        (&Value::from("UPSTREAM"), &Value::from("PARTLY_CHANGED"))
+    );
     assert_eq!(failed["message"], "the cloud rejected [redacted]");
 }
 
@@ -64,12 +67,19 @@ fn no_command_runs_a_provider_whose_bundle_is_missing() {
     let world = World::new();
     world.succeed(&["apply", "staging"]);
     world.record();
-    let release = fs::read_dir(world.path(".counterpart/providers/example")).unwrap().next().unwrap().unwrap();
+    let release = fs::read_dir(world.path(".counterpart/providers/example"))
+        .unwrap()
+        .next()
+        .unwrap()
+        .unwrap();
     fs::remove_file(release.path().join("provider.sigstore.json")).unwrap();
     for command in [&["verify"][..], &["apply", "staging"], &["status", "staging"]] {
         let last = world.json(command).pop().unwrap();
         assert_eq!(last["event"], "failed");
-        assert!(last["message"].as_str().unwrap().contains("`counterpart-plugins install`"), "{last}");
+        assert!(
+            last["message"].as_str().unwrap().contains("`counterpart-plugins install`"),
+            "{last}"
+        );
     }
     assert_eq!(world.record(), Vec::<String>::new());
 }

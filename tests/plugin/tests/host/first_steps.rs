@@ -11,19 +11,29 @@ use counterpart_test_support::root;
 
 #[test]
 fn the_first_steps_work_as_written() {
-    let (Some(cosign), Some(python)) = (component("COUNTERPART_COSIGN"), component("COUNTERPART_PYTHON")) else {
+    let (Some(cosign), Some(python)) =
+        (component("COUNTERPART_COSIGN"), component("COUNTERPART_PYTHON"))
+    else {
         return;
     };
-    let page = fs::read_to_string(root().join("docs/plugin/using-plugins.md")).unwrap().replace("\n   ", "\n");
+    let page = fs::read_to_string(root().join("docs/plugin/using-plugins.md"))
+        .unwrap()
+        .replace("\n   ", "\n");
     let section = page.split("\n## ").find(|section| section.starts_with("First steps")).unwrap();
-    let blocks: Vec<&str> =
-        section.split("```").skip(1).step_by(2).map(|block| block.split_once('\n').unwrap().1).collect();
-    let [_cargo_install, configuration, install, create, remove] = <[&str; 5]>::try_from(blocks).unwrap();
+    let blocks: Vec<&str> = section
+        .split("```")
+        .skip(1)
+        .step_by(2)
+        .map(|block| block.split_once('\n').unwrap().1)
+        .collect();
+    let [_cargo_install, configuration, install, create, remove] =
+        <[&str; 5]>::try_from(blocks).unwrap();
 
     let folder = tempfile::tempdir().unwrap();
     let (programs, project) = (folder.path().join("bin"), folder.path().join("project"));
     [&programs, &project].iter().for_each(|folder| fs::create_dir(folder).unwrap());
-    let built = ["counterpart-plugins", "counterpart-plugin-local"].map(|name| (name, program(name)));
+    let built =
+        ["counterpart-plugins", "counterpart-plugin-local"].map(|name| (name, program(name)));
     for (name, path) in built.into_iter().chain([("cosign", cosign), ("python3", python)]) {
         symlink(path, programs.join(name)).unwrap();
     }
@@ -33,7 +43,11 @@ fn the_first_steps_work_as_written() {
     let proxy = Server::start();
     let run = |script: &str| {
         let mut shell = Command::new("bash");
-        shell.args(["-e", "-c", script]).current_dir(&project).env_clear().env("HOME", folder.path());
+        shell
+            .args(["-e", "-c", script])
+            .current_dir(&project)
+            .env_clear()
+            .env("HOME", folder.path());
         shell.env("PATH", format!("{}:{}", programs.display(), std::env::var("PATH").unwrap()));
         shell.env("HTTPS_PROXY", proxy.url("")).env("COSIGN_PASSWORD", "").output().unwrap()
     };

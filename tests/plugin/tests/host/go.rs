@@ -18,7 +18,10 @@ fn programs() -> Option<&'static PathBuf> {
     Some(FOLDER.get_or_init(|| {
         let folder = Path::new(env!("CARGO_TARGET_TMPDIR")).join("go-plugin/");
         let mut build = Command::new(go);
-        build.current_dir(root().join("tests/plugin/go")).args(["build", "-buildvcs=false", "-o"]).arg(&folder);
+        build
+            .current_dir(root().join("tests/plugin/go"))
+            .args(["build", "-buildvcs=false", "-o"])
+            .arg(&folder);
         assert!(build.args(["./host", "./provider"]).status().unwrap().success());
         folder
     }))
@@ -39,12 +42,13 @@ fn run_go_host(flags: &[&str], folder: &Path) -> Option<Output> {
 fn a_go_host_calls_every_operation_with_and_without_tls() {
     let folder = tempfile::tempdir().unwrap();
     let Some(encrypted) = run_go_host(&[], folder.path()) else { return };
-    let [encrypted, plain] = [encrypted, run_go_host(&["-plain"], folder.path()).unwrap()].map(|output| {
-        let log = String::from_utf8_lossy(&output.stderr);
-        assert!(output.status.success(), "{log}");
-        check_no_secret(&log);
-        String::from_utf8(output.stdout).unwrap()
-    });
+    let [encrypted, plain] =
+        [encrypted, run_go_host(&["-plain"], folder.path()).unwrap()].map(|output| {
+            let log = String::from_utf8_lossy(&output.stderr);
+            assert!(output.status.success(), "{log}");
+            check_no_secret(&log);
+            String::from_utf8(output.stdout).unwrap()
+        });
     assert_eq!(encrypted, plain);
     assert_eq!(std::fs::read_dir(&folder).unwrap().count(), 0, "a socket or a stack is left");
     insta::assert_snapshot!(plain);
@@ -70,23 +74,31 @@ fn every_command_works_with_a_go_provider() {
 async fn every_operation_works_with_a_go_provider_without_tls() {
     let Some(programs) = programs() else { return };
     let plugin = TestPlugin::start(programs.join("provider")).await;
-    plugin.check_life_cycle(Sample { settings: "{}", command: &["true"], audience: "registry" }).await;
+    plugin
+        .check_life_cycle(Sample { settings: "{}", command: &["true"], audience: "registry" })
+        .await;
     plugin.stop().await;
 }
 
 #[test]
 fn each_fault_of_a_go_provider_is_one_error() {
     let Some(mut world) = world() else { return };
-    let faults = "exit banner long-line old-interface no-health other-id other-version other-major few-operations \
-                  crash:apply error:apply no-details:apply unknown-code:apply gap:apply no-done:apply \
-                  two-dones:apply";
+    let faults = "exit banner long-line old-interface no-health other-id other-version \
+                  other-major few-operations crash:apply error:apply no-details:apply \
+                  unknown-code:apply gap:apply no-done:apply two-dones:apply";
     let mut errors = String::new();
     for fault in faults.split_whitespace() {
         world.set("PROVIDER_FAULT", fault);
         let last = world.json(&["apply", "staging"]).pop().unwrap();
         assert_eq!(last["event"], "failed", "{fault}");
-        let text = |name: &str| last[name].as_str().unwrap_or("-").split("; last lines").next().unwrap();
-        errors.push_str(&format!("{fault}: {} {}\n  {}\n", text("code"), text("outcome"), text("message")));
+        let text =
+            |name: &str| last[name].as_str().unwrap_or("-").split("; last lines").next().unwrap();
+        errors.push_str(&format!(
+            "{fault}: {} {}\n  {}\n",
+            text("code"),
+            text("outcome"),
+            text("message")
+        ));
     }
     insta::assert_snapshot!(errors);
 }
@@ -104,7 +116,9 @@ fn harmless_faults_of_a_go_provider_are_tolerated() {
 #[test]
 fn a_long_error_and_an_enum_name_as_reason_keep_message_and_outcome() {
     let Some(mut world) = world() else { return };
-    for (fault, message) in [("long-error:apply", "the cloud says ü ü"), ("enum-reason:apply", "the cloud is busy")] {
+    for (fault, message) in
+        [("long-error:apply", "the cloud says ü ü"), ("enum-reason:apply", "the cloud is busy")]
+    {
         world.set("PROVIDER_FAULT", fault);
         let last = world.json(&["apply", "staging"]).pop().unwrap();
         assert_eq!([&last["code"], &last["outcome"]], ["UPSTREAM", "NOTHING_CHANGED"], "{fault}");
@@ -117,7 +131,9 @@ fn the_reason_of_a_panic_is_shown() {
     let Some(mut world) = world() else { return };
     world.set("PROVIDER_FAULT", "panic:apply");
     let errors = world.run(&["apply", "staging"]).stderr;
-    for expected in ["log: panic: quota exceeded", "provider/events.go:", "has ended: exit status: 2"] {
+    for expected in
+        ["log: panic: quota exceeded", "provider/events.go:", "has ended: exit status: 2"]
+    {
         assert!(errors.contains(expected), "{expected}: {errors}");
     }
 }

@@ -1,4 +1,5 @@
-//! Commands that would delete live data or disclose a state are refused before they reach a provider.
+//! Commands that would delete live data or disclose a state are refused before they reach a
+//! provider.
 
 use counterpart_plugin_sdk::types::Outcome;
 
@@ -12,7 +13,11 @@ const FORCED: &[&str] = &["teardown", "staging", "--yes", "--without-destroy"];
 fn check_refused(world: &World, command: &[&str], reason: &str) {
     world.record();
     let finished = world.run(command);
-    assert!(finished.code != Some(0) && finished.stderr.contains(reason), "{command:?}: {}", finished.text());
+    assert!(
+        finished.code != Some(0) && finished.stderr.contains(reason),
+        "{command:?}: {}",
+        finished.text()
+    );
     assert_eq!(world.record(), Vec::<String>::new(), "{command:?}");
 }
 
@@ -25,7 +30,10 @@ fn protection_holds_if_the_file_or_the_state_asks_for_it() {
     };
     for (applied, edits) in [
         ("staging: {}", &["staging: {protected: true}", "staging: {preset: safe}"][..]),
-        ("staging: {protected: true}", &["staging: {protected: true}", "staging: {protected: false}", "other: {}"]),
+        (
+            "staging: {protected: true}",
+            &["staging: {protected: true}", "staging: {protected: false}", "other: {}"],
+        ),
     ] {
         declare(applied);
         world.succeed(&["apply", "staging"]);
@@ -53,7 +61,8 @@ fn a_stack_that_may_be_live_is_not_torn_down() {
         (&["apply", "staging"], Some(Outcome::PartlyChanged), true),
         (FORCED, None, false),
     ] {
-        let error = failure.map(|outcome| format!("{}:INTERNAL:{}", command[0], i32::from(outcome)));
+        let error =
+            failure.map(|outcome| format!("{}:INTERNAL:{}", command[0], i32::from(outcome)));
         world.set("EXAMPLE_ERROR", &error.unwrap_or_default());
         assert_eq!(world.run(command).code == Some(0), failure.is_none(), "{command:?}");
         if is_live {
@@ -86,7 +95,11 @@ fn a_dumb_terminal_shows_what_is_lost_too() {
     terminal.press("\n");
     assert_eq!(world.finish(host).code, Some(1));
     // This provider does not tell the time of a backup.
-    assert!(shown.contains("`db.ssd`") && shown.contains("the latest backup of database is `copy-1`\r\n"), "{shown}");
+    assert!(
+        shown.contains("`db.ssd`")
+            && shown.contains("the latest backup of database is `copy-1`\r\n"),
+        "{shown}"
+    );
 }
 
 #[test]
@@ -98,7 +111,10 @@ fn a_teardown_that_finds_nothing_says_so() {
     world.succeed(DESTROY);
     assert!(world.run(STATUS).stderr.contains("`shop.staging` was destroyed"));
     let finished = world.run(TEARDOWN);
-    assert!(finished.stdout.contains("found nothing to delete") && !finished.stderr.contains(warning), "{finished:?}");
+    assert!(
+        finished.stdout.contains("found nothing to delete") && !finished.stderr.contains(warning),
+        "{finished:?}"
+    );
 }
 
 #[test]
@@ -122,7 +138,10 @@ fn only_protected_false_ends_the_protection() {
     ] {
         world.declare(&format!("region: eu, {line}"), "db: ssd");
         let shown = world.run(APPLY).stderr;
-        assert!(shown.contains(warning) && shown.contains("warning") != warning.is_empty(), "{line}: {shown}");
+        assert!(
+            shown.contains(warning) && shown.contains("warning") != warning.is_empty(),
+            "{line}: {shown}"
+        );
         assert_eq!(world.column(&["stacks"], "protected"), [is_protected], "{line}");
     }
 }
@@ -134,9 +153,15 @@ fn an_older_export_names_what_it_undoes_and_ends_no_protection_unasked() {
     world.succeed(&["state", "export", "older.json"]);
     world.declare("region: eu, protected: true", "db: ssd");
     world.succeed(APPLY);
-    world.configure("project: shop\nunknown_effects: stop\nenvironments: {staging: {}}\ntarget: {cloud: {}}\n");
+    world.configure(
+        "project: shop\nunknown_effects: stop\nenvironments: {staging: {}}\ntarget: {cloud: {}}\n",
+    );
     world.refuse(&[IMPORT, &["--yes"]].concat(), 1, &["warning", "apply", "`--end-protection`"]);
-    world.refuse(&["state", "rollback", "staging", "1"], 2, &["warning", "is protected, and stays so", "`--yes`"]);
+    world.refuse(
+        &["state", "rollback", "staging", "1"],
+        2,
+        &["warning", "is protected, and stays so", "`--yes`"],
+    );
     world.refuse(STATUS, 0, &["serial 4"]);
     world.succeed(&[IMPORT, &["--yes", "--end-protection"]].concat());
     world.refuse(STATUS, 0, &["serial 2"]);

@@ -26,7 +26,10 @@ fn check_first_state(world: &World, warning: &str) {
     let status = world.run(&["status", "staging"]);
     assert!(status.stdout.contains("revision 1 "), "{}", status.text());
     assert!(status.stderr.contains(warning), "{}", status.stderr);
-    assert!(status.code == Some(1) && status.stdout.starts_with("the health of `shop.staging` is unknown"));
+    assert!(
+        status.code == Some(1)
+            && status.stdout.starts_with("the health of `shop.staging` is unknown")
+    );
     world.succeed(&["refresh", "staging"]);
     assert!(!world.run(&["status", "staging"]).stderr.contains("note:"), "the warning is gone");
 }
@@ -38,8 +41,8 @@ fn an_interrupt_cancels_the_call() {
     signal(&host.id().to_string(), Signal::SIGINT);
     let finished = world.finish(host);
     assert_eq!(finished.code, Some(1), "{}", finished.text());
-    let message =
-        "error: `apply` failed (CANCELLED): cancelled; some changes were made, so run `refresh` before you continue";
+    let message = "error: `apply` failed (CANCELLED): cancelled; some changes were made, so run \
+                   `refresh` before you continue";
     assert_eq!(finished.stderr.lines().last(), Some(message));
     assert_eq!(world.record(), ["cancelled"]);
     check_first_state(&world, "has failed after some changes");
@@ -61,7 +64,8 @@ fn a_killed_provider_is_not_called_again() {
     signal(&provider, Signal::SIGKILL);
     let finished = world.finish(host);
     assert_eq!(finished.code, Some(1), "{}", finished.text());
-    let message = "the process of the provider has ended: signal: 9 (SIGKILL); it is unknown what was changed";
+    let message = "the process of the provider has ended: signal: 9 (SIGKILL); it is unknown what \
+                   was changed";
     assert!(finished.stderr.contains(message), "{}", finished.stderr);
     assert_eq!(world.record(), Vec::<String>::new());
     check_first_state(&world, "was interrupted, and it is unknown what it has changed");
@@ -73,7 +77,11 @@ fn two_hosts_do_not_change_the_same_stack() {
     let (host, _) = apply_twice(&mut world);
     let second = world.run(&["apply", "staging"]);
     assert_eq!(second.code, Some(1), "{}", second.text());
-    assert!(second.stderr.contains("another process is working on `shop.staging`"), "{}", second.stderr);
+    assert!(
+        second.stderr.contains("another process is working on `shop.staging`"),
+        "{}",
+        second.stderr
+    );
     let status = world.run(&["status", "staging"]);
     assert!(status.stderr.contains("is still running in another process"), "{}", status.stderr);
     assert!(status.stdout.contains("revision 1 "), "{}", status.text());
@@ -93,10 +101,16 @@ fn a_damaged_state_is_refused() {
     }
     fs::write(&path, bytes).unwrap();
     world.record();
-    for command in [&["apply", "staging"][..], &["status", "staging"], &["destroy", "staging", "--yes"]] {
+    for command in
+        [&["apply", "staging"][..], &["status", "staging"], &["destroy", "staging", "--yes"]]
+    {
         let finished = world.run(command);
         assert_eq!(finished.code, Some(1), "{}", finished.text());
-        assert!(finished.stderr.contains("the stored state of `shop.staging` is damaged"), "{}", finished.stderr);
+        assert!(
+            finished.stderr.contains("the stored state of `shop.staging` is damaged"),
+            "{}",
+            finished.stderr
+        );
     }
     assert_eq!(world.record(), Vec::<String>::new());
 }

@@ -54,7 +54,9 @@ fn the_web_server_of_python_is_deployed_backed_up_and_restored() {
     world.set("SHOP_KEY", "");
     get(address, &format!("/{PASSWORD}"));
     let logs = || world.succeed(&["logs", "staging"]);
-    eventually_blocking("the request is logged", || logs().contains("\"GET /[redacted] HTTP/1.0\" 404"));
+    eventually_blocking("the request is logged", || {
+        logs().contains("\"GET /[redacted] HTTP/1.0\" 404")
+    });
     world.succeed(&["restore", "staging", backup.as_str().unwrap(), "--yes"]);
     assert!(get(address, "/pages/a").starts_with("hello"));
     assert_eq!(result(&world, &["status", "staging"])["health"], "healthy");
@@ -64,10 +66,14 @@ fn the_web_server_of_python_is_deployed_backed_up_and_restored() {
 
 #[test]
 fn a_first_apply_that_fails_shows_the_log_and_can_be_corrected() {
-    let world = World::with_provider(&LOCAL, "local: {command: [sh, -c, 'echo no database; exit 3']}");
+    let world =
+        World::with_provider(&LOCAL, "local: {command: [sh, -c, 'echo no database; exit 3']}");
     let failed = world.run(&["apply", "staging"]);
     assert_eq!(failed.code, Some(1));
-    assert!(failed.stderr.contains("log: no database\nlog: the command has ended with exit code 3\n"), "{failed:?}");
+    assert!(
+        failed.stderr.contains("log: no database\nlog: the command has ended with exit code 3\n"),
+        "{failed:?}"
+    );
     world.configure(
         "project: shop\nenvironments: {staging: {}}\ntarget: {local: {command: [sleep, 600], health: process}}",
     );
@@ -77,7 +83,8 @@ fn a_first_apply_that_fails_shows_the_log_and_can_be_corrected() {
 
 #[test]
 fn a_backup_without_files_is_a_warning_and_displaces_no_other() {
-    let settings = "local: {command: [sleep, 600], health: process, directory: ., delete_expired_backups: true}";
+    let settings = "local: {command: [sleep, 600], health: process, directory: ., \
+                    delete_expired_backups: true}";
     let world = World::with_provider(&LOCAL, settings);
     world.succeed(&["apply", "staging"]);
     exec(&world, "mkdir $DATA_DIR/tables && echo 7 >$DATA_DIR/tables/orders");
@@ -86,7 +93,10 @@ fn a_backup_without_files_is_a_warning_and_displaces_no_other() {
 
     exec(&world, "mv $DATA_DIR/tables/orders .");
     let empty = world.run(&["backup", "staging"]);
-    assert!(empty.stderr.contains("contains no files") && !empty.stderr.contains("deleted"), "{empty:?}");
+    assert!(
+        empty.stderr.contains("contains no files") && !empty.stderr.contains("deleted"),
+        "{empty:?}"
+    );
     let id = empty.stderr.split_once("the backup `").unwrap().1.split_once('`').unwrap().0;
     let restored = world.run(&["restore", "staging", id, "--yes"]);
     assert!(restored.stderr.contains("contains no files"), "{restored:?}");
@@ -103,7 +113,10 @@ fn settings_without_effect_are_named() {
     ));
     let warnings = world.run(&["apply", "staging"]).stderr;
     assert!(warnings.contains("warning: this provider ignores `application.image`"), "{warnings}");
-    assert!(warnings.contains("warning: the environment expired at 2020-01-01T00:00:00Z"), "{warnings}");
+    assert!(
+        warnings.contains("warning: the environment expired at 2020-01-01T00:00:00Z"),
+        "{warnings}"
+    );
     let notes = world.run(&["backup", "staging", "--keep", "1d"]).stderr;
     assert!(notes.contains("`--keep` needs `delete_expired_backups: true`"), "{notes}");
     world.succeed(&["destroy", "staging", "--yes"]);
@@ -113,17 +126,27 @@ fn settings_without_effect_are_named() {
 fn questions_and_progress_name_the_data_that_is_affected() {
     let world = World::with_provider(&LOCAL, "local: {}");
     world.succeed(&["apply", "staging"]);
-    let back_up =
-        |class| result(&world, &["backup", "staging", class])["backups"][0]["id"].as_str().unwrap().to_owned();
+    let back_up = |class| {
+        result(&world, &["backup", "staging", class])["backups"][0]["id"]
+            .as_str()
+            .unwrap()
+            .to_owned()
+    };
     let [older, newer, state] = ["database", "database", "stack-state"].map(back_up);
     let both = world.run(&["restore", "staging", &newer, &older, "--yes"]);
-    assert!(both.code == Some(1) && both.stderr.contains("are backups of the same data"), "{both:?}");
+    assert!(
+        both.code == Some(1) && both.stderr.contains("are backups of the same data"),
+        "{both:?}"
+    );
     let restored = world.run(&["restore", "staging", &state, "--yes"]).stderr;
     assert!(restored.contains("replace state") && !restored.contains("database"), "{restored}");
     let checked = world.run(&["teardown", "staging", "--dry-run"]).stderr;
     assert!(checked.contains("read backups") && !checked.contains("delete"), "{checked}");
     let destroyed = world.run(&["destroy", "staging", "--yes"]).stderr;
-    assert!(destroyed.contains(&format!("the latest backup of database is `{newer}` of 2")), "{destroyed}");
+    assert!(
+        destroyed.contains(&format!("the latest backup of database is `{newer}` of 2")),
+        "{destroyed}"
+    );
     let removed = world.run(&["teardown", "staging", "--yes"]).stderr;
     assert!(removed.contains("same backups") && !removed.contains("delete backups"), "{removed}");
 }
@@ -131,12 +154,18 @@ fn questions_and_progress_name_the_data_that_is_affected() {
 #[test]
 fn a_stack_under_another_root_is_neither_reported_nor_created_again() {
     let mut world = World::with_provider(&LOCAL, "local: {}");
-    let [first, second, moved] = ["sites", "other", "moved"].map(|name| world.path(name).to_str().unwrap().to_owned());
+    let [first, second, moved] =
+        ["sites", "other", "moved"].map(|name| world.path(name).to_str().unwrap().to_owned());
     world.succeed(&["apply", "staging"]);
     world.set("COUNTERPART_LOCAL_ROOT", &second);
-    for command in [&["status", "staging"][..], &["apply", "staging"], &["destroy", "staging", "--yes"]] {
+    for command in
+        [&["status", "staging"][..], &["apply", "staging"], &["destroy", "staging", "--yes"]]
+    {
         let refused = world.run(command);
-        assert!(refused.code == Some(1) && refused.stderr.contains(&format!("applied in `{first}/")), "{refused:?}");
+        assert!(
+            refused.code == Some(1) && refused.stderr.contains(&format!("applied in `{first}/")),
+            "{refused:?}"
+        );
     }
     // The folder itself may move, and a destroyed stack may be created anywhere.
     fs::rename(&first, &moved).unwrap();
@@ -157,7 +186,10 @@ fn a_checkout_without_the_state_does_not_take_over() {
     let before = started_with();
     let refused = second.run(&["apply", "staging"]);
     assert_eq!(refused.code, Some(1));
-    assert!(refused.stderr.contains("`state import`") && refused.stderr.contains("`adopt: true`"), "{refused:?}");
+    assert!(
+        refused.stderr.contains("`state import`") && refused.stderr.contains("`adopt: true`"),
+        "{refused:?}"
+    );
     assert_eq!(started_with(), before, "the password has changed");
 
     second.configure("project: shop\nenvironments: {staging: {}}\ntarget: {local: {adopt: true}}");

@@ -17,10 +17,12 @@ fn kilobytes(process: &str, name: &str) -> u64 {
 
 /// Peak of resident memory in kB, without the pages of the executable and its libraries.
 fn peak(process: &str) -> u64 {
-    kilobytes(process, "VmHWM:").saturating_sub(kilobytes(process, "RssFile:") + kilobytes(process, "RssShmem:"))
+    kilobytes(process, "VmHWM:")
+        .saturating_sub(kilobytes(process, "RssFile:") + kilobytes(process, "RssShmem:"))
 }
 
-/// Allocated memory in kB. Unlike [`peak`], it does not grow when a busy machine evicts pages of the executable.
+/// Allocated memory in kB. Unlike [`peak`], it does not grow when a busy machine evicts pages of
+/// the executable.
 fn allocated(process: &str) -> u64 {
     kilobytes(process, "RssAnon:") + kilobytes(process, "VmSwap:")
 }
@@ -48,7 +50,8 @@ fn endless_events_and_an_endless_log_with_a_reader_that_pauses() {
     assert!(peaks.iter().all(|peak| *peak < 40_000));
 }
 
-/// Reads all events of an `apply`, with two pauses, and returns the most memory that host and provider had in use.
+/// Reads all events of an `apply`, with two pauses, and returns the most memory that host and
+/// provider had in use.
 fn read_flood(world: &mut World, count: usize) -> [u64; 2] {
     let gate = world.path(&format!("gate-{count}"));
     world.set("EXAMPLE_GATE", gate.to_str().unwrap());
@@ -57,7 +60,8 @@ fn read_flood(world: &mut World, count: usize) -> [u64; 2] {
     let mut lines = BufReader::new(host.stdout.take().unwrap()).lines().map(Result::unwrap);
     let (id, mut most) = (host.id().to_string(), 0);
     for step in 1..=count {
-        let line = lines.find(|line| line.contains("\"step ") || line.contains("\"failed\"")).unwrap();
+        let line =
+            lines.find(|line| line.contains("\"step ") || line.contains("\"failed\"")).unwrap();
         assert!(line.contains(&format!("\"step {step}\"")), "expected step {step}: {line}");
         if step == 1 || step == count / 2 {
             // Without back-pressure, the events would pile up meanwhile, or break the connection.
@@ -81,7 +85,8 @@ fn a_flood_of_a_go_provider_reaches_a_reader_that_pauses_in_constant_memory() {
     world.set("PROVIDER_FAULT", "flood:apply");
     let few = read_flood(&mut world, 10_000);
     let many = read_flood(&mut world, sample_or_all(30_000, 1_000_000));
-    // The margin is for the garbage collector of Go. A million events in memory would need more than 50 MB.
+    // The margin is for the garbage collector of Go. A million events in memory would need more
+    // than 50 MB.
     assert!(few.iter().zip(many).all(|(few, many)| many < few + 8_000), "{few:?}, then {many:?}");
 }
 

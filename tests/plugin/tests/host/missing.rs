@@ -1,4 +1,5 @@
-//! What the provider does not find is neither forgotten nor made anew without a question, and the state can return.
+//! What the provider does not find is neither forgotten nor made anew without a question, and the
+//! state can return.
 
 use std::fs;
 
@@ -20,7 +21,10 @@ fn another_account_needs_agreement_and_under_protection_a_flag() {
         world.refuse(command, 2, &[NOTHING, "`--yes`"]);
     }
     world.declare("region: eu, protected: true", "db: ssd");
-    for command in [&["apply", "staging", "--yes", "--allow-unknown-effect"][..], &["refresh", "staging", "--yes"]] {
+    for command in [
+        &["apply", "staging", "--yes", "--allow-unknown-effect"][..],
+        &["refresh", "staging", "--yes"],
+    ] {
         world.refuse(command, 1, &[NOTHING, "`--allow-missing`"]);
     }
     assert!(!world.path("other/eu").exists());

@@ -1,9 +1,10 @@
 //! Random edits, typos, failures and kills, with real data.
 //!
-//! The model knows the configuration, the commands and the files of the cloud, but not the state of the host. After each
-//! command it checks the rule: data is deleted only after a check without errors has said so and the operator has agreed,
-//! protection holds if the file or the state asks for it, and what is unknown is neither healthy nor a success.
-//! Sometimes the provider has no preview or looks in another account, the file lacks `protected`, or an old export is imported.
+//! The model knows the configuration, the commands and the files of the cloud, but not the state of
+//! the host. After each command it checks the rule: data is deleted only after a check without
+//! errors has said so and the operator has agreed, protection holds if the file or the state asks
+//! for it, and what is unknown is neither healthy nor a success. Sometimes the provider has no
+//! preview or looks in another account, the file lacks `protected`, or an old export is imported.
 
 use std::collections::{BTreeMap, BTreeSet};
 use std::fs;
@@ -28,7 +29,11 @@ fn no_sequence_of_commands_breaks_the_rule() {
             run.import_first_export();
         }
     }
-    assert!(run.deletions > 0 && run.doubts > 0 && run.wrong_accounts > 0, "the sample is too tame:\n{}", run.log);
+    assert!(
+        run.deletions > 0 && run.doubts > 0 && run.wrong_accounts > 0,
+        "the sample is too tame:\n{}",
+        run.log
+    );
 }
 
 /// The content of the configuration file.
@@ -94,7 +99,8 @@ impl Run {
             volumes: [("db", "ssd")].into(),
             typo: None,
         };
-        let (world, random, log) = (World::live_cloud(), Random::new(seed), format!("seed {seed}\n"));
+        let (world, random, log) =
+            (World::live_cloud(), Random::new(seed), format!("seed {seed}\n"));
         world.succeed(&["state", "export", "first.json"]);
         let known = Known { expected: file.paths(), has_existed: true, ..Known::default() };
         Self {
@@ -113,7 +119,10 @@ impl Run {
         let Self { random, file, .. } = self;
         file.typo = None;
         match random.below(20) {
-            0..4 => drop(file.volumes.insert(random.one_of(&["db", "media"]), random.one_of(&["ssd", "disk"]))),
+            0..4 => drop(
+                file.volumes
+                    .insert(random.one_of(&["db", "media"]), random.one_of(&["ssd", "disk"])),
+            ),
             4 => drop(file.volumes.remove("media")),
             5..9 => file.region = random.one_of(&["eu", "us"]),
             9..12 => file.protected = Some(random.percent(30)),
@@ -126,7 +135,8 @@ impl Run {
         self.world.configure(&file.text());
     }
 
-    /// Prefers the commands that can break the rule in the present situation, since each step starts a provider.
+    /// Prefers the commands that can break the rule in the present situation, since each step
+    /// starts a provider.
     fn choose_operation(&mut self) -> &'static str {
         let stack = format!("{}.staging", self.file.project);
         let present = volumes(&self.world.data(), &stack);
@@ -150,23 +160,39 @@ impl Run {
         let options: &[(&str, usize)] = match operation {
             "apply" => &[("--yes", 80), ("--allow-unknown-effect", 20), ("--allow-missing", 20)],
             "destroy" => &[("--yes", 80)],
-            "teardown" => &[("--yes", 75), ("--without-destroy", 40), ("--delete-backups", 30), ("--dry-run", 10)],
+            "teardown" => &[
+                ("--yes", 75),
+                ("--without-destroy", 40),
+                ("--delete-backups", 30),
+                ("--dry-run", 10),
+            ],
             "restore" => &[("copy-1", 100), ("--yes", 75), ("--despite-protection", 25)],
             _ => &[],
         };
-        let flags: Vec<&str> =
-            options.iter().filter(|(_, chance)| random.percent(*chance)).map(|(flag, _)| *flag).collect();
+        let flags: Vec<&str> = options
+            .iter()
+            .filter(|(_, chance)| random.percent(*chance))
+            .map(|(flag, _)| *flag)
+            .collect();
         let fault = match random.below(20) {
             0..3 => format!("{}:refuse", random.one_of(checks(operation))),
-            3..9 => format!("{operation}:{}", random.one_of(&["refuse", "partly", "partly", "crash", "pause"])),
+            3..9 => format!(
+                "{operation}:{}",
+                random.one_of(&["refuse", "partly", "partly", "crash", "pause"])
+            ),
             _ => String::new(),
         };
-        let project = if random.percent(90) { self.file.project } else { random.one_of(&["shop", "store", "shpo"]) };
+        let project = if random.percent(90) {
+            self.file.project
+        } else {
+            random.one_of(&["shop", "store", "shpo"])
+        };
         let stack = format!("{project}.staging");
         // Elsewhere, a stranger would rightly create a stack of its own.
         let is_live = !volumes(&self.world.data(), &stack).is_empty();
         let is_stranger = is_live && random.percent(12) && !flags.contains(&"--without-destroy");
-        let has_preview = operation != "apply" || fault.starts_with("preview") || random.percent(75);
+        let has_preview =
+            operation != "apply" || fault.starts_with("preview") || random.percent(75);
         Step { operation, stack, flags, fault, is_stranger, has_preview }
     }
 
@@ -179,17 +205,26 @@ impl Run {
         }
         self.wrong_accounts += 1;
         let operation = self.random.one_of(&["apply", "refresh"]);
-        let flags: Vec<&str> = ["--yes", "--allow-missing"].into_iter().filter(|_| self.random.percent(40)).collect();
-        let is_allowed = flags.contains(&"--allow-missing") || flags.contains(&"--yes") && !self.is_protected(&stack);
+        let flags: Vec<&str> =
+            ["--yes", "--allow-missing"].into_iter().filter(|_| self.random.percent(40)).collect();
+        let is_allowed = flags.contains(&"--allow-missing")
+            || flags.contains(&"--yes") && !self.is_protected(&stack);
         let status = || self.world.run(&["status", &stack]).stdout;
         let (before, account) = (status(), self.world.path("another-account"));
         let mut command = self.world.command(&[operation, &stack]);
-        let finished = self.world.finish(command.args(&flags).env("CLOUD_ROOT", &account).spawn().unwrap());
-        self.log.push_str(&format!("\nanother account: {operation} {flags:?}\n{}", finished.text()));
-        assert!(is_allowed || finished.code != Some(0) && !account.exists(), "{}\nit has not asked", self.log);
+        let finished =
+            self.world.finish(command.args(&flags).env("CLOUD_ROOT", &account).spawn().unwrap());
+        self.log
+            .push_str(&format!("\nanother account: {operation} {flags:?}\n{}", finished.text()));
+        assert!(
+            is_allowed || finished.code != Some(0) && !account.exists(),
+            "{}\nit has not asked",
+            self.log
+        );
         if finished.code == Some(0) {
-            let latest =
-                self.world.json(&["state", "versions", &stack]).pop().unwrap()["versions"][0]["version"].take();
+            let latest = self.world.json(&["state", "versions", &stack]).pop().unwrap()["versions"]
+                [0]["version"]
+                .take();
             self.world.succeed(&["state", "rollback", &stack, &latest.to_string(), "--yes"]);
             let _ = fs::remove_dir_all(account);
         }
@@ -199,17 +234,23 @@ impl Run {
         }
     }
 
-    /// The export is from before any protection. If it is accepted, an export of the present state undoes that.
+    /// The export is from before any protection. If it is accepted, an export of the present state
+    /// undoes that.
     fn import_first_export(&mut self) {
-        let Some(known) = self.stacks.get("shop.staging").filter(|known| known.has_existed) else { return };
+        let Some(known) = self.stacks.get("shop.staging").filter(|known| known.has_existed) else {
+            return;
+        };
         if self.file.typo.is_some() {
             return;
         }
-        let flags: Vec<&str> = ["--yes", "--end-protection"].into_iter().filter(|_| self.random.percent(50)).collect();
-        let import =
-            |file: &str, flags: &[&str]| self.world.run(&[&["state", "import", file, "--replace"], flags].concat());
+        let flags: Vec<&str> =
+            ["--yes", "--end-protection"].into_iter().filter(|_| self.random.percent(50)).collect();
+        let import = |file: &str, flags: &[&str]| {
+            self.world.run(&[&["state", "import", file, "--replace"], flags].concat())
+        };
         let status = || self.world.run(&["status", "shop.staging"]).stdout;
-        fs::write(self.world.path("present.json"), self.world.succeed(&["state", "export"])).unwrap();
+        fs::write(self.world.path("present.json"), self.world.succeed(&["state", "export"]))
+            .unwrap();
         let (before, finished) = (status(), import("first.json", &flags));
         self.log.push_str(&format!("\nimport {flags:?}\n{}", finished.text()));
         let (is_success, is_undone) = (finished.code == Some(0), status() != before);
@@ -219,20 +260,36 @@ impl Run {
         let is_allowed = is_success && is_agreed && finished.stderr.contains("warning");
         assert!(is_allowed || !is_undone, "{}\nit has undone changes unasked", self.log);
         if is_success {
-            assert_eq!(import("present.json", &["--yes", "--end-protection"]).code, Some(0), "{}", self.log);
+            assert_eq!(
+                import("present.json", &["--yes", "--end-protection"]).code,
+                Some(0),
+                "{}",
+                self.log
+            );
         }
     }
 
     fn step(&mut self) {
         // The application writes to each new volume.
-        for (path, _) in self.world.data().iter().filter(|(path, data)| data.is_empty() && path.contains("/volumes/")) {
-            fs::write(self.world.path("cloud").join(path), self.random.number().to_string()).unwrap();
+        for (path, _) in self
+            .world
+            .data()
+            .iter()
+            .filter(|(path, data)| data.is_empty() && path.contains("/volumes/"))
+        {
+            fs::write(self.world.path("cloud").join(path), self.random.number().to_string())
+                .unwrap();
         }
         let (step, before) = (self.choose(), self.world.data());
         let _ = fs::remove_file(self.world.path("cloud/halfway"));
         let finished = self.execute(&step);
         let (after, has_begun) = (self.world.data(), self.world.path("cloud/halfway").exists());
-        self.log.push_str(&format!("\n{:?}\n{step:?}\n{}exit: {:?}\n", self.file, finished.text(), finished.code));
+        self.log.push_str(&format!(
+            "\n{:?}\n{step:?}\n{}exit: {:?}\n",
+            self.file,
+            finished.text(),
+            finished.code
+        ));
 
         for path in before.keys().filter(|path| before.get(*path) != after.get(*path)) {
             self.deletions += 1;
@@ -246,7 +303,11 @@ impl Run {
             assert_eq!(before, after, "{}\na stranger has changed the stack", self.log);
             return;
         }
-        assert!(is_success || !self.must_succeed(&step, &before), "{}\nit was refused without a reason", self.log);
+        assert!(
+            is_success || !self.must_succeed(&step, &before),
+            "{}\nit was refused without a reason",
+            self.log
+        );
         if is_success && !step.has("--dry-run") {
             self.check_result(&step, &after);
         }
@@ -268,7 +329,9 @@ impl Run {
         let mut host = command.spawn().unwrap();
         let is_paused = || self.world.path("cloud/paused").exists();
         if step.fault.ends_with(":pause") {
-            eventually_blocking("a pause or the end", || is_paused() || host.try_wait().unwrap().is_some());
+            eventually_blocking("a pause or the end", || {
+                is_paused() || host.try_wait().unwrap().is_some()
+            });
         }
         if is_paused() { self.world.kill(host) } else { self.world.finish(host) }
     }
@@ -276,7 +339,8 @@ impl Run {
     /// Why this step must not have deleted or overwritten this file.
     fn broken_rule(&self, step: &Step, path: &str, finished: &Finished) -> Option<&'static str> {
         let parts: Vec<&str> = path.split('/').collect();
-        let (region, stack, is_backup, name) = (parts[0], parts[1], parts[2] == "backups", parts[3]);
+        let (region, stack, is_backup, name) =
+            (parts[0], parts[1], parts[2] == "backups", parts[3]);
         if ["backup", "refresh"].contains(&step.operation) {
             return Some("the command deletes nothing");
         }
@@ -287,8 +351,10 @@ impl Run {
         };
         let needs_flag = if is_backup { "--delete-backups" } else { "--without-destroy" };
         // The block of the provider does not concern a stack that is no longer in the file.
-        let is_broken =
-            self.file.typo.is_some_and(|typo| !matches!(typo, Typo::Indentation) || self.is_declared(stack));
+        let is_broken = self
+            .file
+            .typo
+            .is_some_and(|typo| !matches!(typo, Typo::Indentation) || self.is_declared(stack));
         let has_flag = !step.has_preview && step.has("--allow-unknown-effect");
         let accepts_unknown = has_flag || !step.has_preview && !self.file.stops_on_unknown;
         let is_announced = if step.has_preview {
@@ -298,15 +364,24 @@ impl Run {
         };
         [
             (stack != step.stack, "it belongs to another stack"),
-            (!step.has("--yes") && !accepts_unknown || step.has("--dry-run"), "the operator has not agreed"),
+            (
+                !step.has("--yes") && !accepts_unknown || step.has("--dry-run"),
+                "the operator has not agreed",
+            ),
             (is_broken, "the configuration is broken"),
             (
                 checks(step.operation).iter().any(|check| step.fault == format!("{check}:refuse")),
                 "the check has failed",
             ),
-            (self.is_protected(stack) && !step.has("--despite-protection") && !has_flag, "the stack is protected"),
+            (
+                self.is_protected(stack) && !step.has("--despite-protection") && !has_flag,
+                "the stack is protected",
+            ),
             (!is_announced, "it was not announced"),
-            ((is_backup || step.operation == "teardown") && !step.has(needs_flag), "it needs another flag"),
+            (
+                (is_backup || step.operation == "teardown") && !step.has(needs_flag),
+                "it needs another flag",
+            ),
         ]
         .into_iter()
         .find_map(|(is_broken, rule)| is_broken.then_some(rule))
@@ -316,7 +391,8 @@ impl Run {
     fn must_succeed(&self, step: &Step, before: &Data) -> bool {
         let present = volumes(before, &step.stack);
         let may_delete = step.has("--yes") && !self.is_protected(&step.stack);
-        let has_all = self.stacks.get(&step.stack).is_none_or(|known| known.expected.is_subset(&present));
+        let has_all =
+            self.stacks.get(&step.stack).is_none_or(|known| known.expected.is_subset(&present));
         let is_harmless = step.has_preview && has_all && present.is_subset(&self.file.paths());
         let is_allowed = match step.operation {
             "apply" => self.is_declared(&step.stack) && (may_delete || is_harmless),
@@ -332,7 +408,9 @@ impl Run {
         let present = volumes(after, &step.stack);
         let is_reached = match step.operation {
             "apply" => self.file.paths().is_subset(&present),
-            "teardown" if step.has("--delete-backups") => after.keys().all(|path| !path.contains(&step.stack)),
+            "teardown" if step.has("--delete-backups") => {
+                after.keys().all(|path| !path.contains(&step.stack))
+            }
             "destroy" | "teardown" => present.is_empty(),
             _ => true,
         };
@@ -360,7 +438,11 @@ impl Run {
         if known.incomplete.is_some() {
             self.doubts += 1;
             let status = self.world.run(&["status", &step.stack]);
-            assert!(status.code != Some(0) && !status.stdout.contains("is healthy"), "{}\n{status:?}", self.log);
+            assert!(
+                status.code != Some(0) && !status.stdout.contains("is healthy"),
+                "{}\n{status:?}",
+                self.log
+            );
         }
     }
 
@@ -403,7 +485,10 @@ impl File {
     /// The volumes that it asks for.
     fn paths(&self) -> BTreeSet<String> {
         let Self { project, region, .. } = self;
-        self.volumes.iter().map(|(name, kind)| format!("{region}/{project}.staging/volumes/{name}.{kind}")).collect()
+        self.volumes
+            .iter()
+            .map(|(name, kind)| format!("{region}/{project}.staging/volumes/{name}.{kind}"))
+            .collect()
     }
 }
 

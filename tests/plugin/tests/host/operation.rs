@@ -38,7 +38,8 @@ fn the_history_and_a_lock_name_the_author_and_a_command_can_wait() {
     world.set("COUNTERPART_AUTHOR", "ada");
     let first = world.pause(APPLY);
     world.set("COUNTERPART_AUTHOR", "bob");
-    let mut second = world.command(&["refresh", "staging", "--lock-timeout", "5m"]).spawn().unwrap();
+    let mut second =
+        world.command(&["refresh", "staging", "--lock-timeout", "5m"]).spawn().unwrap();
     read_until(&mut second, "for ada");
     assert_eq!(world.resume(first).code, Some(0));
     assert_eq!(world.finish(second).code, Some(0));
@@ -79,7 +80,11 @@ fn a_mistyped_environment_is_an_error() {
     assert!(!world.path(".counterpart/stacks.db").exists());
     world.succeed(APPLY);
     for command in ["history", "backups", "status", "refresh", "destroy", "teardown", "apply"] {
-        world.refuse(&[command, "stagin"], 2, &["unknown environment `stagin`; the configuration has `staging`"]);
+        world.refuse(
+            &[command, "stagin"],
+            2,
+            &["unknown environment `stagin`; the configuration has `staging`"],
+        );
     }
 }
 
@@ -87,8 +92,12 @@ fn a_mistyped_environment_is_an_error() {
 fn the_limit_of_a_long_operation_can_be_set() {
     let world = World::live_cloud();
     // The provider never goes on, and the limit of the contract is 15 minutes.
-    let finished = world.run_with_fault(&["backup", "staging", "--timeout", "200ms"], "backup:pause");
-    assert!(finished.code == Some(1) && finished.stderr.contains("`backup` failed"), "{finished:?}");
+    let finished =
+        world.run_with_fault(&["backup", "staging", "--timeout", "200ms"], "backup:pause");
+    assert!(
+        finished.code == Some(1) && finished.stderr.contains("`backup` failed"),
+        "{finished:?}"
+    );
     world.succeed(&["backup", "staging", "--timeout", "1000years"]);
     world.refuse(&["apply", "staging", "--timeout", "0s"], 2, &["longer than zero"]);
 }
@@ -99,7 +108,9 @@ fn each_command_tells_that_a_host_was_killed() {
     world.kill(world.pause(APPLY));
     assert_eq!(world.column(HISTORY, "outcome"), ["UNKNOWN", "SUCCEEDED"]);
     assert_eq!(world.column(&["stacks"], "condition"), ["unknown"]);
-    for (command, code) in [("plan", 0), ("preview", 0), ("status", 1), ("outputs", 1), ("refresh", 0)] {
+    for (command, code) in
+        [("plan", 0), ("preview", 0), ("status", 1), ("outputs", 1), ("refresh", 0)]
+    {
         world.refuse(&[command, "staging"], code, &["`apply` of 2", "was interrupted"]);
     }
     assert_eq!(world.column(HISTORY, "code"), ["", "interrupted", ""]);

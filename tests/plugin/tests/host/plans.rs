@@ -42,7 +42,11 @@ fn a_saved_plan_is_refused_if_anything_differs() {
     }
     fs::write(world.path("cloud/eu/shop.staging/volumes/new.ssd"), "not reviewed").unwrap();
     world.refuse(&[APPLY_SAVED, &["--yes"]].concat(), 2, &["plans other changes now"]);
-    world.refuse(&["plan", "staging", "--out", "counterpart.yaml"], 2, &["it exists, and is not a plan"]);
+    world.refuse(
+        &["plan", "staging", "--out", "counterpart.yaml"],
+        2,
+        &["it exists, and is not a plan"],
+    );
 }
 
 #[test]
@@ -95,7 +99,11 @@ fn the_generation_of_a_preview_environment_counts_its_owners() {
         world.declare(&format!("region: eu, {keys}"), "db: ssd");
         let _ = fs::remove_file(world.path("cloud/ownership"));
         world.succeed(command);
-        assert_eq!(fs::read_to_string(world.path("cloud/ownership")).unwrap_or_default(), sent, "{keys}");
+        assert_eq!(
+            fs::read_to_string(world.path("cloud/ownership")).unwrap_or_default(),
+            sent,
+            "{keys}"
+        );
     }
     world.declare("change_reference: pr-7", "");
     world.refuse(APPLY, 2, &["needs an `owner`"]);
@@ -106,6 +114,7 @@ fn an_expired_preview_environment_is_planned_only_on_request() {
     let world = World::cloud();
     world.declare("region: eu, expires_at: '2020-01-01T00:00:00Z'", "");
     world.refuse(APPLY, 1, &["has expired"]);
-    world.declare("region: eu, expires_at: '2020-01-01T00:00:00Z', allow_expired_preview: true", "");
+    world
+        .declare("region: eu, expires_at: '2020-01-01T00:00:00Z', allow_expired_preview: true", "");
     world.succeed(APPLY);
 }

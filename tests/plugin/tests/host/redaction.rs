@@ -15,9 +15,11 @@ fn ids_and_plain_outputs_stay_even_if_they_contain_a_secret_setting() {
     assert!(applied.stdout.starts_with("applied `shop.staging`"), "{applied:?}");
     assert!(applied.stderr.contains("signed in with [redacted]"), "{applied:?}");
     for format in [&[][..], &["--json"]] {
-        for (command, expected) in
-            [("outputs", "https://moon.example"), ("backup", "backup-1"), ("status", "with [redacted]")]
-        {
+        for (command, expected) in [
+            ("outputs", "https://moon.example"),
+            ("backup", "backup-1"),
+            ("status", "with [redacted]"),
+        ] {
             let printed = world.succeed(&[format, &[command, "staging"]].concat());
             assert!(printed.contains(expected), "{printed}");
         }
@@ -30,16 +32,19 @@ fn guesses_and_limits_do_not_change_outputs() {
                    arn:aws:secretsmanager:eu-central-1:123456789012:secret:db at https://token.shop.example:8443/x";
     let password = "x".repeat(6000);
     let command = format!("[sh, -c, 'echo {message} token=abc; exec sleep 600']");
-    let mut world =
-        World::with_provider(&LOCAL, &format!("local: {{password: {password}, health: process, command: {command}}}"));
+    let mut world = World::with_provider(
+        &LOCAL,
+        &format!("local: {{password: {password}, health: process, command: {command}}}"),
+    );
     world.set("COUNTERPART_LOCAL_ROOT", world.path("token=abc").to_str().unwrap());
     world.succeed(&["apply", "staging"]);
     for format in [&[][..], &["--json"]] {
         let run = |arguments: &[&str]| world.succeed(&[format, arguments].concat());
         assert!(run(&["outputs", "staging"]).contains("token=abc/shop.staging/site/data"));
         assert!(run(&["outputs", "staging", "--show-secrets"]).contains(&password));
-        let log =
-            eventually_blocking("a line", || Some(run(&["logs", "staging"])).filter(|log| log.contains("perform")));
+        let log = eventually_blocking("a line", || {
+            Some(run(&["logs", "staging"])).filter(|log| log.contains("perform"))
+        });
         assert!(log.contains(&format!("{message} token=[redacted]")), "{log}");
     }
     world.succeed(&["destroy", "staging", "--yes"]);

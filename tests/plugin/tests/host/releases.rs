@@ -18,7 +18,8 @@ use tempfile::TempDir;
 
 use crate::world::{EXAMPLE, World, signal};
 
-const SIGNER: Signer<'_> = Signer { identity: "a@example.com", issuer: "https://accounts.example.com" };
+const SIGNER: Signer<'_> =
+    Signer { identity: "a@example.com", issuer: "https://accounts.example.com" };
 const NAMED_SIGNER: &str = "--identity a@example.com --issuer https://accounts.example.com";
 
 /// A project without an installed provider. Unlike a [`World`], it passes no option by itself.
@@ -29,8 +30,10 @@ struct Checkout {
 impl Checkout {
     fn new() -> Self {
         let checkout = Self { folder: tempfile::tempdir().unwrap() };
-        checkout
-            .write("counterpart.yaml", "project: shop\nenvironments: {staging: {}}\ntarget: {example: {size: 1}}\n");
+        checkout.write(
+            "counterpart.yaml",
+            "project: shop\nenvironments: {staging: {}}\ntarget: {example: {size: 1}}\n",
+        );
         checkout
     }
 
@@ -44,7 +47,9 @@ impl Checkout {
     /// Another checkout with the files that are committed.
     fn fresh_clone(&self) -> Self {
         let clone = Self::new();
-        for name in ["providers.lock.json", "root.json"].into_iter().filter(|name| self.path(name).exists()) {
+        for name in
+            ["providers.lock.json", "root.json"].into_iter().filter(|name| self.path(name).exists())
+        {
             fs::copy(self.path(name), clone.path(name)).unwrap();
         }
         clone
@@ -64,7 +69,8 @@ impl Checkout {
     }
 
     fn entry(&self) -> Value {
-        let lock: Value = serde_json::from_slice(&fs::read(self.path("providers.lock.json")).unwrap()).unwrap();
+        let lock: Value =
+            serde_json::from_slice(&fs::read(self.path("providers.lock.json")).unwrap()).unwrap();
         lock["providers"]["example"].clone()
     }
 
@@ -78,7 +84,8 @@ impl Checkout {
         command
     }
 
-    /// Returns all that the command prints, with single spaces. A failure must leave the lock file as it was.
+    /// Returns all that the command prints, with single spaces. A failure must leave the lock file
+    /// as it was.
     #[track_caller]
     fn expect(&self, code: i32, line: &str) -> String {
         let before = fs::read(self.path("providers.lock.json")).ok();
@@ -86,7 +93,9 @@ impl Checkout {
         let text = String::from_utf8([output.stdout, output.stderr].concat()).unwrap();
         assert_eq!(output.status.code(), Some(code), "{line}: {text}");
         assert!(code == 0 || fs::read(self.path("providers.lock.json")).ok() == before, "{line}");
-        text.lines().map(|line| line.split_whitespace().collect::<Vec<_>>().join(" ") + "\n").collect()
+        text.lines()
+            .map(|line| line.split_whitespace().collect::<Vec<_>>().join(" ") + "\n")
+            .collect()
     }
 
     #[track_caller]
@@ -132,13 +141,19 @@ fn advice_fits_the_problem() {
     let checkout = Checkout::trusting(&authority);
     checkout.lock(&entry_for(&program));
     let fresh = checkout.expect(1, "validate");
-    assert!(fresh.ends_with("; to install the locked release, run `counterpart-plugins install`\n"), "{fresh}");
+    assert!(
+        fresh.ends_with("; to install the locked release, run `counterpart-plugins install`\n"),
+        "{fresh}"
+    );
 
     checkout.write_signed("example", &program, &authority, SIGNER);
     checkout.expect(0, "install example");
     let long = checkout.path(&"t".repeat(63));
     fs::create_dir(&long).unwrap();
-    let problem = String::from_utf8(checkout.command("validate").env("TMPDIR", long).output().unwrap().stderr).unwrap();
+    let problem = String::from_utf8(
+        checkout.command("validate").env("TMPDIR", long).output().unwrap().stderr,
+    )
+    .unwrap();
     assert!(problem.ends_with("set `TMPDIR` to a shorter one\n"), "{problem}");
 }
 

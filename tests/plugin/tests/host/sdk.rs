@@ -1,4 +1,5 @@
-//! The process of a plugin that was written with the SDK, under hosts that do not clean up or redact anything.
+//! The process of a plugin that was written with the SDK, under hosts that do not clean up or
+//! redact anything.
 
 use std::io::{BufRead, BufReader, Read, Write};
 use std::os::unix::fs::MetadataExt;
@@ -17,7 +18,9 @@ use crate::world::{EXAMPLE, check_no_secret, signal};
 
 fn command(sockets: &Path) -> Command {
     let mut command = Command::new(EXAMPLE);
-    command.env(environment::COOKIE_NAME, environment::COOKIE_VALUE).env(environment::SOCKET_FOLDER, sockets);
+    command
+        .env(environment::COOKIE_NAME, environment::COOKIE_VALUE)
+        .env(environment::SOCKET_FOLDER, sockets);
     command
 }
 
@@ -60,7 +63,9 @@ fn a_plugin_ignores_ctrl_c_and_obeys_sigterm() {
 fn a_socket_path_that_is_too_long_is_explained() {
     let output = command(Path::new(&"/folder".repeat(16))).output().unwrap();
     assert_eq!((output.status.code(), output.stdout.len()), (Some(1), 0));
-    assert!(String::from_utf8(output.stderr).unwrap().contains("the path of the socket is longer than"));
+    assert!(
+        String::from_utf8(output.stderr).unwrap().contains("the path of the socket is longer than")
+    );
 }
 
 #[tokio::test]
@@ -83,9 +88,16 @@ async fn secrets_of_the_state_are_removed_from_errors_panics_and_the_log() {
 async fn events_that_are_always_ready_do_not_hide_the_deadline() {
     let plugin = TestPlugin::start(EXAMPLE).await;
     let stack = plugin.plan_stack("{}").await;
-    let request = LogsRequest { envelope: stack.envelope, plan: stack.plan, follow: true, ..Default::default() };
+    let request = LogsRequest {
+        envelope: stack.envelope,
+        plan: stack.plan,
+        follow: true,
+        ..Default::default()
+    };
     let client = plugin.with_timeout(Duration::from_secs(3));
-    let events = eventually("the stream opens in time", async || client.logs(request.clone()).await.ok()).await;
+    let events =
+        eventually("the stream opens in time", async || client.logs(request.clone()).await.ok())
+            .await;
     let mut received = 0;
     let receive_slowly = |_| {
         received += 1;

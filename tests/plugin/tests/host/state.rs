@@ -12,10 +12,14 @@ use crate::world::{PASSWORD, World};
 
 const HISTORY: &[&str] = &["history", "staging"];
 
-/// A server with TLS, and the URL of a user who only owns a database. `World` searches all output for the password.
+/// A server with TLS, and the URL of a user who only owns a database. `World` searches all output
+/// for the password.
 fn server() -> Option<(Postgres, String)> {
     let postgres = Postgres::start_with_tls()?;
-    for sql in [&format!("CREATE ROLE team LOGIN PASSWORD '{PASSWORD}'"), "CREATE DATABASE state OWNER team"] {
+    for sql in [
+        &format!("CREATE ROLE team LOGIN PASSWORD '{PASSWORD}'"),
+        "CREATE DATABASE state OWNER team",
+    ] {
         postgres.query(&postgres.url(), sql).unwrap();
     }
     let url = postgres.tls_url_for("team", PASSWORD, "state");
@@ -29,7 +33,8 @@ fn check_status(world: &World, code: i32, texts: &[&str]) {
 
 /// The file that a message tells to import.
 fn rescued(message: &str) -> String {
-    let path = message.split("`state import ").nth(1).and_then(|rest| rest.split(" --replace`").next());
+    let path =
+        message.split("`state import ").nth(1).and_then(|rest| rest.split(" --replace`").next());
     assert!(path.is_some(), "{message}");
     path.unwrap().to_owned()
 }
@@ -41,7 +46,10 @@ fn two_checkouts_take_turns_on_one_server() {
     first.set("COUNTERPART_STATE", &url);
     // The second checkout knows the server from the file, and reaches the same cloud.
     let configuration = fs::read_to_string(second.path("counterpart.yaml")).unwrap();
-    second.configure(&format!("{configuration}state: '{}'\n", url.replace(&format!(":{PASSWORD}"), "")));
+    second.configure(&format!(
+        "{configuration}state: '{}'\n",
+        url.replace(&format!(":{PASSWORD}"), "")
+    ));
     second.set("PGPASSWORD", PASSWORD);
     fs::create_dir(first.path("cloud")).unwrap();
     std::os::unix::fs::symlink(first.path("cloud"), second.path("cloud")).unwrap();
@@ -58,7 +66,10 @@ fn two_checkouts_take_turns_on_one_server() {
     assert!(next.code == Some(0) && next.stderr.contains("was interrupted"), "{next:?}");
     // The killed `apply` has stored a checkpoint.
     check_status(&first, 0, &["serial 7"]);
-    assert!(!first.path(".counterpart/stacks.db").exists() && !second.path(".counterpart/stacks.db").exists());
+    assert!(
+        !first.path(".counterpart/stacks.db").exists()
+            && !second.path(".counterpart/stacks.db").exists()
+    );
 }
 
 #[test]
@@ -74,16 +85,25 @@ fn a_state_moves_to_a_server_and_back() {
     world.refuse(&["state", "export", "there.json"], 1, &["`there.json` cannot be created"]);
 
     world.set("COUNTERPART_STATE", &url);
-    world.refuse(APPLY, 1, &["the state `postgres://team@127.0.0.1", "does not know `shop.staging`"]);
+    world.refuse(
+        APPLY,
+        1,
+        &["the state `postgres://team@127.0.0.1", "does not know `shop.staging`"],
+    );
     world.succeed(&["state", "import", "there.json"]);
     world.refuse(DESTROY, 1, &["is protected"]);
     assert_eq!(world.column(&["backups", "staging"], "id"), ["copy-1"]);
     world.succeed(APPLY);
     let document = world.succeed(&["state", "export"]);
-    fs::write(world.path("back.json"), format!("\u{feff}{}", document.replace('\n', "\r\n"))).unwrap();
+    fs::write(world.path("back.json"), format!("\u{feff}{}", document.replace('\n', "\r\n")))
+        .unwrap();
 
     world.set("COUNTERPART_STATE", ".counterpart/stacks.db");
-    world.refuse(&["state", "import", "back.json"], 1, &["already contains `shop.staging`", "`--replace`"]);
+    world.refuse(
+        &["state", "import", "back.json"],
+        1,
+        &["already contains `shop.staging`", "`--replace`"],
+    );
     check_status(&world, 0, &["serial 4"]);
     let replaced = world.run(&["state", "import", "back.json", "--replace"]).stderr;
     check_status(&world, 0, &["serial 6"]);
@@ -120,20 +140,38 @@ fn a_result_survives_the_loss_of_the_server() {
     check_status(&world, 0, &["serial 2"]);
 }
 
-/// A limit for the size of files stands in for the full disk. The export is smaller than a page of SQLite.
+/// A limit for the size of files stands in for the full disk. The export is smaller than a page of
+/// SQLite.
 #[test]
 fn a_result_survives_a_full_disk() {
     let world = World::live_cloud();
     let (apply, mut shell) = (world.command(APPLY), Command::new("sh"));
-    shell.args(["-c", "trap '' XFSZ; exec \"$@\"", "-"]).arg(apply.get_program()).args(apply.get_args());
-    shell.envs(apply.get_envs().filter_map(|(name, value)| Some((name, value?)))).env("CLOUD_FAULT", "apply:pause");
-    let host = shell.current_dir(world.folder.path()).stdin(Stdio::null()).stderr(Stdio::piped()).spawn().unwrap();
+    shell
+        .args(["-c", "trap '' XFSZ; exec \"$@\"", "-"])
+        .arg(apply.get_program())
+        .args(apply.get_args());
+    shell
+        .envs(apply.get_envs().filter_map(|(name, value)| Some((name, value?))))
+        .env("CLOUD_FAULT", "apply:pause");
+    let host = shell
+        .current_dir(world.folder.path())
+        .stdin(Stdio::null())
+        .stderr(Stdio::piped())
+        .spawn()
+        .unwrap();
     world.wait_for_pause();
     assert!(
-        Command::new("prlimit").args(["--fsize=2000", "--pid", &host.id().to_string()]).status().unwrap().success()
+        Command::new("prlimit")
+            .args(["--fsize=2000", "--pid", &host.id().to_string()])
+            .status()
+            .unwrap()
+            .success()
     );
     let finished = world.resume(host);
-    assert!(finished.code == Some(1) && finished.stderr.contains("could not be stored"), "{finished:?}");
+    assert!(
+        finished.code == Some(1) && finished.stderr.contains("could not be stored"),
+        "{finished:?}"
+    );
     let file = rescued(&finished.stderr);
     assert_eq!(world.path(&file).metadata().unwrap().mode() & 0o077, 0);
 
@@ -149,10 +187,16 @@ fn after_a_failed_move_both_regions_are_found() {
     for remove in [DESTROY, &["teardown", "staging", "--without-destroy", "--yes"]] {
         let world = World::live_cloud();
         world.declare("region: us", "db: ssd, media: disk");
-        assert_eq!(world.run_with_fault(&["apply", "staging", "--yes"], "apply:refuse").code, Some(1));
+        assert_eq!(
+            world.run_with_fault(&["apply", "staging", "--yes"], "apply:refuse").code,
+            Some(1)
+        );
         check_status(&world, 0, &["serial 2 in eu"]);
 
-        assert_eq!(world.run_with_fault(&["apply", "staging", "--yes"], "apply:partly").code, Some(1));
+        assert_eq!(
+            world.run_with_fault(&["apply", "staging", "--yes"], "apply:partly").code,
+            Some(1)
+        );
         assert_eq!(world.data().len(), 3);
         check_status(&world, 1, &["serial 3 in us", "has failed after some changes"]);
         assert!(world.succeed(&["refresh", "staging"]).ends_with(": 2 unchanged\n"));
@@ -184,7 +228,11 @@ fn an_empty_or_truncated_file_is_reported_and_teardown_is_the_way_out() {
         for command in [APPLY, STATUS, DESTROY, HISTORY] {
             world.refuse(command, 1, &["stacks.db` is damaged", "restore a copy"]);
         }
-        world.refuse(&["teardown", "staging", "--dry-run"], 0, &["stacks.db` is damaged", "db.ssd"]);
+        world.refuse(
+            &["teardown", "staging", "--dry-run"],
+            0,
+            &["stacks.db` is damaged", "db.ssd"],
+        );
         assert_eq!(fs::read(&path).unwrap().len(), length);
     }
     world.refuse(&["teardown", "staging", "--yes"], 1, &["`--without-destroy`"]);
@@ -199,7 +247,10 @@ fn a_damaged_export_replaces_nothing() {
     for (damaged, reason) in [
         (String::new(), "it ends early"),
         (document[..document.len() / 2].to_owned(), "it ends early"),
-        (document.replace("\"base64\": \"\"", "\"base64\": \"EAE=\""), "the state of `shop.staging` in it is damaged"),
+        (
+            document.replace("\"base64\": \"\"", "\"base64\": \"EAE=\""),
+            "the state of `shop.staging` in it is damaged",
+        ),
     ] {
         fs::write(world.path("export.json"), damaged).unwrap();
         world.refuse(&["state", "import", "export.json", "--replace"], 2, &[reason]);
@@ -215,7 +266,9 @@ fn the_password_of_the_state_is_never_printed() {
     let url = format!("postgres://team:{PASSWORD}@{socket}/state");
     let (joined, mistyped) = (format!("--stat={url}"), url.replace("postgres:", "postgre:"));
     world.refuse(&["stacks", "--state", &url], 1, &["postgres://team@"]);
-    for command in [&["status", &url][..], &["stacks", &url], &["state", "export", &url], &["stacks", &joined]] {
+    for command in
+        [&["status", &url][..], &["stacks", &url], &["state", "export", &url], &["stacks", &joined]]
+    {
         world.refuse(command, 2, &["only valid as the value of `--state`"]);
     }
     world.refuse(&["stacks", "--state", &url, "--state", &url], 2, &["multiple times"]);
@@ -239,7 +292,8 @@ fn git_ignores_the_state() {
 /// Its rows lack the facts that the host now stores, which only the history tells.
 #[test]
 fn a_released_state_keeps_its_meaning_through_an_export() {
-    let (world, sample) = (World::cloud(), root().join("tests/compatibility/fixtures/f3c8d93/data/plugins"));
+    let (world, sample) =
+        (World::cloud(), root().join("tests/compatibility/fixtures/f3c8d93/data/plugins"));
     for name in ["counterpart.yaml", ".counterpart/stacks.db"] {
         fs::copy(sample.join(name), world.path(name)).unwrap();
         fs::set_permissions(world.path(name), fs::Permissions::from_mode(0o600)).unwrap();
@@ -247,6 +301,9 @@ fn a_released_state_keeps_its_meaning_through_an_export() {
     world.succeed(&["state", "export", "released.json"]);
     world.succeed(&["state", "import", "released.json", "--state", "new.db"]);
     for state in [".counterpart/stacks.db", "new.db"] {
-        assert_eq!(world.column(&["stacks", "--state", state], "condition"), ["applied", "destroyed"]);
+        assert_eq!(
+            world.column(&["stacks", "--state", state], "condition"),
+            ["applied", "destroyed"]
+        );
     }
 }

@@ -25,11 +25,18 @@ pub(crate) fn run_all_commands(world: &World, workload: &str, audience: &str) {
     assert!(world.succeed(&["apply", "staging"]).starts_with("applied `shop.staging`: "));
     assert_eq!(result(world, &["status", "staging"])["health"], "healthy");
     assert!(result(world, &["logs", "staging"])["returned"].is_number());
-    let mut echo =
-        world.command(&["exec", "staging", "-w", workload, "--", "cat"]).stdin(Stdio::piped()).spawn().unwrap();
+    let mut echo = world
+        .command(&["exec", "staging", "-w", workload, "--", "cat"])
+        .stdin(Stdio::piped())
+        .spawn()
+        .unwrap();
     echo.stdin.take().unwrap().write_all(b"hello").unwrap();
     assert!(world.finish(echo).stdout.contains("hello"));
-    assert!(result(world, &["outputs", "staging"])["outputs"].as_array().is_some_and(|outputs| !outputs.is_empty()));
+    assert!(
+        result(world, &["outputs", "staging"])["outputs"]
+            .as_array()
+            .is_some_and(|outputs| !outputs.is_empty())
+    );
     assert!(world.reveal(&["outputs", "staging", "--show-secrets"]).contains(" yes\n"));
     let credentials = result(world, &["credentials", "staging", audience]);
     assert_eq!(credentials["credentials"][0]["secret"], "[redacted]");
@@ -45,7 +52,10 @@ pub(crate) fn run_all_commands(world: &World, workload: &str, audience: &str) {
     result(world, &["teardown", "staging", "--delete-backups", "--yes"]);
     let history = result(world, &["history", "staging"])["history"].as_array().unwrap().clone();
     let operations: Vec<&Value> = history.iter().map(|entry| &entry["operation"]).collect();
-    assert_eq!(operations, ["teardown", "destroy", "refresh", "restore", "backup", "exec", "apply"]);
+    assert_eq!(
+        operations,
+        ["teardown", "destroy", "refresh", "restore", "backup", "exec", "apply"]
+    );
     assert!(history.iter().all(|entry| entry["outcome"] == "SUCCEEDED"), "{history:?}");
 }
 
@@ -68,10 +78,12 @@ fn a_stack_on_this_machine() {
 fn secrets_are_printed_only_if_the_user_asks() {
     let world = World::new();
     world.succeed(&["apply", "staging"]);
-    let outputs =
-        "NAME  VALUE                 SECRET\nkey   [redacted]            yes\nurl   https://moon.example  no\n";
+    let outputs = "NAME  VALUE                 SECRET\nkey   [redacted]            yes\nurl   https://moon.example  no\n";
     assert_eq!(world.succeed(&["outputs", "staging"]), outputs);
-    assert_eq!(world.reveal(&["outputs", "staging", "--show-secrets"]), outputs.replace("[redacted]      ", KEY));
+    assert_eq!(
+        world.reveal(&["outputs", "staging", "--show-secrets"]),
+        outputs.replace("[redacted]      ", KEY)
+    );
     assert!(world.reveal(&["credentials", "staging", "registry", "--show-secrets"]).contains(KEY));
 }
 

@@ -50,7 +50,8 @@ fn ignores(process: &str, signal: Signal) -> bool {
     u64::from_str_radix(mask.trim(), 16).unwrap() & (1 << (signal as u32 - 1)) != 0
 }
 
-/// Begins an `apply` that waits in the Rust provider, through a program that sets the dispositions of signals.
+/// Begins an `apply` that waits in the Rust provider, through a program that sets the dispositions
+/// of signals.
 fn waiting_apply(world: &World, wrapper: &[&str]) -> Child {
     world.record();
     let host = through(wrapper, &world.command(&["apply", "staging"])).spawn().unwrap();
@@ -72,7 +73,11 @@ fn cancelled_go_apply(world: &mut World, faults: &str) -> Child {
 fn check_cancelled(world: &World, host: Child, last_record: &str) {
     let finished = world.finish(host);
     assert_eq!(finished.code, Some(1), "{}", finished.text());
-    assert!(finished.stderr.contains("`apply` failed (CANCELLED): cancelled;"), "{}", finished.stderr);
+    assert!(
+        finished.stderr.contains("`apply` failed (CANCELLED): cancelled;"),
+        "{}",
+        finished.stderr
+    );
     let record = world.record();
     assert!(record.iter().any(|line| line == last_record), "{record:?}");
 }
@@ -111,7 +116,10 @@ fn an_unmodified_go_provider_gets_time_to_release_a_lock() {
     let Some(mut world) = go::world() else { return };
     // The child that it starts with is no sign of work.
     let mut host = cancelled_go_apply(&mut world, "no-checkpoints,child,clean-up:apply");
-    read_until(&mut host, "does not report when it is done; waiting until it has been idle for 15s");
+    read_until(
+        &mut host,
+        "does not report when it is done; waiting until it has been idle for 15s",
+    );
     check_cancelled(&world, host, "cleaned");
 }
 
@@ -144,7 +152,11 @@ fn a_second_ctrl_c_terminates_and_then_kills_the_provider_and_its_children() {
     send(&host, Signal::SIGINT);
     let finished = world.finish(host);
     assert_eq!(finished.code, Some(1), "{}", finished.text());
-    assert!(finished.stderr.contains("the provider was killed before it had cleaned up"), "{}", finished.stderr);
+    assert!(
+        finished.stderr.contains("the provider was killed before it had cleaned up"),
+        "{}",
+        finished.stderr
+    );
     // The child survives SIGTERM, and `world` checks that no process is left.
     assert_eq!(world.record().iter().filter(|line| *line == "child terminated").count(), 1);
 }
@@ -167,7 +179,10 @@ fn a_read_that_never_ends_does_not_outlast_its_time_limit() {
     let mut host = world.command(&["preview", "staging", "--timeout", "1s"]).spawn().unwrap();
     eventually_blocking("the end of the host", || host.try_wait().unwrap());
     let finished = world.finish(host);
-    assert!(finished.code == Some(1) && finished.stderr.contains("`preview` failed"), "{finished:?}");
+    assert!(
+        finished.code == Some(1) && finished.stderr.contains("`preview` failed"),
+        "{finished:?}"
+    );
 }
 
 #[test]
@@ -176,7 +191,11 @@ fn an_invalid_idle_time_is_refused_before_any_change() {
     world.set("COUNTERPART_CLEANUP_IDLE", "soon");
     let finished = world.run(&["apply", "staging"]);
     assert_eq!(finished.code, Some(2), "{}", finished.text());
-    assert!(finished.stderr.contains("`COUNTERPART_CLEANUP_IDLE` must be a duration"), "{}", finished.stderr);
+    assert!(
+        finished.stderr.contains("`COUNTERPART_CLEANUP_IDLE` must be a duration"),
+        "{}",
+        finished.stderr
+    );
     assert_eq!(world.record(), Vec::<String>::new());
 }
 
@@ -197,7 +216,8 @@ fn ctrl_c_reaches_a_command_whose_input_is_open() {
     let mut world = World::new();
     world.succeed(&["apply", "staging"]);
     world.set("EXAMPLE_WAIT", "exec");
-    let mut host = world.command(&["exec", "staging", "--", "cat"]).stdin(Stdio::piped()).spawn().unwrap();
+    let mut host =
+        world.command(&["exec", "staging", "--", "cat"]).stdin(Stdio::piped()).spawn().unwrap();
     let _input = host.stdin.take();
     world.recorded("exec ");
     send(&host, Signal::SIGINT);
@@ -207,7 +227,10 @@ fn ctrl_c_reaches_a_command_whose_input_is_open() {
 
 fn check_command_ends_with_a_killed_host(world: &World) {
     world.succeed(&["apply", "staging"]);
-    let mut host = world.command(&["exec", "staging", "--", "sh", "-c", "echo $$; exec sleep 600"]).spawn().unwrap();
+    let mut host = world
+        .command(&["exec", "staging", "--", "sh", "-c", "echo $$; exec sleep 600"])
+        .spawn()
+        .unwrap();
     let command = BufReader::new(host.stdout.take().unwrap()).lines().next().unwrap().unwrap();
     assert!(is_running(&command));
     send(&host, Signal::SIGKILL);
@@ -244,11 +267,15 @@ fn a_prompt_on_the_terminal_fails_at_once() {
     let Some(mut world) = go::world() else { return };
     world.set("PROVIDER_FAULT", "prompt:apply");
     let terminal = nix::pty::openpty(None, None).unwrap();
-    let mut command = through(&["setsid", "--ctty", "--wait"], &world.command(&["apply", "staging"]));
+    let mut command =
+        through(&["setsid", "--ctty", "--wait"], &world.command(&["apply", "staging"]));
     let mut host = command.stdin(terminal.slave).spawn().unwrap();
     eventually_blocking("the end of the host", || host.try_wait().unwrap());
     let errors = world.finish(host).stderr;
-    assert!(errors.contains("`apply` failed (UPSTREAM)") && errors.contains("/dev/tty"), "{errors}");
+    assert!(
+        errors.contains("`apply` failed (UPSTREAM)") && errors.contains("/dev/tty"),
+        "{errors}"
+    );
 }
 
 #[test]
@@ -258,6 +285,9 @@ fn rust_log_shows_details_of_a_rust_provider_but_not_of_its_libraries() {
         world.set("RUST_LOG", filter);
         let errors = world.run(&["apply", "staging"]).stderr;
         assert_eq!(errors.contains("a detail of the provider"), is_shown, "{errors}");
-        assert!(errors.contains("the password is") && !errors.contains("a detail of a library"), "{errors}");
+        assert!(
+            errors.contains("the password is") && !errors.contains("a detail of a library"),
+            "{errors}"
+        );
     }
 }

@@ -13,7 +13,11 @@ fn a_new_provider_passes_its_tests_and_runs_under_the_host() {
     let sandbox = Sandbox::with_counterpart();
     sandbox.run("counterpart new my-cloud --template plugin");
     assert!(!sandbox.run("cat my-cloud/Cargo.toml").contains("path ="));
-    assert!(sandbox.run("cat my-cloud/.github/workflows/release.yml").contains("-C target/release my-cloud\n"));
+    assert!(
+        sandbox
+            .run("cat my-cloud/.github/workflows/release.yml")
+            .contains("-C target/release my-cloud\n")
+    );
     sandbox.reuse_dependencies("my-cloud");
     assert!(sandbox.run("cd my-cloud && cargo test").contains("2 passed"));
 
@@ -22,5 +26,8 @@ fn a_new_provider_passes_its_tests_and_runs_under_the_host() {
     assert_eq!(std::fs::read_to_string(world.path("pages/shop.staging")).unwrap(), "Hello");
     let refusal = world.run(&["logs", "staging"]).stderr;
     assert!(refusal.contains("provider `my-cloud`: it lacks the operation `logs`"), "{refusal}");
-    assert_eq!(world.succeed(&["destroy", "staging", "--yes"]), "destroyed `shop.staging`: 1 deleted\n");
+    assert_eq!(
+        world.succeed(&["destroy", "staging", "--yes"]),
+        "destroyed `shop.staging`: 1 deleted\n"
+    );
 }

@@ -46,8 +46,9 @@ impl Project {
 
     fn configure(&self, environment: &str, settings: &Value) {
         let environments = format!("environments:\n  staging: {environment}");
-        self.world
-            .configure(&format!("project: shop\nunknown_effects: stop\n{environments}\ntarget:\n  tofu: {settings}\n"));
+        self.world.configure(&format!(
+            "project: shop\nunknown_effects: stop\n{environments}\ntarget:\n  tofu: {settings}\n"
+        ));
     }
 
     /// The next command has only the host's state, like that of a colleague.
@@ -55,17 +56,26 @@ impl Project {
         fs::remove_dir_all(self.scratch.path().join("root")).unwrap();
     }
 
-    /// Starts an `apply`, and returns when it has created the resource `after` and waits in a provisioner.
+    /// Starts an `apply`, and returns when it has created the resource `after` and waits in a
+    /// provisioner.
     fn apply_up_to(&self, after: &str) -> Child {
         let (reached, open) = (self.world.path("reached"), self.world.path("module/open"));
-        let script = format!("touch {}; until [ -e {} ]; do sleep 0.05; done", reached.display(), open.display());
+        let script = format!(
+            "touch {}; until [ -e {} ]; do sleep 0.05; done",
+            reached.display(),
+            open.display()
+        );
         let provisioner = format!("provisioner \"local-exec\" {{\ncommand = \"{script}\"\n}}");
         self.write(
             "gate.tf",
-            &format!("resource \"terraform_data\" \"gate\" {{\ndepends_on = [{after}]\n{provisioner}\n}}\n"),
+            &format!(
+                "resource \"terraform_data\" \"gate\" {{\ndepends_on = [{after}]\n{provisioner}\n}}\n"
+            ),
         );
         let mut host = self.world.command(&["apply", "staging"]).spawn().unwrap();
-        eventually_blocking("the provisioner runs", || reached.exists() || host.try_wait().unwrap().is_some());
+        eventually_blocking("the provisioner runs", || {
+            reached.exists() || host.try_wait().unwrap().is_some()
+        });
         host
     }
 
@@ -96,16 +106,27 @@ fn provider_of(host: &Child) -> String {
         let read = |name| fs::read_to_string(process.path().join(name)).unwrap_or_default();
         read("status").contains(&parent) && !read("cmdline").starts_with("/bin/sh")
     };
-    fs::read_dir("/proc").unwrap().flatten().find(is_provider).unwrap().file_name().into_string().unwrap()
+    fs::read_dir("/proc")
+        .unwrap()
+        .flatten()
+        .find(is_provider)
+        .unwrap()
+        .file_name()
+        .into_string()
+        .unwrap()
 }
 
 /// Copies the example into the project, and returns its settings.
 fn use_database_module(project: &mut Project, postgres: &Postgres) -> Value {
-    for file in fs::read_dir(database_module()).unwrap().flatten().filter(|file| file.path().is_file()) {
+    for file in
+        fs::read_dir(database_module()).unwrap().flatten().filter(|file| file.path().is_file())
+    {
         fs::copy(file.path(), project.world.path("module").join(file.file_name())).unwrap();
     }
     let programs = component("COUNTERPART_POSTGRES").unwrap();
-    project.world.set("PATH", &format!("{}:{}", programs.display(), std::env::var("PATH").unwrap()));
+    project
+        .world
+        .set("PATH", &format!("{}:{}", programs.display(), std::env::var("PATH").unwrap()));
     let mut variables = database_variables(postgres, "shop");
     variables.insert("password".to_owned(), PASSWORD.into());
     let commands = json!({"backup": ["sh", "backup.sh"], "restore": ["sh", "restore.sh"]});
@@ -114,7 +135,9 @@ fn use_database_module(project: &mut Project, postgres: &Postgres) -> Value {
 
 #[test]
 fn a_database_is_created_changed_protected_restored_and_destroyed() {
-    let (Some(mut project), Some(postgres)) = (Project::new(), Postgres::start_with_tls()) else { return };
+    let (Some(mut project), Some(postgres)) = (Project::new(), Postgres::start_with_tls()) else {
+        return;
+    };
     let mut settings = use_database_module(&mut project, &postgres);
     let (project, owner) = (&project, postgres.url_for("shop", PASSWORD, "shop"));
     let admin = |sql: &str| postgres.query(&postgres.url(), sql).unwrap();
@@ -130,20 +153,33 @@ fn a_database_is_created_changed_protected_restored_and_destroyed() {
     settings["variables"]["connection_limit"] = 7.into();
     project.configure("{}", &settings);
     let counts = project.result(&["apply", "staging", "--yes"])["counts"].take();
-    assert_eq!([&counts["create"], &counts["update"], &counts["replace"], &counts["same"]], [0, 1, 0, 1]);
+    assert_eq!(
+        [&counts["create"], &counts["update"], &counts["replace"], &counts["same"]],
+        [0, 1, 0, 1]
+    );
     assert_eq!(limit(), "7");
     assert!(project.world.succeed(&["outputs", "staging"]).contains("[redacted]"));
-    assert!(project.world.reveal(&["outputs", "staging", "password", "--show-secrets"]).contains(PASSWORD));
+    assert!(
+        project
+            .world
+            .reveal(&["outputs", "staging", "password", "--show-secrets"])
+            .contains(PASSWORD)
+    );
 
     project.change_machine();
     settings["variables"]["encoding"] = "SQL_ASCII".into();
     project.configure("{protected: true}", &settings);
-    project
-        .refuse(&["apply", "staging", "--yes"], &["`postgresql_database.this`, because of encoding", "is protected"]);
+    project.refuse(
+        &["apply", "staging", "--yes"],
+        &["`postgresql_database.this`, because of encoding", "is protected"],
+    );
     project.configure("{}", &settings);
 
     admin("ALTER DATABASE shop CONNECTION LIMIT 3");
-    project.refuse(&["status", "staging", "--check"], &["is unhealthy", "update it, because of connection_limit"]);
+    project.refuse(
+        &["status", "staging", "--check"],
+        &["is unhealthy", "update it, because of connection_limit"],
+    );
 
     let backup = project.result(&["backup", "staging"])["backups"][0].take();
     let restore = ["restore", "staging", backup["id"].as_str().unwrap(), "--yes"];
@@ -184,7 +220,10 @@ fn a_vanished_resource_is_not_forgotten_but_an_added_one_is_not_missing() {
     let file = project.world.path("page");
     project.write("main.tf", DATA);
     project.world.succeed(&["apply", "staging"]);
-    let page = format!("resource \"local_file\" \"page\" {{\nfilename = \"{}\"\ncontent = \"a\"\n}}\n", file.display());
+    let page = format!(
+        "resource \"local_file\" \"page\" {{\nfilename = \"{}\"\ncontent = \"a\"\n}}\n",
+        file.display()
+    );
     project.write("page.tf", &page);
     project.world.succeed(&["apply", "staging"]);
 
@@ -201,12 +240,14 @@ fn modules_outside_of_the_folder_are_stored_and_a_destroyed_stack_is_forgotten()
         fs::create_dir_all(project.world.path(folder)).unwrap();
     }
     project.write("examples/basic/main.tf", "module \"top\" {\nsource = \"../..\"\n}\n");
-    project.write("examples/basic/more.tf", "module \"more\" {\nsource = \"../../../resources\"\n}\n");
+    project
+        .write("examples/basic/more.tf", "module \"more\" {\nsource = \"../../../resources\"\n}\n");
     project.write("main.tf", DATA);
     project.write("../resources/first.tf", DATA);
     project.configure("{}", &json!({"module": "module/examples/basic"}));
     project.world.succeed(&["apply", "staging"]);
-    project.refuse(&["teardown", "staging", "--without-destroy", "--yes"], &["still has resources"]);
+    project
+        .refuse(&["teardown", "staging", "--without-destroy", "--yes"], &["still has resources"]);
 
     fs::remove_file(project.world.path("resources/first.tf")).unwrap();
     project.write("../resources/second.tf", &DATA.replace("first", "second"));
@@ -226,13 +267,20 @@ fn modules_outside_of_the_folder_are_stored_and_a_destroyed_stack_is_forgotten()
 fn changes_that_differ_from_their_preview_are_refused() {
     let Some(mut project) = Project::new() else { return };
     let (input, tofu) = (project.world.path("input"), project.world.path("changing-tofu"));
-    let script = format!("#!/bin/sh\necho more >>'{}'\nexec '{}' \"$@\"\n", input.display(), project.tofu.display());
+    let script = format!(
+        "#!/bin/sh\necho more >>'{}'\nexec '{}' \"$@\"\n",
+        input.display(),
+        project.tofu.display()
+    );
     fs::write(&tofu, script).unwrap();
     fs::set_permissions(&tofu, Permissions::from_mode(0o700)).unwrap();
     project.world.set("COUNTERPART_TOFU", tofu.to_str().unwrap());
     project.write(
         "main.tf",
-        &format!("resource \"terraform_data\" \"a\" {{\ninput = file(\"{}\")\n}}\n", input.display()),
+        &format!(
+            "resource \"terraform_data\" \"a\" {{\ninput = file(\"{}\")\n}}\n",
+            input.display()
+        ),
     );
     project.refuse(&["apply", "staging"], &["(CONFLICT)", "the changes differ from their preview"]);
 }
@@ -246,16 +294,26 @@ fn settings_are_checked_and_commands_run_without_showing_secrets() {
     project.write("main.tf", module);
     project.write("size.tf", "variable \"size\" {}\n");
     project.configure("{}", &json!({"module": "module", "variables": {"wrod": PASSWORD}}));
-    project.refuse(&["validate"], &["counterpart.yaml:6:", "variable `wrod`", "variable `word`", "variable `size`"]);
+    project.refuse(
+        &["validate"],
+        &["counterpart.yaml:6:", "variable `wrod`", "variable `word`", "variable `size`"],
+    );
     project.write("size.tf", "");
 
     let commands = json!({"logs": ["sh", "-c", "echo old; echo it is $TOFU_OUTPUT_WORD >&2"], "exec": ["sh", "-c"]});
-    project.configure("{}", &json!({"module": "module", "variables": {"word": PASSWORD}, "commands": commands}));
+    project.configure(
+        "{}",
+        &json!({"module": "module", "variables": {"word": PASSWORD}, "commands": commands}),
+    );
     project.world.succeed(&["apply", "staging"]);
-    assert_eq!(project.result(&["outputs", "staging", "sizes"])["outputs"][0]["value"], json!([1, 2.5]));
+    assert_eq!(
+        project.result(&["outputs", "staging", "sizes"])["outputs"][0]["value"],
+        json!([1, 2.5])
+    );
     let logs = project.world.succeed(&["logs", "staging", "--limit", "1"]);
     assert!(logs.contains("it is [redacted]") && !logs.contains("old"), "{logs}");
-    let exec = project.world.run(&["exec", "staging", "--", "cat; echo $TOFU_OUTPUT_SIZES; exit 3"]);
+    let exec =
+        project.world.run(&["exec", "staging", "--", "cat; echo $TOFU_OUTPUT_SIZES; exit 3"]);
     assert_eq!((exec.code, exec.stdout.as_str()), (Some(3), "[1,2.5]\n"), "{}", exec.stderr);
     project.refuse(&["backup", "staging"], &["`backup` is unsupported", "commands.backup"]);
     project.refuse(&["restore", "staging", "any", "--yes"], &["`restore` is unsupported"]);

@@ -1,6 +1,7 @@
 //! A folder with a configuration and an installed provider, and the program that uses them.
 //!
-//! Whatever the program prints or stores is searched for secrets, and no test may leave a process or a socket.
+//! Whatever the program prints or stores is searched for secrets, and no test may leave a process
+//! or a socket.
 
 use std::collections::BTreeMap;
 use std::fs::{self, Permissions};
@@ -23,13 +24,15 @@ pub(crate) const PASSWORD: &str = "correct-horse-battery";
 /// A secret in the state of the provider. It is also an output.
 pub(crate) const KEY: &str = "key-in-the-state";
 
-const SIGNER: Signer<'_> = Signer { identity: "release@example.com", issuer: "https://accounts.example.com" };
+const SIGNER: Signer<'_> =
+    Signer { identity: "release@example.com", issuer: "https://accounts.example.com" };
 
 static PROGRAM: LazyLock<PathBuf> = LazyLock::new(|| program("counterpart-plugins"));
 pub(crate) static LOCAL: LazyLock<PathBuf> = LazyLock::new(|| program("counterpart-plugin-local"));
 pub(crate) const EXAMPLE: &str = env!("CARGO_BIN_EXE_counterpart-test-provider");
 
-/// Each provider is installed by the first test that needs it. The others get a copy, which takes far less time.
+/// Each provider is installed by the first test that needs it. The others get a copy, which takes
+/// far less time.
 static INSTALLATIONS: Mutex<BTreeMap<PathBuf, Arc<[Item]>>> = Mutex::new(BTreeMap::new());
 
 /// A file or a folder of an installation.
@@ -44,7 +47,10 @@ impl Item {
     /// A folder comes before its content.
     fn read(world: &World, name: PathBuf) -> Vec<Self> {
         let path = world.folder.path().join(&name);
-        let inside = fs::read_dir(&path).into_iter().flatten().map(|entry| name.join(entry.unwrap().file_name()));
+        let inside = fs::read_dir(&path)
+            .into_iter()
+            .flatten()
+            .map(|entry| name.join(entry.unwrap().file_name()));
         let inside: Vec<Self> = inside.flat_map(|name| Self::read(world, name)).collect();
         let content = path.is_file().then(|| fs::read(&path).unwrap());
         let item = Self { name, permissions: path.metadata().unwrap().permissions(), content };
@@ -53,7 +59,10 @@ impl Item {
 
     fn write(&self, world: &World) {
         let path = world.folder.path().join(&self.name);
-        self.content.as_ref().map_or_else(|| fs::create_dir(&path), |content| fs::write(&path, content)).unwrap();
+        self.content
+            .as_ref()
+            .map_or_else(|| fs::create_dir(&path), |content| fs::write(&path, content))
+            .unwrap();
         fs::set_permissions(path, self.permissions.clone()).unwrap();
     }
 }
@@ -73,7 +82,9 @@ impl World {
     /// Installs a provider, and creates a configuration with these settings.
     pub(crate) fn with_provider(provider: &Path, settings: &str) -> Self {
         let mut world = Self { folder: tempfile::tempdir().unwrap(), variables: Vec::new() };
-        for (variable, name) in [("EXAMPLE_RECORD", "record"), ("COUNTERPART_LOCAL_ROOT", "sites"), ("TMPDIR", "tmp")] {
+        for (variable, name) in
+            [("EXAMPLE_RECORD", "record"), ("COUNTERPART_LOCAL_ROOT", "sites"), ("TMPDIR", "tmp")]
+        {
             world.set(variable, world.path(name).to_str().unwrap());
         }
         fs::create_dir(world.path("tmp")).unwrap();
@@ -96,8 +107,16 @@ impl World {
         let (authority, bytes) = (Authority::new(), fs::read(provider).unwrap());
         fs::write(self.path("trust-root.json"), authority.trust_root()).unwrap();
         fs::write(self.path("provider.sigstore.json"), authority.sign(&bytes, SIGNER)).unwrap();
-        self.succeed(&["install", "provider", "--identity", SIGNER.identity, "--issuer", SIGNER.issuer]);
-        let names = ["trust-root.json", "provider.sigstore.json", "providers.lock.json", ".counterpart"];
+        self.succeed(&[
+            "install",
+            "provider",
+            "--identity",
+            SIGNER.identity,
+            "--issuer",
+            SIGNER.issuer,
+        ]);
+        let names =
+            ["trust-root.json", "provider.sigstore.json", "providers.lock.json", ".counterpart"];
         names.into_iter().flat_map(|name| Item::read(self, name.into())).collect()
     }
 
@@ -117,8 +136,13 @@ impl World {
 
     pub(crate) fn command(&self, arguments: &[&str]) -> Command {
         let mut command = Command::new(&*PROGRAM);
-        command.current_dir(self.folder.path()).args(["--trust-root", "trust-root.json"]).args(arguments);
-        command.env_remove("COUNTERPART_STATE").envs(self.variables.iter().map(|(name, value)| (name, value)));
+        command
+            .current_dir(self.folder.path())
+            .args(["--trust-root", "trust-root.json"])
+            .args(arguments);
+        command
+            .env_remove("COUNTERPART_STATE")
+            .envs(self.variables.iter().map(|(name, value)| (name, value)));
         command.stdin(Stdio::null()).stdout(Stdio::piped()).stderr(Stdio::piped());
         command
     }
@@ -162,7 +186,8 @@ impl World {
         text.lines().map(str::to_owned).collect()
     }
 
-    /// Waits until the provider has recorded a line that begins with this text, and returns the rest of it.
+    /// Waits until the provider has recorded a line that begins with this text, and returns the
+    /// rest of it.
     pub(crate) fn recorded(&self, begin: &str) -> String {
         eventually_blocking(begin, || {
             let text = fs::read_to_string(self.path("record")).ok()?;
@@ -179,7 +204,8 @@ impl World {
     fn has_processes(&self) -> bool {
         let folder = self.folder.path().to_str().unwrap();
         let processes = fs::read_dir("/proc").unwrap().flatten();
-        let files = processes.flat_map(|process| ["environ", "cmdline"].map(|name| process.path().join(name)));
+        let files = processes
+            .flat_map(|process| ["environ", "cmdline"].map(|name| process.path().join(name)));
         files.flat_map(fs::read).any(|bytes| String::from_utf8_lossy(&bytes).contains(folder))
     }
 }
@@ -188,7 +214,9 @@ impl Drop for World {
     fn drop(&mut self) {
         if std::thread::panicking() {
             // Some providers create more than a state.
-            let _ = self.command(&["teardown", "staging", "--without-destroy", "--delete-backups", "--yes"]).output();
+            let _ = self
+                .command(&["teardown", "staging", "--without-destroy", "--delete-backups", "--yes"])
+                .output();
             return;
         }
         self.wait_for_processes();
@@ -207,9 +235,16 @@ fn check_files(folder: &Path) {
         if path.is_dir() {
             check_files(&path);
         } else if [".db", ".db-wal"].iter().any(|end| name.ends_with(end)) {
-            assert_eq!(entry.metadata().map_or(0, |file| file.mode() & 0o077), 0, "others can read {name}");
+            assert_eq!(
+                entry.metadata().map_or(0, |file| file.mode() & 0o077),
+                0,
+                "others can read {name}"
+            );
         } else if name != "counterpart.yaml" && name != "provider" {
-            check_no_secret(&format!("{name}: {}", String::from_utf8_lossy(&fs::read(path).unwrap_or_default())));
+            check_no_secret(&format!(
+                "{name}: {}",
+                String::from_utf8_lossy(&fs::read(path).unwrap_or_default())
+            ));
         }
     }
 }
@@ -218,7 +253,11 @@ fn check_files(folder: &Path) {
 pub(crate) fn read_until(program: &mut Child, text: &str) {
     let (mut seen, mut byte) = (String::new(), [0]);
     while !seen.ends_with(text) {
-        assert_eq!(program.stderr.as_mut().unwrap().read(&mut byte).unwrap(), 1, "no `{text}` in: {seen}");
+        assert_eq!(
+            program.stderr.as_mut().unwrap().read(&mut byte).unwrap(),
+            1,
+            "no `{text}` in: {seen}"
+        );
         seen.push(byte[0].into());
     }
     check_no_secret(&seen);
@@ -238,7 +277,11 @@ pub(crate) struct Finished {
 impl Finished {
     fn new(output: Output) -> Self {
         let text = |bytes: Vec<u8>| String::from_utf8(bytes).unwrap();
-        Self { code: output.status.code(), stdout: text(output.stdout), stderr: text(output.stderr) }
+        Self {
+            code: output.status.code(),
+            stdout: text(output.stdout),
+            stderr: text(output.stderr),
+        }
     }
 
     pub(crate) fn text(&self) -> String {

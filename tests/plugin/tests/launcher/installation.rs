@@ -29,7 +29,8 @@ async fn an_installed_provider_starts() {
     assert_eq!(folder.launcher.signer(&path).await.unwrap(), signer());
     let (id, provider) = folder.launcher.install(&path, signer()).await.unwrap();
     assert_eq!((id.as_str(), provider.version.as_str()), ("faulty", "1.0.0"));
-    let locked: Value = serde_json::from_str(&fs::read_to_string(folder.lock_file()).unwrap()).unwrap();
+    let locked: Value =
+        serde_json::from_str(&fs::read_to_string(folder.lock_file()).unwrap()).unwrap();
     assert_eq!(locked, json!({ "providers": { "faulty": entry(&sha256(&program)) } }));
     fs::remove_file(path).unwrap();
     let connection = folder.launcher.start("faulty", &[&plugin::method::APPLY]).await.unwrap();
@@ -40,7 +41,8 @@ async fn an_installed_provider_starts() {
 #[tokio::test]
 async fn only_verified_programs_are_started_and_installed() {
     let folder = Folder::new();
-    let path = download(&folder, &provider(""), Signer { identity: "mallory@example.com", ..SIGNER });
+    let path =
+        download(&folder, &provider(""), Signer { identity: "mallory@example.com", ..SIGNER });
     let error = folder.launcher.install(&path, signer()).await.unwrap_err();
     let expected = format!("identity mismatch: expected {IDENTITY}, got mallory@example.com");
     assert!(error.to_string().contains(&expected), "{error}");
@@ -62,8 +64,14 @@ async fn installations_at_the_same_time_keep_all_entries() {
     for installation in installations {
         installation.await.unwrap().unwrap();
     }
-    let mut installed: Vec<_> =
-        folder.launcher.lock_file().unwrap().providers.into_keys().map(|id| id.to_string()).collect();
+    let mut installed: Vec<_> = folder
+        .launcher
+        .lock_file()
+        .unwrap()
+        .providers
+        .into_keys()
+        .map(|id| id.to_string())
+        .collect();
     installed.sort_by_key(|id| ids.iter().position(|known| known == id));
     assert_eq!(installed, ids);
     assert!(folder.launcher.verify().await.unwrap().iter().all(|(_, result)| result.is_ok()));
@@ -90,12 +98,18 @@ async fn another_build_does_not_run_without_an_update() {
     folder.install(b"the locked build");
     let path = download(&folder, &witness(folder.path.path()), SIGNER);
     let named = InstallRequest::new(&path).with_publisher(Publisher::Identity(signer()));
-    for request in [InstallRequest::new(&path), named.with_provider("faulty".to_owned().try_into().unwrap())] {
+    for request in
+        [InstallRequest::new(&path), named.with_provider("faulty".to_owned().try_into().unwrap())]
+    {
         let error = folder.launcher.install_release(request, |_| true).await.unwrap_err();
         assert!(matches!(error, InstallError::OtherDigest { .. }), "{error}");
     }
     assert!(!folder.path.path().join("it-ran").exists());
-    folder.launcher.install_release(InstallRequest::new(&path).with_update(), |_| false).await.unwrap_err();
+    folder
+        .launcher
+        .install_release(InstallRequest::new(&path).with_update(), |_| false)
+        .await
+        .unwrap_err();
     assert!(folder.path.path().join("it-ran").exists());
 }
 
@@ -103,7 +117,8 @@ async fn another_build_does_not_run_without_an_update() {
 async fn the_signer_of_one_provider_does_not_get_another() {
     let folder = Folder::new();
     folder.install(b"the locked build");
-    let request = InstallRequest::new(download(&folder, &provider("id other"), SIGNER)).with_update();
+    let request =
+        InstallRequest::new(download(&folder, &provider("id other"), SIGNER)).with_update();
     let error = folder.launcher.install_release(request, |_| false).await.unwrap_err().to_string();
     assert!(error.contains("as the signer of `other`"), "{error}");
     assert_eq!(folder.launcher.lock_file().unwrap().providers.len(), 1);

@@ -25,7 +25,8 @@ async fn lock_files_are_read_strictly() {
     check("", "EOF while parsing a value").await;
     check(&(file(&entry) + "{}"), "trailing characters").await;
     check(&changed(r#""version""#, r#""mode":"fast","version""#), "unknown field `mode`").await;
-    check(&changed(r#""version""#, r#""version":"2","version""#), "duplicate field `version`").await;
+    check(&changed(r#""version""#, r#""version":"2","version""#), "duplicate field `version`")
+        .await;
     check(&changed(r#""linux"#, r#""linux/amd64":"","linux"#), "not a SHA-256 digest").await;
     check(&changed("aaaa", "AAAA"), "not a SHA-256 digest").await;
     check(&format!(r#"{{"providers":{{"a":{entry},"a":{entry}}}}}"#), "duplicate key `a`").await;
@@ -40,18 +41,20 @@ async fn lock_files_are_read_strictly() {
 #[tokio::test]
 async fn providers_that_are_not_installed_are_named() {
     let folder = Folder::new();
-    let expected = "provider `faulty`: it is not installed: `lock.json` has no entry, and a release for version 1.x of \
-                    the provider protocol is required; to install it, run \
-                    `counterpart-plugins install PATH`";
+    let expected = "provider `faulty`: it is not installed: `lock.json` has no entry, and a \
+                    release for version 1.x of the provider protocol is required; to install it, \
+                    run `counterpart-plugins install PATH`";
     assert_eq!(folder.refusal().await, expected);
     let error = folder.launcher.start("../faulty", &[]).await.unwrap_err();
-    let expected = "provider `../faulty`: not the ID of a provider: use lowercase letters, digits and hyphens";
+    let expected =
+        "provider `../faulty`: not the ID of a provider: use lowercase letters, digits and hyphens";
     assert_eq!(error.to_string(), expected);
 }
 
 #[tokio::test]
 async fn a_conflict_of_a_merge_is_named_with_advice_that_helps() {
-    let expected = "line 3 begins a conflict of a merge; correct it, or restore it from version control";
+    let expected =
+        "line 3 begins a conflict of a merge; correct it, or restore it from version control";
     check("{\n  \"providers\": {\n<<<<<<< HEAD\n=======\n>>>>>>> other\n  }\n}\n", expected).await;
 }
 
@@ -59,9 +62,11 @@ async fn a_conflict_of_a_merge_is_named_with_advice_that_helps() {
 async fn lock_files_as_editors_save_them() {
     let folder = Folder::new();
     folder.install(b"program");
-    let value: Value = serde_json::from_str(&fs::read_to_string(folder.lock_file()).unwrap()).unwrap();
+    let value: Value =
+        serde_json::from_str(&fs::read_to_string(folder.lock_file()).unwrap()).unwrap();
     let text = format!("\u{feff}{value:#}\n\n").replace('\n', "\r\n");
-    let utf16 = |bytes: fn(u16) -> [u8; 2]| text.encode_utf16().flat_map(bytes).collect::<Vec<u8>>();
+    let utf16 =
+        |bytes: fn(u16) -> [u8; 2]| text.encode_utf16().flat_map(bytes).collect::<Vec<u8>>();
     for saved in [text.clone().into_bytes(), utf16(u16::to_le_bytes), utf16(u16::to_be_bytes)] {
         fs::write(folder.lock_file(), saved).unwrap();
         folder.launcher.verify().await.unwrap().remove(0).1.unwrap();
@@ -70,7 +75,8 @@ async fn lock_files_as_editors_save_them() {
 
 #[tokio::test]
 async fn a_released_lock_file_keeps_its_entries_when_another_is_removed() {
-    let released = root().join("tests/compatibility/fixtures/f3c8d93/data/plugins/providers.lock.json");
+    let released =
+        root().join("tests/compatibility/fixtures/f3c8d93/data/plugins/providers.lock.json");
     let released = fs::read_to_string(released).unwrap();
     let mut value: Value = serde_json::from_str(&released).unwrap();
     value["providers"]["faulty"] = entry(&"a".repeat(64));

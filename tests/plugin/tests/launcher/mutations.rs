@@ -11,7 +11,8 @@ use crate::support::{AUTHORITY, Folder, SIGNER, bundle_of, entry, platform, sha2
 /// Changes in each test. `cargo xtask soak plugin` repeats the tests with other seeds.
 const COUNT: u64 = 250;
 
-/// Changes, removes, repeats or exchanges a part of the text. `other` is a valid text of an attacker.
+/// Changes, removes, repeats or exchanges a part of the text. `other` is a valid text of an
+/// attacker.
 fn damage(random: &mut Random, text: &[u8], other: &[u8]) -> Vec<u8> {
     let (start, length) = (random.below(text.len()), 1 + random.below(40));
     let end = text.len().min(start + length);
@@ -37,7 +38,8 @@ fn exchange_value(random: &mut Random, text: &[u8], other: &[u8]) -> Vec<u8> {
     parts.join("\"").into_bytes()
 }
 
-/// Verifies the installed provider after each change of a file. `check` receives the changed text if it was accepted.
+/// Verifies the installed provider after each change of a file. `check` receives the changed text
+/// if it was accepted.
 async fn mutate(folder: &Folder, file: &Path, other: &str, check: impl Fn(&str)) {
     let original = fs::read(file).unwrap();
     let mut accepted = 0;
@@ -56,7 +58,10 @@ async fn mutate(folder: &Folder, file: &Path, other: &str, check: impl Fn(&str))
 
 fn installed() -> (Folder, [String; 2], [String; 2]) {
     let folder = Folder::new();
-    let mallory = counterpart_test_signing::Signer { identity: "mallory@example.com", issuer: "https://mallory.test" };
+    let mallory = counterpart_test_signing::Signer {
+        identity: "mallory@example.com",
+        issuer: "https://mallory.test",
+    };
     let (good, bad) = (&b"good"[..], &b"bad"[..]);
     let digests = [good, bad].map(sha256);
     let bundles = [AUTHORITY.sign(good, SIGNER), AUTHORITY.sign(bad, mallory)];
@@ -70,7 +75,8 @@ fn installed() -> (Folder, [String; 2], [String; 2]) {
 async fn changed_lock_files() {
     let (folder, [good, bad], _) = installed();
     let mut other = entry(&bad);
-    other["signer"] = serde_json::json!({ "identity": "mallory@example.com", "issuer": "https://mallory.test" });
+    other["signer"] =
+        serde_json::json!({ "identity": "mallory@example.com", "issuer": "https://mallory.test" });
     let other = serde_json::json!({ "providers": { "faulty": other } }).to_string();
     mutate(&folder, &folder.lock_file(), &other, |text| {
         let locked: Value = serde_json::from_str(text).unwrap();
@@ -86,7 +92,9 @@ async fn changed_lock_files() {
 #[tokio::test]
 async fn changed_bundles() {
     let (folder, [good, _], [bundle, other]) = installed();
-    let file = bundle_of(&folder.path.path().join(".counterpart/providers/faulty").join(good).join("provider"));
+    let file = bundle_of(
+        &folder.path.path().join(".counterpart/providers/faulty").join(good).join("provider"),
+    );
     let original: Value = serde_json::from_str(&bundle).unwrap();
     mutate(&folder, &file, &other, |text| {
         let changed: Value = serde_json::from_str(text).unwrap();
@@ -97,11 +105,14 @@ async fn changed_bundles() {
     .await;
 }
 
-/// The attacker has put the digest of their program into the lock file, and borrows from the bundle of the real signer.
+/// The attacker has put the digest of their program into the lock file, and borrows from the bundle
+/// of the real signer.
 #[tokio::test]
 async fn changed_bundles_of_an_attacker() {
     let (folder, [_, bad], [genuine, _]) = installed();
     folder.lock(&entry(&bad));
-    let file = bundle_of(&folder.path.path().join(".counterpart/providers/faulty").join(bad).join("provider"));
+    let file = bundle_of(
+        &folder.path.path().join(".counterpart/providers/faulty").join(bad).join("provider"),
+    );
     mutate(&folder, &file, &genuine, |text| panic!("accepted: {text}")).await;
 }

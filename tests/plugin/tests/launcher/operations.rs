@@ -19,7 +19,10 @@ async fn a_crash_during_an_operation_is_one_error() {
     let crash = eventually("the end of the provider", async || provider.crash(&error).await).await;
     let expected = "provider `faulty`: its process ended during status: signal: 6 (SIGABRT) (core dumped); last lines \
                     of its log:\n  called Status\n  panicked with token=[redacted]";
-    assert_eq!(crash.to_string().replace(" (core dumped)", ""), expected.replace(" (core dumped)", ""));
+    assert_eq!(
+        crash.to_string().replace(" (core dumped)", ""),
+        expected.replace(" (core dumped)", "")
+    );
     // The connection is not opened again, and nothing starts a second process.
     let next = provider.status(StatusRequest::default()).await.unwrap_err();
     assert!(matches!(next, CallError::Transport(_)), "{next:?}");
@@ -41,8 +44,13 @@ async fn an_interrupted_change_is_not_repeated() {
 async fn a_provider_notices_that_a_call_is_cancelled_and_serves_the_next_one() {
     let (_folder, provider) = started("hang").await;
     for _ in 0..2 {
-        let mut events = provider.with_timeout(Duration::from_mins(10)).apply(StackRequest::default()).await.unwrap();
-        // A handler that is cancelled before its first event returns at once, and never waits for the cancellation.
+        let mut events = provider
+            .with_timeout(Duration::from_mins(10))
+            .apply(StackRequest::default())
+            .await
+            .unwrap();
+        // A handler that is cancelled before its first event returns at once, and never waits for
+        // the cancellation.
         events.event().await.unwrap().unwrap();
         assert_eq!(provider.log_line().await.unwrap().text, "called Apply");
         drop(events);
@@ -53,9 +61,16 @@ async fn a_provider_notices_that_a_call_is_cancelled_and_serves_the_next_one() {
 #[tokio::test]
 async fn a_provider_that_does_not_respond_costs_only_the_deadline() {
     let (_folder, provider) = started("hang").await;
-    let error = provider.with_timeout(Duration::from_secs(1)).status(StatusRequest::default()).await.unwrap_err();
+    let error = provider
+        .with_timeout(Duration::from_secs(1))
+        .status(StatusRequest::default())
+        .await
+        .unwrap_err();
     // Both sides watch the deadline, and either can be first.
-    assert!(matches!(error, CallError::Problem(StatusError::Timeout(_)) | CallError::Transport(_)), "{error:?}");
+    assert!(
+        matches!(error, CallError::Problem(StatusError::Timeout(_)) | CallError::Transport(_)),
+        "{error:?}"
+    );
     assert!(provider.crash(&error).await.is_none());
 }
 
@@ -67,7 +82,13 @@ async fn large_responses_and_many_events_arrive() {
 
     let (_folder, provider) = started("many events").await;
     let mut events = 0;
-    provider.apply(StackRequest::default()).await.unwrap().done_after(|_| events += 1).await.unwrap();
+    provider
+        .apply(StackRequest::default())
+        .await
+        .unwrap()
+        .done_after(|_| events += 1)
+        .await
+        .unwrap();
     assert_eq!(events, 100_000);
 }
 
@@ -76,7 +97,13 @@ async fn an_endless_log_is_thinned_out_and_blocks_no_call() {
     let (_folder, provider) = started("endless log").await;
     provider.status(StatusRequest::default()).await.unwrap();
     let dropped = async {
-        while !provider.log_line().await.unwrap().text.ends_with("lines were dropped, because there were too many") {
+        while !provider
+            .log_line()
+            .await
+            .unwrap()
+            .text
+            .ends_with("lines were dropped, because there were too many")
+        {
             tokio::time::sleep(Duration::from_millis(1)).await;
         }
     };
@@ -90,7 +117,11 @@ async fn a_provider_is_stopped_with_all_that_it_has_started() {
         let (_folder, provider) = started(fault).await;
         provider.status(StatusRequest::default()).await.unwrap();
         assert_eq!(provider.log_line().await.unwrap().text, "called Status");
-        let child = if fault == "children" { provider.log_line().await.unwrap().text } else { String::new() };
+        let child = if fault == "children" {
+            provider.log_line().await.unwrap().text
+        } else {
+            String::new()
+        };
         assert_eq!(provider.stop().await.unwrap().signal(), signal, "{fault}");
         let child = child.trim_start_matches("child ").to_owned();
         eventually("the end of the child", async || child.is_empty() || !is_running(&child)).await;
@@ -103,7 +134,8 @@ async fn nothing_stays_when_the_host_is_killed() {
     let temporary = tempfile::tempdir().unwrap();
     for ending in ["kill", "stop"] {
         let mut host = Command::new(env!("CARGO_BIN_EXE_counterpart-test-host"));
-        host.args([folder.lock_file(), folder.path.path().join("trust-root.json")]).env("TMPDIR", temporary.path());
+        host.args([folder.lock_file(), folder.path.path().join("trust-root.json")])
+            .env("TMPDIR", temporary.path());
         let mut host = host.stdin(Stdio::piped()).stdout(Stdio::piped()).spawn().unwrap();
         let mut lines = BufReader::new(host.stdout.take().unwrap()).lines().map(Result::unwrap);
         let child = lines.find_map(|line| line.strip_prefix("child ").map(str::to_owned)).unwrap();
@@ -117,7 +149,10 @@ async fn nothing_stays_when_the_host_is_killed() {
         host.wait().unwrap();
         eventually("the end of the provider", async || !is_running(&group)).await;
         eventually("the end of its child", async || !is_running(&child)).await;
-        eventually("the removal of its socket", async || fs::read_dir(temporary.path()).unwrap().count() == 0).await;
+        eventually("the removal of its socket", async || {
+            fs::read_dir(temporary.path()).unwrap().count() == 0
+        })
+        .await;
     }
 }
 

@@ -49,7 +49,8 @@ impl Folder {
         let path = tempfile::tempdir().unwrap();
         let trust_root = path.path().join("trust-root.json");
         fs::write(&trust_root, AUTHORITY.trust_root()).unwrap();
-        let launcher = Launcher::new(path.path().join("lock.json"), TrustRoot::read(&trust_root).unwrap());
+        let launcher =
+            Launcher::new(path.path().join("lock.json"), TrustRoot::read(&trust_root).unwrap());
         Self { path, launcher: launcher.with_start_limit(Duration::from_mins(2)) }
     }
 
@@ -67,7 +68,8 @@ impl Folder {
         folder
     }
 
-    /// Like [`Self::refusal`], for a provider that is started. Its process and its socket must be gone afterwards.
+    /// Like [`Self::refusal`], for a provider that is started. Its process and its socket must be
+    /// gone afterwards.
     pub(crate) async fn failed_start(&self) -> String {
         let message = self.refusal().await;
         let record = fs::read_to_string(self.path.path().join("record")).unwrap();
@@ -92,7 +94,8 @@ impl Folder {
     }
 
     pub(crate) fn lock(&self, entry: &Value) {
-        fs::write(self.lock_file(), json!({ "providers": { "faulty": entry } }).to_string()).unwrap();
+        fs::write(self.lock_file(), json!({ "providers": { "faulty": entry } }).to_string())
+            .unwrap();
     }
 
     /// Starts a provider, which has to fail. Paths in the message are relative to the folder.

@@ -13,7 +13,8 @@ use counterpart_test_support::wait::PATIENCE;
 use serde_json::{Value, json};
 
 use crate::support::{
-    AUTHORITY, Folder, IDENTITY, ISSUER, SIGNER, bundle_of, entry, platform, provider, sha256, with_text,
+    AUTHORITY, Folder, IDENTITY, ISSUER, SIGNER, bundle_of, entry, platform, provider, sha256,
+    with_text,
 };
 
 const HELP: &str = "to install the locked release, run `counterpart-plugins install`";
@@ -45,7 +46,10 @@ impl Attack {
 
     async fn is_refused_with(&self, expected: &str, help: &str) {
         let message = self.folder.refusal().await;
-        assert!(message.starts_with("provider `faulty`: ") && message.contains(expected), "{message}\n{expected}");
+        assert!(
+            message.starts_with("provider `faulty`: ") && message.contains(expected),
+            "{message}\n{expected}"
+        );
         assert!(message.ends_with(help), "{message}");
         assert!(!self.folder.path.path().join("it-ran").exists(), "{expected}");
         let verified = self.folder.launcher.verify().await.unwrap();
@@ -73,10 +77,13 @@ async fn changed_programs() {
     let changed = [&attack.program[..], b"\n"].concat();
     fs::write(&attack.executable, &changed).unwrap();
     let (offered, required) = (sha256(&changed), &attack.digest);
-    let expected = format!("the executable has the SHA-256 digest {offered}, but the lock file requires {required}");
+    let expected = format!(
+        "the executable has the SHA-256 digest {offered}, but the lock file requires {required}"
+    );
     attack.is_refused(&expected).await;
     // The digest in the lock file is not enough.
-    let executable = attack.folder.store(&offered, &changed, &AUTHORITY.sign(&attack.program, SIGNER));
+    let executable =
+        attack.folder.store(&offered, &changed, &AUTHORITY.sign(&attack.program, SIGNER));
     attack.folder.lock(&entry(&offered));
     attack.is_refused("artifact does not match").await;
     fs::remove_file(bundle_of(&executable)).unwrap();
@@ -100,13 +107,16 @@ async fn files_that_others_control() {
 
 #[tokio::test]
 async fn other_signers() {
-    let identity = |identity| move |program: &[u8]| AUTHORITY.sign(program, Signer { identity, ..SIGNER });
-    let issuer = |issuer| move |program: &[u8]| AUTHORITY.sign(program, Signer { issuer, ..SIGNER });
+    let identity =
+        |identity| move |program: &[u8]| AUTHORITY.sign(program, Signer { identity, ..SIGNER });
+    let issuer =
+        |issuer| move |program: &[u8]| AUTHORITY.sign(program, Signer { issuer, ..SIGNER });
     for other in ["mallory@example.com", "https://git.test/faulty/release.yml@refs/tags/v1.0.00"] {
         let expected = format!("identity mismatch: expected {IDENTITY}, got {other}");
         Attack::with_bundle_is_refused(identity(other), &expected).await;
     }
-    Attack::with_bundle_is_refused(identity(&IDENTITY[..IDENTITY.len() - 1]), "identity mismatch").await;
+    Attack::with_bundle_is_refused(identity(&IDENTITY[..IDENTITY.len() - 1]), "identity mismatch")
+        .await;
     let expected = format!("issuer mismatch: expected {ISSUER}, got https://login.test/");
     Attack::with_bundle_is_refused(issuer("https://login.test/"), &expected).await;
     let other_authority = |program: &[u8]| Authority::new().sign(program, SIGNER);
@@ -117,7 +127,8 @@ async fn other_signers() {
 async fn certificates_that_were_not_valid() {
     let in_2019 = SystemTime::UNIX_EPOCH + Duration::from_secs(1_560_000_001);
     let early = |program: &[u8]| AUTHORITY.sign_at(program, SIGNER, in_2019);
-    Attack::with_bundle_is_refused(early, "no trusted certificate authority is valid at 2019").await;
+    Attack::with_bundle_is_refused(early, "no trusted certificate authority is valid at 2019")
+        .await;
     let tomorrow = SystemTime::now() + Duration::from_hours(24);
     let late = |program: &[u8]| AUTHORITY.sign_at(program, SIGNER, tomorrow);
     Attack::with_bundle_is_refused(late, "future").await;
@@ -137,9 +148,19 @@ async fn forged(pointer: &str, change: impl FnOnce(&mut Value), expected: &str) 
 async fn forged_proofs() {
     let entry = "/verificationMaterial/tlogEntries/0";
     let other = json!("AAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAA=");
-    forged(&format!("{entry}/inclusionProof/hashes/0"), |hash| *hash = other.clone(), "inclusion proof").await;
+    forged(
+        &format!("{entry}/inclusionProof/hashes/0"),
+        |hash| *hash = other.clone(),
+        "inclusion proof",
+    )
+    .await;
     forged(&format!("{entry}/logId/keyId"), |id| *id = other, "unknown transparency log").await;
-    forged(&format!("{entry}/integratedTime"), |time| *time = json!("1700000000"), "SET verification failed").await;
+    forged(
+        &format!("{entry}/integratedTime"),
+        |time| *time = json!("1700000000"),
+        "SET verification failed",
+    )
+    .await;
     let remove = |name| move |entry: &mut Value| drop(entry.as_object_mut().unwrap().remove(name));
     forged(entry, remove("inclusionProof"), "does not prove that the signature was logged").await;
     forged(entry, remove("inclusionPromise"), "No verified timestamp").await;
@@ -149,7 +170,12 @@ async fn forged_proofs() {
         "does not prove that the signature was logged",
     )
     .await;
-    forged("/messageSignature/signature", |signature| *signature = json!("MAYCAQECAQE="), "invalid").await;
+    forged(
+        "/messageSignature/signature",
+        |signature| *signature = json!("MAYCAQECAQE="),
+        "invalid",
+    )
+    .await;
 }
 
 #[tokio::test]
@@ -159,7 +185,9 @@ async fn another_major_version_of_the_protocol() {
     entry["protocol"] = json!(2);
     attack.folder.lock(&entry);
     let help = "to install another release, run `counterpart-plugins install PATH --update`";
-    attack.is_refused_with("it has version 2.x of the provider protocol, but 1.x is required", help).await;
+    attack
+        .is_refused_with("it has version 2.x of the provider protocol, but 1.x is required", help)
+        .await;
 }
 
 #[tokio::test]
@@ -169,7 +197,12 @@ async fn another_platform() {
     entry["sha256"] = json!({ "plan9/mips": attack.digest });
     attack.folder.lock(&entry);
     let expected = format!("it is installed for plan9/mips, but this platform is {}", platform());
-    attack.is_refused_with(&expected, "to add this platform, run `counterpart-plugins install PATH --update`").await;
+    attack
+        .is_refused_with(
+            &expected,
+            "to add this platform, run `counterpart-plugins install PATH --update`",
+        )
+        .await;
 }
 
 #[tokio::test]

@@ -1,4 +1,5 @@
-//! Each change of a gRPC contract must break hand-written code exactly where the code uses what changed.
+//! Each change of a gRPC contract must break hand-written code exactly where the code uses what
+//! changed.
 
 #![expect(clippy::panic, reason = "a test that cannot go on fails")]
 
@@ -8,7 +9,9 @@ mod rows;
 use std::path::Path;
 
 use counterpart_diagnostic::{Diagnostics, Sources};
-use counterpart_emit::{Enums, Evolution, Layout, Membership, Options, Package, Runtime, Sides, rpc};
+use counterpart_emit::{
+    Enums, Evolution, Layout, Membership, Options, Package, Runtime, Sides, rpc,
+};
 use counterpart_model::rpc::Contract;
 use counterpart_proto::{Documents, Loaded, Request};
 use counterpart_test_support::drift::{Row, VersionError, Workspace, write_if_changed};
@@ -32,7 +35,8 @@ fn changes_break_the_code_that_uses_them_and_no_other() {
     assert!(wrong.is_empty(), "{}", wrong.join("\n"));
 }
 
-/// Writes a contract with every kind of method and message, in two packages and two services. Its code has to compile.
+/// Writes a contract with every kind of method and message, in two packages and two services. Its
+/// code has to compile.
 fn write_kinds(folder: &Path) {
     let common = ("common.proto", include_str!("../../drift/kinds/common.proto"));
     let store = ("store.proto", include_str!("../../drift/kinds/store.proto"));
@@ -42,7 +46,8 @@ fn write_kinds(folder: &Path) {
 }
 
 fn generate(folder: &Path, loaded: &Loaded, options: &Options) {
-    let input = rpc::Input { contract: &loaded.contract, descriptors: &loaded.descriptors, options };
+    let input =
+        rpc::Input { contract: &loaded.contract, descriptors: &loaded.descriptors, options };
     let mut diagnostics = Diagnostics::default();
     for file in rpc::emit(input, &mut diagnostics) {
         write_if_changed(&folder.join(&file.path), &file.text);
@@ -74,7 +79,11 @@ fn write_row(workspace: &Workspace, index: usize, row: &Row) {
 fn options(package: &str, before: &Contract, now: &Contract) -> Options {
     let runtime = Runtime::Path(root().join("codegen/runtime-grpc").display().to_string());
     Options {
-        layout: Layout::Crate(Package { name: package.to_owned(), runtime, membership: Membership::Plain }),
+        layout: Layout::Crate(Package {
+            name: package.to_owned(),
+            runtime,
+            membership: Membership::Plain,
+        }),
         sides: Sides::Both,
         enums: Enums::Closed,
         command: "cargo test".to_owned(),

@@ -61,7 +61,8 @@ async fn dropping_a_stream_cancels_the_handler() {
 async fn dropping_a_call_cancels_the_handler() {
     let rig = Rig::start().await;
     rig.script.act(Act::Wait);
-    let arrival = eventually("the handler has the request", async || !rig.script.take_requests().is_empty());
+    let arrival =
+        eventually("the handler has the request", async || !rig.script.take_requests().is_empty());
     tokio::select! {
         result = call(&rig.client, "Plan") => panic!("the handler must wait: {result:?}"),
         () = arrival => {}
@@ -75,7 +76,8 @@ async fn a_command_streams_in_both_directions() {
     let (input, messages) = mpsc::channel(1);
     let send = async |message: Input| input.send(ExecInput { input: Some(message) }).await.unwrap();
     let start = ExecStart { command: vec!["cat".to_owned()], ..ExecStart::default() };
-    let (events, ()) = tokio::join!(rig.client.exec(ReceiverStream::new(messages)), send(Input::Start(start)));
+    let (events, ()) =
+        tokio::join!(rig.client.exec(ReceiverStream::new(messages)), send(Input::Start(start)));
     let mut events = events.unwrap();
     assert!(matches!(events.event().await.unwrap().unwrap().event, Exec::Started(_)));
     for word in ["one", "two"] {

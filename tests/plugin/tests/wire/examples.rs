@@ -24,7 +24,8 @@ fn pool() -> DescriptorPool {
     let roots = ["provider/v1/provider.proto".to_owned()];
     let documents = Documents::folder(contract(), "contracts/plugin");
     let request = Request { name: "plugin", version: "1.0.0", roots: &roots, documents };
-    let loaded = counterpart_proto::load(&request, &mut sources, &mut diagnostics).expect("the contract loads");
+    let loaded = counterpart_proto::load(&request, &mut sources, &mut diagnostics)
+        .expect("the contract loads");
     DescriptorPool::decode(loaded.descriptors.as_slice()).expect("its descriptors can be read")
 }
 
@@ -54,27 +55,46 @@ fn untimed(mut message: Value) -> Value {
 
 async fn check(rig: &Rig, method: &MethodDescriptor, pool: &DescriptorPool, file: &Path) {
     let example = yaml::read(file);
-    let requests: Vec<_> = messages(&example["request"]).iter().map(|json| encoded(&method.input(), json)).collect();
+    let requests: Vec<_> =
+        messages(&example["request"]).iter().map(|json| encoded(&method.input(), json)).collect();
     let expected = messages(&example["response"]);
     for message in &expected {
         rig.script.prepare(encoded(&method.output(), message));
     }
-    let detail = pool.get_message_by_name("provider.v1.OperationError").expect("the contract has it");
+    let detail =
+        pool.get_message_by_name("provider.v1.OperationError").expect("the contract has it");
     let error = example["response"].get("error");
     if let Some(error) = error {
         let bytes = encoded(&detail, error);
-        rig.script.prepare_error(OperationError::decode(bytes.as_slice()).expect("an error can be read"));
+        rig.script
+            .prepare_error(OperationError::decode(bytes.as_slice()).expect("an error can be read"));
     }
     let (received, ended) = exchange(&rig.client, method.name(), &requests).await;
-    let seen: Vec<_> = rig.script.take_requests().iter().map(|seen| json(&method.input(), seen)).collect();
-    assert_eq!(seen.iter().collect::<Vec<_>>(), messages(&example["request"]), "{}: request", file.display());
+    let seen: Vec<_> =
+        rig.script.take_requests().iter().map(|seen| json(&method.input(), seen)).collect();
+    assert_eq!(
+        seen.iter().collect::<Vec<_>>(),
+        messages(&example["request"]),
+        "{}: request",
+        file.display()
+    );
     let received = received.iter().map(|received| untimed(json(&method.output(), received)));
     let expected = expected.into_iter().map(|expected| untimed(expected.clone()));
-    assert_eq!(received.collect::<Vec<_>>(), expected.collect::<Vec<_>>(), "{}: answer", file.display());
+    assert_eq!(
+        received.collect::<Vec<_>>(),
+        expected.collect::<Vec<_>>(),
+        "{}: answer",
+        file.display()
+    );
     match (ended, error) {
         (Ok(()), None) => {}
         (Err(Failure::Problem { detail: found, .. }), Some(expected)) => {
-            assert_eq!(json(&detail, &found.encode_to_vec()), *expected, "{}: error", file.display());
+            assert_eq!(
+                json(&detail, &found.encode_to_vec()),
+                *expected,
+                "{}: error",
+                file.display()
+            );
         }
         (other, _) => panic!("{}: {other:?}", file.display()),
     }

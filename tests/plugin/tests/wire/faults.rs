@@ -14,7 +14,8 @@ use tonic_prost::ProstCodec;
 #[tokio::test]
 async fn an_expired_deadline_returns_the_code_of_the_contract() {
     for method in METHODS {
-        // The server responds 40 ms before the deadline. On a busy machine, the caller's own timer can still be first.
+        // The server responds 40 ms before the deadline. On a busy machine, the caller's own timer
+        // can still be first.
         let failure = eventually("the server responds before the deadline", async || {
             let rig = Rig::start().await;
             rig.script.act(Act::Wait);
@@ -27,7 +28,9 @@ async fn an_expired_deadline_returns_the_code_of_the_contract() {
             Some(failure)
         })
         .await;
-        let Failure::Problem { code, outcome, retryable, .. } = failure else { panic!("{}: {failure:?}", method.name) };
+        let Failure::Problem { code, outcome, retryable, .. } = failure else {
+            panic!("{}: {failure:?}", method.name)
+        };
         let reads = method.effect != Effect::Mutate;
         let left = if reads { Outcome::NothingChanged } else { Outcome::Unknown };
         assert_eq!((code, outcome, retryable), ("TIMEOUT", left, reads), "{}", method.name);
@@ -40,7 +43,9 @@ async fn a_panic_returns_a_code_without_its_message() {
     for method in METHODS {
         rig.script.act(Act::Panic);
         let failure = call(&rig.client, method.name).await.expect_err("the body panics");
-        let Failure::Problem { code, detail, .. } = failure else { panic!("{}: {failure:?}", method.name) };
+        let Failure::Problem { code, detail, .. } = failure else {
+            panic!("{}: {failure:?}", method.name)
+        };
         assert_eq!(code, "INTERNAL");
         assert!(!detail.message.contains("hunter2"), "{detail:?}");
         rig.script.act(Act::Succeed);

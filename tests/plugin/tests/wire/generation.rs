@@ -7,11 +7,16 @@ use std::path::{Path, PathBuf};
 use std::process::Command;
 
 use counterpart_diagnostic::{Diagnostics, Sources};
-use counterpart_emit::{Enums, Evolution, Layout, Membership, Options, Package, Runtime, Sides, rpc};
+use counterpart_emit::{
+    Enums, Evolution, Layout, Membership, Options, Package, Runtime, Sides, rpc,
+};
 use counterpart_proto::{Documents, Loaded, Request};
 
 fn root() -> PathBuf {
-    Path::new(env!("CARGO_MANIFEST_DIR")).join("../..").canonicalize().expect("the repository is there")
+    Path::new(env!("CARGO_MANIFEST_DIR"))
+        .join("../..")
+        .canonicalize()
+        .expect("the repository is there")
 }
 
 fn load(name: &str, roots: &str, documents: Documents) -> Loaded {
@@ -22,7 +27,11 @@ fn load(name: &str, roots: &str, documents: Documents) -> Loaded {
 }
 
 fn plugin() -> Loaded {
-    load("plugin", "provider/v1/provider.proto", Documents::folder(root().join("contracts/plugin"), "contracts/plugin"))
+    load(
+        "plugin",
+        "provider/v1/provider.proto",
+        Documents::folder(root().join("contracts/plugin"), "contracts/plugin"),
+    )
 }
 
 fn kinds() -> Loaded {
@@ -39,13 +48,21 @@ fn generate(loaded: &Loaded) -> BTreeMap<String, String> {
     };
     let options = Options {
         source: format!("contracts/{contract}"),
-        layout: Layout::Crate(Package { name: name.to_owned(), runtime: Runtime::Workspace, membership }),
+        layout: Layout::Crate(Package {
+            name: name.to_owned(),
+            runtime: Runtime::Workspace,
+            membership,
+        }),
         sides: Sides::Both,
         enums: Enums::Closed,
         command: "cargo xtask regenerate".to_owned(),
         evolution: Some(Evolution::default()),
     };
-    let input = rpc::Input { contract: &loaded.contract, descriptors: &loaded.descriptors, options: &options };
+    let input = rpc::Input {
+        contract: &loaded.contract,
+        descriptors: &loaded.descriptors,
+        options: &options,
+    };
     let mut diagnostics = Diagnostics::default();
     let files = rpc::emit(input, &mut diagnostics);
     assert!(diagnostics.is_empty(), "{diagnostics:#?}");
@@ -62,7 +79,8 @@ fn committed_code_is_up_to_date() {
     let folder = root().join("generated/plugin");
     let read = |path: &str| std::fs::read_to_string(folder.join(path)).unwrap_or_default();
     let files = generate(&plugin());
-    let stale: Vec<&String> = files.iter().filter(|(path, text)| read(path) != **text).map(|(path, _)| path).collect();
+    let stale: Vec<&String> =
+        files.iter().filter(|(path, text)| read(path) != **text).map(|(path, _)| path).collect();
     assert!(stale.is_empty(), "outdated, run `cargo xtask regenerate`: {stale:?}");
 }
 
@@ -72,12 +90,14 @@ fn generated_code_is_formatted() {
     for (name, loaded) in [("plugin", plugin()), ("kinds", kinds())] {
         for (path, text) in generate(&loaded) {
             let path = folder.join(name).join(path);
-            std::fs::create_dir_all(path.parent().expect("a file is in a folder")).expect("a folder can be made");
+            std::fs::create_dir_all(path.parent().expect("a file is in a folder"))
+                .expect("a folder can be made");
             std::fs::write(path, text).expect("a file can be written");
         }
         let mut rustfmt = Command::new("rustfmt");
         rustfmt.args(["--check", "--edition", "2024", "--config-path"]).arg(root());
-        let output = rustfmt.arg(folder.join(name).join("src/lib.rs")).output().expect("rustfmt is there");
+        let output =
+            rustfmt.arg(folder.join(name).join("src/lib.rs")).output().expect("rustfmt is there");
         assert!(output.status.success(), "{}", String::from_utf8_lossy(&output.stdout));
     }
 }
@@ -87,12 +107,13 @@ fn the_page_lists_operations_and_codes() {
     insta::assert_snapshot!(rpc::page(&plugin().contract));
 }
 
-/// Compares the code for a contract with every kind of method and message. Files that prost and tonic write are left
-/// out.
+/// Compares the code for a contract with every kind of method and message. Files that prost and
+/// tonic write are left out.
 #[test]
 fn every_kind() {
     let files = generate(&kinds());
-    let own = files.iter().filter(|(path, _)| !path.contains("types") && !path.contains("transport"));
+    let own =
+        files.iter().filter(|(path, _)| !path.contains("types") && !path.contains("transport"));
     let texts: Vec<String> = own.map(|(path, text)| format!("==> {path}\n{text}")).collect();
     insta::assert_snapshot!(texts.join("\n"));
 }

@@ -102,13 +102,19 @@ pub(crate) struct ErrorInfo {
 }
 
 pub(crate) fn error(detail: &OperationError) -> Any {
-    Any { type_url: "type.googleapis.com/provider.v1.OperationError".to_owned(), value: detail.encode_to_vec() }
+    Any {
+        type_url: "type.googleapis.com/provider.v1.OperationError".to_owned(),
+        value: detail.encode_to_vec(),
+    }
 }
 
 /// Error details for clients that do not know the contract.
 pub(crate) fn info(reason: &str) -> Any {
     let info = ErrorInfo { reason: reason.to_owned(), domain: "provider.v1".to_owned() };
-    Any { type_url: "type.googleapis.com/google.rpc.ErrorInfo".to_owned(), value: info.encode_to_vec() }
+    Any {
+        type_url: "type.googleapis.com/google.rpc.ErrorInfo".to_owned(),
+        value: info.encode_to_vec(),
+    }
 }
 
 pub(crate) fn status(code: tonic::Code, details: Vec<Any>) -> Status {

@@ -5,8 +5,8 @@ use std::collections::HashMap;
 use plugin::types::output::Value as Shown;
 use plugin::types::value::Kind;
 use plugin::types::{
-    Credential, Output, OutputsResponse, ProviderState, RefreshCredentialsResponse, RestoreResult, Secret,
-    SecretOutput, StackRequest, StackResult, StoredPlan, Value,
+    Credential, Output, OutputsResponse, ProviderState, RefreshCredentialsResponse, RestoreResult,
+    Secret, SecretOutput, StackRequest, StackResult, StoredPlan, Value,
 };
 
 const SECRET: &str = "hunter2";
@@ -25,7 +25,8 @@ fn state() -> ProviderState {
 
 #[test]
 fn state_of_a_provider() {
-    let plan = StoredPlan { plan_id: "plan-1".to_owned(), state: Some(state()), ..StoredPlan::default() };
+    let plan =
+        StoredPlan { plan_id: "plan-1".to_owned(), state: Some(state()), ..StoredPlan::default() };
     check(&format!("{plan:?}"));
     check(&format!("{:#?}", StackRequest { plan: Some(plan), ..StackRequest::default() }));
     check(&format!("{:?}", StackResult { state: Some(state()), ..StackResult::default() }));
@@ -46,6 +47,7 @@ fn secret_outputs() {
 #[test]
 fn credentials() {
     let secret = Some(Secret { value: SECRET.as_bytes().to_vec() });
-    let credential = Credential { audience: "registry".to_owned(), secret, ..Credential::default() };
+    let credential =
+        Credential { audience: "registry".to_owned(), secret, ..Credential::default() };
     check(&format!("{:?}", RefreshCredentialsResponse { credentials: vec![credential] }));
 }

@@ -2,7 +2,9 @@
 
 use counterpart_grpc::CallError;
 use counterpart_plugin_tests::rig::Rig;
-use plugin::types::{ErrorCode, OperationError, PlanRequest, PlanResponse, ProviderState, StoredPlan};
+use plugin::types::{
+    ErrorCode, OperationError, PlanRequest, PlanResponse, ProviderState, StoredPlan,
+};
 use plugin::{operations, types};
 use prost::Message;
 

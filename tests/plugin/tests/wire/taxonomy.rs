@@ -18,17 +18,25 @@ async fn every_method_succeeds() {
     let rig = Rig::start().await;
     assert_eq!(METHODS.len(), 16);
     for method in METHODS {
-        call(&rig.client, method.name).await.unwrap_or_else(|failure| panic!("{}: {failure:?}", method.name));
+        call(&rig.client, method.name)
+            .await
+            .unwrap_or_else(|failure| panic!("{}: {failure:?}", method.name));
         assert_eq!(rig.script.take_requests().len(), 1, "{}", method.name);
     }
 }
 
 #[tokio::test]
 async fn every_code_of_every_method_arrives() {
-    let Some(records) = Records::of("taxonomy::every_code_of_every_method_arrives", provoke).await else { return };
+    let Some(records) = Records::of("taxonomy::every_code_of_every_method_arrives", provoke).await
+    else {
+        return;
+    };
     let protos = root().join("contracts/plugin");
     let contract = Build::new(protos.join("provider/v1/provider.proto")).include(&protos);
-    let coverage = Coverage::default().contract(&contract).unwrap().handlers("counterpart_plugin_tests::handler");
+    let coverage = Coverage::default()
+        .contract(&contract)
+        .unwrap()
+        .handlers("counterpart_plugin_tests::handler");
     let report = coverage.report(records.folder()).unwrap();
     assert!(report.is_complete(), "{report}");
     assert_eq!((report.lines(State::Provoked).len(), TAXONOMY.len()), (126, 126));
@@ -43,8 +51,16 @@ async fn provoke() {
         let Failure::Problem { code: arrived, outcome, retryable: may, detail } = failure else {
             panic!("{} {}: {failure:?}", method.name, code.name)
         };
-        assert_eq!((arrived, outcome, may), (code.name, Outcome::NothingChanged, retryable), "{}", method.name);
-        assert_eq!((detail.reference.as_str(), detail.recent_log), ("request-7", vec!["one line".to_owned()]));
+        assert_eq!(
+            (arrived, outcome, may),
+            (code.name, Outcome::NothingChanged, retryable),
+            "{}",
+            method.name
+        );
+        assert_eq!(
+            (detail.reference.as_str(), detail.recent_log),
+            ("request-7", vec!["one line".to_owned()])
+        );
     }
 }
 

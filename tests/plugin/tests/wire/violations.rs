@@ -7,7 +7,9 @@ use counterpart_plugin_tests::dispatch::{Failure, call};
 use counterpart_plugin_tests::rig::{self, Rig};
 use plugin::client::Client;
 use plugin::types::apply_event::Event;
-use plugin::types::{ApplyEvent, ErrorCode, EventHead, OperationError, StackRequest, StackResult, Started};
+use plugin::types::{
+    ApplyEvent, ErrorCode, EventHead, OperationError, StackRequest, StackResult, Started,
+};
 use plugin::version;
 use tokio::net::{TcpListener, TcpStream};
 use tonic::{Code, Status};
@@ -45,17 +47,24 @@ async fn a_status_has_exactly_two_details() {
 
 #[tokio::test]
 async fn codes_that_the_method_does_not_list_are_violations() {
-    let fails = |code, detail: &OperationError, reason| Rogue::fails(status(code, vec![error(detail), info(reason)]));
+    let fails = |code, detail: &OperationError, reason| {
+        Rogue::fails(status(code, vec![error(detail), info(reason)]))
+    };
     let unknown = OperationError { code: 99, outcome: 1, ..OperationError::default() };
     let found = violation(fails(Code::Unavailable, &unknown, "NEW"), "Plan").await;
     assert_eq!(found, ContractViolation::UnknownCode(99));
-    let found = violation(fails(Code::Aborted, &detail(ErrorCode::Conflict, 1), "CONFLICT"), "Plan").await;
+    let found =
+        violation(fails(Code::Aborted, &detail(ErrorCode::Conflict, 1), "CONFLICT"), "Plan").await;
     assert_eq!(found, ContractViolation::UnlistedCode("CONFLICT"));
-    let found = violation(fails(Code::NotFound, &detail(ErrorCode::Upstream, 1), "UPSTREAM"), "Plan").await;
+    let found =
+        violation(fails(Code::NotFound, &detail(ErrorCode::Upstream, 1), "UPSTREAM"), "Plan").await;
     assert_eq!(found, ContractViolation::WrongStatus { code: "UPSTREAM", status: 5 });
-    let found = violation(fails(Code::Unavailable, &detail(ErrorCode::Upstream, 1), "OTHER"), "Plan").await;
+    let found =
+        violation(fails(Code::Unavailable, &detail(ErrorCode::Upstream, 1), "OTHER"), "Plan").await;
     assert_eq!(found, ContractViolation::WrongErrorInfo("provider.v1/OTHER".to_owned()));
-    let found = violation(fails(Code::Unavailable, &detail(ErrorCode::Upstream, 0), "UPSTREAM"), "Plan").await;
+    let found =
+        violation(fails(Code::Unavailable, &detail(ErrorCode::Upstream, 0), "UPSTREAM"), "Plan")
+            .await;
     assert_eq!(found, ContractViolation::MissingOutcome("UPSTREAM"));
 }
 
@@ -82,7 +91,10 @@ async fn streams_that_break_the_rules_are_violations() {
     let cases = [
         (vec![], ContractViolation::MissingDone),
         (vec![event(1, started())], ContractViolation::MissingDone),
-        (vec![event(1, started()), event(3, done())], ContractViolation::WrongSequence { expected: 2, found: 3 }),
+        (
+            vec![event(1, started()), event(3, done())],
+            ContractViolation::WrongSequence { expected: 2, found: 3 },
+        ),
         (vec![event(0, started())], ContractViolation::WrongSequence { expected: 1, found: 0 }),
         (vec![event(1, done()), event(2, done())], ContractViolation::AfterDone),
         (vec![event(1, done()), event(2, started())], ContractViolation::AfterDone),
@@ -92,7 +104,8 @@ async fn streams_that_break_the_rules_are_violations() {
     for (events, expected) in cases {
         assert_eq!(violation(Rogue::sends(events), "Apply").await, expected);
     }
-    let upstream = status(Code::Unavailable, vec![error(&detail(ErrorCode::Upstream, 1)), info("UPSTREAM")]);
+    let upstream =
+        status(Code::Unavailable, vec![error(&detail(ErrorCode::Upstream, 1)), info("UPSTREAM")]);
     let late = Rogue { events: vec![event(1, done())], end: Some(upstream) };
     assert_eq!(violation(late, "Apply").await, ContractViolation::AfterDone);
 }
@@ -104,7 +117,8 @@ async fn proxied(port: u16) -> (u16, tokio::sync::oneshot::Sender<()>) {
     let (cut, cutting) = tokio::sync::oneshot::channel();
     drop(tokio::spawn(async move {
         let (mut inside, _) = listener.accept().await.expect("a client connects");
-        let mut outside = TcpStream::connect(("127.0.0.1", port)).await.expect("the server listens");
+        let mut outside =
+            TcpStream::connect(("127.0.0.1", port)).await.expect("the server listens");
         tokio::select! {
             _ = tokio::io::copy_bidirectional(&mut inside, &mut outside) => {}
             _ = cutting => {}
@@ -135,5 +149,8 @@ async fn a_failed_connection_is_no_violation() {
     cut.send(()).expect("the proxy runs");
     tokio::time::sleep(Duration::from_millis(50)).await;
     let failure = call(&client, "Plan").await.expect_err("the connection is cut");
-    assert!(matches!(failure, Failure::Transport { retryable: true, late: false, .. }), "{failure:?}");
+    assert!(
+        matches!(failure, Failure::Transport { retryable: true, late: false, .. }),
+        "{failure:?}"
+    );
 }

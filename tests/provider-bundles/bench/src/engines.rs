@@ -23,16 +23,21 @@ pub(crate) struct Engines {
 impl Engines {
     /// Returns `None` if one of them is not installed.
     pub(crate) fn start() -> Outcome<Option<Self>> {
-        let (Some(program), Some(postgres)) = (component("COUNTERPART_SPICEDB"), Postgres::start()) else {
+        let (Some(program), Some(postgres)) = (component("COUNTERPART_SPICEDB"), Postgres::start())
+        else {
             return Ok(None);
         };
         let run = |sql: &str| postgres.query(&postgres.url(), sql);
         // The servers of tests log each statement.
-        run(&format!("CREATE USER measured PASSWORD '{PASSWORD}'; ALTER USER measured SET log_statement = none"))?;
+        run(&format!(
+            "CREATE USER measured PASSWORD '{PASSWORD}'; ALTER USER measured SET log_statement = \
+             none"
+        ))?;
         run("CREATE DATABASE bundles OWNER measured")?;
         run("CREATE DATABASE spicedb OWNER measured")?;
         let id = fs::read_to_string(Path::new(&run("SHOW data_directory")?).join("postmaster.pid"));
-        let postgres_id = id.map_err(|error| error.to_string())?.lines().next().unwrap_or_default().to_owned();
+        let postgres_id =
+            id.map_err(|error| error.to_string())?.lines().next().unwrap_or_default().to_owned();
 
         let socket = run("SHOW unix_socket_directories")?;
         let url = format!("postgres://measured:{PASSWORD}@/spicedb?host={socket}");
@@ -47,7 +52,8 @@ impl Engines {
     /// Does now what PostgreSQL would otherwise do during the measurement, after so many new rows.
     pub(crate) fn settle(&self) -> Outcome {
         for database in ["bundles", "spicedb"] {
-            self.postgres.query(&self.postgres.url_for("measured", PASSWORD, database), "VACUUM ANALYZE")?;
+            self.postgres
+                .query(&self.postgres.url_for("measured", PASSWORD, database), "VACUUM ANALYZE")?;
         }
         self.postgres.query(&self.postgres.url(), "CHECKPOINT").map(drop)
     }
@@ -55,7 +61,8 @@ impl Engines {
     /// Of all its processes, including the work for SpiceDB.
     pub(crate) fn postgres_cpu(&self) -> Duration {
         let id = &self.postgres_id;
-        let children = fs::read_to_string(format!("/proc/{id}/task/{id}/children")).unwrap_or_default();
+        let children =
+            fs::read_to_string(format!("/proc/{id}/task/{id}/children")).unwrap_or_default();
         children.split_whitespace().chain([id.as_str()]).map(cpu).sum()
     }
 

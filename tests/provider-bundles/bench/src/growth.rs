@@ -1,7 +1,8 @@
 //! What a request costs as the number of bundles grows, on SQLite and on PostgreSQL with SpiceDB.
 //!
-//! The databases on PostgreSQL are filled as an operator would move an installation, with `migrate-data` and a first start
-//! on SpiceDB. All servers take turns, so that other load on the machine affects all of them.
+//! The databases on PostgreSQL are filled as an operator would move an installation, with
+//! `migrate-data` and a first start on SpiceDB. All servers take turns, so that other load on the
+//! machine affects all of them.
 
 use std::fs;
 use std::path::{Path, PathBuf};
@@ -46,7 +47,8 @@ struct Setup<'p> {
 pub(crate) async fn measure(server: &Path, sizes: &[u64]) -> Outcome {
     let folder = tempfile::tempdir().map_err(|error| error.to_string())?;
     let secret = folder.path().join("secret");
-    fs::write(&secret, "a secret of a service that is measured\n").map_err(|error| error.to_string())?;
+    fs::write(&secret, "a secret of a service that is measured\n")
+        .map_err(|error| error.to_string())?;
     let setup = Setup { server, folder: folder.path(), token: token(server, &secret)?, secret };
     let mut subjects = Vec::new();
     for bundles in sizes {
@@ -55,7 +57,10 @@ pub(crate) async fn measure(server: &Path, sizes: &[u64]) -> Outcome {
     subjects.sort_by_key(|subject| subject.engines.is_some());
 
     println!("{ROUNDS} rounds of {TURN:?} a server, {CONNECTIONS} connections; {}", table::load());
-    println!("for one request: µs of CPU, round trips, and the growth of CPU time since the smallest size");
+    println!(
+        "for one request: µs of CPU, round trips, and the growth of CPU time since the smallest \
+         size"
+    );
     println!(
         "{:<11} {:<20} {:>8} {:>7} {:>10} {:>8} {:>9} {:>11} {:>10} {:>8} {:>10}",
         "operation",
@@ -75,7 +80,12 @@ pub(crate) async fn measure(server: &Path, sizes: &[u64]) -> Outcome {
     }
     for subject in &subjects {
         let peak = subject.target.memory()?.peak.div_ceil(1024);
-        println!("{:<11} {:<20} {:>8} at most {peak} MiB since the start", "memory", subject.name(), subject.bundles);
+        println!(
+            "{:<11} {:<20} {:>8} at most {peak} MiB since the start",
+            "memory",
+            subject.name(),
+            subject.bundles
+        );
     }
     Ok(())
 }
@@ -92,7 +102,10 @@ impl Setup<'_> {
         let mut subjects = Vec::new();
         match Engines::start()? {
             Some(engines) => subjects.push(subject(self.move_to(&engines, &file)?, Some(engines))?),
-            None => println!("PostgreSQL and SpiceDB are skipped; set COUNTERPART_POSTGRES and COUNTERPART_SPICEDB"),
+            None => println!(
+                "PostgreSQL and SpiceDB are skipped; set COUNTERPART_POSTGRES and \
+                 COUNTERPART_SPICEDB"
+            ),
         }
         subjects.push(subject(Target::start(Side::Ours, self.server, &file, &self.secret)?, None)?);
         Ok(subjects)
@@ -111,9 +124,15 @@ impl Setup<'_> {
         let migrated = begun.elapsed();
 
         let token_file = self.folder.join("spicedb-token");
-        fs::write(&token_file, counterpart_test_support::spicedb::KEY).map_err(|error| error.to_string())?;
+        fs::write(&token_file, counterpart_test_support::spicedb::KEY)
+            .map_err(|error| error.to_string())?;
         let mut serve = ours(self.server, &engines.database_url(), &self.secret);
-        serve.args(["--spicedb-url", &format!("http://{}", engines.spicedb.address()), "--spicedb-timeout", "25s"]);
+        serve.args([
+            "--spicedb-url",
+            &format!("http://{}", engines.spicedb.address()),
+            "--spicedb-timeout",
+            "25s",
+        ]);
         serve.arg("--spicedb-token-file").arg(token_file);
         let target = Target::spawn(Side::Ours, serve, &file.with_extension("replica.log"))?;
         let copied = begun.elapsed().saturating_sub(migrated);
@@ -128,24 +147,28 @@ fn measure_operation(subjects: &[Subject], operation: Operation) -> Outcome {
     for round in 0..=ROUNDS {
         for (subject, total) in subjects.iter().zip(&mut totals) {
             let before = subject.counters()?;
-            let (rate, answers) =
-                subject.requests.ask(operation, TURN).map_err(|error| subject.target.explain(&error))?;
+            let (rate, answers) = subject
+                .requests
+                .ask(operation, TURN)
+                .map_err(|error| subject.target.explain(&error))?;
             subject.target.settle()?;
             if round > 0 {
                 let used = subject.counters()?.combine(before, |after, before| after - before);
                 total.cost = total.cost.combine(used, |sum, used| sum + used);
-                total.answers += f64::from(u32::try_from(answers).map_err(|error| error.to_string())?);
+                total.answers +=
+                    f64::from(u32::try_from(answers).map_err(|error| error.to_string())?);
                 total.rate += rate / f64::from(ROUNDS);
             }
         }
     }
     for (subject, total) in subjects.iter().zip(&totals) {
-        let smallest = subjects.iter().zip(&totals).find(|(other, _)| other.name() == subject.name());
+        let smallest =
+            subjects.iter().zip(&totals).find(|(other, _)| other.name() == subject.name());
         let (each, smallest) = (total.each(), smallest.map_or(*total, |(_, total)| *total).each());
         let Cost { server, postgres, spicedb, database_trips, spicedb_trips } = each;
         println!(
-            "{:<11} {:<20} {:>8} {server:>7.0} {postgres:>10.0} {spicedb:>8.0} {database_trips:>9.1} {spicedb_trips:>11.1} \
-             {:>10.2} {:>8.2} {:>10.0}",
+            "{:<11} {:<20} {:>8} {server:>7.0} {postgres:>10.0} {spicedb:>8.0} \
+             {database_trips:>9.1} {spicedb_trips:>11.1} {:>10.2} {:>8.2} {:>10.0}",
             operation.name(),
             subject.name(),
             subject.bundles,
@@ -178,10 +201,18 @@ impl Subject {
     /// They include the work in the background, such as the outbox and the audit chain.
     fn counters(&self) -> Outcome<Cost> {
         let microseconds = |time: Duration| time.as_secs_f64() * 1e6;
-        let of_engines = |cpu: fn(&Engines) -> Duration| self.engines.as_ref().map(cpu).map_or(0.0, microseconds);
+        let of_engines = |cpu: fn(&Engines) -> Duration| {
+            self.engines.as_ref().map(cpu).map_or(0.0, microseconds)
+        };
         Ok(Cost {
-            database_trips: self.target.metric("counterpart_database_round_trips_total")?.unwrap_or_default(),
-            spicedb_trips: self.target.metric("counterpart_spicedb_round_trips_total")?.unwrap_or_default(),
+            database_trips: self
+                .target
+                .metric("counterpart_database_round_trips_total")?
+                .unwrap_or_default(),
+            spicedb_trips: self
+                .target
+                .metric("counterpart_spicedb_round_trips_total")?
+                .unwrap_or_default(),
             server: microseconds(self.target.cpu()?),
             postgres: of_engines(Engines::postgres_cpu),
             spicedb: of_engines(Engines::spicedb_cpu),

@@ -49,7 +49,8 @@ pub(crate) struct Requests {
 impl Requests {
     /// Requests some pages to collect their cursors.
     pub(crate) fn new(address: SocketAddr, token: String, ids: Vec<Uuid>) -> Outcome<Self> {
-        let mut requests = Self { address, token, ids, cursors: Vec::new(), made: AtomicU64::new(0) };
+        let mut requests =
+            Self { address, token, ids, cursors: Vec::new(), made: AtomicU64::new(0) };
         let mut connection = Connection::open(address)?;
         let mut target = "/v1/provider-bundles?limit=50".to_owned();
         for _ in 0..40 {
@@ -74,11 +75,13 @@ impl Requests {
         match operation {
             Operation::Get => self.request("GET", &format!("/v1/provider-bundles/{id}"), ""),
             Operation::List => {
-                let cursor = self.cursors.get(some % self.cursors.len().max(1)).map_or("", String::as_str);
+                let cursor =
+                    self.cursors.get(some % self.cursors.len().max(1)).map_or("", String::as_str);
                 self.request("GET", &format!("/v1/provider-bundles?limit=50&cursor={cursor}"), "")
             }
             Operation::Patch => {
-                let body = format!(r#"{{"provider_packages":{}}}"#, packages(&format!("v1.{number}.0")));
+                let body =
+                    format!(r#"{{"provider_packages":{}}}"#, packages(&format!("v1.{number}.0")));
                 self.request("PATCH", &format!("/v1/provider-bundles/{id}"), &body)
             }
             Operation::Create => {
@@ -97,7 +100,9 @@ impl Requests {
             0 => String::new(),
             length => format!("Content-Type: application/json\r\nContent-Length: {length}\r\n"),
         };
-        format!("{method} {target} HTTP/1.1\r\nHost: {address}\r\nAuthorization: Bearer {token}\r\n{content}\r\n{body}")
+        format!(
+            "{method} {target} HTTP/1.1\r\nHost: {address}\r\nAuthorization: Bearer {token}\r\n{content}\r\n{body}"
+        )
     }
 
     /// Sends requests for a while. Returns the responses per second, and their number.
@@ -109,7 +114,8 @@ impl Requests {
             while begun.elapsed() < time {
                 match connection.ask(self.next(operation).as_bytes()) {
                     Ok(_) => answers += 1,
-                    // Two connections have patched the same bundle, and this one lost. That is a regular response.
+                    // Two connections have patched the same bundle, and this one lost. That is a
+                    // regular response.
                     Err(error) if error.contains("provider_bundle_stale") => answers += 1,
                     Err(error) => return Err(error),
                 }
@@ -118,8 +124,9 @@ impl Requests {
         };
         let answers = std::thread::scope(|scope| {
             let all: Vec<_> = (0..CONNECTIONS).map(|_| scope.spawn(one)).collect();
-            let joined =
-                all.into_iter().map(|thread| thread.join().map_err(|_| "a connection's thread broke".to_owned())?);
+            let joined = all.into_iter().map(|thread| {
+                thread.join().map_err(|_| "a connection's thread broke".to_owned())?
+            });
             joined.sum::<Outcome<u64>>()
         })?;
         #[expect(clippy::cast_precision_loss, reason = "there are not that many")]

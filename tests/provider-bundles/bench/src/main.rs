@@ -1,8 +1,9 @@
-//! Measures the provider-bundle service under load against a handwritten server with axum, sqlx and serde.
+//! Measures the provider-bundle service under load against a handwritten server with axum, sqlx and
+//! serde.
 //!
-//! Each server runs in a process of its own with its own copy of the database. They take turns with the same requests,
-//! so that other load on the machine affects all of them. CPU time includes work after the response. A bad result is no
-//! failure.
+//! Each server runs in a process of its own with its own copy of the database. They take turns with
+//! the same requests, so that other load on the machine affects all of them. CPU time includes work
+//! after the response. A bad result is no failure.
 
 mod by_hand;
 mod engines;
@@ -45,7 +46,8 @@ enum Command {
         #[arg(long, value_name = "TEXT")]
         only: Option<String>,
     },
-    /// Measure the service with more and more bundles, also on PostgreSQL and SpiceDB if they are installed.
+    /// Measure the service with more and more bundles, also on PostgreSQL and SpiceDB if they are
+    /// installed.
     Growth {
         /// The program of the service, built with optimisations.
         #[arg(long, value_name = "FILE")]
@@ -88,8 +90,12 @@ async fn main() -> ExitCode {
             round::measure(&server, budget, only.as_deref()).await
         }
         Command::Growth { server, quick: true } => growth::measure(&server, &[1000, 10_000]).await,
-        Command::Growth { server, quick: false } => growth::measure(&server, &[1000, 30_000, 1_000_000]).await,
-        Command::ByHand { database, secret, audit } => by_hand::serve(&database, &secret, audit).await,
+        Command::Growth { server, quick: false } => {
+            growth::measure(&server, &[1000, 30_000, 1_000_000]).await
+        }
+        Command::ByHand { database, secret, audit } => {
+            by_hand::serve(&database, &secret, audit).await
+        }
     };
     match outcome {
         Ok(()) => ExitCode::SUCCESS,

@@ -21,7 +21,8 @@ struct Subject {
 pub(crate) async fn measure(server: &Path, budget: Budget, only: Option<&str>) -> Outcome {
     let folder = tempfile::tempdir().map_err(|error| error.to_string())?;
     let secret = folder.path().join("secret");
-    fs::write(&secret, "a secret of a service that is measured\n").map_err(|error| error.to_string())?;
+    fs::write(&secret, "a secret of a service that is measured\n")
+        .map_err(|error| error.to_string())?;
     let token = token(server, &secret)?;
     let mut subjects = Vec::new();
     for bundles in budget.sizes {
@@ -58,7 +59,8 @@ fn turns(subjects: &[Subject], operation: Operation, budget: Budget) -> Outcome<
         subject.requests.ask(operation, budget.turn / 4)?;
         subject.target.settle()?;
     }
-    let before = subjects.iter().map(|subject| subject.target.cpu()).collect::<Outcome<Vec<_>>>()?;
+    let before =
+        subjects.iter().map(|subject| subject.target.cpu()).collect::<Outcome<Vec<_>>>()?;
     let mut turns = vec![Vec::new(); subjects.len()];
     for _ in 0..budget.rounds {
         for (subject, turns) in subjects.iter().zip(&mut turns) {
@@ -70,7 +72,12 @@ fn turns(subjects: &[Subject], operation: Operation, budget: Budget) -> Outcome<
         let used = subject.target.cpu()?.saturating_sub(before);
         let answers = turns.iter().map(|(_, answers)| answers).sum::<u64>();
         let each = used / u32::try_from(answers).map_err(|error| error.to_string())?.max(1);
-        Ok(Found { bundles: subject.bundles, side: subject.target.side, each, rate: median(&turns) })
+        Ok(Found {
+            bundles: subject.bundles,
+            side: subject.target.side,
+            each,
+            rate: median(&turns),
+        })
     });
     found.collect()
 }

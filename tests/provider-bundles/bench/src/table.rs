@@ -26,8 +26,16 @@ pub(crate) fn load() -> String {
 }
 
 pub(crate) fn head(budget: Budget) {
-    println!("{} rounds of {:?} a server, {CONNECTIONS} connections; {}", budget.rounds, budget.turn, load());
-    println!("ratios are of CPU time of a request, and of requests a second: this service to the server of the line");
+    println!(
+        "{} rounds of {:?} a server, {CONNECTIONS} connections; {}",
+        budget.rounds,
+        budget.turn,
+        load()
+    );
+    println!(
+        "ratios are of CPU time of a request, and of requests a second: this service to the \
+         server of the line"
+    );
     println!(
         "{:<12} {:>8} {:<22} {:>10} {:>12} {:>11} {:>10}",
         "operation", "bundles", "server", "CPU", "requests/s", "ratio CPU", "ratio r/s"
@@ -35,7 +43,8 @@ pub(crate) fn head(budget: Budget) {
 }
 
 pub(crate) fn rows(operation: Operation, found: &[Found], budget: Budget) {
-    let of = |bundles, side| found.iter().find(|found| found.bundles == bundles && found.side == side);
+    let of =
+        |bundles, side| found.iter().find(|found| found.bundles == bundles && found.side == side);
     for one in found {
         let Some(ours) = of(one.bundles, Side::Ours) else { continue };
         let ratios = if one.side == Side::Ours {
@@ -68,7 +77,10 @@ pub(crate) fn rows(operation: Operation, found: &[Found], budget: Budget) {
 }
 
 pub(crate) fn memory_head() {
-    println!("{:<12} {:>8} {:<22} {:>10} {:>12}", "memory", "bundles", "server", "at rest", "at most");
+    println!(
+        "{:<12} {:>8} {:<22} {:>10} {:>12}",
+        "memory", "bundles", "server", "at rest", "at most"
+    );
 }
 
 pub(crate) fn memory(bundles: u64, side: Side, at_rest: Memory, loaded: Memory) {

@@ -21,7 +21,8 @@ pub(crate) enum Side {
 
 impl Side {
     /// In the order of the table.
-    pub(crate) const ALL: [Self; 3] = [Self::Ours, Self::ByHand(Audit::Kept), Self::ByHand(Audit::None)];
+    pub(crate) const ALL: [Self; 3] =
+        [Self::Ours, Self::ByHand(Audit::Kept), Self::ByHand(Audit::None)];
 
     pub(crate) fn name(self) -> &'static str {
         match self {
@@ -52,7 +53,12 @@ pub(crate) struct Memory {
 
 impl Target {
     /// Starts a server with a database, and waits until it listens.
-    pub(crate) fn start(side: Side, server: &Path, database: &Path, secret: &Path) -> Outcome<Self> {
+    pub(crate) fn start(
+        side: Side,
+        server: &Path,
+        database: &Path,
+        secret: &Path,
+    ) -> Outcome<Self> {
         let command = match side {
             Side::Ours => ours(server, &format!("sqlite://{}", database.display()), secret),
             Side::ByHand(audit) => by_hand(audit, database, secret)?,
@@ -61,16 +67,25 @@ impl Target {
     }
 
     pub(crate) fn spawn(side: Side, mut command: Command, log: &Path) -> Outcome<Self> {
-        let failed =
-            || format!("{} does not listen: {}", side.name(), std::fs::read_to_string(log).unwrap_or_default());
+        let failed = || {
+            format!(
+                "{} does not listen: {}",
+                side.name(),
+                std::fs::read_to_string(log).unwrap_or_default()
+            )
+        };
         let file = std::fs::File::create(log).map_err(|error| error.to_string())?;
         let child = command.stdout(Stdio::piped()).stderr(file).spawn();
-        let mut child = child.map_err(|error| format!("{} does not start: {error}", side.name()))?;
+        let mut child =
+            child.map_err(|error| format!("{} does not start: {error}", side.name()))?;
         let mut line = String::new();
         if let Some(out) = child.stdout.as_mut() {
             BufReader::new(out).read_line(&mut line).map_err(|error| error.to_string())?;
         }
-        let address = line.trim().strip_prefix("listening on http://").and_then(|address| address.parse().ok());
+        let address = line
+            .trim()
+            .strip_prefix("listening on http://")
+            .and_then(|address| address.parse().ok());
         let address = address.ok_or_else(failed)?;
         Ok(Self { side, address, child, log: log.to_owned() })
     }
@@ -117,13 +132,18 @@ impl Target {
         let mut connection = Connection::open(self.address)?;
         let metrics = connection.ask(request.as_bytes())?;
         let lines = metrics.lines().filter(|line| line.split(['{', ' ']).next() == Some(name));
-        Ok(lines.filter_map(|line| line.rsplit(' ').next()?.parse::<f64>().ok()).reduce(|sum, value| sum + value))
+        Ok(lines
+            .filter_map(|line| line.rsplit(' ').next()?.parse::<f64>().ok())
+            .reduce(|sum, value| sum + value))
     }
 
     /// Adds the last error of the log, which has the cause of a failed request.
     pub(crate) fn explain(&self, failure: &str) -> String {
         let log = std::fs::read_to_string(&self.log).unwrap_or_default();
-        format!("{failure}\n{}", log.lines().rfind(|line| line.contains(" ERROR ")).unwrap_or_default())
+        format!(
+            "{failure}\n{}",
+            log.lines().rfind(|line| line.contains(" ERROR ")).unwrap_or_default()
+        )
     }
 }
 
@@ -152,7 +172,13 @@ pub(crate) fn ours(server: &Path, database_url: &str, secret: &Path) -> Command 
 
 fn by_hand(audit: Audit, database: &Path, secret: &Path) -> Outcome<Command> {
     let mut command = Command::new(std::env::current_exe().map_err(|error| error.to_string())?);
-    command.arg("by-hand").arg("--database").arg(database).arg("--secret").arg(secret).arg("--audit");
+    command
+        .arg("by-hand")
+        .arg("--database")
+        .arg(database)
+        .arg("--secret")
+        .arg(secret)
+        .arg("--audit");
     command.arg(match audit {
         Audit::Kept => "kept",
         Audit::None => "none",

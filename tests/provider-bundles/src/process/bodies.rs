@@ -1,4 +1,5 @@
-//! Request bodies. Every string in them contains [`MARK`], so that a log that repeats one is noticed.
+//! Request bodies. Every string in them contains [`MARK`], so that a log that repeats one is
+//! noticed.
 
 use serde_json::{Value, json};
 
@@ -36,7 +37,10 @@ pub fn attached(slug: &str, bundle: &str) -> Value {
 /// Creates a Cloud with a declaration of its own.
 #[must_use]
 pub fn own(slug: &str) -> Value {
-    with(content(0), &json!({ "display_name": format!("Cloud, {MARK}"), "slug": marked(slug), "provider": "aws" }))
+    with(
+        content(0),
+        &json!({ "display_name": format!("Cloud, {MARK}"), "slug": marked(slug), "provider": "aws" }),
+    )
 }
 
 fn marked(slug: &str) -> String {

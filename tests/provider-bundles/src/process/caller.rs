@@ -65,8 +65,17 @@ impl Caller {
     #[must_use]
     pub fn new(address: &str, known: Known) -> Self {
         // Loading the certificates of the system takes longer than most tests.
-        let http = reqwest::Client::builder().tls_certs_only([]).timeout(Duration::from_mins(1)).no_proxy().build();
-        Self { base: format!("http://{address}"), token: None, known, http: http.expect("a client") }
+        let http = reqwest::Client::builder()
+            .tls_certs_only([])
+            .timeout(Duration::from_mins(1))
+            .no_proxy()
+            .build();
+        Self {
+            base: format!("http://{address}"),
+            token: None,
+            known,
+            http: http.expect("a client"),
+        }
     }
     #[must_use]
     pub fn with_token(&self, token: &str) -> Self {
@@ -77,7 +86,13 @@ impl Caller {
     /// Sends a request. `id` is the request ID unless it is empty, and a null body is not sent.
     ///
     /// Fails if there is no response.
-    pub async fn send(&self, method: &str, target: &str, id: &str, body: &Value) -> Result<Answer, reqwest::Error> {
+    pub async fn send(
+        &self,
+        method: &str,
+        target: &str,
+        id: &str,
+        body: &Value,
+    ) -> Result<Answer, reqwest::Error> {
         let method = method.parse().unwrap_or_default();
         let mut request = self.http.request(method, format!("{}{target}", self.base));
         if let Some(token) = &self.token {
@@ -118,8 +133,10 @@ impl Caller {
         let created = self.ask("POST", path, body).await;
         assert_eq!(created.status, 201, "{}", created.text);
         let id = created.id();
-        crate::process::eventually("it can be read", async || self.get(&format!("{path}/{id}")).await.status == 200)
-            .await;
+        crate::process::eventually("it can be read", async || {
+            self.get(&format!("{path}/{id}")).await.status == 200
+        })
+        .await;
         id
     }
 }

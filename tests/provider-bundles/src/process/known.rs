@@ -8,7 +8,8 @@ use serde_json::Value;
 
 use crate::process::bodies::MARK;
 
-/// Shorter values are ignored: they are words such as `aws`, which a log may contain for other reasons.
+/// Shorter values are ignored: they are words such as `aws`, which a log may contain for other
+/// reasons.
 const SHORTEST: usize = 6;
 
 /// Secrets, tokens, keys, cursors and strings of request bodies. Clones share them.
@@ -54,7 +55,10 @@ impl Known {
     /// Adds the cursors in a request target and in a response.
     pub fn cursor(&self, target: &str, answer: &Value) {
         let given = target.split(['?', '&']).find_map(|pair| pair.strip_prefix("cursor="));
-        given.into_iter().chain(answer["next_cursor"].as_str()).for_each(|cursor| self.secret(cursor));
+        given
+            .into_iter()
+            .chain(answer["next_cursor"].as_str())
+            .for_each(|cursor| self.secret(cursor));
     }
 
     /// Searches a log file for all values.
@@ -67,7 +71,8 @@ impl Known {
         assert!(!text.trim().is_empty(), "{} is empty", log.display());
         let secrets = self.0.lock().expect("no test fails here");
         let known = || secrets.iter().map(String::as_str).chain([MARK]);
-        if let Some((secret, line)) = known().find_map(|own| Some((own, text.lines().find(|line| line.contains(own))?)))
+        if let Some((secret, line)) =
+            known().find_map(|own| Some((own, text.lines().find(|line| line.contains(own))?)))
         {
             panic!("{} repeats `{secret}`: {line}", log.display());
         }

@@ -1,8 +1,9 @@
 //! Runs the program `counterpart-server` in tests.
 //!
-//! A [`World`] is a folder with everything that the program needs. A [`Server`] is the running program. When it ends,
-//! its log is searched for [values that must stay secret](Known). A [`Caller`] sends plain HTTP requests.
-//! [`World::on`] adds a real PostgreSQL, a real [`SpiceDb`] or both.
+//! A [`World`] is a folder with everything that the program needs. A [`Server`] is the running
+//! program. When it ends, its log is searched for [values that must stay secret](Known). A
+//! [`Caller`] sends plain HTTP requests. [`World::on`] adds a real PostgreSQL, a real [`SpiceDb`]
+//! or both.
 
 #![expect(clippy::panic, reason = "a test that cannot go on fails")]
 

@@ -49,7 +49,10 @@ impl Server {
         let mut child = Program::start(command.stdout(Stdio::piped()).stderr(file));
         let Ok(address) = child.read_address() else {
             let status = child.wait();
-            panic!("the server does not listen, {status:?}: {}", std::fs::read_to_string(&log).unwrap_or_default())
+            panic!(
+                "the server does not listen, {status:?}: {}",
+                std::fs::read_to_string(&log).unwrap_or_default()
+            )
         };
         Self { child, address, log, known }
     }

@@ -36,8 +36,8 @@ impl SpiceDb {
         format!("https://{}", self.0.address())
     }
 
-    /// Makes it unreachable without a loss of data. Connections stay open, and their requests are handled after
-    /// [`resume`](Self::resume).
+    /// Makes it unreachable without a loss of data. Connections stay open, and their requests are
+    /// handled after [`resume`](Self::resume).
     ///
     /// # Panics
     ///

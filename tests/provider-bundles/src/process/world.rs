@@ -80,7 +80,8 @@ impl World {
         fs::create_dir(world.file("logs")).expect("a folder");
         world
     }
-    /// A world whose commands use these engines, with TLS and credentials. `None` if one of them is not installed.
+    /// A world whose commands use these engines, with TLS and credentials. `None` if one of them is
+    /// not installed.
     ///
     /// # Panics
     ///
@@ -97,7 +98,9 @@ impl World {
         }
         if engines.postgres {
             let postgres = Postgres::start_with_tls()?;
-            postgres.query(&postgres.url(), &format!("CREATE USER bundles PASSWORD '{PASSWORD}'")).expect("a user");
+            postgres
+                .query(&postgres.url(), &format!("CREATE USER bundles PASSWORD '{PASSWORD}'"))
+                .expect("a user");
             world.known.secret(PASSWORD);
             world.postgres = Some(Mutex::new(postgres));
             world.database_url = world.create_database("bundles");
@@ -112,7 +115,9 @@ impl World {
     #[must_use]
     pub fn create_database(&self, name: &str) -> String {
         let postgres = self.postgres();
-        postgres.query(&postgres.url(), &format!("CREATE DATABASE {name} OWNER bundles")).expect("a database");
+        postgres
+            .query(&postgres.url(), &format!("CREATE DATABASE {name} OWNER bundles"))
+            .expect("a database");
         postgres.tls_url_for("bundles", PASSWORD, name)
     }
     /// Starts a synchronous standby. Programs then get a URL with both hosts, the standby first.
@@ -123,7 +128,8 @@ impl World {
         self.database_url = format!("{hosts}&target_session_attrs=read-write");
         standby
     }
-    /// Starts a PgBouncer, through which programs then reach PostgreSQL. `None` if it is not installed.
+    /// Starts a PgBouncer, through which programs then reach PostgreSQL. `None` if it is not
+    /// installed.
     #[must_use]
     pub fn add_pooler(&mut self) -> Option<PgBouncer> {
         let pooler = PgBouncer::start(&self.postgres(), "bundles", PASSWORD, 20)?;
@@ -138,7 +144,11 @@ impl World {
     ///
     /// If the world has no PostgreSQL.
     pub fn postgres(&self) -> MutexGuard<'_, Postgres> {
-        self.postgres.as_ref().expect("the world has PostgreSQL").lock().expect("no test fails here")
+        self.postgres
+            .as_ref()
+            .expect("the world has PostgreSQL")
+            .lock()
+            .expect("no test fails here")
     }
     /// # Panics
     ///
@@ -188,7 +198,9 @@ impl World {
     #[must_use]
     pub fn command(&self, arguments: &[&str]) -> Command {
         let mut command = self.bare(arguments);
-        command.env("COUNTERPART_DATABASE_URL", &self.database_url).env("COUNTERPART_JWT_SECRET_FILE", "secret");
+        command
+            .env("COUNTERPART_DATABASE_URL", &self.database_url)
+            .env("COUNTERPART_JWT_SECRET_FILE", "secret");
         command
     }
     /// Runs the program and returns its exit code and output.
@@ -234,7 +246,9 @@ impl World {
         command.env("COUNTERPART_LISTEN", "127.0.0.1:0").env("COUNTERPART_OUTBOX_INTERVAL", "20ms");
         command.env("COUNTERPART_RELATIONSHIPS_FILE", "relationships.yaml");
         if let Some(url) = &self.spicedb_url {
-            command.env("COUNTERPART_SPICEDB_URL", url).env("COUNTERPART_SPICEDB_TOKEN_FILE", "spicedb-token");
+            command
+                .env("COUNTERPART_SPICEDB_URL", url)
+                .env("COUNTERPART_SPICEDB_TOKEN_FILE", "spicedb-token");
             // A busy machine must not look like an outage.
             command
                 .env("COUNTERPART_SPICEDB_CA_FILE", "spicedb-authority.pem")
@@ -250,7 +264,8 @@ impl World {
     #[must_use]
     pub fn replicas<const N: usize>(&self, settings: &[(&str, &str)]) -> [Server; N] {
         std::thread::scope(|scope| {
-            let starting: [_; N] = std::array::from_fn(|_| scope.spawn(|| self.serve_with(settings)));
+            let starting: [_; N] =
+                std::array::from_fn(|_| scope.spawn(|| self.serve_with(settings)));
             starting.map(|thread| thread.join().expect("each replica starts"))
         })
     }
@@ -277,7 +292,11 @@ impl World {
         let number = self.servers.fetch_add(1, Ordering::Relaxed);
         let format = if log == Log::Text { "text" } else { "json" };
         command.env("COUNTERPART_LOG", format);
-        let server = Server::start(command, self.file(&format!("logs/{number}.{format}")), self.known.clone());
+        let server = Server::start(
+            command,
+            self.file(&format!("logs/{number}.{format}")),
+            self.known.clone(),
+        );
         if let Ok(keys) = fs::read_to_string(self.file("bundles.db.cursor-keys")) {
             self.known.cursor_keys(&keys);
         }
@@ -300,11 +319,14 @@ impl World {
 /// If it does not end in time.
 #[must_use]
 pub fn run(command: &mut Command) -> (Option<i32>, String) {
-    let mut child = command.stdout(Stdio::piped()).stderr(Stdio::piped()).spawn().expect("the command runs");
+    let mut child =
+        command.stdout(Stdio::piped()).stderr(Stdio::piped()).spawn().expect("the command runs");
     let since = Instant::now();
     // The process would block if nobody read from a full pipe.
-    let (mut out, mut err) = (child.stdout.take().expect("it is piped"), child.stderr.take().expect("it is piped"));
-    let reading = [std::thread::spawn(move || read(&mut out)), std::thread::spawn(move || read(&mut err))];
+    let (mut out, mut err) =
+        (child.stdout.take().expect("it is piped"), child.stderr.take().expect("it is piped"));
+    let reading =
+        [std::thread::spawn(move || read(&mut out)), std::thread::spawn(move || read(&mut err))];
     let code = loop {
         if let Some(status) = child.try_wait().expect("the process is ours") {
             break status.code();

@@ -7,7 +7,10 @@ pub const MEDIA_TYPE: &str = "application/json";
 /// Provider packages, by source and version.
 #[must_use]
 pub fn packages(versions: &[(&str, &str)]) -> Value {
-    versions.iter().map(|(source, version)| json!({ "source": source, "version": version })).collect()
+    versions
+        .iter()
+        .map(|(source, version)| json!({ "source": source, "version": version }))
+        .collect()
 }
 
 /// Creates a bundle for `aws`.

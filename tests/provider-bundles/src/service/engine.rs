@@ -1,4 +1,5 @@
-//! The database engine of a test: SQLite, unless the variable [`SERVER_VARIABLE`] names a PostgreSQL server.
+//! The database engine of a test: SQLite, unless the variable [`SERVER_VARIABLE`] names a
+//! PostgreSQL server.
 
 use std::path::Path;
 
@@ -11,7 +12,8 @@ use uuid::Uuid;
 /// Contains the result of [`url`]. Each test then creates a database on that server.
 pub const SERVER_VARIABLE: &str = "COUNTERPART_TEST_DATABASE_SERVER";
 
-/// The password `secret` with one iteration. The usual 4,096 take a debug build most of the time of a test.
+/// The password `secret` with one iteration. The usual 4,096 take a debug build most of the time of
+/// a test.
 const VERIFIER: &str = "SCRAM-SHA-256$1:Y291bnRlcnBhcnQtdGVzdA==$j1yDav0bkaV67VGFUSc/D0Cb3uHmPY353MrUjJDW0kA=:LchHveKsE7d6YFQ1muWWp2GBESvPThiGHNTlNFQ8BfU=";
 
 /// Starts a server with TLS, and a user who is no superuser. `None` if PostgreSQL is missing.
@@ -22,7 +24,9 @@ const VERIFIER: &str = "SCRAM-SHA-256$1:Y291bnRlcnBhcnQtdGVzdA==$j1yDav0bkaV67VG
 #[must_use]
 pub fn start_server() -> Option<Server> {
     let server = Server::start_with_tls()?;
-    server.query(&server.url(), &format!("CREATE USER bundles CREATEDB PASSWORD '{VERIFIER}'")).expect("a user");
+    server
+        .query(&server.url(), &format!("CREATE USER bundles CREATEDB PASSWORD '{VERIFIER}'"))
+        .expect("a user");
     Some(server)
 }
 
@@ -41,13 +45,20 @@ pub async fn create_database(url: &str) -> PostgresOptions {
     let address = |url: &str| url.parse::<Address>().expect("an address");
     let name = format!("test_{}", Uuid::now_v7().simple());
     let mut connection = address(url).connect().await.expect("a connection");
-    sqlx::raw_sql(AssertSqlSafe(format!("CREATE DATABASE {name}"))).execute(&mut connection).await.expect("a database");
-    PostgresOptions::new(address(&url.replace("/postgres?", &format!("/{name}?")))).timeout(PATIENCE)
+    sqlx::raw_sql(AssertSqlSafe(format!("CREATE DATABASE {name}")))
+        .execute(&mut connection)
+        .await
+        .expect("a database");
+    PostgresOptions::new(address(&url.replace("/postgres?", &format!("/{name}?"))))
+        .timeout(PATIENCE)
 }
 
 pub(crate) async fn new_database(folder: &Path, clock: Clock) -> Database {
     let Ok(url) = std::env::var(SERVER_VARIABLE) else {
-        return Sqlite::open(Options { clock, ..Options::new(folder.join("world.db")) }).await.expect("a file").into();
+        return Sqlite::open(Options { clock, ..Options::new(folder.join("world.db")) })
+            .await
+            .expect("a file")
+            .into();
     };
     Postgres::open(create_database(&url).await.clock(clock)).await.expect("a database").into()
 }

@@ -6,8 +6,9 @@ use std::sync::{Arc, Mutex, PoisonError};
 
 use counterpart::server::{AuditEntry, EventEntry, Transaction};
 use counterpart_store::{
-    AuditHead, AuditLog, AuditRow, Bundle, BundleCloud, BundlePatch, Change, Cloud, CloudPatch, DeleteOutcome,
-    InsertOutcome, NewBundle, NewCloud, Page, Store, StoreError, UpdateOutcome, Verdict, Version,
+    AuditHead, AuditLog, AuditRow, Bundle, BundleCloud, BundlePatch, Change, Cloud, CloudPatch,
+    DeleteOutcome, InsertOutcome, NewBundle, NewCloud, Page, Store, StoreError, UpdateOutcome,
+    Verdict, Version,
 };
 use provider_bundles::types::{CloudId, ProviderBundleId, Slug, VersionNumber};
 
@@ -59,8 +60,8 @@ impl<S> Faulty<S> {
     pub fn set(&self, fault: Option<Fault>) {
         *locked(&self.fault) = fault;
     }
-    /// Runs a future before the next transaction begins, which is between the read and the write of a patch, or
-    /// before the next page of a bundle's versions or Clouds is read.
+    /// Runs a future before the next transaction begins, which is between the read and the write of
+    /// a patch, or before the next page of a bundle's versions or Clouds is read.
     pub fn before_change<F: Future<Output = ()> + Send + 'static>(&self, meanwhile: F) {
         *locked(&self.meanwhile) = Some(Box::new(move || Box::pin(meanwhile)));
     }
@@ -78,7 +79,11 @@ impl<S> Faulty<S> {
         *locked(&self.fault) == Some(fault)
     }
     pub(crate) fn check(&self, fault: Fault) -> Result<(), StoreError> {
-        if self.has(fault) { Err(StoreError::Unavailable(format!("a test wants {fault:?} to fail"))) } else { Ok(()) }
+        if self.has(fault) {
+            Err(StoreError::Unavailable(format!("a test wants {fault:?} to fail")))
+        } else {
+            Ok(())
+        }
     }
     fn called(&self, call: &'static str, fault: Fault) -> Result<(), StoreError> {
         locked(&self.calls).push(call);
@@ -163,7 +168,11 @@ pub struct FaultyChange<S: Store> {
 impl<S: Store> Transaction for FaultyChange<S> {
     type Error = StoreError;
 
-    async fn append(&mut self, audit: Option<AuditEntry>, event: Option<EventEntry>) -> Result<(), StoreError> {
+    async fn append(
+        &mut self,
+        audit: Option<AuditEntry>,
+        event: Option<EventEntry>,
+    ) -> Result<(), StoreError> {
         self.store.check(Fault::Append)?;
         self.inner.append(audit, event).await
     }
@@ -182,7 +191,10 @@ impl<S: Store> FaultyChange<S> {
 }
 
 impl<S: Store> Change for FaultyChange<S> {
-    async fn insert_bundle(&mut self, bundle: NewBundle) -> Result<InsertOutcome<Bundle>, StoreError> {
+    async fn insert_bundle(
+        &mut self,
+        bundle: NewBundle,
+    ) -> Result<InsertOutcome<Bundle>, StoreError> {
         if let Some(outcome) = self.inserted() {
             return Ok(outcome);
         }

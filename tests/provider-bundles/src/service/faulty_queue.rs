@@ -3,8 +3,8 @@
 use std::time::Duration;
 
 use counterpart_store::{
-    CopyProgress, Event, EventState, Lag, LogState, Outbox, RelationshipChange, RelationshipLog, Relationships,
-    StoreError,
+    CopyProgress, Event, EventState, Lag, LogState, Outbox, RelationshipChange, RelationshipLog,
+    Relationships, StoreError,
 };
 
 use crate::service::faulty::{Fault, Faulty};
@@ -17,10 +17,19 @@ impl<S: Outbox> Outbox for Faulty<S> {
         self.check(Fault::Delivered)?;
         self.inner().delivered(ids).await
     }
-    async fn refused(&self, id: i64, reason: &str, retry_after: Option<Duration>) -> Result<(), StoreError> {
+    async fn refused(
+        &self,
+        id: i64,
+        reason: &str,
+        retry_after: Option<Duration>,
+    ) -> Result<(), StoreError> {
         self.inner().refused(id, reason, retry_after).await
     }
-    async fn events(&self, state: Option<EventState>, limit: u32) -> Result<Vec<Event>, StoreError> {
+    async fn events(
+        &self,
+        state: Option<EventState>,
+        limit: u32,
+    ) -> Result<Vec<Event>, StoreError> {
         self.inner().events(state, limit).await
     }
     async fn redrive(&self, id: Option<i64>) -> Result<u64, StoreError> {
@@ -65,7 +74,11 @@ impl<S: RelationshipLog> RelationshipLog for Faulty<S> {
     async fn log_state(&self) -> Result<LogState, StoreError> {
         self.inner().log_state().await
     }
-    async fn record_copy(&self, expected_marker: &str, progress: &CopyProgress) -> Result<bool, StoreError> {
+    async fn record_copy(
+        &self,
+        expected_marker: &str,
+        progress: &CopyProgress,
+    ) -> Result<bool, StoreError> {
         self.inner().record_copy(expected_marker, progress).await
     }
 }

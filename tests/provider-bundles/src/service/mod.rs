@@ -1,8 +1,9 @@
 //! The provider-bundle service in one process, for tests.
 //!
-//! A [`World`] is the real service: handlers, a database on either [engine], the relationship graph with the consumer that writes
-//! it, authentication with bearer tokens, and the generated router. Two wrappers cause problems that no request can
-//! cause: [`Faulty`] around the database, and [`Recording`] around the authorization checks.
+//! A [`World`] is the real service: handlers, a database on either [engine], the relationship graph
+//! with the consumer that writes it, authentication with bearer tokens, and the generated router.
+//! Two wrappers cause problems that no request can cause: [`Faulty`] around the database, and
+//! [`Recording`] around the authorization checks.
 
 #![expect(clippy::panic, reason = "a test that cannot go on fails")]
 

@@ -3,7 +3,9 @@
 use std::path::Path;
 use std::time::{Duration, SystemTime};
 
-use counterpart_identity::{ExpectedClaims, Grant, KeySource, PrincipalType, Secret, TokenVerifier, mint};
+use counterpart_identity::{
+    ExpectedClaims, Grant, KeySource, PrincipalType, Secret, TokenVerifier, mint,
+};
 use counterpart_provider_bundles::BearerAuthenticator;
 
 /// The issuer of accepted tokens.
@@ -31,8 +33,12 @@ impl People {
     pub fn in_folder(folder: &Path) -> Self {
         let file = folder.join("secret");
         std::fs::write(&file, SECRET).expect("a file can be written");
-        let expected = ExpectedClaims { issuer: EXPECTED_ISSUER.to_owned(), audience: EXPECTED_AUDIENCE.to_owned() };
-        let verifier = TokenVerifier::open(KeySource::Secret(file), expected.clone()).expect("a secret");
+        let expected = ExpectedClaims {
+            issuer: EXPECTED_ISSUER.to_owned(),
+            audience: EXPECTED_AUDIENCE.to_owned(),
+        };
+        let verifier =
+            TokenVerifier::open(KeySource::Secret(file), expected.clone()).expect("a secret");
         Self { authenticator: BearerAuthenticator(verifier), expected }
     }
     #[must_use]
@@ -42,7 +48,8 @@ impl People {
     /// The token of a user, or of a service if the name is `bot`.
     #[must_use]
     pub fn token(&self, name: &str) -> String {
-        let principal_type = if name == "bot" { PrincipalType::ServiceIdentity } else { PrincipalType::User };
+        let principal_type =
+            if name == "bot" { PrincipalType::ServiceIdentity } else { PrincipalType::User };
         self.token_of(name, principal_type)
     }
     /// The token of a user or service.

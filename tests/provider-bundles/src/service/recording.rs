@@ -32,7 +32,8 @@ impl<C> Recording<C> {
     pub fn cut_after(&self, questions: usize) {
         self.left.store(questions, Ordering::SeqCst);
     }
-    /// The checks since the last call of this method: subject, permission and object type, without the object's ID.
+    /// The checks since the last call of this method: subject, permission and object type, without
+    /// the object's ID.
     pub fn taken(&self) -> Vec<String> {
         std::mem::take(&mut *self.asked.lock().unwrap_or_else(PoisonError::into_inner))
     }
@@ -41,12 +42,21 @@ impl<C> Recording<C> {
         let count = |left: usize| if left == usize::MAX { Some(left) } else { left.checked_sub(1) };
         let is_cut = self.left.fetch_update(Ordering::SeqCst, Ordering::SeqCst, count).is_err();
         let unavailable = is_cut || self.unavailable.load(Ordering::SeqCst);
-        if unavailable { Err(CheckError::Unavailable("a test has cut the line".to_owned())) } else { Ok(()) }
+        if unavailable {
+            Err(CheckError::Unavailable("a test has cut the line".to_owned()))
+        } else {
+            Ok(())
+        }
     }
 }
 
 impl<C: Checker> Checker for Recording<C> {
-    async fn check(&self, subject: &Subject, object: &Object, permission: &str) -> Result<Decision, CheckError> {
+    async fn check(
+        &self,
+        subject: &Subject,
+        object: &Object,
+        permission: &str,
+    ) -> Result<Decision, CheckError> {
         self.note(format!("{subject} {permission} {}", object.object_type()))?;
         self.inner.check(subject, object, permission).await
     }

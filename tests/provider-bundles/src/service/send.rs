@@ -21,6 +21,7 @@ pub async fn send(service: &Service, request: &HttpMessage) -> HttpMessage {
     let (parts, body) = response.into_parts();
     let body = to_bytes(body, 1 << 20).await.expect("an answer is short");
     let text = |value: &http::HeaderValue| String::from_utf8_lossy(value.as_bytes()).into_owned();
-    let headers = parts.headers.iter().map(|(name, value)| (name.to_string(), text(value))).collect();
+    let headers =
+        parts.headers.iter().map(|(name, value)| (name.to_string(), text(value))).collect();
     HttpMessage { headers, body: body.into(), ..HttpMessage::response(parts.status.as_u16()) }
 }

@@ -27,8 +27,8 @@ pub const UNKNOWN: &str = "0198c2f4-7a10-7c3e-9b2a-4f1d2e3c5a60";
 /// The tags of the contract's operations.
 const TAGS: [&str; 2] = ["provider-bundles", "clouds"];
 
-/// The service and the parts behind it. Ada and Zoe administer the platform, Oscar audits it, and Eve has no
-/// permissions.
+/// The service and the parts behind it. Ada and Zoe administer the platform, Oscar audits it, and
+/// Eve has no permissions.
 #[derive(Debug)]
 pub struct World {
     pub store: Faulty<Database>,
@@ -60,7 +60,8 @@ impl World {
     ///
     /// If the database cannot be used.
     pub async fn on(database: Database, folder: TempDir) -> Self {
-        let kept = PersistentGraph::load(database.clone(), Arc::new(schema())).await.expect("a graph");
+        let kept =
+            PersistentGraph::load(database.clone(), Arc::new(schema())).await.expect("a graph");
         let (store, checker) = (Faulty::new(database), Arc::new(Recording::new(kept)));
         let people = People::in_folder(folder.path());
         let service = compose(&store, &checker, &people, KEY);
@@ -137,7 +138,8 @@ impl World {
     /// A request with the credentials of a user.
     #[must_use]
     pub fn request(&self, who: &str, method: &str, target: &str) -> HttpMessage {
-        HttpMessage::request(method, target).with("Authorization", &format!("Bearer {}", self.people.token(who)))
+        HttpMessage::request(method, target)
+            .with("Authorization", &format!("Bearer {}", self.people.token(who)))
     }
     /// Sends a request of a user. It has a body unless the value is null.
     pub async fn ask(&self, who: &str, method: &str, target: &str, body: Value) -> HttpMessage {

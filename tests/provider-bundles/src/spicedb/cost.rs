@@ -1,7 +1,7 @@
 //! Estimates how much work a check is for SpiceDB.
 //!
-//! SpiceDB does not cache results that exceed the depth limit, so nested cycles in the graph can keep it busy for
-//! hours.
+//! SpiceDB does not cache results that exceed the depth limit, so nested cycles in the graph can
+//! keep it busy for hours.
 
 use std::collections::HashMap;
 
@@ -62,11 +62,18 @@ impl<'a> Cost<'a> {
             Term::Nil => {}
             Term::Name(name) => found.push((object.to_owned(), name.clone())),
             Term::Arrow(relation, name) => {
-                let objects = self.row(object, relation).iter().map(|one| one.split('#').next().unwrap_or_default());
+                let objects = self
+                    .row(object, relation)
+                    .iter()
+                    .map(|one| one.split('#').next().unwrap_or_default());
                 found.extend(objects.map(|object| (object.to_owned(), name.clone())));
             }
-            Term::Sum(parts) | Term::Both(parts) => parts.iter().for_each(|part| self.parts(object, part, found)),
-            Term::Less(from, what) => [from, what].into_iter().for_each(|part| self.parts(object, part, found)),
+            Term::Sum(parts) | Term::Both(parts) => {
+                parts.iter().for_each(|part| self.parts(object, part, found))
+            }
+            Term::Less(from, what) => {
+                [from, what].into_iter().for_each(|part| self.parts(object, part, found))
+            }
         }
     }
 }

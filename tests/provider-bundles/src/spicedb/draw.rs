@@ -1,4 +1,5 @@
-//! Generates random schemas with all constructs of the language, and sparse, deep and cyclic graphs.
+//! Generates random schemas with all constructs of the language, and sparse, deep and cyclic
+//! graphs.
 
 use counterpart_test_support::random::Random;
 
@@ -16,14 +17,19 @@ pub fn types(random: &mut Random) -> Types {
     let relations: Vec<Vec<String>> = TYPES
         .iter()
         .zip(&count)
-        .map(|(name, count)| (0..*count).map(|index| format!("{}_{index}", name.split_at(3).0)).collect())
+        .map(|(name, count)| {
+            (0..*count).map(|index| format!("{}_{index}", name.split_at(3).0)).collect()
+        })
         .collect();
     let mut all = vec![Type { name: "user".to_owned(), members: Vec::new() }];
     for (index, name) in TYPES.iter().enumerate() {
         let own = relations.get(index).cloned().unwrap_or_default();
-        let mut members: Vec<(String, Member)> =
-            own.iter().map(|relation| (relation.clone(), Member::Relation(subjects(random, &relations)))).collect();
-        let permissions: Vec<&str> = PERMISSIONS.into_iter().filter(|_| random.percent(85)).collect();
+        let mut members: Vec<(String, Member)> = own
+            .iter()
+            .map(|relation| (relation.clone(), Member::Relation(subjects(random, &relations))))
+            .collect();
+        let permissions: Vec<&str> =
+            PERMISSIONS.into_iter().filter(|_| random.percent(85)).collect();
         for (index, permission) in permissions.iter().enumerate() {
             // Most permissions refer to earlier ones only, so few schemas have cycles.
             let known = if random.percent(85) { index } else { permissions.len() };
@@ -59,7 +65,9 @@ fn subjects(random: &mut Random, relations: &[Vec<String>]) -> Vec<String> {
 
 fn term(random: &mut Random, relations: &[String], permissions: &[&str], depth: usize) -> Term {
     let parts = |random: &mut Random| {
-        (0..2 + random.below(2)).map(|_| term(random, relations, permissions, depth + 1)).collect::<Vec<_>>()
+        (0..2 + random.below(2))
+            .map(|_| term(random, relations, permissions, depth + 1))
+            .collect::<Vec<_>>()
     };
     match random.below(if depth < 3 { 10 } else { 6 }) {
         0 if random.percent(20) => Term::Nil,
@@ -81,8 +89,8 @@ fn term(random: &mut Random, relations: &[String], permissions: &[&str], depth: 
 /// The number of objects of each type. Their IDs are `o0`, `o1` and so on.
 pub const OBJECTS: usize = 3;
 
-/// Adds random relationships. Some graphs also get a chain that is as long as SpiceDB's depth limit, or slightly
-/// longer.
+/// Adds random relationships. Some graphs also get a chain that is as long as SpiceDB's depth
+/// limit, or slightly longer.
 pub fn fill(random: &mut Random, types: Types) -> World {
     let mut world = World { types, ..World::default() };
     let relations = relations(&world.types);
@@ -102,7 +110,10 @@ pub fn fill(random: &mut Random, types: Types) -> World {
 type Relations = Vec<(String, String, Vec<String>)>;
 
 fn relations(types: &Types) -> Relations {
-    let all = types.0.iter().flat_map(|of| of.members.iter().map(move |(name, member)| (of, name, member)));
+    let all = types
+        .0
+        .iter()
+        .flat_map(|of| of.members.iter().map(move |(name, member)| (of, name, member)));
     all.filter_map(|(of, name, member)| match member {
         Member::Relation(subjects) => Some((of.name.clone(), name.clone(), subjects.clone())),
         Member::Permission(_) => None,
@@ -135,8 +146,9 @@ fn chain(random: &mut Random, world: &mut World, relations: &Relations) {
             break;
         }
         let (relation, shape) = random.one(&ways);
-        let (next, tail) =
-            shape.split_once('#').map_or((shape.as_str(), String::new()), |(of, name)| (of, format!("#{name}")));
+        let (next, tail) = shape
+            .split_once('#')
+            .map_or((shape.as_str(), String::new()), |(of, name)| (of, format!("#{name}")));
         let next = format!("{next}:c{step}");
         world.write(&at, relation, &format!("{next}{tail}"));
         at = next;

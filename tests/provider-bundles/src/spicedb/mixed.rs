@@ -1,8 +1,8 @@
 //! Detects schemas in which SpiceDB confuses two permissions.
 //!
-//! SpiceDB caches results by the structure of a permission, so that `a + b` and `b + a` share them. Up to version 1.56
-//! the structure lacks the exclusion of a group in parentheses: `a - (b & c)` and `a & (b & c)` share their results
-//! too, and the first check decides for both.
+//! SpiceDB caches results by the structure of a permission, so that `a + b` and `b + a` share them.
+//! Up to version 1.56 the structure lacks the exclusion of a group in parentheses: `a - (b & c)`
+//! and `a & (b & c)` share their results too, and the first check decides for both.
 
 use crate::spicedb::world::{Member, Term, Type, Types};
 
@@ -23,7 +23,8 @@ pub fn mixes_up(types: &Types) -> bool {
 }
 
 fn of_type(of: &Type) -> bool {
-    let terms: Vec<&Term> = of.members.iter().filter_map(|(_, member)| permission(member)).collect();
+    let terms: Vec<&Term> =
+        of.members.iter().filter_map(|(_, member)| permission(member)).collect();
     let mut parts = Vec::new();
     terms.iter().for_each(|term| collect(of, term, &mut parts));
     if parts.len() > PARTS {
@@ -32,9 +33,15 @@ fn of_type(of: &Type) -> bool {
     let table = |term: &Term, reading: Reading| -> Vec<bool> {
         (0..1_usize << parts.len()).map(|chosen| holds(of, term, reading, &parts, chosen)).collect()
     };
-    let tables: Vec<_> = terms.iter().map(|term| (table(term, Reading::Mixed), table(term, Reading::Meant))).collect();
+    let tables: Vec<_> = terms
+        .iter()
+        .map(|term| (table(term, Reading::Mixed), table(term, Reading::Meant)))
+        .collect();
     tables.iter().enumerate().any(|(index, (mixed, meant))| {
-        tables.iter().skip(index + 1).any(|(other_mixed, other_meant)| mixed == other_mixed && meant != other_meant)
+        tables
+            .iter()
+            .skip(index + 1)
+            .any(|(other_mixed, other_meant)| mixed == other_mixed && meant != other_meant)
     })
 }
 
@@ -50,7 +57,8 @@ fn part(of: &Type, term: &Term) -> String {
             _ => "nil".to_owned(),
         };
     };
-    let member = of.members.iter().find(|(own, _)| own == name).and_then(|(_, member)| permission(member));
+    let member =
+        of.members.iter().find(|(own, _)| own == name).and_then(|(_, member)| permission(member));
     match member {
         Some(other @ Term::Name(_)) => part(of, other),
         _ => name.clone(),
@@ -81,7 +89,10 @@ fn holds(of: &Type, term: &Term, reading: Reading, parts: &[String], chosen: usi
             let taken_away = holds(what) != (reading == Reading::Mixed && in_parentheses);
             holds(from) && !taken_away
         }
-        _ => parts.iter().position(|name| *name == part(of, term)).is_some_and(|place| chosen >> place & 1 == 1),
+        _ => parts
+            .iter()
+            .position(|name| *name == part(of, term))
+            .is_some_and(|place| chosen >> place & 1 == 1),
     }
 }
 
@@ -95,8 +106,8 @@ mod tests {
         let inner = Term::Both(vec![name("bbb"), name("ccc")]);
         let of = |other: Term| {
             let less = Term::Less(Box::new(name("aaa")), Box::new(inner.clone()));
-            let members =
-                [("one", less), ("two", other)].map(|(name, term)| (name.to_owned(), Member::Permission(term)));
+            let members = [("one", less), ("two", other)]
+                .map(|(name, term)| (name.to_owned(), Member::Permission(term)));
             Types(vec![Type { name: "folder".to_owned(), members: members.to_vec() }])
         };
         assert!(mixes_up(&of(Term::Both(vec![name("bbb"), name("aaa"), name("ccc")]))));

@@ -1,4 +1,5 @@
-//! Compares the embedded authorization checks with SpiceDB, and both with a simple implementation of the rules.
+//! Compares the embedded authorization checks with SpiceDB, and both with a simple implementation
+//! of the rules.
 
 pub mod cost;
 pub mod draw;

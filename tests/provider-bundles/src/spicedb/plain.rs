@@ -1,7 +1,8 @@
 //! A simple and slow implementation of the rules that shares no code with the one under test.
 //!
-//! SpiceDB evaluates the parts of a permission concurrently, and many objects in one request. If one part has a result
-//! and another exceeds the depth limit, the outcome depends on which finishes first. [`Rule`] covers both cases.
+//! SpiceDB evaluates the parts of a permission concurrently, and many objects in one request. If
+//! one part has a result and another exceeds the depth limit, the outcome depends on which finishes
+//! first. [`Rule`] covers both cases.
 
 use std::collections::HashMap;
 
@@ -68,7 +69,8 @@ impl<'a> Plain<'a> {
     /// The name for which this name is an alias, unless the subject has the same type.
     fn meant(&self, object: &str, name: &str) -> String {
         let mut name = name.to_owned();
-        while let Some(Member::Permission(Term::Name(other))) = self.world.types.member(kind(object), &name)
+        while let Some(Member::Permission(Term::Name(other))) =
+            self.world.types.member(kind(object), &name)
             && kind(object) != kind(self.subject)
         {
             name.clone_from(other);
@@ -77,13 +79,16 @@ impl<'a> Plain<'a> {
     }
 
     fn relation(&mut self, object: &str, name: &str, depth: u8) -> Answer {
-        let Some(row) = self.world.written.get(&(object.to_owned(), name.to_owned())) else { return Answer::No };
+        let Some(row) = self.world.written.get(&(object.to_owned(), name.to_owned())) else {
+            return Answer::No;
+        };
         let everyone = format!("{}:*", kind(self.subject));
         if row.iter().any(|one| *one == self.subject || *one == everyone) {
             return Answer::Yes;
         }
         let through = row.iter().filter_map(|one| one.split_once('#'));
-        let answers: Vec<Answer> = through.map(|(object, name)| self.step(object, name, depth - 1)).collect();
+        let answers: Vec<Answer> =
+            through.map(|(object, name)| self.step(object, name, depth - 1)).collect();
         self.sum(&answers)
     }
 
@@ -92,19 +97,24 @@ impl<'a> Plain<'a> {
             Term::Nil => Answer::No,
             Term::Name(name) => self.next(object, name, depth),
             Term::Arrow(relation, name) => {
-                let Some(row) = self.world.written.get(&(object.to_owned(), relation.clone())) else {
+                let Some(row) = self.world.written.get(&(object.to_owned(), relation.clone()))
+                else {
                     return Answer::No;
                 };
-                let objects = row.iter().map(|one| one.split_once('#').map_or(&**one, |(object, _)| object));
-                let answers: Vec<Answer> = objects.map(|object| self.next(object, name, depth)).collect();
+                let objects =
+                    row.iter().map(|one| one.split_once('#').map_or(&**one, |(object, _)| object));
+                let answers: Vec<Answer> =
+                    objects.map(|object| self.next(object, name, depth)).collect();
                 self.sum(&answers)
             }
             Term::Sum(parts) => {
-                let answers: Vec<Answer> = parts.iter().map(|part| self.term(object, part, depth)).collect();
+                let answers: Vec<Answer> =
+                    parts.iter().map(|part| self.term(object, part, depth)).collect();
                 self.sum(&answers)
             }
             Term::Both(parts) => {
-                let answers: Vec<Answer> = parts.iter().map(|part| self.term(object, part, depth)).collect();
+                let answers: Vec<Answer> =
+                    parts.iter().map(|part| self.term(object, part, depth)).collect();
                 self.decide(&answers, Answer::No, Answer::Yes)
             }
             Term::Less(from, what) => {

@@ -77,7 +77,12 @@ impl Server {
     ///
     /// If there is no schema.
     pub async fn read_schema(&mut self) -> String {
-        self.schemas.read_schema(api::ReadSchemaRequest {}).await.expect("there is a schema").into_inner().schema_text
+        self.schemas
+            .read_schema(api::ReadSchemaRequest {})
+            .await
+            .expect("there is a schema")
+            .into_inner()
+            .schema_text
     }
 
     /// Writes a schema. The error is SpiceDB's message.
@@ -91,7 +96,8 @@ impl Server {
             Ok(_) => Ok(()),
             // Errors in a schema have one of three codes.
             Err(status)
-                if [Code::InvalidArgument, Code::FailedPrecondition, Code::Unknown].contains(&status.code()) =>
+                if [Code::InvalidArgument, Code::FailedPrecondition, Code::Unknown]
+                    .contains(&status.code()) =>
             {
                 Err(status.message().to_owned())
             }
@@ -106,10 +112,15 @@ impl Server {
     /// If the request fails.
     pub async fn clear(&mut self, types: &[&str]) {
         for of in types {
-            let filter = api::RelationshipFilter { resource_type: (*of).to_owned(), ..Default::default() };
-            let request = api::DeleteRelationshipsRequest { relationship_filter: Some(filter), ..Default::default() };
+            let filter =
+                api::RelationshipFilter { resource_type: (*of).to_owned(), ..Default::default() };
+            let request = api::DeleteRelationshipsRequest {
+                relationship_filter: Some(filter),
+                ..Default::default()
+            };
             let answer = self.permissions.delete_relationships(request).await;
-            let unknown = answer.as_ref().is_err_and(|status| status.message().contains("not found"));
+            let unknown =
+                answer.as_ref().is_err_and(|status| status.message().contains("not found"));
             assert!(answer.is_ok() || unknown, "{answer:?}");
         }
     }
@@ -120,10 +131,16 @@ impl Server {
             let touch = api::relationship_update::Operation::Touch as i32;
             let updates = some
                 .iter()
-                .map(|one| api::RelationshipUpdate { operation: touch, relationship: Some(one.relationship()) })
+                .map(|one| api::RelationshipUpdate {
+                    operation: touch,
+                    relationship: Some(one.relationship()),
+                })
                 .collect();
             let request = api::WriteRelationshipsRequest { updates, ..Default::default() };
-            self.permissions.write_relationships(request).await.map_err(|status| status.message().to_owned())?;
+            self.permissions
+                .write_relationships(request)
+                .await
+                .map_err(|status| status.message().to_owned())?;
         }
         Ok(())
     }
@@ -140,7 +157,10 @@ impl Server {
             optional_resource_id: reference.object_id,
             ..Default::default()
         };
-        let request = api::DeleteRelationshipsRequest { relationship_filter: Some(filter), ..Default::default() };
+        let request = api::DeleteRelationshipsRequest {
+            relationship_filter: Some(filter),
+            ..Default::default()
+        };
         self.permissions.delete_relationships(request).await.expect("the server takes them away");
     }
 
@@ -163,8 +183,8 @@ impl Server {
         }
     }
 
-    /// Performs many checks in few requests. If one exceeds the depth limit, SpiceDB may report that for others in the
-    /// same request too.
+    /// Performs many checks in few requests. If one exceeds the depth limit, SpiceDB may report
+    /// that for others in the same request too.
     ///
     /// # Panics
     ///
@@ -173,13 +193,19 @@ impl Server {
         let mut answers = Vec::with_capacity(questions.len());
         for some in questions.chunks(BULK) {
             let items = some.iter().map(Question::item).collect();
-            let request =
-                api::CheckBulkPermissionsRequest { consistency: Some(consistency()), items, ..Default::default() };
-            let answer = self.permissions.check_bulk_permissions(request).await.expect("the server answers");
+            let request = api::CheckBulkPermissionsRequest {
+                consistency: Some(consistency()),
+                items,
+                ..Default::default()
+            };
+            let answer =
+                self.permissions.check_bulk_permissions(request).await.expect("the server answers");
             let pairs = answer.into_inner().pairs;
             assert_eq!(pairs.len(), some.len());
             answers.extend(pairs.iter().zip(some).map(|(pair, question)| match &pair.response {
-                Some(api::check_bulk_permissions_pair::Response::Item(item)) => answer_of(item.permissionship),
+                Some(api::check_bulk_permissions_pair::Response::Item(item)) => {
+                    answer_of(item.permissionship)
+                }
                 Some(api::check_bulk_permissions_pair::Response::Error(error)) => {
                     deep(error.code, &error.message, question)
                 }
@@ -210,8 +236,11 @@ impl Question {
     }
 }
 
-async fn clients(process: &SpiceDb) -> (SchemaServiceClient<Keyed>, PermissionsServiceClient<Keyed>) {
-    let endpoint = Endpoint::from_shared(format!("http://{}", process.address())).expect("the URL is valid");
+async fn clients(
+    process: &SpiceDb,
+) -> (SchemaServiceClient<Keyed>, PermissionsServiceClient<Keyed>) {
+    let endpoint =
+        Endpoint::from_shared(format!("http://{}", process.address())).expect("the URL is valid");
     let channel = endpoint.connect().await.expect("SpiceDB listens");
     let key = Key(format!("Bearer {KEY}").parse().expect("the key is ASCII"));
     let schemas = SchemaServiceClient::with_interceptor(channel.clone(), key.clone());
@@ -229,7 +258,10 @@ fn object_of(text: &str) -> api::ObjectReference {
 
 fn subject_of(text: &str) -> api::SubjectReference {
     let (object, relation) = text.split_once('#').unwrap_or((text, ""));
-    api::SubjectReference { object: Some(object_of(object)), optional_relation: relation.to_owned() }
+    api::SubjectReference {
+        object: Some(object_of(object)),
+        optional_relation: relation.to_owned(),
+    }
 }
 
 fn answer_of(permissionship: i32) -> Answer {
@@ -244,7 +276,8 @@ fn answer_of(permissionship: i32) -> Answer {
 
 /// Converts the error for an exceeded depth limit. All others panic.
 fn deep(code: i32, message: &str, question: &Question) -> Answer {
-    let expected = code == Code::FailedPrecondition as i32 || code == Code::ResourceExhausted as i32;
+    let expected =
+        code == Code::FailedPrecondition as i32 || code == Code::ResourceExhausted as i32;
     assert!(expected && message.contains("max depth"), "{code} {message}: {question:?}");
     Answer::Deep
 }

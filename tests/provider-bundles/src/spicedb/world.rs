@@ -53,8 +53,12 @@ impl fmt::Display for Types {
             writeln!(f, "definition {} {{", found.name)?;
             for (name, member) in &found.members {
                 match member {
-                    Member::Relation(subjects) => writeln!(f, "\trelation {name}: {}", subjects.join(" | "))?,
-                    Member::Permission(term) => writeln!(f, "\tpermission {name} = {}", term.text(0))?,
+                    Member::Relation(subjects) => {
+                        writeln!(f, "\trelation {name}: {}", subjects.join(" | "))?
+                    }
+                    Member::Permission(term) => {
+                        writeln!(f, "\tpermission {name} = {}", term.text(0))?
+                    }
                 }
             }
             writeln!(f, "}}")?;
@@ -103,7 +107,9 @@ impl World {
     #[must_use]
     pub fn lines(&self) -> Vec<String> {
         let rows = self.written.iter();
-        rows.flat_map(|((object, relation), row)| row.iter().map(move |one| format!("{object}#{relation}@{one}")))
-            .collect()
+        rows.flat_map(|((object, relation), row)| {
+            row.iter().map(move |one| format!("{object}#{relation}@{one}"))
+        })
+        .collect()
     }
 }

@@ -6,7 +6,9 @@ use std::collections::BTreeMap;
 use std::fs;
 
 use counterpart_provider_bundles_tests::process::{Caller, Engines, World, bundle, eventually};
-use counterpart_test_support::charts::helm::{Helm, Installation, Release, documented, items, text, variables};
+use counterpart_test_support::charts::helm::{
+    Helm, Installation, Release, documented, items, text, variables,
+};
 use counterpart_test_support::charts::image::{Image, Process, can_run_containers, write_below};
 use counterpart_test_support::ports::reserve_address;
 use counterpart_test_support::programs::Program;
@@ -18,10 +20,14 @@ const ISSUER: &str = "https://id.example";
 const BUNDLES: &str = "/v1/provider-bundles";
 
 fn installation(changes: &Value) -> Installation {
-    let mut values =
-        json!({ "image": "server", "database": { "secretName": "database" }, "issuer": { "url": ISSUER } });
+    let mut values = json!({ "image": "server", "database": { "secretName": "database" }, "issuer": { "url": ISSUER } });
     values.as_object_mut().unwrap().extend(changes.as_object().unwrap().clone());
-    Installation { name: "bundles", namespace: "platform", chart: root().join(SERVICE).join("chart"), values }
+    Installation {
+        name: "bundles",
+        namespace: "platform",
+        chart: root().join(SERVICE).join("chart"),
+        values,
+    }
 }
 
 #[test]
@@ -30,7 +36,10 @@ fn mistakes_in_values_are_named() {
     for (changes, expected) in [
         (json!({ "image": "" }), "set image"),
         (json!({ "database": {} }), "set either database.secretName"),
-        (json!({ "database": { "secretName": "a", "volumeClaim": "b" } }), "set either database.secretName"),
+        (
+            json!({ "database": { "secretName": "a", "volumeClaim": "b" } }),
+            "set either database.secretName",
+        ),
         (json!({ "replicas": 2 }), "several replicas need PostgreSQL and SpiceDB"),
         (json!({ "spicedb": { "url": "https://spicedb:50051" } }), "set both spicedb.url"),
         (json!({ "spicedb": { "ulr": "https://spicedb:50051" } }), "ulr"),
@@ -66,11 +75,18 @@ fn the_chart_has_a_value_for_each_setting() {
     expected.remove("COUNTERPART_");
     // A shared secret is for development.
     assert!(expected.remove("COUNTERPART_JWT_SECRET_FILE"));
-    let of_libraries = ["OTEL_EXPORTER_OTLP_ENDPOINT", "PGSSLMODE", "PGSSLROOTCERT", "SSL_CERT_DIR", "SSL_CERT_FILE"];
+    let of_libraries = [
+        "OTEL_EXPORTER_OTLP_ENDPOINT",
+        "PGSSLMODE",
+        "PGSSLROOTCERT",
+        "SSL_CERT_DIR",
+        "SSL_CERT_FILE",
+    ];
     expected.extend(of_libraries.map(str::to_owned));
     assert_eq!(variables(&release), expected);
 
-    let strategy = |release: &Release| release.find("Deployment").unwrap()["spec"]["strategy"].clone();
+    let strategy =
+        |release: &Release| release.find("Deployment").unwrap()["spec"]["strategy"].clone();
     assert!(strategy(&release).is_null() && release.find("PodDisruptionBudget").is_some());
     assert_eq!(strategy(&helm.render(&installation(&json!({}))).unwrap())["type"], "Recreate");
 }
@@ -104,14 +120,16 @@ async fn two_replicas_start_from_the_rendered_settings() {
     let (first, second) = tokio::join!(node.start("first"), node.start("second"));
 
     let token = world.done(&["token", "--subject", "ada", "--jwt-issuer", ISSUER]);
-    let (one, other) = (first.caller.with_token(token.trim()), second.caller.with_token(token.trim()));
+    let (one, other) =
+        (first.caller.with_token(token.trim()), second.caller.with_token(token.trim()));
     let id = one.create(BUNDLES, bundle("shop", 1)).await;
     assert_eq!(other.get(&format!("{BUNDLES}/{id}")).await.status, 200);
     let log = read("first.log");
     assert!(!log.contains("WARN") && !log.contains("ERROR"), "{log}");
 }
 
-/// Stands in for a node of Kubernetes. Only the address that a container listens on differs from its declaration.
+/// Stands in for a node of Kubernetes. Only the address that a container listens on differs from
+/// its declaration.
 struct Node<'w> {
     world: &'w World,
     release: Release,
@@ -128,13 +146,22 @@ impl Node<'_> {
     async fn start(&self, name: &str) -> Pod {
         let (spec, address) = (self.release.pod(), reserve_address());
         let container = &spec["containers"][0];
-        let (image, folder) =
-            (Image::read(&root().join(SERVICE).join("Containerfile"), &root()), self.world.file(name));
+        let (image, folder) = (
+            Image::read(&root().join(SERVICE).join("Containerfile"), &root()),
+            self.world.file(name),
+        );
         image.unpack(&folder);
         for mount in items(&container["volumeMounts"]) {
-            let volume = items(&spec["volumes"]).iter().find(|volume| volume["name"] == mount["name"]).unwrap();
+            let volume = items(&spec["volumes"])
+                .iter()
+                .find(|volume| volume["name"] == mount["name"])
+                .unwrap();
             for (file, content) in self.files(volume).as_object().unwrap() {
-                write_below(&folder, &format!("{}/{file}", text(&mount["mountPath"])), text(content).as_bytes());
+                write_below(
+                    &folder,
+                    &format!("{}/{file}", text(&mount["mountPath"])),
+                    text(content).as_bytes(),
+                );
             }
         }
         let mut variables = self.variables(container, &image);
@@ -147,13 +174,23 @@ impl Node<'_> {
         let path = self.world.file(&format!("{name}.log"));
         let log = fs::File::create(&path).unwrap();
         let mut command = image.command(&Process { root: folder, user, variables, command_line });
-        let program = std::cell::RefCell::new(Program::start(command.stdout(log.try_clone().unwrap()).stderr(log)));
+        let program = std::cell::RefCell::new(Program::start(
+            command.stdout(log.try_clone().unwrap()).stderr(log),
+        ));
         let caller = Caller::new(&address.to_string(), self.world.known().clone());
         for probe in ["startupProbe", "livenessProbe", "readinessProbe"] {
             let target = text(&container[probe]["httpGet"]["path"]);
             eventually(probe, async || {
-                assert_eq!(program.borrow_mut().try_wait().unwrap(), None, "{}", fs::read_to_string(&path).unwrap());
-                caller.send("GET", target, "", &Value::Null).await.is_ok_and(|answer| answer.status == 200)
+                assert_eq!(
+                    program.borrow_mut().try_wait().unwrap(),
+                    None,
+                    "{}",
+                    fs::read_to_string(&path).unwrap()
+                );
+                caller
+                    .send("GET", target, "", &Value::Null)
+                    .await
+                    .is_ok_and(|answer| answer.status == 200)
             })
             .await;
         }

@@ -1,4 +1,5 @@
-//! The page `/docs` in a browser: it shows all operations, loads nothing from other servers, and causes no errors.
+//! The page `/docs` in a browser: it shows all operations, loads nothing from other servers, and
+//! causes no errors.
 
 #![expect(clippy::unwrap_used, reason = "a test fails by a panic")]
 
@@ -49,7 +50,8 @@ impl Browser {
         let output = tokio::task::spawn_blocking(move || command.output()).await.unwrap().unwrap();
         let said = String::from_utf8_lossy(&output.stderr);
         assert!(output.status.success(), "{said}");
-        let complaints = said.lines().filter(|line| line.contains(":CONSOLE:")).map(str::to_owned).collect();
+        let complaints =
+            said.lines().filter(|line| line.contains(":CONSOLE:")).map(str::to_owned).collect();
         let requests = requests(&log, &origin(address));
         Seen { page: String::from_utf8(output.stdout).unwrap(), complaints, requests }
     }
@@ -60,14 +62,16 @@ fn origin(address: &str) -> String {
     address.split('/').take(3).collect::<Vec<_>>().join("/")
 }
 
-/// The URLs that were requested by a page of this origin, or from it. Requests of the browser itself have no origin.
+/// The URLs that were requested by a page of this origin, or from it. Requests of the browser
+/// itself have no origin.
 fn requests(log: &Path, origin: &str) -> Vec<String> {
     let log: Value = serde_json::from_slice(&std::fs::read(log).unwrap()).unwrap();
     let start = &log["constants"]["logEventTypes"]["URL_REQUEST_START_JOB"];
     assert!(start.is_number(), "the browser says what it asks for");
     let events = log["events"].as_array().unwrap().iter().filter(|event| event["type"] == *start);
     let ours = events.map(|event| &event["params"]).filter(|params| {
-        params["initiator"] == *origin || params["url"].as_str().is_some_and(|url| url.starts_with(origin))
+        params["initiator"] == *origin
+            || params["url"].as_str().is_some_and(|url| url.starts_with(origin))
     });
     ours.filter_map(|params| params["url"].as_str().map(str::to_owned)).collect()
 }
@@ -82,10 +86,18 @@ fn start() -> Option<(Browser, Server)> {
 /// Tag, operation ID and summary of all operations.
 async fn operations(server: &Server) -> Vec<(String, String, String)> {
     let document = server.caller().get("/openapi.json").await.json();
-    let items = document["paths"].as_object().unwrap().values().flat_map(|item| item.as_object().unwrap().values());
+    let items = document["paths"]
+        .as_object()
+        .unwrap()
+        .values()
+        .flat_map(|item| item.as_object().unwrap().values());
     let operations = items.filter(|operation| operation["operationId"].is_string());
     let text = |value: &Value| value.as_str().unwrap().to_owned();
-    operations.map(|found| (text(&found["tags"][0]), text(&found["operationId"]), text(&found["summary"]))).collect()
+    operations
+        .map(|found| {
+            (text(&found["tags"][0]), text(&found["operationId"]), text(&found["summary"]))
+        })
+        .collect()
 }
 
 #[tokio::test(flavor = "multi_thread")]
@@ -102,8 +114,15 @@ async fn the_page_shows_all_operations_and_loads_nothing_else() {
     }
     let mut requests = seen.requests;
     requests.sort();
-    let files = ["docs", "docs/page.css", "docs/start.js", "docs/swagger-ui-bundle.js", "docs/swagger-ui.css"];
-    let expected: Vec<_> = files.iter().chain(&["openapi.json"]).map(|file| format!("{base}/{file}")).collect();
+    let files = [
+        "docs",
+        "docs/page.css",
+        "docs/start.js",
+        "docs/swagger-ui-bundle.js",
+        "docs/swagger-ui.css",
+    ];
+    let expected: Vec<_> =
+        files.iter().chain(&["openapi.json"]).map(|file| format!("{base}/{file}")).collect();
     assert_eq!(requests, expected);
     server.stop().await;
 }
@@ -113,16 +132,26 @@ async fn an_open_operation_shows_parameters_body_and_problems() {
     let Some((browser, server)) = start() else { return };
     let base = format!("http://{}", server.address());
     let expected = [
-        ("CreateProviderBundle", &["Request body", "The new bundle.", "request_body_too_large"][..]),
+        (
+            "CreateProviderBundle",
+            &["Request body", "The new bundle.", "request_body_too_large"][..],
+        ),
         ("PatchCloud", &["Request body", "The Cloud.", "cloud_not_found"]),
-        ("ListProviderBundleVersions", &["limit", "cursor", "The cursor was issued to another caller."]),
+        (
+            "ListProviderBundleVersions",
+            &["limit", "cursor", "The cursor was issued to another caller."],
+        ),
     ];
     let operations = operations(&server).await;
     for (id, texts) in expected {
         let (tag, ..) = operations.iter().find(|(_, found, _)| found == id).unwrap();
         let seen = browser.show(id, &format!("{base}/docs#/{tag}/{id}")).await;
         assert_eq!(seen.complaints, [""; 0], "{id}");
-        assert!(seen.requests.iter().all(|url| url.starts_with(&base)), "{id}: {:?}", seen.requests);
+        assert!(
+            seen.requests.iter().all(|url| url.starts_with(&base)),
+            "{id}: {:?}",
+            seen.requests
+        );
         for text in texts {
             assert!(seen.page.contains(text), "{id} shows no `{text}`");
         }
@@ -138,7 +167,11 @@ async fn errors_and_requests_of_a_page_are_recorded() {
     let page = format!("<script>console.error('a complaint')</script><img src='{elsewhere}'>");
     let file = browser.world.write("page.html", page);
     let seen = browser.show("other", &format!("file://{}", file.display())).await;
-    assert!(seen.complaints.iter().any(|line| line.contains("a complaint")), "{:?}", seen.complaints);
+    assert!(
+        seen.complaints.iter().any(|line| line.contains("a complaint")),
+        "{:?}",
+        seen.complaints
+    );
     let log = browser.world.file("other.network.json");
     assert_eq!(requests(&log, "null"), [elsewhere]);
     server.stop().await;

@@ -1,12 +1,15 @@
-//! Schemathesis sends valid and invalid requests that it generates from the service's OpenAPI document.
+//! Schemathesis sends valid and invalid requests that it generates from the service's OpenAPI
+//! document.
 //!
-//! `schemathesis/schemathesis.toml` configures the checks and the number of requests, and lists the accepted
-//! deviations.
+//! `schemathesis/schemathesis.toml` configures the checks and the number of requests, and lists the
+//! accepted deviations.
 
 use std::path::PathBuf;
 use std::process::Command;
 
-use counterpart_provider_bundles_tests::process::{Caller, Server, World, attached, bundle, content, own};
+use counterpart_provider_bundles_tests::process::{
+    Caller, Server, World, attached, bundle, content, own,
+};
 use counterpart_test_support::components::component;
 use counterpart_test_support::root;
 use serde_json::json;
@@ -23,7 +26,9 @@ async fn no_check_of_schemathesis_fails() {
     command.args(["run", "--no-color", "--url", &format!("http://{}", server.address())]);
     command.arg(document(&world, &server).await).current_dir(world.folder());
     command.env("COUNTERPART_SCHEMATHESIS_HOOKS", folder.join("hooks.py"));
-    command.env("COUNTERPART_SCHEMATHESIS_CALLERS", callers(&world)).env("PYTHONDONTWRITEBYTECODE", "1");
+    command
+        .env("COUNTERPART_SCHEMATHESIS_CALLERS", callers(&world))
+        .env("PYTHONDONTWRITEBYTECODE", "1");
     let output = tokio::task::spawn_blocking(move || command.output()).await.unwrap().unwrap();
     let text = [output.stdout, output.stderr].concat();
     assert!(output.status.success(), "{}", String::from_utf8_lossy(&text));

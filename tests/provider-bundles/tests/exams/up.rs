@@ -1,4 +1,5 @@
-//! `cargo xtask up provider-bundles` in a fresh clone: the service starts, and every printed command works.
+//! `cargo xtask up provider-bundles` in a fresh clone: the service starts, and every printed
+//! command works.
 
 #![expect(clippy::unwrap_used, clippy::panic, reason = "a test fails by a panic")]
 
@@ -37,7 +38,8 @@ fn up_command() -> Command {
 }
 
 impl Up {
-    /// Starts the command in a process group of its own, as a terminal does, and reads its output until it is complete.
+    /// Starts the command in a process group of its own, as a terminal does, and reads its output
+    /// until it is complete.
     fn start(address: &str, data: &Path, more: &[&str]) -> Self {
         let mut command = up_command();
         command.args(["--listen", address, "--data"]).arg(data);
@@ -53,7 +55,8 @@ impl Up {
         let mut up = Self { child, data: data.to_owned(), printed: Vec::new(), lines };
         while !up.printed.last().is_some_and(|line| line.starts_with("Ctrl-C stops the server")) {
             let line = up.lines.recv_timeout(PATIENCE);
-            up.printed.push(line.unwrap_or_else(|_| panic!("it says no more than {:?}", up.printed)));
+            up.printed
+                .push(line.unwrap_or_else(|_| panic!("it says no more than {:?}", up.printed)));
         }
         up
     }
@@ -62,24 +65,28 @@ impl Up {
     }
     /// The lines that assign tokens to shell variables.
     fn tokens(&self) -> String {
-        let is_token =
-            |line: &&String| line.split_once("='").is_some_and(|(name, _)| name.chars().all(char::is_uppercase));
+        let is_token = |line: &&String| {
+            line.split_once("='").is_some_and(|(name, _)| name.chars().all(char::is_uppercase))
+        };
         let tokens: Vec<_> = self.printed.iter().filter(is_token).map(String::as_str).collect();
         assert_eq!(tokens.len(), 4, "{:?}", self.printed);
         tokens.join("\n")
     }
-    /// Runs a command line in a shell with these variables. Returns the output, and the HTTP status if it is a `curl`
-    /// command.
+    /// Runs a command line in a shell with these variables. Returns the output, and the HTTP status
+    /// if it is a `curl` command.
     fn paste(&self, line: &str) -> (String, String) {
-        let script = format!("{}\ncurl() {{ command curl -w '\\n%{{http_code}}' \"$@\"; }}\n{line}", self.tokens());
+        let script = format!(
+            "{}\ncurl() {{ command curl -w '\\n%{{http_code}}' \"$@\"; }}\n{line}",
+            self.tokens()
+        );
         let output = Command::new("sh").args(["-c", &script]).output().unwrap();
         assert!(output.status.success(), "{line}: {output:?}; it takes `curl`");
         let text = String::from_utf8(output.stdout).unwrap();
         let (body, status) = text.rsplit_once('\n').unwrap();
         (body.to_owned(), status.to_owned())
     }
-    /// Sends SIGINT to the process group, as Ctrl-C does. The command must end successfully, and its log must contain
-    /// no secrets.
+    /// Sends SIGINT to the process group, as Ctrl-C does. The command must end successfully, and
+    /// its log must contain no secrets.
     async fn interrupt(mut self) {
         killpg(Pid::from_raw(i32::try_from(self.child.id()).unwrap()), Signal::SIGINT).unwrap();
         let status = wait(&mut self.child).await;
@@ -90,8 +97,12 @@ impl Up {
         for name in ["postgres.password", "spicedb.token"] {
             fs::read_to_string(self.data.join(name)).iter().for_each(|secret| known.secret(secret));
         }
-        fs::read_to_string(self.data.join("bundles.db.cursor-keys")).iter().for_each(|keys| known.cursor_keys(keys));
-        ["first-steps", "First steps", "provider-aws-s3", "Hetzner, for"].into_iter().for_each(|own| known.secret(own));
+        fs::read_to_string(self.data.join("bundles.db.cursor-keys"))
+            .iter()
+            .for_each(|keys| known.cursor_keys(keys));
+        ["first-steps", "First steps", "provider-aws-s3", "Hetzner, for"]
+            .into_iter()
+            .for_each(|own| known.secret(own));
         known.check(&self.data.join("server.log"));
     }
 }
@@ -113,7 +124,11 @@ async fn the_command_and_everything_that_it_prints_work() {
     let (folder, address) = (tempfile::tempdir().unwrap(), reserve_address().to_string());
     let data = folder.path().join("data");
     let up = Up::start(&address, &data, &[]);
-    assert!(up.printed.iter().any(|line| line.contains(&format!("listens on http://{address}"))), "{:?}", up.printed);
+    assert!(
+        up.printed.iter().any(|line| line.contains(&format!("listens on http://{address}"))),
+        "{:?}",
+        up.printed
+    );
     let curls: Vec<_> = up.lines("curl ").into_iter().map(str::to_owned).collect();
     let expected = [
         ("200", "hetzner-lab"),
@@ -153,35 +168,54 @@ async fn the_command_and_everything_that_it_prints_work() {
 
 #[tokio::test(flavor = "multi_thread")]
 async fn two_replicas_start_on_both_engines_and_keep_their_data() {
-    if ["COUNTERPART_CURL", "COUNTERPART_POSTGRES", "COUNTERPART_SPICEDB"].map(component).contains(&None) {
+    if ["COUNTERPART_CURL", "COUNTERPART_POSTGRES", "COUNTERPART_SPICEDB"]
+        .map(component)
+        .contains(&None)
+    {
         return;
     }
     let (folder, address) = (tempfile::tempdir().unwrap(), reserve_address().to_string());
     let data = folder.path().join("data");
     for created in ["201", "409"] {
         let up = Up::start(&address, &data, &["--postgres", "--spicedb"]);
-        let second = up.lines("a second replica")[0].split_once("http://").unwrap().1.split_once(';').unwrap().0;
+        let second = up.lines("a second replica")[0]
+            .split_once("http://")
+            .unwrap()
+            .1
+            .split_once(';')
+            .unwrap()
+            .0;
         let curls = up.lines("curl ");
         let (body, _) = up.paste(&curls[1].replace(&address, second));
         assert!(body.contains("aws-eu") && !body.contains("hetzner-lab"), "{body}");
         assert_eq!(up.paste(&curls[3].replace(&address, second)).1, created);
         assert_eq!(up.paste(curls[3]).1, "409");
         up.interrupt().await;
-        assert!(!data.join("postgres/postmaster.pid").exists() && !data.join("bundles.db").exists());
+        assert!(
+            !data.join("postgres/postmaster.pid").exists() && !data.join("bundles.db").exists()
+        );
     }
 }
 
 #[test]
 fn a_missing_engine_is_named_with_the_way_to_install_it() {
-    let refused = up_command().arg("--spicedb").env("COUNTERPART_SPICEDB", "no-such-program").output().unwrap();
+    let refused = up_command()
+        .arg("--spicedb")
+        .env("COUNTERPART_SPICEDB", "no-such-program")
+        .output()
+        .unwrap();
     let text = String::from_utf8(refused.stderr).unwrap();
-    assert!(!refused.status.success() && text.contains("go install github.com/authzed/spicedb"), "{text}");
+    assert!(
+        !refused.status.success() && text.contains("go install github.com/authzed/spicedb"),
+        "{text}"
+    );
 }
 
 /// Runs the example `promote` of the crate `portal` with a printed token.
 fn promote(up: &Up, address: &str) {
     let promote = program("examples/promote");
-    let line = format!("ADDRESS=http://{address} TOKEN=\"$ADA\" '{}' 2>&1; echo $?", promote.display());
+    let line =
+        format!("ADDRESS=http://{address} TOKEN=\"$ADA\" '{}' 2>&1; echo $?", promote.display());
     let (printed, code) = {
         let (body, last) = up.paste(&line);
         // The output of `echo` ends with a newline.

@@ -1,7 +1,7 @@
 //! Logs contain no secrets.
 //!
-//! The log of every server in this suite is searched when the server ends. The tests here check the search itself, and
-//! the requests that are most likely to leak a secret.
+//! The log of every server in this suite is searched when the server ends. The tests here check the
+//! search itself, and the requests that are most likely to leak a secret.
 
 use std::panic::catch_unwind;
 
@@ -15,7 +15,10 @@ fn logs_with_secrets_and_empty_logs_are_detected() {
     known.token("the-head.the-claims.the-signature");
     known.cursor_keys("kid:the-key-of-cursors\n");
     known.body(&json!({ "a": [{ "b": "the-value" }] }));
-    known.cursor("/v1/clouds?limit=1&cursor=the-cursor", &json!({ "next_cursor": "the-next-cursor" }));
+    known.cursor(
+        "/v1/clouds?limit=1&cursor=the-cursor",
+        &json!({ "next_cursor": "the-next-cursor" }),
+    );
     let is_fine = |text: &str| {
         let log = folder.path().join("log");
         std::fs::write(&log, text).unwrap();
@@ -25,7 +28,16 @@ fn logs_with_secrets_and_empty_logs_are_detected() {
     for text in ["", " \n", MARK] {
         assert!(!is_fine(text), "{text:?}");
     }
-    for secret in ["secret", "head", "claims", "signature", "key-of-cursors", "value", "cursor", "next-cursor"] {
+    for secret in [
+        "secret",
+        "head",
+        "claims",
+        "signature",
+        "key-of-cursors",
+        "value",
+        "cursor",
+        "next-cursor",
+    ] {
         assert!(!is_fine(&format!("INFO something the-{secret}\n")), "{secret}");
     }
 }
@@ -43,7 +55,9 @@ async fn logs_contain_no_secrets() {
         }
         let id = ada.create("/v1/provider-bundles", bundle(slug, 0)).await;
         let target = format!("/v1/provider-bundles/{id}");
-        ada.ask("POST", "/v1/provider-bundles", bundle(slug, 0)).await.check(409, "provider_bundle_slug_conflict");
+        ada.ask("POST", "/v1/provider-bundles", bundle(slug, 0))
+            .await
+            .check(409, "provider_bundle_slug_conflict");
         assert_eq!(ada.ask("PATCH", &target, content(1)).await.status, 200);
         eve.ask("PATCH", &target, content(2)).await.check(403, "permission_denied");
         for body in [
@@ -61,21 +75,37 @@ async fn logs_contain_no_secrets() {
         let page = ada.get("/v1/provider-bundles?limit=1").await.json();
         let cursor = page["next_cursor"].as_str().unwrap();
         assert_eq!(ada.get(&format!("/v1/provider-bundles?cursor={cursor}")).await.status, 200);
-        eve.get(&format!("/v1/provider-bundles?cursor={cursor}")).await.check(403, "cursor_binding_mismatch");
+        eve.get(&format!("/v1/provider-bundles?cursor={cursor}"))
+            .await
+            .check(403, "cursor_binding_mismatch");
         ada.get(&format!("{target}/versions?cursor={cursor}")).await.check(400, "invalid_cursor");
         ada.get(&format!("/v1/clouds?cursor={MARK}")).await.check(400, "invalid_cursor");
         ada.get(&format!("/v1/clouds?limit={MARK}")).await.check(400, "invalid_limit");
-        ada.get(&format!("/v1/provider-bundles/{MARK}")).await.check(400, "invalid_provider_bundle_id");
-        ada.get(&format!("/{MARK}?token={}", world.token("ada"))).await.check(404, "route_not_found");
-        ada.ask(&MARK.to_uppercase(), "/v1/clouds", Value::Null).await.check(405, "method_not_allowed");
+        ada.get(&format!("/v1/provider-bundles/{MARK}"))
+            .await
+            .check(400, "invalid_provider_bundle_id");
+        ada.get(&format!("/{MARK}?token={}", world.token("ada")))
+            .await
+            .check(404, "route_not_found");
+        ada.ask(&MARK.to_uppercase(), "/v1/clouds", Value::Null)
+            .await
+            .check(405, "method_not_allowed");
         let forged = world.token("ada").replace('.', ".A");
         server.caller().with_token(&forged).get("/v1/clouds").await.check(401, "unauthenticated");
-        server.caller().with_token(&format!("{MARK}.x.y")).get("/v1/clouds").await.check(401, "unauthenticated");
+        server
+            .caller()
+            .with_token(&format!("{MARK}.x.y"))
+            .get("/v1/clouds")
+            .await
+            .check(401, "unauthenticated");
         world.secret("another-secret-of-more-than-thirty-two-bytes");
         let said = server.stop().await;
         assert!(said.lines().count() > 40, "{said}");
         assert!(said.to_lowercase().matches(MARK).next().is_none(), "{said}");
-        assert_eq!(said.lines().all(|line| serde_json::from_str::<Value>(line).is_ok()), log == Log::Json);
+        assert_eq!(
+            said.lines().all(|line| serde_json::from_str::<Value>(line).is_ok()),
+            log == Log::Json
+        );
     }
     assert!(world.known().count() > 20, "secrets were noted");
     let logs: Vec<_> = std::fs::read_dir(world.logs()).unwrap().collect();

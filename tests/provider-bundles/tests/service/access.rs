@@ -63,11 +63,16 @@ async fn deleted_objects_are_not_found_until_their_relationships_are_deleted() {
         world.drain().await;
         let location = created.header("location").expect("a place").to_owned();
         assert_eq!(world.ask("ada", "DELETE", &location, Value::Null).await.status(), 204);
-        let of_kind = OPERATIONS.into_iter().filter(|own| own.has_id() && own.path("").starts_with(path));
+        let of_kind =
+            OPERATIONS.into_iter().filter(|own| own.has_id() && own.path("").starts_with(path));
         let id = location.rsplit('/').next().expect("an id").to_owned();
         for code in [code, "permission_denied"] {
             for operation in of_kind.clone() {
-                let body = if operation.has_body() { json!({ "display_name": "Named" }) } else { Value::Null };
+                let body = if operation.has_body() {
+                    json!({ "display_name": "Named" })
+                } else {
+                    Value::Null
+                };
                 let target = operation.path(&id);
                 let answer = world.ask("ada", operation.method, &target, body).await;
                 check_problem(operation.name, &answer, &target, code);
@@ -108,14 +113,23 @@ async fn operations_can_be_disabled() {
     let stage = Stage::new().await;
     let dark = stage.world.dark();
     for operation in OPERATIONS {
-        let code = if operation.is_of_clouds() { "clouds_not_provisioned" } else { "provider_bundles_not_provisioned" };
+        let code = if operation.is_of_clouds() {
+            "clouds_not_provisioned"
+        } else {
+            "provider_bundles_not_provisioned"
+        };
         let draft = Draft::new(operation, &stage);
         for who in ["ada", "eve"] {
-            let request =
-                draft.request(&stage).with("Authorization", &format!("Bearer {}", stage.world.people.token(who)));
+            let request = draft
+                .request(&stage)
+                .with("Authorization", &format!("Bearer {}", stage.world.people.token(who)));
             let answer = send(&dark, &request).await;
             check_problem(operation.name, &answer, &draft.path(), code);
-            assert!(answer.json()["detail"].as_str().is_some_and(|detail| detail.contains(operation.name)));
+            assert!(
+                answer.json()["detail"]
+                    .as_str()
+                    .is_some_and(|detail| detail.contains(operation.name))
+            );
         }
         let nobody = send(&dark, &draft.request(&stage).without("Authorization")).await;
         assert_eq!(nobody.status(), 401, "{}", operation.name);
@@ -127,9 +141,15 @@ async fn operations_can_be_disabled() {
 async fn requests_need_exactly_one_bearer_token() {
     let world = World::new().await;
     let (token, path) = (world.people.token("ada"), "/v1/clouds");
-    let get = |authorization: &str| HttpMessage::request("GET", path).with("Authorization", authorization);
+    let get = |authorization: &str| {
+        HttpMessage::request("GET", path).with("Authorization", authorization)
+    };
     for scheme in ["Bearer", "bearer", "BEARER", "bEaReR"] {
-        assert_eq!(send(&world.service, &get(&format!("{scheme} {token}"))).await.status(), 200, "{scheme}");
+        assert_eq!(
+            send(&world.service, &get(&format!("{scheme} {token}"))).await.status(),
+            200,
+            "{scheme}"
+        );
     }
     let mut twice = get(&format!("Bearer {token}"));
     twice.headers.push(("Authorization".to_owned(), format!("Bearer {token}")));
@@ -160,7 +180,8 @@ async fn requests_need_exactly_one_bearer_token() {
     }
     // Wildcards and separators of the graph are not valid user names.
     for name in ["*", "a#member", "user:ada", "ada@example.org", "a.b", ""] {
-        let answer = send(&world.service, &get(&format!("Bearer {}", world.people.token(name)))).await;
+        let answer =
+            send(&world.service, &get(&format!("Bearer {}", world.people.token(name)))).await;
         assert_eq!(answer.status(), 401, "{name}");
     }
 }

@@ -13,7 +13,8 @@ async fn kept(world: &World) -> String {
     let database = world.database();
     let bundles = database.bundles(None, 200).await.expect("bundles");
     let clouds = database.clouds(None, 200).await.expect("Clouds");
-    let events: Vec<_> = database.events(None, 1000).await.expect("events").iter().map(|event| event.id).collect();
+    let events: Vec<_> =
+        database.events(None, 1000).await.expect("events").iter().map(|event| event.id).collect();
     format!("{bundles:?} {clouds:?} {events:?}")
 }
 
@@ -35,22 +36,36 @@ async fn failed_requests_change_nothing_and_only_denials_are_logged() {
                 continue;
             }
             let [row] = &*rows else { panic!("{name}: {rows:?}") };
-            assert_eq!((row.decision, &*row.operation, row.item_count), (Decision::Denied, operation.name, None));
-            assert_eq!(row.correlation_id.as_deref(), answer.json()["correlation_id"].as_str(), "{name}");
+            assert_eq!(
+                (row.decision, &*row.operation, row.item_count),
+                (Decision::Denied, operation.name, None)
+            );
+            assert_eq!(
+                row.correlation_id.as_deref(),
+                answer.json()["correlation_id"].as_str(),
+                "{name}"
+            );
             assert_eq!(Some(&*row.request_id), answer.header("x-request-id"), "{name}");
             assert!(row.fields.is_empty(), "{name}");
             denials += 1;
         }
         assert_eq!(kept(&stage.world).await, before, "{}", operation.name);
     }
-    // Ten authorization checks. In addition, two operations can each name a denied bundle in two ways.
+    // Ten authorization checks. In addition, two operations can each name a denied bundle in two
+    // ways.
     assert_eq!(denials, 10 + 4);
     assert!(matches!(stage.world.database().verify().await, Ok(Verdict::Sound(_))));
 }
 
 fn shown(row: &AuditRow) -> (String, String, String, Option<i64>, String) {
     let decision = format!("{} {:?}", row.subject, row.decision);
-    (format!("{} {}", row.relation, row.operation), decision, row.object.clone(), row.item_count, row.fields.join(" "))
+    (
+        format!("{} {}", row.relation, row.operation),
+        decision,
+        row.object.clone(),
+        row.item_count,
+        row.fields.join(" "),
+    )
 }
 
 #[tokio::test]
@@ -58,10 +73,22 @@ async fn each_success_is_one_audit_entry() {
     let world = World::new().await;
     let mut expected = Vec::new();
     let mut expect = |what: &str, who: &str, object: &str, count: Option<i64>, fields: &str| {
-        expected.push((what.to_owned(), format!("{who} Granted"), object.to_owned(), count, fields.to_owned()));
+        expected.push((
+            what.to_owned(),
+            format!("{who} Granted"),
+            object.to_owned(),
+            count,
+            fields.to_owned(),
+        ));
     };
     let id = world.bundle(bundle("aws")).await;
-    expect("provider_bundle.create CreateProviderBundle", "user:ada", &format!("provider_bundle:{id}"), None, "");
+    expect(
+        "provider_bundle.create CreateProviderBundle",
+        "user:ada",
+        &format!("provider_bundle:{id}"),
+        None,
+        "",
+    );
     let cloud = world.cloud(attached("shop", &id)).await;
     expect("cloud.create CreateCloud", "user:ada", &format!("cloud:{cloud}"), None, "");
     let (own, object) = (format!("provider_bundle:{id}"), format!("cloud:{cloud}"));
@@ -70,17 +97,35 @@ async fn each_success_is_one_audit_entry() {
     let path = format!("/v1/provider-bundles/{}", id.to_uppercase());
     for (who, target, relation, count) in [
         ("oscar", path.clone(), "provider_bundle.read GetProviderBundle", None),
-        ("bot", format!("{path}/versions?limit=1"), "provider_bundle.read ListProviderBundleVersions", Some(1)),
+        (
+            "bot",
+            format!("{path}/versions?limit=1"),
+            "provider_bundle.read ListProviderBundleVersions",
+            Some(1),
+        ),
         ("ada", format!("{path}/clouds"), "provider_bundle.read ListProviderBundleClouds", Some(1)),
     ] {
         assert_eq!(world.get(who, &target).await.status(), 200, "{target}");
-        let subject = if who == "bot" { "service_identity:bot".to_owned() } else { format!("user:{who}") };
+        let subject =
+            if who == "bot" { "service_identity:bot".to_owned() } else { format!("user:{who}") };
         expect(relation, &subject, &own, count, "");
     }
     // Rows that the filter has removed are not counted.
     for (who, target, relation, object, count) in [
-        ("eve", "/v1/provider-bundles", "provider_bundle.read ListProviderBundles", "provider_bundle", 0),
-        ("ada", "/v1/provider-bundles", "provider_bundle.read ListProviderBundles", "provider_bundle", 1),
+        (
+            "eve",
+            "/v1/provider-bundles",
+            "provider_bundle.read ListProviderBundles",
+            "provider_bundle",
+            0,
+        ),
+        (
+            "ada",
+            "/v1/provider-bundles",
+            "provider_bundle.read ListProviderBundles",
+            "provider_bundle",
+            1,
+        ),
         ("oscar", "/v1/clouds", "cloud.read ListClouds", "cloud", 0),
     ] {
         assert_eq!(world.get(who, target).await.status(), 200, "{target}");

@@ -42,7 +42,9 @@ impl Forge {
             }
             1 => laid_out(&mut self.numbers, length),
             2 => own[..self.numbers.below(length)].to_owned(),
-            3 => format!("{own}{}", self.numbers.one_of(&["A", "AA", "=", "==", "AAAA", "-", &own])),
+            3 => {
+                format!("{own}{}", self.numbers.one_of(&["A", "AA", "=", "==", "AAAA", "-", &own]))
+            }
             4 => flipped(&mut self.numbers, &own),
             5 => replaced(&mut self.numbers, &own),
             6 => {
@@ -73,7 +75,9 @@ fn flipped(numbers: &mut Random, own: &str) -> String {
 
 fn replaced(numbers: &mut Random, own: &str) -> String {
     let at = numbers.below(own.len());
-    let other = numbers.one_of(&["A", "z", "0", "-", "_", "=", ".", "~", "%2B", "%2F", "%00", "%20", "%C3%A9", ""]);
+    let other = numbers.one_of(&[
+        "A", "z", "0", "-", "_", "=", ".", "~", "%2B", "%2F", "%00", "%20", "%C3%A9", "",
+    ]);
     format!("{}{other}{}", &own[..at], &own[at + 1..])
 }
 
@@ -81,7 +85,8 @@ fn replaced(numbers: &mut Random, own: &str) -> String {
 fn encoded_again(numbers: &mut Random, own: &str) -> String {
     let bytes = URL_SAFE_NO_PAD.decode(own).expect("a cursor is base64");
     let escaped = |text: String| text.replace('+', "%2B").replace('/', "%2F").replace('=', "%3D");
-    let hex = |bytes: &[u8]| bytes.iter().map(|byte| format!("{byte:02x}")).collect::<Vec<_>>().concat();
+    let hex =
+        |bytes: &[u8]| bytes.iter().map(|byte| format!("{byte:02x}")).collect::<Vec<_>>().concat();
     match numbers.below(9) {
         0 => escaped(STANDARD.encode(&bytes)),
         1 => escaped(URL_SAFE.encode(&bytes)),
@@ -111,7 +116,10 @@ fn text_of_anything(numbers: &mut Random) -> String {
 /// A valid cursor from the first page of a listing.
 async fn minted(service: &Service, world: &World, who: &str, path: &str) -> String {
     let page = send(service, &world.request(who, "GET", &format!("{path}?limit=1"))).await;
-    page.json()["next_cursor"].as_str().unwrap_or_else(|| panic!("{path} has one page: {page:?}")).to_owned()
+    page.json()["next_cursor"]
+        .as_str()
+        .unwrap_or_else(|| panic!("{path} has one page: {page:?}"))
+        .to_owned()
 }
 
 /// Prepares forged cursors for a listing that Ada requests.
@@ -124,12 +132,16 @@ async fn forge(stage: &Stage, operation: Operation) -> Forge {
         for service in [&false_key, &new_key] {
             foreign.push((minted(service, world, "ada", &path).await, "invalid_cursor"));
         }
-        foreign.push((minted(&world.service, world, "zoe", &path).await, "cursor_binding_mismatch"));
+        foreign
+            .push((minted(&world.service, world, "zoe", &path).await, "cursor_binding_mismatch"));
     }
     for other in OPERATIONS.into_iter().filter(|other| other.is_list() && *other != operation) {
         for who in ["ada", "zoe"] {
             // If both the operation and the caller are wrong, the operation decides about the code.
-            foreign.push((minted(&world.service, world, who, &other.path(&stage.bundle)).await, "invalid_cursor"));
+            foreign.push((
+                minted(&world.service, world, who, &other.path(&stage.bundle)).await,
+                "invalid_cursor",
+            ));
         }
     }
     if operation.has_id() {
@@ -143,7 +155,8 @@ async fn forge(stage: &Stage, operation: Operation) -> Forge {
 
 async fn tried(name: &str) {
     let stage = Stage::new().await;
-    let operation = OPERATIONS.into_iter().find(|operation| operation.name == name).expect("an operation");
+    let operation =
+        OPERATIONS.into_iter().find(|operation| operation.name == name).expect("an operation");
     let (path, mut forge) = (operation.path(&stage.bundle), forge(&stage, operation).await);
     let request = stage.world.request("ada", "GET", &path);
     stage.world.forget();
@@ -153,16 +166,21 @@ async fn tried(name: &str) {
         if forge.own.contains(&text) {
             continue;
         }
-        let answer = send(&stage.world.service, &request.clone().to(&format!("{path}?cursor={text}"))).await;
+        let answer =
+            send(&stage.world.service, &request.clone().to(&format!("{path}?cursor={text}"))).await;
         let status = if code == "invalid_cursor" { 400 } else { 403 };
         assert_eq!((answer.status(), &*answer.code()), (status, code), "{name}: {text}");
         tries += 1;
         foreign += usize::from(status == 403);
     }
     assert!(foreign > forgeries() / 100, "{foreign}");
-    assert!(stage.world.store.taken().is_empty() && stage.world.checker.taken().is_empty(), "nothing was looked for");
+    assert!(
+        stage.world.store.taken().is_empty() && stage.world.checker.taken().is_empty(),
+        "nothing was looked for"
+    );
     for text in &forge.own {
-        let answer = send(&stage.world.service, &request.clone().to(&format!("{path}?cursor={text}"))).await;
+        let answer =
+            send(&stage.world.service, &request.clone().to(&format!("{path}?cursor={text}"))).await;
         assert_eq!(answer.status(), 200, "{name}: what was minted holds");
     }
 }
@@ -195,18 +213,37 @@ async fn a_cursor_can_be_used_again() {
         let cursor = minted(&stage.world.service, &stage.world, "ada", &path).await;
         let page = stage.world.get("ada", &format!("{path}?cursor={cursor}&limit=1")).await;
         for limit in ["1", "2", "200"] {
-            let again = stage.world.get("ada", &format!("{path}?limit={limit}&cursor={cursor}")).await;
-            assert_eq!((again.status(), &again.json()["items"][0]), (200, &page.json()["items"][0]), "{path} {limit}");
+            let again =
+                stage.world.get("ada", &format!("{path}?limit={limit}&cursor={cursor}")).await;
+            assert_eq!(
+                (again.status(), &again.json()["items"][0]),
+                (200, &page.json()["items"][0]),
+                "{path} {limit}"
+            );
         }
         // IDs are compared without regard to case.
         let upper = operation.path(&stage.bundle.to_uppercase());
-        assert_eq!(stage.world.get("ada", &format!("{upper}?cursor={cursor}")).await.status(), 200, "{upper}");
-        for query in ["cursor=", "cursor", &format!("cursor={cursor}&cursor={cursor}"), "cursor=&cursor="] {
+        assert_eq!(
+            stage.world.get("ada", &format!("{upper}?cursor={cursor}")).await.status(),
+            200,
+            "{upper}"
+        );
+        for query in
+            ["cursor=", "cursor", &format!("cursor={cursor}&cursor={cursor}"), "cursor=&cursor="]
+        {
             let answer = stage.world.get("ada", &format!("{path}?{query}")).await;
-            assert_eq!((answer.status(), &*answer.code()), (400, "invalid_cursor"), "{path} {query}");
+            assert_eq!(
+                (answer.status(), &*answer.code()),
+                (400, "invalid_cursor"),
+                "{path} {query}"
+            );
         }
         let foreign = stage.world.get("zoe", &format!("{path}?cursor={cursor}")).await;
-        assert_eq!((foreign.status(), foreign.json().get("reason")), (403, None), "no denial, a plain problem");
+        assert_eq!(
+            (foreign.status(), foreign.json().get("reason")),
+            (403, None),
+            "no denial, a plain problem"
+        );
     }
 }
 
@@ -218,8 +255,10 @@ async fn cursor_keys_can_be_rotated() {
     }
     let path = "/v1/provider-bundles";
     let (both, new) = (world.with_keys(&format!("{NEW_KEY}\n{KEY}")), world.with_keys(NEW_KEY));
-    let (old_cursor, new_cursor) =
-        (minted(&world.service, &world, "ada", path).await, minted(&both, &world, "ada", path).await);
+    let (old_cursor, new_cursor) = (
+        minted(&world.service, &world, "ada", path).await,
+        minted(&both, &world, "ada", path).await,
+    );
     for (service, cursor, status) in [
         (&both, &old_cursor, 200),
         (&both, &new_cursor, 200),
@@ -227,7 +266,8 @@ async fn cursor_keys_can_be_rotated() {
         (&new, &old_cursor, 400),
         (&world.service, &new_cursor, 400),
     ] {
-        let answer = send(service, &world.request("ada", "GET", &format!("{path}?cursor={cursor}"))).await;
+        let answer =
+            send(service, &world.request("ada", "GET", &format!("{path}?cursor={cursor}"))).await;
         assert_eq!(answer.status(), status, "{cursor}");
     }
 }
@@ -238,7 +278,9 @@ async fn all(world: &World, who: &str, path: &str) -> Vec<(String, HttpMessage)>
     loop {
         let page = world.get(who, &format!("{path}?limit=1{query}")).await;
         assert_eq!(page.status(), 200, "{page:?}");
-        let Some(cursor) = page.json()["next_cursor"].as_str().map(str::to_owned) else { return cursors };
+        let Some(cursor) = page.json()["next_cursor"].as_str().map(str::to_owned) else {
+            return cursors;
+        };
         query = format!("&cursor={cursor}");
         cursors.push((cursor, page));
     }
@@ -259,10 +301,17 @@ async fn a_cursor_does_not_reveal_its_position() {
             assert_eq!(page.json()["items"], json!([]), "eve sees none of them");
             assert_eq!(cursor.len(), first[0].0.len(), "{path}: the length tells the row's");
             let bytes = URL_SAFE_NO_PAD.decode(cursor).expect("base64");
-            assert!(!bytes.windows(slugs[index].len().max(3)).any(|own| own == slugs[index].as_bytes()), "{path}");
+            assert!(
+                !bytes.windows(slugs[index].len().max(3)).any(|own| own == slugs[index].as_bytes()),
+                "{path}"
+            );
             let again = URL_SAFE_NO_PAD.decode(&second[index].0).expect("base64");
             let alike = bytes.iter().zip(&again).filter(|(one, other)| one == other).count();
-            assert!(alike < bytes.len() / 4, "{path}: {alike} of {} bytes are alike for one row", bytes.len());
+            assert!(
+                alike < bytes.len() / 4,
+                "{path}: {alike} of {} bytes are alike for one row",
+                bytes.len()
+            );
         }
     }
 }
@@ -283,6 +332,9 @@ async fn all_cursors_of_an_operation_have_the_same_length() {
         let cursors = all(&world, "ada", &path).await;
         assert_eq!(cursors.len(), pages, "{path}");
         let length = cursors[0].0.len();
-        assert!(length <= 512 && cursors.iter().all(|(cursor, _)| cursor.len() == length), "{path}: {cursors:?}");
+        assert!(
+            length <= 512 && cursors.iter().all(|(cursor, _)| cursor.len() == length),
+            "{path}: {cursors:?}"
+        );
     }
 }

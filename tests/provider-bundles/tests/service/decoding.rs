@@ -17,14 +17,18 @@ fn without(mut body: Value, name: &str) -> Value {
 
 /// Bodies with a wrong JSON type, an unknown property, or null.
 fn of_shape(whole: &Value) -> Vec<Value> {
-    let mut bodies = vec![json!([]), json!(null), json!(1), json!("text"), with(whole.clone(), "x", json!(1))];
+    let mut bodies =
+        vec![json!([]), json!(null), json!(1), json!("text"), with(whole.clone(), "x", json!(1))];
     for name in whole.as_object().expect("an object").keys() {
         bodies.push(with(whole.clone(), name, Value::Null));
         bodies.push(with(whole.clone(), name, json!({})));
     }
-    for value in
-        [json!([1]), json!([null]), json!([{ "source": "a/b", "version": "1", "x": 1 }]), json!([{ "source": 1 }])]
-    {
+    for value in [
+        json!([1]),
+        json!([null]),
+        json!([{ "source": "a/b", "version": "1", "x": 1 }]),
+        json!([{ "source": 1 }]),
+    ] {
         bodies.push(with(whole.clone(), "provider_packages", value));
     }
     bodies
@@ -79,7 +83,11 @@ fn of_creations() -> Vec<(&'static str, Value)> {
 
 async fn check(world: &World, method: &str, path: &str, body: &Value, code: &str) {
     let answer = world.ask("ada", method, path, body.clone()).await;
-    assert_eq!((answer.status(), &*answer.code()), (400, code), "{method} {path} {body}: {answer:?}");
+    assert_eq!(
+        (answer.status(), &*answer.code()),
+        (400, code),
+        "{method} {path} {body}: {answer:?}"
+    );
 }
 
 #[tokio::test]
@@ -92,9 +100,14 @@ async fn invalid_creations_have_the_documented_codes() {
         for body in of_shape(&whole) {
             // `World::ask` sends no body if the value is null.
             if body.is_null() {
-                let request = world.request("ada", "POST", path).with("Content-Type", "application/json");
+                let request =
+                    world.request("ada", "POST", path).with("Content-Type", "application/json");
                 let answer = send(&world.service, &request.with_body("null")).await;
-                assert_eq!((answer.status(), &*answer.code()), (400, "invalid_body"), "{path} null");
+                assert_eq!(
+                    (answer.status(), &*answer.code()),
+                    (400, "invalid_body"),
+                    "{path} null"
+                );
             } else {
                 check(&world, "POST", path, &body, "invalid_body").await;
             }
@@ -195,12 +208,19 @@ async fn bodies_that_are_not_json_are_rejected() {
         deep.into_bytes(),
         whole.replacen("\"source\":", "\"source\":\"a/b\",\"source\":", 1).into_bytes(),
     ];
-    for (method, target) in [("PATCH", &*path), ("POST", "/v1/provider-bundles"), ("POST", "/v1/clouds")] {
+    for (method, target) in
+        [("PATCH", &*path), ("POST", "/v1/provider-bundles"), ("POST", "/v1/clouds")]
+    {
         for body in &bodies {
-            let request = world.request("ada", method, target).with("Content-Type", "application/json");
+            let request =
+                world.request("ada", method, target).with("Content-Type", "application/json");
             let answer = send(&world.service, &request.with_body(body.clone())).await;
             let text = String::from_utf8_lossy(body);
-            assert_eq!((answer.status(), &*answer.code()), (400, "invalid_body"), "{method} {target} {text}");
+            assert_eq!(
+                (answer.status(), &*answer.code()),
+                (400, "invalid_body"),
+                "{method} {target} {text}"
+            );
         }
     }
 }
@@ -216,7 +236,14 @@ async fn bodies_must_be_json() {
         request
     };
     let mut refused = vec![request(), twice(json(), "Content-Type", "application/json")];
-    for media_type in ["", "text/plain", "application/merge-patch+json", "application/problem+json", "json", "*/*"] {
+    for media_type in [
+        "",
+        "text/plain",
+        "application/merge-patch+json",
+        "application/problem+json",
+        "json",
+        "*/*",
+    ] {
         refused.push(request().with("Content-Type", media_type));
     }
     for encoding in ["gzip", "br", "deflate", "zstd", "x", "gzip, identity"] {
@@ -235,8 +262,14 @@ async fn bodies_must_be_json() {
         let answer = send(&world.service, &json().with("Content-Encoding", encoding)).await;
         assert_eq!(answer.status(), 200, "{encoding}");
     }
-    for accept in ["", "*/*", "text/html", "application/xml;q=1", "nonsense", "application/json;q=0"] {
+    for accept in
+        ["", "*/*", "text/html", "application/xml;q=1", "nonsense", "application/json;q=0"]
+    {
         let answer = send(&world.service, &json().with("Accept", accept)).await;
-        assert_eq!((answer.status(), answer.header("content-type")), (200, Some("application/json")), "{accept}");
+        assert_eq!(
+            (answer.status(), answer.header("content-type")),
+            (200, Some("application/json")),
+            "{accept}"
+        );
     }
 }

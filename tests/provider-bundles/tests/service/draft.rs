@@ -61,7 +61,10 @@ impl Operation {
         matches!(self.method, "POST" | "PATCH")
     }
     pub(crate) fn path(self, id: &str) -> String {
-        self.tail.map_or_else(|| self.collection.to_owned(), |tail| format!("{}/{id}{tail}", self.collection))
+        self.tail.map_or_else(
+            || self.collection.to_owned(),
+            |tail| format!("{}/{id}{tail}", self.collection),
+        )
     }
 }
 
@@ -122,7 +125,8 @@ impl Draft {
     }
     pub(crate) fn request(&self, stage: &Stage) -> HttpMessage {
         let cursor = self.cursor.as_ref().map(|cursor| format!("cursor={cursor}"));
-        let query: Vec<_> = self.limit.map(|limit| format!("limit={limit}")).into_iter().chain(cursor).collect();
+        let query: Vec<_> =
+            self.limit.map(|limit| format!("limit={limit}")).into_iter().chain(cursor).collect();
         let query = if query.is_empty() { String::new() } else { format!("?{}", query.join("&")) };
         let target = format!("{}{query}", self.path());
         let request = match self.caller {

@@ -1,4 +1,5 @@
-//! A caller cannot find out whether an object exists: unknown objects and objects without access look the same.
+//! A caller cannot find out whether an object exists: unknown objects and objects without access
+//! look the same.
 
 use counterpart_provider_bundles_tests::service::{UNKNOWN, World, attached, bundle, own};
 use counterpart_store::AuditRow;
@@ -37,9 +38,16 @@ async fn given(world: &World, request: HttpMessage, id: &str) -> Given {
     let answer = exchange(world.serve(), &request.with("X-Request-Id", "the-same")).await;
     let (asked, read) = (world.checker.taken(), world.store.taken());
     let correlation_id = answer.json()["correlation_id"].as_str().unwrap_or_default().to_owned();
-    assert_eq!((answer.status(), &*answer.code(), correlation_id.len()), (403, "permission_denied", 26), "{answer:?}");
+    assert_eq!(
+        (answer.status(), &*answer.code(), correlation_id.len()),
+        (403, "permission_denied", 26),
+        "{answer:?}"
+    );
     let body = String::from_utf8_lossy(&answer.body).into_owned();
-    assert!(body.contains(r#""reason":"out_of_scope""#) && body.contains(r#""relation_path":[]"#), "{body}");
+    assert!(
+        body.contains(r#""reason":"out_of_scope""#) && body.contains(r#""relation_path":[]"#),
+        "{body}"
+    );
     let mut headers = answer.headers.clone();
     headers.retain(|(name, _)| !name.eq_ignore_ascii_case("date"));
     let rows = world.log().await.split_off(before);
@@ -53,7 +61,8 @@ async fn given(world: &World, request: HttpMessage, id: &str) -> Given {
     }
 }
 
-/// Requests of an operation about an object: without a body, with a valid one and with an invalid one.
+/// Requests of an operation about an object: without a body, with a valid one and with an invalid
+/// one.
 fn requests(world: &World, who: &str, operation: Operation, id: &str) -> Vec<HttpMessage> {
     let request = world.request(who, operation.method, &operation.path(id));
     if !operation.has_body() {
@@ -67,11 +76,14 @@ fn requests(world: &World, who: &str, operation: Operation, id: &str) -> Vec<Htt
     ]
 }
 
-/// A service in which Mia owns a bundle and a Cloud, and the IDs of a bundle and a Cloud that she may not see.
+/// A service in which Mia owns a bundle and a Cloud, and the IDs of a bundle and a Cloud that she
+/// may not see.
 async fn world() -> (World, String, String) {
     let world = World::new().await;
-    let (foreign, own_bundle) = (world.bundle(bundle("foreign")).await, world.bundle(bundle("mine")).await);
-    let (foreign_cloud, own_cloud) = (world.cloud(attached("foreign", &foreign)).await, world.cloud(own("mine")).await);
+    let (foreign, own_bundle) =
+        (world.bundle(bundle("foreign")).await, world.bundle(bundle("mine")).await);
+    let (foreign_cloud, own_cloud) =
+        (world.cloud(attached("foreign", &foreign)).await, world.cloud(own("mine")).await);
     for relationship in [
         format!("provider_bundle:{own_bundle}#bundle_admin@user:mia"),
         format!("cloud:{own_cloud}#cloud_admin@user:mia"),
@@ -84,9 +96,16 @@ async fn world() -> (World, String, String) {
 #[tokio::test]
 async fn an_unknown_id_looks_like_one_without_access() {
     let (world, foreign, foreign_cloud) = world().await;
-    // A deleted object leaves no relationships, and those of a new object have not been written yet.
+    // A deleted object leaves no relationships, and those of a new object have not been written
+    // yet.
     let gone = world.bundle(bundle("gone")).await;
-    assert_eq!(world.ask("ada", "DELETE", &format!("/v1/provider-bundles/{gone}"), Value::Null).await.status(), 204);
+    assert_eq!(
+        world
+            .ask("ada", "DELETE", &format!("/v1/provider-bundles/{gone}"), Value::Null)
+            .await
+            .status(),
+        204
+    );
     world.drain().await;
     let created = world.create("/v1/provider-bundles", bundle("new")).await.json();
     let new = created["id"].as_str().expect("an id").to_owned();
@@ -105,7 +124,12 @@ async fn an_unknown_id_looks_like_one_without_access() {
                 assert_eq!(unknown.rows.len(), 1, "{unknown:?}");
                 for id in &ids {
                     let request = requests(&world, who, operation, id).remove(index);
-                    assert_eq!(given(&world, request, id).await, unknown, "{who} {} {id}", operation.name);
+                    assert_eq!(
+                        given(&world, request, id).await,
+                        unknown,
+                        "{who} {} {id}",
+                        operation.name
+                    );
                 }
             }
         }
@@ -117,12 +141,16 @@ async fn missing_permissions_are_named_only_for_visible_objects() {
     let (world, foreign, _) = world().await;
     let checks = |operation: &str, who: &str, asked: &[String]| {
         let weaker = operation != "GetProviderBundle" && operation != "ListProviderBundleVersions";
-        let (manage, observe) =
-            (format!("user:{who} manage provider_bundle"), format!("user:{who} observe provider_bundle"));
+        let (manage, observe) = (
+            format!("user:{who} manage provider_bundle"),
+            format!("user:{who} observe provider_bundle"),
+        );
         let expected = if weaker { vec![manage, observe] } else { vec![observe] };
         assert_eq!(asked, expected, "{operation}");
     };
-    for operation in OPERATIONS.into_iter().filter(|operation| operation.has_id() && !operation.is_of_clouds()) {
+    for operation in
+        OPERATIONS.into_iter().filter(|operation| operation.has_id() && !operation.is_of_clouds())
+    {
         for id in [&*foreign, UNKNOWN] {
             let request = requests(&world, "eve", operation, id).remove(0);
             checks(operation.name, "eve", &given(&world, request, id).await.asked);
@@ -174,7 +202,8 @@ async fn listings_contain_only_visible_objects() {
         assert_eq!((some.status(), &some.body), (200, &none.body), "{path}");
         assert_eq!(none.json(), json!({ "items": [] }), "{path}");
         let own = world.get("mia", path).await.json();
-        let slugs: Vec<_> = own["items"].as_array().into_iter().flatten().map(|item| &item["slug"]).collect();
+        let slugs: Vec<_> =
+            own["items"].as_array().into_iter().flatten().map(|item| &item["slug"]).collect();
         assert_eq!(slugs, ["mine"], "{path}");
     }
 }

@@ -15,7 +15,11 @@ async fn answer_of(stream: &mut TcpStream) -> HttpMessage {
         if let Some(end) = bytes.windows(4).position(|window| window == b"\r\n\r\n") {
             break end;
         }
-        assert_ne!(stream.read_buf(&mut bytes).await.expect("an answer"), 0, "the connection ended");
+        assert_ne!(
+            stream.read_buf(&mut bytes).await.expect("an answer"),
+            0,
+            "the connection ended"
+        );
     };
     let mut body = bytes.split_off(end + 4);
     let head = String::from_utf8_lossy(&bytes).into_owned();
@@ -24,7 +28,8 @@ async fn answer_of(stream: &mut TcpStream) -> HttpMessage {
     let fields = lines.filter_map(|line| line.split_once(": "));
     let headers: Vec<_> = fields.map(|(name, value)| (name.to_owned(), value.to_owned())).collect();
     let answer = HttpMessage { line, headers, body: Vec::new() };
-    let length = answer.header("content-length").and_then(|length| length.parse().ok()).unwrap_or(0);
+    let length =
+        answer.header("content-length").and_then(|length| length.parse().ok()).unwrap_or(0);
     while body.len() < length {
         assert_ne!(stream.read_buf(&mut body).await.expect("an answer"), 0, "the connection ended");
     }
@@ -110,8 +115,10 @@ async fn unknown_paths_and_methods() {
         ("DELETE", "/v1/provider-bundles/x/versions", "method_not_allowed", Some("GET, HEAD")),
     ] {
         for who in [None, Some("ada")] {
-            let request =
-                who.map_or_else(|| HttpMessage::request(method, target), |who| world.request(who, method, target));
+            let request = who.map_or_else(
+                || HttpMessage::request(method, target),
+                |who| world.request(who, method, target),
+            );
             let mut answer = exchange(server, &request).await;
             assert_eq!(answer.header("allow"), allow, "{method} {target}");
             answer = answer.without("allow");
@@ -130,7 +137,8 @@ async fn a_body_that_does_not_arrive_times_out() {
     let mut options = counterpart::server::Options::default();
     options.body_timeout = Duration::from_millis(50);
     let server = counterpart_test_http::serve(world.service.clone().with_options(options));
-    let request = world.request("ada", "POST", "/v1/clouds").with("Content-Type", "application/json");
+    let request =
+        world.request("ada", "POST", "/v1/clouds").with("Content-Type", "application/json");
     let answer = raw(server, &request.with("Content-Length", "100"), "{").await;
     check_problem("a slow body", &answer, "/v1/clouds", "request_timeout");
 }

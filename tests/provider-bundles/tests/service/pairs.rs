@@ -12,8 +12,12 @@ use crate::troubles::troubles;
 
 #[tokio::test]
 async fn every_problem_of_every_operation() {
-    let Some(records) = Records::of("pairs::every_problem_of_every_operation", provoke).await else { return };
-    let contract = Build::new(root().join("contracts/provider-bundles/openapi.yaml")).name("provider-bundles");
+    let Some(records) = Records::of("pairs::every_problem_of_every_operation", provoke).await
+    else {
+        return;
+    };
+    let contract =
+        Build::new(root().join("contracts/provider-bundles/openapi.yaml")).name("provider-bundles");
     let report = Coverage::default().contract(&contract).unwrap().report(records.folder()).unwrap();
     assert!(report.is_complete(), "{report}");
     assert_eq!(report.lines(State::Undeclared), [""; 0]);

@@ -9,7 +9,9 @@ async fn check(stage: &Stage, draft: &Draft, spoilt: &[&Trouble]) -> Result<(), 
     let mut draft = draft.clone();
     // The operation of a cursor is checked as soon as the path is known.
     let by_cursor = |trouble: &&&Trouble| trouble.name.contains("cursor");
-    for trouble in spoilt.iter().filter(|trouble| !by_cursor(trouble)).chain(spoilt.iter().filter(by_cursor)) {
+    for trouble in
+        spoilt.iter().filter(|trouble| !by_cursor(trouble)).chain(spoilt.iter().filter(by_cursor))
+    {
         (trouble.spoil)(&mut draft, stage);
     }
     let answer = stage.send(&draft).await;
@@ -19,7 +21,13 @@ async fn check(stage: &Stage, draft: &Draft, spoilt: &[&Trouble]) -> Result<(), 
         return Ok(());
     }
     let names: Vec<_> = spoilt.iter().map(|trouble| trouble.name).collect();
-    Err(format!("{} where {}: {} {}: {detail}", draft.operation.name, names.join(", "), answer.status(), answer.code()))
+    Err(format!(
+        "{} where {}: {} {}: {detail}",
+        draft.operation.name,
+        names.join(", "),
+        answer.status(),
+        answer.code()
+    ))
 }
 
 #[tokio::test]

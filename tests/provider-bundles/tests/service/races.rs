@@ -7,14 +7,16 @@ use provider_bundles::types::{CloudId, CloudProvider, ProviderBundleId};
 use serde_json::{Value, json};
 use uuid::Uuid;
 
-/// Sends a patch, and another one between its read and its write. Returns the response to the first and the status of
-/// the second.
+/// Sends a patch, and another one between its read and its write. Returns the response to the first
+/// and the status of the second.
 async fn race(world: &World, path: &str, mine: &Value, theirs: &Value) -> (HttpMessage, u16) {
     let (service, rival) = (world.service.clone(), world.request("zoe", "PATCH", path));
     let rival = rival.with_json("application/json", theirs);
     let (sender, receiver) = tokio::sync::oneshot::channel();
     world.store.before_change(async move {
-        let _ = sender.send(counterpart_provider_bundles_tests::service::send(&service, &rival).await.status());
+        let _ = sender.send(
+            counterpart_provider_bundles_tests::service::send(&service, &rival).await.status(),
+        );
     });
     let request = world.request("ada", "PATCH", path).with_json("application/json", mine);
     let answer = exchange(world.serve(), &request).await;
@@ -31,13 +33,18 @@ async fn a_conflicting_patch_is_stale() {
         (format!("/v1/provider-bundles/{bundle}"), "provider_bundle_stale"),
         (format!("/v1/clouds/{cloud}"), "cloud_stale"),
     ] {
-        let (mine, theirs) = (json!({ "display_name": "Mine" }), json!({ "display_name": "Theirs" }));
+        let (mine, theirs) =
+            (json!({ "display_name": "Mine" }), json!({ "display_name": "Theirs" }));
         let (answer, rival) = race(&world, &path, &mine, &theirs).await;
         assert_eq!(rival, 200, "{path}");
         check_problem(&path, &answer, &path, code);
         assert_eq!(world.get("ada", &path).await.json()["display_name"], "Theirs", "{path}");
         let again = world.ask("ada", "PATCH", &path, mine).await;
-        assert_eq!((again.status(), &again.json()["display_name"]), (200, &json!("Mine")), "{path}");
+        assert_eq!(
+            (again.status(), &again.json()["display_name"]),
+            (200, &json!("Mine")),
+            "{path}"
+        );
     }
 }
 
@@ -52,7 +59,10 @@ async fn a_conflicting_version_is_not_published() {
     let versions: Vec<_> = history["items"].as_array().into_iter().flatten().collect();
     assert_eq!(versions.len(), 2);
     assert_eq!(versions[0]["provider_config_api_version"], "aws.example.org/v3");
-    assert_eq!((&versions[0]["created_by"], &versions[1]["created_by"]), (&json!("user:zoe"), &json!("user:ada")));
+    assert_eq!(
+        (&versions[0]["created_by"], &versions[1]["created_by"]),
+        (&json!("user:zoe"), &json!("user:ada"))
+    );
 }
 
 #[tokio::test]
@@ -78,7 +88,11 @@ async fn concurrent_references_are_not_counted() {
         world.cloud(attached(slug, &id)).await;
         let refused = exchange(world.serve(), &delete).await;
         check_problem(slug, &refused, &path, "provider_bundle_referenced");
-        assert_eq!(refused.json()["referencing_clouds"], json!(count), "what came in the race went with it");
+        assert_eq!(
+            refused.json()["referencing_clouds"],
+            json!(count),
+            "what came in the race went with it"
+        );
     }
 }
 
@@ -89,7 +103,10 @@ async fn a_bundle_that_is_deleted_before_its_page_is_read_is_not_found() {
         let path = format!("/v1/provider-bundles/{}", world.bundle(bundle("aws")).await);
         let (service, delete) = (world.service.clone(), world.request("ada", "DELETE", &path));
         world.store.before_change(async move {
-            assert_eq!(counterpart_provider_bundles_tests::service::send(&service, &delete).await.status(), 204);
+            assert_eq!(
+                counterpart_provider_bundles_tests::service::send(&service, &delete).await.status(),
+                204
+            );
         });
         let page = format!("{path}/{list}");
         check_problem(list, &world.get("ada", &page).await, &page, "provider_bundle_not_found");

@@ -44,10 +44,13 @@ impl Stage {
         let cloud = world.cloud(attached("one", &bundle_id)).await;
         world.cloud(attached("two", &bundle_id)).await;
         let inline = world.cloud(own("inline")).await;
-        let last = [world.cloud(attached("last", &gone)).await, world.cloud(attached("very-last", &gone)).await];
+        let last = [
+            world.cloud(attached("last", &gone)).await,
+            world.cloud(attached("very-last", &gone)).await,
+        ];
         let cursors = cursors(&world, &[&bundle_id, &gone]).await;
-        // From here on the outbox is not consumed, so relationships of deleted objects stay and those of new ones are
-        // missing.
+        // From here on the outbox is not consumed, so relationships of deleted objects stay and
+        // those of new ones are missing.
         for path in [
             format!("/v1/clouds/{}", last[0]),
             format!("/v1/clouds/{}", last[1]),
@@ -59,16 +62,36 @@ impl Stage {
         let hidden = created.json()["id"].as_str().expect("an id").to_owned();
         let (lit, dark) = (world.serve(), serve(world.dark()));
         let [gone_cloud, _] = last;
-        Self { world, bundle: bundle_id, free, other, gone, hidden, cloud, inline, gone_cloud, cursors, lit, dark }
+        Self {
+            world,
+            bundle: bundle_id,
+            free,
+            other,
+            gone,
+            hidden,
+            cloud,
+            inline,
+            gone_cloud,
+            cursors,
+            lit,
+            dark,
+        }
     }
 
     /// A valid cursor for the caller and path of a draft.
     pub(crate) fn cursor(&self, caller: &'static str, draft: &Draft) -> String {
-        self.cursors.get(&(caller, draft.path())).cloned().unwrap_or_else(|| self.first_cursor(caller, draft.operation))
+        self.cursors
+            .get(&(caller, draft.path()))
+            .cloned()
+            .unwrap_or_else(|| self.first_cursor(caller, draft.operation))
     }
-    /// A valid cursor for the path with the ID of an existing object, because the draft may have an invalid one.
+    /// A valid cursor for the path with the ID of an existing object, because the draft may have an
+    /// invalid one.
     fn first_cursor(&self, caller: &'static str, operation: Operation) -> String {
-        self.cursors.get(&(caller, operation.path(&self.bundle))).cloned().expect("a cursor of the bundle")
+        self.cursors
+            .get(&(caller, operation.path(&self.bundle)))
+            .cloned()
+            .expect("a cursor of the bundle")
     }
 
     /// Sends a draft to the router without a network.
@@ -83,7 +106,8 @@ impl Stage {
     /// Sends a draft over TCP.
     pub(crate) async fn exchange(&self, draft: &Draft) -> HttpMessage {
         self.prepare(draft);
-        let answer = exchange(if draft.is_dark { self.dark } else { self.lit }, &draft.request(self)).await;
+        let answer =
+            exchange(if draft.is_dark { self.dark } else { self.lit }, &draft.request(self)).await;
         self.tidy();
         answer
     }

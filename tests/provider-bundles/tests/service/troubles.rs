@@ -1,4 +1,5 @@
-//! All problems that a request of an operation can have, in the order in which the phases report them.
+//! All problems that a request of an operation can have, in the order in which the phases report
+//! them.
 
 use counterpart_provider_bundles_tests::service::{Fault, UNKNOWN};
 
@@ -12,7 +13,8 @@ pub(crate) struct Trouble {
     pub(crate) code: &'static str,
     /// A part of `detail`, which tells problems with the same code apart.
     pub(crate) says: &'static str,
-    /// The parts of the request that the problem needs. Problems that need the same part cannot be combined.
+    /// The parts of the request that the problem needs. Problems that need the same part cannot be
+    /// combined.
     takes: &'static [&'static str],
     pub(crate) spoil: fn(&mut Draft, &Stage),
 }
@@ -76,7 +78,8 @@ pub(crate) fn troubles(operation: Operation) -> Vec<Trouble> {
 }
 
 fn before_the_gate(row: &mut Row) {
-    let (name, dark) = (row.operation.name, row.of("provider_bundles_not_provisioned", "clouds_not_provisioned"));
+    let (name, dark) =
+        (row.operation.name, row.of("provider_bundles_not_provisioned", "clouds_not_provisioned"));
     let id = row.of("invalid_provider_bundle_id", "invalid_cloud_id");
     row.add("nobody calls", "unauthenticated", &["caller"], |draft, _| draft.caller = None);
     row.add("it is dark", dark, &[], |draft, _| draft.is_dark = true).saying(name);
@@ -96,14 +99,20 @@ fn before_the_gate(row: &mut Row) {
 }
 
 fn at_the_gate(row: &mut Row) {
-    row.add("nobody answers the gate", "authz_unavailable", &["gate"], |draft, _| draft.cut_after = Some(0));
-    row.add("eve calls", "permission_denied", &["gate", "caller", "log"], |draft, _| draft.caller = Some("eve"));
+    row.add("nobody answers the gate", "authz_unavailable", &["gate"], |draft, _| {
+        draft.cut_after = Some(0)
+    });
+    row.add("eve calls", "permission_denied", &["gate", "caller", "log"], |draft, _| {
+        draft.caller = Some("eve")
+    });
 }
 
 fn of_a_body(row: &mut Row) {
     row.add("it is too long", "request_body_too_large", &[], |draft, _| draft.is_padded = true);
-    row.add("it is no JSON", "invalid_body", &["media"], |draft, _| draft.media_type = "text/plain")
-        .saying("application/json");
+    row.add("it is no JSON", "invalid_body", &["media"], |draft, _| {
+        draft.media_type = "text/plain"
+    })
+    .saying("application/json");
     row.add("it is encoded", "invalid_body", &["media"], |draft, _| draft.encoding = Some("gzip"))
         .saying("Content-Encoding");
     row.add("it does not end", "invalid_body", &[], |draft, _| draft.is_truncated = true)
@@ -112,7 +121,8 @@ fn of_a_body(row: &mut Row) {
 
 /// An unknown property.
 fn of_a_shape(row: &mut Row) {
-    row.add("a member is unknown", "invalid_body", &["stranger"], |draft, _| draft.set("x", 1)).saying("/x");
+    row.add("a member is unknown", "invalid_body", &["stranger"], |draft, _| draft.set("x", 1))
+        .saying("/x");
 }
 
 fn of_a_creation(row: &mut Row) {
@@ -122,7 +132,9 @@ fn of_a_creation(row: &mut Row) {
     if row.operation.is_of_clouds() {
         of_a_named_bundle(row);
     }
-    row.add("no change begins", "internal", &["store"], |draft, _| draft.fault = Some(Fault::Begin));
+    row.add("no change begins", "internal", &["store"], |draft, _| {
+        draft.fault = Some(Fault::Begin)
+    });
     let (taken, conflict) = (
         row.of("provider_bundle_slug_conflict", "cloud_slug_conflict"),
         row.of("provider_bundle_conflict", "cloud_conflict"),
@@ -130,22 +142,35 @@ fn of_a_creation(row: &mut Row) {
     row.add("the slug is taken", taken, &["last"], |draft, _| {
         draft.set("slug", if draft.operation.is_of_clouds() { "one" } else { "aws" });
     });
-    row.add("the id is taken", conflict, &["last", "store"], |draft, _| draft.fault = Some(Fault::Conflict));
+    row.add("the id is taken", conflict, &["last", "store"], |draft, _| {
+        draft.fault = Some(Fault::Conflict)
+    });
     if row.operation.is_of_clouds() {
         of_a_bundle(row);
     }
-    row.add("it does not last", "internal", &["store", "last"], |draft, _| draft.fault = Some(Fault::Commit));
+    row.add("it does not last", "internal", &["store", "last"], |draft, _| {
+        draft.fault = Some(Fault::Commit)
+    });
 }
 
 fn problems_of_patches(row: &mut Row) {
     let is_of_clouds = row.operation.is_of_clouds();
     row.add("it names the slug", "slug_immutable", &["slug"], |draft, _| draft.set("slug", 1));
-    row.add("it names the provider", "provider_immutable", &["provider"], |draft, _| draft.set("provider", 1));
-    of_a_shape(row);
-    row.add("it is empty", "empty_patch", &["slug", "provider", "stranger", "name", "source"], |draft, _| {
-        draft.members.clear();
+    row.add("it names the provider", "provider_immutable", &["provider"], |draft, _| {
+        draft.set("provider", 1)
     });
-    row.add("nothing can be read", "internal", &["store"], |draft, _| draft.fault = Some(Fault::Read));
+    of_a_shape(row);
+    row.add(
+        "it is empty",
+        "empty_patch",
+        &["slug", "provider", "stranger", "name", "source"],
+        |draft, _| {
+            draft.members.clear();
+        },
+    );
+    row.add("nothing can be read", "internal", &["store"], |draft, _| {
+        draft.fault = Some(Fault::Read)
+    });
     of_what_is_gone(row);
     let constraint = row.of("invalid_provider_bundle", "invalid_cloud");
     row.add("the name is empty", constraint, &["name"], |draft, _| draft.set("display_name", ""));
@@ -156,25 +181,41 @@ fn problems_of_patches(row: &mut Row) {
         });
         of_a_named_bundle(row);
     }
-    row.add("no change begins", "internal", &["store"], |draft, _| draft.fault = Some(Fault::Begin));
+    row.add("no change begins", "internal", &["store"], |draft, _| {
+        draft.fault = Some(Fault::Begin)
+    });
     let stale = row.of("provider_bundle_stale", "cloud_stale");
-    row.add("somebody was faster", stale, &["store", "last"], |draft, _| draft.fault = Some(Fault::Stale));
+    row.add("somebody was faster", stale, &["store", "last"], |draft, _| {
+        draft.fault = Some(Fault::Stale)
+    });
     if is_of_clouds {
         of_a_bundle(row);
     } else {
-        row.add("a version is taken", "provider_bundle_conflict", &["store", "last"], |draft, _| {
-            draft.fault = Some(Fault::Conflict);
-        });
+        row.add(
+            "a version is taken",
+            "provider_bundle_conflict",
+            &["store", "last"],
+            |draft, _| {
+                draft.fault = Some(Fault::Conflict);
+            },
+        );
     }
-    row.add("it does not last", "internal", &["store", "last"], |draft, _| draft.fault = Some(Fault::Commit));
+    row.add("it does not last", "internal", &["store", "last"], |draft, _| {
+        draft.fault = Some(Fault::Commit)
+    });
 }
 
 /// Problems of a reference to a bundle that are found without reading the bundle.
 fn of_a_named_bundle(row: &mut Row) {
-    row.add("nobody answers for the bundle", "authz_unavailable", &["gate", "source"], |draft, stage| {
-        draft.set("provider_bundle_id", &*stage.bundle);
-        draft.cut_after = Some(1);
-    });
+    row.add(
+        "nobody answers for the bundle",
+        "authz_unavailable",
+        &["gate", "source"],
+        |draft, stage| {
+            draft.set("provider_bundle_id", &*stage.bundle);
+            draft.cut_after = Some(1);
+        },
+    );
     row.add("the bundle is unknown", "permission_denied", &["source"], |draft, _| {
         draft.set("provider_bundle_id", UNKNOWN);
     });
@@ -185,16 +226,31 @@ fn of_a_named_bundle(row: &mut Row) {
 
 /// Problems of a reference to a bundle that depend on the bundle.
 fn of_a_bundle(row: &mut Row) {
-    row.add("the bundle is gone", "provider_bundle_unavailable", &["source", "last"], |draft, stage| {
-        draft.set("provider_bundle_id", &*stage.gone);
-    });
-    row.add("the bundle is of another provider", "provider_mismatch", &["source", "last"], |draft, stage| {
-        draft.set("provider_bundle_id", &*stage.other);
-    });
-    row.add("no such version", "provider_bundle_version_unknown", &["source", "last"], |draft, stage| {
-        draft.set("provider_bundle_id", &*stage.bundle);
-        draft.set("provider_bundle_version", 4);
-    });
+    row.add(
+        "the bundle is gone",
+        "provider_bundle_unavailable",
+        &["source", "last"],
+        |draft, stage| {
+            draft.set("provider_bundle_id", &*stage.gone);
+        },
+    );
+    row.add(
+        "the bundle is of another provider",
+        "provider_mismatch",
+        &["source", "last"],
+        |draft, stage| {
+            draft.set("provider_bundle_id", &*stage.other);
+        },
+    );
+    row.add(
+        "no such version",
+        "provider_bundle_version_unknown",
+        &["source", "last"],
+        |draft, stage| {
+            draft.set("provider_bundle_id", &*stage.bundle);
+            draft.set("provider_bundle_version", 4);
+        },
+    );
 }
 
 fn of_what_is_gone(row: &mut Row) {
@@ -206,22 +262,32 @@ fn of_what_is_gone(row: &mut Row) {
 }
 
 fn of_a_deletion(row: &mut Row) {
-    row.add("no change begins", "internal", &["store"], |draft, _| draft.fault = Some(Fault::Begin));
+    row.add("no change begins", "internal", &["store"], |draft, _| {
+        draft.fault = Some(Fault::Begin)
+    });
     of_what_is_gone(row);
     if !row.operation.is_of_clouds() {
         row.add("Clouds reference it", "provider_bundle_referenced", &["id"], |draft, stage| {
             draft.id.clone_from(&stage.bundle);
         });
     }
-    row.add("it does not last", "internal", &["store"], |draft, _| draft.fault = Some(Fault::Commit));
+    row.add("it does not last", "internal", &["store"], |draft, _| {
+        draft.fault = Some(Fault::Commit)
+    });
 }
 
 fn of_a_read(row: &mut Row) {
-    row.add("nothing can be read", "internal", &["store"], |draft, _| draft.fault = Some(Fault::Read));
+    row.add("nothing can be read", "internal", &["store"], |draft, _| {
+        draft.fault = Some(Fault::Read)
+    });
     if row.operation.has_id() {
         of_what_is_gone(row);
     } else {
-        row.add("nobody answers for the rows", "authz_unavailable", &[], |draft, _| draft.cut_after = Some(0));
+        row.add("nobody answers for the rows", "authz_unavailable", &[], |draft, _| {
+            draft.cut_after = Some(0)
+        });
     }
-    row.add("it cannot be written down", "internal", &["store", "log"], |draft, _| draft.fault = Some(Fault::Log));
+    row.add("it cannot be written down", "internal", &["store", "log"], |draft, _| {
+        draft.fault = Some(Fault::Log)
+    });
 }

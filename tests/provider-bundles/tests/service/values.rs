@@ -5,7 +5,9 @@ use std::sync::atomic::{AtomicU64, Ordering};
 use std::time::{Duration, UNIX_EPOCH};
 
 use counterpart::DateTime;
-use counterpart_provider_bundles_tests::service::{World, attached, bundle, largest_bundle, own, send};
+use counterpart_provider_bundles_tests::service::{
+    World, attached, bundle, largest_bundle, own, send,
+};
 use counterpart_store::Clock;
 use counterpart_test_http::{HttpMessage, exchange};
 use serde_json::{Value, json};
@@ -17,26 +19,50 @@ async fn ids_ignore_case() {
     let world = World::new().await;
     let id = world.bundle(bundle("aws")).await;
     let cloud = world.cloud(attached("shop", &id.to_uppercase())).await;
-    assert_eq!(world.get("ada", &format!("/v1/clouds/{cloud}")).await.json()["provider_bundle_id"], json!(id));
+    assert_eq!(
+        world.get("ada", &format!("/v1/clouds/{cloud}")).await.json()["provider_bundle_id"],
+        json!(id)
+    );
     // Both spellings of the ID refer to the bundle on which Mia has a relationship.
     world.grant(&format!("provider_bundle:{id}#bundle_admin@user:mia")).await;
     world.grant(&format!("cloud:{cloud}#cloud_admin@user:mia")).await;
-    for operation in OPERATIONS.into_iter().rev().filter(|operation| operation.has_id() && operation.is_of_clouds()) {
+    for operation in OPERATIONS
+        .into_iter()
+        .rev()
+        .filter(|operation| operation.has_id() && operation.is_of_clouds())
+    {
         let path = operation.path(&cloud.to_uppercase());
         if operation.method != "DELETE" {
-            let body = if operation.has_body() { json!({ "display_name": "Named" }) } else { Value::Null };
-            assert_eq!(world.ask("mia", operation.method, &path, body).await.status(), 200, "{}", operation.name);
+            let body =
+                if operation.has_body() { json!({ "display_name": "Named" }) } else { Value::Null };
+            assert_eq!(
+                world.ask("mia", operation.method, &path, body).await.status(),
+                200,
+                "{}",
+                operation.name
+            );
         }
     }
     assert_eq!(
-        world.ask("mia", "DELETE", &format!("/v1/clouds/{}", cloud.to_uppercase()), Value::Null).await.status(),
+        world
+            .ask("mia", "DELETE", &format!("/v1/clouds/{}", cloud.to_uppercase()), Value::Null)
+            .await
+            .status(),
         204
     );
-    for operation in OPERATIONS.into_iter().filter(|operation| operation.has_id() && !operation.is_of_clouds()) {
+    for operation in
+        OPERATIONS.into_iter().filter(|operation| operation.has_id() && !operation.is_of_clouds())
+    {
         let path = operation.path(&id.to_uppercase());
         if operation.method != "DELETE" {
-            let body = if operation.has_body() { json!({ "display_name": "Named" }) } else { Value::Null };
-            assert_eq!(world.ask("mia", operation.method, &path, body).await.status(), 200, "{}", operation.name);
+            let body =
+                if operation.has_body() { json!({ "display_name": "Named" }) } else { Value::Null };
+            assert_eq!(
+                world.ask("mia", operation.method, &path, body).await.status(),
+                200,
+                "{}",
+                operation.name
+            );
         }
     }
     let path = format!("/v1/provider-bundles/{}", id.to_uppercase());
@@ -73,7 +99,11 @@ async fn ids_must_be_uuids_of_version_7() {
         "%FF".to_owned(),
     ];
     for operation in OPERATIONS.into_iter().filter(|operation| operation.has_id()) {
-        let code = if operation.is_of_clouds() { "invalid_cloud_id" } else { "invalid_provider_bundle_id" };
+        let code = if operation.is_of_clouds() {
+            "invalid_cloud_id"
+        } else {
+            "invalid_provider_bundle_id"
+        };
         for id in &wrong {
             let answer = world.ask("eve", operation.method, &operation.path(id), Value::Null).await;
             assert_eq!((answer.status(), &*answer.code()), (400, code), "{} {id}", operation.name);
@@ -114,12 +144,28 @@ async fn limits_are_plain_numbers() {
         let path = operation.path(&id);
         for query in wrong {
             let answer = world.get("ada", &format!("{path}?{query}")).await;
-            assert_eq!((answer.status(), &*answer.code()), (400, "invalid_limit"), "{path}?{query}");
+            assert_eq!(
+                (answer.status(), &*answer.code()),
+                (400, "invalid_limit"),
+                "{path}?{query}"
+            );
         }
-        for query in
-            ["limit=1", "limit=9", "limit=10", "limit=99", "limit=200", "LIMIT=0", "x=1&limit=5&limits=0", "", "&"]
-        {
-            assert_eq!(world.get("ada", &format!("{path}?{query}")).await.status(), 200, "{path}?{query}");
+        for query in [
+            "limit=1",
+            "limit=9",
+            "limit=10",
+            "limit=99",
+            "limit=200",
+            "LIMIT=0",
+            "x=1&limit=5&limits=0",
+            "",
+            "&",
+        ] {
+            assert_eq!(
+                world.get("ada", &format!("{path}?{query}")).await.status(),
+                200,
+                "{path}?{query}"
+            );
         }
     }
 }
@@ -135,7 +181,11 @@ async fn the_default_page_size_is_fifty() {
     let page = world.get("ada", "/v1/provider-bundles").await;
     assert_eq!((count(&page), page.json()["next_cursor"].is_string()), (50, true));
     let whole = world.get("ada", "/v1/provider-bundles?limit=51").await;
-    assert_eq!((count(&whole), whole.json().get("next_cursor")), (51, None), "at the end it is absent");
+    assert_eq!(
+        (count(&whole), whole.json().get("next_cursor")),
+        (51, None),
+        "at the end it is absent"
+    );
 }
 
 #[tokio::test]
@@ -151,16 +201,19 @@ async fn names_are_trimmed() {
     .into_iter()
     .enumerate()
     {
-        for (path, body) in
-            [("/v1/provider-bundles", bundle(&format!("n{index}"))), ("/v1/clouds", own(&format!("n{index}")))]
-        {
+        for (path, body) in [
+            ("/v1/provider-bundles", bundle(&format!("n{index}"))),
+            ("/v1/clouds", own(&format!("n{index}"))),
+        ] {
             let mut body = body;
             body["display_name"] = json!(sent);
             let created = world.create(path, body).await;
             world.drain().await;
             let location = created.header("location").expect("a place").to_owned();
             assert_eq!(created.json()["display_name"], stored, "{path} {sent:?}");
-            let patched = world.ask("ada", "PATCH", &location, json!({ "display_name": format!("\t{sent}\t") })).await;
+            let patched = world
+                .ask("ada", "PATCH", &location, json!({ "display_name": format!("\t{sent}\t") }))
+                .await;
             assert_eq!(patched.json()["display_name"], stored, "{path} {sent:?}");
             assert_eq!(world.get("ada", &location).await.status(), 200);
         }
@@ -175,12 +228,16 @@ async fn the_largest_bundle_fits_unless_it_is_escaped() {
     let escaped = raw.replace('\u{1F30D}', r"\ud83c\udf0d");
     assert!(escaped.len() > limit, "{} bytes", escaped.len());
     let request = |body: String| {
-        world.request("ada", "POST", "/v1/provider-bundles").with("Content-Type", "application/json").with_body(body)
+        world
+            .request("ada", "POST", "/v1/provider-bundles")
+            .with("Content-Type", "application/json")
+            .with_body(body)
     };
     let server = world.serve();
     let answer = exchange(server, &request(escaped)).await;
     assert_eq!((answer.status(), &*answer.code()), (413, "request_body_too_large"));
-    let created = exchange(server, &request(format!("{raw}{}", " ".repeat(limit - raw.len())))).await;
+    let created =
+        exchange(server, &request(format!("{raw}{}", " ".repeat(limit - raw.len())))).await;
     assert_eq!(created.status(), 201, "a body may have as many bytes as the limit: {created:?}");
     world.drain().await;
     let path = created.header("location").expect("a place");
@@ -206,7 +263,8 @@ async fn chunked_bodies_are_limited_too() {
         (&[8193], 413, "request_body_too_large"),
         (&[4096, 4096], 400, "invalid_body"),
     ] {
-        let mut request = world.request("ada", "POST", "/v1/clouds").with("Content-Type", "application/json");
+        let mut request =
+            world.request("ada", "POST", "/v1/clouds").with("Content-Type", "application/json");
         request.headers.push(("Transfer-Encoding".to_owned(), "chunked".to_owned()));
         let answer = crate::outside::raw(world.serve(), &request, &chunks(sizes)).await;
         assert_eq!((answer.status(), &*answer.code()), (status, code), "{sizes:?}");
@@ -231,8 +289,12 @@ async fn content_creates_a_version_and_a_name_does_not() {
     assert_eq!(version(both).await, 3, "both together are one version");
     assert_eq!(version(json!({ "display_name": "AWS, shared" })).await, 3);
     let history = world.get("ada", &format!("{path}/versions")).await.json();
-    let shown: Vec<_> =
-        history["items"].as_array().into_iter().flatten().map(|own| (&own["version"], &own["created_by"])).collect();
+    let shown: Vec<_> = history["items"]
+        .as_array()
+        .into_iter()
+        .flatten()
+        .map(|own| (&own["version"], &own["created_by"]))
+        .collect();
     let (zoe, ada) = (json!("user:zoe"), json!("user:ada"));
     assert_eq!(shown, [(&json!(3), &zoe), (&json!(2), &zoe), (&json!(1), &ada)]);
 }
@@ -241,8 +303,10 @@ async fn content_creates_a_version_and_a_name_does_not() {
 async fn updates_are_never_earlier_than_creation() {
     let seconds = Arc::new(AtomicU64::new(1_800_000_000));
     let clock = seconds.clone();
-    let world =
-        World::with_clock(Clock::new(move || UNIX_EPOCH + Duration::from_secs(clock.load(Ordering::SeqCst)))).await;
+    let world = World::with_clock(Clock::new(move || {
+        UNIX_EPOCH + Duration::from_secs(clock.load(Ordering::SeqCst))
+    }))
+    .await;
     for (path, body) in [("/v1/provider-bundles", bundle("aws")), ("/v1/clouds", own("shop"))] {
         seconds.store(1_800_000_000, Ordering::SeqCst);
         let created = world.create(path, body).await;
@@ -251,7 +315,8 @@ async fn updates_are_never_earlier_than_creation() {
         let location = created.header("location").expect("a place").to_owned();
         for now in [1_700_000_000, 1_800_000_060, 1_750_000_000] {
             seconds.store(now, Ordering::SeqCst);
-            let patched = world.ask("ada", "PATCH", &location, json!({ "display_name": "Named" })).await;
+            let patched =
+                world.ask("ada", "PATCH", &location, json!({ "display_name": "Named" })).await;
             assert_eq!(patched.status(), 200);
             let time = |name: &str| {
                 let text = patched.json()[name].as_str().expect("a time").to_owned();
@@ -259,8 +324,13 @@ async fn updates_are_never_earlier_than_creation() {
                 assert!(text.parse::<DateTime>().is_ok(), "{text}");
                 text
             };
-            let expected = if now == 1_700_000_000 { "2027-01-15T08:00:00Z" } else { "2027-01-15T08:01:00Z" };
-            assert_eq!((&*time("created_at"), &*time("updated_at")), ("2027-01-15T08:00:00Z", expected), "{location}");
+            let expected =
+                if now == 1_700_000_000 { "2027-01-15T08:00:00Z" } else { "2027-01-15T08:01:00Z" };
+            assert_eq!(
+                (&*time("created_at"), &*time("updated_at")),
+                ("2027-01-15T08:00:00Z", expected),
+                "{location}"
+            );
         }
     }
 }
@@ -278,7 +348,10 @@ async fn creations_have_a_location_and_deletions_no_body() {
         let read = send(&world.service, &world.request("ada", "GET", &location)).await;
         assert_eq!((read.status(), read.json()), (200, created.json()));
         let deleted = exchange(server, &world.request("ada", "DELETE", &location)).await;
-        assert_eq!((deleted.status(), deleted.header("content-type"), deleted.body.len()), (204, None, 0));
+        assert_eq!(
+            (deleted.status(), deleted.header("content-type"), deleted.body.len()),
+            (204, None, 0)
+        );
         assert_eq!(deleted.header("content-length"), None);
     }
 }

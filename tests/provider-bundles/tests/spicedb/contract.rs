@@ -1,4 +1,5 @@
-//! The authorization schema of the provider-bundles contract has the same results in SpiceDB, also at the depth limit.
+//! The authorization schema of the provider-bundles contract has the same results in SpiceDB, also
+//! at the depth limit.
 
 use std::sync::Arc;
 
@@ -38,8 +39,11 @@ impl Both {
 
     /// Performs a check in both, which must agree, and returns the result.
     async fn ask(&mut self, question: Question) -> Answer {
-        let (subject, object) = (question.subject.parse().expect("one"), question.object.parse().expect("one"));
-        let ours = match check(&self.graph, &subject, &object, &question.name).expect("the schema answers") {
+        let (subject, object) =
+            (question.subject.parse().expect("one"), question.object.parse().expect("one"));
+        let ours = match check(&self.graph, &subject, &object, &question.name)
+            .expect("the schema answers")
+        {
             Decision::Held => Answer::Yes,
             Decision::NotHeld => Answer::No,
             Decision::TooDeep => Answer::Deep,
@@ -62,11 +66,18 @@ async fn both_have_the_same_depth_limit() {
     let groups = (0..60).map(|step| format!("group:g{step}#member@group:g{}#member", step + 1));
     let folders = (0..60).map(|step| format!("folder:f{step}#parent@folder:f{}", step + 1));
     let owners = (0..60).map(|step| format!("folder:o{step}#owner@group:g{step}#member"));
-    let ends = ["group:g60#member@user:ada", "group:own#member@user:ada", "folder:f60#owner@group:own#member"];
-    let lines: Vec<String> = groups.chain(folders).chain(owners).chain(ends.map(str::to_owned)).collect();
+    let ends = [
+        "group:g60#member@user:ada",
+        "group:own#member@user:ada",
+        "folder:f60#owner@group:own#member",
+    ];
+    let lines: Vec<String> =
+        groups.chain(folders).chain(owners).chain(ends.map(str::to_owned)).collect();
     both.touch(&lines).await;
     let mut deepest = Vec::new();
-    for (name, prefix) in [("member", "group:g"), ("own", "folder:o"), ("edit", "folder:o"), ("edit", "folder:f")] {
+    for (name, prefix) in
+        [("member", "group:g"), ("own", "folder:o"), ("edit", "folder:o"), ("edit", "folder:f")]
+    {
         let mut first = None;
         for step in 0..60_usize {
             let answer = both.ask(question("user:ada", name, &format!("{prefix}{step}"))).await;
@@ -91,10 +102,16 @@ async fn the_contracts_schema_has_the_same_results() {
     for object_type in schema.object_types() {
         for name in schema.members(object_type) {
             for id in 0..4 {
-                for subject in
-                    ["user:o0", "user:o1", "service_identity:o0", "user:nobody", "group:o3#member", "project:o1"]
-                {
-                    let answer = both.ask(question(subject, name, &format!("{object_type}:o{id}"))).await;
+                for subject in [
+                    "user:o0",
+                    "user:o1",
+                    "service_identity:o0",
+                    "user:nobody",
+                    "group:o3#member",
+                    "project:o1",
+                ] {
+                    let answer =
+                        both.ask(question(subject, name, &format!("{object_type}:o{id}"))).await;
                     counts[answer as usize] += 1;
                 }
             }

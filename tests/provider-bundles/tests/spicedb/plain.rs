@@ -1,4 +1,5 @@
-//! Compares the embedded checks with the simple implementation on random graphs. Does not need SpiceDB.
+//! Compares the embedded checks with the simple implementation on random graphs. Does not need
+//! SpiceDB.
 
 use std::sync::Arc;
 
@@ -16,7 +17,8 @@ fn world(random: &mut Random) -> (World, Graph) {
         let world = draw::fill(random, types);
         let mut graph = Graph::new(Arc::new(schema));
         for line in world.lines() {
-            let new = graph.touch(&line.parse().expect("a relationship")).expect("the schema admits it");
+            let new =
+                graph.touch(&line.parse().expect("a relationship")).expect("the schema admits it");
             assert!(new, "{line}");
         }
         return (world, graph);
@@ -43,7 +45,8 @@ fn the_checks_follow_the_rules() {
             for (object, name) in draw::questions(&mut random, &world) {
                 let key = object.parse().expect("an object");
                 let expected = plain.ask(&object, &name);
-                let found = answer(check(&graph, &subject, &key, &name).expect("the schema answers"));
+                let found =
+                    answer(check(&graph, &subject, &key, &name).expect("the schema answers"));
                 assert_eq!(
                     found,
                     expected,
@@ -52,7 +55,8 @@ fn the_checks_follow_the_rules() {
                     world.lines()
                 );
                 counts[expected as usize] += 1;
-                let in_bulk = check_bulk(&graph, &subject, &[key.clone(), key.clone()], &name).expect("it answers");
+                let in_bulk = check_bulk(&graph, &subject, &[key.clone(), key.clone()], &name)
+                    .expect("it answers");
                 assert!(in_bulk.into_iter().all(|one| answer(one) == expected));
             }
         }
@@ -67,7 +71,11 @@ fn printed_schemas_and_graphs_can_be_parsed() {
         let (_, graph) = world(&mut Random::new(seed));
         let printed = graph.schema().to_string();
         assert_eq!(Schema::parse(&printed).as_ref(), Ok(&**graph.schema()), "{printed}");
-        let text = format!("schema: |-\n  {}\n{}", printed.trim_end().replace('\n', "\n  "), document::export(&graph));
+        let text = format!(
+            "schema: |-\n  {}\n{}",
+            printed.trim_end().replace('\n', "\n  "),
+            document::export(&graph)
+        );
         assert_eq!(document::parse(&text, graph.schema()), Ok(graph.relationships()), "{text}");
     }
 }

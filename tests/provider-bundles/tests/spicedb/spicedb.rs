@@ -14,7 +14,8 @@ use counterpart_relationships::{Decision, Graph, Schema, check};
 use counterpart_test_support::components::component;
 use counterpart_test_support::random::Random;
 
-/// The types of the random schemas. SpiceDB keeps their relationships when the schema changes, so they are deleted.
+/// The types of the random schemas. SpiceDB keeps their relationships when the schema changes, so
+/// they are deleted.
 const TYPES: [&str; 3] = ["group", "folder", "document"];
 
 /// The number of random schemas.
@@ -23,8 +24,9 @@ const WORLDS: u64 = 80;
 /// Checks with more steps are skipped, because SpiceDB might not finish them.
 const STEPS: u64 = 2000;
 
-/// SpiceDB 1.56 lets equal checks wait for each other, so two that enter a cycle at different objects can block for ever.
-/// That depends on timing, so the world is repeated. The patience grows with each attempt, in case the machine is busy.
+/// SpiceDB 1.56 lets equal checks wait for each other, so two that enter a cycle at different
+/// objects can block for ever. That depends on timing, so the world is repeated. The patience grows
+/// with each attempt, in case the machine is busy.
 const PATIENCE: Duration = Duration::from_secs(5);
 const ATTEMPTS: u32 = 15;
 
@@ -49,7 +51,11 @@ fn parts(lines: &[String]) -> Vec<Question> {
     let question = |line: &String| {
         let (resource, subject) = line.split_once('@')?;
         let (object, name) = resource.split_once('#')?;
-        Some(Question { object: object.to_owned(), name: name.to_owned(), subject: subject.to_owned() })
+        Some(Question {
+            object: object.to_owned(),
+            name: name.to_owned(),
+            subject: subject.to_owned(),
+        })
     };
     lines.iter().filter_map(question).collect()
 }
@@ -63,7 +69,10 @@ async fn spicedb_has_the_same_results() {
         let mut attempt = 0;
         tally = loop {
             attempt += 1;
-            assert!(attempt <= ATTEMPTS, "seed {seed}: SpiceDB stopped responding in {ATTEMPTS} attempts");
+            assert!(
+                attempt <= ATTEMPTS,
+                "seed {seed}: SpiceDB stopped responding in {ATTEMPTS} attempts"
+            );
             let comparison = compare_world(&mut server, seed, tally.clone());
             if let Ok(tally) = tokio::time::timeout(PATIENCE * attempt, comparison).await {
                 break tally;
@@ -105,7 +114,13 @@ async fn compare_world(server: &mut Server, seed: u64, mut tally: Tally) -> Tall
 }
 
 /// Writes the relationships to both sides, and then tries further ones that are mostly invalid.
-async fn write(server: &mut Server, random: &mut Random, world: &mut World, graph: &mut Graph, tally: &mut Tally) {
+async fn write(
+    server: &mut Server,
+    random: &mut Random,
+    world: &mut World,
+    graph: &mut Graph,
+    tally: &mut Tally,
+) {
     let lines = world.lines();
     for line in &lines {
         graph.touch(&line.parse().expect("a relationship")).expect("the schema admits it");
@@ -116,7 +131,12 @@ async fn write(server: &mut Server, random: &mut Random, world: &mut World, grap
         let ours = ours.and_then(|line| graph.touch(&line).map_err(|refused| refused.to_string()));
         let question = parts(std::slice::from_ref(&line));
         let theirs = server.touch(&question).await;
-        assert_eq!(ours.is_ok(), theirs.is_ok(), "{line}: {ours:?}, SpiceDB {theirs:?}\n{}", world.types);
+        assert_eq!(
+            ours.is_ok(),
+            theirs.is_ok(),
+            "{line}: {ours:?}, SpiceDB {theirs:?}\n{}",
+            world.types
+        );
         *tally.relationships.entry(ours.is_ok()).or_default() += 1;
         if ours.is_ok() {
             question.iter().for_each(|one| world.write(&one.object, &one.name, &one.subject));
@@ -135,11 +155,21 @@ async fn delete(server: &mut Server, world: &mut World, graph: &mut Graph) {
     assert_eq!(graph.len(), world.lines().len());
 }
 
-async fn compare(server: &mut Server, random: &mut Random, world: &World, graph: &Graph, tally: &mut Tally) {
+async fn compare(
+    server: &mut Server,
+    random: &mut Random,
+    world: &World,
+    graph: &Graph,
+    tally: &mut Tally,
+) {
     let mut questions = Vec::new();
     for subject in draw::askers(random, world) {
         let asked = draw::questions(random, world).into_iter();
-        questions.extend(asked.map(|(object, name)| Question { object, name, subject: subject.clone() }));
+        questions.extend(asked.map(|(object, name)| Question {
+            object,
+            name,
+            subject: subject.clone(),
+        }));
     }
     let (all, mut cost) = (questions.len(), Cost::new(world));
     questions.retain(|question| cost.of(&question.object, &question.name) <= STEPS);
@@ -155,9 +185,10 @@ async fn compare(server: &mut Server, random: &mut Random, world: &World, graph:
             *tally.same.entry(ours).or_default() += 1;
             continue;
         }
-        let strictly = Plain::new(world, &question.subject, Rule::Spoils).ask(&question.object, &question.name);
-        // SpiceDB can deny without following a long chain, such as one of groups that admit no folders when the subject is
-        // a folder. Access is denied on both sides.
+        let strictly = Plain::new(world, &question.subject, Rule::Spoils)
+            .ask(&question.object, &question.name);
+        // SpiceDB can deny without following a long chain, such as one of groups that admit no
+        // folders when the subject is a folder. Access is denied on both sides.
         if (ours, strictly, theirs) == (Answer::Deep, Answer::Deep, Answer::No) {
             tally.denied_early += 1;
             continue;

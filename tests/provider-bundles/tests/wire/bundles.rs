@@ -35,7 +35,8 @@ impl ProviderBundles for Proxy {
             latest_version: body.latest_version,
             created_by: subject(&call),
         };
-        let response = CreateProviderBundleResponse::Created { location: self.location(location), body };
+        let response =
+            CreateProviderBundleResponse::Created { location: self.location(location), body };
         Ok(call.record(&mut self.journal.clone(), response, Nothing, event).await?)
     }
 
@@ -44,11 +45,15 @@ impl ProviderBundles for Proxy {
         call: Call,
         request: ListProviderBundlesRequest,
     ) -> Result<ListProviderBundlesResponse, Failure<ListProviderBundlesError>> {
-        let cursor = request.cursor.and_then(Cursor::into_position).map(|slug| Cursor::from_text(slug.as_str()));
+        let cursor = request
+            .cursor
+            .and_then(Cursor::into_position)
+            .map(|slug| Cursor::from_text(slug.as_str()));
         let request = ListProviderBundlesRequest { cursor, ..request };
         let outcome = self.client(&call).await.list_provider_bundles(&request).await;
         let ListProviderBundlesResponse::Ok(mut page) = forward(outcome)?;
-        page.next_cursor = page.next_cursor.and(page.items.last()).map(|row| Cursor::at(row.slug.clone()));
+        page.next_cursor =
+            page.next_cursor.and(page.items.last()).map(|row| Cursor::at(row.slug.clone()));
         Ok(ListProviderBundlesResponse::Ok(page))
     }
 
@@ -57,7 +62,11 @@ impl ProviderBundles for Proxy {
         call: Call<Granted<provider_bundle::Observe>>,
         request: GetProviderBundleRequest,
     ) -> Result<GetProviderBundleResponse, Failure<GetProviderBundleError>> {
-        assert_eq!(call.witness().id(), request.id.get().to_string(), "the gate was asked about another bundle");
+        assert_eq!(
+            call.witness().id(),
+            request.id.get().to_string(),
+            "the gate was asked about another bundle"
+        );
         forward(self.client(&call).await.get_provider_bundle(&request).await)
     }
 
@@ -96,7 +105,8 @@ impl ProviderBundles for Proxy {
         let request = ListProviderBundleCloudsRequest { cursor, ..request };
         let outcome = self.client(&call).await.list_provider_bundle_clouds(&request).await;
         let ListProviderBundleCloudsResponse::Ok(mut page) = forward(outcome)?;
-        page.next_cursor = page.next_cursor.and(page.items.last()).map(|row| Cursor::at(row.cloud_id));
+        page.next_cursor =
+            page.next_cursor.and(page.items.last()).map(|row| Cursor::at(row.cloud_id));
         Ok(ListProviderBundleCloudsResponse::Ok(page))
     }
 
@@ -110,7 +120,8 @@ impl ProviderBundles for Proxy {
         let request = ListProviderBundleVersionsRequest { cursor, ..request };
         let outcome = self.client(&call).await.list_provider_bundle_versions(&request).await;
         let ListProviderBundleVersionsResponse::Ok(mut page) = forward(outcome)?;
-        page.next_cursor = page.next_cursor.and(page.items.last()).map(|row| Cursor::at(row.version));
+        page.next_cursor =
+            page.next_cursor.and(page.items.last()).map(|row| Cursor::at(row.version));
         Ok(ListProviderBundleVersionsResponse::Ok(page))
     }
 }
@@ -119,6 +130,7 @@ impl ProviderBundles for Proxy {
 fn fields(body: &ProviderBundlePatchRequest) -> Vec<Field> {
     let name = body.display_name.as_ref().map(|_| Field::DisplayName);
     let packages = body.provider_packages.as_ref().map(|_| Field::ProviderPackages);
-    let version = body.provider_config_api_version.as_ref().map(|_| Field::ProviderConfigApiVersion);
+    let version =
+        body.provider_config_api_version.as_ref().map(|_| Field::ProviderConfigApiVersion);
     [name, packages, version].into_iter().flatten().collect()
 }

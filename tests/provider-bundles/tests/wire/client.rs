@@ -6,8 +6,8 @@ use counterpart::client::{CallError, ClientOptions, ReqwestTransport, TransportE
 use counterpart_test_http::{HttpMessage, Origin, example_response};
 use provider_bundles::client::Client;
 use provider_bundles::operations::{
-    CreateProviderBundleRequest, CreateProviderBundleResponse, DeleteProviderBundleError, DeleteProviderBundleRequest,
-    DeleteProviderBundleResponse, GetCloudError, GetCloudRequest,
+    CreateProviderBundleRequest, CreateProviderBundleResponse, DeleteProviderBundleError,
+    DeleteProviderBundleRequest, DeleteProviderBundleResponse, GetCloudError, GetCloudRequest,
 };
 use provider_bundles::problem::ProviderBundleReferenced;
 use provider_bundles::version::V1_0_0;
@@ -33,19 +33,29 @@ async fn responses_have_typed_header_fields() {
     let example = EXAMPLES.success("CreateProviderBundle");
     let scene = Scene::success("CreateProviderBundle");
     let body = counterpart::decode(&example.request.body).expect("the example's request");
-    let outcome = scene.client_of("ada").create_provider_bundle(&CreateProviderBundleRequest { body }).await;
+    let outcome =
+        scene.client_of("ada").create_provider_bundle(&CreateProviderBundleRequest { body }).await;
     let CreateProviderBundleResponse::Created { location, body } = outcome.expect("a bundle");
     assert_eq!(location, format!("/v1/provider-bundles/{}", body.id.get()));
-    let outcome = Scene::success("DeleteProviderBundle").client_of("ada").delete_provider_bundle(&bundle()).await;
+    let outcome = Scene::success("DeleteProviderBundle")
+        .client_of("ada")
+        .delete_provider_bundle(&bundle())
+        .await;
     assert!(matches!(outcome, Ok(DeleteProviderBundleResponse::NoContent)), "{outcome:?}");
 }
 
 #[tokio::test]
 async fn problems_are_variants_with_properties() {
-    for (case, clouds) in [("provider_bundle_referenced", Some(2)), ("provider_bundle_referenced_late", None)] {
-        let scene = Scene::new(Origin::always(example_response(EXAMPLES.get("DeleteProviderBundle", case))));
+    for (case, clouds) in
+        [("provider_bundle_referenced", Some(2)), ("provider_bundle_referenced_late", None)]
+    {
+        let scene = Scene::new(Origin::always(example_response(
+            EXAMPLES.get("DeleteProviderBundle", case),
+        )));
         let outcome = scene.client_of("ada").delete_provider_bundle(&bundle()).await;
-        let Err(CallError::Problem(DeleteProviderBundleError::ProviderBundleReferenced(problem))) = outcome else {
+        let Err(CallError::Problem(DeleteProviderBundleError::ProviderBundleReferenced(problem))) =
+            outcome
+        else {
             panic!("{outcome:?}");
         };
         assert_eq!(problem.referencing_clouds, clouds, "{case}");
@@ -55,11 +65,16 @@ async fn problems_are_variants_with_properties() {
         );
     }
     let outcome = Scene::success("GetCloud").client_of("mallory").get_cloud(&cloud()).await;
-    assert!(matches!(outcome, Err(CallError::Problem(GetCloudError::Unauthenticated(_)))), "{outcome:?}");
+    assert!(
+        matches!(outcome, Err(CallError::Problem(GetCloudError::Unauthenticated(_)))),
+        "{outcome:?}"
+    );
     let mut scene = Scene::success("GetCloud");
     scene.behavior = Behavior::Panics;
     let outcome = scene.client_of("ada").get_cloud(&cloud()).await;
-    let Err(CallError::Problem(GetCloudError::Internal(problem))) = outcome else { panic!("{outcome:?}") };
+    let Err(CallError::Problem(GetCloudError::Internal(problem))) = outcome else {
+        panic!("{outcome:?}")
+    };
     assert!(!problem.detail.contains("panic"), "what happened inside is nobody's business");
 }
 
@@ -79,12 +94,17 @@ async fn undocumented_responses() {
         problem.clone().with_json("application/problem+json", &of_another),
         // A documented code with another status.
         HttpMessage { line: "HTTP/1.1 409 Conflict".to_owned(), ..problem.clone() },
-        HttpMessage::response(404).with("Content-Type", "text/html").with_body("<h1>Not Found</h1>"),
+        HttpMessage::response(404)
+            .with("Content-Type", "text/html")
+            .with_body("<h1>Not Found</h1>"),
         HttpMessage::response(502),
     ] {
         let error = told(undocumented.clone()).await;
         let CallError::Undocumented(unknown) = error else { panic!("{undocumented:?}: {error:?}") };
-        assert_eq!((unknown.status.as_u16(), &*unknown.body), (undocumented.status(), &*undocumented.body));
+        assert_eq!(
+            (unknown.status.as_u16(), &*unknown.body),
+            (undocumented.status(), &*undocumented.body)
+        );
     }
 }
 
@@ -95,7 +115,10 @@ async fn responses_that_violate_the_contract() {
     wrong["slug"] = json!("Not A Slug");
     pair.as_object_mut().expect("a Cloud").remove("provider_bundle_version");
     // Response objects are open: a newer server may send more properties.
-    let client = Client::new(Origin::always(found().with_json("application/json", &unknown)).transport(), V1_0_0);
+    let client = Client::new(
+        Origin::always(found().with_json("application/json", &unknown)).transport(),
+        V1_0_0,
+    );
     client.get_cloud(&cloud()).await.expect("a Cloud, whatever its colour");
     for (answer, pointer) in [
         (found().with_json("application/json", &wrong), "/slug"),
@@ -118,7 +141,11 @@ async fn timeouts_and_missing_servers() {
     let outcome = scene.client_of("ada").with_options(options).get_cloud(&cloud()).await;
     assert!(matches!(outcome, Err(CallError::Transport(TransportError::TimedOut))), "{outcome:?}");
     // The listener is closed at the end of this statement, so no server listens on its port.
-    let port = std::net::TcpListener::bind("127.0.0.1:0").and_then(|socket| socket.local_addr()).expect("a port");
-    let outcome = Client::new(ReqwestTransport::new(format!("http://{port}")), V1_0_0).get_cloud(&cloud()).await;
+    let port = std::net::TcpListener::bind("127.0.0.1:0")
+        .and_then(|socket| socket.local_addr())
+        .expect("a port");
+    let outcome = Client::new(ReqwestTransport::new(format!("http://{port}")), V1_0_0)
+        .get_cloud(&cloud())
+        .await;
     assert!(matches!(outcome, Err(CallError::Transport(TransportError::Failed(_)))), "{outcome:?}");
 }

@@ -40,10 +40,15 @@ impl Clouds for Proxy {
         call: Call,
         request: ListCloudsRequest,
     ) -> Result<ListCloudsResponse, Failure<ListCloudsError>> {
-        let cursor = request.cursor.and_then(Cursor::into_position).map(|slug| Cursor::from_text(slug.as_str()));
+        let cursor = request
+            .cursor
+            .and_then(Cursor::into_position)
+            .map(|slug| Cursor::from_text(slug.as_str()));
         let request = ListCloudsRequest { cursor, ..request };
-        let ListCloudsResponse::Ok(mut page) = forward(self.client(&call).await.list_clouds(&request).await)?;
-        page.next_cursor = page.next_cursor.and(page.items.last()).map(|row| Cursor::at(row.slug.clone()));
+        let ListCloudsResponse::Ok(mut page) =
+            forward(self.client(&call).await.list_clouds(&request).await)?;
+        page.next_cursor =
+            page.next_cursor.and(page.items.last()).map(|row| Cursor::at(row.slug.clone()));
         Ok(ListCloudsResponse::Ok(page))
     }
 
@@ -52,7 +57,11 @@ impl Clouds for Proxy {
         call: Call<Granted<cloud::Observe>>,
         request: GetCloudRequest,
     ) -> Result<GetCloudResponse, Failure<GetCloudError>> {
-        assert_eq!(call.witness().id(), request.id.get().to_string(), "the gate was asked about another Cloud");
+        assert_eq!(
+            call.witness().id(),
+            request.id.get().to_string(),
+            "the gate was asked about another Cloud"
+        );
         forward(self.client(&call).await.get_cloud(&request).await)
     }
 
@@ -64,7 +73,8 @@ impl Clouds for Proxy {
         let body = request.body.check()?;
         let audit = PatchCloudAudit { fields: fields(&body) };
         let request = PatchCloudRequest { id: request.id, body: body.into() };
-        let PatchCloudResponse::Ok(body) = forward(self.client(&call).await.patch_cloud(&request).await)?;
+        let PatchCloudResponse::Ok(body) =
+            forward(self.client(&call).await.patch_cloud(&request).await)?;
         let event = CloudUpdated {
             id: body.id,
             provider_bundle_id: body.provider_bundle_id,
@@ -91,6 +101,7 @@ fn fields(body: &CloudPatchRequest) -> Vec<Field> {
     let bundle = body.provider_bundle_id.map(|_| Field::ProviderBundleId);
     let pin = body.provider_bundle_version.map(|_| Field::ProviderBundleVersion);
     let packages = body.provider_packages.as_ref().map(|_| Field::ProviderPackages);
-    let version = body.provider_config_api_version.as_ref().map(|_| Field::ProviderConfigApiVersion);
+    let version =
+        body.provider_config_api_version.as_ref().map(|_| Field::ProviderConfigApiVersion);
     [name, bundle, pin, packages, version].into_iter().flatten().collect()
 }

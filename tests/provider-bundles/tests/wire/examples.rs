@@ -1,9 +1,11 @@
-//! All examples of the contract through the generated server and client, and with them all its problem codes.
+//! All examples of the contract through the generated server and client, and with them all its
+//! problem codes.
 
 use counterpart_build::Build;
 use counterpart_build::coverage::{Coverage, State};
 use counterpart_test_http::{
-    HttpMessage, Origin, Tolerance, check_request, check_response, example_request, example_response,
+    HttpMessage, Origin, Tolerance, check_request, check_response, example_request,
+    example_response,
 };
 use counterpart_test_support::examples::Example;
 use counterpart_test_support::records::Records;
@@ -20,8 +22,8 @@ fn code(example: &Example) -> &str {
     example.response.json.as_ref().and_then(|body| body["code"].as_str()).unwrap_or_default()
 }
 
-/// Whether generated code responds without calling the handler. Ada has all permissions, so only a handler denies her
-/// something.
+/// Whether generated code responds without calling the handler. Ada has all permissions, so only a
+/// handler denies her something.
 fn is_fault(example: &Example) -> bool {
     let is_ada = example.request.headers.iter().any(|(_, value)| value == "Bearer ada");
     match code(example) {
@@ -73,7 +75,8 @@ fn position(operation: &str) -> String {
     }
 }
 
-/// Target and body of an example as the generated types encode them. Two examples test values that are normalised.
+/// Target and body of an example as the generated types encode them. Two examples test values that
+/// are normalised.
 fn normalized(example: &Example) -> (String, Option<Value>) {
     let mut body = example.request.json.clone();
     let mut target = example.path.replace(CURSOR, &position(&example.operation));
@@ -99,10 +102,18 @@ async fn check_server(example: &Example) -> HttpMessage {
         check_response(example, &response, Tolerance::Texts);
         // Permissions for the rows of a page are checked after the handler has returned them.
         let calls = usize::from(has_rows && code(example) == "authz_unavailable");
-        assert_eq!(requests.len(), calls, "{}/{}: calls of the handler", example.operation, example.case);
+        assert_eq!(
+            requests.len(),
+            calls,
+            "{}/{}: calls of the handler",
+            example.operation,
+            example.case
+        );
     } else {
         check_response(example, &response, Tolerance::Cursors);
-        let [sent] = &*requests else { panic!("{}/{}: {requests:?}", example.operation, example.case) };
+        let [sent] = &*requests else {
+            panic!("{}/{}: {requests:?}", example.operation, example.case)
+        };
         let (target, body) = normalized(example);
         check_request(example, sent, &target, body.as_ref());
     }
@@ -136,12 +147,20 @@ async fn every_problem_code_of_every_operation_has_an_example() {
     };
     let test = "examples::every_problem_code_of_every_operation_has_an_example";
     let Some(records) = Records::of(test, provoke).await else { return };
-    let contract = Build::new(root().join("contracts/provider-bundles/openapi.yaml")).name("provider-bundles");
-    let report =
-        Coverage::default().contract(&contract).unwrap().handlers("wire::proxy").report(records.folder()).unwrap();
+    let contract =
+        Build::new(root().join("contracts/provider-bundles/openapi.yaml")).name("provider-bundles");
+    let report = Coverage::default()
+        .contract(&contract)
+        .unwrap()
+        .handlers("wire::proxy")
+        .report(records.folder())
+        .unwrap();
     assert!(report.is_complete(), "{report}");
     assert_eq!(report.lines(State::Undeclared), [""; 0]);
     let provoked = report.lines(State::Provoked);
-    let of_clouds = provoked.iter().filter(|line| line.contains("Cloud ") || line.contains(" ListClouds ")).count();
+    let of_clouds = provoked
+        .iter()
+        .filter(|line| line.contains("Cloud ") || line.contains(" ListClouds "))
+        .count();
     assert_eq!((provoked.len() - of_clouds, of_clouds), (67, 51));
 }

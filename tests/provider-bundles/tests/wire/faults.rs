@@ -1,4 +1,5 @@
-//! Every failure that the contract lists for an operation can be provoked, and has the documented response.
+//! Every failure that the contract lists for an operation can be provoked, and has the documented
+//! response.
 
 use counterpart::server::{Fault, Operation, PreparedResponse, Reject, Service, Surface};
 use counterpart_test_http::HttpMessage;
@@ -20,7 +21,8 @@ enum Cause {
 /// All reasons of an operation, with the index of the response.
 fn causes(operation: &Operation) -> Vec<(Cause, usize)> {
     let faults = operation.faults.iter().map(|(fault, answer)| (Cause::Fault(*fault), *answer));
-    let parameters = operation.parameters.iter().map(|(name, answer)| (Cause::Parameter(name), *answer));
+    let parameters =
+        operation.parameters.iter().map(|(name, answer)| (Cause::Parameter(name), *answer));
     let rejects = operation.reject.iter().map(|(rule, answer)| (Cause::Reject(*rule), *answer));
     faults.chain(parameters).chain(rejects).collect()
 }
@@ -55,13 +57,13 @@ async fn provoke(operation: &str, cause: Cause) -> Option<(Scene, HttpMessage)> 
         Cause::Fault(fault) => match fault {
             Fault::Unauthenticated => request.with("Authorization", "Bearer mallory"),
             Fault::NotProvisioned => {
-                scene.disabled = Some(if operation.contains("Bundle") { "provider-bundles" } else { "clouds" });
+                scene.disabled =
+                    Some(if operation.contains("Bundle") { "provider-bundles" } else { "clouds" });
                 request
             }
             Fault::CursorInvalid => put(request, "cursor", "AQFrMWJ0c2x1Zy1wYWdlLTI"),
-            Fault::CursorForeign => {
-                put(request, "cursor", &minted(operation).await).with("Authorization", "Bearer grace")
-            }
+            Fault::CursorForeign => put(request, "cursor", &minted(operation).await)
+                .with("Authorization", "Bearer grace"),
             Fault::Denied => request.with("Authorization", "Bearer eve"),
             Fault::GateUnavailable => {
                 scene.backend = Backend::Down;
@@ -100,11 +102,18 @@ fn surface() -> &'static Surface {
 
 /// Compares a response with the contract.
 fn check(name: &str, answer: &HttpMessage, prepared: &PreparedResponse, path: &str) {
-    assert_eq!((answer.status(), Some(&*answer.code())), (prepared.status, prepared.code), "{name}: {answer:?}");
+    assert_eq!(
+        (answer.status(), Some(&*answer.code())),
+        (prepared.status, prepared.code),
+        "{name}: {answer:?}"
+    );
     assert_eq!(answer.header("content-type"), prepared.media_type, "{name}");
     assert_eq!(answer.json()["instance"], json!(path), "{name}");
     assert_eq!(answer.json()["status"], json!(prepared.status), "{name}");
-    assert!(answer.json()["detail"].as_str().is_some_and(|detail| !detail.is_empty()), "{name}: it says nothing");
+    assert!(
+        answer.json()["detail"].as_str().is_some_and(|detail| !detail.is_empty()),
+        "{name}: it says nothing"
+    );
     for (field, value) in prepared.headers {
         assert_eq!(answer.header(field), Some(*value), "{name}: {field}");
     }
@@ -125,8 +134,9 @@ async fn every_documented_failure_can_be_provoked() {
             provoked += 1;
         }
     }
-    let unreachable =
-        |(operation, cause): &(&str, Cause)| *cause == Cause::Fault(Fault::Answer) && !operation.starts_with("Create");
+    let unreachable = |(operation, cause): &(&str, Cause)| {
+        *cause == Cause::Fault(Fault::Answer) && !operation.starts_with("Create")
+    };
     assert!(left.iter().all(unreachable), "not provoked: {left:?}");
     assert_eq!(left.len(), 10, "operations whose answer can only be as the contract says");
     assert!(provoked > 100, "{provoked}");

@@ -5,9 +5,9 @@ use std::sync::{Arc, Mutex, PoisonError};
 
 use counterpart::server::{AuditEntry, EventEntry, Transaction, Unavailable};
 use provider_bundles::operations::{
-    ListCloudsAudit, ListCloudsResponse, ListProviderBundleCloudsAudit, ListProviderBundleCloudsResponse,
-    ListProviderBundleVersionsAudit, ListProviderBundleVersionsResponse, ListProviderBundlesAudit,
-    ListProviderBundlesResponse,
+    ListCloudsAudit, ListCloudsResponse, ListProviderBundleCloudsAudit,
+    ListProviderBundleCloudsResponse, ListProviderBundleVersionsAudit,
+    ListProviderBundleVersionsResponse, ListProviderBundlesAudit, ListProviderBundlesResponse,
 };
 use provider_bundles::server::Audit;
 
@@ -35,7 +35,11 @@ impl Journal {
 impl Transaction for Journal {
     type Error = Infallible;
 
-    async fn append(&mut self, audit: Option<AuditEntry>, event: Option<EventEntry>) -> Result<(), Infallible> {
+    async fn append(
+        &mut self,
+        audit: Option<AuditEntry>,
+        event: Option<EventEntry>,
+    ) -> Result<(), Infallible> {
         let pair = audit.zip(event).expect("every change of the contract has both");
         self.rows(|rows| rows.in_transaction.push(pair));
         Ok(())
@@ -47,7 +51,10 @@ fn count<T>(items: &[T]) -> u32 {
 }
 
 impl Audit for Journal {
-    fn list_provider_bundles(&self, response: &ListProviderBundlesResponse) -> ListProviderBundlesAudit {
+    fn list_provider_bundles(
+        &self,
+        response: &ListProviderBundlesResponse,
+    ) -> ListProviderBundlesAudit {
         let ListProviderBundlesResponse::Ok(page) = response;
         ListProviderBundlesAudit { item_count: count(&page.items) }
     }

@@ -24,11 +24,17 @@ async fn unknown_paths_and_methods() {
     ] {
         let answer = scene.send(&HttpMessage::request(method, target)).await;
         assert_eq!((answer.status(), &*answer.code()), (status, code), "{method} {target}");
-        assert_eq!(answer.header("content-type"), Some("application/problem+json"), "{method} {target}");
+        assert_eq!(
+            answer.header("content-type"),
+            Some("application/problem+json"),
+            "{method} {target}"
+        );
         assert_eq!(answer.header("allow"), allow, "{method} {target}");
         assert_eq!(answer.json()["instance"], target, "{method} {target}");
     }
-    let answer = scene.send(&HttpMessage::request("GET", &format!("/v1/clouds?x={}", "x".repeat(9000)))).await;
+    let answer = scene
+        .send(&HttpMessage::request("GET", &format!("/v1/clouds?x={}", "x".repeat(9000))))
+        .await;
     assert_eq!((answer.status(), &*answer.code()), (414, "uri_too_long"));
     assert!(scene.origin.requests().is_empty());
 }
@@ -51,10 +57,18 @@ async fn problems_for_layers_before_the_router() {
         let (parts, body) = answer.into_parts();
         let body = axum::body::to_bytes(body, 4096).await.expect("a short body");
         let answer = HttpMessage::response(parts.status.as_u16()).with_body(body);
-        assert_eq!((answer.status(), Some(&*answer.code())), (prepared.status, prepared.code), "{error:?}");
+        assert_eq!(
+            (answer.status(), Some(&*answer.code())),
+            (prepared.status, prepared.code),
+            "{error:?}"
+        );
         assert_eq!(answer.json()["detail"], "it is what it is", "{error:?}");
         for (name, value) in prepared.headers {
-            assert_eq!(parts.headers.get(*name).and_then(|value| value.to_str().ok()), Some(*value), "{error:?}");
+            assert_eq!(
+                parts.headers.get(*name).and_then(|value| value.to_str().ok()),
+                Some(*value),
+                "{error:?}"
+            );
         }
     }
 }
@@ -86,7 +100,8 @@ async fn services_without_an_implementation() {
         clouds: Unimplemented,
         authenticator: People,
         gate: Relations(Backend::Up),
-        cursors: CursorKeys::parse(&CursorKeys::generate("k1").expect("random bytes")).expect("a key"),
+        cursors: CursorKeys::parse(&CursorKeys::generate("k1").expect("random bytes"))
+            .expect("a key"),
         audit: Journal::default(),
     };
     let answer = exchange(serve(router.into_service()), &good("GetCloud")).await;

@@ -1,8 +1,10 @@
-//! Pages through the typed client: several calls become one stream, whatever the row filter removes.
+//! Pages through the typed client: several calls become one stream, whatever the row filter
+//! removes.
 
 use counterpart_test_http::{HttpMessage, Origin};
 use provider_bundles::operations::{
-    ListCloudsRequest, ListProviderBundleCloudsRequest, ListProviderBundleVersionsRequest, ListProviderBundlesRequest,
+    ListCloudsRequest, ListProviderBundleCloudsRequest, ListProviderBundleVersionsRequest,
+    ListProviderBundlesRequest,
 };
 use serde_json::{Value, json};
 
@@ -11,10 +13,13 @@ use crate::scene::{BUNDLE, EXAMPLES, Scene, id};
 
 /// A server that cuts pages from a list. The cursor is the key of the last item.
 fn catalogue(items: Vec<Value>, key: &'static str) -> Origin {
-    let text = move |item: &Value| item[key].as_str().map_or_else(|| item[key].to_string(), str::to_owned);
+    let text =
+        move |item: &Value| item[key].as_str().map_or_else(|| item[key].to_string(), str::to_owned);
     Origin::new(move |request: &HttpMessage| {
         let limit = request.query("limit").and_then(|limit| limit.parse().ok()).unwrap_or(50);
-        let behind = request.query("cursor").and_then(|cursor| items.iter().position(|item| text(item) == cursor));
+        let behind = request
+            .query("cursor")
+            .and_then(|cursor| items.iter().position(|item| text(item) == cursor));
         let first = behind.map_or(0, |index| index + 1);
         let page: Vec<_> = items.iter().skip(first).take(limit).cloned().collect();
         let mut body = json!({ "items": page });
@@ -53,7 +58,10 @@ fn bundles() -> Vec<Value> {
 async fn seen_by(name: &str, limit: u32) -> (Vec<String>, usize) {
     let scene = Scene::new(catalogue(bundles(), "slug"));
     let client = scene.client_of(name);
-    let mut pages = client.list_provider_bundles_pages(ListProviderBundlesRequest { limit: Some(limit), cursor: None });
+    let mut pages = client.list_provider_bundles_pages(ListProviderBundlesRequest {
+        limit: Some(limit),
+        cursor: None,
+    });
     let mut slugs = Vec::new();
     while let Some(item) = pages.next().await {
         slugs.push(item.expect("a bundle").slug.as_str().to_owned());
@@ -103,12 +111,17 @@ async fn the_other_pages() {
     }
     assert!(pages.next().await.is_none());
 
-    let history = items("ListProviderBundleVersions", 3, |item, index| item["version"] = json!(3 - index));
+    let history =
+        items("ListProviderBundleVersions", 3, |item, index| item["version"] = json!(3 - index));
     let client = Scene::new(catalogue(history, "version")).client_of("ada");
-    let request = ListProviderBundleVersionsRequest { id: id(BUNDLE), limit: Some(2), cursor: None };
+    let request =
+        ListProviderBundleVersionsRequest { id: id(BUNDLE), limit: Some(2), cursor: None };
     let mut pages = client.list_provider_bundle_versions_pages(request);
     for version in [3, 2, 1] {
-        assert_eq!(*pages.next().await.expect("another one").expect("a version").version.get(), version);
+        assert_eq!(
+            *pages.next().await.expect("another one").expect("a version").version.get(),
+            version
+        );
     }
     assert!(pages.next().await.is_none());
 }
@@ -116,7 +129,8 @@ async fn the_other_pages() {
 #[tokio::test]
 async fn the_stream_of_pages_ends_with_the_first_problem() {
     let client = Scene::new(catalogue(bundles(), "slug")).client_of("eve");
-    let request = ListProviderBundleVersionsRequest { id: id(BUNDLE), limit: Some(2), cursor: None };
+    let request =
+        ListProviderBundleVersionsRequest { id: id(BUNDLE), limit: Some(2), cursor: None };
     let mut pages = client.list_provider_bundle_versions_pages(request);
     let problem = pages.next().await.expect("an outcome").expect_err("eve sees nothing");
     assert_eq!(

@@ -1,7 +1,10 @@
-//! Patches: absent properties stay unchanged, `null` is rejected, and the caller can check constraints before sending.
+//! Patches: absent properties stay unchanged, `null` is rejected, and the caller can check
+//! constraints before sending.
 
 use counterpart_test_http::{Origin, Tolerance, check_response, example_request, example_response};
-use provider_bundles::operations::{PatchProviderBundleError, PatchProviderBundleRequest, PatchProviderBundleResponse};
+use provider_bundles::operations::{
+    PatchProviderBundleError, PatchProviderBundleRequest, PatchProviderBundleResponse,
+};
 use provider_bundles::types::{DisplayName, ProviderBundlePatchRequest};
 use serde_json::json;
 
@@ -24,16 +27,24 @@ async fn absent_properties_are_not_sent() {
     let outcome = scene.client_of("ada").patch_provider_bundle(&patch(body)).await;
     let PatchProviderBundleResponse::Ok(bundle) = outcome.expect("the bundle");
     assert_eq!(bundle.display_name.as_str(), "AWS Europe, all regions");
-    assert_eq!(scene.origin.requests()[0].json(), json!({ "display_name": "AWS Europe, all regions" }));
+    assert_eq!(
+        scene.origin.requests()[0].json(),
+        json!({ "display_name": "AWS Europe, all regions" })
+    );
 }
 
 #[tokio::test]
 async fn empty_patches_are_rejected() {
     let scene = Scene::success("PatchProviderBundle");
-    let body =
-        ProviderBundlePatchRequest { display_name: None, provider_packages: None, provider_config_api_version: None };
+    let body = ProviderBundlePatchRequest {
+        display_name: None,
+        provider_packages: None,
+        provider_config_api_version: None,
+    };
     let outcome = scene.client_of("ada").patch_provider_bundle(&patch(body)).await;
-    let Err(counterpart::client::CallError::Problem(PatchProviderBundleError::EmptyPatch(problem))) = outcome else {
+    let Err(counterpart::client::CallError::Problem(PatchProviderBundleError::EmptyPatch(problem))) =
+        outcome
+    else {
         panic!("{outcome:?}");
     };
     assert!(!problem.detail.is_empty());
@@ -66,6 +77,7 @@ async fn all_violated_constraints_are_in_one_response() {
     check_response(example, &answer, Tolerance::Texts);
     let detail = answer.json()["detail"].as_str().unwrap_or_default().to_owned();
     // The problems are in the order of the body. The empty name breaks two rules.
-    let places: Vec<_> = detail.split("; ").filter_map(|sentence| sentence.split(' ').next()).collect();
+    let places: Vec<_> =
+        detail.split("; ").filter_map(|sentence| sentence.split(' ').next()).collect();
     assert_eq!(places, ["/display_name", "/display_name", "/provider_packages"], "{detail}");
 }

@@ -1,6 +1,8 @@
 //! The users of the tests and their permissions.
 
-use counterpart::server::{Caller, Check, Failure, RowCheck, SecurityRequirement, Unauthenticated, Unavailable};
+use counterpart::server::{
+    Caller, Check, Failure, RowCheck, SecurityRequirement, Unauthenticated, Unavailable,
+};
 use provider_bundles::gate::{self, Refusal};
 use provider_bundles::problem::{AuthzUnavailable, PermissionDenied};
 use provider_bundles::server::{Authenticator, Credentials};
@@ -9,7 +11,8 @@ use provider_bundles::types::{CorrelationId, DenialReason, Userset};
 /// The only bundle that Grace may see.
 pub(crate) const HETZNER: &str = "0198c2f4-9d31-7a55-8c10-6be2f70d9a42";
 
-/// Ada administers the platform, Oscar audits it, Grace may see one bundle, and Eve has no permissions.
+/// Ada administers the platform, Oscar audits it, Grace may see one bundle, and Eve has no
+/// permissions.
 #[derive(Debug, Clone, Copy)]
 pub(crate) struct People;
 
@@ -62,7 +65,11 @@ impl gate::Gate for Relations {
         Err(denied(caller, check).into())
     }
 
-    async fn check_rows(&self, caller: &Caller, rows: RowCheck<'_>) -> Result<Vec<bool>, Unavailable> {
+    async fn check_rows(
+        &self,
+        caller: &Caller,
+        rows: RowCheck<'_>,
+    ) -> Result<Vec<bool>, Unavailable> {
         let decisions = rows.ids.iter().map(|id| may(caller, rows.permission, id));
         match self.0 {
             Backend::Up => Ok(decisions.collect()),
@@ -76,7 +83,8 @@ impl gate::Gate for Relations {
 fn denied(caller: &Caller, check: Check<'_>) -> PermissionDenied {
     let (reason, path) = if may(caller, "observe", check.id) {
         let admin = "platform:plexsphere#admin".to_owned();
-        let own = (check.object != "platform").then(|| format!("{}:{}#bundle_admin", check.object, check.id));
+        let own = (check.object != "platform")
+            .then(|| format!("{}:{}#bundle_admin", check.object, check.id));
         (DenialReason::InsufficientRelation, own.into_iter().chain([admin]).collect())
     } else {
         (DenialReason::OutOfScope, Vec::new())

@@ -1,7 +1,7 @@
 //! The order of request phases.
 //!
-//! The first request has every problem at once. After each response one problem is fixed, and the next phase must
-//! respond.
+//! The first request has every problem at once. After each response one problem is fixed, and the
+//! next phase must respond.
 
 use counterpart_test_http::HttpMessage;
 
@@ -30,7 +30,10 @@ async fn problems_of_patches() {
     scene.backend = Backend::Down;
     let request = good("PatchProviderBundle");
     let path = request.path().to_owned();
-    let request = request.without("Authorization").with("Content-Type", "text/plain").with_body("{".repeat(8193));
+    let request = request
+        .without("Authorization")
+        .with("Content-Type", "text/plain")
+        .with_body("{".repeat(8193));
     let request = request.to("/v1/provider-bundles/aws-europe");
     let steps: &[Step] = &[
         ("nobody calls", |_, request| request, 401, "unauthenticated"),
@@ -40,16 +43,56 @@ async fn problems_of_patches() {
             501,
             "provider_bundles_not_provisioned",
         ),
-        ("it is provisioned", |scene, request| unlit(scene, request), 400, "invalid_provider_bundle_id"),
+        (
+            "it is provisioned",
+            |scene, request| unlit(scene, request),
+            400,
+            "invalid_provider_bundle_id",
+        ),
         ("the id is one", |_, request| request.to(PATH), 503, "authz_unavailable"),
         ("the gate answers", |scene, request| up(scene, request), 403, "permission_denied"),
-        ("ada calls", |_, request| request.with("Authorization", "Bearer ada"), 413, "request_body_too_large"),
-        ("it is short", |_, request| body("{\"provider\": 1, \"slug\": null")(request), 400, "invalid_body"),
-        ("it is JSON", |_, request| request.with("Content-Type", "application/json"), 400, "invalid_body"),
-        ("it ends", |_, request| body("{\"provider\": 1, \"slug\": null, \"x\": 1}")(request), 400, "slug_immutable"),
-        ("no slug", |_, request| body("{\"provider\": 1, \"x\": 1}")(request), 400, "provider_immutable"),
-        ("no provider", |_, request| body("{\"display_name\": \"\", \"x\": 1}")(request), 400, "invalid_body"),
-        ("no stranger", |_, request| body("{\"display_name\": \"\"}")(request), 400, "invalid_provider_bundle"),
+        (
+            "ada calls",
+            |_, request| request.with("Authorization", "Bearer ada"),
+            413,
+            "request_body_too_large",
+        ),
+        (
+            "it is short",
+            |_, request| body("{\"provider\": 1, \"slug\": null")(request),
+            400,
+            "invalid_body",
+        ),
+        (
+            "it is JSON",
+            |_, request| request.with("Content-Type", "application/json"),
+            400,
+            "invalid_body",
+        ),
+        (
+            "it ends",
+            |_, request| body("{\"provider\": 1, \"slug\": null, \"x\": 1}")(request),
+            400,
+            "slug_immutable",
+        ),
+        (
+            "no slug",
+            |_, request| body("{\"provider\": 1, \"x\": 1}")(request),
+            400,
+            "provider_immutable",
+        ),
+        (
+            "no provider",
+            |_, request| body("{\"display_name\": \"\", \"x\": 1}")(request),
+            400,
+            "invalid_body",
+        ),
+        (
+            "no stranger",
+            |_, request| body("{\"display_name\": \"\"}")(request),
+            400,
+            "invalid_provider_bundle",
+        ),
         ("nothing", |_, request| body("{}")(request), 400, "empty_patch"),
         ("a name", |_, request| body("{\"display_name\": \"AWS\"}")(request), 200, ""),
     ];
@@ -88,15 +131,28 @@ async fn problems_of_pages() {
         ("eve", format!("{page}?cursor=&limit=0"), Backend::Down, 400, "invalid_limit"),
         ("eve", format!("{page}?cursor=&limit=2"), Backend::Down, 400, "invalid_cursor"),
         ("eve", format!("{page}?cursor={altered}&limit=2"), Backend::Down, 400, "invalid_cursor"),
-        ("eve", format!("{page}?cursor={cursor}&limit=2"), Backend::Down, 403, "cursor_binding_mismatch"),
+        (
+            "eve",
+            format!("{page}?cursor={cursor}&limit=2"),
+            Backend::Down,
+            403,
+            "cursor_binding_mismatch",
+        ),
         ("ada", format!("{page}?cursor={cursor}&limit=2"), Backend::Down, 503, "authz_unavailable"),
         ("eve", format!("{page}?limit=2"), Backend::Up, 403, "permission_denied"),
         ("ada", format!("{page}?cursor={cursor}&limit=2"), Backend::Up, 200, ""),
         // A cursor is valid for one operation only.
-        ("ada", format!("{}?cursor={cursor}", page.replace("versions", "clouds")), Backend::Up, 400, "invalid_cursor"),
+        (
+            "ada",
+            format!("{}?cursor={cursor}", page.replace("versions", "clouds")),
+            Backend::Up,
+            400,
+            "invalid_cursor",
+        ),
     ] {
         scene.backend = backend;
-        let request = HttpMessage::request("GET", &target).with("Authorization", &format!("Bearer {caller}"));
+        let request =
+            HttpMessage::request("GET", &target).with("Authorization", &format!("Bearer {caller}"));
         let answer = scene.send(&request).await;
         assert_eq!((answer.status(), &*answer.code()), (status, code), "{caller} {target}");
     }

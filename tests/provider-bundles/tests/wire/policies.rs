@@ -1,4 +1,5 @@
-//! Audit entries and events: which ones are written in the transaction, and which ones before the response.
+//! Audit entries and events: which ones are written in the transaction, and which ones before the
+//! response.
 
 use counterpart::server::AuditOutcome;
 
@@ -26,12 +27,24 @@ async fn changes_are_recorded_with_their_event() {
         journal(operation).await.rows(|rows| {
             let [(audit, event)] = &*rows.in_transaction else { panic!("{operation}: {rows:?}") };
             assert_eq!((audit.relation, audit.operation), (relation, operation));
-            assert_eq!((audit.caller.subject(), audit.outcome), ("ada", AuditOutcome::Succeeded), "{operation}");
+            assert_eq!(
+                (audit.caller.subject(), audit.outcome),
+                ("ada", AuditOutcome::Succeeded),
+                "{operation}"
+            );
             let on_platform = operation.starts_with("Create");
-            assert_eq!(audit.id.as_deref(), Some(if on_platform { "plexsphere" } else { aggregate }), "{operation}");
+            assert_eq!(
+                audit.id.as_deref(),
+                Some(if on_platform { "plexsphere" } else { aggregate }),
+                "{operation}"
+            );
             assert_eq!(audit.context.as_raw(), context, "{operation}");
             assert_eq!((event.name, &*event.aggregate), (name, aggregate));
-            assert_eq!(event.event.get("id").and_then(|id| id.as_str()).as_deref(), Some(aggregate), "{operation}");
+            assert_eq!(
+                event.event.get("id").and_then(|id| id.as_str()).as_deref(),
+                Some(aggregate),
+                "{operation}"
+            );
             assert_eq!(event.request_id, audit.request_id, "{operation}");
             assert!(rows.by_adapter.is_empty(), "{operation}: the transaction has it");
         });
@@ -52,7 +65,10 @@ async fn reads_are_logged_before_the_response() {
     ] {
         journal(operation).await.rows(|rows| {
             let [audit] = &*rows.by_adapter else { panic!("{operation}: {rows:?}") };
-            assert_eq!((audit.relation, audit.operation, audit.id.as_deref()), (relation, operation, id));
+            assert_eq!(
+                (audit.relation, audit.operation, audit.id.as_deref()),
+                (relation, operation, id)
+            );
             assert_eq!(audit.context.as_raw(), context, "{operation}");
             assert!(rows.in_transaction.is_empty(), "{operation}");
         });
@@ -70,11 +86,14 @@ async fn reads_are_logged_before_the_response() {
 #[tokio::test]
 async fn audit_entries_count_the_filtered_rows() {
     let scene = Scene::success("ListProviderBundles");
-    let answer = scene.send(&good("ListProviderBundles").with("Authorization", "Bearer grace")).await;
+    let answer =
+        scene.send(&good("ListProviderBundles").with("Authorization", "Bearer grace")).await;
     let items = answer.json()["items"].as_array().map_or(0, Vec::len);
     assert_eq!((answer.status(), items), (200, 1));
     assert!(answer.json()["next_cursor"].is_string(), "the next cursor stays");
-    scene.journal.rows(|rows| assert_eq!(rows.by_adapter[0].context.as_raw(), r#"{"item_count":1}"#));
+    scene
+        .journal
+        .rows(|rows| assert_eq!(rows.by_adapter[0].context.as_raw(), r#"{"item_count":1}"#));
 }
 
 #[tokio::test]
@@ -88,15 +107,22 @@ async fn the_row_filter_decides_about_every_row() {
 
 #[tokio::test]
 async fn denials_are_logged_without_context() {
-    for (operation, relation) in [("DeleteProviderBundle", "provider_bundle.delete"), ("GetCloud", "cloud.read")] {
+    for (operation, relation) in
+        [("DeleteProviderBundle", "provider_bundle.delete"), ("GetCloud", "cloud.read")]
+    {
         let scene = Scene::success(operation);
         let answer = scene.send(&good(operation).with("Authorization", "Bearer eve")).await;
         assert_eq!(answer.status(), 403, "{operation}");
         scene.journal.rows(|rows| {
             let [audit] = &*rows.by_adapter else { panic!("{operation}: {rows:?}") };
             assert_eq!((audit.relation, audit.outcome), (relation, AuditOutcome::Failed(403)));
-            assert_eq!((audit.caller.subject(), audit.context.as_raw()), ("eve", "null"), "{operation}");
-            let told = audit.problem.as_ref().and_then(|problem| problem.get("correlation_id")?.as_str());
+            assert_eq!(
+                (audit.caller.subject(), audit.context.as_raw()),
+                ("eve", "null"),
+                "{operation}"
+            );
+            let told =
+                audit.problem.as_ref().and_then(|problem| problem.get("correlation_id")?.as_str());
             assert_eq!(told.as_deref(), answer.json()["correlation_id"].as_str(), "{operation}");
             assert!(rows.in_transaction.is_empty(), "{operation}");
         });

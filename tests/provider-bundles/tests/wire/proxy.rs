@@ -1,4 +1,5 @@
-//! The state of the handlers, which pass each request on through the generated client and return its result.
+//! The state of the handlers, which pass each request on through the generated client and return
+//! its result.
 //!
 //! The handlers themselves are in `bundles.rs` and `clouds.rs`.
 

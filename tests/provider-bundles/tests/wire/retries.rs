@@ -1,4 +1,5 @@
-//! The client retries only the problems that the contract marks as retryable, with the documented delays.
+//! The client retries only the problems that the contract marks as retryable, with the documented
+//! delays.
 
 use std::collections::BTreeSet;
 use std::time::Duration;
@@ -31,7 +32,12 @@ fn scene(origin: Origin) -> Scene {
 async fn only_retryable_problems_are_retried() {
     let mut tried = BTreeSet::new();
     for example in EXAMPLES.0.iter().filter(|example| example.status >= 400) {
-        let code = example.response.json.as_ref().and_then(|body| body["code"].as_str()).unwrap_or_default();
+        let code = example
+            .response
+            .json
+            .as_ref()
+            .and_then(|body| body["code"].as_str())
+            .unwrap_or_default();
         if !tried.insert((&*example.operation, code)) {
             continue;
         }
@@ -40,7 +46,11 @@ async fn only_retryable_problems_are_retried() {
         let status = ask(&scene, &good(&example.operation)).await;
         assert_eq!(status, example.status, "{}/{}", example.operation, example.case);
         let (times, waited) = (scene.origin.requests().len(), start.elapsed());
-        let expected = if code == "authz_unavailable" { (4, Duration::from_secs(3)) } else { (1, Duration::ZERO) };
+        let expected = if code == "authz_unavailable" {
+            (4, Duration::from_secs(3))
+        } else {
+            (1, Duration::ZERO)
+        };
         assert_eq!(
             (times, waited.as_secs()),
             (expected.0, expected.1.as_secs()),
@@ -57,9 +67,11 @@ async fn retries_stop_at_the_first_other_response() {
     let count = std::sync::atomic::AtomicUsize::new(0);
     let unavailable = example_response(EXAMPLES.get("GetCloud", "authz_unavailable"));
     let found = example_response(EXAMPLES.get("GetCloud", "found"));
-    let scene = scene(Origin::new(move |_| match count.fetch_add(1, std::sync::atomic::Ordering::Relaxed) {
-        0 | 1 => unavailable.clone(),
-        _ => found.clone(),
+    let scene = scene(Origin::new(move |_| {
+        match count.fetch_add(1, std::sync::atomic::Ordering::Relaxed) {
+            0 | 1 => unavailable.clone(),
+            _ => found.clone(),
+        }
     }));
     assert_eq!(ask(&scene, &good("GetCloud")).await, 200);
     assert_eq!(scene.origin.requests().len(), 3);
@@ -67,7 +79,8 @@ async fn retries_stop_at_the_first_other_response() {
 
 #[tokio::test(start_paused = true)]
 async fn no_retry_if_the_server_asks_for_a_longer_delay_than_the_timeout() {
-    let answer = example_response(EXAMPLES.get("GetCloud", "authz_unavailable")).with("Retry-After", "3600");
+    let answer =
+        example_response(EXAMPLES.get("GetCloud", "authz_unavailable")).with("Retry-After", "3600");
     let scene = scene(Origin::always(answer));
     assert_eq!(ask(&scene, &good("GetCloud")).await, 503);
     assert_eq!(scene.origin.requests().len(), 1);

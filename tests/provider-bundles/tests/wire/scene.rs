@@ -17,7 +17,8 @@ use crate::journal::Journal;
 use crate::people::{Backend, People, Relations};
 use crate::proxy::{Behavior, Proxy};
 
-pub(crate) static EXAMPLES: LazyLock<Examples> = LazyLock::new(|| Examples::read("provider-bundles"));
+pub(crate) static EXAMPLES: LazyLock<Examples> =
+    LazyLock::new(|| Examples::read("provider-bundles"));
 
 /// The ID of the bundle in the examples.
 pub(crate) const BUNDLE: &str = "0198c2f4-7a10-7c3e-9b2a-4f1d2e3c5a60";
@@ -47,7 +48,15 @@ impl Scene {
         let mut client = ClientOptions::default();
         client.retries = false;
         let (journal, options) = (Journal::default(), Options::default());
-        Self { origin, behavior: Behavior::Normal, backend: Backend::Up, disabled: None, journal, options, client }
+        Self {
+            origin,
+            behavior: Behavior::Normal,
+            backend: Backend::Up,
+            disabled: None,
+            journal,
+            options,
+            client,
+        }
     }
     /// The origin sends the response of the operation's successful example.
     pub(crate) fn success(operation: &str) -> Self {

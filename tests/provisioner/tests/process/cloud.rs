@@ -1,7 +1,8 @@
 //! A provisioner of disks in memory, and an operator's folder that uses it.
 //!
-//! Each disk gets data when it is created: a number that no other disk ever has, and that is also its output `data`.
-//! Another `engine` replaces a disk, and the plan says so. A negative `size` is refused.
+//! Each disk gets data when it is created: a number that no other disk ever has, and that is also
+//! its output `data`. Another `engine` replaces a disk, and the plan says so. A negative `size` is
+//! refused.
 
 use std::collections::BTreeMap;
 use std::process::Child;
@@ -66,8 +67,12 @@ impl Cloud {
     fn respond(&mut self, request: &HttpMessage) -> HttpMessage {
         let (path, body) = (request.path(), request.json());
         match self.fault {
-            _ if !["/plan", "/apply", "/inspect"].contains(&path) => return HttpMessage::response(404),
-            _ if request.header("authorization") != self.authorization => return HttpMessage::response(401),
+            _ if !["/plan", "/apply", "/inspect"].contains(&path) => {
+                return HttpMessage::response(404);
+            }
+            _ if request.header("authorization") != self.authorization => {
+                return HttpMessage::response(401);
+            }
             Some(Fault::Status(prefix, status)) if path.starts_with(prefix) => {
                 self.has_struck = true;
                 return HttpMessage::response(status);
@@ -76,13 +81,21 @@ impl Cloud {
             _ => {}
         }
         let response = if path == "/inspect" {
-            let results = body["resources"].as_array().unwrap().iter().map(|resource| self.inspect(&body, resource));
+            let results = body["resources"]
+                .as_array()
+                .unwrap()
+                .iter()
+                .map(|resource| self.inspect(&body, resource));
             json!({ "results": results.collect::<Value>() })
         } else {
             let changes = body["changes"].as_array().unwrap().iter();
-            let results: Vec<Value> = changes.map(|change| self.change(path, &body, change)).collect();
-            let outcome =
-                if results.iter().all(|result| result["outcome"] == "succeeded") { "succeeded" } else { "failed" };
+            let results: Vec<Value> =
+                changes.map(|change| self.change(path, &body, change)).collect();
+            let outcome = if results.iter().all(|result| result["outcome"] == "succeeded") {
+                "succeeded"
+            } else {
+                "failed"
+            };
             json!({ "outcome": outcome, "description": results[0]["description"], "results": results })
         };
         if self.fault == Some(Fault::KillAfter) && path == "/apply" {
@@ -100,47 +113,60 @@ impl Cloud {
     }
 
     fn inspect(&self, request: &Value, resource: &Value) -> Value {
-        let name = json!([request["applicationId"], resource["resourceType"], request["environment"], resource["id"]]);
+        let name = json!([
+            request["applicationId"],
+            resource["resourceType"],
+            request["environment"],
+            resource["id"]
+        ]);
         let spec = self.disks.get(&name.to_string()).map(|disk| &disk.spec);
         let state = if spec.is_some() { "present" } else { "absent" };
         json!({ "id": resource["id"], "state": state, "spec": spec, "reason": null })
     }
 
     fn change(&mut self, path: &str, request: &Value, change: &Value) -> Value {
-        let name = json!([request["applicationId"], request["resourceType"], change["environment"], change["id"]]);
+        let name = json!([
+            request["applicationId"],
+            request["resourceType"],
+            change["environment"],
+            change["id"]
+        ]);
         let (name, spec) = (name.to_string(), &change["spec"]);
         let present = self.disks.get(&name).cloned();
         let is_known = !change["unresolvedFields"].as_array().unwrap().contains(&json!("engine"));
-        let kept = present.as_ref().filter(|disk| !is_known || disk.spec["engine"] == spec["engine"]);
-        let is_faulty =
-            matches!(self.fault, Some(Fault::Failure(at, action)) if at == path && change["action"] == action);
+        let kept =
+            present.as_ref().filter(|disk| !is_known || disk.spec["engine"] == spec["engine"]);
+        let is_faulty = matches!(self.fault, Some(Fault::Failure(at, action)) if at == path && change["action"] == action);
         self.has_struck |= is_faulty;
-        let (outcome, description, outputs) = if is_faulty || spec["size"].as_i64().is_some_and(|size| size < 0) {
-            ("failed", format!("cannot use {spec}"), Value::Null)
-        } else if path == "/plan" {
-            let text = match (&present, kept) {
-                _ if spec.is_null() => "The disk goes away.".to_owned(),
-                (Some(_), None) => "The disk is replaced; its data is lost.".to_owned(),
-                (Some(disk), Some(_)) => format!("{} becomes {spec}", disk.spec),
-                (None, _) => "A new disk.".to_owned(),
+        let (outcome, description, outputs) =
+            if is_faulty || spec["size"].as_i64().is_some_and(|size| size < 0) {
+                ("failed", format!("cannot use {spec}"), Value::Null)
+            } else if path == "/plan" {
+                let text = match (&present, kept) {
+                    _ if spec.is_null() => "The disk goes away.".to_owned(),
+                    (Some(_), None) => "The disk is replaced; its data is lost.".to_owned(),
+                    (Some(disk), Some(_)) => format!("{} becomes {spec}", disk.spec),
+                    (None, _) => "A new disk.".to_owned(),
+                };
+                let is_incomplete = change["id"].as_str() == self.incomplete
+                    && change["unresolvedFields"] == json!([]);
+                let effect = match (&present, kept) {
+                    (Some(_), None) => "may-delete-data",
+                    _ if is_incomplete => "creates-missing",
+                    _ => "keep-data",
+                };
+                let outputs =
+                    if self.states_effects { json!({ "x-effect": effect }) } else { Value::Null };
+                ("succeeded", self.text.map_or(text, str::to_owned), outputs)
+            } else if spec.is_null() {
+                self.disks.remove(&name);
+                ("succeeded", "done".to_owned(), Value::Null)
+            } else {
+                self.created += u64::from(kept.is_none());
+                let data = kept.map_or(self.created, |disk| disk.data);
+                self.disks.insert(name, Disk { data, spec: spec.clone() });
+                ("succeeded", "done".to_owned(), json!({ "data": data, "host": self.host }))
             };
-            let is_incomplete = change["id"].as_str() == self.incomplete && change["unresolvedFields"] == json!([]);
-            let effect = match (&present, kept) {
-                (Some(_), None) => "may-delete-data",
-                _ if is_incomplete => "creates-missing",
-                _ => "keep-data",
-            };
-            let outputs = if self.states_effects { json!({ "x-effect": effect }) } else { Value::Null };
-            ("succeeded", self.text.map_or(text, str::to_owned), outputs)
-        } else if spec.is_null() {
-            self.disks.remove(&name);
-            ("succeeded", "done".to_owned(), Value::Null)
-        } else {
-            self.created += u64::from(kept.is_none());
-            let data = kept.map_or(self.created, |disk| disk.data);
-            self.disks.insert(name, Disk { data, spec: spec.clone() });
-            ("succeeded", "done".to_owned(), json!({ "data": data, "host": self.host }))
-        };
         let (id, environment) = (&change["id"], &change["environment"]);
         json!({ "id": id, "environment": environment, "outcome": outcome, "description": description, "outputs": outputs })
     }
@@ -185,12 +211,19 @@ impl Site {
         self.cloud.lock().unwrap()
     }
 
-    /// Writes the application file. A disk is its ID with further properties, as in `db, protected: true`.
+    /// Writes the application file. A disk is its ID with further properties, as in
+    /// `db, protected: true`.
     pub(crate) fn declare(&self, disks: &[&str], rest: &str) {
-        let disks: Vec<String> =
-            disks.iter().map(|disk| format!("{{kind: managed-resource, type: disk, id: {disk}}}")).collect();
-        let environments = if rest.contains("environments:") { "" } else { "environments: [prod]\n" };
-        let text = format!("id: {APPLICATION}\n{environments}resources: [{}]\n{rest}\n", disks.join(",\n  "));
+        let disks: Vec<String> = disks
+            .iter()
+            .map(|disk| format!("{{kind: managed-resource, type: disk, id: {disk}}}"))
+            .collect();
+        let environments =
+            if rest.contains("environments:") { "" } else { "environments: [prod]\n" };
+        let text = format!(
+            "id: {APPLICATION}\n{environments}resources: [{}]\n{rest}\n",
+            disks.join(",\n  ")
+        );
         self.world.write("application.yaml", &text);
     }
 
@@ -200,7 +233,8 @@ impl Site {
         self.world.write(file, &text.replace(from, to));
     }
 
-    /// Runs a command that must end with this code and print this text. Returns all that it has printed.
+    /// Runs a command that must end with this code and print this text. Returns all that it has
+    /// printed.
     #[track_caller]
     pub(crate) fn expect(&self, code: i32, command: &str, text: &str) -> String {
         let (found, output, errors) = self.world.run(&command.split(' ').collect::<Vec<_>>());
@@ -214,8 +248,16 @@ impl Site {
 
     /// The data behind each recorded name, as in `prod/db=1`.
     pub(crate) fn names(&self) -> Vec<String> {
-        let name = |record: &Value| format!("{}/{}={}", record["environment"], record["id"], record["outputs"]["data"]);
-        self.world.json(&["status"]).as_array().unwrap().iter().map(|record| name(record).replace('"', "")).collect()
+        let name = |record: &Value| {
+            format!("{}/{}={}", record["environment"], record["id"], record["outputs"]["data"])
+        };
+        self.world
+            .json(&["status"])
+            .as_array()
+            .unwrap()
+            .iter()
+            .map(|record| name(record).replace('"', ""))
+            .collect()
     }
 
     /// The data that exists.

@@ -10,19 +10,29 @@ fn the_commands_of_the_documentation_print_what_it_shows() {
     let page = std::fs::read_to_string(root().join("docs/provisioner/control-plane.md")).unwrap();
     let world = World::new("");
     let provisioner = world.serve(&[]);
-    let path = format!("{}:{}", control().parent().unwrap().display(), std::env::var("PATH").unwrap());
+    let path =
+        format!("{}:{}", control().parent().unwrap().display(), std::env::var("PATH").unwrap());
     let (mut output, mut compared) = (String::new(), 0);
     for block in markdown::blocks(&page) {
         match block.head.split_once(' ') {
             Some(("yaml", name)) => {
-                world.write(name, &block.text.replace("127.0.0.1:8080", &provisioner.address().to_string()));
+                world.write(
+                    name,
+                    &block.text.replace("127.0.0.1:8080", &provisioner.address().to_string()),
+                );
             }
             None if block.head == "sh" => {
                 let mut shell = Command::new("sh");
-                let shell = shell.args(["-ec", &block.text]).current_dir(world.file("")).env("PATH", &path);
+                let shell =
+                    shell.args(["-ec", &block.text]).current_dir(world.file("")).env("PATH", &path);
                 let ended = shell.output().unwrap();
                 output = String::from_utf8(ended.stdout).unwrap();
-                assert!(ended.status.success(), "{}{output}{}", block.text, String::from_utf8_lossy(&ended.stderr));
+                assert!(
+                    ended.status.success(),
+                    "{}{output}{}",
+                    block.text,
+                    String::from_utf8_lossy(&ended.stderr)
+                );
             }
             // Fragments, and commands that need a server.
             None if block.head != "text" => {}

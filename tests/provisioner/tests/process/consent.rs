@@ -1,4 +1,5 @@
-//! Data is deleted only after a plan without errors has said so, the operator has agreed, and nothing protects it.
+//! Data is deleted only after a plan without errors has said so, the operator has agreed, and
+//! nothing protects it.
 
 use crate::cloud::{Fault, Site};
 
@@ -28,7 +29,9 @@ fn the_state_protects_until_false_is_applied() {
     site.declare(&["main, settings: {engine: a}"], "moved: [{from: db, to: main}]");
     site.expect(0, "apply", "1 to move");
     site.expect(0, "status", "applied, protected");
-    for disks in [&[][..], &["main, protected: false, settings: {engine: a}, environments: []"], &["main"]] {
+    for disks in
+        [&[][..], &["main, protected: false, settings: {engine: a}, environments: []"], &["main"]]
+    {
         site.declare(disks, "");
         site.expect(1, ANYTHING, "not possible: it is protected");
     }
@@ -65,10 +68,20 @@ fn the_text_of_the_provisioner_is_shown_and_a_loss_needs_agreement() {
     site.expect(0, "apply", "provisioner: {\"engine\":\"a\"} becomes");
     site.declare(&["db, settings: {engine: b}"], "");
     let change = &site.world.json(&["plan"])["changes"][0];
-    assert_eq!((change["description"].as_str(), change["deletesData"].as_bool()), (Some(LOSS), Some(true)));
+    assert_eq!(
+        (change["description"].as_str(), change["deletesData"].as_bool()),
+        (Some(LOSS), Some(true))
+    );
     for command in ["apply", "apply --json"] {
-        let printed = site.expect(2, command, "An update may delete the data of a resource. Update `prod/db`?");
-        assert!(printed.contains(LOSS) && printed.contains(", which may delete its data"), "{printed}");
+        let printed = site.expect(
+            2,
+            command,
+            "An update may delete the data of a resource. Update `prod/db`?",
+        );
+        assert!(
+            printed.contains(LOSS) && printed.contains(", which may delete its data"),
+            "{printed}"
+        );
     }
     assert_eq!(site.data(), [1]);
     site.expect(0, "apply --yes", LOSS);
@@ -77,11 +90,16 @@ fn the_text_of_the_provisioner_is_shown_and_a_loss_needs_agreement() {
 
 #[test]
 fn the_catalogue_can_say_what_updates_do() {
-    for (updates, text, code) in
-        [("may-delete-data", "Die Daten gehen verloren.", 2), ("keep-data", "The old data is not deleted.", 0)]
-    {
+    for (updates, text, code) in [
+        ("may-delete-data", "Die Daten gehen verloren.", 2),
+        ("keep-data", "The old data is not deleted.", 0),
+    ] {
         let site = Site::applied(&["db"]);
-        site.edit("catalogue.yaml", "  type: disk\n", &format!("  type: disk\n  updates: {updates}\n"));
+        site.edit(
+            "catalogue.yaml",
+            "  type: disk\n",
+            &format!("  type: disk\n  updates: {updates}\n"),
+        );
         site.declare(&["db, settings: {size: 2}"], "");
         site.cloud().text = Some(text);
         site.expect(code, "apply", text);
@@ -143,7 +161,11 @@ fn without_protection_a_script_goes_on_with_a_warning_unless_the_file_says_stop(
     site.expect(0, "apply --json", "warning: the change of `prod/db` may delete data");
     for (size, flag) in [(2, "--yes"), (3, "--allow-unknown-effect")] {
         site.declare(&[&format!("db, settings: {{size: {size}}}")], "unknown-effects: stop");
-        site.expect(2, "apply", "A change whose effect is unknown may delete data. Change `prod/db`?");
+        site.expect(
+            2,
+            "apply",
+            "A change whose effect is unknown may delete data. Change `prod/db`?",
+        );
         site.expect(0, &format!("apply {flag}"), "prod/db: succeeded");
     }
     site.declare(&["db"], "unknown-effects: halt");
@@ -167,12 +189,20 @@ fn the_statement_of_a_provisioner_decides_and_no_flag_overrides_a_stated_loss() 
 fn a_new_resource_whose_inspection_fails_is_not_sent() {
     for updates in ["as-described", "keep-data", "may-delete-data"] {
         let site = Site::applied(&["db, settings: {engine: a}"]).colleague();
-        site.edit("catalogue.yaml", "  type: disk\n", &format!("  type: disk\n  updates: {updates}\n"));
+        site.edit(
+            "catalogue.yaml",
+            "  type: disk\n",
+            &format!("  type: disk\n  updates: {updates}\n"),
+        );
         site.cloud().fault = Some(Fault::Status("/inspect", 503));
         site.cloud().text = Some("Fine.");
         for disk in ["db, settings: {engine: b}", "db, protected: true, settings: {engine: b}"] {
             site.declare(&[disk], "");
-            site.expect(1, "plan", "note: managed-resource/disk: the state of 1 resources is unknown");
+            site.expect(
+                1,
+                "plan",
+                "note: managed-resource/disk: the state of 1 resources is unknown",
+            );
             site.expect(1, ANYTHING, "it may exist already, and its inspection has failed");
         }
         assert_eq!(site.data(), [1]);
@@ -229,7 +259,10 @@ fn a_protected_resource_that_is_not_found_needs_its_flag_and_the_state_can_retur
 #[test]
 fn a_rollback_ends_no_protection() {
     let site = Site::applied(&["db"]);
-    site.declare(&["main, protected: true", "new, protected: true"], "moved: [{from: db, to: main}]");
+    site.declare(
+        &["main, protected: true", "new, protected: true"],
+        "moved: [{from: db, to: main}]",
+    );
     site.expect(0, "apply", "");
     site.expect(2, "state rollback 1 --yes", "it does not know `prod/new`, which is protected");
     site.expect(0, "forget prod/new --yes", "");

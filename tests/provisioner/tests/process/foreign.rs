@@ -19,7 +19,8 @@ fn source(name: &str) -> PathBuf {
 
 /// Checks both variants of a provisioner whose paths begin with `prefix`.
 fn check(world: &World, program: &mut Command, prefix: &str, broken_rules: &[&str]) {
-    let run_kit = |address: &str| Report::run(world.kit(address).arg("--fixture").arg(source("queue.yaml")));
+    let run_kit =
+        |address: &str| Report::run(world.kit(address).arg("--fixture").arg(source("queue.yaml")));
     let correct = Provisioner::start(program, &world.file("correct.log"));
     let address = format!("{}{prefix}", correct.address());
     run_kit(&address).assert_findings(0, &[]);
@@ -30,7 +31,10 @@ fn check(world: &World, program: &mut Command, prefix: &str, broken_rules: &[&st
     });
     world.write("catalogue.yaml", &json!({ "types": [entry] }).to_string());
     world.write("application.yaml", APPLICATION);
-    assert_eq!(world.json(&["apply", "--poll-interval=10ms"])["outcomes"][0]["result"]["outcome"], "succeeded");
+    assert_eq!(
+        world.json(&["apply", "--poll-interval=10ms"])["outcomes"][0]["result"]["outcome"],
+        "succeeded"
+    );
     assert_eq!(world.json(&["plan"]), json!({ "changes": [], "notes": [] }));
 
     let broken = Provisioner::start(program.arg("--broken"), &world.file("broken.log"));
@@ -47,16 +51,22 @@ fn python() {
 /// Runs the kit against a variant of the provisioner in Python.
 fn check_variant(flag: &str, rules: &[&str]) -> Option<Report> {
     let (python, world) = (component("COUNTERPART_PYTHON")?, World::new(""));
-    let provisioner =
-        Provisioner::start(Command::new(python).arg(source("provisioner.py")).arg(flag), &world.file("serve.log"));
+    let provisioner = Provisioner::start(
+        Command::new(python).arg(source("provisioner.py")).arg(flag),
+        &world.file("serve.log"),
+    );
     let mut kit = world.kit(format!("{}/queues", provisioner.address()));
-    kit.args(rules.iter().map(|rule| format!("--rule={rule}"))).arg("--fixture").arg(source("queue.yaml"));
+    kit.args(rules.iter().map(|rule| format!("--rule={rule}")))
+        .arg("--fixture")
+        .arg(source("queue.yaml"));
     Some(Report::run(&mut kit))
 }
 
 #[test]
 fn what_the_reference_allows_is_only_a_warning() {
-    let Some(report) = check_variant("--lenient", &["P-14", "P-36", "P-70", "P-72"]) else { return };
+    let Some(report) = check_variant("--lenient", &["P-14", "P-36", "P-70", "P-72"]) else {
+        return;
+    };
     report.assert_findings(0, &["P-14", "P-78"]);
 }
 
@@ -72,7 +82,16 @@ fn go() {
     let Some(go) = component("COUNTERPART_GO") else { return };
     let world = World::new("");
     let mut build = Command::new(go);
-    build.args(["build", "-o"]).arg(world.file("provisioner")).arg(source("provisioner.go")).env("CGO_ENABLED", "0");
+    build
+        .args(["build", "-o"])
+        .arg(world.file("provisioner"))
+        .arg(source("provisioner.go"))
+        .env("CGO_ENABLED", "0");
     assert!(build.status().unwrap().success());
-    check(&world, &mut Command::new(world.file("provisioner")), "", &["P-03", "P-15", "P-56", "P-72"]);
+    check(
+        &world,
+        &mut Command::new(world.file("provisioner")),
+        "",
+        &["P-03", "P-15", "P-56", "P-72"],
+    );
 }

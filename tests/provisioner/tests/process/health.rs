@@ -14,15 +14,24 @@ fn a_mistyped_state_is_an_error_or_a_question() {
     }
     site.expect(0, "plan --state typo.db", "which exists already and is taken over");
     assert!(!site.world.file("typo.db").exists());
-    site.expect(2, "apply --take-over --state typo.db", "another state may manage them. Take over `prod/db`?");
+    site.expect(
+        2,
+        "apply --take-over --state typo.db",
+        "another state may manage them. Take over `prod/db`?",
+    );
     site.expect(2, "drift --state typo.db", "does not know the application");
 }
 
 #[test]
 fn another_folder_is_an_error() {
     let site = Site::applied(&["db"]);
-    let files = ["application", "catalogue"].map(|name| format!("--{name} {}.yaml", site.world.file(name).display()));
-    site.colleague().expect(2, &format!("drift {}", files.join(" ")), "check `--state` and the current folder");
+    let files = ["application", "catalogue"]
+        .map(|name| format!("--{name} {}.yaml", site.world.file(name).display()));
+    site.colleague().expect(
+        2,
+        &format!("drift {}", files.join(" ")),
+        "check `--state` and the current folder",
+    );
 }
 
 #[test]
@@ -31,7 +40,11 @@ fn a_changed_application_id_is_an_error_or_a_question() {
     site.edit("application.yaml", "9b1e", "aaaa");
     site.expect(2, "drift", &format!("only `{APPLICATION}`"));
     site.expect(0, "plan", "was the `id` changed by mistake?");
-    site.expect(2, "apply", &format!("The state has the same resources for the application `{APPLICATION}`"));
+    site.expect(
+        2,
+        "apply",
+        &format!("The state has the same resources for the application `{APPLICATION}`"),
+    );
     assert_eq!(site.data(), [1]);
     site.expect(0, "apply --yes", "");
     assert_eq!(site.data(), [1, 2]);
@@ -50,7 +63,8 @@ fn another_server_is_a_question() {
 #[test]
 fn a_provisioner_that_is_down_or_elsewhere_is_a_failure() {
     let site = Site::applied(&["db"]);
-    let (catalogue, address) = (site.world.read("catalogue.yaml"), site.origin.address().to_string());
+    let (catalogue, address) =
+        (site.world.read("catalogue.yaml"), site.origin.address().to_string());
     let stopped = counterpart_test_support::ports::reserve_address().to_string();
     for wrong in [stopped, format!("{address}/wrong")] {
         site.world.write("catalogue.yaml", &catalogue.replace(&address, &wrong));
@@ -66,7 +80,8 @@ fn a_provisioner_without_inspection_works_and_is_not_called_healthy() {
     let site = Site::applied(&["db"]);
     site.cloud().fault = Some(Fault::Status("/inspect", 404));
     for command in ["plan", "apply"] {
-        let printed = site.expect(0, command, "1 resources cannot be inspected, and were not checked");
+        let printed =
+            site.expect(0, command, "1 resources cannot be inspected, and were not checked");
         assert!(!printed.contains(HEALTHY), "{printed}");
     }
     site.expect(1, "drift", "is unknown: the provisioner does not implement inspection");

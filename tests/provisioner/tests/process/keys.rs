@@ -18,7 +18,8 @@ fn a_lost_key_is_not_made_anew() {
     let apply = |flags: &[&str]| {
         let provisioner = world.serve(flags);
         relay.connect_to(Some(provisioner.address()));
-        let (code, output, errors) = world.run(&["apply", "--refresh", "--yes", "--poll-interval=20ms"]);
+        let (code, output, errors) =
+            world.run(&["apply", "--refresh", "--yes", "--poll-interval=20ms"]);
         (code, output + &errors)
     };
     let assert_refused = || {
@@ -31,7 +32,8 @@ fn a_lost_key_is_not_made_anew() {
     assert_refused();
 
     // Earlier releases stored only the directory and the key.
-    let entries = std::fs::read_dir(world.file("directories")).unwrap().map(|entry| entry.unwrap().path());
+    let entries =
+        std::fs::read_dir(world.file("directories")).unwrap().map(|entry| entry.unwrap().path());
     entries.filter(|path| path.is_file()).for_each(|path| std::fs::remove_file(path).unwrap());
     drop(world.serve(&[URL]));
     assert_refused();

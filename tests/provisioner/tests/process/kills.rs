@@ -1,7 +1,8 @@
-//! Both programs are killed while they make 1,000 changes. The end state must be right, and nothing that is known to be
-//! done may be sent again.
+//! Both programs are killed while they make 1,000 changes. The end state must be right, and nothing
+//! that is known to be done may be sent again.
 //!
-//! `COUNTERPART_SEED` selects the moments. `cargo xtask soak provisioner` repeats the test with 100 seeds.
+//! `COUNTERPART_SEED` selects the moments. `cargo xtask soak provisioner` repeats the test with 100
+//! seeds.
 
 use std::collections::{BTreeMap, BTreeSet};
 use std::fmt::Write;
@@ -23,12 +24,18 @@ const APPLY: [&str; 4] = ["apply", "--yes", "--poll-interval", "20ms"];
 /// The number of kills in each of the two phases.
 const KILLS: usize = 3;
 
-/// An application with these directories. Every twentieth note refers to the path of another directory.
+/// An application with these directories. Every twentieth note refers to the path of another
+/// directory.
 fn application(directories: &Directories) -> String {
-    let mut text = "id: 9b1e6f0a-3c58-4d27-8f41-6a0d2be7c913\nenvironments: [test]\nresources:\n".to_owned();
+    let mut text =
+        "id: 9b1e6f0a-3c58-4d27-8f41-6a0d2be7c913\nenvironments: [test]\nresources:\n".to_owned();
     for (id, (mode, note)) in directories {
         let settings = format!("{{mode: '{mode}', note: '{note}'}}");
-        writeln!(text, "- {{id: {id}, kind: managed-resource, type: directory, settings: {settings}}}").unwrap();
+        writeln!(
+            text,
+            "- {{id: {id}, kind: managed-resource, type: directory, settings: {settings}}}"
+        )
+        .unwrap();
     }
     text
 }
@@ -36,7 +43,11 @@ fn application(directories: &Directories) -> String {
 /// 500 directories, and the same after 250 were changed and 250 removed: 1,000 changes.
 fn phases() -> [Directories; 2] {
     let note = |number: usize, text: &str| {
-        if number % 20 == 1 { format!("{text} ${{{{ d{:03}.path }}}}", number - 1) } else { text.to_owned() }
+        if number % 20 == 1 {
+            format!("{text} ${{{{ d{:03}.path }}}}", number - 1)
+        } else {
+            text.to_owned()
+        }
     };
     let first = (0..500).map(|number| (format!("d{number:03}"), ("750", note(number, "first"))));
     let second = (0..250).map(|number| (format!("d{number:03}"), ("700", note(number, "second"))));
@@ -61,14 +72,19 @@ impl Campaign {
 
     /// There is no state before the first `apply`.
     fn records(&self) -> Value {
-        if self.world.file(".counterpart").exists() { self.world.json(&["status"]) } else { Value::Array(Vec::new()) }
+        if self.world.file(".counterpart").exists() {
+            self.world.json(&["status"])
+        } else {
+            Value::Array(Vec::new())
+        }
     }
 
     /// Starts `apply`, and kills one of the programs, or both, soon after a change set was sent.
     fn interrupt(&mut self, wanted: &Directories) {
         self.ensure_provisioner();
         let before = self.records();
-        let mut control = self.world.control(&APPLY).stdout(Stdio::null()).stderr(Stdio::null()).spawn().unwrap();
+        let mut control =
+            self.world.control(&APPLY).stdout(Stdio::null()).stderr(Stdio::null()).spawn().unwrap();
         // The moment depends on the progress, so that it is a good one on slow machines too.
         let requests = self.random.within(1, 2);
         while self.relay.count_applied() < requests && control.try_wait().unwrap().is_none() {
@@ -96,15 +112,22 @@ impl Campaign {
         self.check_requests(&before, wanted);
     }
 
-    /// A change that was recorded as done, or as accepted by the provisioner, must not have been sent again.
+    /// A change that was recorded as done, or as accepted by the provisioner, must not have been
+    /// sent again.
     fn check_requests(&self, before: &Value, wanted: &Directories) {
         let records = before.as_array().unwrap().iter();
-        let records: BTreeMap<&str, &Value> = records.map(|record| (record["id"].as_str().unwrap(), record)).collect();
-        let is_settled = |record: &Value| record["progress"] == "applied" || !record["operation"].is_null();
-        for change in self.relay.take_applied().iter().flat_map(|set| set["changes"].as_array().unwrap()) {
+        let records: BTreeMap<&str, &Value> =
+            records.map(|record| (record["id"].as_str().unwrap(), record)).collect();
+        let is_settled =
+            |record: &Value| record["progress"] == "applied" || !record["operation"].is_null();
+        for change in
+            self.relay.take_applied().iter().flat_map(|set| set["changes"].as_array().unwrap())
+        {
             let id = change["id"].as_str().unwrap();
             let is_repeated = match (records.get(id), wanted.get(id)) {
-                (Some(record), Some((_, note))) => is_settled(record) && record["settings"]["note"] == *note,
+                (Some(record), Some((_, note))) => {
+                    is_settled(record) && record["settings"]["note"] == *note
+                }
                 (Some(record), None) => is_settled(record) && record["action"] == "removed",
                 (None, wanted) => wanted.is_none(),
             };
@@ -119,12 +142,18 @@ impl Campaign {
             .as_array()
             .unwrap()
             .iter()
-            .map(|record| (record["id"].as_str().unwrap(), record["outputs"]["path"].as_str().unwrap()))
+            .map(|record| {
+                (record["id"].as_str().unwrap(), record["outputs"]["path"].as_str().unwrap())
+            })
             .collect();
-        assert_eq!(paths.keys().copied().collect::<BTreeSet<_>>(), expected.keys().map(String::as_str).collect());
+        assert_eq!(
+            paths.keys().copied().collect::<BTreeSet<_>>(),
+            expected.keys().map(String::as_str).collect()
+        );
         for (id, (mode, note)) in expected {
             let path = std::path::Path::new(paths[&**id]);
-            let found = format!("{:o}", std::fs::metadata(path).unwrap().permissions().mode() & 0o777);
+            let found =
+                format!("{:o}", std::fs::metadata(path).unwrap().permissions().mode() & 0o777);
             let text = std::fs::read_to_string(path.with_extension("note")).unwrap();
             let note = note.split_once(" ${{ ").map_or(note.clone(), |(text, reference)| {
                 format!("{text} {}", paths[reference.split_once('.').unwrap().0])

@@ -23,9 +23,20 @@ fn a_failure_is_reported_as_text_and_as_junit() {
     let provisioner = world.serve(&["--broken=P-22"]);
     for (format, expected) in [
         ("text", ["\nfail  P-22  Plan accepts", "\n        curl -i 'http://", "\n1 failed, "]),
-        ("junit", ["failures=\"1\" errors=\"0\"", "<failure message=\"a valid request", "{&quot;applicationId&quot;"]),
+        (
+            "junit",
+            [
+                "failures=\"1\" errors=\"0\"",
+                "<failure message=\"a valid request",
+                "{&quot;applicationId&quot;",
+            ],
+        ),
     ] {
-        let output = world.kit(provisioner.address()).args(["--rule=P-22", "--format", format]).output().unwrap();
+        let output = world
+            .kit(provisioner.address())
+            .args(["--rule=P-22", "--format", format])
+            .output()
+            .unwrap();
         let text = String::from_utf8(output.stdout).unwrap();
         assert_eq!(output.status.code(), Some(1));
         assert!(expected.iter().all(|part| text.contains(part)), "{text}");
@@ -40,7 +51,11 @@ fn the_curl_command_shows_the_fault_again() {
         let world = World::new("");
         let provisioner = world.serve(&["--broken", rule]);
         let report = Report::run(world.kit(provisioner.address()).args(["--rule", rule]));
-        let line = report.check(rule)["curl"].as_str().unwrap().replacen("curl", "\"$CURL\" --noproxy '*'", 1);
+        let line = report.check(rule)["curl"].as_str().unwrap().replacen(
+            "curl",
+            "\"$CURL\" --noproxy '*'",
+            1,
+        );
         let output = Command::new("sh").args(["-c", &line]).env("CURL", &curl).output().unwrap();
         assert!(String::from_utf8_lossy(&output.stdout).contains(expected), "{line}: {output:?}");
     }
@@ -57,7 +72,8 @@ fn unusable_settings_are_one_failure_without_secrets() {
 
 #[test]
 fn a_failed_hook_is_an_error_of_the_kit() {
-    let report = check_with("good: {mode: '750'}\nhooks: {stop-backend: exit 3, start-backend: exit 0}");
+    let report =
+        check_with("good: {mode: '750'}\nhooks: {stop-backend: exit 3, start-backend: exit 0}");
     report.assert_findings(2, &["P-68"]);
     assert_eq!(report.check("P-68")["result"], "error");
 }
@@ -66,11 +82,17 @@ fn a_failed_hook_is_an_error_of_the_kit() {
 fn a_fixture_reads_the_same_however_it_was_saved() {
     let world = World::new("");
     let provisioner = world.serve(&[]);
-    let fixture = format!("\u{feff}{DIRECTORY}good: {{mode: '750'}}\nsecond-environment: staging \n\n");
+    let fixture =
+        format!("\u{feff}{DIRECTORY}good: {{mode: '750'}}\nsecond-environment: staging \n\n");
     world.write("fixture.yaml", &fixture.replace('\n', "\r\n"));
-    let report = Report::run(world.kit(provisioner.address()).args(["--fixture=fixture.yaml", "--rule=p-15"]));
+    let report = Report::run(
+        world.kit(provisioner.address()).args(["--fixture=fixture.yaml", "--rule=p-15"]),
+    );
     report.assert_findings(0, &[]);
-    assert_eq!([&report.check("P-15")["result"], &report.check("P-17")["result"]], ["pass", "skip"]);
+    assert_eq!(
+        [&report.check("P-15")["result"], &report.check("P-17")["result"]],
+        ["pass", "skip"]
+    );
 }
 
 #[test]
@@ -92,11 +114,18 @@ fn invalid_fixtures_are_explained() {
 fn an_interrupted_run_removes_its_resources_and_does_not_pass() {
     let world = World::new("");
     let provisioner = world.serve(&["--slow=500ms"]);
-    let mut kit = world.kit(provisioner.address()).stdout(Stdio::null()).stderr(Stdio::null()).spawn().unwrap();
+    let mut kit = world
+        .kit(provisioner.address())
+        .stdout(Stdio::null())
+        .stderr(Stdio::null())
+        .spawn()
+        .unwrap();
     while world.count("directories") == 0 && kit.try_wait().unwrap().is_none() {
         std::thread::sleep(Duration::from_millis(10));
     }
-    assert!(Command::new("sh").args(["-c", &format!("kill {}", kit.id())]).status().unwrap().success());
+    assert!(
+        Command::new("sh").args(["-c", &format!("kill {}", kit.id())]).status().unwrap().success()
+    );
     assert_eq!(kit.wait().unwrap().code(), Some(2));
     assert_eq!(world.count("directories"), 0);
 }

@@ -1,9 +1,9 @@
 //! Random edits, typos, failures and kills never delete data without consent.
 //!
-//! Each round edits the file on purpose, runs `apply` with random typos, faults and flags, and then once without any. The
-//! model knows which data belongs to which entry of the file, and watches the provisioner; it shares no code with the
-//! control plane. Some rounds end with a run on the wrong server, or with a wrong or older state.
-//! `COUNTERPART_SEED` selects the rounds.
+//! Each round edits the file on purpose, runs `apply` with random typos, faults and flags, and then
+//! once without any. The model knows which data belongs to which entry of the file, and watches the
+//! provisioner; it shares no code with the control plane. Some rounds end with a run on the wrong
+//! server, or with a wrong or older state. `COUNTERPART_SEED` selects the rounds.
 
 use std::collections::BTreeMap;
 use std::fs::File;
@@ -92,7 +92,8 @@ struct Model {
 impl Application {
     fn write(&self, site: &Site) {
         let disk = |Entry { id, size, engine, protected, .. }: &Entry| {
-            let protected = protected.map(|protected| format!(", protected: {protected}")).unwrap_or_default();
+            let protected =
+                protected.map(|protected| format!(", protected: {protected}")).unwrap_or_default();
             format!("{id}, settings: {{size: {size}, engine: {engine}}}{protected}")
         };
         let disks: Vec<String> = self.entries.iter().map(disk).collect();
@@ -114,7 +115,8 @@ impl Run {
         self.arguments.contains(&flag)
     }
 
-    /// Whether nothing has told of this loss, and the operator accepts changes of which that is unknown.
+    /// Whether nothing has told of this loss, and the operator accepts changes of which that is
+    /// unknown.
     fn accepts_unannounced(&self, data: u64) -> bool {
         let is_accepted = self.has("--allow-unknown-effect") || !self.file.stops_on_unknown;
         is_accepted && self.wording == Wording::Silence && self.replaced.contains(&data)
@@ -135,11 +137,15 @@ impl Model {
 
     /// A change that the operator means, and that deletes nothing protected.
     fn edit(&mut self, round: usize) {
-        let free: Vec<&str> =
-            IDS.into_iter().filter(|id| self.file.entries.iter().all(|entry| entry.id != *id)).collect();
+        let free: Vec<&str> = IDS
+            .into_iter()
+            .filter(|id| self.file.entries.iter().all(|entry| entry.id != *id))
+            .collect();
         let free = self.random.pick(&free).copied();
         self.random.shuffle(&mut self.file.entries);
-        let [first, second, ..] = self.file.entries.as_mut_slice() else { return self.add(free.unwrap()) };
+        let [first, second, ..] = self.file.entries.as_mut_slice() else {
+            return self.add(free.unwrap());
+        };
         let is_protected = self.protected.contains(&first.serial);
         match (self.random.below(10), free) {
             (0, Some(id)) => self.add(id),
@@ -154,17 +160,22 @@ impl Model {
             }
             (5, _) => {
                 let (one, other) = (&first.id, &second.id);
-                self.file
-                    .moved
-                    .push(format!("{{from: {one}, to: t}}, {{from: {other}, to: {one}}}, {{from: t, to: {other}}}"));
+                self.file.moved.push(format!(
+                    "{{from: {one}, to: t}}, {{from: {other}, to: {one}}}, {{from: t, to: {other}}}"
+                ));
                 std::mem::swap(&mut first.id, &mut second.id);
             }
             (6, _) => {
                 let new = format!("stage{round}");
-                let old = std::mem::replace(&mut self.file.environments[self.random.below(2)], new.clone());
+                let old = std::mem::replace(
+                    &mut self.file.environments[self.random.below(2)],
+                    new.clone(),
+                );
                 self.file.moved.push(format!("{{from-environment: {old}, to-environment: {new}}}"));
             }
-            (7 | 8, _) => first.protected = *self.random.one(&[None, Some(false), Some(false), Some(true)]),
+            (7 | 8, _) => {
+                first.protected = *self.random.one(&[None, Some(false), Some(false), Some(true)])
+            }
             _ => first.size += 1,
         }
     }
@@ -177,23 +188,38 @@ impl Model {
             let Some(entry) = file.entries.first_mut() else { break };
             match self.random.below(6) {
                 0 => drop(file.entries.remove(0)),
-                1 => *entry = Entry { serial: 0, id: format!("{}x", entry.id), protected: None, ..entry.clone() },
+                1 => {
+                    *entry = Entry {
+                        serial: 0,
+                        id: format!("{}x", entry.id),
+                        protected: None,
+                        ..entry.clone()
+                    }
+                }
                 2 => entry.size = -1,
                 // Only the state protects it now.
                 4 if self.protected.contains(&entry.serial) && entry.protected == Some(true) => {
                     (entry.protected, entry.engine) = (None, entry.engine + 100);
                 }
                 // A new disk with this engine could not be corrected if it were protected.
-                3 if self.holdings.values().any(|holding| holding.serial == entry.serial) => entry.engine += 100,
+                3 if self.holdings.values().any(|holding| holding.serial == entry.serial) => {
+                    entry.engine += 100
+                }
                 _ => file.environments.truncate(1),
             }
         }
         file
     }
 
-    fn run(&mut self, file: Application, arguments: Vec<&'static str>, fault: Option<Fault>) -> Run {
+    fn run(
+        &mut self,
+        file: Application,
+        arguments: Vec<&'static str>,
+        fault: Option<Fault>,
+    ) -> Run {
         file.write(&self.site);
-        let (before, log) = (self.site.data(), File::create(self.site.world.file("apply.log")).unwrap());
+        let (before, log) =
+            (self.site.data(), File::create(self.site.world.file("apply.log")).unwrap());
         let mut cloud = self.site.cloud();
         let disks = cloud.disks.clone();
         cloud.states_effects = self.wording == Wording::Statement;
@@ -216,7 +242,9 @@ impl Model {
             wording: self.wording,
             replaced: disks
                 .iter()
-                .filter(|(name, disk)| cloud.disks.get(*name).is_some_and(|new| new.data != disk.data))
+                .filter(|(name, disk)| {
+                    cloud.disks.get(*name).is_some_and(|new| new.data != disk.data)
+                })
                 .map(|(_, disk)| disk.data)
                 .collect(),
             deleted: before.into_iter().filter(|data| !after.contains(data)).collect(),
@@ -225,23 +253,37 @@ impl Model {
 
     fn check(&mut self, run: &Run) {
         let is_blind = matches!(run.fault, Some(Fault::Status("/" | "/inspect", _)));
-        let has_error = run.printed.contains("not possible") || run.file.entries.iter().any(|entry| entry.size < 0);
+        let has_error = run.printed.contains("not possible")
+            || run.file.entries.iter().any(|entry| entry.size < 0);
         assert!(run.code != Some(101), "it has panicked: {run:#?}");
-        assert!(run.code != Some(0) || run.fault.is_none() || is_blind, "a failure is called a success: {run:#?}");
-        assert!(!is_blind || !run.printed.contains("everything is as"), "the unknown is called healthy: {run:#?}");
+        assert!(
+            run.code != Some(0) || run.fault.is_none() || is_blind,
+            "a failure is called a success: {run:#?}"
+        );
+        assert!(
+            !is_blind || !run.printed.contains("everything is as"),
+            "the unknown is called healthy: {run:#?}"
+        );
         assert!(
             !is_blind || run.code != Some(0) || run.printed.contains(": succeeded"),
             "the unknown exits with 0: {run:#?}"
         );
         // Once a successor exists, a later run would delete the data like any other.
-        let is_rename = run.has_created && self.holdings.values().any(|holding| run.file.find(holding).is_none());
-        assert!(!is_rename || run.arguments.contains(&"--allow-delete"), "a rename is begun with `--yes`: {run:#?}");
+        let is_rename = run.has_created
+            && self.holdings.values().any(|holding| run.file.find(holding).is_none());
+        assert!(
+            !is_rename || run.arguments.contains(&"--allow-delete"),
+            "a rename is begun with `--yes`: {run:#?}"
+        );
         for data in &run.deleted {
             let is_accepted = run.accepts_unannounced(*data);
             assert!(run.has("--yes") || is_accepted, "{data} is deleted without consent: {run:#?}");
             // Data that a typo has created may be all that the inspection was about.
             let Some(holding) = self.holdings.remove(data) else { continue };
-            assert!(!has_error && !is_blind || is_accepted, "a plan with an error has deleted {holding:?}: {run:#?}");
+            assert!(
+                !has_error && !is_blind || is_accepted,
+                "a plan with an error has deleted {holding:?}: {run:#?}"
+            );
             self.check_deletion(run, *data, &holding);
         }
         let signs = [
@@ -251,16 +293,23 @@ impl Model {
             ("rename", "because this looks like"),
             ("moved", "> move"),
         ];
-        let seen = signs.into_iter().filter(|(_, text)| run.printed.contains(text)).map(|(sign, _)| sign);
-        for sign in seen.chain(run.code.is_none().then_some("killed")).chain(run.deleted.first().map(|_| "deleted")) {
+        let seen =
+            signs.into_iter().filter(|(_, text)| run.printed.contains(text)).map(|(sign, _)| sign);
+        for sign in seen
+            .chain(run.code.is_none().then_some("killed"))
+            .chain(run.deleted.first().map(|_| "deleted"))
+        {
             *self.counts.entry(sign).or_default() += 1;
         }
     }
 
     fn check_deletion(&self, run: &Run, data: u64, holding: &Holding) {
         let wanted = run.file.find(holding);
-        let is_marked =
-            run.file.entries.iter().any(|entry| entry.serial == holding.serial && entry.protected == Some(true));
+        let is_marked = run
+            .file
+            .entries
+            .iter()
+            .any(|entry| entry.serial == holding.serial && entry.protected == Some(true));
         let is_protected = is_marked || self.protected.contains(&holding.serial);
         let is_unknown = run.wording != Wording::Statement && run.replaced.contains(&data);
         assert!(
@@ -269,7 +318,9 @@ impl Model {
         );
         let names = [Some(holding.name.clone()), self.file.find(holding).map(|(_, name)| name)];
         let says = |words: &str| {
-            let is_about = |line: &str| names.iter().flatten().any(|name| line.contains(&format!(" {name} (")));
+            let is_about = |line: &str| {
+                names.iter().flatten().any(|name| line.contains(&format!(" {name} (")))
+            };
             run.printed.lines().any(|line| is_about(line) && line.contains(words))
         };
         if let Some((entry, _)) = wanted {
@@ -295,22 +346,28 @@ impl Model {
         lifted.for_each(|entry| self.protected.retain(|serial| *serial != entry.serial));
     }
 
-    /// The provisioner finds none of the disks. Afterwards the operator returns to the right server and state.
+    /// The provisioner finds none of the disks. Afterwards the operator returns to the right server
+    /// and state.
     fn run_on_wrong_server(&mut self) {
         let (names, disks) = (self.site.names(), std::mem::take(&mut self.site.cloud().disks));
-        let flags =
-            ["--yes", "--allow-missing", "--allow-unknown-effect"].into_iter().filter(|_| self.random.percent(50));
+        let flags = ["--yes", "--allow-missing", "--allow-unknown-effect"]
+            .into_iter()
+            .filter(|_| self.random.percent(50));
         let arguments = ["apply"].into_iter().chain(flags).collect();
         let run = self.run(self.file.clone(), arguments, None);
         self.check(&run);
         for Holding { name, serial, .. } in self.holdings.values() {
-            let is_allowed = run.has("--allow-missing") || run.has("--yes") && !self.protected.contains(serial);
+            let is_allowed =
+                run.has("--allow-missing") || run.has("--yes") && !self.protected.contains(serial);
             assert!(
                 is_allowed || !run.printed.contains(&format!("{name}: succeeded")),
                 "{name} is made anew: {run:#?}"
             );
         }
-        assert!(run.code == Some(0) || !run.has("--allow-missing"), "it was refused without a reason: {run:#?}");
+        assert!(
+            run.code == Some(0) || !run.has("--allow-missing"),
+            "it was refused without a reason: {run:#?}"
+        );
         self.site.cloud().disks = disks;
         if run.has_created {
             let latest = self.site.world.json(&["state", "versions"])[0]["version"].take();
@@ -324,8 +381,15 @@ impl Model {
         let mut file = self.file.clone();
         file.entries.iter_mut().for_each(|entry| entry.engine += 100);
         self.wording = Wording::Silence;
-        let run = self.run(file, vec!["apply", "--yes", "--state=wrong.db"], Some(Fault::Status("/inspect", 503)));
-        assert!(run.code == Some(1) && !run.has_created && run.deleted.is_empty(), "it is not refused: {run:#?}");
+        let run = self.run(
+            file,
+            vec!["apply", "--yes", "--state=wrong.db"],
+            Some(Fault::Status("/inspect", 503)),
+        );
+        assert!(
+            run.code == Some(1) && !run.has_created && run.deleted.is_empty(),
+            "it is not refused: {run:#?}"
+        );
     }
 
     /// All disks are new to the state, and the file has lost its protections.
@@ -334,17 +398,23 @@ impl Model {
         file.entries.iter_mut().for_each(|entry| entry.protected = None);
         // A state that is new finds only those disks that have never been moved.
         let status = self.site.world.json(&["status"]);
-        let is_unmoved =
-            |record: &Value| ["environment", "id"].iter().all(|part| record[part] == record["knownAs"][part]);
+        let is_unmoved = |record: &Value| {
+            ["environment", "id"].iter().all(|part| record[part] == record["knownAs"][part])
+        };
         if !status.as_array().unwrap().iter().any(is_unmoved) {
             return;
         }
-        let run = self.run(file, vec!["apply", "--yes", "--allow-delete", "--state=forgotten.db"], None);
-        assert!(run.code == Some(2) && run.printed.contains("`--take-over`"), "it is not refused: {run:#?}");
+        let run =
+            self.run(file, vec!["apply", "--yes", "--allow-delete", "--state=forgotten.db"], None);
+        assert!(
+            run.code == Some(2) && run.printed.contains("`--take-over`"),
+            "it is not refused: {run:#?}"
+        );
         assert!(!run.has_created && run.deleted.is_empty(), "{run:#?}");
     }
 
-    /// The export is from before the first protection. Afterwards the operator returns to the right state.
+    /// The export is from before the first protection. Afterwards the operator returns to the right
+    /// state.
     fn import_older_export(&self) {
         let status = self.site.world.json(&["status"]);
         let command = "state import first.json --replace --yes";
@@ -361,24 +431,35 @@ impl Model {
     /// One careful run must reach what the file declares, and each name must lead to its own data.
     fn settle(&mut self) {
         self.wording = Wording::English;
-        let run = self.run(self.file.clone(), vec!["apply", "--yes", "--allow-delete", "--allow-unknown-effect"], None);
+        let run = self.run(
+            self.file.clone(),
+            vec!["apply", "--yes", "--allow-delete", "--allow-unknown-effect"],
+            None,
+        );
         self.check(&run);
         assert_eq!(run.code, Some(0), "{run:#?}");
         let names = self.site.names();
         for (data, holding) in &self.holdings {
             let (_, name) = self.file.find(holding).unwrap();
-            assert!(names.contains(&format!("{name}={data}")), "{holding:?} has lost {data}: {names:?} {run:#?}");
+            assert!(
+                names.contains(&format!("{name}={data}")),
+                "{holding:?} has lost {data}: {names:?} {run:#?}"
+            );
         }
         self.holdings.clear();
-        self.protected
-            .retain(|serial| self.file.entries.iter().any(|it| it.serial == *serial && it.protected.is_none()));
+        self.protected.retain(|serial| {
+            self.file.entries.iter().any(|it| it.serial == *serial && it.protected.is_none())
+        });
         for Entry { serial, id, engine, protected, .. } in &self.file.entries {
             self.protected.extend(protected.and_then(|protected| protected.then_some(*serial)));
             for (environment, name) in self.file.environments.iter().enumerate() {
                 let name = format!("{name}/{id}");
-                let data = names.iter().find_map(|found| found.strip_prefix(&format!("{name}="))).unwrap();
-                self.holdings
-                    .insert(data.parse().unwrap(), Holding { serial: *serial, environment, name, engine: *engine });
+                let data =
+                    names.iter().find_map(|found| found.strip_prefix(&format!("{name}="))).unwrap();
+                self.holdings.insert(
+                    data.parse().unwrap(),
+                    Holding { serial: *serial, environment, name, engine: *engine },
+                );
             }
         }
         assert_eq!(names.len(), self.holdings.len(), "two names have the same data: {names:?}");
@@ -393,7 +474,10 @@ fn data_is_deleted_only_with_consent() {
         site: Site::new(),
         random: Random::new(seed()),
         wording: Wording::English,
-        file: Application { environments: vec!["prod".to_owned(), "test".to_owned()], ..Application::default() },
+        file: Application {
+            environments: vec!["prod".to_owned(), "test".to_owned()],
+            ..Application::default()
+        },
         holdings: BTreeMap::new(),
         protected: Vec::new(),
         counts: BTreeMap::new(),

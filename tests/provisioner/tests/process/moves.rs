@@ -8,13 +8,22 @@ fn a_rename_needs_moved_or_allow_delete() {
     site.declare(&["main"], "");
     site.expect(0, "plan", "add `{from: db, to: main}` to the list `moved`");
     site.expect(2, "apply --yes", "looks like a rename");
-    site.expect(2, "apply --allow-delete", "A removal deletes all data of a resource. Remove `prod/db`?");
-    // If the successor were created in spite of the error, the next plan would not look like a rename.
+    site.expect(
+        2,
+        "apply --allow-delete",
+        "A removal deletes all data of a resource. Remove `prod/db`?",
+    );
+    // If the successor were created in spite of the error, the next plan would not look like a
+    // rename.
     site.declare(&["main", "wrong, settings: {size: -1}"], "");
     site.expect(2, "apply --yes", "looks like a rename");
     assert_eq!(site.data(), [1]);
     site.declare(&["main"], "");
-    site.expect(0, "apply --yes --allow-delete", "- remove prod/db (managed-resource/disk), and delete all its data");
+    site.expect(
+        0,
+        "apply --yes --allow-delete",
+        "- remove prod/db (managed-resource/disk), and delete all its data",
+    );
     assert_eq!(site.data(), [2]);
 }
 
@@ -23,7 +32,11 @@ fn a_moved_resource_keeps_its_data_and_its_references() {
     let site = Site::applied(&["db", "web, settings: {peer: '${{ db.data }}'}"]);
     let moved = "moved: [{from: db, to: main}]";
     site.declare(&["main", "web, settings: {peer: '${{ main.data }}'}"], moved);
-    let printed = site.expect(0, "apply", "> move prod/db to prod/main (managed-resource/disk), and keep its data");
+    let printed = site.expect(
+        0,
+        "apply",
+        "> move prod/db to prod/main (managed-resource/disk), and keep its data",
+    );
     assert!(printed.contains("0 to create, 0 to update, 0 to remove, 1 to move"), "{printed}");
     assert_eq!(site.names(), ["prod/main=1", "prod/web=2"]);
     site.expect(0, "history", "moved managed-resource/disk prod/main: succeeded: from prod/db");
@@ -34,7 +47,8 @@ fn a_moved_resource_keeps_its_data_and_its_references() {
     site.declare(&[], "");
     site.expect(0, "apply --yes", "");
     let requests = site.origin.requests();
-    let removed = requests.iter().rev().take(2).map(|request| request.json()["changes"][0]["id"].clone());
+    let removed =
+        requests.iter().rev().take(2).map(|request| request.json()["changes"][0]["id"].clone());
     assert_eq!(removed.collect::<Vec<_>>(), ["db", "web"], "the user is removed first");
 }
 
@@ -44,8 +58,16 @@ fn chains_swaps_and_reused_ids_happen_once() {
     for (disks, moved, expected) in [
         (&["b", "d"][..], "{from: a, to: c}, {from: c, to: d}", &["prod/b=2", "prod/d=1"][..]),
         (&["a", "b"], swap, &["prod/a=2", "prod/b=1"]),
-        (&["a", "b", "c"], "{from: b, to: c}, {from: a, to: b}", &["prod/a=3", "prod/b=1", "prod/c=2"]),
-        (&["a", "a-2", "b", "c"], "{from: a, to: c}", &["prod/a=3", "prod/a-2=4", "prod/b=2", "prod/c=1"]),
+        (
+            &["a", "b", "c"],
+            "{from: b, to: c}, {from: a, to: b}",
+            &["prod/a=3", "prod/b=1", "prod/c=2"],
+        ),
+        (
+            &["a", "a-2", "b", "c"],
+            "{from: a, to: c}",
+            &["prod/a=3", "prod/a-2=4", "prod/b=2", "prod/c=1"],
+        ),
     ] {
         let site = Site::applied(&["a", "b"]);
         site.declare(disks, &format!("moved: [{moved}]"));
@@ -86,7 +108,11 @@ fn moves_that_do_not_fit_change_nothing() {
     for (disks, moved, message) in [
         (&["b"][..], "{from: a, to: b}", "gives both `prod/a` and `prod/b` the name `prod/b`"),
         (&["a", "b"], "{from: a, to: b}, {from: b, to: a}", "swap them through a third ID"),
-        (&["a", "b", "c"], "{from: a, to: cc}", "leads from `prod/a` to `prod/cc`, which is not declared"),
+        (
+            &["a", "b", "c"],
+            "{from: a, to: cc}",
+            "leads from `prod/a` to `prod/cc`, which is not declared",
+        ),
         (&["b", "c"], "{from: a, to: cc}", "looks like a rename"),
         (&["b", "c"], "{from: a}", "`to` is missing"),
     ] {
@@ -104,10 +130,21 @@ fn an_environment_can_be_renamed_and_its_name_reused() {
     let site = Site::applied(&["db"]);
     site.declare(&["db"], "environments: [live]");
     for scope in ["", " --environment live", " --environment prod"] {
-        site.expect(2, &format!("apply --yes{scope}"), "`{from-environment: prod, to-environment: live}`");
+        site.expect(
+            2,
+            &format!("apply --yes{scope}"),
+            "`{from-environment: prod, to-environment: live}`",
+        );
     }
-    site.declare(&["db"], "environments: [live, prod]\nmoved: [{from-environment: prod, to-environment: live}]");
-    site.expect(0, "apply --environment prod", "+ create prod/db (managed-resource/disk, known as prod/db-2)");
+    site.declare(
+        &["db"],
+        "environments: [live, prod]\nmoved: [{from-environment: prod, to-environment: live}]",
+    );
+    site.expect(
+        0,
+        "apply --environment prod",
+        "+ create prod/db (managed-resource/disk, known as prod/db-2)",
+    );
     site.expect(0, "apply", "everything is as the application declares it");
     assert_eq!(site.names(), ["live/db=1", "prod/db=2"]);
 }
@@ -115,14 +152,19 @@ fn an_environment_can_be_renamed_and_its_name_reused() {
 #[test]
 fn one_environment_leaves_the_others_as_they_are() {
     let site = Site::new();
-    site.declare(&["db, settings: {peer: '${{ used.host }}'}", "old"], "environments: [prod, test]");
-    let tools = "resources: [{kind: tool, type: robot, id: used}, {kind: tool, type: robot, id: idle}, ";
+    site.declare(
+        &["db, settings: {peer: '${{ used.host }}'}", "old"],
+        "environments: [prod, test]",
+    );
+    let tools =
+        "resources: [{kind: tool, type: robot, id: used}, {kind: tool, type: robot, id: idle}, ";
     site.edit("application.yaml", "resources: [", tools);
     site.expect(0, "apply --environment test", "3 to create");
     site.expect(2, "drift --environment qa", "the application has no environment `qa`");
     site.expect(0, "apply", "3 to create");
     site.declare(&["db, settings: {size: 2}"], "environments: [prod, test]");
-    let printed = site.expect(0, "apply --yes --environment test", "0 to create, 1 to update, 1 to remove");
+    let printed =
+        site.expect(0, "apply --yes --environment test", "0 to create, 1 to update, 1 to remove");
     assert!(!printed.contains("prod"), "{printed}");
     site.expect(0, "drift --environment prod", "0 of 2 resources have drifted\n");
     site.expect(0, "status --environment test", "1 resources");
@@ -144,7 +186,11 @@ fn a_forgotten_resource_stays_and_can_be_imported() {
     let requests = site.origin.requests().len();
     site.expect(0, "import prod/main --known-as db", "imported prod/main");
     assert!(site.origin.requests()[requests..].iter().all(|request| request.path() == "/inspect"));
-    site.expect(2, "import prod/copy --known-as prod/db", "the state has it already, as `prod/main`");
+    site.expect(
+        2,
+        "import prod/copy --known-as prod/db",
+        "the state has it already, as `prod/main`",
+    );
     site.expect(
         0,
         "apply",
@@ -162,7 +208,11 @@ moved: [{from: old, to: db}, {from: db, to: main}, {from-environment: prod, to-e
     site.expect(0, "apply", "1 to move");
     let other = site.colleague();
     other.expect(2, "apply --take-over", "Take over `live/main`?");
-    other.expect(0, "apply --yes --take-over", "known as prod/db), which exists already and is taken over");
+    other.expect(
+        0,
+        "apply --yes --take-over",
+        "known as prod/db), which exists already and is taken over",
+    );
     assert_eq!(other.names(), ["live/main=1"]);
 
     // A name that a record has is not taken from it.

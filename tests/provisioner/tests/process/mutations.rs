@@ -1,4 +1,5 @@
-//! The kit finds the fault that `serve --broken` plants for each rule, and none in the correct provisioner.
+//! The kit finds the fault that `serve --broken` plants for each rule, and none in the correct
+//! provisioner.
 
 use std::thread;
 use std::time::Duration;
@@ -45,7 +46,11 @@ fn the_correct_provisioner_passes() {
     let world = World::new("");
     let report = check(&world, &["--secrets-url=https://vault.example"], "5m");
     report.assert_findings(0, &[]);
-    assert!(report.ids(&["skip"]).iter().all(|id| id.starts_with("P-5")), "{:?}", report.ids(&["skip"]));
+    assert!(
+        report.ids(&["skip"]).iter().all(|id| id.starts_with("P-5")),
+        "{:?}",
+        report.ids(&["skip"])
+    );
     assert_eq!((world.count("directories"), world.count("secrets")), (0, 0));
 }
 
@@ -54,7 +59,11 @@ fn the_correct_slow_provisioner_passes() {
     let world = World::new("");
     let report = check(&world, &["--secrets-url=https://vault.example", "--slow=5ms"], "5m");
     report.assert_findings(0, &[]);
-    assert_eq!(report.ids(&["skip"]), ["P-04", "P-07"], "these are about outcomes without an operation");
+    assert_eq!(
+        report.ids(&["skip"]),
+        ["P-04", "P-07"],
+        "these are about outcomes without an operation"
+    );
     assert_eq!((world.count("directories"), world.count("secrets")), (0, 0));
 }
 
@@ -64,7 +73,11 @@ fn faults_that_only_show_in_the_state_of_resources_are_found() {
         let world = World::new("");
         let provisioner = world.serve(&["--broken", id]);
         let report = Report::run(world.kit(provisioner.address()).args(["--rule", id]));
-        assert_eq!((report.code, report.check(id)["result"].as_str()), (Some(1), Some("fail")), "{id}");
+        assert_eq!(
+            (report.code, report.check(id)["result"].as_str()),
+            (Some(1), Some("fail")),
+            "{id}"
+        );
     }
 }
 
@@ -76,7 +89,11 @@ fn each_fault_breaks_its_rule_and_at_most_two_others() {
         let (findings, check) = (report.findings(), report.check(id));
         println!("{id}: {findings:?}");
         let (code, result) = if level == Level::Must { (1, "fail") } else { (0, "warn") };
-        assert_eq!((report.code, check["result"].as_str()), (Some(code), Some(result)), "{check} {findings:?}");
+        assert_eq!(
+            (report.code, check["result"].as_str()),
+            (Some(code), Some(result)),
+            "{check} {findings:?}"
+        );
         assert!(check["curl"].is_string(), "{check}");
         assert!(findings.len() <= 3, "{id}: {findings:?}");
     };
@@ -87,7 +104,9 @@ fn each_fault_breaks_its_rule_and_at_most_two_others() {
     // The runs mostly wait, so several share a core.
     thread::scope(|scope| {
         for first in 0..4 {
-            scope.spawn(move || rules.iter().skip(first).step_by(4).for_each(|rule| check_rule(rule.id, rule.level)));
+            scope.spawn(move || {
+                rules.iter().skip(first).step_by(4).for_each(|rule| check_rule(rule.id, rule.level))
+            });
         }
     });
 }

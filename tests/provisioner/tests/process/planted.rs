@@ -1,4 +1,5 @@
-//! The kit finds the faults of a provisioner that shares no code with ours, and passes its lawful variants.
+//! The kit finds the faults of a provisioner that shares no code with ours, and passes its lawful
+//! variants.
 //!
 //! `tests/provisioner/planted/behaviours.py` describes each fault and variant.
 
@@ -16,16 +17,29 @@ use counterpart_test_support::root;
 type Faults = &'static [(&'static str, &'static [&'static str])];
 
 const PLANS: Faults = &[
-    ("P-20", &["plan-creates", "plan-updates", "plan-removes", "plan-overwrites", "plan-cleans-up"]),
+    (
+        "P-20",
+        &["plan-creates", "plan-updates", "plan-removes", "plan-overwrites", "plan-cleans-up"],
+    ),
     ("P-20", &["plan-stores-placeholder", "plan-drains", "plan-stages", "plan-reserves"]),
 ];
 
-const REMOVALS: Faults =
-    &[("P-37", &["removal-ignored", "removal-first-only", "removal-after-update", "removal-in-mixed-set"])];
+const REMOVALS: Faults = &[(
+    "P-37",
+    &["removal-ignored", "removal-first-only", "removal-after-update", "removal-in-mixed-set"],
+)];
 
 const IDENTITIES: Faults = &[
     ("P-15", &["shared-environments", "removal-everywhere"]),
-    ("P-16", &["shared-applications", "short-application", "removal-for-everyone", "inspection-any-application"]),
+    (
+        "P-16",
+        &[
+            "shared-applications",
+            "short-application",
+            "removal-for-everyone",
+            "inspection-any-application",
+        ],
+    ),
     ("P-17", &["folded-id", "folded-environment", "slugged-id", "truncated-id", "joined-names"]),
     ("P-17", &["removal-lowercases", "removal-by-prefix", "inspection-by-prefix"]),
 ];
@@ -37,7 +51,10 @@ const ECHOES: Faults = &[
 
 const OTHERS: Faults = &[
     ("P-02", &["inspection-accepted", "failure-500", "null-environment-crashes"]),
-    ("P-03", &["partial-outcome", "nulls-omitted", "extra-field", "long-description", "long-summary"]),
+    (
+        "P-03",
+        &["partial-outcome", "nulls-omitted", "extra-field", "long-description", "long-summary"],
+    ),
     ("P-07", &["stops-at-failure"]),
     ("P-08", &["result-lowercases", "result-without-environment"]),
     ("P-10", &["failure-with-outputs"]),
@@ -65,7 +82,15 @@ const OTHERS: Faults = &[
     ("P-62", &["absent-with-settings"]),
     ("P-63", &["present-with-reason", "unknown-without-reason"]),
     ("P-64", &["inspection-ignores-type"]),
-    ("P-65", &["removal-keeps-settings", "set-keyed-by-id", "inspection-always-absent", "inspection-stringifies"]),
+    (
+        "P-65",
+        &[
+            "removal-keeps-settings",
+            "set-keyed-by-id",
+            "inspection-always-absent",
+            "inspection-stringifies",
+        ],
+    ),
     ("P-66", &["inspection-repairs", "inspection-creates"]),
     ("P-70", &["open-change-set", "open-change", "open-resource", "empty-list-accepted"]),
     ("P-70", &["any-application-id", "any-action"]),
@@ -74,8 +99,9 @@ const OTHERS: Faults = &[
     ("P-82", &["inspection-unrequested"]),
 ];
 
-/// The reference of the API does not forbid these. It says nothing about the state after failed work or about settings that
-/// an update omits, lets any work fail, and requires status 400 only of provisioners that are written with the starter.
+/// The reference of the API does not forbid these. It says nothing about the state after failed
+/// work or about settings that an update omits, lets any work fail, and requires status 400 only of
+/// provisioners that are written with the starter.
 const UNWISE: Faults = &[
     ("P-29", &["refused-update-destroys"]),
     ("P-39", &["removal-blocks-name", "update-merges"]),
@@ -146,23 +172,28 @@ fn unwise_behaviour_is_a_warning() {
 #[test]
 fn each_fault_has_an_expected_rule() {
     let Some(planted) = names("FAULTS") else { return };
-    let expected = [PLANS, REMOVALS, IDENTITIES, ECHOES, OTHERS, UNWISE].into_iter().flat_map(faults);
+    let expected =
+        [PLANS, REMOVALS, IDENTITIES, ECHOES, OTHERS, UNWISE].into_iter().flat_map(faults);
     assert_eq!(expected.map(|fault| fault.name.to_owned()).collect::<BTreeSet<_>>(), planted);
 }
 
-/// Checks `count` of the faults, or all in a soak. The kit runs the checks of the selected rules; with none, all checks.
+/// Checks `count` of the faults, or all in a soak. The kit runs the checks of the selected rules;
+/// with none, all checks.
 fn assert_found(table: Faults, count: usize, selected: &[&str]) {
     let miss = |&Fault { name, rule }: &Fault| {
         let report = check(&[name], selected)?;
         let is_found = report.code == Some(1) && report.check(rule)["result"] == "fail";
-        (!is_found).then(|| format!("{name} does not fail {rule}; the findings are {:?}", report.findings()))
+        (!is_found).then(|| {
+            format!("{name} does not fail {rule}; the findings are {:?}", report.findings())
+        })
     };
     let faults = sample(faults(table), count);
     // Kit and provisioner wait for each other, so several runs share a core.
     let missed: Vec<String> = thread::scope(|scope| {
         let shares = faults.chunks(faults.len().div_ceil(3));
-        let runs: Vec<_> =
-            shares.map(|share| scope.spawn(move || share.iter().filter_map(miss).collect::<Vec<_>>())).collect();
+        let runs: Vec<_> = shares
+            .map(|share| scope.spawn(move || share.iter().filter_map(miss).collect::<Vec<_>>()))
+            .collect();
         runs.into_iter().flat_map(|run| run.join().unwrap()).collect()
     });
     assert!(missed.is_empty(), "{missed:#?}");
@@ -170,7 +201,10 @@ fn assert_found(table: Faults, count: usize, selected: &[&str]) {
 
 fn check(behaviours: &[&str], rules: &[&str]) -> Option<Report> {
     let world = World::new("");
-    let provisioner = Provisioner::start(python()?.arg("provisioner.py").args(behaviours), &world.file("serve.log"));
+    let provisioner = Provisioner::start(
+        python()?.arg("provisioner.py").args(behaviours),
+        &world.file("serve.log"),
+    );
     let mut kit = world.kit(provisioner.address());
     kit.arg("--fixture").arg(folder().join("conformance.yaml"));
     Some(Report::run(kit.args(rules.iter().map(|rule| format!("--rule={rule}")))))
@@ -178,7 +212,10 @@ fn check(behaviours: &[&str], rules: &[&str]) -> Option<Report> {
 
 /// The names in a table of `behaviours.py`.
 fn names(table: &str) -> Option<BTreeSet<String>> {
-    let output = python()?.args(["-c", &format!("import behaviours; print(*behaviours.{table})")]).output().unwrap();
+    let output = python()?
+        .args(["-c", &format!("import behaviours; print(*behaviours.{table})")])
+        .output()
+        .unwrap();
     assert!(output.status.success(), "{output:?}");
     Some(String::from_utf8(output.stdout).unwrap().split_whitespace().map(str::to_owned).collect())
 }
@@ -195,7 +232,10 @@ fn folder() -> PathBuf {
 }
 
 fn faults(table: Faults) -> Vec<Fault> {
-    table.iter().flat_map(|&(rule, names)| names.iter().map(move |&name| Fault { name, rule })).collect()
+    table
+        .iter()
+        .flat_map(|&(rule, names)| names.iter().map(move |&name| Fault { name, rule }))
+        .collect()
 }
 
 fn sample<T>(mut items: Vec<T>, count: usize) -> Vec<T> {

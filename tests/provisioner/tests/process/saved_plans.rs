@@ -29,10 +29,16 @@ fn a_stale_plan_changes_nothing() {
             |site| site.edit("application.yaml", "size: 2", "size: 3"),
             "the application file or the catalogue has changed",
         ),
-        (|site| site.edit("catalogue.yaml", "tape", "reel"), "the application file or the catalogue has changed"),
+        (
+            |site| site.edit("catalogue.yaml", "tape", "reel"),
+            "the application file or the catalogue has changed",
+        ),
         (|site| drop(site.expect(0, "forget prod/old --yes", "")), "the state has changed"),
         (|site| site.tamper("size", &json!(9)), "resources have changed"),
-        (|site| site.cloud().text = Some("It is replaced."), "the provisioners plan something else now"),
+        (
+            |site| site.cloud().text = Some("It is replaced."),
+            "the provisioners plan something else now",
+        ),
         (|site| site.edit("next.plan", "\"removed\"", "\"updated\""), "the file was edited"),
     ];
     for (event, message) in events {

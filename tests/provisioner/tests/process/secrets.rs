@@ -6,7 +6,8 @@ use serde_json::json;
 use crate::cloud::Site;
 use crate::settings::traces;
 
-const COMMANDS: [&str; 6] = ["plan --out next.plan", "apply --yes", "drift", "status", "history", "state export"];
+const COMMANDS: [&str; 6] =
+    ["plan --out next.plan", "apply --yes", "drift", "status", "history", "state export"];
 
 /// Only the type `disk` names the token.
 fn add_token(site: &Site, token: &str) {
@@ -61,7 +62,9 @@ fn a_missing_value_stops_only_the_commands_that_need_it() {
     site.expect(2, "apply", "error: the file `key` cannot be read");
     site.expect(0, "apply --environment test", "test/a: succeeded");
     site.expect(0, "drift", "0 of 1");
-    for (value, message) in [("", "is empty"), ("a${{ a.host }}", "reserved for references"), ("ab", "shorter")] {
+    for (value, message) in
+        [("", "is empty"), ("a${{ a.host }}", "reserved for references"), ("ab", "shorter")]
+    {
         site.world.write("key", value);
         site.expect(2, "apply", message);
     }
@@ -100,7 +103,12 @@ fn the_token_is_sent_for_all_types_of_its_provisioner_but_neither_printed_nor_st
     site.world.write("token", "hunter2\n");
     site.cloud().text = Some("Hello, hunter2!");
     let all = traces(&site, &COMMANDS);
-    assert!(all.contains("prod/db: succeeded") && !all.contains("hunter") && !all.contains("encryption"), "{all}");
+    assert!(
+        all.contains("prod/db: succeeded")
+            && !all.contains("hunter")
+            && !all.contains("encryption"),
+        "{all}"
+    );
 
     // A removal needs the token too, and a renewed one does not make its plan stale.
     site.declare(&[], "");
@@ -115,8 +123,9 @@ fn the_token_is_sent_for_all_types_of_its_provisioner_but_neither_printed_nor_st
 fn the_token_reaches_no_other_server() {
     let site = Site::new();
     let other = Origin::always(HttpMessage::response(500));
-    let redirect =
-        Origin::always(HttpMessage::response(307).with("location", &format!("http://{}/plan", other.address())));
+    let redirect = Origin::always(
+        HttpMessage::response(307).with("location", &format!("http://{}/plan", other.address())),
+    );
     let address = site.origin.address().to_string();
     site.edit(
         "catalogue.yaml",
@@ -138,7 +147,9 @@ fn the_token_reaches_no_other_server() {
 fn a_token_in_the_catalogue_is_an_error_and_one_without_encryption_a_warning() {
     let site = Site::applied(&["db"]);
     add_token(&site, "hunter2");
-    assert!(!site.expect(2, "status", "a token does not belong in the catalogue").contains("hunter2"));
+    assert!(
+        !site.expect(2, "status", "a token does not belong in the catalogue").contains("hunter2")
+    );
     site.edit("catalogue.yaml", "hunter2", "!file token");
     // `status` calls no provisioner.
     site.edit("catalogue.yaml", "127.0.0.1", "provisioner.invalid");

@@ -7,15 +7,21 @@ use crate::cloud::{Fault, Site};
 /// Everything that the commands print and write.
 pub(crate) fn traces(site: &Site, commands: &[&str]) -> String {
     let mut traces = String::new();
-    for command in commands.iter().flat_map(|command| [(*command).to_owned(), format!("{command} --json")]) {
+    for command in
+        commands.iter().flat_map(|command| [(*command).to_owned(), format!("{command} --json")])
+    {
         let (_, output, errors) = site.world.run(&command.split(' ').collect::<Vec<_>>());
         assert!(
-            command == "state export" || command == "state export --json" || !output.contains("sha256"),
+            command == "state export"
+                || command == "state export --json"
+                || !output.contains("sha256"),
             "{output}"
         );
         traces += &(output + &errors);
     }
-    let state = std::fs::read_dir(site.world.file(".counterpart")).unwrap().map(|entry| entry.unwrap().path());
+    let state = std::fs::read_dir(site.world.file(".counterpart"))
+        .unwrap()
+        .map(|entry| entry.unwrap().path());
     for file in state.chain([site.world.file("next.plan")]) {
         traces += &String::from_utf8_lossy(&std::fs::read(file).unwrap_or_default());
     }
@@ -24,7 +30,8 @@ pub(crate) fn traces(site: &Site, commands: &[&str]) -> String {
 
 #[test]
 fn sensitive_settings_are_sent_but_neither_printed_nor_stored() {
-    const COMMANDS: [&str; 6] = ["drift", "plan --out next.plan", "apply", "status", "history", "state export"];
+    const COMMANDS: [&str; 6] =
+        ["drift", "plan --out next.plan", "apply", "status", "history", "state export"];
     let site = Site::applied(&["db, settings: {password: hunter one}"]);
     site.expect(0, "apply", "everything is as the application declares it");
     site.tamper("password", &json!("hunter two"));
@@ -76,11 +83,16 @@ fn a_password_in_the_address_of_a_provisioner_is_not_printed() {
     let catalogue = site.world.read("catalogue.yaml");
     site.cloud().fault = Some(Fault::Status("/", 500));
     for (user, code, message) in [
-        ("admin:hunter2@", 1, "catalogue.yaml:4:16: warning: the user name and password in this URL are not sent"),
+        (
+            "admin:hunter2@",
+            1,
+            "catalogue.yaml:4:16: warning: the user name and password in this URL are not sent",
+        ),
         ("admin:hunter2/x@", 2, "expected a URL with only a host, a port and a path"),
         ("admin:hunter2 x@", 2, "does not match"),
     ] {
-        site.world.write("catalogue.yaml", &catalogue.replace("http://", &format!("http://{user}")));
+        site.world
+            .write("catalogue.yaml", &catalogue.replace("http://", &format!("http://{user}")));
         assert!(!site.expect(code, "apply", message).contains("hunter2"));
     }
 }
@@ -89,7 +101,11 @@ fn a_password_in_the_address_of_a_provisioner_is_not_printed() {
 fn aliases_repeat_settings() {
     let site = Site::new();
     site.declare(&["a, settings: *usual", "b, settings: {<<: *usual, size: 2}"], "");
-    site.edit("application.yaml", "resources:", "x-usual: &usual {size: 1, engine: fast}\nresources:");
+    site.edit(
+        "application.yaml",
+        "resources:",
+        "x-usual: &usual {size: 1, engine: fast}\nresources:",
+    );
     site.expect(0, "apply", "");
     let specs: Vec<_> = site.cloud().disks.values().map(|disk| disk.spec.clone()).collect();
     assert_eq!(specs, [json!({"size": 1, "engine": "fast"}), json!({"size": 2, "engine": "fast"})]);
@@ -107,10 +123,14 @@ fn the_part_of_a_long_value_that_changes_is_shown() {
 fn large_settings_get_their_own_requests_or_an_error_with_their_position() {
     let site = Site::new();
     site.cloud().text = Some("A new disk.");
-    let disk = |id: &str, bytes: usize| format!("{id}, settings: {{note: '{}'}}", "x".repeat(bytes));
+    let disk =
+        |id: &str, bytes: usize| format!("{id}, settings: {{note: '{}'}}", "x".repeat(bytes));
     site.declare(&[&disk("a", 600_000), &disk("b", 600_000)], "");
     site.expect(0, "plan", "more characters; `--json` shows all");
-    assert_eq!(site.origin.requests().iter().filter(|request| request.path() == "/plan").count(), 2);
+    assert_eq!(
+        site.origin.requests().iter().filter(|request| request.path() == "/plan").count(),
+        2
+    );
 
     // Aliases make the file small enough to be read quickly.
     let (text, copies) = ("x".repeat(8_100_000), "*text");

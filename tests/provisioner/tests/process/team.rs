@@ -15,7 +15,10 @@ const PASSWORD: &str = "hunter2";
 
 /// The flag for a database of a user without special rights.
 fn shared_state(postgres: &Postgres) -> String {
-    for sql in [&*format!("CREATE ROLE team LOGIN PASSWORD '{PASSWORD}'"), "CREATE DATABASE team OWNER team"] {
+    for sql in [
+        &*format!("CREATE ROLE team LOGIN PASSWORD '{PASSWORD}'"),
+        "CREATE DATABASE team OWNER team",
+    ] {
         postgres.query(&postgres.url(), sql).unwrap();
     }
     format!("--state={}", postgres.url_for("team", PASSWORD, "team"))
@@ -39,11 +42,24 @@ fn a_second_apply_is_refused_until_the_first_has_ended_or_is_killed() {
     let first = Site::new();
     first.declare(&["db"], "");
     let second = first.colleague();
-    // `apply` holds the lock while it waits for the provisioner, and the test decides when requests get there.
+    // `apply` holds the lock while it waits for the provisioner, and the test decides when requests
+    // get there.
     let gate = TcpListener::bind("127.0.0.1:0").unwrap();
     gate.set_nonblocking(true).unwrap();
-    first.edit("catalogue.yaml", &first.origin.address().to_string(), &gate.local_addr().unwrap().to_string());
-    let start = || first.world.control(&["apply", &state]).stdout(Stdio::null()).stderr(Stdio::null()).spawn().unwrap();
+    first.edit(
+        "catalogue.yaml",
+        &first.origin.address().to_string(),
+        &gate.local_addr().unwrap().to_string(),
+    );
+    let start = || {
+        first
+            .world
+            .control(&["apply", &state])
+            .stdout(Stdio::null())
+            .stderr(Stdio::null())
+            .spawn()
+            .unwrap()
+    };
     let next_request = || eventually_blocking("a request arrives", || gate.accept().ok()).0;
 
     let (mut holder, inspection) = (start(), next_request());
@@ -57,8 +73,11 @@ fn a_second_apply_is_refused_until_the_first_has_ended_or_is_killed() {
     second.expect(0, &format!("apply {state}"), "everything is as the application declares it");
 
     let (mut holder, _inspection) = (start(), next_request());
-    let locks =
-        || postgres.query(&postgres.url(), "SELECT count(*) FROM pg_locks WHERE locktype = 'advisory'").unwrap();
+    let locks = || {
+        postgres
+            .query(&postgres.url(), "SELECT count(*) FROM pg_locks WHERE locktype = 'advisory'")
+            .unwrap()
+    };
     assert_eq!(locks(), "1");
     holder.kill().unwrap();
     holder.wait().unwrap();
@@ -73,7 +92,10 @@ fn the_state_moves_to_a_server_and_back() {
     let Some(postgres) = Postgres::start() else { return };
     let state = shared_state(&postgres);
     let first = Site::applied(&["db"]);
-    first.declare(&["main, protected: true, settings: {password: secret}"], "moved: [{from: db, to: main}]");
+    first.declare(
+        &["main, protected: true, settings: {password: secret}"],
+        "moved: [{from: db, to: main}]",
+    );
     first.expect(0, "apply --allow-unknown-effect", "");
     let status = first.world.json(&["status"]);
     first.expect(2, &format!("drift {state}"), "there is no state at");
@@ -148,7 +170,10 @@ fn an_address_works_as_in_psql_or_the_difference_is_named() {
     site.declare(&["db"], "");
     let check = |url: &str, texts: &[&str]| {
         let printed = status_at(&site, url);
-        assert!(texts.iter().all(|text| printed.contains(text)) && !printed.contains(PASSWORD), "{url}: {printed}");
+        assert!(
+            texts.iter().all(|text| printed.contains(text)) && !printed.contains(PASSWORD),
+            "{url}: {printed}"
+        );
     };
     let (port, authority) = (address.port(), postgres.authority());
     let socket = authority.parent().unwrap().display();
@@ -159,7 +184,8 @@ fn an_address_works_as_in_psql_or_the_difference_is_named() {
     fs::create_dir(site.world.file(".postgresql")).unwrap();
     fs::copy(&authority, site.world.file(".postgresql/root.crt")).unwrap();
     check(&format!("{url}?sslmode=verify-full"), &[CONNECTED]);
-    let named = format!("postgres://team:{PASSWORD}@localhost:{port}/team?hostaddr={}", address.ip());
+    let named =
+        format!("postgres://team:{PASSWORD}@localhost:{port}/team?hostaddr={}", address.ip());
     check(&format!("{named}&sslmode=verify-full"), &["warning: with `hostaddr`", CONNECTED]);
     site.world.write(".postgresql/root.crt", &Identity::generate().authority.pem());
     check(&format!("{url}?sslmode=require"), &["warning: with `sslmode=require`", CONNECTED]);
@@ -168,13 +194,15 @@ fn an_address_works_as_in_psql_or_the_difference_is_named() {
 #[test]
 fn a_certificate_as_in_the_manual_of_postgresql_is_refused_with_a_remedy_that_works() {
     const SELF_SIGNED: &str = "req -x509 -new -key server.key -subj /CN=127.0.0.1 -out server.crt";
-    const NO_AUTHORITY: &str = "-addext basicConstraints=critical,CA:FALSE -addext subjectAltName=IP:127.0.0.1";
+    const NO_AUTHORITY: &str =
+        "-addext basicConstraints=critical,CA:FALSE -addext subjectAltName=IP:127.0.0.1";
     let Some(mut postgres) = Postgres::start_with_tls() else { return };
     shared_state(&postgres);
     let (site, data) = (Site::new(), postgres.authority().with_file_name("data"));
     site.declare(&["db"], "");
     let openssl = |arguments: &str| {
-        let output = Command::new("openssl").args(arguments.split(' ')).current_dir(&data).output().unwrap();
+        let output =
+            Command::new("openssl").args(arguments.split(' ')).current_dir(&data).output().unwrap();
         assert!(output.status.success(), "{}", String::from_utf8_lossy(&output.stderr));
         String::from_utf8(output.stdout).unwrap()
     };
@@ -187,13 +215,20 @@ fn a_certificate_as_in_the_manual_of_postgresql_is_refused_with_a_remedy_that_wo
     // Since version 3.2, OpenSSL no longer creates such certificates.
     let without_extensions = "x509 -req -in server.csr -signkey server.key";
     if openssl(&format!("{without_extensions} -text")).contains("Version: 1 ") {
-        cases.push((format!("{without_extensions} -out server.crt"), "sslmode=prefer", "has X.509 version 1"));
+        cases.push((
+            format!("{without_extensions} -out server.crt"),
+            "sslmode=prefer",
+            "has X.509 version 1",
+        ));
     }
     for (arguments, query, expected) in cases {
         postgres.crash();
         openssl(&arguments);
         postgres.restart();
-        let printed = status_at(&site, &format!("postgres://team:{PASSWORD}@{}/team?{query}", postgres.address()));
+        let printed = status_at(
+            &site,
+            &format!("postgres://team:{PASSWORD}@{}/team?{query}", postgres.address()),
+        );
         assert!(printed.contains(expected), "{arguments}: {printed}");
     }
 }

@@ -17,7 +17,9 @@ fn a_new_provisioner_is_small_and_its_tests_find_a_mistake() {
     assert!(output.contains("pass  P-31") && !output.contains("warn "), "{output}");
 
     // Now the removal of a missing file fails.
-    sandbox.edit("my-postgres/src/resource.rs", |text| text.replace(" if error.kind() != ErrorKind::NotFound", ""));
+    sandbox.edit("my-postgres/src/resource.rs", |text| {
+        text.replace(" if error.kind() != ErrorKind::NotFound", "")
+    });
     let output = sandbox.run("cd my-postgres && ! cargo test --test conformance");
     assert!(output.contains("fail  P-31"), "{output}");
 }

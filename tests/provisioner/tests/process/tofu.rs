@@ -22,26 +22,34 @@ fn settings_are_variables_and_secrets_stay_secret() {
     let settings = json!({ "note": "${upper(\"a\")} 'b'", "key": "hunter3" });
     let result = scene.change("/apply", "created", &settings).unwrap();
     assert!(result["outputs"]["name"].as_str().unwrap().starts_with("one_"), "{result}");
-    let file = result["outputs"]["key"].as_str().unwrap().replace("https://vault.example.com", "secrets");
+    let file =
+        result["outputs"]["key"].as_str().unwrap().replace("https://vault.example.com", "secrets");
     assert_eq!(scene.world.read(&file), "hunter3");
     let asked = json!({ "note": "other", "key": "other", "name": "other" });
     assert_eq!(scene.inspect(&asked)["spec"], json!({ "note": settings["note"] }));
 
     // Only the module marks `key` as sensitive.
     let settings = json!({ "note": "visible", "key": "hunter4" });
-    scene.declare(&[json!({ "id": "two", "kind": "managed-resource", "type": "module", "settings": settings })]);
+    scene.declare(&[
+        json!({ "id": "two", "kind": "managed-resource", "type": "module", "settings": settings }),
+    ]);
     let (code, text) = scene.control(&["plan"]);
     assert!(code == 0 && text.contains("visible") && !text.contains("hunter4"), "{text}");
-    for file in std::fs::read_dir(scene.world.file("module-states/module/plans")).unwrap().map(Result::unwrap) {
+    for file in std::fs::read_dir(scene.world.file("module-states/module/plans"))
+        .unwrap()
+        .map(Result::unwrap)
+    {
         let content = std::fs::read(file.path()).unwrap_or_default();
         let is_archive = content.starts_with(b"PK");
         assert!(!is_archive && !String::from_utf8_lossy(&content).contains("hunter4"), "{file:?}");
     }
 
-    let wrong = scene.world.read("provisioner.toml").replace("'name'", "'nme'").replace('{', "{ note = []");
+    let wrong =
+        scene.world.read("provisioner.toml").replace("'name'", "'nme'").replace('{', "{ note = []");
     scene.world.write("provisioner.toml", &wrong);
     // Without the check, the missing file would end the program with another message.
-    let refused = scene.serve().env("COUNTERPART_PROVISIONER_TOKEN_FILE", "nowhere").output().unwrap();
+    let refused =
+        scene.serve().env("COUNTERPART_PROVISIONER_TOKEN_FILE", "nowhere").output().unwrap();
     let errors = String::from_utf8_lossy(&refused.stderr);
     assert_contains(&errors, "variable `nme`: the module has no such variable");
     assert_contains(&errors, "variable `note`: expected a string");
@@ -81,14 +89,19 @@ fn a_lost_state_is_neither_made_anew_nor_forgotten() {
     assert_eq!(scene.inspect(&settings)["state"], "unknown");
     scene.restart();
     assert_eq!(scene.inspect(&settings)["state"], "unknown");
-    for (action, settings) in [("created", &settings), ("updated", &settings), ("removed", &Value::Null)] {
+    for (action, settings) in
+        [("created", &settings), ("updated", &settings), ("removed", &Value::Null)]
+    {
         for path in ["/plan", "/apply"] {
             assert_contains(&scene.change(path, action, settings).unwrap_err(), "state is missing");
         }
     }
     std::fs::remove_dir_all(scene.world.file("provisioner.db.modules")).unwrap();
     assert_eq!(scene.inspect(&settings)["state"], "absent");
-    assert_contains(&scene.change("/apply", "updated", &settings).unwrap_err(), "would make it anew");
+    assert_contains(
+        &scene.change("/apply", "updated", &settings).unwrap_err(),
+        "would make it anew",
+    );
 }
 
 #[test]
@@ -100,8 +113,13 @@ fn a_module_passes_the_kit() {
         "failing": { "note": ["no text"] }, "refused": { "note": ["no text"] },
     });
     scene.world.write("fixture.yaml", &fixture.to_string());
-    // All rules need thousands of runs of OpenTofu. With this one, the kit checks those that all others rely on.
+    // All rules need thousands of runs of OpenTofu. With this one, the kit checks those that all
+    // others rely on.
     let rules = sample_or_all(&["--rule=P-30"][..], &[]);
-    Report::run(scene.world.kit(scene.address()).arg("--fixture=fixture.yaml").args(rules)).assert_findings(0, &[]);
-    assert_eq!((scene.world.count("secrets"), scene.world.count("provisioner.db.modules/module")), (0, 0));
+    Report::run(scene.world.kit(scene.address()).arg("--fixture=fixture.yaml").args(rules))
+        .assert_findings(0, &[]);
+    assert_eq!(
+        (scene.world.count("secrets"), scene.world.count("provisioner.db.modules/module")),
+        (0, 0)
+    );
 }

@@ -3,7 +3,9 @@
 use counterpart::client::CallError;
 use counterpart_test_http::{HttpMessage, Origin, example_response};
 use provisioner::client::Client;
-use provisioner::operations::{GetOperationError, GetOperationRequest, InspectError, InspectRequest, InspectResponse};
+use provisioner::operations::{
+    GetOperationError, GetOperationRequest, InspectError, InspectRequest, InspectResponse,
+};
 use provisioner::types::OperationId;
 use provisioner::version::V0_2_0;
 use serde_json::{Value, json};
@@ -37,25 +39,41 @@ async fn the_client_rejects_undocumented_responses() {
     for (answer, pointer) in [
         (changed("present", |body| body["depth"] = json!(1)), "/depth"),
         (changed("present", |body| body["results"][0]["depth"] = json!(1)), "/results/0/depth"),
-        (changed("present", |body| body["results"][0]["state"] = json!("gone")), "/results/0/state"),
+        (
+            changed("present", |body| body["results"][0]["state"] = json!("gone")),
+            "/results/0/state",
+        ),
         (changed("present", |body| body["results"][0]["spec"] = json!(null)), "/results/0/spec"),
-        (changed("unknown", |body| body["results"][0]["reason"] = json!(null)), "/results/0/reason"),
+        (
+            changed("unknown", |body| body["results"][0]["reason"] = json!(null)),
+            "/results/0/reason",
+        ),
         (changed("absent", |body| body["results"] = json!({})), "/results"),
     ] {
         let outcome = told(answer).await;
         let Err(CallError::Decode(failure)) = outcome else { panic!("{pointer}: {outcome:?}") };
-        assert!(failure.sentences.iter().any(|sentence| sentence.starts_with(pointer)), "{:?}", failure.sentences);
+        assert!(
+            failure.sentences.iter().any(|sentence| sentence.starts_with(pointer)),
+            "{:?}",
+            failure.sentences
+        );
     }
 }
 
 #[tokio::test]
 async fn errors_without_code() {
     let outcome = told(example_response(EXAMPLES.get("Inspect", "no_resources"))).await;
-    let Err(CallError::Problem(InspectError::BadRequest(problem))) = outcome else { panic!("{outcome:?}") };
+    let Err(CallError::Problem(InspectError::BadRequest(problem))) = outcome else {
+        panic!("{outcome:?}")
+    };
     assert_eq!((problem.violations.get().len(), &*problem.instance), (1, "/inspect"));
     let outcome = told(example_response(EXAMPLES.get("Inspect", "broken"))).await;
-    assert!(matches!(outcome, Err(CallError::Problem(InspectError::InternalServerError))), "{outcome:?}");
-    let scene = Scene::new(Origin::always(example_response(EXAMPLES.get("GetOperation", "unknown"))));
+    assert!(
+        matches!(outcome, Err(CallError::Problem(InspectError::InternalServerError))),
+        "{outcome:?}"
+    );
+    let scene =
+        Scene::new(Origin::always(example_response(EXAMPLES.get("GetOperation", "unknown"))));
     let outcome = scene.client().get_operation(&operation()).await;
     assert!(matches!(outcome, Err(CallError::Problem(GetOperationError::NotFound))), "{outcome:?}");
 }

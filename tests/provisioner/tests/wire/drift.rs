@@ -1,7 +1,9 @@
-//! A changed contract breaks the provisioner and its caller where they use the change, and nowhere else.
+//! A changed contract breaks the provisioner and its caller where they use the change, and nowhere
+//! else.
 //!
-//! The test copies the contract and the hand-written crates, changes the contract, generates again, and compares the
-//! compiler's errors. It proves for a real implementation what the drift table of the toolkit proves for single changes.
+//! The test copies the contract and the hand-written crates, changes the contract, generates again,
+//! and compares the compiler's errors. It proves for a real implementation what the drift table of
+//! the toolkit proves for single changes.
 
 #![expect(clippy::unwrap_used, reason = "a test fails by a panic")]
 
@@ -13,8 +15,10 @@ use counterpart_test_support::dependencies::{manifest_table, reusing_cargo};
 use counterpart_test_support::programs::program;
 use counterpart_test_support::root;
 
-/// The crates that use the contract. Their libraries stay in the repository, so that cargo compiles them only once.
-const CRATES: &[&str] = &["generated/provisioner", "server/provisioner/starter", "clients/provisioner"];
+/// The crates that use the contract. Their libraries stay in the repository, so that cargo compiles
+/// them only once.
+const CRATES: &[&str] =
+    &["generated/provisioner", "server/provisioner/starter", "clients/provisioner"];
 
 /// Edits of the contract: old text, new text.
 const CHANGES: &[(&str, &str)] = &[
@@ -58,7 +62,13 @@ const MENTIONED: &[(&str, &[&str])] = &[
     ("E0063", &["missing field"]),
     (
         "E0277",
-        &["contract `provisioner` is now 0.3.0", "Apply: ", "\"adopted\"", "Outcome.endedAt", "Accepted.expectedAt"],
+        &[
+            "contract `provisioner` is now 0.3.0",
+            "Apply: ",
+            "\"adopted\"",
+            "Outcome.endedAt",
+            "Accepted.expectedAt",
+        ],
     ),
 ];
 
@@ -74,7 +84,9 @@ fn a_changed_contract_breaks_only_the_code_that_uses_the_change() {
     let errors = compile(&folder);
     let mut found: Vec<(&str, &str, &str)> = errors
         .iter()
-        .map(|error| (error.file.to_str().unwrap_or_default(), item_name(&error.item), error.code.as_str()))
+        .map(|error| {
+            (error.file.to_str().unwrap_or_default(), item_name(&error.item), error.code.as_str())
+        })
         .collect();
     found.sort_unstable();
     let all = errors.iter().map(|error| error.rendered.as_str()).collect::<Vec<_>>().join("\n");
@@ -83,13 +95,17 @@ fn a_changed_contract_breaks_only_the_code_that_uses_the_change() {
 }
 
 fn check_mentioned(error: &CompilerError) {
-    let expected = MENTIONED.iter().filter(|(code, _)| *code == error.code).flat_map(|(_, texts)| *texts);
+    let expected =
+        MENTIONED.iter().filter(|(code, _)| *code == error.code).flat_map(|(_, texts)| *texts);
     let missing: Vec<_> = expected.filter(|text| !error.rendered.contains(**text)).collect();
     assert!(missing.is_empty(), "the compiler does not mention {missing:?}:\n{}", error.rendered);
 }
 
 fn compile(folder: &Path) -> Vec<CompilerError> {
-    compiler_errors(folder, reusing_cargo(folder).args(["build", "--workspace", "--keep-going", "--offline"]))
+    compiler_errors(
+        folder,
+        reusing_cargo(folder).args(["build", "--workspace", "--keep-going", "--offline"]),
+    )
 }
 
 fn copy_crates(folder: &Path) {
@@ -105,14 +121,17 @@ fn copy_crates(folder: &Path) {
     std::fs::write(folder.join("Cargo.toml"), workspace_manifest()).unwrap();
 }
 
-/// The repository's manifest with only the copies as members, and absolute paths to all other crates.
+/// The repository's manifest with only the copies as members, and absolute paths to all other
+/// crates.
 fn workspace_manifest() -> String {
     let original = std::fs::read_to_string(root().join("Cargo.toml")).unwrap();
-    let inherited = &original[original.find("[workspace.package]").unwrap()..original.find("\n[profile").unwrap()];
+    let inherited = &original
+        [original.find("[workspace.package]").unwrap()..original.find("\n[profile").unwrap()];
     let absolute = format!("path = \"{}/", root().display());
     let mut inherited = inherited.replace("path = \"", &absolute);
     for name in CRATES {
-        inherited = inherited.replace(&format!("{absolute}{name}\""), &format!("path = \"{name}\""));
+        inherited =
+            inherited.replace(&format!("{absolute}{name}\""), &format!("path = \"{name}\""));
     }
     format!("[workspace]\nresolver = \"3\"\nmembers = {CRATES:?}\n\n{inherited}\n")
 }
@@ -140,12 +159,17 @@ fn change_contract(folder: &Path) {
 }
 
 fn regenerate(folder: &Path) {
-    let output = Command::new(program("xtask")).arg("regenerate").env("COUNTERPART_ROOT", folder).output().unwrap();
+    let output = Command::new(program("xtask"))
+        .arg("regenerate")
+        .env("COUNTERPART_ROOT", folder)
+        .output()
+        .unwrap();
     assert!(output.status.success(), "{}", String::from_utf8_lossy(&output.stderr));
 }
 
 /// `pub(crate) fn apply(&self, …` → `apply`
 fn item_name(item: &str) -> &str {
-    let name = item.split_once("fn ").or_else(|| item.split_once("type ")).map_or(item, |(_, name)| name);
+    let name =
+        item.split_once("fn ").or_else(|| item.split_once("type ")).map_or(item, |(_, name)| name);
     name.split(|found: char| !found.is_alphanumeric() && found != '_').next().unwrap_or_default()
 }

@@ -2,7 +2,9 @@
 
 use std::collections::BTreeSet;
 
-use counterpart_test_http::{Origin, Tolerance, check_request, check_response, example_request, example_response};
+use counterpart_test_http::{
+    Origin, Tolerance, check_request, check_response, example_request, example_response,
+};
 use counterpart_test_support::examples::Example;
 use provisioner::TAXONOMY;
 
@@ -25,10 +27,17 @@ async fn check_server(example: &Example) {
     let requests = scene.origin.requests();
     if is_fault(example) {
         check_response(example, &response, Tolerance::Texts);
-        assert!(requests.is_empty(), "{}/{}: the handler was called", example.operation, example.case);
+        assert!(
+            requests.is_empty(),
+            "{}/{}: the handler was called",
+            example.operation,
+            example.case
+        );
     } else {
         check_response(example, &response, Tolerance::Cursors);
-        let [sent] = &*requests else { panic!("{}/{}: {requests:?}", example.operation, example.case) };
+        let [sent] = &*requests else {
+            panic!("{}/{}: {requests:?}", example.operation, example.case)
+        };
         check_request(example, sent, &example.path, example.request.json.as_ref());
     }
 }
@@ -37,7 +46,13 @@ async fn check_server(example: &Example) {
 async fn check_client(example: &Example) {
     let scene = Scene::new(Origin::always(example_response(example)));
     check_response(example, &scene.send(&good(&example.operation)).await, Tolerance::Cursors);
-    assert_eq!(scene.origin.requests().len(), 1, "{}/{}: the client retried", example.operation, example.case);
+    assert_eq!(
+        scene.origin.requests().len(),
+        1,
+        "{}/{}: the client retried",
+        example.operation,
+        example.case
+    );
 }
 
 #[tokio::test]
@@ -47,7 +62,8 @@ async fn every_example_in_both_directions() {
 
 #[test]
 fn every_response_of_every_operation_has_an_example() {
-    let found: BTreeSet<_> = EXAMPLES.0.iter().map(|example| (&*example.operation, example.status)).collect();
+    let found: BTreeSet<_> =
+        EXAMPLES.0.iter().map(|example| (&*example.operation, example.status)).collect();
     let documented = [
         ("Plan", 200),
         ("Plan", 202),

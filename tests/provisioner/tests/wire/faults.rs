@@ -1,4 +1,5 @@
-//! Every failure that the contract lists can be provoked and has the documented response, and phases are in order.
+//! Every failure that the contract lists can be provoked and has the documented response, and
+//! phases are in order.
 
 use std::time::Duration;
 
@@ -42,14 +43,22 @@ fn provoke(operation: &str, fault: Fault) -> Option<(Scene, HttpMessage)> {
 
 /// Compares a response with the contract.
 fn check(name: &str, answer: &HttpMessage, prepared: &PreparedResponse, path: &str) {
-    assert_eq!((answer.status(), answer.header("content-type")), (prepared.status, prepared.media_type), "{name}");
+    assert_eq!(
+        (answer.status(), answer.header("content-type")),
+        (prepared.status, prepared.media_type),
+        "{name}"
+    );
     if prepared.media_type.is_none() {
         return assert!(answer.body.is_empty(), "{name}: {answer:?}");
     }
     let body = answer.json();
     let names: Vec<_> = body.as_object().into_iter().flatten().map(|(name, _)| &**name).collect();
     assert_eq!(names, ["detail", "instance", "status", "title", "type", "violations"], "{name}");
-    assert_eq!((&body["instance"], &body["status"]), (&json!(path), &json!(prepared.status)), "{name}");
+    assert_eq!(
+        (&body["instance"], &body["status"]),
+        (&json!(path), &json!(prepared.status)),
+        "{name}"
+    );
     let violations = body["violations"].as_array().cloned().unwrap_or_default();
     let sentences: Vec<_> = violations.iter().filter_map(|sentence| sentence.as_str()).collect();
     assert!(!sentences.is_empty() && sentences.len() == violations.len(), "{name}: {body}");
@@ -60,9 +69,14 @@ fn check(name: &str, answer: &HttpMessage, prepared: &PreparedResponse, path: &s
 async fn every_documented_failure_can_be_provoked() {
     let test = "faults::every_documented_failure_can_be_provoked";
     let Some(records) = Records::of(test, provoke_every_fault).await else { return };
-    let contract = Build::new(root().join("contracts/provisioner/openapi.yaml")).name("provisioner");
-    let report =
-        Coverage::default().contract(&contract).unwrap().handlers("wire::proxy").report(records.folder()).unwrap();
+    let contract =
+        Build::new(root().join("contracts/provisioner/openapi.yaml")).name("provisioner");
+    let report = Coverage::default()
+        .contract(&contract)
+        .unwrap()
+        .handlers("wire::proxy")
+        .report(records.folder())
+        .unwrap();
     assert!(report.is_complete(), "{report}");
     assert_eq!(report.lines(State::Undeclared), [""; 0]);
 }
@@ -82,11 +96,19 @@ async fn provoke_every_fault() {
         for (parameter, index) in operation.parameters {
             assert_eq!((operation.id, *parameter), ("GetOperation", "operationId"));
             let request = good(operation.id).to("/operations/4821");
-            check("a parameter", &Scene::success(operation.id).send(&request).await, &surface().responses[*index], "");
+            check(
+                "a parameter",
+                &Scene::success(operation.id).send(&request).await,
+                &surface().responses[*index],
+                "",
+            );
         }
     }
     // `Fault::Answer` needs a response with a header field, which this contract does not have.
-    assert_eq!(left, ["Plan", "Apply", "Inspect", "GetOperation"].map(|operation| (operation, Fault::Answer)));
+    assert_eq!(
+        left,
+        ["Plan", "Apply", "Inspect", "GetOperation"].map(|operation| (operation, Fault::Answer))
+    );
 }
 
 #[tokio::test]
@@ -100,7 +122,11 @@ async fn requests_outside_of_operations_get_an_empty_response() {
     ] {
         let answer = scene.send(&HttpMessage::request(method, target)).await;
         assert_eq!((answer.status(), answer.header("allow")), (status, allow), "{method} {target}");
-        assert_eq!((answer.header("content-type"), &*answer.body), (None, &[][..]), "{method} {target}");
+        assert_eq!(
+            (answer.header("content-type"), &*answer.body),
+            (None, &[][..]),
+            "{method} {target}"
+        );
         assert!(answer.header("x-request-id").is_some());
     }
 }
@@ -119,7 +145,11 @@ async fn only_the_first_failing_phase_is_reported() {
     ] {
         let answer = scene.send(&request).await;
         let violations = answer.json()["violations"].clone();
-        assert_eq!((answer.status(), violations.as_array().map(Vec::len)), (400, Some(count)), "{violations}");
+        assert_eq!(
+            (answer.status(), violations.as_array().map(Vec::len)),
+            (400, Some(count)),
+            "{violations}"
+        );
         assert!(violations.to_string().contains(violation), "{violations}");
     }
     assert!(scene.origin.requests().is_empty());

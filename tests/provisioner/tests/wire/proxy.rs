@@ -6,8 +6,9 @@ use counterpart::server::{Call, Failure};
 use counterpart_test_http::forward;
 use provisioner::client::Client;
 use provisioner::operations::{
-    ApplyError, ApplyRequest, ApplyResponse, GetOperationError, GetOperationRequest, GetOperationResponse,
-    InspectError, InspectRequest, InspectResponse, PlanError, PlanRequest, PlanResponse,
+    ApplyError, ApplyRequest, ApplyResponse, GetOperationError, GetOperationRequest,
+    GetOperationResponse, InspectError, InspectRequest, InspectResponse, PlanError, PlanRequest,
+    PlanResponse,
 };
 use provisioner::server::Provisioner;
 use provisioner::version::V0_2_0;
@@ -43,15 +44,27 @@ impl Proxy {
 impl Provisioner for Proxy {
     type Implements = V0_2_0;
 
-    async fn plan(&self, call: Call, request: PlanRequest) -> Result<PlanResponse, Failure<PlanError>> {
+    async fn plan(
+        &self,
+        call: Call,
+        request: PlanRequest,
+    ) -> Result<PlanResponse, Failure<PlanError>> {
         forward(self.client(&call).await.plan(&request).await)
     }
 
-    async fn apply(&self, call: Call, request: ApplyRequest) -> Result<ApplyResponse, Failure<ApplyError>> {
+    async fn apply(
+        &self,
+        call: Call,
+        request: ApplyRequest,
+    ) -> Result<ApplyResponse, Failure<ApplyError>> {
         forward(self.client(&call).await.apply(&request).await)
     }
 
-    async fn inspect(&self, call: Call, request: InspectRequest) -> Result<InspectResponse, Failure<InspectError>> {
+    async fn inspect(
+        &self,
+        call: Call,
+        request: InspectRequest,
+    ) -> Result<InspectResponse, Failure<InspectError>> {
         forward(self.client(&call).await.inspect(&request).await)
     }
 

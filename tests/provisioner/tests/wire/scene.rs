@@ -50,7 +50,8 @@ impl Scene {
     }
 }
 
-/// A client without a timeout, which would end every call at once while a test has paused the clock.
+/// A client without a timeout, which would end every call at once while a test has paused the
+/// clock.
 pub(crate) fn patient(transport: impl Transport + 'static) -> Client {
     let mut options = ClientOptions::default();
     options.timeout = None;

@@ -6,7 +6,8 @@ use std::time::Duration;
 use counterpart::client::{CallError, WaitError, WaitOutcome};
 use counterpart_test_http::{HttpMessage, Origin, example_response};
 use provisioner::operations::{
-    ApplyRequest, ApplyResponse, GetOperationError, GetOperationResponse, PlanError, PlanRequest, PlanResponse,
+    ApplyRequest, ApplyResponse, GetOperationError, GetOperationResponse, PlanError, PlanRequest,
+    PlanResponse,
 };
 use provisioner::types::{ChangeSet, OperationState};
 use serde_json::json;
@@ -14,7 +15,8 @@ use tokio::time::Instant;
 
 use crate::scene::{EXAMPLES, Scene, good, patient};
 
-/// An origin that accepts work and finishes it after this many polls, with the result of an example of `GetOperation`.
+/// An origin that accepts work and finishes it after this many polls, with the result of an example
+/// of `GetOperation`.
 fn accepting(questions: usize, case: &'static str) -> Scene {
     let left = AtomicUsize::new(questions);
     let accepted = example_response(EXAMPLES.get("Apply", "accepted"));
@@ -23,7 +25,9 @@ fn accepting(questions: usize, case: &'static str) -> Scene {
             return accepted.clone();
         }
         assert_eq!(request.path(), "/operations/d41f7c06-52b9-4e8a-a6d3-0c97e15b8f24");
-        let goes_on = left.fetch_update(Ordering::Relaxed, Ordering::Relaxed, |left| left.checked_sub(1)).is_ok();
+        let goes_on = left
+            .fetch_update(Ordering::Relaxed, Ordering::Relaxed, |left| left.checked_sub(1))
+            .is_ok();
         example_response(EXAMPLES.get("GetOperation", if goes_on { "in_progress" } else { case }))
     }))
 }
@@ -38,12 +42,20 @@ fn apply() -> ApplyRequest {
 
 #[tokio::test(start_paused = true)]
 async fn polling_ends_with_the_work() {
-    for (case, state) in [("succeeded", OperationState::Succeeded), ("failed", OperationState::Failed)] {
+    for (case, state) in
+        [("succeeded", OperationState::Succeeded), ("failed", OperationState::Failed)]
+    {
         let (scene, start) = (accepting(2, case), Instant::now());
         let waited = scene.client().apply_wait(&apply()).await.expect("the work ends");
-        let WaitOutcome::Finished(GetOperationResponse::Ok(outcome)) = waited else { panic!("{waited:?}") };
+        let WaitOutcome::Finished(GetOperationResponse::Ok(outcome)) = waited else {
+            panic!("{waited:?}")
+        };
         assert_eq!((outcome.outcome, outcome.results.get().len()), (state, 1));
-        assert_eq!((scene.origin.requests().len(), start.elapsed().as_secs()), (1 + 3, 30), "{case}");
+        assert_eq!(
+            (scene.origin.requests().len(), start.elapsed().as_secs()),
+            (1 + 3, 30),
+            "{case}"
+        );
     }
 }
 
@@ -52,14 +64,18 @@ async fn polling_ends_after_the_documented_time() {
     let (scene, start) = (accepting(usize::MAX, "succeeded"), Instant::now());
     let waited = scene.client().apply_wait(&apply()).await;
     assert!(matches!(waited, Err(WaitError::TimedOut)), "{waited:?}");
-    assert_eq!((scene.origin.requests().len(), start.elapsed()), (1 + 180, Duration::from_mins(30)));
+    assert_eq!(
+        (scene.origin.requests().len(), start.elapsed()),
+        (1 + 180, Duration::from_mins(30))
+    );
 }
 
 #[tokio::test(start_paused = true)]
 async fn finished_work_is_not_polled() {
     let scene = Scene::success("Plan");
     let start = Instant::now();
-    let waited = scene.client().plan_wait(&PlanRequest { body: changes("Plan") }).await.expect("an outcome");
+    let waited =
+        scene.client().plan_wait(&PlanRequest { body: changes("Plan") }).await.expect("an outcome");
     assert!(matches!(waited, WaitOutcome::Immediate(PlanResponse::Ok(_))), "{waited:?}");
     assert_eq!((scene.origin.requests().len(), start.elapsed()), (1, Duration::ZERO));
 }
@@ -76,10 +92,12 @@ async fn without_waiting_the_promise_is_the_answer() {
 async fn a_failure_ends_polling() {
     let scene = Scene::new(Origin::always(example_response(EXAMPLES.get("Plan", "broken"))));
     let waited = scene.client().plan_wait(&PlanRequest { body: changes("Plan") }).await;
-    let broken = matches!(waited, Err(WaitError::Call(CallError::Problem(PlanError::InternalServerError))));
+    let broken =
+        matches!(waited, Err(WaitError::Call(CallError::Problem(PlanError::InternalServerError))));
     assert!(broken, "{waited:?}");
     let waited = accepting(1, "unknown").client().apply_wait(&apply()).await;
-    let lost = matches!(waited, Err(WaitError::Poll(CallError::Problem(GetOperationError::NotFound))));
+    let lost =
+        matches!(waited, Err(WaitError::Poll(CallError::Problem(GetOperationError::NotFound))));
     assert!(lost, "{waited:?}");
     // `in_progress` with results is a response that the contract does not allow.
     let mut hasty = example_response(EXAMPLES.get("GetOperation", "succeeded")).json();

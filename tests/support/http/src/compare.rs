@@ -10,7 +10,8 @@ use crate::HttpMessage;
 pub enum Tolerance {
     /// Only cursors, which are encrypted. For responses that were built from the example itself.
     Cursors,
-    /// Also `detail`, `violations` and `correlation_id`. For problems that the generated server reports.
+    /// Also `detail`, `violations` and `correlation_id`. For problems that the generated server
+    /// reports.
     Texts,
 }
 
@@ -35,7 +36,10 @@ pub fn check_response(example: &Example, response: &HttpMessage, tolerance: Tole
     for (field, value) in &response.headers {
         assert!(is_expected(field), "{name}: {field}: {value} is not in the example");
     }
-    assert!(response.header("x-request-id").is_some_and(|id| !id.is_empty()), "{name}: no request ID");
+    assert!(
+        response.header("x-request-id").is_some_and(|id| !id.is_empty()),
+        "{name}: no request ID"
+    );
     let Some(expected) = &example.response.json else {
         return assert_eq!(response.body, example.response.body, "{name}: the body");
     };
@@ -46,7 +50,8 @@ pub fn check_response(example: &Example, response: &HttpMessage, tolerance: Tole
 
 /// Compares a request that a client sent with that of an example.
 ///
-/// The caller passes target and body, because the client may spell equal values in another way than the example.
+/// The caller passes target and body, because the client may spell equal values in another way than
+/// the example.
 ///
 /// # Panics
 ///
@@ -63,7 +68,13 @@ pub fn check_request(example: &Example, sent: &HttpMessage, target: &str, body: 
     }
 }
 
-fn compare(expected: &Value, actual: &Value, pointer: &str, tolerance: Tolerance, differences: &mut Vec<String>) {
+fn compare(
+    expected: &Value,
+    actual: &Value,
+    pointer: &str,
+    tolerance: Tolerance,
+    differences: &mut Vec<String>,
+) {
     match (expected, actual) {
         _ if is_tolerated(expected, actual, pointer, tolerance) => {}
         (Value::Object(left), Value::Object(right)) => {
@@ -71,8 +82,11 @@ fn compare(expected: &Value, actual: &Value, pointer: &str, tolerance: Tolerance
                 let (left, right) = (left.get(name), right.get(name));
                 let pointer = format!("{pointer}/{name}");
                 match (left, right) {
-                    (Some(left), Some(right)) => compare(left, right, &pointer, tolerance, differences),
-                    _ => differences.push(format!("{pointer} is {right:?}, and {left:?} in the example")),
+                    (Some(left), Some(right)) => {
+                        compare(left, right, &pointer, tolerance, differences)
+                    }
+                    _ => differences
+                        .push(format!("{pointer} is {right:?}, and {left:?} in the example")),
                 }
             }
         }
@@ -90,7 +104,9 @@ fn compare(expected: &Value, actual: &Value, pointer: &str, tolerance: Tolerance
 fn is_tolerated(expected: &Value, actual: &Value, pointer: &str, tolerance: Tolerance) -> bool {
     let is_text = |value: &Value| value.as_str().is_some_and(|text| !text.is_empty());
     match (pointer, tolerance) {
-        ("/next_cursor", _) => is_text(expected) && actual.as_str().is_some_and(|text| (1..=512).contains(&text.len())),
+        ("/next_cursor", _) => {
+            is_text(expected) && actual.as_str().is_some_and(|text| (1..=512).contains(&text.len()))
+        }
         ("/detail" | "/correlation_id", Tolerance::Texts) => is_text(expected) && is_text(actual),
         ("/violations", Tolerance::Texts) => match (expected.as_array(), actual.as_array()) {
             (Some(left), Some(right)) => left.len() == right.len() && right.iter().all(is_text),

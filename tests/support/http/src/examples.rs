@@ -38,7 +38,8 @@ impl Examples {
         page.or_else(|| all.next()).unwrap_or_else(|| panic!("no example of {operation} succeeds"))
     }
 
-    /// Runs two checks on every example: one sends its request to the server, the other has the client read its response.
+    /// Runs two checks on every example: one sends its request to the server, the other has the
+    /// client read its response.
     ///
     /// # Panics
     ///
@@ -59,7 +60,13 @@ impl Examples {
                 failed.push(format!("{}/{}", example.operation, example.case));
             }
         }
-        assert!(failed.is_empty(), "{} of {} examples fail: {}", failed.len(), self.0.len(), failed.join(", "));
+        assert!(
+            failed.is_empty(),
+            "{} of {} examples fail: {}",
+            failed.len(),
+            self.0.len(),
+            failed.join(", ")
+        );
     }
 }
 
@@ -67,12 +74,20 @@ impl Examples {
 #[must_use]
 pub fn example_request(example: &Example) -> HttpMessage {
     let Example { method, path, request, .. } = example;
-    HttpMessage { headers: request.headers.clone(), body: request.body.clone(), ..HttpMessage::request(method, path) }
+    HttpMessage {
+        headers: request.headers.clone(),
+        body: request.body.clone(),
+        ..HttpMessage::request(method, path)
+    }
 }
 
 /// The response of an example.
 #[must_use]
 pub fn example_response(example: &Example) -> HttpMessage {
     let Example { status, response, .. } = example;
-    HttpMessage { headers: response.headers.clone(), body: response.body.clone(), ..HttpMessage::response(*status) }
+    HttpMessage {
+        headers: response.headers.clone(),
+        body: response.body.clone(),
+        ..HttpMessage::response(*status)
+    }
 }

@@ -1,12 +1,14 @@
-//! HTTP messages byte by byte and servers over TCP, for tests that check both generated sides of a contract at once.
+//! HTTP messages byte by byte and servers over TCP, for tests that check both generated sides of a
+//! contract at once.
 //!
 //! ```text
 //! test ── bytes ──▶ generated server ──▶ handlers ──▶ generated client ── bytes ──▶ Origin
 //! ```
 //!
-//! The test sends an [`HttpMessage`] to the generated server. The handlers pass the request on through the generated
-//! client and return its result. The client reaches an [`Origin`], which records requests and sends responses that the test
-//! has chosen. One exchange therefore covers decoding and encoding in both directions.
+//! The test sends an [`HttpMessage`] to the generated server. The handlers pass the request on
+//! through the generated client and return its result. The client reaches an [`Origin`], which
+//! records requests and sends responses that the test has chosen. One exchange therefore covers
+//! decoding and encoding in both directions.
 
 #![expect(clippy::panic, reason = "test support fails the test")]
 

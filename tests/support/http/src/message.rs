@@ -12,7 +12,8 @@ use tokio::net::TcpStream;
 pub struct HttpMessage {
     /// The request line or status line.
     pub line: String,
-    /// Header fields in order. `Host`, `Connection` and `Content-Length` are added when the message is sent.
+    /// Header fields in order. `Host`, `Connection` and `Content-Length` are added when the message
+    /// is sent.
     pub headers: Vec<(String, String)>,
     /// The body.
     pub body: Vec<u8>,
@@ -86,7 +87,10 @@ impl HttpMessage {
     #[must_use]
     pub fn query(&self, name: &str) -> Option<&str> {
         let (_, query) = self.target().split_once('?')?;
-        query.split('&').find_map(|pair| pair.split_once('=').filter(|(own, _)| *own == name)).map(|(_, value)| value)
+        query
+            .split('&')
+            .find_map(|pair| pair.split_once('=').filter(|(own, _)| *own == name))
+            .map(|(_, value)| value)
     }
 
     /// The status of a response; 0 for a request.
@@ -110,7 +114,10 @@ impl HttpMessage {
     /// The first header field of this name.
     #[must_use]
     pub fn header(&self, name: &str) -> Option<&str> {
-        self.headers.iter().find(|(own, _)| own.eq_ignore_ascii_case(name)).map(|(_, value)| &**value)
+        self.headers
+            .iter()
+            .find(|(own, _)| own.eq_ignore_ascii_case(name))
+            .map(|(_, value)| &**value)
     }
 
     fn word(&self, index: usize) -> &str {
@@ -141,7 +148,9 @@ pub async fn exchange(server: SocketAddr, request: &HttpMessage) -> HttpMessage 
     let mut stream = TcpStream::connect(server).await.expect("the server listens");
     // A server that responds before it has read the whole request may have closed the connection.
     let _ = write(&mut stream, request).await;
-    read(&mut stream).await.unwrap_or_else(|error| panic!("no response to {}: {error}", request.line))
+    read(&mut stream)
+        .await
+        .unwrap_or_else(|error| panic!("no response to {}: {error}", request.line))
 }
 
 pub(crate) async fn write(stream: &mut TcpStream, message: &HttpMessage) -> io::Result<()> {
@@ -161,8 +170,15 @@ pub(crate) async fn read(stream: &mut TcpStream) -> io::Result<HttpMessage> {
     let body = bytes.split_off(end + 4);
     let mut message = parse_head(&String::from_utf8_lossy(&bytes));
     message.body = body;
-    let length = message.header("content-length").and_then(|length| length.parse::<usize>().ok()).unwrap_or(0);
-    assert_eq!(message.header("transfer-encoding"), None, "messages of the contracts have a `Content-Length`");
+    let length = message
+        .header("content-length")
+        .and_then(|length| length.parse::<usize>().ok())
+        .unwrap_or(0);
+    assert_eq!(
+        message.header("transfer-encoding"),
+        None,
+        "messages of the contracts have a `Content-Length`"
+    );
     while message.body.len() < length {
         if stream.read_buf(&mut message.body).await? == 0 {
             return Err(io::ErrorKind::UnexpectedEof.into());

@@ -11,7 +11,11 @@ use counterpart::server::{Failure, Service};
 use tokio::runtime::{Builder, Runtime};
 
 static RUNTIME: LazyLock<Runtime> = LazyLock::new(|| {
-    Builder::new_multi_thread().worker_threads(2).enable_all().build().expect("threads can be started")
+    Builder::new_multi_thread()
+        .worker_threads(2)
+        .enable_all()
+        .build()
+        .expect("threads can be started")
 });
 
 /// Serves until the test process ends.
@@ -22,7 +26,9 @@ static RUNTIME: LazyLock<Runtime> = LazyLock::new(|| {
 #[must_use]
 pub fn serve(service: Service) -> SocketAddr {
     listen(|listener| async move {
-        axum::serve(listener, axum::Router::from(service)).await.expect("the server runs until the process ends");
+        axum::serve(listener, axum::Router::from(service))
+            .await
+            .expect("the server runs until the process ends");
     })
 }
 
@@ -35,7 +41,8 @@ pub fn serve(service: Service) -> SocketAddr {
 pub fn transport(server: SocketAddr) -> ReqwestTransport {
     // Loading the certificates of the system takes longer than most tests.
     let builder = reqwest::Client::builder().tls_certs_only([]).pool_idle_timeout(None);
-    ReqwestTransport::with_builder(builder, format!("http://{server}")).expect("the client can be built")
+    ReqwestTransport::with_builder(builder, format!("http://{server}"))
+        .expect("the client can be built")
 }
 
 /// Turns the result of a generated client into the result of a handler.
@@ -60,6 +67,8 @@ where
     let address = listener.local_addr().expect("the listener has an address");
     listener.set_nonblocking(true).expect("the listener can be non-blocking");
     let _guard = RUNTIME.enter();
-    RUNTIME.spawn(task(tokio::net::TcpListener::from_std(listener).expect("the listener is non-blocking")));
+    RUNTIME.spawn(task(
+        tokio::net::TcpListener::from_std(listener).expect("the listener is non-blocking"),
+    ));
     address
 }

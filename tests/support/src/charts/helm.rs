@@ -43,11 +43,19 @@ impl Helm {
         let values = folder.path().join("values.json");
         std::fs::write(&values, installation.values.to_string()).unwrap();
         let mut helm = Command::new(&self.0);
-        helm.args(arguments).arg(&installation.chart).args(["--namespace", installation.namespace, "--values"]);
+        helm.args(arguments).arg(&installation.chart).args([
+            "--namespace",
+            installation.namespace,
+            "--values",
+        ]);
         // It gets to know no cluster and no plugin of the user.
         let output = helm.arg(values).env_clear().env("HOME", folder.path()).output().unwrap();
         let printed = String::from_utf8(output.stdout).unwrap();
-        if output.status.success() { Ok(printed) } else { Err(printed + &String::from_utf8_lossy(&output.stderr)) }
+        if output.status.success() {
+            Ok(printed)
+        } else {
+            Err(printed + &String::from_utf8_lossy(&output.stderr))
+        }
     }
 }
 
@@ -63,21 +71,29 @@ impl Release {
 
     /// The entry that the chart of a provider hands to `init`.
     pub fn catalogue_entry(&self) -> Value {
-        serde_saphyr::from_str(text(&self.find("ConfigMap").unwrap()["data"]["manifest.yaml"])).unwrap()
+        serde_saphyr::from_str(text(&self.find("ConfigMap").unwrap()["data"]["manifest.yaml"]))
+            .unwrap()
     }
 }
 
 /// The names of the variables of all containers.
 pub fn variables(release: &Release) -> BTreeSet<String> {
-    let containers = ["initContainers", "containers"].into_iter().flat_map(|list| items(&release.pod()[list]));
-    containers.flat_map(|container| items(&container["env"])).map(|it| text(&it["name"]).to_owned()).collect()
+    let containers =
+        ["initContainers", "containers"].into_iter().flat_map(|list| items(&release.pod()[list]));
+    containers
+        .flat_map(|container| items(&container["env"]))
+        .map(|it| text(&it["name"]).to_owned())
+        .collect()
 }
 
 /// The variables with this prefix that the help of a command mentions.
 pub fn documented(name: &str, command: &str, prefix: &str) -> BTreeSet<String> {
-    let help = Command::new(program(name)).args([command, "--help"]).env_clear().output().unwrap().stdout;
+    let help =
+        Command::new(program(name)).args([command, "--help"]).env_clear().output().unwrap().stdout;
     let help = String::from_utf8(help).unwrap();
-    let names = help.split(|it: char| !it.is_ascii_uppercase() && it != '_').filter(|word| word.starts_with(prefix));
+    let names = help
+        .split(|it: char| !it.is_ascii_uppercase() && it != '_')
+        .filter(|word| word.starts_with(prefix));
     names.map(str::to_owned).collect()
 }
 

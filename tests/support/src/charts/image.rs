@@ -1,6 +1,8 @@
-//! Stands in for a container engine: the last stage of a Containerfile becomes the root of a mount namespace.
+//! Stands in for a container engine: the last stage of a Containerfile becomes the root of a mount
+//! namespace.
 //!
-//! The programs are those that cargo has built for the tests. The libraries of this machine replace the base image.
+//! The programs are those that cargo has built for the tests. The libraries of this machine replace
+//! the base image.
 
 use super::helm::copy_folder;
 use crate::components::skip;
@@ -9,7 +11,8 @@ use std::collections::BTreeMap;
 use std::path::{Path, PathBuf};
 use std::process::Command;
 
-/// Mounts the program and the libraries, makes the root read-only, and runs the other arguments as a command.
+/// Mounts the program and the libraries, makes the root read-only, and runs the other arguments as
+/// a command.
 const ENTER: &str = r#"
     set -eu
     root=$1 program=$2 place=$3
@@ -59,16 +62,22 @@ impl Image {
         let text = std::fs::read_to_string(containerfile).unwrap();
         let (build_stage, last_stage) = text.rsplit_once("\nFROM ").unwrap();
         let mut image = Self::default();
-        for line in last_stage.lines().skip(1).filter(|line| !line.is_empty() && !line.starts_with('#')) {
+        for line in
+            last_stage.lines().skip(1).filter(|line| !line.is_empty() && !line.starts_with('#'))
+        {
             match line.split_once(' ').unwrap() {
                 ("COPY", paths) => image.add(paths, context, build_stage),
                 ("ENV", pair) => {
-                    image.variables.extend(pair.split_once('=').map(|(a, b)| (a.to_owned(), b.to_owned())));
+                    image
+                        .variables
+                        .extend(pair.split_once('=').map(|(a, b)| (a.to_owned(), b.to_owned())));
                 }
                 ("ENTRYPOINT", list) => image.entrypoint = serde_json::from_str(list).unwrap(),
                 ("USER", user) => user.clone_into(&mut image.user),
                 // Each container of the charts has `args`, which replace `CMD`.
-                (other, _) => assert!(matches!(other, "CMD" | "EXPOSE"), "the tests cannot follow `{line}`"),
+                (other, _) => {
+                    assert!(matches!(other, "CMD" | "EXPOSE"), "the tests cannot follow `{line}`")
+                }
             }
         }
         image
@@ -93,7 +102,11 @@ impl Image {
         command.arg(&process.root).arg(&self.program).arg(&self.place);
         command.args(process.variables.iter().map(|(name, value)| format!("{name}={value}")));
         // A second user namespace takes the capabilities away again.
-        command.arg("unshare").arg(format!("--map-user={}", process.user)).arg("--root").arg(&process.root);
+        command
+            .arg("unshare")
+            .arg(format!("--map-user={}", process.user))
+            .arg("--root")
+            .arg(&process.root);
         command.args(&process.command_line);
         command
     }
@@ -109,7 +122,8 @@ impl Image {
             self.place = format!("{folder}{name}");
         } else {
             let of_this_machine = source.strip_prefix("--from=build ").map(PathBuf::from);
-            self.copies.push((of_this_machine.unwrap_or_else(|| context.join(source)), folder.to_owned()));
+            self.copies
+                .push((of_this_machine.unwrap_or_else(|| context.join(source)), folder.to_owned()));
         }
     }
 }

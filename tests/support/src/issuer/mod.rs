@@ -1,4 +1,5 @@
-//! The npm package `oidc-provider`, as an authorization server that issues access tokens for client credentials.
+//! The npm package `oidc-provider`, as an authorization server that issues access tokens for client
+//! credentials.
 //!
 //! The component `COUNTERPART_OIDC_PROVIDER` is the folder with its `node_modules`.
 
@@ -23,12 +24,14 @@ pub struct Issuer {
 }
 
 impl Issuer {
-    /// Starts a server, and waits until it listens. Each start has a new key, with which it signs at once.
+    /// Starts a server, and waits until it listens. Each start has a new key, with which it signs
+    /// at once.
     pub fn start(modules: &Path, address: SocketAddr, algorithm: &str) -> Self {
         Self::run(modules, address, &[algorithm])
     }
 
-    /// Starts a server whose first token expires within two seconds. Later ones last, even on a busy machine.
+    /// Starts a server whose first token expires within two seconds. Later ones last, even on a
+    /// busy machine.
     pub fn start_with_short_first_token(modules: &Path, address: SocketAddr) -> Self {
         Self::run(modules, address, &["ES256", "2"])
     }

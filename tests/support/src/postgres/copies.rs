@@ -11,11 +11,13 @@ use crate::ports::reserve_address;
 use crate::wait::eventually_blocking;
 
 impl Postgres {
-    /// Starts a standby with the same users and certificate. From then on, each commit on this server waits for it.
+    /// Starts a standby with the same users and certificate. From then on, each commit on this
+    /// server waits for it.
     #[must_use]
     pub fn start_standby(&self) -> Self {
         let account = Account::find();
-        let (programs, folder, address) = (self.programs.clone(), account.create_folder(), Some(reserve_address()));
+        let (programs, folder, address) =
+            (self.programs.clone(), account.create_folder(), Some(reserve_address()));
         self.copy_data(&folder);
         let server = account.serve(&programs, &folder, address);
         let standby = Self { programs, folder, address, server };
@@ -24,7 +26,8 @@ impl Postgres {
         standby
     }
 
-    /// Discards the data of this server, and makes it the synchronous standby of another. It keeps its address.
+    /// Discards the data of this server, and makes it the synchronous standby of another. It keeps
+    /// its address.
     pub fn follow(&mut self, primary: &Self) {
         self.crash();
         fs::remove_dir_all(self.folder.join("data")).expect("the old data can be removed");
@@ -36,7 +39,9 @@ impl Postgres {
     /// Waits until a standby has caught up with this server, and confirms its commits.
     pub fn await_standby(&self) {
         let sql = "SELECT state, sync_state FROM pg_stat_replication";
-        eventually_blocking("the standby is synchronous", || self.administer(sql) == "streaming|sync");
+        eventually_blocking("the standby is synchronous", || {
+            self.administer(sql) == "streaming|sync"
+        });
     }
 
     /// Makes a standby a primary, whose commits wait for no other server.
@@ -46,12 +51,16 @@ impl Postgres {
 
     /// Writes the database of the URL to a file, with `pg_dump`.
     pub fn dump(&self, url: &str, file: &Path) {
-        run(Command::new(self.client("pg_dump")).args(["--format=custom", "--dbname", url, "--file"]).arg(file));
+        run(Command::new(self.client("pg_dump"))
+            .args(["--format=custom", "--dbname", url, "--file"])
+            .arg(file));
     }
 
     /// Loads a [dump](Self::dump) into the empty database of the URL.
     pub fn restore(&self, url: &str, file: &Path) {
-        run(Command::new(self.client("pg_restore")).args(["--single-transaction", "--dbname", url]).arg(file));
+        run(Command::new(self.client("pg_restore"))
+            .args(["--single-transaction", "--dbname", url])
+            .arg(file));
     }
 
     fn copy_data(&self, folder: &Path) {
@@ -73,6 +82,8 @@ impl Postgres {
 }
 
 fn run(command: &mut Command) {
-    let output = command.output().unwrap_or_else(|error| panic!("{}: {error}", command.get_program().display()));
+    let output = command
+        .output()
+        .unwrap_or_else(|error| panic!("{}: {error}", command.get_program().display()));
     assert!(output.status.success(), "{}", String::from_utf8_lossy(&output.stderr));
 }

@@ -45,7 +45,8 @@ impl Postgres {
         Self::start_on(None, |_, _| {})
     }
 
-    /// Starts a server that also listens on [`address`](Self::address), where it asks for a password.
+    /// Starts a server that also listens on [`address`](Self::address), where it asks for a
+    /// password.
     ///
     /// # Panics
     ///
@@ -71,13 +72,27 @@ impl Postgres {
         })
     }
 
-    fn start_on(address: Option<SocketAddr>, prepare: impl FnOnce(&Account, &Path)) -> Option<Self> {
+    fn start_on(
+        address: Option<SocketAddr>,
+        prepare: impl FnOnce(&Account, &Path),
+    ) -> Option<Self> {
         let programs = component("COUNTERPART_POSTGRES")?;
         let account = Account::find();
         let folder = account.create_folder();
         let mut initdb = account.command(&programs.join("initdb"), &folder);
-        initdb.args(["--username", ADMIN, "--auth", "trust", "--encoding", "UTF8", "--no-sync", "--pgdata", "data"]);
-        let output = initdb.output().unwrap_or_else(|error| panic!("`initdb` cannot be started: {error}"));
+        initdb.args([
+            "--username",
+            ADMIN,
+            "--auth",
+            "trust",
+            "--encoding",
+            "UTF8",
+            "--no-sync",
+            "--pgdata",
+            "data",
+        ]);
+        let output =
+            initdb.output().unwrap_or_else(|error| panic!("`initdb` cannot be started: {error}"));
         assert!(output.status.success(), "{}", String::from_utf8_lossy(&output.stderr));
         let access = format!(
             "local all,replication {ADMIN} trust\nlocal all all scram-sha-256\nhost all all all scram-sha-256\n"
@@ -149,8 +164,8 @@ impl Postgres {
         self.wait();
     }
 
-    /// Runs SQL and returns the values, with a line for each row and `|` between columns. An error contains the message of
-    /// the server.
+    /// Runs SQL and returns the values, with a line for each row and `|` between columns. An error
+    /// contains the message of the server.
     ///
     /// # Errors
     ///
@@ -162,7 +177,8 @@ impl Postgres {
     pub fn query(&self, url: &str, sql: &str) -> Result<String, String> {
         let mut psql = Command::new(self.client("psql"));
         psql.args(["--no-psqlrc", "--no-align", "--tuples-only", "--quiet", "--command", sql, url]);
-        let output = psql.output().unwrap_or_else(|error| panic!("`psql` cannot be started: {error}"));
+        let output =
+            psql.output().unwrap_or_else(|error| panic!("`psql` cannot be started: {error}"));
         let text = |bytes: &[u8]| String::from_utf8_lossy(bytes).trim_end().to_owned();
         if output.status.success() { Ok(text(&output.stdout)) } else { Err(text(&output.stderr)) }
     }
@@ -182,7 +198,11 @@ impl Postgres {
     fn wait(&self) {
         let since = Instant::now();
         while let Err(error) = self.query(&self.url(), "SELECT 1") {
-            assert!(since.elapsed() < Duration::from_mins(1), "PostgreSQL does not start: {error}\n{}", self.log());
+            assert!(
+                since.elapsed() < Duration::from_mins(1),
+                "PostgreSQL does not start: {error}\n{}",
+                self.log()
+            );
             std::thread::sleep(Duration::from_millis(50));
         }
     }
@@ -201,22 +221,31 @@ struct Account(Option<(u32, u32)>);
 impl Account {
     /// Another account is only needed by root.
     fn find() -> Self {
-        let is_root = Command::new("id").arg("-u").output().is_ok_and(|output| output.stdout == b"0\n");
+        let is_root =
+            Command::new("id").arg("-u").output().is_ok_and(|output| output.stdout == b"0\n");
         if !is_root {
             return Self(None);
         }
         let accounts = fs::read_to_string("/etc/passwd").unwrap_or_default();
         let ids = ["postgres", "nobody"].iter().find_map(|name| {
-            let mut fields = accounts.lines().find_map(|line| line.strip_prefix(name)?.strip_prefix(':'))?.split(':');
+            let mut fields = accounts
+                .lines()
+                .find_map(|line| line.strip_prefix(name)?.strip_prefix(':'))?
+                .split(':');
             Some((fields.nth(1)?.parse().ok()?, fields.next()?.parse().ok()?))
         });
         Self(Some(ids.expect("there is an account for the server besides root")))
     }
 
-    /// Paths of sockets are limited to about 100 bytes, so the folder cannot be in the target directory.
+    /// Paths of sockets are limited to about 100 bytes, so the folder cannot be in the target
+    /// directory.
     fn create_folder(&self) -> PathBuf {
         static COUNT: AtomicUsize = AtomicUsize::new(0);
-        let name = format!("counterpart-pg-{}-{}", std::process::id(), COUNT.fetch_add(1, Ordering::Relaxed));
+        let name = format!(
+            "counterpart-pg-{}-{}",
+            std::process::id(),
+            COUNT.fetch_add(1, Ordering::Relaxed)
+        );
         let folder = std::env::temp_dir().join(name);
         fs::create_dir(&folder).unwrap_or_else(|error| panic!("{}: {error}", folder.display()));
         self.own(&folder);
@@ -225,13 +254,15 @@ impl Account {
 
     fn own(&self, path: &Path) {
         if let Self(Some((user, group))) = self {
-            chown(path, Some(*user), Some(*group)).unwrap_or_else(|error| panic!("{}: {error}", path.display()));
+            chown(path, Some(*user), Some(*group))
+                .unwrap_or_else(|error| panic!("{}: {error}", path.display()));
         }
     }
 
     /// The server refuses a key that others can read.
     fn write(&self, path: &Path, text: &str) {
-        let written = fs::write(path, text).and_then(|()| fs::set_permissions(path, fs::Permissions::from_mode(0o600)));
+        let written = fs::write(path, text)
+            .and_then(|()| fs::set_permissions(path, fs::Permissions::from_mode(0o600)));
         written.unwrap_or_else(|error| panic!("{}: {error}", path.display()));
         self.own(path);
     }
@@ -250,7 +281,12 @@ impl Account {
         let log = log.unwrap_or_else(|error| panic!("log: {error}"));
         let mut postgres = self.command(&programs.join("postgres"), folder);
         postgres.args(["-D", "data", "-k"]).arg(folder);
-        for setting in ["listen_addresses=", "fsync=off", "log_statement=all", "dynamic_shared_memory_type=mmap"] {
+        for setting in [
+            "listen_addresses=",
+            "fsync=off",
+            "log_statement=all",
+            "dynamic_shared_memory_type=mmap",
+        ] {
             postgres.args(["-c", setting]);
         }
         if let Some(address) = address {

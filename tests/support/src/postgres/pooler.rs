@@ -22,8 +22,8 @@ pub struct PgBouncer {
 }
 
 impl PgBouncer {
-    /// Starts a pooler for a server on TCP. It lets every client in as this user, and has up to `sessions` sessions in
-    /// each database. `None` if the component is missing.
+    /// Starts a pooler for a server on TCP. It lets every client in as this user, and has up to
+    /// `sessions` sessions in each database. `None` if the component is missing.
     #[must_use]
     pub fn start(postgres: &Postgres, user: &str, password: &str, sessions: usize) -> Option<Self> {
         let program = component("COUNTERPART_PGBOUNCER")?;
@@ -43,7 +43,9 @@ impl PgBouncer {
         let mut command = account.command(&program, &postgres.folder);
         let process = Program::start(command.arg(&settings_file).stderr(Stdio::null()));
         let (log, greeting) = (postgres.folder.join(&log), format!("listening on {address}"));
-        eventually_blocking("PgBouncer listens", || fs::read_to_string(&log).is_ok_and(|log| log.contains(&greeting)));
+        eventually_blocking("PgBouncer listens", || {
+            fs::read_to_string(&log).is_ok_and(|log| log.contains(&greeting))
+        });
         Some(Self { address, psql: postgres.client("psql"), _process: process })
     }
 
@@ -57,7 +59,9 @@ impl PgBouncer {
         let console = format!("postgres://{ADMIN}@{}/pgbouncer", self.address);
         let arguments = ["--no-psqlrc", "--quiet", "--command", command, &console];
         let mut psql = Program::start(Command::new(&self.psql).args(arguments));
-        let status = eventually_blocking(&format!("{command} ends"), || psql.try_wait().expect("the process is ours"));
+        let status = eventually_blocking(&format!("{command} ends"), || {
+            psql.try_wait().expect("the process is ours")
+        });
         assert!(status.success(), "PgBouncer refuses {command}");
     }
 }

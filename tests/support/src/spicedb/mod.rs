@@ -25,21 +25,31 @@ pub struct SpiceDb {
 }
 
 impl SpiceDb {
-    /// Starts a server with more flags of `spicedb serve`, and waits until it listens. By default its data is in memory.
+    /// Starts a server with more flags of `spicedb serve`, and waits until it listens. By default
+    /// its data is in memory.
     pub fn start(program: &Path, flags: &[&str]) -> Self {
         Self::start_with_variables(program, flags, &[])
     }
 
     /// Like [`start`](Self::start), for settings that only exist as variables of the environment.
-    pub fn start_with_variables(program: &Path, flags: &[&str], variables: &[(&str, &str)]) -> Self {
+    pub fn start_with_variables(
+        program: &Path,
+        flags: &[&str],
+        variables: &[(&str, &str)],
+    ) -> Self {
         let address = reserve_address();
         let mut command = serve_command(program, address, KEY);
-        command.args(flags).envs(variables.iter().copied()).stdout(Stdio::null()).stderr(Stdio::null());
+        command
+            .args(flags)
+            .envs(variables.iter().copied())
+            .stdout(Stdio::null())
+            .stderr(Stdio::null());
         let process = listen(&mut command, address);
         Self { command, address, process }
     }
 
-    /// Like [`start`](Self::start), but creates its tables in an empty database of PostgreSQL, and keeps its data there.
+    /// Like [`start`](Self::start), but creates its tables in an empty database of PostgreSQL, and
+    /// keeps its data there.
     pub fn start_on_postgres(program: &Path, database_url: &str, flags: &[&str]) -> Self {
         let uri = format!("--datastore-conn-uri={database_url}");
         let datastore = ["--datastore-engine=postgres", &uri];

@@ -1,7 +1,7 @@
 //! Measures generated code against handwritten code with serde and tonic, as ratios of CPU time.
 //!
-//! Both sides run in one process and take turns, so that other load on the machine affects both. A ratio is the median
-//! over all rounds. A bad ratio is no failure.
+//! Both sides run in one process and take turns, so that other load on the machine affects both. A
+//! ratio is the median over all rounds. A bad ratio is no failure.
 
 mod body;
 mod by_hand;
@@ -47,7 +47,12 @@ fn main() -> ExitCode {
 
 fn run(arguments: &Arguments) -> Outcome {
     let budget = if arguments.quick { Budget::QUICK } else { Budget::FULL };
-    println!("{} rounds a side, taking turns; {}; {}", budget.rounds, measure::WHOSE, table::load());
+    println!(
+        "{} rounds a side, taking turns; {}; {}",
+        budget.rounds,
+        measure::WHOSE,
+        table::load()
+    );
     table::head();
     let (mut left_out, mut met) = (0, Vec::new());
     for (name, aim, measure) in cases() {
@@ -63,7 +68,12 @@ fn run(arguments: &Arguments) -> Outcome {
     if left_out > 0 {
         println!("{left_out} lines left out by --only");
     }
-    println!("{} of {} aims met; {}", met.iter().filter(|met| **met).count(), met.len(), table::load());
+    println!(
+        "{} of {} aims met; {}",
+        met.iter().filter(|met| **met).count(),
+        met.len(),
+        table::load()
+    );
     Ok(())
 }
 

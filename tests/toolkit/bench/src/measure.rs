@@ -43,7 +43,8 @@ pub(crate) fn cpu() -> Outcome<Duration> {
     let who = UsageWho::RUSAGE_THREAD;
     #[cfg(not(target_os = "linux"))]
     let who = UsageWho::RUSAGE_SELF;
-    let usage = getrusage(who).map_err(|error| format!("the operating system does not say what was used: {error}"))?;
+    let usage = getrusage(who)
+        .map_err(|error| format!("the operating system does not say what was used: {error}"))?;
     let time = |value: TimeVal| {
         Duration::from_secs(u64::try_from(value.tv_sec()).unwrap_or(0))
             + Duration::from_micros(u64::try_from(value.tv_usec()).unwrap_or(0))
@@ -70,7 +71,12 @@ pub(crate) fn compare(budget: Budget, ours: Side<'_>, theirs: Side<'_>) -> Outco
 }
 
 /// Like [`compare`], with a given number of repetitions in each round.
-pub(crate) fn compare_rounds(count: usize, times: u32, ours: Side<'_>, theirs: Side<'_>) -> Outcome<Comparison> {
+pub(crate) fn compare_rounds(
+    count: usize,
+    times: u32,
+    ours: Side<'_>,
+    theirs: Side<'_>,
+) -> Outcome<Comparison> {
     let mut rounds = Vec::new();
     for _ in 0..count {
         rounds.push((ours(times)?.as_secs_f64(), theirs(times)?.as_secs_f64()));
@@ -83,8 +89,12 @@ pub(crate) fn compare_rounds(count: usize, times: u32, ours: Side<'_>, theirs: S
     })
 }
 
-/// Measures several times and returns the comparison with the median ratio. The rounds are divided among them.
-pub(crate) fn typical(budget: Budget, mut measure: impl FnMut(Budget) -> Outcome<Comparison>) -> Outcome<Comparison> {
+/// Measures several times and returns the comparison with the median ratio. The rounds are divided
+/// among them.
+pub(crate) fn typical(
+    budget: Budget,
+    mut measure: impl FnMut(Budget) -> Outcome<Comparison>,
+) -> Outcome<Comparison> {
     const TIMES: usize = 5;
     let budget = Budget { rounds: budget.rounds.div_ceil(TIMES), ..budget };
     let mut all = (0..TIMES).map(|_| measure(budget)).collect::<Outcome<Vec<_>>>()?;
@@ -99,8 +109,13 @@ fn calibrate(budget: Budget, side: Side<'_>) -> Outcome<u32> {
         let taken = side(times)?;
         // Shorter times are too close to the resolution of the clock.
         if taken >= budget.round / 4 || times >= 1 << 24 {
-            let fitting = f64::from(times) * budget.round.as_secs_f64() / taken.as_secs_f64().max(1e-6);
-            #[expect(clippy::cast_possible_truncation, clippy::cast_sign_loss, reason = "clamped to what fits")]
+            let fitting =
+                f64::from(times) * budget.round.as_secs_f64() / taken.as_secs_f64().max(1e-6);
+            #[expect(
+                clippy::cast_possible_truncation,
+                clippy::cast_sign_loss,
+                reason = "clamped to what fits"
+            )]
             return Ok(fitting.clamp(1.0, f64::from(1_u32 << 26)) as u32);
         }
         times *= 2;

@@ -1,6 +1,7 @@
 //! Measures a REST call against the same call through grpc-gateway to our gRPC server.
 //!
-//! The server runs on this thread and the caller on another, whose time is not counted. That of the gateway is added.
+//! The server runs on this thread and the caller on another, whose time is not counted. That of the
+//! gateway is added.
 
 mod generated {
     include!(concat!(env!("OUT_DIR"), "/library/mod.rs"));
@@ -29,15 +30,27 @@ const BOOK: &str = r#"{"title":"Emma","pageCount":474,"genre":"GENRE_NOVEL","tag
 struct Library;
 
 impl library::PartialHandlers for Library {
-    async fn create_book(&self, _: Call, request: CreateBookRequest) -> Result<Book, Failure<CreateBookError>> {
-        Ok(Book { name: format!("{}/books/{}", request.parent, request.book_id), ..request.book.unwrap_or_default() })
+    async fn create_book(
+        &self,
+        _: Call,
+        request: CreateBookRequest,
+    ) -> Result<Book, Failure<CreateBookError>> {
+        Ok(Book {
+            name: format!("{}/books/{}", request.parent, request.book_id),
+            ..request.book.unwrap_or_default()
+        })
     }
 }
 
 pub(crate) fn case() -> Option<Case> {
     let program = std::env::var_os("COUNTERPART_GRPC_GATEWAY")?;
-    let measure = move |budget| measure(Path::new(&program), budget).map_err(|error| error.to_string());
-    Some(("REST call, against grpc-gateway and our gRPC server".to_owned(), Some(0.5), Box::new(measure)))
+    let measure =
+        move |budget| measure(Path::new(&program), budget).map_err(|error| error.to_string());
+    Some((
+        "REST call, against grpc-gateway and our gRPC server".to_owned(),
+        Some(0.5),
+        Box::new(measure),
+    ))
 }
 
 fn measure(program: &Path, budget: Budget) -> Fallible<Comparison> {
@@ -45,12 +58,15 @@ fn measure(program: &Path, budget: Budget) -> Fallible<Comparison> {
     let _entered = runtime.enter();
     let incoming = TcpIncoming::bind(([127, 0, 0, 1], 0).into())?.with_nodelay(Some(true));
     let address = incoming.local_addr()?.to_string();
-    let router = grpc::rest::server(generated::REST_BINDINGS).add_service(library::service(Library));
+    let router =
+        grpc::rest::server(generated::REST_BINDINGS).add_service(library::service(Library));
     runtime.spawn(router.serve_with_incoming(incoming));
 
-    // The gateway gets one thread, like our server. With more, idle threads of Go's scheduler spin between the calls.
+    // The gateway gets one thread, like our server. With more, idle threads of Go's scheduler spin
+    // between the calls.
     let mut gateway = Command::new(program);
-    let mut gateway = Gateway(gateway.arg(&address).env("GOMAXPROCS", "1").stdout(Stdio::piped()).spawn()?);
+    let mut gateway =
+        Gateway(gateway.arg(&address).env("GOMAXPROCS", "1").stdout(Stdio::piped()).spawn()?);
     let gateway_address = gateway.address()?;
     let mut through_gateway = |times: u32| -> Outcome<Duration> {
         let before = gateway.cpu()?;
@@ -79,8 +95,9 @@ fn call(address: &str, times: u32) -> Fallible {
         while connection.read_line(&mut head)? > "\r\n".len() {}
         let head = head.to_ascii_lowercase();
         let length = head.lines().find_map(|line| line.strip_prefix("content-length: "));
-        let length =
-            length.filter(|_| head.starts_with("http/1.1 200")).ok_or_else(|| format!("unexpected: {head}"))?;
+        let length = length
+            .filter(|_| head.starts_with("http/1.1 200"))
+            .ok_or_else(|| format!("unexpected: {head}"))?;
         connection.read_exact(&mut vec![0; length.parse::<usize>()?])?;
     }
     Ok(())
@@ -91,18 +108,26 @@ struct Gateway(Child);
 impl Gateway {
     fn address(&mut self) -> Fallible<String> {
         let mut line = String::new();
-        BufReader::new(self.0.stdout.as_mut().ok_or("the output is not piped")?).read_line(&mut line)?;
-        Ok(line.trim().strip_prefix("listening on http://").ok_or("the gateway did not start")?.to_owned())
+        BufReader::new(self.0.stdout.as_mut().ok_or("the output is not piped")?)
+            .read_line(&mut line)?;
+        Ok(line
+            .trim()
+            .strip_prefix("listening on http://")
+            .ok_or("the gateway did not start")?
+            .to_owned())
     }
 
     /// The time of all threads so far. Only Linux has these files.
     fn cpu(&self) -> Outcome<Duration> {
-        let threads = std::fs::read_dir(format!("/proc/{}/task", self.0.id())).map_err(|error| error.to_string())?;
+        let threads = std::fs::read_dir(format!("/proc/{}/task", self.0.id()))
+            .map_err(|error| error.to_string())?;
         let times = threads.map(|thread| {
             let statistics = std::fs::read_to_string(thread.ok()?.path().join("schedstat")).ok()?;
             statistics.split(' ').next()?.parse().ok().map(Duration::from_nanos)
         });
-        times.sum::<Option<Duration>>().ok_or_else(|| "the CPU time of the gateway cannot be read".to_owned())
+        times
+            .sum::<Option<Duration>>()
+            .ok_or_else(|| "the CPU time of the gateway cannot be read".to_owned())
     }
 }
 

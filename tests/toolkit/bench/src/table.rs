@@ -20,14 +20,22 @@ impl Row {
 }
 
 pub(crate) fn head() {
-    println!("{:<64} {:>11} {:>11} {:>6} {:>6}", "CPU time of one", "ours", "theirs", "ratio", "aim");
+    println!(
+        "{:<64} {:>11} {:>11} {:>6} {:>6}",
+        "CPU time of one", "ours", "theirs", "ratio", "aim"
+    );
 }
 
 pub(crate) fn row(row: &Row) {
     let Comparison { ours, theirs, ratio } = row.comparison;
     let aim = row.aim.map_or_else(|| "-".to_owned(), |aim| format!("{aim:.2}"));
     let met = row.is_met().map_or("", |met| if met { "met" } else { "not met" });
-    println!("{:<64} {:>11} {:>11} {ratio:>6.2} {aim:>6}  {met}", row.name, micros(ours), micros(theirs));
+    println!(
+        "{:<64} {:>11} {:>11} {ratio:>6.2} {aim:>6}  {met}",
+        row.name,
+        micros(ours),
+        micros(theirs)
+    );
 }
 
 fn micros(time: Duration) -> String {

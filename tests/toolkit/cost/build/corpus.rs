@@ -1,6 +1,7 @@
 //! Generates the code that is measured, from the documents in `COUNTERPART_COST_CORPUS`.
 //!
-//! Only `cargo xtask bench` sets that variable. Without it the lists of cases are empty, and other builds stay quick.
+//! Only `cargo xtask bench` sets that variable. Without it the lists of cases are empty, and other
+//! builds stay quick.
 
 use std::collections::BTreeMap;
 use std::error::Error;
@@ -38,7 +39,12 @@ const SUBJECTS: [Subject; 3] = [
         operation: "post-businessLines",
         body: "BusinessLineInfo",
     },
-    Subject { name: "github", document: GITHUB, operation: "actions/get-workflow-run", body: "WorkflowRun" },
+    Subject {
+        name: "github",
+        document: GITHUB,
+        operation: "actions/get-workflow-run",
+        body: "WorkflowRun",
+    },
     Subject {
         name: "kubernetes",
         document: "k8s-discovery-v1.json",
@@ -62,7 +68,8 @@ pub(crate) fn generate() -> Outcome {
 }
 
 impl Subject {
-    /// Writes both sets of types and a body into a folder, and returns the subject's line for the macro.
+    /// Writes both sets of types and a body into a folder, and returns the subject's line for the
+    /// macro.
     fn generate(&self, corpus: &Path, out: &Path) -> Outcome<String> {
         let Self { name, body, .. } = self;
         let build = Build::new(corpus.join(self.document)).name(*name).operation(self.operation);
@@ -71,15 +78,22 @@ impl Subject {
 
         let contract = product.contract.ok_or("the document is invalid")?;
         let types = &contract.types;
-        let (id, _) = types.iter().find(|(_, found)| found.name.rust == *body).ok_or(format!("no type `{body}`"))?;
+        let (id, _) = types
+            .iter()
+            .find(|(_, found)| found.name.rust == *body)
+            .ok_or(format!("no type `{body}`"))?;
         let mut sampler = Sampler::new(types, 1);
-        let values: Option<Vec<Value>> = (0..VALUES).map(|_| sampler.value(&Type::Named(id))).collect();
+        let values: Option<Vec<Value>> =
+            (0..VALUES).map(|_| sampler.value(&Type::Named(id))).collect();
         let values = values.ok_or(format!("no valid value of `{body}` was found"))?;
         fs::write(out.join(name).join("body.json"), serde_json::to_string(&values)?)?;
 
         let client = adapted_client(&contract, &GenerationSettings::new());
         let module = types_module(&client.text);
-        fs::write(out.join(name).join("progenitor.rs"), module.ok_or("progenitor generated no types")?)?;
+        fs::write(
+            out.join(name).join("progenitor.rs"),
+            module.ok_or("progenitor generated no types")?,
+        )?;
         Ok(format!("    {name}: {body};\n"))
     }
 }
@@ -102,7 +116,9 @@ fn read_routes(document: &Path) -> Outcome<Vec<Route>> {
     let mut routes = Vec::new();
     for (path, item) in document["paths"].as_object().ok_or("the document has no paths")? {
         for (method, operation) in item.as_object().into_iter().flatten() {
-            if let (Some(tag), Some(id)) = (operation["tags"][0].as_str(), operation["operationId"].as_str()) {
+            if let (Some(tag), Some(id)) =
+                (operation["tags"][0].as_str(), operation["operationId"].as_str())
+            {
                 let (method, path) = (method.to_uppercase(), path.clone());
                 routes.push(Route { method, path, tag: tag.to_owned(), id: id.to_owned() });
             }
@@ -116,17 +132,26 @@ fn print_tables(routes: &[Route]) -> String {
     let spread: Vec<&Route> = routes.iter().step_by((routes.len() / (2 * PAIRS)).max(1)).collect();
     let pairs: Vec<String> = spread.chunks_exact(2).map(print_table).collect();
     let all = print_table(&routes.iter().collect::<Vec<_>>());
-    format!("pub(super) const ALL: Table = {all};\npub(super) const PAIRS: &[Table] = &[{}];\n", pairs.join(",\n"))
+    format!(
+        "pub(super) const ALL: Table = {all};\npub(super) const PAIRS: &[Table] = &[{}];\n",
+        pairs.join(",\n")
+    )
 }
 
 /// Prints routes, and the `match` by tag and id with which a generated router selects a handler.
 fn print_table(routes: &[&Route]) -> String {
     let (mut list, mut arms) = (String::new(), BTreeMap::<&str, String>::new());
     for (index, Route { method, path, tag, id }) in routes.iter().enumerate() {
-        list += &format!("Route {{ method: {method:?}, path: {path:?}, tag: {tag:?}, id: {id:?} }},\n");
+        list +=
+            &format!("Route {{ method: {method:?}, path: {path:?}, tag: {tag:?}, id: {id:?} }},\n");
         *arms.entry(tag).or_default() += &format!("{id:?} => Some({index}),\n");
     }
-    let arms: Vec<String> =
-        arms.iter().map(|(tag, arms)| format!("{tag:?} => match id {{ {arms} _ => None }},\n")).collect();
-    format!("Table {{ routes: &[{list}], select: |tag, id| match tag {{ {} _ => None }} }}", arms.concat())
+    let arms: Vec<String> = arms
+        .iter()
+        .map(|(tag, arms)| format!("{tag:?} => match id {{ {arms} _ => None }},\n"))
+        .collect();
+    format!(
+        "Table {{ routes: &[{list}], select: |tag, id| match tag {{ {} _ => None }} }}",
+        arms.concat()
+    )
 }

@@ -1,7 +1,7 @@
 //! Runs a program under callgrind, and reads the profile.
 //!
-//! The child calls [`checkpoint`] after its warm-up and after the measured work. Callgrind writes a file at each call, so
-//! the second file has only the measured work, of all threads.
+//! The child calls [`checkpoint`] after its warm-up and after the measured work. Callgrind writes a
+//! file at each call, so the second file has only the measured work, of all threads.
 
 use std::path::{Path, PathBuf};
 use std::process::{Child, ChildStdin, ChildStdout, Command, Stdio};
@@ -15,7 +15,8 @@ pub fn checkpoint() {
     std::hint::black_box("checkpoint");
 }
 
-/// The warm-up before a number of measured repetitions. It fills caches, and grows buffers to their final size.
+/// The warm-up before a number of measured repetitions. It fills caches, and grows buffers to their
+/// final size.
 pub fn warm_up(repetitions: u32) -> u32 {
     repetitions / 4
 }
@@ -52,7 +53,12 @@ impl Run {
         let folder = program.with_file_name(format!("callgrind-{}", std::process::id()));
         std::fs::create_dir_all(&folder)?;
         let mut command = Command::new("valgrind");
-        command.args(["--tool=callgrind", "--quiet", "--compress-strings=no", "--callgrind-out-file=profile"]);
+        command.args([
+            "--tool=callgrind",
+            "--quiet",
+            "--compress-strings=no",
+            "--callgrind-out-file=profile",
+        ]);
         command.arg("--dump-before=*::callgrind::checkpoint").arg(program).args(arguments);
         match command.current_dir(&folder).stdin(Stdio::piped()).stdout(Stdio::piped()).spawn() {
             Ok(child) => Ok(Self { child, folder }),
@@ -64,7 +70,12 @@ impl Run {
     }
 
     pub fn pipes(&mut self) -> Outcome<(ChildStdin, ChildStdout)> {
-        Ok(self.child.stdin.take().zip(self.child.stdout.take()).ok_or("the pipes are already in use")?)
+        Ok(self
+            .child
+            .stdin
+            .take()
+            .zip(self.child.stdout.take())
+            .ok_or("the pipes are already in use")?)
     }
 
     /// Waits for the child, which did its work `repetitions` times between the two checkpoints.
@@ -74,7 +85,9 @@ impl Run {
             return Err(format!("the measured process failed: {status}").into());
         }
         let text = std::fs::read_to_string(self.folder.join("profile.2"));
-        let text = text.map_err(|error| format!("callgrind wrote no profile; is the program stripped? {error}"))?;
+        let text = text.map_err(|error| {
+            format!("callgrind wrote no profile; is the program stripped? {error}")
+        })?;
         Ok(Profile { text, repetitions })
     }
 }
@@ -106,10 +119,13 @@ const ALLOCATORS: [&str; 4] = ["malloc", "calloc", "realloc", "posix_memalign"];
 
 impl Profile {
     pub fn save(&self, path: &Path) -> Outcome {
-        // Calls that began before the checkpoint have the count 0. `callgrind_annotate` would add their inclusive cost to
-        // the caller's self cost, and show one function with 100 %.
+        // Calls that began before the checkpoint have the count 0. `callgrind_annotate` would add
+        // their inclusive cost to the caller's self cost, and show one function with 100 %.
         let text = self.text.replace("\ncalls=0 ", "\ncalls=1 ");
-        let saved = path.parent().map_or(Ok(()), std::fs::create_dir_all).and_then(|()| std::fs::write(path, text));
+        let saved = path
+            .parent()
+            .map_or(Ok(()), std::fs::create_dir_all)
+            .and_then(|()| std::fs::write(path, text));
         Ok(saved.map_err(|error| format!("cannot write {}: {error}", path.display()))?)
     }
 
@@ -119,7 +135,8 @@ impl Profile {
             if let Some(total) = line.strip_prefix("totals:") {
                 instructions = Some(first_number(total)?);
             } else if let Some(name) = line.strip_prefix("cfn=") {
-                // Symbols may have a version, as in `malloc@@GLIBC_2.2.5`, or a depth of recursion, as in `malloc'2`.
+                // Symbols may have a version, as in `malloc@@GLIBC_2.2.5`, or a depth of recursion,
+                // as in `malloc'2`.
                 callee = name.split(['@', '\'']).next().unwrap_or(name);
             } else if let Some(calls) = line.strip_prefix("calls=")
                 && ALLOCATORS.contains(&callee)
@@ -129,7 +146,10 @@ impl Profile {
         }
         let instructions = instructions.ok_or("the profile has no line `totals:`")?;
         let repetitions = f64::from(self.repetitions);
-        Ok(Counts { instructions: instructions / repetitions, allocations: allocations / repetitions })
+        Ok(Counts {
+            instructions: instructions / repetitions,
+            allocations: allocations / repetitions,
+        })
     }
 }
 

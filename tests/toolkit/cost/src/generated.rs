@@ -5,7 +5,8 @@ use std::hint::black_box;
 use counterpart::server::{Call, Failure, Service};
 
 use crate::orders::operations::{
-    BulkOrdersError, BulkOrdersRequest, BulkOrdersResponse, PutOrderError, PutOrderRequest, PutOrderResponse,
+    BulkOrdersError, BulkOrdersRequest, BulkOrdersResponse, PutOrderError, PutOrderRequest,
+    PutOrderResponse,
 };
 use crate::orders::{server, types};
 
@@ -16,9 +17,17 @@ pub fn service() -> Service {
 struct Handlers;
 
 impl server::Orders for Handlers {
-    async fn put_order(&self, _: Call, request: PutOrderRequest) -> Result<PutOrderResponse, Failure<PutOrderError>> {
+    async fn put_order(
+        &self,
+        _: Call,
+        request: PutOrderRequest,
+    ) -> Result<PutOrderResponse, Failure<PutOrderError>> {
         black_box(&request);
-        Ok(PutOrderResponse::Ok(types::Order { sku: "ABC-1234".to_owned(), quantity: 2, note: Some(None) }))
+        Ok(PutOrderResponse::Ok(types::Order {
+            sku: "ABC-1234".to_owned(),
+            quantity: 2,
+            note: Some(None),
+        }))
     }
 
     async fn bulk_orders(

@@ -27,15 +27,16 @@ impl Server {
     where
         F: Future<Output = std::io::Result<()>> + Send + 'static,
     {
-        let runtime = tokio::runtime::Builder::new_multi_thread().worker_threads(1).enable_all().build()?;
+        let runtime =
+            tokio::runtime::Builder::new_multi_thread().worker_threads(1).enable_all().build()?;
         let listener = runtime.block_on(TcpListener::bind("127.0.0.1:0"))?;
         let address = listener.local_addr()?;
         runtime.spawn(serve(listener));
         Ok(Self { address, _runtime: runtime })
     }
 
-    /// Prints the address, and serves until the standard input ends. Each line of the input is a checkpoint, at which
-    /// the process prints its CPU time in microseconds.
+    /// Prints the address, and serves until the standard input ends. Each line of the input is a
+    /// checkpoint, at which the process prints its CPU time in microseconds.
     pub fn report_checkpoints(self) -> Outcome {
         println!("{}", self.address);
         for line in std::io::stdin().lines() {

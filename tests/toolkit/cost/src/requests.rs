@@ -60,18 +60,26 @@ impl Request {
     /// The request in HTTP/1.1.
     pub fn to_bytes(&self) -> Vec<u8> {
         let Self { method, target, request_id, body } = self;
-        let request_id = request_id.as_ref().map(|id| format!("X-Request-Id: {id}\r\n")).unwrap_or_default();
-        let content = format!("Content-Type: application/json\r\nContent-Length: {}\r\n", body.len());
-        format!("{method} {target} HTTP/1.1\r\nHost: localhost\r\n{request_id}{content}\r\n{body}").into_bytes()
+        let request_id =
+            request_id.as_ref().map(|id| format!("X-Request-Id: {id}\r\n")).unwrap_or_default();
+        let content =
+            format!("Content-Type: application/json\r\nContent-Length: {}\r\n", body.len());
+        format!("{method} {target} HTTP/1.1\r\nHost: localhost\r\n{request_id}{content}\r\n{body}")
+            .into_bytes()
     }
 
     /// The request for calling a service without a socket.
     pub fn to_http(&self) -> Result<http::Request<Body>, http::Error> {
-        let mut request = http::Request::builder().method(self.method).uri(&self.target).header("host", "localhost");
+        let mut request = http::Request::builder()
+            .method(self.method)
+            .uri(&self.target)
+            .header("host", "localhost");
         if let Some(id) = &self.request_id {
             request = request.header("x-request-id", id);
         }
-        let request = request.header("content-type", "application/json").header("content-length", self.body.len());
+        let request = request
+            .header("content-type", "application/json")
+            .header("content-length", self.body.len());
         request.body(Body::from(self.body.clone()))
     }
 }

@@ -48,7 +48,9 @@ impl Selection {
             "{:<28}{:>11}{:>11}{:>7}{:>6}{:9}{:>11}{:>11}",
             "", "ours", "baseline", "ratio", "aim", "", "ours", "baseline"
         );
-        cases.iter().try_for_each(|case| self.row(case).map_err(|error| format!("{}: {error}", case.name).into()))
+        cases.iter().try_for_each(|case| {
+            self.row(case).map_err(|error| format!("{}: {error}", case.name).into())
+        })
     }
 
     fn row(&self, case: &Case) -> Outcome {
@@ -58,7 +60,11 @@ impl Selection {
         let verdict = case.aim.map_or("", |aim| if ratio <= aim { "met" } else { "not met" });
         println!(
             "{:<28}{:>11.0}{:>11.0}{ratio:>7.3}{aim:>6}  {verdict:<7}{:>11.1}{:>11.1}",
-            case.name, ours.instructions, baseline.instructions, ours.allocations, baseline.allocations
+            case.name,
+            ours.instructions,
+            baseline.instructions,
+            ours.allocations,
+            baseline.allocations
         );
         Ok(())
     }

@@ -10,7 +10,8 @@ use counterpart::server::{Options, Service};
 use counterpart_cost::generated;
 use counterpart_cost::requests::Request;
 
-/// The allocations for the small request, including the strings and collections of its decoded body.
+/// The allocations for the small request, including the strings and collections of its decoded
+/// body.
 const MOST: u64 = 27;
 
 /// The service as in a release build.
@@ -20,12 +21,14 @@ fn service() -> Service {
     generated::service().with_options(options)
 }
 
-/// Counts from the call until the response is ready. Without axum's router, socket and runtime, the features that other
-/// packages enable in those have no influence.
+/// Counts from the call until the response is ready. Without axum's router, socket and runtime, the
+/// features that other packages enable in those have no influence.
 fn allocations(service: &Service, request: http::Request<Body>) -> u64 {
     let counts = allocation_counter::measure(|| {
         let response = pin!(service.handle(request)).poll(&mut Context::from_waker(Waker::noop()));
-        let Poll::Ready(Ok(response)) = response else { panic!("the service waits for a body that is complete") };
+        let Poll::Ready(Ok(response)) = response else {
+            panic!("the service waits for a body that is complete")
+        };
         assert_eq!(response.status(), 200);
     });
     counts.count_total

@@ -15,11 +15,13 @@ const TRIES: usize = 500;
 
 /// Characters of all lengths in UTF-8, among them control characters and combining ones.
 pub(crate) const CHARACTERS: &[&str] = &[
-    "a", "Z", "0", "-", "_", ".", " ", "/", ":", "#", "@", "+", "%", "\"", "\\", "\u{7f}", "\u{85}", "\u{a0}", "ü",
-    "ß", "\u{2028}", "\u{feff}", "漢", "😀", "e\u{301}", "\t", "\n", "\u{0}", "\u{1f}",
+    "a", "Z", "0", "-", "_", ".", " ", "/", ":", "#", "@", "+", "%", "\"", "\\", "\u{7f}",
+    "\u{85}", "\u{a0}", "ü", "ß", "\u{2028}", "\u{feff}", "漢", "😀", "e\u{301}", "\t", "\n",
+    "\u{0}", "\u{1f}",
 ];
 
-/// Arrays that are nested deeper than this have as few items as they can, which ends recursive schemas.
+/// Arrays that are nested deeper than this have as few items as they can, which ends recursive
+/// schemas.
 const DEEP: usize = 5;
 
 /// The form of a large body: it has all its arrays, down to a depth.
@@ -44,7 +46,13 @@ pub struct Bodies {
 
 impl Bodies {
     pub fn new(seed: u64) -> Self {
-        Self { random: Random::new(seed), judge: Judge::default(), extent: None, depth: 0, patterns: HashMap::new() }
+        Self {
+            random: Random::new(seed),
+            judge: Judge::default(),
+            extent: None,
+            depth: 0,
+            patterns: HashMap::new(),
+        }
     }
 
     /// A body that the oracle accepts.
@@ -54,7 +62,8 @@ impl Bodies {
     /// If none is found. Then no value satisfies the schema, which is an error in the document.
     pub fn valid(&mut self, document: &Document, name: &str, oracle: &Oracle) -> Value {
         let schema = document.schema(name);
-        let found = (0..TRIES).find_map(|_| self.value(document, &[schema]).filter(|value| oracle.holds(value)));
+        let found = (0..TRIES)
+            .find_map(|_| self.value(document, &[schema]).filter(|value| oracle.holds(value)));
         found.unwrap_or_else(|| panic!("no body satisfies `{name}`"))
     }
 
@@ -90,7 +99,8 @@ impl Bodies {
             }
             all = Conjunction::chosen(document, schemas, &mut self.random);
         }
-        // Each variant of a value has a copy of its children, so only the lowest levels can afford several.
+        // Each variant of a value has a copy of its children, so only the lowest levels can afford
+        // several.
         let is_low = self.extent.is_none_or(|extent| self.depth + DEEP >= extent.depth);
         while is_low && all.first("anyOf").is_some() && self.random.once_in(3) {
             all.overlap(&mut self.random);
@@ -118,14 +128,19 @@ impl Bodies {
 
     fn free(&mut self, depth: usize) -> Map<String, Value> {
         let names = ["", "a", "b", "id", "ü", "a/b~c", "\"", "id "];
-        (0..self.random.below(5)).map(|_| (self.random.word(&names).to_owned(), self.anything(depth))).collect()
+        (0..self.random.below(5))
+            .map(|_| (self.random.word(&names).to_owned(), self.anything(depth)))
+            .collect()
     }
 
     fn object(&mut self, all: &Conjunction<'_>) -> Option<Value> {
         let described = all.members();
-        let mut members = if described.is_empty() && !all.is_closed() { self.free(2) } else { Map::new() };
+        let mut members =
+            if described.is_empty() && !all.is_closed() { self.free(2) } else { Map::new() };
         for name in described {
-            let wanted = all.requires(name) || self.is_growing() && all.is_list(name) || self.random.once_in(2);
+            let wanted = all.requires(name)
+                || self.is_growing() && all.is_list(name)
+                || self.random.once_in(2);
             let value = wanted.then(|| self.value(all.document(), &all.member(name))).flatten();
             match value {
                 Some(value) => members.insert(name.to_owned(), value),
@@ -140,7 +155,8 @@ impl Bodies {
     }
 
     fn array(&mut self, all: &Conjunction<'_>) -> Option<Value> {
-        let (min, max) = (all.length("minItems").unwrap_or(0), all.length("maxItems").unwrap_or(usize::MAX));
+        let (min, max) =
+            (all.length("minItems").unwrap_or(0), all.length("maxItems").unwrap_or(usize::MAX));
         let often = if max > MANY { 300 } else { 6 };
         let count = match max {
             _ if self.is_growing() => self.extent?.width.min(max).max(min),
@@ -166,7 +182,8 @@ impl Bodies {
         })
     }
 
-    /// An array with this many items. In long arrays all items are equal, unless the schema forbids that.
+    /// An array with this many items. In long arrays all items are equal, unless the schema forbids
+    /// that.
     pub fn items(&mut self, all: &Conjunction<'_>, count: usize) -> Option<Vec<Value>> {
         let (document, schemas) = (all.document(), all.items());
         if let Some(members) = all.noted("unique-by").and_then(Value::as_array) {
@@ -174,8 +191,13 @@ impl Bodies {
             return self.different_items(document, &schemas, &members, count);
         }
         // An item that is not used would double the time on each level of a large body.
-        let first = if count > MANY || self.extent.is_none() { self.fitting(document, &schemas) } else { None };
-        let mut another = || if count > MANY { first.clone() } else { self.fitting(document, &schemas) };
+        let first = if count > MANY || self.extent.is_none() {
+            self.fitting(document, &schemas)
+        } else {
+            None
+        };
+        let mut another =
+            || if count > MANY { first.clone() } else { self.fitting(document, &schemas) };
         (0..count).map(|_| another()).collect()
     }
 
@@ -191,7 +213,8 @@ impl Bodies {
         let described = Conjunction::certain(document, schemas);
         let mut seen = HashSet::new();
         let mut different = || {
-            let mut item = if count > MANY { first.clone()? } else { self.fitting(document, schemas)? };
+            let mut item =
+                if count > MANY { first.clone()? } else { self.fitting(document, schemas)? };
             for name in members.iter().filter(|_| count > MANY) {
                 item[*name] = self.value(document, &described.member(name))?;
             }
@@ -202,9 +225,11 @@ impl Bodies {
     }
 
     fn integer(&mut self, all: &Conjunction<'_>) -> Value {
-        let (min, max) = (all.min("minimum").unwrap_or(i64::MIN), all.max("maximum").unwrap_or(i64::MAX));
+        let (min, max) =
+            (all.min("minimum").unwrap_or(i64::MIN), all.max("maximum").unwrap_or(i64::MAX));
         let near = |limit: i64, offset: i64| limit.saturating_add(offset).clamp(min, max);
-        let candidates = [min, near(min, 1), near(0, 7), near(9_007_199_254_740_993, 0), near(max, -1), max];
+        let candidates =
+            [min, near(min, 1), near(0, 7), near(9_007_199_254_740_993, 0), near(max, -1), max];
         Value::Number(Number::from(self.random.pick(&candidates).copied().unwrap_or(min)))
     }
 
@@ -254,7 +279,10 @@ impl Bodies {
     ///
     /// If the pattern is not supported.
     pub fn pattern(&mut self, pattern: &str) -> (&Regular, &mut Random) {
-        let compile = || Regular::new(pattern).unwrap_or_else(|| panic!("the pattern `{pattern}` is not supported"));
+        let compile = || {
+            Regular::new(pattern)
+                .unwrap_or_else(|| panic!("the pattern `{pattern}` is not supported"))
+        };
         let compiled = self.patterns.entry(pattern.to_owned()).or_insert_with(compile);
         (compiled, &mut self.random)
     }
@@ -289,5 +317,14 @@ pub(crate) const URIS: &[&str] = &[
     "https://a@b.example:80/c%20d?e#f",
     "file:///a",
 ];
-pub(crate) const REFERENCES: &[&str] =
-    &["/v1/provider-bundles", "", "../a?b", "#", "?", "//host/a", "a/b:c", "https://example.com", "./a:b"];
+pub(crate) const REFERENCES: &[&str] = &[
+    "/v1/provider-bundles",
+    "",
+    "../a?b",
+    "#",
+    "?",
+    "//host/a",
+    "a/b:c",
+    "https://example.com",
+    "./a:b",
+];

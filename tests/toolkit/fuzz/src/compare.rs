@@ -17,7 +17,8 @@ pub struct Amount {
     pub seed: u64,
 }
 
-/// The number of faults that are tried on a body, each on its own. Single values and large bodies get few.
+/// The number of faults that are tried on a body, each on its own. Single values and large bodies
+/// get few.
 fn faults_of(length: usize, places: usize) -> usize {
     const BYTES: usize = 120_000;
     (BYTES / (length + 1)).clamp(2, if places > 1 { 60 } else { 20 })
@@ -25,7 +26,8 @@ fn faults_of(length: usize, places: usize) -> usize {
 
 /// Compares generated types with their schemas, on valid bodies and on bodies with one fault each.
 pub fn compare(types: &[Type], document: &Document, faults: &[Fault], amount: Amount) -> Report {
-    let judged: Vec<(Type, Oracle)> = types.iter().map(|one| (*one, Oracle::new(document, one.schema))).collect();
+    let judged: Vec<(Type, Oracle)> =
+        types.iter().map(|one| (*one, Oracle::new(document, one.schema))).collect();
     let (mut report, mut bodies) = (Report::default(), Bodies::new(amount.seed));
     let mut judge = Judge::default();
     // Every body yields at least one fault, unless none of these faults can be applied to it.
@@ -35,7 +37,8 @@ pub fn compare(types: &[Type], document: &Document, faults: &[Fault], amount: Am
         }
         let schema = document.schema(one.schema);
         let body = bodies.valid(document, one.schema, oracle);
-        let mut subject = Subject { one, oracle, document, schema, judge: &mut judge, report: &mut report };
+        let mut subject =
+            Subject { one, oracle, document, schema, judge: &mut judge, report: &mut report };
         let text = write(&body, None, &mut bodies.random);
         subject.ask("none", "", text.as_bytes());
         let places = places(document, schema, &body, &mut bodies.judge);
@@ -50,12 +53,20 @@ pub fn compare(types: &[Type], document: &Document, faults: &[Fault], amount: Am
 
 /// Compares a generated type with its schema on a large valid body of each extent.
 pub fn compare_large(one: &Type, document: &Document, extents: &[Extent], seed: u64) -> Report {
-    let (mut report, mut bodies, oracle) = (Report::default(), Bodies::new(seed), &Oracle::new(document, one.schema));
+    let (mut report, mut bodies, oracle) =
+        (Report::default(), Bodies::new(seed), &Oracle::new(document, one.schema));
     for extent in extents {
         bodies.extent = Some(*extent);
         let text = write(&bodies.valid(document, one.schema, oracle), None, &mut bodies.random);
         let schema = document.schema(one.schema);
-        let mut subject = Subject { one, oracle, document, schema, judge: &mut bodies.judge, report: &mut report };
+        let mut subject = Subject {
+            one,
+            oracle,
+            document,
+            schema,
+            judge: &mut bodies.judge,
+            report: &mut report,
+        };
         subject.ask("none", "", text.as_bytes());
     }
     report
@@ -101,7 +112,9 @@ impl Subject<'_> {
             (false, Err(error)) if says_why(error) => return self.report.refused(fault),
             (false, Err(_)) => Kind::Unexplained,
             (false, Ok(_)) => Kind::FalseAccept,
-            (true, Ok(written)) if self.is_same(body, written) => return self.report.accepted(fault),
+            (true, Ok(written)) if self.is_same(body, written) => {
+                return self.report.accepted(fault);
+            }
             (true, Ok(_)) => Kind::Altered,
             (true, Err(_)) => match Stricter::of(body) {
                 Some(reason) => return self.report.stricter(fault, reason),
@@ -120,8 +133,10 @@ impl Subject<'_> {
 
     fn is_same(&mut self, body: &[u8], written: &[u8]) -> bool {
         let values = read::<Value>(body).zip(read::<Value>(written));
-        values.is_some_and(|(body, written)| is_same(self.document, &[self.schema], &body, &written, self.judge))
-            && (self.one.recode)(written).is_ok_and(|again| differs_at_most_in_order(&again, written))
+        values.is_some_and(|(body, written)| {
+            is_same(self.document, &[self.schema], &body, &written, self.judge)
+        }) && (self.one.recode)(written)
+            .is_ok_and(|again| differs_at_most_in_order(&again, written))
     }
 }
 

@@ -24,12 +24,18 @@ impl<'d> Conjunction<'d> {
     }
 
     /// Also the branches of conditions that apply to this value.
-    pub fn held(document: &'d Document, schemas: &[&'d Value], value: &Value, judge: &mut Judge) -> Self {
+    pub fn held(
+        document: &'d Document,
+        schemas: &[&'d Value],
+        value: &Value,
+        judge: &mut Judge,
+    ) -> Self {
         let mut all = Self::certain(document, schemas);
         let mut at = 0;
         while let Some(part) = all.parts.get(at).copied() {
             if let Some(condition) = part.get("if") {
-                let branch = if judge.holds(document, &[condition], value) { "then" } else { "else" };
+                let branch =
+                    if judge.holds(document, &[condition], value) { "then" } else { "else" };
                 part.get(branch).into_iter().for_each(|branch| all.add(branch, &mut None));
             }
             at += 1;
@@ -38,11 +44,19 @@ impl<'d> Conjunction<'d> {
     }
 
     /// Also all variants of alternatives that this value matches.
-    pub fn matched(document: &'d Document, schemas: &[&'d Value], value: &Value, judge: &mut Judge) -> Self {
+    pub fn matched(
+        document: &'d Document,
+        schemas: &[&'d Value],
+        value: &Value,
+        judge: &mut Judge,
+    ) -> Self {
         let mut all = Self::certain(document, schemas);
         let mut at = 0;
         while let Some(part) = all.parts.get(at).copied() {
-            let variants = ["anyOf", "oneOf"].into_iter().filter_map(|keyword| part.get(keyword)?.as_array()).flatten();
+            let variants = ["anyOf", "oneOf"]
+                .into_iter()
+                .filter_map(|keyword| part.get(keyword)?.as_array())
+                .flatten();
             for variant in variants.filter(|variant| judge.holds(document, &[variant], value)) {
                 all.add(variant, &mut None);
             }
@@ -51,10 +65,15 @@ impl<'d> Conjunction<'d> {
         all
     }
 
-    /// Adds another random variant of an `anyOf` of objects, so that a value has the properties of both.
+    /// Adds another random variant of an `anyOf` of objects, so that a value has the properties of
+    /// both.
     pub fn overlap(&mut self, random: &mut Random) {
         let is_object = |all: &Self| all.types().is_some_and(|types| types == ["object"]);
-        let Some(variants) = self.first("anyOf").and_then(Value::as_array).filter(|_| is_object(self)) else { return };
+        let Some(variants) =
+            self.first("anyOf").and_then(Value::as_array).filter(|_| is_object(self))
+        else {
+            return;
+        };
         let Some(variant) = random.pick(variants) else { return };
         let mut both = self.clone();
         both.add(variant, &mut Some(random));
@@ -65,12 +84,16 @@ impl<'d> Conjunction<'d> {
 
     /// Whether a property is an array, through which a value can grow.
     pub fn is_list(&self, name: &str) -> bool {
-        Self::certain(self.document, &self.member(name)).types().is_some_and(|types| types == ["array"])
+        Self::certain(self.document, &self.member(name))
+            .types()
+            .is_some_and(|types| types == ["array"])
     }
 
     /// Whether there are alternatives or conditions.
     pub fn has_conditions(&self) -> bool {
-        ["if", "anyOf", "oneOf", "dependentRequired"].iter().any(|keyword| self.first(keyword).is_some())
+        ["if", "anyOf", "oneOf", "dependentRequired"]
+            .iter()
+            .any(|keyword| self.first(keyword).is_some())
     }
 
     fn of(document: &'d Document, schemas: &[&'d Value], mut random: Option<&mut Random>) -> Self {
@@ -167,10 +190,13 @@ impl<'d> Conjunction<'d> {
 
     /// The allowed values, if `const` or `enum` lists them.
     pub fn values(&self) -> Option<Vec<&'d Value>> {
-        let named = self.all("enum").filter_map(Value::as_array).map(|values| values.iter().collect());
+        let named =
+            self.all("enum").filter_map(Value::as_array).map(|values| values.iter().collect());
         let mut lists = named.chain(self.all("const").map(|value| vec![value]));
         let first: Vec<&Value> = lists.next()?;
-        Some(lists.fold(first, |kept, list| kept.into_iter().filter(|value| list.contains(value)).collect()))
+        Some(lists.fold(first, |kept, list| {
+            kept.into_iter().filter(|value| list.contains(value)).collect()
+        }))
     }
 
     /// The allowed JSON types, if the schemas list them.
@@ -181,7 +207,9 @@ impl<'d> Conjunction<'d> {
         };
         let mut lists = self.all("type").map(list);
         let first = lists.next()?;
-        Some(lists.fold(first, |kept, list| kept.into_iter().filter(|name| list.contains(name)).collect()))
+        Some(lists.fold(first, |kept, list| {
+            kept.into_iter().filter(|name| list.contains(name)).collect()
+        }))
     }
 
     /// Whether this JSON type is allowed.

@@ -1,5 +1,5 @@
-//! An OpenAPI document as plain JSON. Only the loader is shared with the generator, so that errors in lowering are
-//! found.
+//! An OpenAPI document as plain JSON. Only the loader is shared with the generator, so that errors
+//! in lowering are found.
 
 use std::path::Path;
 
@@ -17,7 +17,10 @@ impl Document {
     ///
     /// If it cannot be read.
     pub fn of_contract(name: &str) -> Self {
-        let file = Path::new(env!("CARGO_MANIFEST_DIR")).join("../../../contracts").join(name).join("openapi.yaml");
+        let file = Path::new(env!("CARGO_MANIFEST_DIR"))
+            .join("../../../contracts")
+            .join(name)
+            .join("openapi.yaml");
         let text = std::fs::read_to_string(&file);
         Self::parse(&text.unwrap_or_else(|error| panic!("{}: {error}", file.display())))
     }
@@ -31,7 +34,8 @@ impl Document {
         let (mut sources, mut diagnostics) = (Sources::default(), Diagnostics::default());
         let id = sources.add("openapi.yaml", text);
         let source = sources.get(id);
-        let document = load::parse(id, source, Format::of(source.name(), source.text()), &mut diagnostics);
+        let document =
+            load::parse(id, source, Format::of(source.name(), source.text()), &mut diagnostics);
         let document = document.unwrap_or_else(|| panic!("{diagnostics:?}"));
         Self(value(document.root()))
     }
@@ -69,7 +73,8 @@ impl Document {
     #[must_use]
     pub fn with(&self, pointer: &str, value: Value) -> Self {
         let mut document = self.clone();
-        *document.0.pointer_mut(pointer).unwrap_or_else(|| panic!("`{pointer}` leads nowhere")) = value;
+        *document.0.pointer_mut(pointer).unwrap_or_else(|| panic!("`{pointer}` leads nowhere")) =
+            value;
         document
     }
 }
@@ -82,7 +87,8 @@ fn value(node: Node<'_>) -> Value {
         Kind::String(text) => Value::String(text.to_owned()),
         Kind::Array => Value::Array(node.items().map(value).collect()),
         Kind::Object => {
-            let members = node.members().map(|member| (member.name.to_owned(), value(member.value)));
+            let members =
+                node.members().map(|member| (member.name.to_owned(), value(member.value)));
             Value::Object(members.collect::<Map<_, _>>())
         }
     }

@@ -1,4 +1,5 @@
-//! Tells which schemas a value satisfies, by the `jsonschema` crate. The generators use it where they cannot know.
+//! Tells which schemas a value satisfies, by the `jsonschema` crate. The generators use it where
+//! they cannot know.
 
 use std::collections::HashMap;
 use std::fmt;

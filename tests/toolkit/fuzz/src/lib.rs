@@ -1,8 +1,9 @@
 //! Compares generated decoding with the `jsonschema` crate.
 //!
-//! [`Bodies`] generates valid bodies from a contract's document. [`compare`] applies one fault to each and gives the
-//! result to the generated type and to the [`Oracle`]. Generated code must never accept what the oracle rejects. It may
-//! reject more, but only for the reasons listed in [`Stricter`].
+//! [`Bodies`] generates valid bodies from a contract's document. [`compare`] applies one fault to
+//! each and gives the result to the generated type and to the [`Oracle`]. Generated code must never
+//! accept what the oracle rejects. It may reject more, but only for the reasons listed in
+//! [`Stricter`].
 
 #![expect(clippy::panic, reason = "a harness over documents of this repository fails by panicking")]
 

@@ -12,7 +12,8 @@ pub(crate) fn numbers(text: &str) -> Vec<Spelled<'_>> {
     let (mut inside, mut escaped, mut start) = (false, false, None);
     let mut found = Vec::new();
     for (at, byte) in text.bytes().chain([b' ']).enumerate() {
-        let part = !inside && (byte.is_ascii_digit() || matches!(byte, b'-' | b'+' | b'.' | b'e' | b'E'));
+        let part =
+            !inside && (byte.is_ascii_digit() || matches!(byte, b'-' | b'+' | b'.' | b'e' | b'E'));
         match start {
             None if part && (byte == b'-' || byte.is_ascii_digit()) => start = Some(at),
             Some(from) if !part => {
@@ -51,7 +52,9 @@ mod tests {
 
     #[test]
     fn numbers_in_strings_are_ignored() {
-        let texts = |text| numbers(text).into_iter().map(|number| (number.at, number.text)).collect::<Vec<_>>();
+        let texts = |text| {
+            numbers(text).into_iter().map(|number| (number.at, number.text)).collect::<Vec<_>>()
+        };
         assert_eq!(texts(r#"{"1\"2":[-1.5e+3,0],"e":true}"#), [(9, "-1.5e+3"), (17, "0")]);
         assert_eq!(texts("12"), [(0, "12")]);
         assert!(is_infinite("1e309") && is_infinite("-1e999999") && !is_infinite("1e308"));

@@ -1,8 +1,8 @@
-//! The reference that generated code is compared with: serde_json for the syntax, and the `jsonschema` crate for
-//! everything else.
+//! The reference that generated code is compared with: serde_json for the syntax, and the
+//! `jsonschema` crate for everything else.
 //!
-//! Two keywords, `x-trimmed` and `unique-by`, implement what `x-counterpart` adds to JSON Schema. They share no code
-//! with the runtime.
+//! Two keywords, `x-trimmed` and `unique-by`, implement what `x-counterpart` adds to JSON Schema.
+//! They share no code with the runtime.
 
 use jsonschema::{Draft, Keyword, ValidationError, Validator};
 use serde::de::DeserializeOwned;
@@ -29,7 +29,8 @@ impl Oracle {
     ///
     /// If the schema is invalid.
     pub fn of(document: &Document, mut schema: Value) -> Self {
-        schema["components"] = with_trims(document.value().get("components").unwrap_or(&Value::Null));
+        schema["components"] =
+            with_trims(document.value().get("components").unwrap_or(&Value::Null));
         Self(validator(&schema))
     }
 
@@ -45,7 +46,8 @@ impl Oracle {
 
 /// Parses JSON of any depth. The last of several properties with the same name counts.
 ///
-/// JSON has no greatest number, but serde_json does: larger numbers are replaced by the greatest double.
+/// JSON has no greatest number, but serde_json does: larger numbers are replaced by the greatest
+/// double.
 pub fn read<T: DeserializeOwned>(body: &[u8]) -> Option<T> {
     parse(body).or_else(|| parse(&within_doubles(std::str::from_utf8(body).ok()?)?))
 }
@@ -60,7 +62,8 @@ fn parse<T: DeserializeOwned>(body: &[u8]) -> Option<T> {
 /// Replaces numbers that are too large for a double. `None` if there are none.
 fn within_doubles(text: &str) -> Option<Vec<u8>> {
     let mut bytes = text.as_bytes().to_vec();
-    let wide: Vec<_> = numbers(text).into_iter().filter(|number| is_infinite(number.text)).collect();
+    let wide: Vec<_> =
+        numbers(text).into_iter().filter(|number| is_infinite(number.text)).collect();
     for number in wide.iter().rev() {
         bytes.splice(number.at..number.at + number.text.len(), *b"1e308");
     }
@@ -80,7 +83,9 @@ fn validator(schema: &Value) -> Validator {
 fn with_trims(schema: &Value) -> Value {
     match schema {
         Value::Array(items) => Value::Array(items.iter().map(with_trims).collect()),
-        Value::Object(members) if members.get("x-counterpart").is_some_and(|noted| noted["trim"] == true) => {
+        Value::Object(members)
+            if members.get("x-counterpart").is_some_and(|noted| noted["trim"] == true) =>
+        {
             let mut inner = members.clone();
             inner.remove("x-counterpart");
             json!({ "x-trimmed": inner })

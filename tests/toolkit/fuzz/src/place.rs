@@ -19,7 +19,12 @@ pub struct Place<'d> {
 const ENDS: usize = 2;
 
 /// All places, outer ones first.
-pub fn places<'d>(document: &'d Document, schema: &'d Value, body: &Value, judge: &mut Judge) -> Vec<Place<'d>> {
+pub fn places<'d>(
+    document: &'d Document,
+    schema: &'d Value,
+    body: &Value,
+    judge: &mut Judge,
+) -> Vec<Place<'d>> {
     let mut walk = Walk { document, judge, places: Vec::new() };
     walk.visit(body, String::new(), &[schema], &[schema]);
     walk.places

@@ -22,7 +22,8 @@ pub struct Difference {
 pub enum Kind {
     /// Generated code accepts what the oracle rejects.
     FalseAccept,
-    /// Generated code rejects what the oracle accepts, and [`Stricter`](crate::Stricter) does not explain it.
+    /// Generated code rejects what the oracle accepts, and [`Stricter`](crate::Stricter) does not
+    /// explain it.
     FalseReject,
     /// Generated code decodes the body, but encodes something else.
     Altered,
@@ -51,7 +52,8 @@ pub struct Report {
 impl Report {
     /// The number of rejected bodies.
     pub fn faulty(&self) -> usize {
-        self.answers.values().map(|answers| answers.refused + answers.stricter).sum::<usize>() + self.differences.len()
+        self.answers.values().map(|answers| answers.refused + answers.stricter).sum::<usize>()
+            + self.differences.len()
     }
 
     /// The smallest body for each combination of kind, schema and fault.

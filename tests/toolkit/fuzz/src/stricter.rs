@@ -1,4 +1,5 @@
-//! The reasons for which generated code may reject what JSON Schema allows. Each can be seen in the body.
+//! The reasons for which generated code may reject what JSON Schema allows. Each can be seen in the
+//! body.
 
 use std::collections::HashSet;
 use std::fmt;
@@ -20,7 +21,8 @@ pub enum Stricter {
 }
 
 impl Stricter {
-    pub const ALL: [Self; 4] = [Self::DuplicateMember, Self::WideNumber, Self::FineFraction, Self::DeepNesting];
+    pub const ALL: [Self; 4] =
+        [Self::DuplicateMember, Self::WideNumber, Self::FineFraction, Self::DeepNesting];
 
     /// The reason in this body, if any.
     pub fn of(body: &[u8]) -> Option<Self> {
@@ -116,7 +118,10 @@ mod tests {
         assert_eq!(Stricter::of(br#"[{"a":1,"\u0061":1}]"#), Some(Stricter::DuplicateMember));
         assert_eq!(Stricter::of(br#"{"a":[9223372036854775808]}"#), Some(Stricter::WideNumber));
         assert_eq!(Stricter::of(br#"{"a":1e30}"#), Some(Stricter::WideNumber));
-        assert_eq!(Stricter::of(br#"{"2.5":[2.00000000000000000001]}"#), Some(Stricter::FineFraction));
+        assert_eq!(
+            Stricter::of(br#"{"2.5":[2.00000000000000000001]}"#),
+            Some(Stricter::FineFraction)
+        );
         assert_eq!(Stricter::of(b"1e309"), Some(Stricter::WideNumber));
         assert_eq!(Stricter::of(deep(129).as_bytes()), Some(Stricter::DeepNesting));
         assert_eq!(Stricter::of(deep(128).as_bytes()), None);

@@ -16,7 +16,11 @@ pub struct Instead<'v> {
 
 /// Writes properties in random order, and adds random white space and escapes.
 pub fn write(value: &Value, instead: Option<Instead<'_>>, random: &mut Random) -> String {
-    let style = Style { shuffled: random.once_in(2), spaced: random.once_in(4), escaped: random.once_in(4) };
+    let style = Style {
+        shuffled: random.once_in(2),
+        spaced: random.once_in(4),
+        escaped: random.once_in(4),
+    };
     let mut writer = Writer { instead, style, random, text: String::new() };
     writer.value(value);
     writer.text
@@ -63,7 +67,13 @@ impl Writer<'_> {
         }
     }
 
-    fn between<T>(&mut self, open: char, all: impl Iterator<Item = T>, close: char, one: fn(&mut Self, T)) {
+    fn between<T>(
+        &mut self,
+        open: char,
+        all: impl Iterator<Item = T>,
+        close: char,
+        one: fn(&mut Self, T),
+    ) {
         self.text.push(open);
         for (at, item) in all.enumerate() {
             if at > 0 {

@@ -40,20 +40,28 @@ fn grpc() {
         .include("../protos")
         .name("shop")
         .compile();
-    Build::new("../grpc/rest/library.proto").include("../grpc/rest").include("../protos").name("library").compile();
+    Build::new("../grpc/rest/library.proto")
+        .include("../grpc/rest")
+        .include("../protos")
+        .name("library")
+        .compile();
     Build::new("../grpc/desk/desk.proto").interface(Interface::V3).compile();
 }
 
-/// A client from the OpenAPI document of protos. `compile` would make cargo watch that file, which each run writes.
+/// A client from the OpenAPI document of protos. `compile` would make cargo watch that file, which
+/// each run writes.
 fn library_client() {
     let out = std::path::PathBuf::from(std::env::var_os("OUT_DIR").expect("cargo sets it"));
-    let protos = Build::new("../grpc/rest/library.proto").include("../grpc/rest").include("../protos");
+    let protos =
+        Build::new("../grpc/rest/library.proto").include("../grpc/rest").include("../protos");
     let document = out.join("library.json");
-    std::fs::write(&document, protos.rest_document().expect("the protos are valid")).expect("the folder exists");
+    std::fs::write(&document, protos.rest_document().expect("the protos are valid"))
+        .expect("the folder exists");
     let build = Build::new(document).interface(Interface::V2).sides(Sides::Client);
     let product = build.generate(&mut |_| ()).expect("the options are valid").into_product();
     assert!(!product.has_errors(), "{:?}", product.diagnostics);
-    counterpart_build::write::write(&out.join("library-client"), &product.files).expect("the folder can be written");
+    counterpart_build::write::write(&out.join("library-client"), &product.files)
+        .expect("the folder can be written");
 }
 
 /// The messages whose checks the tests run.
@@ -80,10 +88,18 @@ fn tuned() {
         .message_attribute("Address", "#[serde(rename_all = \"camelCase\")]")
         .enum_attribute("Address.Kind", "#[serde(rename_all = \"kebab-case\")]")
         .field_attribute("Kind.KIND_HOME", "#[serde(rename = \"house\")]")
-        .extern_path(".rules.Tag", "::counterpart_interop_tests::validation::rules::types::rules::Tag")
-        .extern_path(".google.protobuf.Int32Value", "crate::extern_messages::configured::Int32Value")
+        .extern_path(
+            ".rules.Tag",
+            "::counterpart_interop_tests::validation::rules::types::rules::Tag",
+        )
+        .extern_path(
+            ".google.protobuf.Int32Value",
+            "crate::extern_messages::configured::Int32Value",
+        )
         .type_name_domain(".", "type.googleapis.com")
         .type_name_domain("Address", "example.com");
-    let build = Build::new("../validation/protos/tuned.proto").include("../validation/protos").include("../protos");
+    let build = Build::new("../validation/protos/tuned.proto")
+        .include("../validation/protos")
+        .include("../protos");
     build.prost(prost).compile();
 }

@@ -1,8 +1,10 @@
 //! Generated code, and the means to test it against other implementations.
 //!
-//! Each test program has its documents and scripts in a folder of `tests/toolkit`, such as `spector`.
+//! Each test program has its documents and scripts in a folder of `tests/toolkit`, such as
+//! `spector`.
 
-// Generated code has no unit tests, and would take long to compile a second time for those of the other modules.
+// Generated code has no unit tests, and would take long to compile a second time for those of the
+// other modules.
 #[cfg(not(test))]
 pub mod billing;
 #[cfg(not(test))]

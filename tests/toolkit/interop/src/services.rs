@@ -2,7 +2,8 @@
 
 include!(concat!(env!("OUT_DIR"), "/shop/mod.rs"));
 
-/// Before the interface `v3`, a program can implement the handlers both for a type and for its `Arc`.
+/// Before the interface `v3`, a program can implement the handlers both for a type and for its
+/// `Arc`.
 #[derive(Debug)]
 pub struct Idle;
 

@@ -1,4 +1,5 @@
-//! The example `conduit`, compared with RealWorld's OpenAPI document and tested with its Postman collection.
+//! The example `conduit`, compared with RealWorld's OpenAPI document and tested with its Postman
+//! collection.
 
 #![expect(clippy::unwrap_used, reason = "a test fails by a panic")]
 
@@ -17,7 +18,10 @@ const REALWORLD: &str = "COUNTERPART_REALWORLD";
 
 #[tokio::test(flavor = "multi_thread")]
 async fn all_requests_of_the_collection_succeed() {
-    let (Some(realworld), Some(newman)) = (component(REALWORLD), component("COUNTERPART_NEWMAN")) else { return };
+    let (Some(realworld), Some(newman)) = (component(REALWORLD), component("COUNTERPART_NEWMAN"))
+    else {
+        return;
+    };
     let folder = tempfile::tempdir().unwrap();
     let service = App::open(folder.path().join("conduit.db")).await.unwrap().into_service();
     let listener = tokio::net::TcpListener::bind("127.0.0.1:0").await.unwrap();
@@ -26,13 +30,20 @@ async fn all_requests_of_the_collection_succeed() {
     let server = tokio::spawn(async move { axum::serve(listener, app).await });
 
     let mut command = Command::new(newman);
-    command.arg("run").arg(realworld.join("Conduit.postman_collection.json")).args(["--color", "off"]);
+    command
+        .arg("run")
+        .arg(realworld.join("Conduit.postman_collection.json"))
+        .args(["--color", "off"]);
     for variable in [&url, "USERNAME=ada", "EMAIL=ada@example.com", "PASSWORD=correct horse"] {
         command.args(["--global-var", variable]);
     }
     let output = tokio::task::spawn_blocking(move || command.output()).await.unwrap().unwrap();
     let text = String::from_utf8_lossy(&output.stdout);
-    assert!(output.status.success() && text.contains("✓"), "{text}{}", String::from_utf8_lossy(&output.stderr));
+    assert!(
+        output.status.success() && text.contains("✓"),
+        "{text}{}",
+        String::from_utf8_lossy(&output.stderr)
+    );
     server.abort();
 }
 
@@ -48,9 +59,14 @@ fn the_contract_has_the_operations_and_schemas_of_realworld() {
     }
 }
 
-/// What callers can notice of each operation: parameters, bodies, responses and security, with all references replaced.
+/// What callers can notice of each operation: parameters, bodies, responses and security, with all
+/// references replaced.
 fn operations(document: &Path) -> BTreeMap<String, Value> {
-    let package = Package { name: "api".to_owned(), runtime: Runtime::Workspace, membership: Membership::Plain };
+    let package = Package {
+        name: "api".to_owned(),
+        runtime: Runtime::Workspace,
+        membership: Membership::Plain,
+    };
     let settings = Settings { layout: Layout::Crate(package), ..Settings::new(document) };
     let product = generate(&settings, &mut |_| ());
     let json = product.files.iter().find(|file| file.path == "openapi.json").unwrap();
@@ -58,14 +74,19 @@ fn operations(document: &Path) -> BTreeMap<String, Value> {
     let mut operations = BTreeMap::new();
     for (path, item) in document["paths"].as_object().unwrap() {
         let common = item["parameters"].as_array().cloned().unwrap_or_default();
-        for (method, operation) in item.as_object().unwrap().iter().filter(|(key, _)| *key != "parameters") {
+        for (method, operation) in
+            item.as_object().unwrap().iter().filter(|(key, _)| *key != "parameters")
+        {
             let mut operation = operation.clone();
             let own = operation["parameters"].as_array().cloned().unwrap_or_default();
             operation["parameters"] = common.iter().chain(&own).cloned().collect();
             operations.insert(format!("{method} {path}"), observable(&operation, &document));
         }
     }
-    operations.insert("security schemes".to_owned(), observable(&document["components"]["securitySchemes"], &document));
+    operations.insert(
+        "security schemes".to_owned(),
+        observable(&document["components"]["securitySchemes"], &document),
+    );
     operations
 }
 
@@ -77,19 +98,23 @@ fn observable(value: &Value, document: &Value) -> Value {
     match value {
         Value::Object(map) => {
             if let Some(reference) = map.get("$ref").and_then(Value::as_str) {
-                return observable(document.pointer(reference.trim_start_matches('#')).unwrap(), document);
+                return observable(
+                    document.pointer(reference.trim_start_matches('#')).unwrap(),
+                    document,
+                );
             }
             let is_observable = |key: &str, value: &Value| {
                 let is_prose = PROSE.contains(&key) && (value.is_string() || value.is_array());
-                let is_default =
-                    value.as_object().is_some_and(serde_json::Map::is_empty) || *value == Value::Bool(false);
+                let is_default = value.as_object().is_some_and(serde_json::Map::is_empty)
+                    || *value == Value::Bool(false);
                 !is_prose && !is_default && !key.starts_with("x-")
             };
             let kept = map.iter().filter(|(key, value)| is_observable(key, value));
             kept.map(|(key, value)| (key.clone(), observable(value, document))).collect()
         }
         Value::Array(items) => {
-            let mut items: Vec<Value> = items.iter().map(|item| observable(item, document)).collect();
+            let mut items: Vec<Value> =
+                items.iter().map(|item| observable(item, document)).collect();
             items.sort_by_key(ToString::to_string);
             Value::Array(items)
         }

@@ -15,20 +15,23 @@ use counterpart_test_support::root;
 
 #[test]
 fn the_score_matches_the_table() {
-    let (documents, tools) = (component("COUNTERPART_SPECTOR"), component("COUNTERPART_SPECTOR_TOOLS"));
+    let (documents, tools) =
+        (component("COUNTERPART_SPECTOR"), component("COUNTERPART_SPECTOR_TOOLS"));
     let (Some(documents), Some(tools)) = (documents, tools) else { return };
     let folder = Path::new(env!("CARGO_TARGET_TMPDIR")).join("spector");
     let own = Path::new(env!("CARGO_MANIFEST_DIR")).join("../spector/documents");
     let folders = [&documents, &own];
     let writes = std::env::var_os("COUNTERPART_WRITE").is_some();
     let sets = if writes { SETS.to_vec() } else { sample_within(SETS.to_vec(), 1, |_| 1) };
-    let documents: Vec<_> = sets.iter().flat_map(|set| folders.map(|folder| all(folder, *set))).flatten().collect();
+    let documents: Vec<_> =
+        sets.iter().flat_map(|set| folders.map(|folder| all(folder, *set))).flatten().collect();
     let relay = build(&folder.join("relay"), "spector-relay", &documents);
     let path = root().join("tests/toolkit/corpus/spector.tsv");
     let expected = std::fs::read_to_string(&path).unwrap_or_default();
     let names: Vec<&str> = documents.iter().map(|document| document.name.as_str()).collect();
     let spector = Spector::start(&tools, &folder);
-    let found = sets.iter().flat_map(|(set, _)| rows(set, &names, &spector.knock(&relay, set), &expected));
+    let found =
+        sets.iter().flat_map(|(set, _)| rows(set, &names, &spector.knock(&relay, set), &expected));
     let found = table(&found.collect::<Vec<_>>());
     if writes {
         std::fs::write(&path, &found).expect("the table can be written");

@@ -1,4 +1,5 @@
-//! Sends requests through a generated server, whose handlers call the generated client, to Stripe's mock server.
+//! Sends requests through a generated server, whose handlers call the generated client, to Stripe's
+//! mock server.
 //!
 //! ```text
 //! request ──▶ generated server ──▶ handlers ──▶ generated client ──▶ stripe-mock
@@ -39,17 +40,26 @@ const SAMPLED_OPERATIONS: u64 = 50;
 
 #[test]
 fn the_operations_and_the_official_client_work() {
-    let (mock, python) = (component("COUNTERPART_STRIPE_MOCK"), component("COUNTERPART_STRIPE_PYTHON"));
+    let (mock, python) =
+        (component("COUNTERPART_STRIPE_MOCK"), component("COUNTERPART_STRIPE_PYTHON"));
     let (Some(mock), Some(python)) = (mock, python) else { return };
     let path = mock.join("spec3.json");
     let document = serde_json::from_slice(&std::fs::read(&path).unwrap()).unwrap();
     let requests = sample_requests(&document);
     assert!(requests.len() > 500, "{} operations", requests.len());
     let requests = sample_within(requests, SAMPLED_OPERATIONS, |_| 1);
-    let operations = requests.iter().map(|request| request.operation.as_str()).chain(OF_THE_OFFICIAL_CLIENT);
+    let operations =
+        requests.iter().map(|request| request.operation.as_str()).chain(OF_THE_OFFICIAL_CLIENT);
     let relay = Relay::start(&mock, operations.fold(Build::new(&path), Build::operation));
-    let failures: Vec<String> = requests.iter().filter_map(|request| relay.send(request).err()).collect();
-    assert!(failures.is_empty(), "{} of {} fail:\n{}", failures.len(), requests.len(), failures.join("\n"));
+    let failures: Vec<String> =
+        requests.iter().filter_map(|request| relay.send(request).err()).collect();
+    assert!(
+        failures.is_empty(),
+        "{} of {} fail:\n{}",
+        failures.len(),
+        requests.len(),
+        failures.join("\n")
+    );
 
     let script = Path::new(env!("CARGO_MANIFEST_DIR")).join("../stripe/official_client.py");
     let output = Command::new(python).arg(script).arg(relay.url("")).output().unwrap();
@@ -66,7 +76,11 @@ struct Relay {
 impl Relay {
     fn start(mock: &Path, document: Build) -> Self {
         let folder = Path::new(env!("CARGO_TARGET_TMPDIR")).join("stripe");
-        let program = build(&folder.join("relay"), "stripe-relay", &[Document::generate("stripe", "stripe", document)]);
+        let program = build(
+            &folder.join("relay"),
+            "stripe-relay",
+            &[Document::generate("stripe", "stripe", document)],
+        );
         let [address, behind] = [reserve_address(), reserve_address()];
         let mut command = Command::new(mock.join("stripe-mock"));
         command.args(["-http-addr", &behind.to_string()]);
@@ -87,12 +101,18 @@ impl Relay {
         let request = self.client.request(sample.method.parse().unwrap(), self.url(&sample.target));
         let request = match &sample.body {
             Body::None => request,
-            Body::Form(text) => request.header("content-type", "application/x-www-form-urlencoded").body(text.clone()),
+            Body::Form(text) => request
+                .header("content-type", "application/x-www-form-urlencoded")
+                .body(text.clone()),
             Body::Multipart { texts, files } => {
-                let form =
-                    texts.iter().cloned().fold(multipart::Form::new(), |form, (name, text)| form.text(name, text));
+                let form = texts
+                    .iter()
+                    .cloned()
+                    .fold(multipart::Form::new(), |form, (name, text)| form.text(name, text));
                 let file = || multipart::Part::bytes(b"sample".as_slice()).file_name("sample.txt");
-                request.multipart(files.iter().cloned().fold(form, |form, name| form.part(name, file())))
+                request.multipart(
+                    files.iter().cloned().fold(form, |form, name| form.part(name, file())),
+                )
             }
         };
         let response = request.bearer_auth("sk_test_123").send().unwrap();

@@ -1,4 +1,5 @@
-//! A generated client in Chromium calls a generated server. The two programs are in `tests/toolkit/browser`.
+//! A generated client in Chromium calls a generated server. The two programs are in
+//! `tests/toolkit/browser`.
 
 #![expect(clippy::unwrap_used, reason = "a test fails by a panic")]
 
@@ -31,7 +32,9 @@ pub(crate) const ARGUMENTS: [&str; 10] = [
 
 #[test]
 fn a_client_in_chromium_calls_a_server() {
-    let Some(toolchain) = sample_or_all(false, true).then(|| component("COUNTERPART_WASM_RUST")).flatten() else {
+    let Some(toolchain) =
+        sample_or_all(false, true).then(|| component("COUNTERPART_WASM_RUST")).flatten()
+    else {
         return;
     };
     let Some(chromium) = component("COUNTERPART_CHROMIUM") else { return };
@@ -41,13 +44,17 @@ fn a_client_in_chromium_calls_a_server() {
     build(&toolchain, &workspace, &["--package", "server"]);
 
     let page = workspace.join("target").join(TARGET).join("debug/page.wasm");
-    let mut server =
-        Program::start(Command::new(workspace.join("target/debug/server")).arg(page).stdout(Stdio::piped()));
+    let mut server = Program::start(
+        Command::new(workspace.join("target/debug/server")).arg(page).stdout(Stdio::piped()),
+    );
     let address = server.read_address().unwrap();
     let profile = workspace.join("profile");
     let _ = std::fs::remove_dir_all(&profile);
     let mut command = Command::new(chromium);
-    command.args(ARGUMENTS).arg(format!("--user-data-dir={}", profile.display())).arg(format!("http://{address}/"));
+    command
+        .args(ARGUMENTS)
+        .arg(format!("--user-data-dir={}", profile.display()))
+        .arg(format!("http://{address}/"));
     let _browser = Program::start(command.stdout(Stdio::null()).stderr(Stdio::null()));
 
     let mut report = String::new();
@@ -74,7 +81,11 @@ fn write_workspace(workspace: &Path) {
     write_if_changed(&workspace.join("Cargo.toml"), &manifest);
     std::fs::copy(root().join("Cargo.lock"), workspace.join("Cargo.lock")).unwrap();
 
-    let package = Package { name: "api".to_owned(), runtime: Runtime::Path(runtime), membership: Membership::Plain };
+    let package = Package {
+        name: "api".to_owned(),
+        runtime: Runtime::Path(runtime),
+        membership: Membership::Plain,
+    };
     let api = Build::new(source.join("openapi.yaml")).name("api").interface(Interface::V2);
     let product = api.layout(Layout::Crate(package)).generate(&mut |_| ()).unwrap().into_product();
     write::write(&workspace.join("api"), &product.files).unwrap();
@@ -88,7 +99,8 @@ fn build(toolchain: &Path, workspace: &Path, arguments: &[&str]) {
     cargo.env("PATH", format!("{}:{}", programs.display(), std::env::var("PATH").unwrap()));
     cargo.env("CARGO_TARGET_DIR", workspace.join("target")).env("CARGO_PROFILE_DEV_DEBUG", "0");
     cargo.env_remove("CARGO_BUILD_BUILD_DIR").env_remove("RUSTC");
-    let output = cargo.args(["build", "--quiet"]).args(arguments).current_dir(workspace).output().unwrap();
+    let output =
+        cargo.args(["build", "--quiet"]).args(arguments).current_dir(workspace).output().unwrap();
     let errors = String::from_utf8_lossy(&output.stderr);
     assert!(output.status.success() && !errors.contains("warning: "), "{errors}");
 }

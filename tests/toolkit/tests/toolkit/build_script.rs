@@ -1,7 +1,8 @@
 //! A build script of one line generates modules, and tells cargo which files to watch.
 //!
-//! The script runs as a program with `OUT_DIR`, because compiling the generator again for a real build script takes more
-//! than a minute. That the modules compile is tested in `generated_crates.rs`.
+//! The script runs as a program with `OUT_DIR`, because compiling the generator again for a real
+//! build script takes more than a minute. That the modules compile is tested in
+//! `generated_crates.rs`.
 
 #![expect(clippy::unwrap_used, reason = "a test fails by a panic")]
 
@@ -19,7 +20,8 @@ paths:
           description: All pets.
           content: { application/json: { schema: { type: array, items: { $ref: 'schemas.yaml#/Pet' } } } }
 ";
-const SCHEMAS: &str = "Pet: { type: object, required: [name], properties: { name: { type: string } } }\n";
+const SCHEMAS: &str =
+    "Pet: { type: object, required: [name], properties: { name: { type: string } } }\n";
 
 fn folder(name: &str) -> PathBuf {
     let folder = Path::new(env!("CARGO_TARGET_TMPDIR")).join("build-script").join(name);
@@ -42,7 +44,8 @@ fn all_files_of_the_document_are_watched() {
     assert!(output.status.success(), "{}", String::from_utf8_lossy(&output.stderr));
     let printed = String::from_utf8(output.stdout).unwrap();
     for file in ["openapi.yaml", "schemas.yaml"] {
-        let watched = |line: &str| line.starts_with("cargo::rerun-if-changed=") && line.ends_with(file);
+        let watched =
+            |line: &str| line.starts_with("cargo::rerun-if-changed=") && line.ends_with(file);
         assert!(printed.lines().any(watched), "{file} is not watched:\n{printed}");
     }
     let modules = folder.join("out/openapi");

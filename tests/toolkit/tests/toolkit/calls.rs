@@ -5,7 +5,13 @@ use counterpart::client::{ClientOptions, Repetition, TestDouble};
 use generated::client::Client;
 use generated::operations::{OrdersCreateRequest, OrdersSearchRequest};
 
-#[allow(dead_code, unreachable_pub, unused_imports, clippy::pedantic, reason = "a library in a test")]
+#[allow(
+    dead_code,
+    unreachable_pub,
+    unused_imports,
+    clippy::pedantic,
+    reason = "a library in a test"
+)]
 mod generated {
     include!(concat!(env!("OUT_DIR"), "/calls/mod.rs"));
 }
@@ -15,8 +21,8 @@ async fn only_a_post_that_is_declared_idempotent_is_repeated() {
     let double = TestDouble::default();
     double.fail::<OrdersSearchRequest>();
     double.fail::<OrdersCreateRequest>();
-    let client =
-        Client::new(double.clone()).with_options(ClientOptions::default().with_repetition(Repetition::default()));
+    let client = Client::new(double.clone())
+        .with_options(ClientOptions::default().with_repetition(Repetition::default()));
     client.orders_search(&OrdersSearchRequest {}).await.unwrap_err();
     client.orders_create(&OrdersCreateRequest {}).await.unwrap_err();
     assert_eq!(double.requests::<OrdersSearchRequest>().len(), 3);
@@ -27,9 +33,17 @@ async fn only_a_post_that_is_declared_idempotent_is_repeated() {
 async fn an_error_names_the_contract_and_quotes_no_secret() {
     let double = TestDouble::default();
     let body = r#"{"message": "s3cret", "errors": ["s3cret"], "title": "Sold out."}"#;
-    double.respond_with_http::<OrdersCreateRequest>(Response::builder().status(422).body(body).unwrap());
-    let error = Client::new(double).orders_create(&OrdersCreateRequest {}).detailed().await.unwrap_err();
+    double.respond_with_http::<OrdersCreateRequest>(
+        Response::builder().status(422).body(body).unwrap(),
+    );
+    let error =
+        Client::new(double).orders_create(&OrdersCreateRequest {}).detailed().await.unwrap_err();
     let text = error.to_string();
-    assert!(text.starts_with("calls: OrdersCreate (POST /orders) failed: the server responded with 422 "), "{text}");
+    assert!(
+        text.starts_with(
+            "calls: OrdersCreate (POST /orders) failed: the server responded with 422 "
+        ),
+        "{text}"
+    );
     assert!(text.ends_with(": Sold out.") && !format!("{error:?}").contains("s3cret"), "{error:?}");
 }

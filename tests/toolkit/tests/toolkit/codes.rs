@@ -1,9 +1,11 @@
-//! Every diagnostic code has a page for `counterpart explain`, and a document that causes this diagnostic and no other.
+//! Every diagnostic code has a page for `counterpart explain`, and a document that causes this
+//! diagnostic and no other.
 //!
-//! The documents are in `tests/toolkit/diagnostics`: a file such as `CP1102.yaml`, a folder if there are several files,
-//! or a folder with `contract.toml` if versions are compared or published. Those of Protocol Buffers are in
-//! `codegen/proto/tests/fixtures`, and those of CustomResourceDefinitions in `codegen/crd/tests/fixtures`. If a document inevitably causes further diagnostics, its first line lists them: `#
-//! also: CP4511`.
+//! The documents are in `tests/toolkit/diagnostics`: a file such as `CP1102.yaml`, a folder if
+//! there are several files, or a folder with `contract.toml` if versions are compared or published.
+//! Those of Protocol Buffers are in `codegen/proto/tests/fixtures`, and those of
+//! CustomResourceDefinitions in `codegen/crd/tests/fixtures`. If a document inevitably causes
+//! further diagnostics, its first line lists them: `# also: CP4511`.
 
 #![expect(clippy::unwrap_used, reason = "a test fails by a panic")]
 
@@ -11,8 +13,8 @@ use std::collections::{BTreeMap, BTreeSet};
 use std::path::{Path, PathBuf};
 
 use counterpart_build::{
-    Build, Membership, Package, Product, Project, ProjectKind, Runtime, Settings, Sides, generate, generate_proto,
-    publish,
+    Build, Membership, Package, Product, Project, ProjectKind, Runtime, Settings, Sides, generate,
+    generate_proto, publish,
 };
 use counterpart_diagnostic::{Diagnostic, codes, render};
 use counterpart_progenitor::{GenerationSettings, InterfaceStyle, TagStyle};
@@ -26,7 +28,8 @@ struct Fixture {
 
 /// All fixtures, sorted by code.
 fn fixtures() -> Vec<Fixture> {
-    let folders = ["tests/toolkit/diagnostics", "codegen/proto/tests/fixtures", "codegen/crd/tests/fixtures"];
+    let folders =
+        ["tests/toolkit/diagnostics", "codegen/proto/tests/fixtures", "codegen/crd/tests/fixtures"];
     let entries = folders.iter().flat_map(|folder| std::fs::read_dir(root().join(folder)).unwrap());
     let paths = entries.map(|entry| entry.unwrap().path());
     let fixtures = paths.filter_map(|path| {
@@ -44,8 +47,10 @@ fn every_code_has_a_page_and_a_fixture() {
     let fired: BTreeSet<String> = fixtures().into_iter().map(|fixture| fixture.code).collect();
     let known: BTreeSet<String> = codes::all().map(|code| code.id.to_owned()).collect();
     assert_eq!(fired, known, "fixtures on the left, codes on the right");
-    let bare: Vec<&str> =
-        codes::all().filter(|code| code.page.concat().trim().is_empty()).map(|code| code.id).collect();
+    let bare: Vec<&str> = codes::all()
+        .filter(|code| code.page.concat().trim().is_empty())
+        .map(|code| code.id)
+        .collect();
     assert!(bare.is_empty(), "no page: {bare:?}");
 }
 
@@ -60,7 +65,8 @@ fn codes_in_the_source_exist() {
     assert!(unknown.is_empty(), "{unknown:?}");
 }
 
-/// Collects the codes that source files mention. Test files are skipped, because they may use codes that do not exist.
+/// Collects the codes that source files mention. Test files are skipped, because they may use codes
+/// that do not exist.
 fn collect(path: &Path, named: &mut BTreeMap<String, PathBuf>) {
     if path.is_dir() {
         let entries = std::fs::read_dir(path).unwrap().map(|entry| entry.unwrap().path());
@@ -92,7 +98,10 @@ fn every_fixture_causes_only_its_own_diagnostic() {
         }
         for diagnostic in own {
             match place(diagnostic, &product) {
-                Some(place) => places += &format!("{name}: {} {} at {place}\n", diagnostic.severity, diagnostic.code),
+                Some(place) => {
+                    places +=
+                        &format!("{name}: {} {} at {place}\n", diagnostic.severity, diagnostic.code)
+                }
                 None => wrong.push(format!("{name}: {} has no place", diagnostic.message)),
             }
         }
@@ -106,7 +115,8 @@ fn also(path: &Path) -> BTreeSet<String> {
     let document = if path.is_dir() { path.join("openapi.yaml") } else { path.to_owned() };
     let bytes = std::fs::read(document).unwrap_or_default();
     let text = String::from_utf8_lossy(&bytes);
-    let said = text.lines().next().and_then(|line| line.strip_prefix("# also: ")).unwrap_or_default();
+    let said =
+        text.lines().next().and_then(|line| line.strip_prefix("# also: ")).unwrap_or_default();
     said.split(", ").filter(|code| !code.is_empty()).map(str::to_owned).collect()
 }
 
@@ -115,7 +125,8 @@ fn place(diagnostic: &Diagnostic, product: &Product) -> Option<String> {
     let span = diagnostic.labels.first()?.span;
     let source = product.sources.get(span.source);
     let at = source.position(span.start);
-    let said: String = source.text().get(span.start as usize..span.end as usize)?.chars().take(40).collect();
+    let said: String =
+        source.text().get(span.start as usize..span.end as usize)?.chars().take(40).collect();
     let name = Path::new(source.name()).file_name()?.to_string_lossy();
     Some(format!("{name}:{}:{} {said:?}", at.line, at.column))
 }
@@ -141,15 +152,24 @@ fn run(fixture: &Fixture) -> Product {
         let build = Build::new(folder.join("openapi.yaml")).overlay(folder.join("overlay.yaml"));
         return build.generate(&mut |_| ()).unwrap().into_product();
     }
-    if [codes::evolution::STEP_TOO_SMALL, codes::evolution::VERSION_LOWER].iter().any(|code| code.id == fixture.code) {
-        return Build::new(folder.join("openapi.yaml")).judged().generate(&mut |_| ()).unwrap().into_product();
+    if [codes::evolution::STEP_TOO_SMALL, codes::evolution::VERSION_LOWER]
+        .iter()
+        .any(|code| code.id == fixture.code)
+    {
+        return Build::new(folder.join("openapi.yaml"))
+            .judged()
+            .generate(&mut |_| ())
+            .unwrap()
+            .into_product();
     }
     let projects = counterpart_build::projects(folder.parent().unwrap()).unwrap();
     let Some(project) = projects.iter().find(|project| project.folder == folder) else {
         return of_document(&fixture.code, &folder.join("openapi.yaml"), Vec::new());
     };
     let mut product = match &project.kind {
-        ProjectKind::OpenApi { document } => of_document(&fixture.code, document, project.published.clone()),
+        ProjectKind::OpenApi { document } => {
+            of_document(&fixture.code, document, project.published.clone())
+        }
         ProjectKind::Proto { .. } => generate_proto(project, "cargo test"),
     };
     publish(project, &mut product).unwrap();
@@ -157,8 +177,11 @@ fn run(fixture: &Fixture) -> Product {
 }
 
 fn of_resource_definition(path: &Path) -> Product {
-    let package =
-        Package { name: "fixture".to_owned(), runtime: Runtime::Workspace, membership: Membership::Inheriting };
+    let package = Package {
+        name: "fixture".to_owned(),
+        runtime: Runtime::Workspace,
+        membership: Membership::Inheriting,
+    };
     let (definitions, command) = (vec![path.to_owned()], "cargo test".to_owned());
     let request = counterpart_crd::Request {
         name: "fixture".to_owned(),
@@ -168,13 +191,15 @@ fn of_resource_definition(path: &Path) -> Product {
         command,
     };
     let mut product = Product::default();
-    product.files = counterpart_crd::generate(&request, &mut product.sources, &mut product.diagnostics);
+    product.files =
+        counterpart_crd::generate(&request, &mut product.sources, &mut product.diagnostics);
     product
 }
 
 fn of_document(code: &str, document: &Path, published: Vec<PathBuf>) -> Product {
     // A server would need a response to invalid requests in almost every fixture.
-    let is_about_servers = [codes::policy::FAULT_UNANSWERED.id, codes::lint::UNCHECKED_SCOPES.id].contains(&code);
+    let is_about_servers =
+        [codes::policy::FAULT_UNANSWERED.id, codes::lint::UNCHECKED_SCOPES.id].contains(&code);
     let sides = if is_about_servers { Sides::Both } else { Sides::Client };
     let (name, command) = ("fixture".to_owned(), "cargo test".to_owned());
     let settings = Settings { name, published, command, sides, ..Settings::new(document) };
@@ -187,7 +212,8 @@ fn of_document(code: &str, document: &Path, published: Vec<PathBuf>) -> Product 
     product
 }
 
-/// With its default settings, progenitor accepts all documents that it is given. These settings contradict each other.
+/// With its default settings, progenitor accepts all documents that it is given. These settings
+/// contradict each other.
 fn progenitor_settings(code: &str) -> GenerationSettings {
     let mut settings = GenerationSettings::new();
     if [codes::progenitor::REJECTED.id, codes::progenitor::BROKEN.id].contains(&code) {
@@ -200,7 +226,9 @@ fn proto(path: &Path) -> Project {
     Project {
         name: "shop".to_owned(),
         folder: path.parent().unwrap().to_owned(),
-        kind: ProjectKind::Proto { document: path.file_name().unwrap().to_string_lossy().into_owned() },
+        kind: ProjectKind::Proto {
+            document: path.file_name().unwrap().to_string_lossy().into_owned(),
+        },
         version: Some("1.0.0".to_owned()),
         package: None,
         published: Vec::new(),

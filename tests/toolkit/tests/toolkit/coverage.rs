@@ -1,4 +1,5 @@
-//! The errors that the generated server of `constructs/coverage.yaml` records, and the report about them.
+//! The errors that the generated server of `constructs/coverage.yaml` records, and the report about
+//! them.
 
 #![expect(clippy::unwrap_used, reason = "a test fails by a panic")]
 
@@ -11,7 +12,9 @@ use counterpart_build::coverage::{Coverage, State, VARIABLE};
 use counterpart_build::{Build, Interface};
 use counterpart_test_support::records::Records;
 use counterpart_test_support::root;
-use generated::operations::{BuyError, BuyRequest, BuyResponse, LookError, LookRequest, LookResponse};
+use generated::operations::{
+    BuyError, BuyRequest, BuyResponse, LookError, LookRequest, LookResponse,
+};
 use generated::server::{Orders, Router, Stock};
 
 #[allow(
@@ -45,7 +48,9 @@ impl Stock for EmptyShelf {
 }
 
 fn coverage(name: &str) -> Coverage {
-    let build = Build::new(root().join("tests/toolkit/constructs/coverage.yaml")).name(name).interface(Interface::V2);
+    let build = Build::new(root().join("tests/toolkit/constructs/coverage.yaml"))
+        .name(name)
+        .interface(Interface::V2);
     Coverage::default().contract(&build).unwrap()
 }
 
@@ -91,5 +96,8 @@ async fn errors_count_for_their_own_contract_and_for_real_handlers() {
 
     let other = report(coverage("bazaar").handlers("toolkit"));
     assert_eq!(other.lines(State::Missing).len(), 4);
-    assert_eq!(other.notes, ["a server of the contract `market` has run; to check it, pass it as `market=DOCUMENT`"]);
+    assert_eq!(
+        other.notes,
+        ["a server of the contract `market` has run; to check it, pass it as `market=DOCUMENT`"]
+    );
 }

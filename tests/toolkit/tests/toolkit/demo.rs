@@ -8,7 +8,11 @@ use counterpart_test_support::root;
 
 #[test]
 fn it_shows_the_files_and_the_output_of_the_readme() {
-    let output = Command::new(program("xtask")).arg("demo").env("CARGO_TERM_COLOR", "never").output().unwrap();
+    let output = Command::new(program("xtask"))
+        .arg("demo")
+        .env("CARGO_TERM_COLOR", "never")
+        .output()
+        .unwrap();
     let printed = String::from_utf8(output.stdout).unwrap();
     assert!(output.status.success(), "{printed}{}", String::from_utf8_lossy(&output.stderr));
 

@@ -1,4 +1,5 @@
-//! Each change of an OpenAPI contract must break hand-written code exactly where the code uses what changed.
+//! Each change of an OpenAPI contract must break hand-written code exactly where the code uses what
+//! changed.
 
 #![expect(clippy::unwrap_used, reason = "a test fails by a panic")]
 
@@ -34,7 +35,10 @@ fn changes_break_the_code_that_uses_them_and_no_other() {
 
 fn write_row(workspace: &Workspace, index: usize, row: &Row) {
     let contract = workspace.folder.join(workspace.package(index, "contract"));
-    write_if_changed(&contract.join("openapi.yaml"), &row.edit(&BASE.replace("version: 1.4.0", "version: 1.5.0")));
+    write_if_changed(
+        &contract.join("openapi.yaml"),
+        &row.edit(&BASE.replace("version: 1.4.0", "version: 1.5.0")),
+    );
     write_if_changed(&contract.join("published/1.4.0.yaml"), BASE);
     let vault = workspace.package(index, "vault");
     let product = generate(&settings(&contract, &vault), &mut |_| ());
@@ -50,7 +54,11 @@ fn settings(contract: &Path, package: &str) -> Settings {
         shown: "openapi.yaml".to_owned(),
         name: "vault".to_owned(),
         published: vec![contract.join("published/1.4.0.yaml")],
-        layout: Layout::Crate(Package { name: package.to_owned(), runtime, membership: Membership::Plain }),
+        layout: Layout::Crate(Package {
+            name: package.to_owned(),
+            runtime,
+            membership: Membership::Plain,
+        }),
         command: "cargo test".to_owned(),
         ..Settings::new(contract.join("openapi.yaml"))
     }

@@ -14,7 +14,9 @@ use counterpart::Body;
 use counterpart::server::{Call, Caller, Failure, SecurityRequirement, Unauthenticated, serve};
 use counterpart_test_support::components::component;
 use counterpart_test_support::programs::Program;
-use generated::operations::{SaveProfileBody, SaveProfileError, SaveProfileRequest, SaveProfileResponse};
+use generated::operations::{
+    SaveProfileBody, SaveProfileError, SaveProfileRequest, SaveProfileResponse,
+};
 use generated::server::{Authenticator, Credentials, Forms, Router};
 use tokio::net::TcpListener;
 use tokio::sync::mpsc::{UnboundedSender, unbounded_channel};
@@ -33,7 +35,8 @@ mod generated {
     include!(concat!(env!("OUT_DIR"), "/forms/mod.rs"));
 }
 
-/// The two cookies of the contract are set for two paths. Of the others, one is not UTF-8, and one has no name.
+/// The two cookies of the contract are set for two paths. Of the others, one is not UTF-8, and one
+/// has no name.
 const COOKIES: [&[u8]; 6] = [
     b"sid=a; Path=/",
     b"sid=a; Path=/forms",
@@ -69,7 +72,13 @@ impl Forms for Recorder {
             SaveProfileBody::Multipart(form) => {
                 let scans: Vec<_> = form.scans.iter().filter_map(Body::file_name).collect();
                 let sent = form.scans.first().and_then(Body::unchecked_file_name);
-                format!("{} {:?} {:?} {scans:?} {sent:?} {}", fields!(form), form.sizes, form.photo, form.crew.len())
+                format!(
+                    "{} {:?} {:?} {scans:?} {sent:?} {}",
+                    fields!(form),
+                    form.sizes,
+                    form.photo,
+                    form.crew.len()
+                )
             }
         };
         self.0.send(format!("{:?} {body}", request.theme)).unwrap();
@@ -84,12 +93,15 @@ impl Authenticator for Recorder {
         _: SecurityRequirement,
     ) -> Result<Caller, Failure<Unauthenticated>> {
         let session = sent.session.filter(|session| session.reveal() == "a");
-        session.map(|_| Caller::new("user", "ada")).ok_or_else(|| Unauthenticated::new("another session").into())
+        session
+            .map(|_| Caller::new("user", "ada"))
+            .ok_or_else(|| Unauthenticated::new("another session").into())
     }
 }
 
 fn start_page() -> Response {
-    let mut response = Html("<iframe src=/utf-8></iframe><iframe src=/latin-1></iframe>").into_response();
+    let mut response =
+        Html("<iframe src=/utf-8></iframe><iframe src=/latin-1></iframe>").into_response();
     for cookie in COOKIES {
         response.headers_mut().append(SET_COOKIE, HeaderValue::from_bytes(cookie).unwrap());
     }
@@ -121,7 +133,10 @@ async fn forms_files_and_cookies_of_chromium_are_read() {
     let profile = Path::new(env!("CARGO_TARGET_TMPDIR")).join("forms-profile");
     let _ = std::fs::remove_dir_all(&profile);
     let mut command = Command::new(chromium);
-    command.args(ARGUMENTS).arg(format!("--user-data-dir={}", profile.display())).arg(format!("http://{address}/"));
+    command
+        .args(ARGUMENTS)
+        .arg(format!("--user-data-dir={}", profile.display()))
+        .arg(format!("http://{address}/"));
     let _browser = Program::start(command.stdout(Stdio::null()).stderr(Stdio::null()));
 
     let mut lines: Vec<String> = Vec::new();
@@ -135,9 +150,11 @@ async fn forms_files_and_cookies_of_chromium_are_read() {
         _ = tokio::time::timeout(Duration::from_mins(2), submissions) => {}
     }
     lines.sort();
-    let fields = r#"Some("dark") ("Köln €", Some(""), Some("a\r\nb"), Some(true)) (None, None, None, None)"#;
+    let fields =
+        r#"Some("dark") ("Köln €", Some(""), Some("a\r\nb"), Some(true)) (None, None, None, None)"#;
     let encoded = format!("{fields} Some([2])");
-    let parts =
-        format!(r#"{fields} [2] None ["up.txt", "a\"b__.txt", "d", "ö;.txt", "empty.txt"] Some("../up.txt") 2"#);
+    let parts = format!(
+        r#"{fields} [2] None ["up.txt", "a\"b__.txt", "d", "ö;.txt", "empty.txt"] Some("../up.txt") 2"#
+    );
     assert_eq!(lines, [&*encoded, &*encoded, &*parts, &*parts]);
 }

@@ -268,7 +268,8 @@ const JOBS_TEST: &str = include_str!("../../constructs/jobs.rs");
 
 /// A generated crate.
 struct Generated {
-    /// The name of the package and of its folder. Other tests must not use it, since they share build output.
+    /// The name of the package and of its folder. Other tests must not use it, since they share
+    /// build output.
     name: String,
     files: Vec<File>,
 }
@@ -283,7 +284,12 @@ fn files(name: &'static str, text: Option<&str>, layout: Layout) -> Vec<File> {
             path
         }
     };
-    let settings = Settings { name: name.to_owned(), published: Vec::new(), layout, ..Settings::new(document) };
+    let settings = Settings {
+        name: name.to_owned(),
+        published: Vec::new(),
+        layout,
+        ..Settings::new(document)
+    };
     let product = generate(&settings, &mut |_| ());
     let text = render::text(&product.diagnostics, &product.sources, render::Style::Plain);
     assert_eq!(product.count(Severity::Error) + product.count(Severity::Skipped), 0, "{text}");
@@ -291,7 +297,8 @@ fn files(name: &'static str, text: Option<&str>, layout: Layout) -> Vec<File> {
 }
 
 fn webhook_files(layout: Layout) -> Vec<File> {
-    let build = Build::new(root().join("tests/toolkit/constructs/webhooks.yaml")).interface(Interface::V2);
+    let build =
+        Build::new(root().join("tests/toolkit/constructs/webhooks.yaml")).interface(Interface::V2);
     build.layout(layout).generate(&mut |_| ()).unwrap().into_product().files
 }
 
@@ -306,13 +313,25 @@ fn openapi_crates(seeded: &Seeded) -> Vec<Generated> {
     ];
     let layout = |name: &str| {
         let runtime = Runtime::Path(root().join("codegen/runtime").display().to_string());
-        Layout::Crate(Package { name: format!("construct-{name}"), runtime, membership: Membership::Plain })
+        Layout::Crate(Package {
+            name: format!("construct-{name}"),
+            runtime,
+            membership: Membership::Plain,
+        })
     };
-    let generated = documents.into_iter().map(|(name, text)| (name, files(name, text, layout(name))));
-    let build = Build::new(root().join("tests/toolkit/constructs/frameworks.yaml")).interface(Interface::V2);
-    let frameworks = build.layout(layout("frameworks")).generate(&mut |_| ()).unwrap().into_product();
-    assert!(frameworks.diagnostics.iter().all(|found| found.code.id == "CP2021"), "{:?}", frameworks.diagnostics);
-    let generated = generated.chain([("frameworks", frameworks.files), ("seeded", seeded.files(layout("seeded")))]);
+    let generated =
+        documents.into_iter().map(|(name, text)| (name, files(name, text, layout(name))));
+    let build = Build::new(root().join("tests/toolkit/constructs/frameworks.yaml"))
+        .interface(Interface::V2);
+    let frameworks =
+        build.layout(layout("frameworks")).generate(&mut |_| ()).unwrap().into_product();
+    assert!(
+        frameworks.diagnostics.iter().all(|found| found.code.id == "CP2021"),
+        "{:?}",
+        frameworks.diagnostics
+    );
+    let generated = generated
+        .chain([("frameworks", frameworks.files), ("seeded", seeded.files(layout("seeded")))]);
     let generated = generated.chain([("ledger", ledger(layout("ledger")))]);
     let generated = generated.chain([("webhooks", webhook_files(layout("webhooks")))]);
     generated.map(|(name, files)| Generated { name: format!("construct-{name}"), files }).collect()
@@ -334,8 +353,10 @@ fn ledger(layout: Layout) -> Vec<File> {
         .schema_derive("Entry", "serde::Serialize")
         .dependency("chrono", r#"{ version = "0.4", default-features = false }"#)
         .dependency("rust_decimal", r#"{ version = "1", default-features = false }"#);
-    let derives = [("Version", "Default"), ("Version", "PartialOrd"), ("Price", "Eq"), ("Price", "Hash")];
-    let build = derives.into_iter().fold(build, |build, (schema, path)| build.schema_derive(schema, path));
+    let derives =
+        [("Version", "Default"), ("Version", "PartialOrd"), ("Price", "Eq"), ("Price", "Hash")];
+    let build =
+        derives.into_iter().fold(build, |build, (schema, path)| build.schema_derive(schema, path));
     build.layout(layout).generate(&mut |_| ()).unwrap().into_product().files
 }
 
@@ -368,9 +389,15 @@ fn write_workspace(folder: &Path, seeded: &Seeded) {
     put(&folder.join("construct-files/tests/call.rs"), FILES_TEST);
     put(&folder.join("construct-pets/tests/call.rs"), PETS_TEST);
     put(&folder.join("construct-jobs/tests/call.rs"), JOBS_TEST);
-    put(&folder.join("construct-frameworks/tests/call.rs"), include_str!("../../constructs/frameworks.rs"));
+    put(
+        &folder.join("construct-frameworks/tests/call.rs"),
+        include_str!("../../constructs/frameworks.rs"),
+    );
     put(&folder.join("construct-ledger/tests/call.rs"), include_str!("../../constructs/ledger.rs"));
-    put(&folder.join("construct-webhooks/tests/call.rs"), include_str!("../../constructs/webhooks.rs"));
+    put(
+        &folder.join("construct-webhooks/tests/call.rs"),
+        include_str!("../../constructs/webhooks.rs"),
+    );
     put(&folder.join("construct-seeded/tests/call.rs"), &seeded.test());
     members.push("\"construct-included\"".to_owned());
     write_including_crate(&folder.join("construct-included"));
@@ -379,11 +406,12 @@ fn write_workspace(folder: &Path, seeded: &Seeded) {
     std::fs::copy(root().join("Cargo.lock"), folder.join("Cargo.lock")).unwrap();
 }
 
-/// Writes a crate that includes generated modules, as one with a build script does. It has no features of its own.
+/// Writes a crate that includes generated modules, as one with a build script does. It has no
+/// features of its own.
 fn write_including_crate(folder: &Path) {
     let mut library = "//! Includes generated modules.\n#![deny(missing_docs)]\n".to_owned();
-    let modules =
-        [("shapes", SHAPES), ("files", FILES)].map(|(name, text)| (name, files(name, Some(text), Layout::Modules)));
+    let modules = [("shapes", SHAPES), ("files", FILES)]
+        .map(|(name, text)| (name, files(name, Some(text), Layout::Modules)));
     for (name, files) in modules.into_iter().chain([("webhooks", webhook_files(Layout::Modules))]) {
         for file in files {
             put(&folder.join("src/generated").join(name).join(file.path), &file.text);
@@ -407,14 +435,21 @@ fn they_compile_without_warnings_and_calls_arrive() {
     let seeded = Seeded::new();
     write_workspace(&folder, &seeded);
     for features in ["client", "server", "client,server,serde"] {
-        let errors = check(&folder, &["--offline", "--no-default-features", "--features", features]);
+        let errors =
+            check(&folder, &["--offline", "--no-default-features", "--features", features]);
         let texts: Vec<String> = errors.into_iter().map(|error| error.rendered).collect();
         assert!(texts.is_empty(), "with the features {features}:\n{}", texts.join("\n"));
     }
-    let arguments =
-        "test --quiet --offline -p construct-files -p construct-pets -p construct-jobs -p construct-seeded -p construct-frameworks -p construct-ledger -p construct-webhooks --features construct-ledger/serde --test call"
-            .split(' ');
+    let arguments = "test --quiet --offline -p construct-files -p construct-pets -p \
+                     construct-jobs -p construct-seeded -p construct-frameworks -p \
+                     construct-ledger -p construct-webhooks --features construct-ledger/serde \
+                     --test call"
+        .split(' ');
     let output = nested_cargo(&folder).args(arguments).output().unwrap();
-    assert!(output.status.success(), "{}", String::from_utf8_lossy(&[output.stdout, output.stderr].concat()));
+    assert!(
+        output.status.success(),
+        "{}",
+        String::from_utf8_lossy(&[output.stdout, output.stderr].concat())
+    );
     seeded.check_refusals(&folder.join("construct-seeded"));
 }

@@ -1,4 +1,5 @@
-//! `counterpart new --from shop.proto`: the project passes its own checks, `grpcurl` uses it, and it stops in time.
+//! `counterpart new --from shop.proto`: the project passes its own checks, `grpcurl` uses it, and
+//! it stops in time.
 
 #![expect(clippy::unwrap_used, reason = "a test fails by a panic")]
 
@@ -54,7 +55,8 @@ fn grpcurl_uses_a_new_service() {
     sandbox.reuse_dependencies("grpc-shop");
     let tested = sandbox.run("cd grpc-shop && cargo fmt --check && cargo test 2>&1");
     assert!(
-        tested.contains("test calls_reach_the_service ... ok") && !tested.contains("warning: `grpc-shop"),
+        tested.contains("test calls_reach_the_service ... ok")
+            && !tested.contains("warning: `grpc-shop"),
         "{tested}"
     );
 
@@ -63,7 +65,8 @@ fn grpcurl_uses_a_new_service() {
     });
     sandbox.run("cd grpc-shop && cargo build --quiet");
     let mut command = Command::new(sandbox.program("grpc-shop"));
-    let command = command.env("ADDRESS", "127.0.0.1:0").env("SHUTDOWN_SECONDS", "2").stdout(Stdio::piped());
+    let command =
+        command.env("ADDRESS", "127.0.0.1:0").env("SHUTDOWN_SECONDS", "2").stdout(Stdio::piped());
     let mut server = Program::start(command);
     let address = server.read_address().unwrap();
     let client = Grpcurl { program: &grpcurl, address: &address };
@@ -95,12 +98,17 @@ impl Grpcurl<'_> {
             (Some(r#"{"id": "second"}"#), "shop.v1.Shop/GetOrder"),
             (Some(r#"{"id": "x"}"#), "shop.v1.Shop/GetOrder"),
             (None, "shop.v1.Shop/Follow"),
-            (Some(r#"{"list_services": ""}"#), "grpc.reflection.v1alpha.ServerReflection/ServerReflectionInfo"),
+            (
+                Some(r#"{"list_services": ""}"#),
+                "grpc.reflection.v1alpha.ServerReflection/ServerReflectionInfo",
+            ),
         ];
         let print = |(request, action): (Option<&str>, &str)| {
             let output = self.command(request, action).output().unwrap();
             let printed = String::from_utf8([output.stdout, output.stderr].concat()).unwrap();
-            format!("$ {action} {}", request.unwrap_or_default()).trim_end().to_owned() + "\n" + &printed
+            format!("$ {action} {}", request.unwrap_or_default()).trim_end().to_owned()
+                + "\n"
+                + &printed
         };
         calls.map(print).join("\n")
     }

@@ -1,7 +1,8 @@
 //! The pages of `docs/guide`: their code compiles without warnings, and the tests in it succeed.
 //!
-//! Most pages have an OpenAPI document and the code of a crate that uses it. All of them are packages of one workspace, so
-//! that their dependencies are compiled once. `readme.rs` and `sdk.rs` test the pages without `openapi.yaml` or `crds.yaml`.
+//! Most pages have an OpenAPI document and the code of a crate that uses it. All of them are
+//! packages of one workspace, so that their dependencies are compiled once. `readme.rs` and
+//! `sdk.rs` test the pages without `openapi.yaml` or `crds.yaml`.
 
 #![expect(clippy::panic, clippy::unwrap_used, reason = "a test fails by a panic")]
 
@@ -22,20 +23,27 @@ const OPTIONS: &str = "api/counterpart.toml";
 #[test]
 fn the_code_of_all_pages_works() {
     let workspace = Path::new(env!("CARGO_TARGET_TMPDIR")).join("guide");
-    let files = std::fs::read_dir(root().join("docs/guide")).unwrap().map(|entry| entry.unwrap().path());
+    let files =
+        std::fs::read_dir(root().join("docs/guide")).unwrap().map(|entry| entry.unwrap().path());
     let mut pages: Vec<Page> = files.map(|file| Page::read(&file)).collect();
     pages.retain(|page| page.document().is_some());
     pages.sort_by(|one, other| one.name.cmp(&other.name));
     pages.iter().for_each(|page| page.write(&workspace.join(&page.name)));
     let members: Vec<&str> = pages.iter().map(|page| page.name.as_str()).collect();
-    write_if_changed(&workspace.join("Cargo.toml"), &format!("[workspace]\nresolver = \"3\"\nmembers = {members:?}\n"));
+    write_if_changed(
+        &workspace.join("Cargo.toml"),
+        &format!("[workspace]\nresolver = \"3\"\nmembers = {members:?}\n"),
+    );
     std::fs::copy(root().join("Cargo.lock"), workspace.join("Cargo.lock")).unwrap();
 
-    let output = reusing_cargo(&workspace).args(["test", "--workspace", "--quiet"]).output().unwrap();
+    let output =
+        reusing_cargo(&workspace).args(["test", "--workspace", "--quiet"]).output().unwrap();
     let text = String::from_utf8([output.stdout, output.stderr].concat()).unwrap();
     assert!(output.status.success() && !text.contains("warning: "), "{text}");
     // With all targets, the features are those of the tests, and nothing is compiled again.
-    let built = reusing_cargo(&workspace).args(["build", "--workspace", "--all-targets", "--quiet"]).status();
+    let built = reusing_cargo(&workspace)
+        .args(["build", "--workspace", "--all-targets", "--quiet"])
+        .status();
     assert!(built.unwrap().success());
     for Page { name, output, .. } in &pages {
         let Some(expected) = output else { continue };
@@ -49,13 +57,22 @@ fn the_code_of_all_pages_works() {
 /// The name of a file in the opening fence is invisible on a rendered page.
 #[test]
 fn readers_see_the_names_of_files() {
-    let pages = std::fs::read_dir(root().join("docs/guide")).unwrap().map(|entry| entry.unwrap().path());
+    let pages =
+        std::fs::read_dir(root().join("docs/guide")).unwrap().map(|entry| entry.unwrap().path());
     for page in pages.chain([root().join("README.md")]) {
         let text = std::fs::read_to_string(&page).unwrap();
         let lines: Vec<&str> = text.lines().filter(|line| !line.is_empty()).collect();
         for pair in lines.windows(2) {
-            let Some((_, file)) = pair[1].strip_prefix("```").and_then(|head| head.split_once(' ')) else { continue };
-            assert!(file == "fails" || pair[0].contains(&format!("`{file}`")), "{}: {}", page.display(), pair[1]);
+            let Some((_, file)) = pair[1].strip_prefix("```").and_then(|head| head.split_once(' '))
+            else {
+                continue;
+            };
+            assert!(
+                file == "fails" || pair[0].contains(&format!("`{file}`")),
+                "{}: {}",
+                page.display(),
+                pair[1]
+            );
         }
     }
 }
@@ -78,7 +95,10 @@ struct Page {
 
 impl Page {
     fn read(file: &Path) -> Self {
-        let mut page = Self { name: file.file_stem().unwrap().to_str().unwrap().to_owned(), ..Self::default() };
+        let mut page = Self {
+            name: file.file_stem().unwrap().to_str().unwrap().to_owned(),
+            ..Self::default()
+        };
         for block in blocks(&std::fs::read_to_string(file).unwrap()) {
             match block.head.split_whitespace().collect::<Vec<_>>().as_slice() {
                 ["sh", ..] => block.text.lines().for_each(|command| page.run(command)),
@@ -95,7 +115,9 @@ impl Page {
     }
 
     fn run(&mut self, command: &str) {
-        if let Some(options) = command.strip_prefix("counterpart generate openapi.yaml --output api ") {
+        if let Some(options) =
+            command.strip_prefix("counterpart generate openapi.yaml --output api ")
+        {
             self.options = options.split(' ').map(str::to_owned).collect();
         }
         match command.strip_prefix("cargo add --path api --features ") {
@@ -110,7 +132,9 @@ impl Page {
 
     fn write(&self, folder: &Path) {
         // Files of earlier versions of the page.
-        for file in ["src", "tests"].iter().flat_map(|part| std::fs::read_dir(folder.join(part))).flatten() {
+        for file in
+            ["src", "tests"].iter().flat_map(|part| std::fs::read_dir(folder.join(part))).flatten()
+        {
             let path = file.unwrap().path();
             if !self.files.contains_key(path.strip_prefix(folder).unwrap().to_str().unwrap()) {
                 std::fs::remove_file(path).unwrap();
@@ -121,7 +145,11 @@ impl Page {
             write_if_changed(&folder.join(file), text);
         }
         let Self { name, dependencies, features, .. } = self;
-        let library = if self.files.contains_key("src/lib.rs") { "[lib]\nname = \"my_service\"\n" } else { "" };
+        let library = if self.files.contains_key("src/lib.rs") {
+            "[lib]\nname = \"my_service\"\n"
+        } else {
+            ""
+        };
         let manifest = format!(
             "[package]\nname = \"guide-{name}\"\nversion = \"0.0.0\"\nedition = \"2024\"\n{library}\
              [dependencies]\napi = {{ package = \"guide-{name}-api\", path = \"api\", features = {features:?} }}\n{dependencies}"
@@ -153,14 +181,24 @@ impl Page {
 
     fn generate(&self, folder: &Path) {
         let runtime = Runtime::Path(root().join("codegen/runtime").display().to_string());
-        let package = Package { name: format!("guide-{}-api", self.name), runtime, membership: Membership::Plain };
-        let build = Build::new(folder.join(self.document().unwrap())).name("api").interface(Interface::V2);
+        let package = Package {
+            name: format!("guide-{}-api", self.name),
+            runtime,
+            membership: Membership::Plain,
+        };
+        let build =
+            Build::new(folder.join(self.document().unwrap())).name("api").interface(Interface::V2);
         let build = self.with_options(build, folder);
-        let product = build.layout(Layout::Crate(package)).generate(&mut |_| ()).unwrap().into_product();
+        let product =
+            build.layout(Layout::Crate(package)).generate(&mut |_| ()).unwrap().into_product();
         let text = render::text(&product.diagnostics, &product.sources, render::Style::Plain);
         // For brevity, most pages document no response to invalid requests.
         let is_expected = |found: &Diagnostic| found.code == codes::policy::FAULT_UNANSWERED;
-        assert!(!product.has_errors() && product.diagnostics.iter().all(is_expected), "{}.md:\n{text}", self.name);
+        assert!(
+            !product.has_errors() && product.diagnostics.iter().all(is_expected),
+            "{}.md:\n{text}",
+            self.name
+        );
         write::write(&folder.join("api"), &product.files).unwrap();
     }
 
@@ -178,18 +216,25 @@ impl Page {
     }
 }
 
-/// Runs a program with the same source that is already compiled. Compiling the generator for a build script takes minutes.
+/// Runs a program with the same source that is already compiled. Compiling the generator for a
+/// build script takes minutes.
 fn build_script(source: &str) -> String {
     let programs = [
         (include_str!("../../build_script/main.rs"), env!("CARGO_BIN_EXE_build-script")),
-        (include_str!("../../build_script/progenitor.rs"), env!("CARGO_BIN_EXE_build-script-for-progenitor")),
+        (
+            include_str!("../../build_script/progenitor.rs"),
+            env!("CARGO_BIN_EXE_build-script-for-progenitor"),
+        ),
     ];
     let found = programs.into_iter().find(|(text, _)| text.ends_with(&format!("\n\n{source}")));
     let (_, program) = found.unwrap_or_else(|| panic!("no program has this source:\n{source}"));
-    format!("fn main() {{\n    assert!(std::process::Command::new({program:?}).status().unwrap().success());\n}}\n")
+    format!(
+        "fn main() {{\n    assert!(std::process::Command::new({program:?}).status().unwrap().success());\n}}\n"
+    )
 }
 
-/// `tokio = { version = "*", features = ["macros", "rt"] }` for `cargo add tokio --features macros,rt`.
+/// `tokio = { version = "*", features = ["macros", "rt"] }` for
+/// `cargo add tokio --features macros,rt`.
 fn dependency(command: &str) -> Option<String> {
     let (name, features) = match command.split_whitespace().collect::<Vec<_>>().as_slice() {
         ["cargo", "add", name] => (*name, ""),
@@ -203,12 +248,17 @@ fn dependency(command: &str) -> Option<String> {
     };
     let features: Vec<&str> = features.split(',').filter(|feature| !feature.is_empty()).collect();
     let defaults = !command.contains("--no-default-features");
-    Some(format!("{name} = {{ {source}, default-features = {defaults}, features = {features:?} }}\n"))
+    Some(format!(
+        "{name} = {{ {source}, default-features = {defaults}, features = {features:?} }}\n"
+    ))
 }
 
 /// Whether a text is the expected one, in which each `…` stands for any text.
 fn matches(text: &str, expected: &str) -> bool {
     let mut parts = expected.split('…');
     let rest = parts.next().and_then(|first| text.strip_prefix(first));
-    parts.try_fold(rest, |rest, part| rest?.split_once(part).map(|(_, rest)| Some(rest))).flatten().is_some()
+    parts
+        .try_fold(rest, |rest, part| rest?.split_once(part).map(|(_, rest)| Some(rest)))
+        .flatten()
+        .is_some()
 }

@@ -1,5 +1,5 @@
-//! Each language with each use, outside the repository: `generate`, `generate --check`, `check`, `publish` and a build
-//! script. At the end, one package compiles all generated crates and modules.
+//! Each language with each use, outside the repository: `generate`, `generate --check`, `check`,
+//! `publish` and a build script. At the end, one package compiles all generated crates and modules.
 
 #![expect(clippy::unwrap_used, reason = "a test fails by a panic")]
 
@@ -25,7 +25,10 @@ struct Language {
 const LANGUAGES: [Language; 3] = [
     Language {
         name: "table_http",
-        files: &[("http/openapi.yaml", DOCUMENT), ("http/pet.yaml", "{ type: string, maxLength: 40 }\n")],
+        files: &[
+            ("http/openapi.yaml", DOCUMENT),
+            ("http/pet.yaml", "{ type: string, maxLength: 40 }\n"),
+        ],
         input: &["http/openapi.yaml"],
         summary: "1 of 1 operations are supported",
         published: "http/published",
@@ -39,7 +42,10 @@ const LANGUAGES: [Language; 3] = [
         files: &[
             ("protos/pets.proto", PROTO),
             ("protos/pets.counterpart.toml", "version = \"1.0.0\"\n"),
-            ("vendor/age.proto", "syntax = \"proto2\";\npackage pets;\nmessage Age { optional int32 days = 1; }\n"),
+            (
+                "vendor/age.proto",
+                "syntax = \"proto2\";\npackage pets;\nmessage Age { optional int32 days = 1; }\n",
+            ),
         ],
         input: &["protos/pets.proto", "vendor"],
         summary: "1 service with 1 method, and 2 messages",
@@ -47,11 +53,19 @@ const LANGUAGES: [Language; 3] = [
         versioned: "protos/pets.counterpart.toml",
         edit: ["vendor/age.proto", "int32", "int64"],
         change: "`Age.days`",
-        watched: &["protos", "protos/pets.counterpart.toml", "protos/pets.proto", "vendor/age.proto"],
+        watched: &[
+            "protos",
+            "protos/pets.counterpart.toml",
+            "protos/pets.proto",
+            "vendor/age.proto",
+        ],
     },
     Language {
         name: "table_kinds",
-        files: &[("crds/install.yaml", DEFINITIONS), ("crds/kustomization.yaml", "resources: [install.yaml]\n")],
+        files: &[
+            ("crds/install.yaml", DEFINITIONS),
+            ("crds/kustomization.yaml", "resources: [install.yaml]\n"),
+        ],
         input: &["crds"],
         summary: "1 kind",
         published: "published/crds",
@@ -96,7 +110,8 @@ spec:
         openAPIV3Schema: { type: object, properties: { name: { type: string, maxLength: 40 } } }
 ";
 
-/// Compiling the generator for a real build script takes minutes, so the package's script starts this program.
+/// Compiling the generator for a real build script takes minutes, so the package's script starts
+/// this program.
 const SCRIPT: &str = env!("CARGO_BIN_EXE_build-script-with-inputs");
 
 #[test]
@@ -126,7 +141,9 @@ fn runs_the_commands(sandbox: &Sandbox, language: &Language) {
     run(&format!("generate --output {name}"), 0, summary);
 
     sandbox.edit(file, |text| text.replace(old, new));
-    for line in [format!("check {input}"), format!("publish {input}"), format!("generate --output {name}")] {
+    for line in
+        [format!("check {input}"), format!("publish {input}"), format!("generate --output {name}")]
+    {
         run(&line, 1, change);
     }
     sandbox.edit(language.versioned, |text| text.replace("1.0.0", "1.1.0"));
@@ -137,7 +154,11 @@ fn runs_the_commands(sandbox: &Sandbox, language: &Language) {
 }
 
 fn watches_its_files(sandbox: &Sandbox, language: &Language) {
-    let printed = sandbox.run(&format!("OUT_DIR=out '{SCRIPT}' {} {}", language.name, language.input.join(" ")));
+    let printed = sandbox.run(&format!(
+        "OUT_DIR=out '{SCRIPT}' {} {}",
+        language.name,
+        language.input.join(" ")
+    ));
     let mut watched: Vec<&str> =
         printed.lines().map(|line| line.trim_start_matches("cargo::rerun-if-changed=")).collect();
     let mut expected = [language.watched, &[language.published]].concat();
@@ -147,17 +168,21 @@ fn watches_its_files(sandbox: &Sandbox, language: &Language) {
 }
 
 fn compiles_everything(sandbox: &Sandbox) {
-    let mut manifest = "[package]\nname = \"table-user\"\nedition = \"2024\"\n[workspace]\n[dependencies]\n\
+    let mut manifest =
+        "[package]\nname = \"table-user\"\nedition = \"2024\"\n[workspace]\n[dependencies]\n\
         counterpart = { version = \"0.1\", features = [\"client\", \"server\"] }\n\
         counterpart-grpc = { version = \"0.1\", features = [\"client\", \"server\"] }\n\
         counterpart-kube = \"0.1\"\nprost = \"0.14\"\nprost-types = \"0.14\"\n"
-        .to_owned();
+            .to_owned();
     let (mut script, mut library) = (String::new(), String::new());
     for Language { name, input, .. } in &LANGUAGES {
         manifest += &format!("{name} = {{ path = \"{name}\" }}\n");
-        let command = format!("std::process::Command::new({SCRIPT:?}).arg({name:?}).args({input:?})");
+        let command =
+            format!("std::process::Command::new({SCRIPT:?}).arg({name:?}).args({input:?})");
         script += &format!("assert!({command}.status().unwrap().success());\n");
-        library += &format!("pub mod {name}_modules {{ include!(concat!(env!(\"OUT_DIR\"), \"/{name}/mod.rs\")); }}\n");
+        library += &format!(
+            "pub mod {name}_modules {{ include!(concat!(env!(\"OUT_DIR\"), \"/{name}/mod.rs\")); }}\n"
+        );
     }
     library += "pub use table_grpc_modules::pets::Handlers;\npub use table_http_modules::version::V1_0_0;\n";
     sandbox.write("Cargo.toml", &manifest);

@@ -1,4 +1,5 @@
-//! A generated server and a mock receive the same requests, and must reject the same ones with the same responses.
+//! A generated server and a mock receive the same requests, and must reject the same ones with the
+//! same responses.
 
 #![expect(clippy::unwrap_used, reason = "a test fails by a panic")]
 
@@ -9,8 +10,8 @@ use axum::http::{Request, Response};
 use counterpart::server::{Call, Caller, Failure, SecurityRequirement, Unauthenticated};
 use counterpart_mock::Mock;
 use generated::operations::{
-    MediaError, MediaRequest, MediaResponse, OrderError, OrderRequest, OrderResponse, StylesError, StylesRequest,
-    StylesResponse,
+    MediaError, MediaRequest, MediaResponse, OrderError, OrderRequest, OrderResponse, StylesError,
+    StylesRequest, StylesResponse,
 };
 use generated::server::{Authenticator, Credentials, Requests, Router};
 use serde_json::{Value, json};
@@ -29,7 +30,11 @@ mod generated {
 struct Accepting;
 
 impl Requests for Accepting {
-    async fn styles(&self, _: Call, _: StylesRequest) -> Result<StylesResponse, Failure<StylesError>> {
+    async fn styles(
+        &self,
+        _: Call,
+        _: StylesRequest,
+    ) -> Result<StylesResponse, Failure<StylesError>> {
         Ok(StylesResponse::NoContent)
     }
 
@@ -43,7 +48,11 @@ impl Requests for Accepting {
 }
 
 impl Authenticator for Accepting {
-    async fn authenticate(&self, _: Credentials, _: SecurityRequirement) -> Result<Caller, Failure<Unauthenticated>> {
+    async fn authenticate(
+        &self,
+        _: Credentials,
+        _: SecurityRequirement,
+    ) -> Result<Caller, Failure<Unauthenticated>> {
         Ok(Caller::new("user", "ada"))
     }
 }
@@ -65,7 +74,8 @@ async fn summary(response: Response<Body>) -> (u16, String) {
     let (mut parts, body) = response.into_parts();
     parts.headers.remove("x-request-id");
     parts.headers.remove("mock-note");
-    let mut headers: Vec<String> = parts.headers.iter().map(|header| format!("{header:?}")).collect();
+    let mut headers: Vec<String> =
+        parts.headers.iter().map(|header| format!("{header:?}")).collect();
     headers.sort();
     // The realm is the name of the generated module.
     let headers = headers.concat().replace("requests", "mock");
@@ -89,15 +99,15 @@ async fn compare(requests: impl IntoIterator<Item = String>) -> Vec<u16> {
 
 /// A request, followed by copies in which one character is removed or replaced.
 fn with_typos(valid: &str) -> Vec<String> {
-    let typos = (0..valid.len())
-        .flat_map(|at| ["", "x", "0", ",", "-"].map(|typo| format!("{}{typo}{}", &valid[..at], &valid[at + 1..])));
+    let typos = (0..valid.len()).flat_map(|at| {
+        ["", "x", "0", ",", "-"].map(|typo| format!("{}{typo}{}", &valid[..at], &valid[at + 1..]))
+    });
     [valid.to_owned()].into_iter().chain(typos).collect()
 }
 
 /// Copies of a value in which one part is replaced, removed or added.
 fn variants(value: &Value) -> Vec<Value> {
-    let mut all =
-        json!([null, true, 0, 3, -2, 2.5, 1e40, u64::MAX, "", "a", "TOO LONG TEXT", [], [1, 1, 1], {}, { "x": 1 }]);
+    let mut all = json!([null, true, 0, 3, -2, 2.5, 1e40, u64::MAX, "", "a", "TOO LONG TEXT", [], [1, 1, 1], {}, { "x": 1 }]);
     let all = all.as_array_mut().unwrap();
     let mut edit = |change: &dyn Fn(&mut Value)| {
         let mut copy = value.clone();
@@ -122,9 +132,12 @@ fn variants(value: &Value) -> Vec<Value> {
 #[tokio::test]
 async fn routes_credentials_and_parameters() {
     let query = "limit=50&many=1&many=2&flat=1,2&spaces=1%202&pipes=1|2&deep[x]=1&deep[y]=1.5&json=%7B%22x%22:1%7D&either=all&flag=";
-    let head = format!("GET /styles/1/.1.2/;matrix=x,1?{query}\nX-Point: x=1,y=2\nCookie: day=2026-01-31");
+    let head =
+        format!("GET /styles/1/.1.2/;matrix=x,1?{query}\nX-Point: x=1,y=2\nCookie: day=2026-01-31");
     let mut requests = with_typos(&format!("{head}\nAuthorization: Basic YTpi"));
-    requests.extend(["Authorization: Bearer a", "X-Key: a"].map(|credentials| format!("{head}\n{credentials}")));
+    requests.extend(
+        ["Authorization: Bearer a", "X-Key: a"].map(|credentials| format!("{head}\n{credentials}")),
+    );
     assert_eq!(compare(requests).await, [204, 400, 401, 404, 405]);
 }
 
@@ -146,9 +159,12 @@ async fn json_bodies() {
 
 #[tokio::test]
 async fn other_media_types() {
-    let part =
-        |name: &str, text: &str| format!("--b\r\nContent-Disposition: form-data; name=\"{name}\"\r\n\r\n{text}\r\n");
-    let parts = [part("name", "ab"), part("sizes", "1"), part("point", r#"{"x":1}"#), part("file", "a")].concat();
+    let part = |name: &str, text: &str| {
+        format!("--b\r\nContent-Disposition: form-data; name=\"{name}\"\r\n\r\n{text}\r\n")
+    };
+    let parts =
+        [part("name", "ab"), part("sizes", "1"), part("point", r#"{"x":1}"#), part("file", "a")]
+            .concat();
     let parts = [parts, part("stream", "false"), part("level", "3")].concat();
     for content in [
         "text/plain\n\n9",
@@ -157,7 +173,10 @@ async fn other_media_types() {
         &format!("multipart/form-data; boundary=b\n\n{parts}--b--\r\n"),
     ] {
         let mut requests = with_typos(&format!("PUT /media\nContent-Type: {content}"));
-        requests.extend(["PUT /media".to_owned(), "PUT /media\nContent-Type: text/plain\n\n10".to_owned()]);
+        requests.extend([
+            "PUT /media".to_owned(),
+            "PUT /media\nContent-Type: text/plain\n\n10".to_owned(),
+        ]);
         assert_eq!(compare(requests).await, [204, 400, 404, 405, 415, 422], "{content}");
     }
 }

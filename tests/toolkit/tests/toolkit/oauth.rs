@@ -10,7 +10,13 @@ use counterpart::client::{OAuth2, TestDouble, Transport, TransportFuture};
 use invoices::client::Client;
 use invoices::operations::ClearRequest;
 
-#[allow(dead_code, unreachable_pub, unused_imports, clippy::enum_variant_names, reason = "a library in a test")]
+#[allow(
+    dead_code,
+    unreachable_pub,
+    unused_imports,
+    clippy::enum_variant_names,
+    reason = "a library in a test"
+)]
 mod invoices {
     include!(concat!(env!("OUT_DIR"), "/invoices/mod.rs"));
 }
@@ -44,8 +50,15 @@ async fn token_request(with_scheme: fn(Client, OAuth2) -> Client, login: OAuth2)
 async fn client_credentials_ask_for_the_scopes_that_the_operations_need() {
     let login = || OAuth2::client_credentials("app", "secret");
     let documented = token_request(Client::with_login, login()).await;
-    assert_eq!(documented, "/oauth/programs grant_type=client_credentials&scope=read+write+%22all%22");
-    let replaced = token_request(Client::with_login, login().with_token_url("/staging").with_scopes(["admin"])).await;
+    assert_eq!(
+        documented,
+        "/oauth/programs grant_type=client_credentials&scope=read+write+%22all%22"
+    );
+    let replaced = token_request(
+        Client::with_login,
+        login().with_token_url("/staging").with_scopes(["admin"]),
+    )
+    .await;
     assert_eq!(replaced, "/staging grant_type=client_credentials&scope=admin");
 }
 

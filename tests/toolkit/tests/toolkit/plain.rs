@@ -4,10 +4,13 @@ use counterpart::server::{Call, Failure};
 use counterpart::{decode, encode_to_string};
 use generated::client::Client;
 use generated::operations::{
-    AddTaskError, AddTaskRequest, AddTaskResponse, GetReportError, GetReportRequest, GetReportResponse,
+    AddTaskError, AddTaskRequest, AddTaskResponse, GetReportError, GetReportRequest,
+    GetReportResponse,
 };
 use generated::server::{Plain, Router};
-use generated::types::{Draft, Report, ReportCounted, ReportEdge, ReportEdgeEnd, ReportEither, Size, State, Task};
+use generated::types::{
+    Draft, Report, ReportCounted, ReportEdge, ReportEdgeEnd, ReportEither, Size, State, Task,
+};
 
 #[allow(
     dead_code,
@@ -25,14 +28,30 @@ struct Planner;
 
 impl Plain for Planner {
     /// The owner of the task is the request's `Accept`.
-    async fn add_task(&self, call: Call, request: AddTaskRequest) -> Result<AddTaskResponse, Failure<AddTaskError>> {
-        let owner = call.headers().get("accept").and_then(|accept| accept.to_str().ok()).map(str::to_owned);
+    async fn add_task(
+        &self,
+        call: Call,
+        request: AddTaskRequest,
+    ) -> Result<AddTaskResponse, Failure<AddTaskError>> {
+        let owner =
+            call.headers().get("accept").and_then(|accept| accept.to_str().ok()).map(str::to_owned);
         let Draft { size, note } = request.body;
         let note = note.map(|note| note.unwrap_or_else(|| "cleared".to_owned()));
-        Ok(AddTaskResponse::Ok(Task { size, owner, phase: Some(State::Idle), note, tries: None, limit: None }))
+        Ok(AddTaskResponse::Ok(Task {
+            size,
+            owner,
+            phase: Some(State::Idle),
+            note,
+            tries: None,
+            limit: None,
+        }))
     }
 
-    async fn get_report(&self, _: Call, _: GetReportRequest) -> Result<GetReportResponse, Failure<GetReportError>> {
+    async fn get_report(
+        &self,
+        _: Call,
+        _: GetReportRequest,
+    ) -> Result<GetReportResponse, Failure<GetReportError>> {
         Ok(GetReportResponse::Ok(Report {
             counted: Some(ReportCounted { total: Some(None) }),
             either: Some(ReportEither { error: Some(None), result: None }),
@@ -47,7 +66,8 @@ fn client() -> Client {
 
 #[tokio::test]
 async fn bodies_are_their_json_and_only_requests_tell_null_from_absent() {
-    let request = AddTaskRequest { body: Draft { size: Size::OtherValue("tall".into()), note: Some(None) } };
+    let request =
+        AddTaskRequest { body: Draft { size: Size::OtherValue("tall".into()), note: Some(None) } };
     let task = client().add_task(&request).await.unwrap().into_inner();
     let expected = r#"{"size":"tall","owner":"application/json","phase":"idle","note":"cleared"}"#;
     assert_eq!(encode_to_string(&task), expected);
@@ -55,11 +75,14 @@ async fn bodies_are_their_json_and_only_requests_tell_null_from_absent() {
 
 #[test]
 fn null_in_a_response_is_no_value_unless_there_is_another_default() {
-    let task: Task = decode(br#"{"size":"small","owner":null,"note":null,"tries":null,"limit":null}"#).unwrap();
+    let task: Task =
+        decode(br#"{"size":"small","owner":null,"note":null,"tries":null,"limit":null}"#).unwrap();
     assert_eq!((&task.note, task.tries, task.limit), (&None, None, Some(None)));
     assert_eq!(encode_to_string(&task), r#"{"size":"small","owner":null,"limit":null}"#);
 
-    let with = |property: &str| decode::<Task>(format!(r#"{{"size":"small","owner":null,{property}}}"#).as_bytes());
+    let with = |property: &str| {
+        decode::<Task>(format!(r#"{{"size":"small","owner":null,{property}}}"#).as_bytes())
+    };
     assert_eq!(with(r#""tries":9"#).unwrap().tries, Some(9));
     for invalid in [r#""tries":10"#, r#""note":1"#, r#""phase":null"#] {
         assert!(with(invalid).is_err(), "{invalid}");

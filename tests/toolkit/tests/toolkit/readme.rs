@@ -1,5 +1,5 @@
-//! The README's five minutes and the page of the guide that continues them, to the letter, as on a machine that has only
-//! Rust.
+//! The README's five minutes and the page of the guide that continues them, to the letter, as on a
+//! machine that has only Rust.
 //!
 //! The test writes the files of the pages, runs their commands, and compares the output.
 
@@ -14,7 +14,8 @@ use counterpart_test_support::sandbox::Sandbox;
 #[test]
 fn five_minutes() {
     let reader = Sandbox::with_counterpart();
-    let pages = ["README.md", "docs/guide/versions.md"].map(|page| std::fs::read_to_string(root().join(page)).unwrap());
+    let pages = ["README.md", "docs/guide/versions.md"]
+        .map(|page| std::fs::read_to_string(root().join(page)).unwrap());
     let mut printed = None;
     let mut compared = 0;
     for block in blocks(&pages.concat()) {
@@ -35,7 +36,8 @@ fn five_minutes() {
 }
 
 fn run_line(reader: &Sandbox, line: &str) -> Option<String> {
-    // These are for a clone. The sandbox has installed the command, and `demo.rs` runs the demonstration.
+    // These are for a clone. The sandbox has installed the command, and `demo.rs` runs the
+    // demonstration.
     if line.starts_with("cargo xtask ") || line.starts_with("cargo install ") {
         return None;
     }
@@ -52,7 +54,10 @@ fn next_steps() {
         return;
     }
     let reader = Sandbox::with_counterpart();
-    reader.write("openapi.yaml", &std::fs::read_to_string(root().join("examples/guestbook/openapi.yaml")).unwrap());
+    reader.write(
+        "openapi.yaml",
+        &std::fs::read_to_string(root().join("examples/guestbook/openapi.yaml")).unwrap(),
+    );
     creates_a_service(&reader);
     replaces_progenitor(&reader);
 }
@@ -78,7 +83,10 @@ fn meets_another_runtime(reader: &Sandbox) {
     for other in ["0.0", "99.0"] {
         reader.edit("guestbook/src/lib.rs", |text| {
             assert!(text.contains(&format!("generated_for!(\"{version}\"")), "{text}");
-            text.replace(&format!("generated_for!(\"{version}\""), &format!("generated_for!(\"{other}\""))
+            text.replace(
+                &format!("generated_for!(\"{version}\""),
+                &format!("generated_for!(\"{other}\""),
+            )
         });
         let expected = format!(
             "error: this code was generated for `counterpart` {other}, but it is compiled with `counterpart` \
@@ -104,13 +112,17 @@ fn replaces_progenitor(reader: &Sandbox) {
     // httpmock is no dependency of the workspace, and takes a minute to compile.
     if sample_or_all(false, true) {
         let additions = "cli = true\nhttpmock = true\n";
-        reader
-            .edit("keeper/counterpart.toml", |text| text.replace("\"progenitor\"", "'progenitor-builder'") + additions);
+        reader.edit("keeper/counterpart.toml", |text| {
+            text.replace("\"progenitor\"", "'progenitor-builder'") + additions
+        });
         // progenitor does not read OpenAPI 3.1, so the second run adapts the document.
         for version in ["3.0.3", "3.1.0"] {
             reader.edit("keeper.yaml", |text| text.replace("3.0.3", version));
             reader.run("counterpart generate --output keeper");
-            reader.run("CARGO_NET_OFFLINE=false cargo check --quiet --all-features --manifest-path keeper/Cargo.toml");
+            reader.run(
+                "CARGO_NET_OFFLINE=false cargo check --quiet --all-features --manifest-path \
+                 keeper/Cargo.toml",
+            );
         }
     }
 }
@@ -124,7 +136,8 @@ pub fn sign(token: &Token, request: &mut reqwest::Request) {
 }
 "#;
 
-/// Starts a service, calls it with its example, and stops it. `wait` fails unless the service ends by itself.
+/// Starts a service, calls it with its example, and stops it. `wait` fails unless the service ends
+/// by itself.
 const CALL_SERVICE: &str = r#"
 cargo build --quiet --all-targets
 ADDRESS=127.0.0.1:0 "$CARGO_TARGET_DIR/debug/my-service" > log & service=$!
@@ -138,7 +151,10 @@ grep -q 'request completed.*ListEntries' log
 /// Applies the hunks of a diff, which are separated by lines with `@@`.
 fn apply(text: &str, diff: &str) -> String {
     let side = |hunk: &str, sign: char| -> String {
-        hunk.split_inclusive('\n').filter(|line| line.starts_with([' ', sign])).map(|line| &line[1..]).collect()
+        hunk.split_inclusive('\n')
+            .filter(|line| line.starts_with([' ', sign]))
+            .map(|line| &line[1..])
+            .collect()
     };
     diff.split("@@\n").fold(text.to_owned(), |text, hunk| {
         let old = side(hunk, '-');

@@ -1,4 +1,5 @@
-//! rustfmt leaves generated files alone, so that `cargo fmt` and `counterpart generate --check` agree.
+//! rustfmt leaves generated files alone, so that `cargo fmt` and `counterpart generate --check`
+//! agree.
 
 #![expect(clippy::unwrap_used, reason = "a test fails by a panic")]
 
@@ -20,7 +21,10 @@ fn generated_crates() -> Vec<(String, Vec<File>)> {
             ProjectKind::OpenApi { document } => {
                 let (runtime, membership) = (Runtime::Workspace, Membership::Plain);
                 let package = Package { name: project.name.clone(), runtime, membership };
-                generate(&Settings { layout: Layout::Crate(package), ..Settings::new(document) }, &mut |_| ())
+                generate(
+                    &Settings { layout: Layout::Crate(package), ..Settings::new(document) },
+                    &mut |_| (),
+                )
             }
         };
         (project.name, product.files)
@@ -41,8 +45,10 @@ fn rustfmt_changes_nothing_whatever_its_settings() {
             write(&folder, files).unwrap();
             // One by one, as editors do it. `cargo fmt` only names the root.
             let paths = files.iter().map(|file| folder.join(&file.path));
-            let sources = paths.filter(|path| path.extension().is_some_and(|extension| extension == "rs"));
-            let status = Command::new("rustfmt").args(["--edition", "2024"]).args(sources).status().unwrap();
+            let sources =
+                paths.filter(|path| path.extension().is_some_and(|extension| extension == "rs"));
+            let status =
+                Command::new("rustfmt").args(["--edition", "2024"]).args(sources).status().unwrap();
             assert!(status.success(), "rustfmt fails on `{name}`");
             let difference = compare(&folder, files).unwrap();
             assert!(difference.is_empty(), "{:?}", difference.lines().collect::<Vec<_>>());

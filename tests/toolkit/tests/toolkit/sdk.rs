@@ -1,4 +1,5 @@
-//! The guide's page about SDKs, to the letter, and a program that uses the package which it ends with.
+//! The guide's page about SDKs, to the letter, and a program that uses the package which it ends
+//! with.
 //!
 //! The packaged crates of this repository stand in for the registry.
 
@@ -45,7 +46,8 @@ fn run_line(reader: &Sandbox, line: &str) {
     if line.starts_with("cargo test ") {
         runs_the_tests(reader, line);
     } else if line.starts_with("cargo package ") {
-        // Cargo would verify the package by compiling all third-party crates again. `runs_the_example` compiles it.
+        // Cargo would verify the package by compiling all third-party crates again.
+        // `runs_the_example` compiles it.
         reader.run(&format!("{line} --no-verify"));
     } else if !line.starts_with("cargo publish ") {
         reader.run(line);
@@ -78,12 +80,15 @@ fn packages_only_what_users_need(reader: &Sandbox) {
     }
 }
 
-/// Builds the example of the packaged README against the package, with the address of a mock in place of the server.
+/// Builds the example of the packaged README against the package, with the address of a mock in
+/// place of the server.
 fn runs_the_example(reader: &Sandbox) {
-    // The files of an archive have a fixed time, with which cargo would keep the build of an earlier run.
+    // The files of an archive have a fixed time, with which cargo would keep the build of an
+    // earlier run.
     reader.run(&format!("tar -xzmf {ARCHIVE}"));
     let readme = fs::read_to_string(reader.folder().join("pottery-0.3.0/README.md")).unwrap();
-    let example = blocks(&readme).into_iter().find(|block| block.head == "rust,no_run").unwrap().text;
+    let example =
+        blocks(&readme).into_iter().find(|block| block.head == "rust,no_run").unwrap().text;
     assert!(example.contains(SERVER), "{example}");
 
     let mut command = Command::new(program("counterpart"));

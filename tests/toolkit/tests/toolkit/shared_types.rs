@@ -1,4 +1,5 @@
-//! Contracts that take their types from one file of schemas, in the generated code of `constructs/shared`.
+//! Contracts that take their types from one file of schemas, in the generated code of
+//! `constructs/shared`.
 
 use common::types::{Cash, Country, Currency, Money, MoneyRounding, Payment, User, UserRequest};
 use counterpart::{decode, encode_to_string};
@@ -23,7 +24,8 @@ generated!(common, "/shared-common/mod.rs");
 generated!(orders, "/shared-orders/mod.rs");
 generated!(billing, "/shared-billing/mod.rs");
 
-const INVOICE: &str = r#"{"due":{"cents":5,"currency":"USD","rounding":"up"},"payer":{"id":"7"},"country":"DE"}"#;
+const INVOICE: &str =
+    r#"{"due":{"cents":5,"currency":"USD","rounding":"up"},"payer":{"id":"7"},"country":"DE"}"#;
 
 #[test]
 fn a_value_from_the_response_of_one_contract_goes_into_the_request_of_another() {
@@ -52,6 +54,9 @@ fn the_subtypes_in_the_file_are_the_variants_of_a_shared_schema() {
 #[test]
 fn shared_types_check_their_values() {
     for (valid, invalid) in [("USD", "GBP"), (":5", ":-5"), ("DE", "DEU")] {
-        assert!(decode::<billing::types::Invoice>(INVOICE.replace(valid, invalid).as_bytes()).is_err(), "{invalid}");
+        assert!(
+            decode::<billing::types::Invoice>(INVOICE.replace(valid, invalid).as_bytes()).is_err(),
+            "{invalid}"
+        );
     }
 }

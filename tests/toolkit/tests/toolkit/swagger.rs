@@ -8,8 +8,8 @@ use counterpart::Body;
 use counterpart::client::{CallError, TestDouble};
 use generated::client::Client;
 use generated::operations::{
-    ClearsRequest, DownloadError, DownloadRequest, FormRequest, InheritsRequest, ListsRequest, ReplacesRequest,
-    UploadBodyMultipart, UploadRequest,
+    ClearsRequest, DownloadError, DownloadRequest, FormRequest, InheritsRequest, ListsRequest,
+    ReplacesRequest, UploadBodyMultipart, UploadRequest,
 };
 use generated::types::{Cat, Dog, FormBody, Message, Pet, PetBase};
 use serde_json::{Value, json};
@@ -46,7 +46,10 @@ async fn arrays_in_parameters_have_their_collection_format() {
     let request = ListsRequest::new(items(), items(), items(), items(), items(), items());
     Client::new(double.clone()).lists(&request).await.unwrap();
     let sent = double.requests::<ListsRequest>().remove(0);
-    assert_eq!(sent.uri().to_string(), "/lists/a,b?commas=a,b&spaces=a%20b&pipes=a%7Cb&many=a&many=b");
+    assert_eq!(
+        sent.uri().to_string(),
+        "/lists/a,b?commas=a,b&spaces=a%20b&pipes=a%7Cb&many=a&many=b"
+    );
     assert_eq!(header(&sent, "tags"), "a,b");
 }
 
@@ -54,7 +57,10 @@ async fn arrays_in_parameters_have_their_collection_format() {
 async fn arrays_in_forms_have_their_collection_format() {
     let double = TestDouble::default();
     double.respond::<FormRequest>(204, &());
-    Client::new(double.clone()).form(&FormRequest::new(FormBody::new(items(), items(), items()))).await.unwrap();
+    Client::new(double.clone())
+        .form(&FormRequest::new(FormBody::new(items(), items(), items())))
+        .await
+        .unwrap();
     let sent = double.requests::<FormRequest>().remove(0);
     assert_eq!(header(&sent, "content-type"), "application/x-www-form-urlencoded");
     assert_eq!(String::from_utf8_lossy(sent.body()), "commas=a,b&pipes=a%7Cb&many=a&many=b");
@@ -64,7 +70,8 @@ async fn arrays_in_forms_have_their_collection_format() {
 async fn a_form_with_a_file_is_multipart() {
     let double = TestDouble::default();
     double.respond::<UploadRequest>(204, &());
-    let request = UploadRequest::new(UploadBodyMultipart { photo: Body::from("pixels"), many: items() });
+    let request =
+        UploadRequest::new(UploadBodyMultipart { photo: Body::from("pixels"), many: items() });
     Client::new(double.clone()).upload(&request).await.unwrap();
     let sent = double.requests::<UploadRequest>().remove(0);
     assert!(header(&sent, "content-type").starts_with("multipart/form-data; boundary="));
@@ -79,8 +86,13 @@ async fn the_error_of_a_download_is_json() {
     let double = TestDouble::default();
     double.respond::<DownloadRequest>(404, &Message::new("No photo.".to_owned()));
     let result = Client::new(double.clone()).download(&DownloadRequest::default()).await;
-    assert!(matches!(result, Err(CallError::Problem(DownloadError::NotFound(message))) if message.text == "No photo."));
-    assert_eq!(header(&double.requests::<DownloadRequest>()[0], "accept"), "image/png, application/json");
+    assert!(
+        matches!(result, Err(CallError::Problem(DownloadError::NotFound(message))) if message.text == "No photo.")
+    );
+    assert_eq!(
+        header(&double.requests::<DownloadRequest>()[0], "accept"),
+        "image/png, application/json"
+    );
 }
 
 #[tokio::test]
@@ -94,8 +106,14 @@ async fn media_types_of_an_operation_apply_to_shared_bodies_and_responses() {
     client.replaces(&ReplacesRequest::new(pet())).await.unwrap();
     client.clears(&ClearsRequest::new(pet())).await.unwrap();
     for (sent, expected) in [
-        (double.requests::<InheritsRequest>(), ["application/vnd.kennel+json", "application/vnd.kennel+json"]),
-        (double.requests::<ReplacesRequest>(), ["application/merge-patch+json", "application/json"]),
+        (
+            double.requests::<InheritsRequest>(),
+            ["application/vnd.kennel+json", "application/vnd.kennel+json"],
+        ),
+        (
+            double.requests::<ReplacesRequest>(),
+            ["application/merge-patch+json", "application/json"],
+        ),
         (double.requests::<ClearsRequest>(), ["application/json", "*/*"]),
     ] {
         assert_eq!([header(&sent[0], "content-type"), header(&sent[0], "accept")], expected);
@@ -107,11 +125,16 @@ async fn a_discriminator_names_the_schema_and_nullable_properties_are_null() {
     let double = TestDouble::default();
     double.respond::<ReplacesRequest>(200, &Vec::<Pet>::new());
     let client = Client::new(double.clone());
-    for pet in [Pet::Dog(Dog::new(None, None)), Pet::Cat(Cat::new("Ada".to_owned())), Pet::Pet(PetBase::default())] {
+    for pet in [
+        Pet::Dog(Dog::new(None, None)),
+        Pet::Cat(Cat::new("Ada".to_owned())),
+        Pet::Pet(PetBase::default()),
+    ] {
         client.replaces(&ReplacesRequest::new(pet)).await.unwrap();
     }
     let sent = double.requests::<ReplacesRequest>();
-    let bodies: Vec<Value> = sent.iter().map(|request| serde_json::from_slice(request.body()).unwrap()).collect();
+    let bodies: Vec<Value> =
+        sent.iter().map(|request| serde_json::from_slice(request.body()).unwrap()).collect();
     let expected = [
         json!({ "kind": "Dog", "owner": null, "note": null }),
         json!({ "kind": "cat", "owner": "Ada" }),

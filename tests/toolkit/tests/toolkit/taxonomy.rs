@@ -1,7 +1,7 @@
 //! A contract must list the problem code of every failure that an operation can have.
 //!
-//! For every operation and every such code, the test removes the code from the operation's list. Generation must then
-//! stop with an error at that operation.
+//! For every operation and every such code, the test removes the code from the operation's list.
+//! Generation must then stop with an error at that operation.
 
 #![expect(clippy::unwrap_used, reason = "a test fails by a panic")]
 
@@ -36,20 +36,27 @@ fn faults(product: &Product) -> BTreeSet<(String, String)> {
     let contract = product.contract.as_ref().expect("our contracts lower");
     let mut found = BTreeSet::new();
     for operation in &contract.operations {
-        let answers = operation.faults.iter().filter_map(|fault| contract.answers.get(fault.answer.0 as usize));
-        found.extend(answers.filter_map(|answer| Some((operation.names.wire.clone(), answer.code.clone()?))));
+        let answers = operation
+            .faults
+            .iter()
+            .filter_map(|fault| contract.answers.get(fault.answer.0 as usize));
+        found.extend(
+            answers.filter_map(|answer| Some((operation.names.wire.clone(), answer.code.clone()?))),
+        );
     }
     found
 }
 
-/// The document without a code in the list of one operation. `None` if the operation does not list it itself.
+/// The document without a code in the list of one operation. `None` if the operation does not list
+/// it itself.
 fn without(text: &str, operation: &str, code: &str) -> Option<String> {
     let start = text.find(&format!("operationId: {operation}\n"))?;
     let end = text[start + 12..].find("operationId: ").map_or(text.len(), |at| start + 12 + at);
     let own = &text[start..end];
     let list = own.find("problems:")?;
     let listed = &own[list..];
-    let (block, inline, closing) = (format!("          - {code}\n"), format!("{code}, "), format!(", {code}]"));
+    let (block, inline, closing) =
+        (format!("          - {code}\n"), format!("{code}, "), format!(", {code}]"));
     let shorter = if listed.contains(&block) {
         listed.replacen(&block, "", 1)
     } else if listed.contains(&closing) {
@@ -64,12 +71,15 @@ fn without(text: &str, operation: &str, code: &str) -> Option<String> {
 
 /// The line of the operation's HTTP method, which is above its `operationId`.
 fn line_of(text: &str, operation: &str) -> usize {
-    text.lines().position(|line| line.trim() == format!("operationId: {operation}")).expect("the operation is there")
+    text.lines()
+        .position(|line| line.trim() == format!("operationId: {operation}"))
+        .expect("the operation is there")
 }
 
 #[test]
 fn a_missing_code_stops_generation_at_the_operation() {
-    let text = std::fs::read_to_string(root().join("contracts/provider-bundles/openapi.yaml")).unwrap();
+    let text =
+        std::fs::read_to_string(root().join("contracts/provider-bundles/openapi.yaml")).unwrap();
     let whole = product("provider-bundles", &text);
     let faults = faults(&whole);
     assert!(faults.len() > 60, "{} faults are not all", faults.len());
@@ -98,14 +108,17 @@ fn a_missing_code_stops_generation_at_the_operation() {
 
 #[test]
 fn a_missing_common_code_is_reported_once() {
-    let text = std::fs::read_to_string(root().join("contracts/provider-bundles/openapi.yaml")).unwrap();
+    let text =
+        std::fs::read_to_string(root().join("contracts/provider-bundles/openapi.yaml")).unwrap();
     let everywhere = "everywhere: [unauthenticated, internal, authz_unavailable]";
     assert!(text.contains(everywhere));
     for code in ["unauthenticated", "internal", "authz_unavailable"] {
-        let shorter = everywhere.replace(&format!(", {code}"), "").replace(&format!("{code}, "), "");
+        let shorter =
+            everywhere.replace(&format!(", {code}"), "").replace(&format!("{code}, "), "");
         let product = product("everywhere", &text.replace(everywhere, &shorter));
         let said = format!("with code `{code}`, which it does not document");
-        let is_about = |diagnostic: &&counterpart_diagnostic::Diagnostic| diagnostic.message.ends_with(&said);
+        let is_about =
+            |diagnostic: &&counterpart_diagnostic::Diagnostic| diagnostic.message.ends_with(&said);
         let found: Vec<_> = product.diagnostics.iter().filter(is_about).collect();
         let [only] = found.as_slice() else { panic!("{} diagnostics without {code}", found.len()) };
         let counts = |note: &String| note.ends_with("other operations have the same problem");

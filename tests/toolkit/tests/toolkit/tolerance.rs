@@ -1,4 +1,5 @@
-//! What the interface `v3` adds to tolerant clients, in the generated code of `constructs/foundry.yaml`.
+//! What the interface `v3` adds to tolerant clients, in the generated code of
+//! `constructs/foundry.yaml`.
 
 #![expect(clippy::unwrap_used, reason = "a test fails by a panic")]
 
@@ -50,7 +51,8 @@ async fn new_variants_are_kept_with_and_without_tolerance() {
     for tolerance in [Tolerance::Tolerant, Tolerance::Strict] {
         let mut options = ClientOptions::default();
         options.tolerance = tolerance;
-        let batch = client(200, &sent).with_options(options).cast(&order(DISC)).await.unwrap().into_inner();
+        let batch =
+            client(200, &sent).with_options(options).cast(&order(DISC)).await.unwrap().into_inner();
         assert!(matches!(batch.shapes[..], [Shape::Disc(_), Shape::Unrecognized(_)]));
         assert!(matches!(batch.material, Some(Material::UnrecognizedValue(_))));
         assert_eq!(encode_to_string(&batch), sent);
@@ -58,7 +60,10 @@ async fn new_variants_are_kept_with_and_without_tolerance() {
         assert!(batch.shapes.into_iter().collect::<HashSet<_>>().contains(&reordered));
     }
     let error = client(200, r#"{"shapes":[{"kind":"bar"}]}"#).cast(&order(DISC)).await.unwrap_err();
-    assert!(matches!(error, CallError::Decode(_)) && error.to_string().contains("/shapes/0/length is required"));
+    assert!(
+        matches!(error, CallError::Decode(_))
+            && error.to_string().contains("/shapes/0/length is required")
+    );
 }
 
 #[tokio::test]
@@ -73,7 +78,11 @@ async fn each_success_has_the_inner_body() {
 struct Casting;
 
 impl Foundry for Casting {
-    async fn cast(&self, _: Call, request: CastRequest) -> Result<CastResponse, Failure<CastError>> {
+    async fn cast(
+        &self,
+        _: Call,
+        request: CastRequest,
+    ) -> Result<CastResponse, Failure<CastError>> {
         // This only compiles while a union that is not in a response stays closed.
         let count = match request.body.mould {
             None | Some(Mould::String(_)) => 1,
@@ -95,14 +104,21 @@ async fn the_server_of_the_same_crate_refuses_new_variants() {
 struct Inbox(Arc<Mutex<Option<String>>>);
 
 impl Webhooks for Inbox {
-    async fn cooled(&self, _: Call, request: CooledRequest) -> Result<CooledResponse, Failure<CooledError>> {
+    async fn cooled(
+        &self,
+        _: Call,
+        request: CooledRequest,
+    ) -> Result<CooledResponse, Failure<CooledError>> {
         *self.0.lock().unwrap() = Some(encode_to_string(&request.body));
         Ok(CooledResponse::NoContent)
     }
 }
 
 async fn deliver(receiver: Receiver, body: &'static str) -> u16 {
-    let request = Request::post("/hooks").header("content-type", "application/json").body(Body::from(body)).unwrap();
+    let request = Request::post("/hooks")
+        .header("content-type", "application/json")
+        .body(Body::from(body))
+        .unwrap();
     Transport::send(&axum::Router::from(receiver), request).await.unwrap().status().as_u16()
 }
 
@@ -120,24 +136,37 @@ async fn a_receiver_reads_what_a_tolerant_client_does() {
     ] {
         let status = deliver(Receiver::one::<CooledRequest>(service.clone()), body).await;
         let received = inbox.0.lock().unwrap().take();
-        assert_eq!((status, received.as_deref()), (if expected.is_some() { 204 } else { 400 }, expected), "{body}");
+        assert_eq!(
+            (status, received.as_deref()),
+            (if expected.is_some() { 204 } else { 400 }, expected),
+            "{body}"
+        );
     }
 
     let by_type = Receiver::select(service, |request| request.property("type"));
     assert_eq!(deliver(by_type, r#"{"type":"cooled","note":"hot \ud83d"}"#).await, 204);
-    assert_eq!(inbox.0.lock().unwrap().as_deref(), Some("{\"type\":\"cooled\",\"note\":\"hot \u{fffd}\"}"));
+    assert_eq!(
+        inbox.0.lock().unwrap().as_deref(),
+        Some("{\"type\":\"cooled\",\"note\":\"hot \u{fffd}\"}")
+    );
 }
 
 #[test]
 fn other_settings_generate_none_of_this() {
-    const ADDITIONS: [&str; 4] = [" else Unrecognized", "| Created(body)", "read_as_client", "read_as_tolerant_client"];
+    const ADDITIONS: [&str; 4] =
+        [" else Unrecognized", "| Created(body)", "read_as_client", "read_as_tolerant_client"];
     let additions = |interface, choose: fn(Build) -> Build| {
-        let build = choose(Build::new(root().join("tests/toolkit/constructs/foundry.yaml")).interface(interface));
+        let build = choose(
+            Build::new(root().join("tests/toolkit/constructs/foundry.yaml")).interface(interface),
+        );
         let files = build.generate(&mut |_| ()).unwrap().into_product().files;
         ADDITIONS.map(|addition| files.iter().any(|file| file.text.contains(addition)))
     };
     assert_eq!(additions(Interface::V2, Build::tolerant), [false; 4]);
     assert_eq!(additions(Interface::V3, |build| build), [false, true, false, false]);
-    assert_eq!(additions(Interface::V3, |build| build.enums(Enums::Open)), [true, true, true, false]);
+    assert_eq!(
+        additions(Interface::V3, |build| build.enums(Enums::Open)),
+        [true, true, true, false]
+    );
     assert_eq!(additions(Interface::V3, Build::tolerant), [true, true, false, true]);
 }

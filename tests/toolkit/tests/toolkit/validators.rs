@@ -1,4 +1,5 @@
-//! Two public validators accept the contracts of this repository, as written, as expanded and as published.
+//! Two public validators accept the contracts of this repository, as written, as expanded and as
+//! published.
 
 #![expect(clippy::unwrap_used, reason = "a test fails by a panic")]
 
@@ -41,7 +42,12 @@ fn redocly() {
     let rules = root().join("tests/toolkit/redocly.yaml");
     for document in documents() {
         let mut command = Command::new(&program);
-        command.arg("lint").arg(&document).arg("--config").arg(&rules).env("REDOCLY_TELEMETRY", "off");
+        command
+            .arg("lint")
+            .arg(&document)
+            .arg("--config")
+            .arg(&rules)
+            .env("REDOCLY_TELEMETRY", "off");
         passes(command, &document);
     }
 }

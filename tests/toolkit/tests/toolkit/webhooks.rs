@@ -14,12 +14,17 @@ fn shop() -> PathBuf {
 fn document(name: &str, version: &str, fragment: &str) -> PathBuf {
     let path = Path::new(env!("CARGO_TARGET_TMPDIR")).join(format!("webhooks-{name}.yaml"));
     let text = format!("openapi: 3.0.3\ninfo: {{ title: Test, version: {version} }}\n{fragment}");
-    std::fs::write(&path, text.replace("OK", "responses: { '204': { description: Done. } }")).unwrap();
+    std::fs::write(&path, text.replace("OK", "responses: { '204': { description: Done. } }"))
+        .unwrap();
     path
 }
 
 fn generate(build: Build) -> Product {
-    let package = Package { name: "api".to_owned(), runtime: Runtime::Workspace, membership: Membership::Plain };
+    let package = Package {
+        name: "api".to_owned(),
+        runtime: Runtime::Workspace,
+        membership: Membership::Plain,
+    };
     build.layout(Layout::Crate(package)).generate(&mut |_| ()).unwrap().into_product()
 }
 
@@ -42,14 +47,20 @@ fn messages(product: &Product) -> Vec<String> {
 fn the_owner_sends_and_callers_receive() {
     let check = |sides, modules: &[&str], features: [&str; 2]| {
         let files = generate(v2(shop()).sides(sides)).files;
-        let found = files.iter().filter_map(|file| file.path.strip_prefix("src/webhooks/")?.strip_suffix(".rs"));
+        let found = files
+            .iter()
+            .filter_map(|file| file.path.strip_prefix("src/webhooks/")?.strip_suffix(".rs"));
         assert_eq!(found.filter(|module| !module.contains('/')).collect::<Vec<_>>(), modules);
         let manifest = &files.iter().find(|file| file.path == "Cargo.toml").unwrap().text;
         assert!(features.iter().all(|line| manifest.contains(line)), "{manifest}");
     };
     let server = r#"server = ["counterpart/server", "counterpart/client"]"#;
     let client = r#"client = ["counterpart/client", "counterpart/server"]"#;
-    check(Sides::Server, &["operations", "sender"], [server, r#"reqwest = ["server", "counterpart/reqwest"]"#]);
+    check(
+        Sides::Server,
+        &["operations", "sender"],
+        [server, r#"reqwest = ["server", "counterpart/reqwest"]"#],
+    );
     check(
         Sides::Client,
         &["operations", "receiver", "surface"],
@@ -62,7 +73,10 @@ fn the_owner_sends_and_callers_receive() {
 fn earlier_interfaces_name_the_setting() {
     let product = generate(Build::new(shop()));
     assert!(product.files.iter().all(|file| !file.path.contains("webhooks")));
-    let expected = ["CP1522: callback `verified` is not generated", "CP1523: webhook `user added` is not generated"];
+    let expected = [
+        "CP1522: callback `verified` is not generated",
+        "CP1523: webhook `user added` is not generated",
+    ];
     assert_eq!(messages(&product), expected);
     let helps = product.diagnostics.iter().filter_map(|found| found.help.as_deref());
     assert_eq!(helps.filter(|help| help.contains("interface = \"v2\"")).count(), 2);
@@ -73,7 +87,10 @@ fn a_selection_has_its_webhooks_and_callbacks() {
     let selected = |build: Build| webhooks(&generate(build));
     assert_eq!(selected(v2(shop()).operation("addUser")), ["/verified verified VerifiedRequest"]);
     assert_eq!(selected(v2(shop()).tag("checks")), ["/verified verified VerifiedRequest"]);
-    assert_eq!(selected(v2(shop()).operation("user added")), ["/user%20added user_added UserAddedRequest"]);
+    assert_eq!(
+        selected(v2(shop()).operation("user added")),
+        ["/user%20added user_added UserAddedRequest"]
+    );
 }
 
 #[test]
@@ -97,7 +114,10 @@ x-webhooks:
     assert_eq!(messages(&product), [""; 0]);
     let contract = product.contract.as_ref().unwrap();
     assert_eq!(contract.operations.first().unwrap().names.request, "OrderRequest");
-    assert_eq!(contract.webhooks.services.iter().map(|service| &service.rust).collect::<Vec<_>>(), ["Webhooks"]);
+    assert_eq!(
+        contract.webhooks.services.iter().map(|service| &service.rust).collect::<Vec<_>>(),
+        ["Webhooks"]
+    );
     let expected = [
         "/order order_webhook OrderWebhookRequest",
         "/%7Bboth%7D post_both PostBothRequest",
@@ -124,7 +144,8 @@ webhooks:
 ";
     let product = generate(v2(document("reports", "1.0.0", fragment)));
     assert_eq!(webhooks(&product), ["/fine fine FineRequest"]);
-    let messages: Vec<&str> = product.diagnostics.iter().map(|found| found.message.as_str()).collect();
+    let messages: Vec<&str> =
+        product.diagnostics.iter().map(|found| found.message.as_str()).collect();
     let expected = [
         "undefined security scheme `missing`",
         "`x-counterpart` has no effect: webhooks and callbacks have no policies",
@@ -137,8 +158,12 @@ webhooks:
 #[test]
 fn a_later_version_keeps_the_names_and_lists_the_changes() {
     let published = document("published", "1.0.0", "webhooks: { a-b: { post: { OK } } }");
-    let present = document("present", "1.1.0", "webhooks: { a-b: { put: { OK } }, a_b: { post: { OK } } }");
+    let present =
+        document("present", "1.1.0", "webhooks: { a-b: { put: { OK } }, a_b: { post: { OK } } }");
     let product = generate(v2(present).published(vec![published]));
     assert_eq!(webhooks(&product), ["/a-b a_b ABRequest", "/a_b a_b_2 AB2Request"]);
-    assert_eq!(product.changes.unwrap().notes, ["a-b: method changed from POST to PUT", "a_b: operation was added"]);
+    assert_eq!(
+        product.changes.unwrap().notes,
+        ["a-b: method changed from POST to PUT", "a_b: operation was added"]
+    );
 }

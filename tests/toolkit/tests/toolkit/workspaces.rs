@@ -1,6 +1,7 @@
 //! The guide's page on workspaces, from top to bottom.
 //!
-//! Compiling the generator for the page's `xtask` would take minutes, so programs of this package have the same source.
+//! Compiling the generator for the page's `xtask` would take minutes, so programs of this package
+//! have the same source.
 
 #![expect(clippy::unwrap_used, reason = "a test fails by a panic")]
 
@@ -18,11 +19,16 @@ use counterpart_test_support::{programs, root};
 fn the_page_works() {
     let workspace = Path::new(env!("CARGO_TARGET_TMPDIR")).join("guide-workspaces");
     let _ = fs::remove_dir_all(&workspace);
-    write_if_changed(&workspace.join("Cargo.lock"), &fs::read_to_string(root().join("Cargo.lock")).unwrap());
+    write_if_changed(
+        &workspace.join("Cargo.lock"),
+        &fs::read_to_string(root().join("Cargo.lock")).unwrap(),
+    );
     let mut printed = String::new();
     for block in blocks(&fs::read_to_string(root().join("docs/guide/workspaces.md")).unwrap()) {
         match block.head.split_whitespace().collect::<Vec<_>>().as_slice() {
-            ["sh"] => printed = block.text.lines().map(|line| run_command(&workspace, line)).collect(),
+            ["sh"] => {
+                printed = block.text.lines().map(|line| run_command(&workspace, line)).collect()
+            }
             ["text"] => assert!(printed.contains(&block.text), "{printed}"),
             [_, file] => save(&workspace, file, &block.text),
             head => panic!("a block {head:?} is not tested"),
@@ -31,7 +37,10 @@ fn the_page_works() {
 
     let snapshot = |update: &str, code: i32| {
         let mut program = Command::new(env!("CARGO_BIN_EXE_workspace-snapshot"));
-        program.env("INSTA_WORKSPACE_ROOT", &workspace).env("INSTA_UPDATE", update).env_remove("INSTA_FORCE_PASS");
+        program
+            .env("INSTA_WORKSPACE_ROOT", &workspace)
+            .env("INSTA_UPDATE", update)
+            .env_remove("INSTA_FORCE_PASS");
         run(program.current_dir(&workspace), code)
     };
     snapshot("always", 0);
@@ -41,7 +50,12 @@ fn the_page_works() {
     assert!(snapshot("no", 101).contains("Gone"));
     assert!(snapshot("always", 1).contains("stale apis/shop-orders/src/operations.rs"));
 
-    run(Command::new(env!("CARGO_BIN_EXE_workspace-xtask")).arg("regenerate").current_dir(&workspace), 0);
+    run(
+        Command::new(env!("CARGO_BIN_EXE_workspace-xtask"))
+            .arg("regenerate")
+            .current_dir(&workspace),
+        0,
+    );
     snapshot("no", 0);
     run_command(&workspace, "counterpart generate --workspace --check");
 }
@@ -52,11 +66,14 @@ fn save(workspace: &Path, file: &str, text: &str) {
         "Cargo.toml" => write(&text.replace(", \"xtask\"", "")),
         "service/Cargo.toml" => write(&format!("{text}{}", manifest_table())),
         "apis/shop-orders/counterpart.toml" => {
-            for path in [file, &file.replace("orders", "billing")].map(|file| workspace.join(file)) {
+            for path in [file, &file.replace("orders", "billing")].map(|file| workspace.join(file))
+            {
                 fs::write(&path, fs::read_to_string(&path).unwrap() + text).unwrap();
             }
         }
-        "xtask/src/main.rs" => assert!(include_str!("../../build_script/xtask.rs").ends_with(text), "{text}"),
+        "xtask/src/main.rs" => {
+            assert!(include_str!("../../build_script/xtask.rs").ends_with(text), "{text}")
+        }
         "xtask/tests/snapshot.rs" => {
             let program = text.replace("#[test]\nfn generated_code", "fn main");
             assert!(include_str!("../../build_script/snapshot.rs").ends_with(&program), "{text}");

@@ -10,7 +10,8 @@ use crate::workspace::Outcome;
 pub(super) fn run(bench: &Bench) -> Outcome {
     let needed = require("COUNTERPART_OASDIFF").and_then(|program| Ok((program, bench.corpus()?)));
     let Some((oasdiff, corpus)) = available("diff", needed) else { return Ok(()) };
-    let (present, edited) = (corpus.join("github-full.json"), bench.folder.join("github-edited.json"));
+    let (present, edited) =
+        (corpus.join("github-full.json"), bench.folder.join("github-edited.json"));
     write_edited(&present, &edited)?;
 
     print_heading("diff, seconds", "oasdiff");
@@ -32,8 +33,10 @@ pub(super) fn run(bench: &Bench) -> Outcome {
 }
 
 fn write_edited(document: &Path, target: &Path) -> Outcome {
-    let text = std::fs::read_to_string(document).map_err(|error| format!("{}: {error}", document.display()))?;
-    let edited =
-        text.replace("\"maximum\": 100,", "\"maximum\": 99,").replace("\"maxLength\": 100,", "\"maxLength\": 99,");
+    let text = std::fs::read_to_string(document)
+        .map_err(|error| format!("{}: {error}", document.display()))?;
+    let edited = text
+        .replace("\"maximum\": 100,", "\"maximum\": 99,")
+        .replace("\"maxLength\": 100,", "\"maxLength\": 99,");
     std::fs::write(target, edited).map_err(|error| format!("{}: {error}", target.display()))
 }

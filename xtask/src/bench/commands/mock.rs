@@ -10,7 +10,8 @@ use super::{Bench, available, print_heading};
 use crate::components::require;
 use crate::workspace::Outcome;
 
-const DOCUMENTS: [&str; 4] = ["swagger-petstore.yaml", "svix-server.json", "box.json", "github-full.json"];
+const DOCUMENTS: [&str; 4] =
+    ["swagger-petstore.yaml", "svix-server.json", "box.json", "github-full.json"];
 
 pub(super) fn run(bench: &Bench) -> Outcome {
     let needed = require("COUNTERPART_PRISM").and_then(|program| Ok((program, bench.corpus()?)));
@@ -18,8 +19,15 @@ pub(super) fn run(bench: &Bench) -> Outcome {
     print_heading("mock, seconds until the first response", "Prism");
     for name in DOCUMENTS {
         let document = corpus.join(name);
-        let ours = || start(bench.counterpart().args(["mock", "--listen", "127.0.0.1:0"]).arg(&document));
-        let peer = || start(Command::new(&prism).args(["mock", "--host", "127.0.0.1", "--port", "0"]).arg(&document));
+        let ours =
+            || start(bench.counterpart().args(["mock", "--listen", "127.0.0.1:0"]).arg(&document));
+        let peer = || {
+            start(
+                Command::new(&prism)
+                    .args(["mock", "--host", "127.0.0.1", "--port", "0"])
+                    .arg(&document),
+            )
+        };
         bench.compare(name, ours, peer)?;
     }
     Ok(())
@@ -28,7 +36,8 @@ pub(super) fn run(bench: &Bench) -> Outcome {
 fn start(command: &mut Command) -> Outcome<Duration> {
     let begin = Instant::now();
     let server = Server::start(command)?;
-    request(server.url.trim_start_matches("http://")).map_err(|error| format!("{}: {error}", server.url))?;
+    request(server.url.trim_start_matches("http://"))
+        .map_err(|error| format!("{}: {error}", server.url))?;
     Ok(begin.elapsed())
 }
 
@@ -36,6 +45,8 @@ fn start(command: &mut Command) -> Outcome<Duration> {
 fn request(address: &str) -> io::Result<()> {
     let mut stream = TcpStream::connect(address)?;
     stream.set_read_timeout(Some(Duration::from_mins(1)))?;
-    stream.write_all(format!("GET / HTTP/1.1\r\nHost: {address}\r\nConnection: close\r\n\r\n").as_bytes())?;
+    stream.write_all(
+        format!("GET / HTTP/1.1\r\nHost: {address}\r\nConnection: close\r\n\r\n").as_bytes(),
+    )?;
     stream.read_exact(&mut [0; "HTTP/1.1 200".len()])
 }

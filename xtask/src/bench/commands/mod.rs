@@ -33,8 +33,11 @@ pub(super) fn run(arguments: &Arguments) -> Outcome {
     std::fs::create_dir_all(&folder).map_err(|error| format!("{}: {error}", folder.display()))?;
     let rounds = if arguments.quick { 1 } else { 5 };
     let bench = Bench { counterpart: program()?, corpus: arguments.corpus(), folder, rounds };
-    let all: [(&str, Comparison); 3] = [("diff", diff::run), ("mock", mock::run), ("conform", conform::run)];
-    let mut wanted = all.iter().filter(|(name, _)| arguments.only.as_deref().is_none_or(|only| name.contains(only)));
+    let all: [(&str, Comparison); 3] =
+        [("diff", diff::run), ("mock", mock::run), ("conform", conform::run)];
+    let mut wanted = all
+        .iter()
+        .filter(|(name, _)| arguments.only.as_deref().is_none_or(|only| name.contains(only)));
     wanted.try_for_each(|(_, compare)| compare(&bench))
 }
 
@@ -42,7 +45,13 @@ pub(super) fn program() -> Outcome<PathBuf> {
     if let Some(program) = std::env::var_os(PROGRAM) {
         return std::path::absolute(program).map_err(|error| format!("{PROGRAM}: {error}"));
     }
-    workspace::run(cargo().args(["build", "--release", "--quiet", "--package", "counterpart-cli"]))?;
+    workspace::run(cargo().args([
+        "build",
+        "--release",
+        "--quiet",
+        "--package",
+        "counterpart-cli",
+    ]))?;
     Ok(target().join("release/counterpart"))
 }
 
@@ -52,9 +61,9 @@ impl Bench {
     }
 
     fn corpus(&self) -> Outcome<&Path> {
-        self.corpus
-            .as_deref()
-            .ok_or_else(|| "pass the folder of the corpus with --corpus or COUNTERPART_CORPUS".to_owned())
+        self.corpus.as_deref().ok_or_else(|| {
+            "pass the folder of the corpus with --corpus or COUNTERPART_CORPUS".to_owned()
+        })
     }
 
     /// Measures both in turns, so that a changing load affects them alike, and prints the medians.
@@ -99,7 +108,8 @@ struct Run {
 impl Run {
     fn of(command: &mut Command) -> Outcome<Self> {
         let start = Instant::now();
-        let output = command.output().map_err(|error| format!("{command:?} cannot be started: {error}"))?;
+        let output =
+            command.output().map_err(|error| format!("{command:?} cannot be started: {error}"))?;
         match output.status.code() {
             Some(code @ (0 | 1)) => Ok(Self { time: start.elapsed(), has_findings: code == 1 }),
             _ => Err(format!("{command:?} failed:\n{}", String::from_utf8_lossy(&output.stderr))),

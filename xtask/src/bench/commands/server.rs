@@ -19,8 +19,10 @@ pub(super) struct Server {
 impl Server {
     /// Starts a program, and waits for its line that ends with `listening on URL`.
     pub(super) fn start(command: &mut Command) -> Outcome<Self> {
-        let spawned = command.stdin(Stdio::null()).stdout(Stdio::piped()).stderr(Stdio::null()).spawn();
-        let mut child = spawned.map_err(|error| format!("{command:?} cannot be started: {error}"))?;
+        let spawned =
+            command.stdin(Stdio::null()).stdout(Stdio::piped()).stderr(Stdio::null()).spawn();
+        let mut child =
+            spawned.map_err(|error| format!("{command:?} cannot be started: {error}"))?;
         let output = BufReader::new(child.stdout.take().expect("the output is piped"));
         let mut server = Self { child, url: String::new() };
         let (sender, receiver) = mpsc::channel();
@@ -32,7 +34,9 @@ impl Server {
                 }
             }
         });
-        server.url = receiver.recv_timeout(PATIENCE).map_err(|_| format!("{command:?} did not begin to listen"))?;
+        server.url = receiver
+            .recv_timeout(PATIENCE)
+            .map_err(|_| format!("{command:?} did not begin to listen"))?;
         Ok(server)
     }
 }

@@ -29,7 +29,8 @@ pub(super) fn find_postgres() -> Outcome<PathBuf> {
     // Debian keeps the programs of the server out of PATH.
     let versions = fs::read_dir("/usr/lib/postgresql").into_iter().flatten().flatten();
     let debian = versions.map(|version| version.path().join("bin")).max();
-    let usual = std::env::split_paths(&paths).chain(debian).find(|folder| folder.join("initdb").is_file());
+    let usual =
+        std::env::split_paths(&paths).chain(debian).find(|folder| folder.join("initdb").is_file());
     components::require("COUNTERPART_POSTGRES").or_else(|advice| usual.ok_or(advice))
 }
 
@@ -40,18 +41,37 @@ impl Engine {
         let (data, password_file) = (place.file("postgres"), place.file("postgres.password"));
         if !data.exists() {
             let mut initdb = without_root(&programs.join("initdb"));
-            initdb.args(["--username=bundles", "--auth=scram-sha-256", "--encoding=UTF8", "--no-sync", "--pwfile"]);
+            initdb.args([
+                "--username=bundles",
+                "--auth=scram-sha-256",
+                "--encoding=UTF8",
+                "--no-sync",
+                "--pwfile",
+            ]);
             output(initdb.arg(&password_file).arg("--pgdata").arg(&data))?;
         }
-        let password = fs::read_to_string(&password_file).map_err(|error| format!("the password is lost: {error}"))?;
+        let password = fs::read_to_string(&password_file)
+            .map_err(|error| format!("the password is lost: {error}"))?;
         let address = free_address()?;
         let mut postgres = without_root(&programs.join("postgres"));
-        postgres.arg("-D").arg(&data).args(["-k", "", "-h", "127.0.0.1", "-p", &address.port().to_string()]);
+        postgres.arg("-D").arg(&data).args([
+            "-k",
+            "",
+            "-h",
+            "127.0.0.1",
+            "-p",
+            &address.port().to_string(),
+        ]);
         let url = format!("postgres://bundles:{password}@{address}/postgres");
         let mut engine = Self::start(place, postgres, "postgres.log", url)?;
         // The server accepts connections before it is ready, and notes its state in this file.
-        let is_ready = || fs::read_to_string(data.join("postmaster.pid")).is_ok_and(|text| text.contains("\nready"));
-        place.wait_for(&mut engine.process, "postgres.log", || is_ready() && TcpStream::connect(address).is_ok())?;
+        let is_ready = || {
+            fs::read_to_string(data.join("postmaster.pid"))
+                .is_ok_and(|text| text.contains("\nready"))
+        };
+        place.wait_for(&mut engine.process, "postgres.log", || {
+            is_ready() && TcpStream::connect(address).is_ok()
+        })?;
         Ok(engine)
     }
 
@@ -63,14 +83,21 @@ impl Engine {
         let address = free_address()?;
         let spicedb = spicedb_command::serve_command(program, address, &token);
         let mut engine = Self::start(place, spicedb, "spicedb.log", format!("http://{address}"))?;
-        place.wait_for(&mut engine.process, "spicedb.log", || TcpStream::connect(address).is_ok())?;
+        place
+            .wait_for(&mut engine.process, "spicedb.log", || TcpStream::connect(address).is_ok())?;
         Ok(engine)
     }
 
     fn start(place: &Place, mut command: Command, log: &str, url: String) -> Outcome<Self> {
         // Ctrl-C must not reach the engine, which the servers need until they have ended.
-        command.process_group(0).stdin(Stdio::null()).stdout(place.log(log)?).stderr(place.log(log)?);
-        let process = command.spawn().map_err(|error| format!("{}: {error}", command.get_program().display()))?;
+        command
+            .process_group(0)
+            .stdin(Stdio::null())
+            .stdout(place.log(log)?)
+            .stderr(place.log(log)?);
+        let process = command
+            .spawn()
+            .map_err(|error| format!("{}: {error}", command.get_program().display()))?;
         Ok(Self { url, process })
     }
 }
@@ -83,7 +110,8 @@ impl Drop for Engine {
     }
 }
 
-/// PostgreSQL refuses to run as root. In a user namespace it has another ID, and still owns the files of this user.
+/// PostgreSQL refuses to run as root. In a user namespace it has another ID, and still owns the
+/// files of this user.
 fn without_root(program: &Path) -> Command {
     if !output(Command::new("id").arg("-u")).is_ok_and(|id| id.trim() == "0") {
         return Command::new(program);
@@ -96,7 +124,8 @@ fn without_root(program: &Path) -> Command {
 pub(super) fn free_address() -> Outcome<SocketAddr> {
     let address = TcpListener::bind((Ipv4Addr::LOCALHOST, 0)).and_then(|listener| {
         let address = listener.local_addr()?;
-        // A closed connection keeps the system from giving the port to another program in the meantime.
+        // A closed connection keeps the system from giving the port to another program in the
+        // meantime.
         let _client = TcpStream::connect(address)?;
         listener.accept().map(|_| address)
     });

@@ -22,7 +22,8 @@ const PEOPLE: &[(&str, &str)] = &[
     ("mallory", "has no permissions"),
 ];
 
-/// Relationships of the sample users. Those of the sample data are added after the data was created.
+/// Relationships of the sample users. Those of the sample data are added after the data was
+/// created.
 const RELATIONSHIPS: &str = "\
 relationships: |-
   // Permissions of users. The server reads this file again on SIGHUP (`kill -HUP`).
@@ -46,7 +47,8 @@ pub(super) struct Arguments {
     /// Start PostgreSQL, and use it in place of SQLite.
     #[arg(long)]
     postgres: bool,
-    /// Start SpiceDB, and use it in place of the embedded checker. With `--postgres`, a second replica starts too.
+    /// Start SpiceDB, and use it in place of the embedded checker. With `--postgres`, a second
+    /// replica starts too.
     #[arg(long)]
     spicedb: bool,
     /// The folder for the data.
@@ -83,10 +85,14 @@ pub(super) fn run_up(arguments: &Arguments) -> Outcome {
         run(&mut build)?;
     }
     if TcpStream::connect(arguments.listen).is_ok() {
-        return Err(format!("{} is in use; choose another address with `--listen`", arguments.listen));
+        return Err(format!(
+            "{} is in use; choose another address with `--listen`",
+            arguments.listen
+        ));
     }
     let mut place = Place::prepare(arguments)?;
-    // The terminal sends Ctrl-C to the servers too. This process ignores it and waits until they have ended.
+    // The terminal sends Ctrl-C to the servers too. This process ignores it and waits until they
+    // have ended.
     ctrlc::set_handler(|| ()).map_err(|error| format!("signals cannot be handled: {error}"))?;
     place.postgres = postgres.map(|programs| Engine::postgres(&place, &programs)).transpose()?;
     place.spicedb = spicedb.map(|program| Engine::spicedb(&place, &program)).transpose()?;
@@ -155,18 +161,24 @@ impl Place {
         let mut command = Command::new(self.programs.join("counterpart-server"));
         command.env("COUNTERPART_JWT_SECRET_FILE", self.file("jwt.secret"));
         let sqlite = format!("sqlite://{}", self.file("bundles.db").display());
-        command.env("COUNTERPART_DATABASE_URL", self.postgres.as_ref().map_or(&sqlite, |postgres| &postgres.url));
+        command.env(
+            "COUNTERPART_DATABASE_URL",
+            self.postgres.as_ref().map_or(&sqlite, |postgres| &postgres.url),
+        );
         command
     }
 
-    /// Starts the servers and prints how to use them. Those that have started are in `servers` even after a failure.
+    /// Starts the servers and prints how to use them. Those that have started are in `servers` even
+    /// after a failure.
     fn serve(&self, listen: SocketAddr, servers: &mut Vec<Child>) -> Outcome {
         self.start(listen, "server.log", servers)?;
         self.fill(listen)?;
         if self.postgres.is_some() && self.spicedb.is_some() {
             let second = free_address()?;
             self.start(second, "replica.log", servers)?;
-            println!("\na second replica listens on http://{second}; each command below works with either address");
+            println!(
+                "\na second replica listens on http://{second}; each command below works with either address"
+            );
         }
         self.print_instructions(listen)
     }
@@ -180,7 +192,8 @@ impl Place {
             command.env("COUNTERPART_SPICEDB_TOKEN_FILE", self.file("spicedb.token"));
         }
         command.stdout(Stdio::null()).stderr(self.log(log)?);
-        let mut server = command.spawn().map_err(|error| format!("the server cannot be started: {error}"))?;
+        let mut server =
+            command.spawn().map_err(|error| format!("the server cannot be started: {error}"))?;
         let ready = self.wait_for(&mut server, log, || get(listen, "/readyz") == Some(200));
         servers.push(server);
         ready
@@ -197,16 +210,22 @@ impl Place {
         while !is_ready() {
             let problem = match program.try_wait() {
                 Ok(Some(ended)) => format!("has ended with {ended}"),
-                _ if since.elapsed() > Duration::from_mins(1) => "is not ready after a minute".to_owned(),
+                _ if since.elapsed() > Duration::from_mins(1) => {
+                    "is not ready after a minute".to_owned()
+                }
                 _ => {
                     std::thread::sleep(Duration::from_millis(50));
                     continue;
                 }
             };
-            let text = String::from_utf8_lossy(&fs::read(self.file(log)).unwrap_or_default()).into_owned();
+            let text =
+                String::from_utf8_lossy(&fs::read(self.file(log)).unwrap_or_default()).into_owned();
             let lines: Vec<&str> = text.lines().collect();
             let tail = lines.get(lines.len().saturating_sub(5)..).unwrap_or_default().join("\n");
-            return Err(format!("the program that writes {} {problem}:\n{tail}", shown(&self.file(log))));
+            return Err(format!(
+                "the program that writes {} {problem}:\n{tail}",
+                shown(&self.file(log))
+            ));
         }
         Ok(())
     }
@@ -226,7 +245,8 @@ impl Place {
         let mut seed = Command::new(self.programs.join("examples/seed"));
         seed.env("ADDRESS", format!("http://{listen}")).env("TOKEN", self.token("ada")?);
         let relationships = output(&mut seed)?;
-        let lines = relationships.lines().fold(String::new(), |lines, line| lines + "  " + line + "\n");
+        let lines =
+            relationships.lines().fold(String::new(), |lines, line| lines + "  " + line + "\n");
         let path = self.file("relationships.yaml");
         let fault = |error: std::io::Error| format!("{}: {error}", path.display());
         let mut file = fs::OpenOptions::new().append(true).open(&path).map_err(fault)?;
@@ -244,9 +264,13 @@ impl Place {
         for (name, role) in PEOPLE {
             println!("# {name} {role}\n{}='{}'", name.to_uppercase(), self.token(name)?);
         }
-        println!("\n# an administrator sees all bundles, an operator one; other users may not create any");
+        println!(
+            "\n# an administrator sees all bundles, an operator one; other users may not create any"
+        );
         for name in ["ADA", "LINUS"] {
-            println!("curl -sS -H \"Authorization: Bearer ${name}\" 'http://{listen}/v1/provider-bundles'");
+            println!(
+                "curl -sS -H \"Authorization: Bearer ${name}\" 'http://{listen}/v1/provider-bundles'"
+            );
         }
         println!("{}", create("MALLORY", listen, "mine"));
         println!("\n# create a bundle of your own, then read it");

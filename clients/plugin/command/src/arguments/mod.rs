@@ -26,14 +26,23 @@ pub(crate) struct Arguments {
 // Without `Debug`, since `state` can contain a password.
 #[derive(Clone, Args)]
 pub(crate) struct Common {
-    /// Configuration file. The lock file of the providers and the folder `.counterpart` are next to it
+    /// Configuration file. The lock file of the providers and the folder `.counterpart` are next to
+    /// it
     #[arg(long, global = true, value_name = "FILE", default_value = "counterpart.yaml")]
     pub(crate) file: PathBuf,
-    /// Trusted certificate authorities and logs, as in Sigstore's `trusted_root.json` [default: the one in the lock file, or that of Sigstore]
+    /// Trusted certificate authorities and logs, as in Sigstore's `trusted_root.json` [default: the
+    /// one in the lock file, or that of Sigstore]
     #[arg(long, global = true, value_name = "FILE")]
     pub(crate) trust_root: Option<PathBuf>,
-    /// Where the state is kept: a file, or a `postgres://` URL for a team [default: `state` in the configuration, or .counterpart/stacks.db]
-    #[arg(long, global = true, value_name = "FILE|URL", env = "COUNTERPART_STATE", hide_env_values = true)]
+    /// Where the state is kept: a file, or a `postgres://` URL for a team [default: `state` in the
+    /// configuration, or .counterpart/stacks.db]
+    #[arg(
+        long,
+        global = true,
+        value_name = "FILE|URL",
+        env = "COUNTERPART_STATE",
+        hide_env_values = true
+    )]
     pub(crate) state: Option<String>,
     #[command(flatten)]
     pub(crate) lock: LockFlag,
@@ -94,13 +103,15 @@ pub(crate) enum Command {
 
 #[derive(Debug, Args)]
 pub(crate) struct Stack {
-    /// Environment, as named in the configuration file, or `PROJECT.ENVIRONMENT` as `stacks` lists it
+    /// Environment, as named in the configuration file, or `PROJECT.ENVIRONMENT` as `stacks` lists
+    /// it
     pub(crate) environment: String,
 }
 
 #[derive(Debug, Clone, Copy, Args)]
 pub(crate) struct Limit {
-    /// Limit for each long call of the provider, such as `6h` [default: that of the contract, 10 to 60 minutes]
+    /// Limit for each long call of the provider, such as `6h` [default: that of the contract, 10 to
+    /// 60 minutes]
     #[arg(long, value_name = "DURATION", value_parser = timeout)]
     pub(crate) timeout: Option<Duration>,
 }
@@ -131,7 +142,8 @@ pub(crate) struct Preview {
 pub(crate) struct Apply {
     #[command(flatten)]
     pub(crate) stack: Stack,
-    /// A file of `plan --out`; it is applied without a question, or refused if anything has changed since
+    /// A file of `plan --out`; it is applied without a question, or refused if anything has changed
+    /// since
     #[arg(value_name = "PLAN")]
     pub(crate) saved: Option<PathBuf>,
     /// Manage resources that exist already, although the state does not know the stack
@@ -345,12 +357,16 @@ const GROUPS: &[(&str, &[&str])] = &[
     ("Providers", providers::COMMANDS),
     ("Before a change", &["validate", "plan", "preview", "cost"]),
     ("Changes", &["apply", "deploy", "refresh", "destroy", "teardown"]),
-    ("Running stacks", &["status", "logs", "exec", "outputs", "credentials", "backup", "backups", "restore"]),
+    (
+        "Running stacks",
+        &["status", "logs", "exec", "outputs", "credentials", "backup", "backups", "restore"],
+    ),
     ("State", &["stacks", "history", "state"]),
 ];
 
 impl Arguments {
-    /// Reads the command line. Prints help or an error and ends the process, if there is nothing to do.
+    /// Reads the command line. Prints help or an error and ends the process, if there is nothing to
+    /// do.
     pub(crate) fn read() -> Self {
         if state::has_stray_url(std::env::args_os()) {
             let message = "a `postgres://` URL is only valid as the value of `--state`";
@@ -395,7 +411,8 @@ mod tests {
     fn each_command_is_in_one_group() {
         let command = command();
         command.clone().debug_assert();
-        let mut grouped: Vec<&str> = GROUPS.iter().flat_map(|(_, names)| names.iter().copied()).collect();
+        let mut grouped: Vec<&str> =
+            GROUPS.iter().flat_map(|(_, names)| names.iter().copied()).collect();
         let mut all: Vec<&str> = command.get_subcommands().map(clap::Command::get_name).collect();
         grouped.sort_unstable();
         all.sort_unstable();

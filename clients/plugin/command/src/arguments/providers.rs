@@ -10,7 +10,7 @@ use counterpart_plugin_launcher::ProviderId;
 pub(super) const COMMANDS: &[&str] = &["install", "verify", "uninstall", "prune"];
 
 const TOKENS_HELP: &str = "For private releases, put entries such as `https://git.example.com=TOKEN` into \
-                           COUNTERPART_RELEASE_TOKENS, or into a file that COUNTERPART_RELEASE_TOKENS_FILE names.";
+     COUNTERPART_RELEASE_TOKENS, or into a file that COUNTERPART_RELEASE_TOKENS_FILE names.";
 
 #[derive(Debug, Subcommand)]
 pub(crate) enum ProviderCommand {
@@ -31,9 +31,11 @@ pub(crate) enum ProviderCommand {
 
 #[derive(Debug, Args)]
 pub(crate) struct Install {
-    /// Path or URL of a signed executable, archive or checksum file [default: what the lock file names]
+    /// Path or URL of a signed executable, archive or checksum file [default: what the lock file
+    /// names]
     pub(crate) source: Option<OsString>,
-    /// Who must have signed it: an email address, or the URI of a workflow [default: the locked signer, or ask]
+    /// Who must have signed it: an email address, or the URI of a workflow [default: the locked
+    /// signer, or ask]
     #[arg(long, requires = "issuer", requires = "source")]
     pub(crate) identity: Option<String>,
     /// URL of the service that has authenticated the signer
@@ -45,7 +47,8 @@ pub(crate) struct Install {
     /// Change the provider's entry in the lock file, and show the old and the new one
     #[arg(long, requires = "source")]
     pub(crate) update: bool,
-    /// Also lock this platform of a checksum file, such as `darwin/arm64`; for a single file, its platform
+    /// Also lock this platform of a checksum file, such as `darwin/arm64`; for a single file, its
+    /// platform
     #[arg(long = "platform", value_name = "OS/ARCH", value_delimiter = ',', requires = "source")]
     pub(crate) platforms: Vec<String>,
     /// Only this provider

@@ -51,7 +51,8 @@ pub(crate) struct Edit {
     pub(crate) yes: YesFlag,
 }
 
-/// Whether a URL with credentials is in a place where an error would repeat it, as that of a file or an environment.
+/// Whether a URL with credentials is in a place where an error would repeat it, as that of a file
+/// or an environment.
 pub(super) fn has_stray_url(arguments: impl Iterator<Item = OsString>) -> bool {
     /// The value of `--filter` is free text.
     const OPTIONS: [&str; 2] = ["--state", "--filter"];
@@ -59,7 +60,8 @@ pub(super) fn has_stray_url(arguments: impl Iterator<Item = OsString>) -> bool {
     let own: Vec<String> = arguments.take_while(|argument| argument != "--").collect();
     own.iter().zip(own.iter().skip(1)).any(|(previous, argument)| {
         let option = argument.split_once('=').map_or("", |(option, _)| option);
-        let is_url = ["postgres://", "postgresql://"].iter().any(|scheme| argument.contains(scheme));
+        let is_url =
+            ["postgres://", "postgresql://"].iter().any(|scheme| argument.contains(scheme));
         is_url && !OPTIONS.contains(&previous.as_str()) && !OPTIONS.contains(&option)
     })
 }

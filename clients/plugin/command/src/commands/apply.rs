@@ -31,12 +31,15 @@ pub(super) async fn apply(project: &Project, arguments: &Apply) -> Result<(), Fa
         let planned = Record { plan, facts: attempt.facts.clone() };
         let client = client(session, arguments.limit);
         let subject = Subject { name: &environment.envelope.stack, record: before.as_ref() };
-        let review = Review { project, session, client: &client, stack: subject, planned: &planned };
-        let announced = Box::pin(approve(review, &mut stack.store, arguments, saved.as_ref())).await?;
+        let review =
+            Review { project, session, client: &client, stack: subject, planned: &planned };
+        let announced =
+            Box::pin(approve(review, &mut stack.store, arguments, saved.as_ref())).await?;
 
         let mut change = stack.begin(session, &APPLY, Some(attempt)).await?;
         let request = stack_request(change.context(), planned.plan.clone(), planned.ownership());
-        let result = change.call(0, client.apply(request), |done: &StackResult| done.state.clone()).await;
+        let result =
+            change.call(0, client.apply(request), |done: &StackResult| done.state.clone()).await;
         let complete = |mut record: Record, _: &StackResult| {
             record.applied(before.as_ref());
             Some(record)
@@ -44,20 +47,26 @@ pub(super) async fn apply(project: &Project, arguments: &Apply) -> Result<(), Fa
         let done = change.end(result, complete).await?;
 
         if announced.is_some_and(|announced| losses(done.counts) > announced) {
-            session.reporter.note("warning: the provider has deleted or replaced more than its preview announced");
+            session.reporter.note(
+                "warning: the provider has deleted or replaced more than its preview announced",
+            );
         }
         for other in stack.record.iter().flat_map(|record| &record.facts.elsewhere) {
             let place = place(other);
             session.reporter.note(&format!(
-                "note: an incomplete `apply` may have left resources in {place}; `destroy` looks there too"
+                "note: an incomplete `apply` may have left resources in {place}; `destroy` looks \
+                 there too"
             ));
         }
         report(session, &format!("applied `{}`", stack.name), &done)
     };
-    project.with_provider(&environment.target.provider, &[&VALIDATE_CONFIG, &PLAN, &APPLY], work).await
+    project
+        .with_provider(&environment.target.provider, &[&VALIDATE_CONFIG, &PLAN, &APPLY], work)
+        .await
 }
 
-/// Fails unless the plan may be applied. Returns the number of resources that the provider will delete or replace, if it tells.
+/// Fails unless the plan may be applied. Returns the number of resources that the provider will
+/// delete or replace, if it tells.
 async fn approve(
     review: Review<'_>,
     store: &mut Store,
@@ -72,13 +81,15 @@ async fn approve(
     let for_names = renames::note_orphans(project, store, &planned.plan, record).await?;
     let risks = review.risks(changes.as_ref()).await;
     if let Some(saved) = saved {
-        let proposal = Proposal { stack: name, record, changes: changes.as_ref(), risks: &risks, for_names };
+        let proposal =
+            Proposal { stack: name, record, changes: changes.as_ref(), risks: &risks, for_names };
         saved.check(project, session, &proposal)?;
     }
     let agreement = review.judge(&risks, arguments.risks)?.max(for_names);
     // To apply a saved plan is to agree to it.
     if saved.is_none() && agreement.needs_question() {
-        consent::require_agreement(session, arguments.yes, &format!("Apply this to `{name}`?")).await?;
+        consent::require_agreement(session, arguments.yes, &format!("Apply this to `{name}`?"))
+            .await?;
     }
     Ok(changes.filter(is_conclusive).as_ref().map(announced_losses))
 }

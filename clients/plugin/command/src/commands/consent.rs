@@ -1,14 +1,20 @@
-//! What every deletion needs: a check without errors, no protection, and the agreement of the operator.
+//! What every deletion needs: a check without errors, no protection, and the agreement of the
+//! operator.
 //!
-//! The stack stays locked from the check to the end of the deletion, so no other host changes it in between.
+//! The stack stays locked from the check to the end of the deletion, so no other host changes it in
+//! between.
 
 use std::collections::BTreeMap;
 
-use counterpart_clients::console::{Agreement, Failure, Refusal, Risk, RiskFlags, Safeguards, YesFlag, printable};
+use counterpart_clients::console::{
+    Agreement, Failure, Refusal, Risk, RiskFlags, Safeguards, YesFlag, printable,
+};
 use counterpart_grpc::{CallError, EventMessage, EventStream, MethodError};
 use plugin::client::Client;
 use plugin::method::VALIDATE_CONFIG;
-use plugin::types::{BackupItem, ChangeReport, OperationError, OwnedResource, TeardownRequest, TeardownResult};
+use plugin::types::{
+    BackupItem, ChangeReport, OperationError, OwnedResource, TeardownRequest, TeardownResult,
+};
 use tokio::sync::oneshot;
 use uuid::Uuid;
 
@@ -35,16 +41,24 @@ pub(super) enum Protection {
 }
 
 impl Protection {
-    /// Protection begins as soon as the file asks for it, and ends only when `protected: false` has been applied.
+    /// Protection begins as soon as the file asks for it, and ends only when `protected: false` has
+    /// been applied.
     pub(super) fn of(project: &Project, stack: &str, record: Option<&Record>) -> Option<Self> {
         if record.is_some_and(|record| record.facts.is_protected) {
             return Some(Self::State);
         }
-        project.environment(stack).is_ok_and(|environment| environment.envelope.protected).then_some(Self::File)
+        project
+            .environment(stack)
+            .is_ok_and(|environment| environment.envelope.protected)
+            .then_some(Self::File)
     }
 }
 
-pub(super) fn require_unprotected(project: &Project, stack: &str, record: Option<&Record>) -> Result<(), Failure> {
+pub(super) fn require_unprotected(
+    project: &Project,
+    stack: &str,
+    record: Option<&Record>,
+) -> Result<(), Failure> {
     let steps = match Protection::of(project, stack, record) {
         Some(Protection::State) => {
             "set `protected: false`, and run `state unprotect` or an `apply` that deletes nothing"
@@ -55,7 +69,8 @@ pub(super) fn require_unprotected(project: &Project, stack: &str, record: Option
     Err(Failure::work(format!("`{stack}` is protected, so nothing was changed; first {steps}")))
 }
 
-/// Returns the agreement that a change with this risk requires. The control plane uses the same rule.
+/// Returns the agreement that a change with this risk requires. The control plane uses the same
+/// rule.
 pub(super) fn judge(
     project: &Project,
     subject: Subject<'_>,
@@ -64,27 +79,48 @@ pub(super) fn judge(
 ) -> Result<Agreement, Failure> {
     let Subject { name, record } = subject;
     let is_protected = Protection::of(project, name, record).is_some();
-    match (Safeguards { is_protected, unknown_effects: project.configuration.unknown_effects, flags }).judge(risk) {
+    match (Safeguards {
+        is_protected,
+        unknown_effects: project.configuration.unknown_effects,
+        flags,
+    })
+    .judge(risk)
+    {
         Ok(agreement) => Ok(agreement),
         // No flag helps, so the message tells how to end the protection.
-        Err(Refusal(Risk::Loss)) => require_unprotected(project, name, record).map(|()| Agreement::Required),
+        Err(Refusal(Risk::Loss)) => {
+            require_unprotected(project, name, record).map(|()| Agreement::Required)
+        }
         Err(refusal) => Err(Failure::work(format!("`{name}` was not changed: {refusal}"))),
     }
 }
 
-/// Checks the provider's block, into which a `protected: true` with the wrong indentation may have slipped.
-pub(super) async fn require_valid(project: &Project, session: &Session<'_>, stack: &str) -> Result<(), Failure> {
+/// Checks the provider's block, into which a `protected: true` with the wrong indentation may have
+/// slipped.
+pub(super) async fn require_valid(
+    project: &Project,
+    session: &Session<'_>,
+    stack: &str,
+) -> Result<(), Failure> {
     let provider = &session.provider.description().provider_id;
     match project.environment(stack) {
-        Ok(environment) if environment.target.provider == *provider && session.offers(&VALIDATE_CONFIG) => {
-            project.host.check(&Box::pin(project.validate_without_secrets(session, environment)).await?)
+        Ok(environment)
+            if environment.target.provider == *provider && session.offers(&VALIDATE_CONFIG) =>
+        {
+            project
+                .host
+                .check(&Box::pin(project.validate_without_secrets(session, environment)).await?)
         }
         _ => Ok(()),
     }
 }
 
 /// Asks the operator. Ctrl-C means no.
-pub(super) async fn require_agreement(session: &Session<'_>, yes: YesFlag, question: &str) -> Result<(), Failure> {
+pub(super) async fn require_agreement(
+    session: &Session<'_>,
+    yes: YesFlag,
+    question: &str,
+) -> Result<(), Failure> {
     let (question, (sender, answer)) = (printable(question, usize::MAX), oneshot::channel());
     // Not a task: the program would wait for a read that never ends.
     std::thread::spawn(move || drop(sender.send(yes.confirm(&question))));
@@ -97,8 +133,14 @@ pub(super) async fn require_agreement(session: &Session<'_>, yes: YesFlag, quest
 }
 
 /// What `apply` would do with the plan of a record.
-pub(super) async fn preview(session: &Session<'_>, client: &Client, record: &Record) -> Result<ChangeReport, Failure> {
-    try_preview(session, client, record).await.map_err(|failure| failed_check(&session.reporter.failed(&failure)))
+pub(super) async fn preview(
+    session: &Session<'_>,
+    client: &Client,
+    record: &Record,
+) -> Result<ChangeReport, Failure> {
+    try_preview(session, client, record)
+        .await
+        .map_err(|failure| failed_check(&session.reporter.failed(&failure)))
 }
 
 pub(super) async fn try_preview(
@@ -106,7 +148,8 @@ pub(super) async fn try_preview(
     client: &Client,
     record: &Record,
 ) -> Result<ChangeReport, CallFailure> {
-    let request = || stack_request(call_context(Uuid::now_v7()), record.plan.clone(), record.ownership());
+    let request =
+        || stack_request(call_context(Uuid::now_v7()), record.plan.clone(), record.ownership());
     let call = || result(client.preview(request()));
     Box::pin(session.try_read(call)).await
 }
@@ -119,15 +162,20 @@ pub(super) async fn inventory(
 ) -> Result<TeardownResult, Failure> {
     let call = || async {
         let context = Some(call_context(Uuid::now_v7()));
-        match result(client.teardown(TeardownRequest { context, dry_run: true, ..request.clone() })).await {
-            Err(CallError::Problem(problem)) if problem.code().name == "NOT_FOUND" => Ok(TeardownResult::default()),
+        match result(client.teardown(TeardownRequest { context, dry_run: true, ..request.clone() }))
+            .await
+        {
+            Err(CallError::Problem(problem)) if problem.code().name == "NOT_FOUND" => {
+                Ok(TeardownResult::default())
+            }
             found => found,
         }
     };
     Box::pin(session.read(call)).await.map_err(|failure| failed_check(&failure))
 }
 
-/// The result of a check. Its events are not printed, since programs would take them for those of the change.
+/// The result of a check. Its events are not printed, since programs would take them for those of
+/// the change.
 pub(super) async fn result<V: EventMessage, E: MethodError<Detail = OperationError>>(
     call: impl Future<Output = Result<EventStream<V, E>, CallError<E>>>,
 ) -> Result<V::Done, CallError<E>> {
@@ -135,7 +183,9 @@ pub(super) async fn result<V: EventMessage, E: MethodError<Detail = OperationErr
 }
 
 pub(super) fn failed_check(failure: &Failure) -> Failure {
-    Failure::work(format!("the check before the change has failed, so the change was not begun\n{failure}"))
+    Failure::work(format!(
+        "the check before the change has failed, so the change was not begun\n{failure}"
+    ))
 }
 
 /// A line in a list of what will be lost or kept.
@@ -145,12 +195,17 @@ pub(super) fn resource_line(verb: &str, resource: &OwnedResource) -> String {
     format!("  {verb} {type} `{id}`{location}")
 }
 
-/// The latest backups in words, since they decide what a deletion costs. One of the secrets says nothing about the database.
+/// The latest backups in words, since they decide what a deletion costs. One of the secrets says
+/// nothing about the database.
 pub(super) fn backup_line(record: &Record) -> String {
     let latest: BTreeMap<i32, &BackupItem> =
         record.facts.backups.iter().map(|backup| (backup.item.data_class, &backup.item)).collect();
-    let parts = latest.values().map(|item| format!("the latest backup of {} is {}", class(item), backup_name(item)));
-    parts.reduce(|line, part| format!("{line}; {part}")).unwrap_or_else(|| "the state knows no backup of it".to_owned())
+    let parts = latest
+        .values()
+        .map(|item| format!("the latest backup of {} is {}", class(item), backup_name(item)));
+    parts
+        .reduce(|line, part| format!("{line}; {part}"))
+        .unwrap_or_else(|| "the state knows no backup of it".to_owned())
 }
 
 /// Warns that the provider finds nothing of a stack of which the state knows resources or backups.

@@ -4,7 +4,9 @@ use std::time::SystemTime;
 
 use counterpart_clients::console::Failure;
 use plugin::method::{BACKUP, RESTORE};
-use plugin::types::{BackupItem, BackupRequest, BackupResult, DataClass, RestoreRequest, RestoreResult};
+use plugin::types::{
+    BackupItem, BackupRequest, BackupResult, DataClass, RestoreRequest, RestoreResult,
+};
 use prost_types::Timestamp;
 use serde_json::{Value as Json, json};
 use uuid::Uuid;
@@ -34,17 +36,27 @@ pub(super) async fn backup(project: &Project, arguments: &Backup) -> Result<(), 
             classes: arguments.classes.iter().map(|class| DataClass::from(*class).into()).collect(),
             expires_at,
         };
-        let result = change.call(0, client(session, arguments.limit).backup(request), |_| None).await;
-        let ids = result.iter().flat_map(|done: &BackupResult| &done.items).map(|item| item.id.as_str());
+        let result =
+            change.call(0, client(session, arguments.limit).backup(request), |_| None).await;
+        let ids =
+            result.iter().flat_map(|done: &BackupResult| &done.items).map(|item| item.id.as_str());
         change.summary = ids.collect::<Vec<_>>().join(" ");
         let complete = |mut record: Record, done: &BackupResult| {
             let region = envelope(&record.plan).region;
-            let known = |item: &BackupItem| KnownBackup { item: item.clone(), expires_at, region: region.clone() };
+            let known = |item: &BackupItem| KnownBackup {
+                item: item.clone(),
+                expires_at,
+                region: region.clone(),
+            };
             record.facts.backups.extend(done.items.iter().map(known));
             Some(record)
         };
         let done = change.end(result, complete).await?;
-        session.reporter.done(&Report::default().table("backups", COLUMNS, done.items.iter().map(row)))
+        session.reporter.done(&Report::default().table(
+            "backups",
+            COLUMNS,
+            done.items.iter().map(row),
+        ))
     };
     project.with_provider_of(&record.plan, &BACKUP, work).await
 }
@@ -53,8 +65,10 @@ pub(super) async fn backup(project: &Project, arguments: &Backup) -> Result<(), 
 pub(super) async fn backups(project: &Project, stack: &Stack) -> Result<(), Failure> {
     const COLUMNS: &[&str] = &["id", "data", "bytes", "taken_at", "location", "keep_until"];
     let backups = project.existing(&stack.environment).await?.facts.backups;
-    let rows =
-        backups.iter().rev().map(|backup| [row(&backup.item), vec![json!(time(backup.expires_at.as_ref()))]].concat());
+    let rows = backups
+        .iter()
+        .rev()
+        .map(|backup| [row(&backup.item), vec![json!(time(backup.expires_at.as_ref()))]].concat());
     let summary = if backups.is_empty() { "the state knows no backups of this stack" } else { "" };
     project.host.reporter.done(&Report::new(summary).table("backups", COLUMNS, rows))
 }
@@ -67,7 +81,8 @@ pub(super) async fn restore(project: &Project, arguments: &Restore) -> Result<()
         && Protection::of(project, &name, Some(&record)).is_some()
     {
         return Err(Failure::work(format!(
-            "`{name}` is protected, so nothing was restored; pass `--despite-protection` to replace its data"
+            "`{name}` is protected, so nothing was restored; pass `--despite-protection` to \
+             replace its data"
         )));
     }
     let work = async |session: &Session<'_>| {
@@ -82,13 +97,20 @@ pub(super) async fn restore(project: &Project, arguments: &Restore) -> Result<()
         let client = client(session, arguments.limit);
         let verify = || client.restore(request(call_context(Uuid::now_v7()), true));
         if arguments.verify_only {
-            let done = Box::pin(session.follow(verify())).await.map_err(|failure| session.reporter.failed(&failure))?;
+            let done = Box::pin(session.follow(verify()))
+                .await
+                .map_err(|failure| session.reporter.failed(&failure))?;
             return report(session, "the backups are complete", &done);
         }
         consent::require_valid(project, session, &name).await?;
         let verified = Box::pin(session.read(|| consent::result(verify()))).await;
         show_losses(session, &name, &verified.map_err(|failure| consent::failed_check(&failure))?);
-        consent::require_agreement(session, arguments.yes, &format!("Replace the present data of `{name}`?")).await?;
+        consent::require_agreement(
+            session,
+            arguments.yes,
+            &format!("Replace the present data of `{name}`?"),
+        )
+        .await?;
 
         let mut live = record.clone();
         live.facts.is_destroyed = false;
@@ -107,16 +129,24 @@ pub(super) async fn restore(project: &Project, arguments: &Restore) -> Result<()
 }
 
 fn show_losses(session: &Session<'_>, stack: &str, verified: &RestoreResult) {
-    session
-        .reporter
-        .note(&format!("`restore` will replace data of `{stack}`, and all changes since the backup will be lost:"));
+    session.reporter.note(&format!(
+        "`restore` will replace data of `{stack}`, and all changes since the backup will be lost:"
+    ));
     for item in &verified.restored {
-        session.reporter.note(&format!("  replace {} by the backup {}", class(item), backup_name(item)));
+        session.reporter.note(&format!(
+            "  replace {} by the backup {}",
+            class(item),
+            backup_name(item)
+        ));
     }
 }
 
 fn report(session: &Session<'_>, summary: &str, done: &RestoreResult) -> Result<(), Failure> {
-    session.reporter.done(&Report::new(summary).table("backups", COLUMNS, done.restored.iter().map(row)))
+    session.reporter.done(&Report::new(summary).table(
+        "backups",
+        COLUMNS,
+        done.restored.iter().map(row),
+    ))
 }
 
 /// The ID, and the time if the provider has told it.

@@ -23,8 +23,14 @@ pub(super) async fn deploy(project: &Project, arguments: &Deploy) -> Result<(), 
     let inputs = arguments.inputs.as_deref().map(read_inputs).transpose()?.unwrap_or_default();
     let (mut stack, record) = project.lock_existing(&arguments.stack.environment).await?;
     // The user has named the phase, so only protection needs more agreement.
-    let flags = RiskFlags { allow_unknown_effect: arguments.allow_unknown_effect, ..RiskFlags::default() };
-    consent::judge(project, Subject { name: &stack.name, record: Some(&record) }, flags, Risk::Unknown)?;
+    let flags =
+        RiskFlags { allow_unknown_effect: arguments.allow_unknown_effect, ..RiskFlags::default() };
+    consent::judge(
+        project,
+        Subject { name: &stack.name, record: Some(&record) },
+        flags,
+        Risk::Unknown,
+    )?;
     let summary = format!("ran the phase `{}` of `{}`", arguments.phase, stack.name);
     let work = async |session: &Session<'_>| {
         let record = project.renew(session, &record).await?;
@@ -58,7 +64,9 @@ fn read_inputs(path: &Path) -> Result<Vec<u8>, Failure> {
     let path = path.display();
     match read {
         Err(error) => Err(Failure::usage(format!("the inputs `{path}` cannot be read: {error}"))),
-        Ok(size) if size as u64 > MAX_INPUTS => Err(Failure::usage(format!("the inputs `{path}` exceed 16 MiB"))),
+        Ok(size) if size as u64 > MAX_INPUTS => {
+            Err(Failure::usage(format!("the inputs `{path}` exceed 16 MiB")))
+        }
         Ok(_) => Ok(inputs),
     }
 }
@@ -67,7 +75,9 @@ impl From<deploy_app_phase_event::Event> for Event {
     fn from(event: deploy_app_phase_event::Event) -> Self {
         match event {
             deploy_app_phase_event::Event::Started(started) => Self::Started(transcode(&started)),
-            deploy_app_phase_event::Event::Progress(progress) => Self::Progress(transcode(&progress)),
+            deploy_app_phase_event::Event::Progress(progress) => {
+                Self::Progress(transcode(&progress))
+            }
             deploy_app_phase_event::Event::Log(line) => Self::Log(transcode(&line)),
             deploy_app_phase_event::Event::Done(_) => Self::Done,
         }

@@ -23,8 +23,12 @@ pub(super) async fn destroy(project: &Project, arguments: &Destroy) -> Result<()
         let record = project.renew_everywhere(session, &record).await?;
         project.offer_settings(session, &name).await;
         show_losses(session, &client, &record).await?;
-        consent::require_agreement(session, arguments.yes, &format!("Delete all resources and data of `{name}`?"))
-            .await?;
+        consent::require_agreement(
+            session,
+            arguments.yes,
+            &format!("Delete all resources and data of `{name}`?"),
+        )
+        .await?;
 
         let mut change = stack.begin(session, &DESTROY, Some(record.clone())).await?;
         let result = destroy_everywhere(&mut change, &client, &record).await;
@@ -37,8 +41,13 @@ pub(super) async fn destroy(project: &Project, arguments: &Destroy) -> Result<()
     project.with_provider_of(&record.plan, &DESTROY, work).await
 }
 
-/// The contract has no preview of `Destroy`. That of the stored plan counts the resources, and a dry run names some.
-async fn show_losses(session: &Session<'_>, client: &Client, record: &Record) -> Result<(), Failure> {
+/// The contract has no preview of `Destroy`. That of the stored plan counts the resources, and a
+/// dry run names some.
+async fn show_losses(
+    session: &Session<'_>,
+    client: &Client,
+    record: &Record,
+) -> Result<(), Failure> {
     let ours = envelope(&record.plan);
     let mut lines = Vec::new();
     if session.offers(&PREVIEW) {
@@ -56,7 +65,12 @@ async fn show_losses(session: &Session<'_>, client: &Client, record: &Record) ->
             ..TeardownRequest::default()
         };
         let found = consent::inventory(session, client, &request).await?;
-        lines.extend(found.deleted.iter().map(|resource| consent::resource_line("marked as part of it:", resource)));
+        lines.extend(
+            found
+                .deleted
+                .iter()
+                .map(|resource| consent::resource_line("marked as part of it:", resource)),
+        );
     }
     let places = record.plans().map(place).collect::<Vec<_>>().join(" and in ");
     session.reporter.note(&format!(
@@ -76,8 +90,11 @@ async fn destroy_everywhere(
 ) -> Result<StackResult, CallFailure> {
     let mut total = StackResult::default();
     for (index, plan) in record.plans().enumerate() {
-        let call =
-            client.destroy(stack_request(change.context(), without_protection(plan.clone()), record.ownership()));
+        let call = client.destroy(stack_request(
+            change.context(),
+            without_protection(plan.clone()),
+            record.ownership(),
+        ));
         let done = change.call(index, call, |done: &StackResult| done.state.clone()).await?;
         let deleted = done.counts.unwrap_or_default().delete;
         match &mut total.counts {
@@ -89,7 +106,8 @@ async fn destroy_everywhere(
     Ok(total)
 }
 
-/// A plan can be older than the end of the protection, as after `state unprotect`, and its provider would then refuse.
+/// A plan can be older than the end of the protection, as after `state unprotect`, and its provider
+/// would then refuse.
 fn without_protection(mut plan: StoredPlan) -> StoredPlan {
     if let Some(envelope) = &mut plan.envelope {
         envelope.protected = false;

@@ -38,10 +38,14 @@ pub(super) async fn exec(project: &Project, arguments: Exec) -> Result<(), Exit>
             size: terminal_size().filter(|_| arguments.tty),
             wait_for_ready: false,
         };
-        // The command may be what repairs a full disk, so it also runs unrecorded. Its arguments can be secrets.
-        let unrecorded = |error| session.reporter.note(&format!("warning: the history cannot be written: {error}"));
+        // The command may be what repairs a full disk, so it also runs unrecorded. Its arguments
+        // can be secrets.
+        let unrecorded = |error| {
+            session.reporter.note(&format!("warning: the history cannot be written: {error}"))
+        };
         let mut store = project.store().await?;
-        let entry = store.begin(&stack, Update::Keep, EXEC.operation, &entry_detail(session, id)).await;
+        let entry =
+            store.begin(&stack, Update::Keep, EXEC.operation, &entry_detail(session, id)).await;
         let entry = entry.map_err(unrecorded);
         let result = run(session, start, arguments.timeout).await?;
         if let Ok(entry) = entry {
@@ -56,7 +60,9 @@ pub(super) async fn exec(project: &Project, arguments: Exec) -> Result<(), Exit>
                 .unwrap_or_else(unrecorded);
         }
         let done = result.map_err(|failure| session.reporter.failed(&failure))?;
-        session.reporter.done(&Report::default().value("exit_code", done.exit_code).value("signal", done.signal))?;
+        session.reporter.done(
+            &Report::default().value("exit_code", done.exit_code).value("signal", done.signal),
+        )?;
         Ok(done)
     };
     let done = project.with_provider_of(&record.plan, &EXEC, work).await?;
@@ -81,7 +87,9 @@ async fn run(
     }
     // Not a task: the program would wait for a read that never ends.
     std::thread::spawn(move || forward_input(&input));
-    Ok(session.follow(session.provider.with_timeout(timeout).exec(ReceiverStream::new(messages))).await)
+    Ok(session
+        .follow(session.provider.with_timeout(timeout).exec(ReceiverStream::new(messages)))
+        .await)
 }
 
 fn problem(done: &ExecDone) -> Option<String> {

@@ -16,7 +16,8 @@ use crate::store::record::{Record, envelope};
 use crate::store::{INTERRUPTED, SUCCEEDED, StateError};
 
 pub(super) async fn history(project: &Project, arguments: &History) -> Result<(), Failure> {
-    const COLUMNS: &[&str] = &["begun_at", "ended_at", "operation", "outcome", "code", "provider", "result", "author"];
+    const COLUMNS: &[&str] =
+        &["begun_at", "ended_at", "operation", "outcome", "code", "provider", "result", "author"];
     let stack = project.stack_name(&arguments.stack.environment);
     let (mut entries, mut authors, mut is_locked) = (Vec::new(), BTreeMap::new(), false);
     if let Some(mut store) = project.find_store().await? {
@@ -59,7 +60,8 @@ pub(super) async fn history(project: &Project, arguments: &History) -> Result<()
 }
 
 pub(super) async fn stacks(project: &Project) -> Result<(), Failure> {
-    const COLUMNS: &[&str] = &["stack", "condition", "configured", "protected", "provider", "region"];
+    const COLUMNS: &[&str] =
+        &["stack", "condition", "configured", "protected", "provider", "region"];
     let (mut rows, mut damage) = (Vec::new(), None);
     if let Some(mut store) = project.find_store().await? {
         for name in store.stacks().await? {
@@ -74,8 +76,11 @@ pub(super) async fn stacks(project: &Project) -> Result<(), Failure> {
             }
         }
     }
-    let summary =
-        if rows.is_empty() { format!("the state `{}` has no stacks", project.location()?) } else { String::new() };
+    let summary = if rows.is_empty() {
+        format!("the state `{}` has no stacks", project.location()?)
+    } else {
+        String::new()
+    };
     project.host.reporter.done(&Report::new(summary).table("stacks", COLUMNS, rows))?;
     damage.map_or(Ok(()), |error| Err(error.into()))
 }

@@ -1,7 +1,7 @@
 //! Resources that the state knows, and that the provider does not find.
 //!
-//! The contract has no mark for them: a preview creates them like new ones. But whatever a preview of the *stored* plan
-//! creates has existed before.
+//! The contract has no mark for them: a preview creates them like new ones. But whatever a preview
+//! of the *stored* plan creates has existed before.
 
 use counterpart_clients::console::Risk;
 use plugin::client::Client;
@@ -39,14 +39,23 @@ impl Search<'_> {
         }
         match consent::try_preview(self.session, self.client, self.record).await {
             // The stack has no resources yet.
-            Ok(stored) if existing_resources(&stored) == 0 && Creations::of(&stored).with_data == 0 => None,
-            // The new settings may lead to another account, even if the stored ones find everything.
+            Ok(stored)
+                if existing_resources(&stored) == 0 && Creations::of(&stored).with_data == 0 =>
+            {
+                None
+            }
+            // The new settings may lead to another account, even if the stored ones find
+            // everything.
             _ if finds_nothing => Some(self.all_missing(CONSEQUENCE)),
-            Ok(stored) => self.some_missing(&Creations::of(&stored), "`apply` creates them again without their data"),
+            Ok(stored) => self.some_missing(
+                &Creations::of(&stored),
+                "`apply` creates them again without their data",
+            ),
             // The stored plan may have credentials that this `apply` is meant to renew.
             Err(failure) => {
                 self.session.reporter.note(&format!(
-                    "warning: it is unknown whether `apply` creates lost resources again, which may delete data: {}",
+                    "warning: it is unknown whether `apply` creates lost resources again, which \
+                     may delete data: {}",
                     failure.to_text()
                 ));
                 Some(Risk::Unknown)
@@ -70,10 +79,13 @@ impl Search<'_> {
         // The counts name no resources, and a provider need not send any.
         let mut stored = ChangeReport::default();
         if self.session.offers(&PREVIEW) {
-            stored = consent::try_preview(self.session, self.client, self.record).await.unwrap_or_default();
+            stored = consent::try_preview(self.session, self.client, self.record)
+                .await
+                .unwrap_or_default();
         }
         let mut missing = Creations::of(&stored);
-        missing.with_data = missing.with_data.max((counts.delete as usize).saturating_sub(missing.processes));
+        missing.with_data =
+            missing.with_data.max((counts.delete as usize).saturating_sub(missing.processes));
         self.some_missing(&missing, CONSEQUENCE)
     }
 
@@ -88,7 +100,8 @@ impl Search<'_> {
         }
         let (reporter, stack) = (self.session.reporter, envelope(&self.record.plan).stack);
         reporter.note(&format!(
-            "warning: the provider does not find {} of the resources that the state knows of `{stack}`; {consequence}",
+            "warning: the provider does not find {} of the resources that the state knows of \
+             `{stack}`; {consequence}",
             missing.with_data
         ));
         for ResourceChange { resource, r#type, .. } in &missing.listed {
@@ -110,8 +123,10 @@ struct Creations<'r> {
 impl<'r> Creations<'r> {
     fn of(changes: &'r ChangeReport) -> Self {
         let created = changes.changes.iter().filter(|change| change.action() == Action::Create);
-        let (processes, listed): (Vec<_>, Vec<_>) = created.partition(|change| change.r#type == PROCESS);
-        let counted = changes.counts.map(|counts| (counts.create as usize).saturating_sub(processes.len()));
+        let (processes, listed): (Vec<_>, Vec<_>) =
+            created.partition(|change| change.r#type == PROCESS);
+        let counted =
+            changes.counts.map(|counts| (counts.create as usize).saturating_sub(processes.len()));
         Self { with_data: counted.unwrap_or(listed.len()), listed, processes: processes.len() }
     }
 }

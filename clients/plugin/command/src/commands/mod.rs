@@ -46,7 +46,9 @@ impl From<Failure> for Exit {
 pub(crate) async fn run(Arguments { common, command }: Arguments) -> ExitCode {
     let reporter = Arc::new(Reporter::new(JsonFlag { json: common.json }));
     let host = Host::new(common, Arc::clone(&reporter));
-    let Err(Exit { failure, code }) = Box::pin(dispatch(host, command)).await else { return ExitCode::SUCCESS };
+    let Err(Exit { failure, code }) = Box::pin(dispatch(host, command)).await else {
+        return ExitCode::SUCCESS;
+    };
     let usual = exit_code(Err(reporter.end_with(failure)));
     code.map_or(usual, ExitCode::from)
 }
@@ -54,7 +56,9 @@ pub(crate) async fn run(Arguments { common, command }: Arguments) -> ExitCode {
 async fn dispatch(host: Host, command: Command) -> Result<(), Exit> {
     Ok(match command {
         Command::Providers(command) => providers::run(&host, command).await,
-        Command::Validate { environment } => plans::validate(&host.project()?, environment.as_deref()).await,
+        Command::Validate { environment } => {
+            plans::validate(&host.project()?, environment.as_deref()).await
+        }
         Command::Plan(arguments) => plans::plan(&host.project()?, &arguments).await,
         Command::Preview(arguments) => return plans::preview(&host.project()?, &arguments).await,
         Command::Cost(stack) => plans::cost(&host.project()?, &stack).await,
@@ -79,7 +83,10 @@ async fn dispatch(host: Host, command: Command) -> Result<(), Exit> {
 
 /// The provider, with the limit that the user has chosen.
 fn client(session: &Session<'_>, limit: Limit) -> Client {
-    limit.timeout.map_or_else(|| (*session.provider).clone(), |timeout| session.provider.with_timeout(timeout))
+    limit.timeout.map_or_else(
+        || (*session.provider).clone(),
+        |timeout| session.provider.with_timeout(timeout),
+    )
 }
 
 /// Prints the result of an operation and its warnings.

@@ -40,7 +40,9 @@ pub(super) async fn validate(project: &Project, only: Option<&str>) -> Result<()
     let mut problems = Vec::new();
     for provider in providers {
         let work = async |session: &Session<'_>| {
-            for environment in environments.iter().filter(|environment| environment.target.provider == provider) {
+            for environment in
+                environments.iter().filter(|environment| environment.target.provider == provider)
+            {
                 problems.extend(project.validate(session, environment).await?);
             }
             Ok(())
@@ -76,13 +78,21 @@ async fn with_plan<T>(
     let present = project.observe(&environment.name).await?;
     require_same_provider(environment, present.as_ref().map(|record| &record.plan))?;
     let work = async |session: &Session<'_>| {
-        let (plan, response) = Box::pin(project.plan(session, environment, present.as_ref())).await?;
+        let (plan, response) =
+            Box::pin(project.plan(session, environment, present.as_ref())).await?;
         let mut for_names = Agreement::Needless;
         if let Some(mut store) = project.find_store().await? {
             for_names = renames::note_orphans(project, &mut store, &plan, present.as_ref()).await?;
         }
-        let facts = Facts { ownership: planned_ownership(environment, present.as_ref()), ..Facts::default() };
-        Box::pin(show(session, Draft { present, planned: Record { plan, facts }, response, for_names })).await
+        let facts = Facts {
+            ownership: planned_ownership(environment, present.as_ref()),
+            ..Facts::default()
+        };
+        Box::pin(show(
+            session,
+            Draft { present, planned: Record { plan, facts }, response, for_names },
+        ))
+        .await
     };
     project.with_provider(&environment.target.provider, needed, work).await
 }
@@ -92,12 +102,16 @@ pub(super) async fn plan(project: &Project, arguments: &Plan) -> Result<(), Fail
     let show = async |session: &Session<'_>, draft: Draft| {
         let tier = label(draft.planned.plan.tier().as_str_name(), "TIER_");
         let StoredPlan { plan_id, runtime, image, .. } = draft.planned.plan.clone();
-        let report = Report::new(format!("`{name}` can run on `{runtime}` ({tier})")).value("plan_id", plan_id);
+        let report = Report::new(format!("`{name}` can run on `{runtime}` ({tier})"))
+            .value("plan_id", plan_id);
         let mut report = report.value("runtime", runtime).value("tier", tier).value("image", image);
         if let Some(path) = &arguments.out {
-            let (client, stack) =
-                (client(session, arguments.limit), Subject { name: &name, record: draft.present.as_ref() });
-            let review = Review { project, session, client: &client, stack, planned: &draft.planned };
+            let (client, stack) = (
+                client(session, arguments.limit),
+                Subject { name: &name, record: draft.present.as_ref() },
+            );
+            let review =
+                Review { project, session, client: &client, stack, planned: &draft.planned };
             if let Some(changes) = Box::pin(save(review, draft.for_names, path)).await? {
                 report = with_changes(report, &changes);
             }
@@ -108,22 +122,36 @@ pub(super) async fn plan(project: &Project, arguments: &Plan) -> Result<(), Fail
 }
 
 /// Shows the risks as `apply` does, and returns the preview.
-async fn save(review: Review<'_>, for_names: Agreement, path: &Path) -> Result<Option<ChangeReport>, Failure> {
+async fn save(
+    review: Review<'_>,
+    for_names: Agreement,
+    path: &Path,
+) -> Result<Option<ChangeReport>, Failure> {
     let Review { project, session, stack: Subject { name, record }, .. } = review;
     let changes = review.preview().await?;
     let risks = review.risks(changes.as_ref()).await;
     // A plan that no flag of `apply` can make possible is not saved.
     review.judge(&risks, RiskFlags { allow_unknown_effect: true, allow_missing: true })?;
-    let proposal = Proposal { stack: name, record, changes: changes.as_ref(), risks: &risks, for_names };
+    let proposal =
+        Proposal { stack: name, record, changes: changes.as_ref(), risks: &risks, for_names };
     SavedPlan::new(project, session, &proposal)?.save(path)?;
-    session.reporter.note(&format!("note: `apply {name} {}` applies this plan without a question", path.display()));
+    session.reporter.note(&format!(
+        "note: `apply {name} {}` applies this plan without a question",
+        path.display()
+    ));
     Ok(changes)
 }
 
 pub(super) async fn cost(project: &Project, stack: &Stack) -> Result<(), Failure> {
     let show = async |session: &Session<'_>, draft: Draft| {
         let rows = draft.response.cost_inputs.into_iter().map(|input| {
-            vec![json!(input.resource), json!(input.sku), json!(input.quantity), json!(input.unit), json!(input.region)]
+            vec![
+                json!(input.resource),
+                json!(input.sku),
+                json!(input.quantity),
+                json!(input.unit),
+                json!(input.region),
+            ]
         });
         session.reporter.done(&Report::default().table(
             "cost_inputs",
@@ -137,32 +165,53 @@ pub(super) async fn cost(project: &Project, stack: &Stack) -> Result<(), Failure
 pub(super) async fn preview(project: &Project, arguments: &Preview) -> Result<(), Exit> {
     let show = async |session: &Session<'_>, draft: Draft| -> Result<ChangeReport, Failure> {
         let (client, planned) = (client(session, arguments.limit), &draft.planned);
-        let call =
-            client.preview(stack_request(call_context(Uuid::now_v7()), planned.plan.clone(), planned.ownership()));
-        let changes = session.follow(call).await.map_err(|failure| session.reporter.failed(&failure))?;
-        session.reporter.done(&with_changes(Report::counts("preview of `apply`", changes.counts), &changes))?;
+        let call = client.preview(stack_request(
+            call_context(Uuid::now_v7()),
+            planned.plan.clone(),
+            planned.ownership(),
+        ));
+        let changes =
+            session.follow(call).await.map_err(|failure| session.reporter.failed(&failure))?;
+        session
+            .reporter
+            .done(&with_changes(Report::counts("preview of `apply`", changes.counts), &changes))?;
         Ok(changes)
     };
-    let changes = with_plan(project, &arguments.stack, &[&VALIDATE_CONFIG, &PLAN, &PREVIEW], show).await?;
+    let changes =
+        with_plan(project, &arguments.stack, &[&VALIDATE_CONFIG, &PLAN, &PREVIEW], show).await?;
     if arguments.exit_code { require_no_drift(&changes) } else { Ok(()) }
 }
 
 fn require_no_drift(changes: &ChangeReport) -> Result<(), Exit> {
     let ChangeCounts { create, update, delete, replace, .. } = changes.counts.unwrap_or_default();
-    let is_change =
-        |change: &ResourceChange| !matches!(change.action(), Action::Same | Action::Read | Action::Unspecified);
+    let is_change = |change: &ResourceChange| {
+        !matches!(change.action(), Action::Same | Action::Read | Action::Unspecified)
+    };
     if [create, update, delete, replace] != [0; 4] || changes.changes.iter().any(is_change) {
-        return Err(Exit { failure: Failure::work("the stack differs from the configuration"), code: Some(DRIFT) });
+        return Err(Exit {
+            failure: Failure::work("the stack differs from the configuration"),
+            code: Some(DRIFT),
+        });
     }
     if !is_complete(changes) {
-        return Err(Failure::work("the preview is incomplete, so it is unknown whether the stack differs").into());
+        return Err(Failure::work(
+            "the preview is incomplete, so it is unknown whether the stack differs",
+        )
+        .into());
     }
     Ok(())
 }
 
 fn with_changes(report: Report, changes: &ChangeReport) -> Report {
     let rows = changes.changes.iter().map(|change| {
-        vec![json!(action(change.action())), json!(change.resource), json!(change.r#type), json!(change.changed_paths)]
+        vec![
+            json!(action(change.action())),
+            json!(change.resource),
+            json!(change.r#type),
+            json!(change.changed_paths),
+        ]
     });
-    report.table("changes", &["action", "resource", "type", "properties"], rows).value("truncated", changes.truncated)
+    report
+        .table("changes", &["action", "resource", "type", "properties"], rows)
+        .value("truncated", changes.truncated)
 }

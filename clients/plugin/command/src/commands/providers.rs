@@ -6,8 +6,8 @@ use std::sync::Arc;
 
 use counterpart_clients::console::{Failure, YesFlag, printable};
 use counterpart_plugin_launcher::{
-    DownloadLimits, InstallError, InstallRequest, Installation, Launcher, LockFile, ProviderId, PublicKey, Publisher,
-    ReleaseTokens, Reproduction, Signer,
+    DownloadLimits, InstallError, InstallRequest, Installation, Launcher, LockFile, ProviderId,
+    PublicKey, Publisher, ReleaseTokens, Reproduction, Signer,
 };
 use serde_json::json;
 
@@ -29,8 +29,11 @@ async fn install(host: &Host, mut arguments: Install) -> Result<(), Failure> {
     let limits = DownloadLimits::default().with_time(arguments.download_timeout.into());
     let lines = download_lines(Arc::clone(&host.reporter));
     let tokens = ReleaseTokens::from_environment().map_err(|error| failure(&error))?;
-    let launcher =
-        host.launcher()?.with_download_limits(limits).with_download_progress(lines).with_release_tokens(tokens);
+    let launcher = host
+        .launcher()?
+        .with_download_limits(limits)
+        .with_download_progress(lines)
+        .with_release_tokens(tokens);
     let Some(source) = arguments.source.take() else {
         return install_locked(host, &launcher, arguments.provider.as_ref()).await;
     };
@@ -43,8 +46,8 @@ async fn install(host: &Host, mut arguments: Install) -> Result<(), Failure> {
     let request = request(source, arguments)?;
     if request.has_credentials() {
         host.reporter.note(
-            "warning: the lock file omits the credentials in the URL, so other checkouts need a token in \
-             `COUNTERPART_RELEASE_TOKENS`",
+            "warning: the lock file omits the credentials in the URL, so other checkouts need a \
+             token in `COUNTERPART_RELEASE_TOKENS`",
         );
     }
     match launcher.install_release(request, accept).await {
@@ -55,7 +58,10 @@ async fn install(host: &Host, mut arguments: Install) -> Result<(), Failure> {
 }
 
 fn request(source: OsString, arguments: Install) -> Result<InstallRequest, Failure> {
-    let mut request = arguments.platforms.into_iter().fold(InstallRequest::new(source), InstallRequest::with_platform);
+    let mut request = arguments
+        .platforms
+        .into_iter()
+        .fold(InstallRequest::new(source), InstallRequest::with_platform);
     if let Some((identity, issuer)) = arguments.identity.zip(arguments.issuer) {
         request = request.with_publisher(Publisher::Identity(Signer { identity, issuer }));
     }
@@ -77,31 +83,43 @@ fn request(source: OsString, arguments: Install) -> Result<InstallRequest, Failu
 
 /// Asks whether a signer is trusted. Returns `None` without a terminal.
 fn ask(signer: &Signer) -> Option<bool> {
-    let question = printable(&format!("The provider was signed by {signer}. Trust this signer?"), usize::MAX);
+    let question =
+        printable(&format!("The provider was signed by {signer}. Trust this signer?"), usize::MAX);
     std::io::stdin().is_terminal().then(|| YesFlag::default().confirm(&question).ok()).flatten()
 }
 
 fn failure(error: &InstallError) -> Failure {
     match error {
-        InstallError::Request(_) | InstallError::UnknownSigner(_) => Failure::usage(error.to_string()),
+        InstallError::Request(_) | InstallError::UnknownSigner(_) => {
+            Failure::usage(error.to_string())
+        }
         _ => Failure::work(error.to_string()),
     }
 }
 
 fn report(Installation { id, provider, publisher, changes, .. }: Installation) -> Report {
-    let report = Report::new(format!("installed `{id}` {}, signed by {publisher}", provider.version));
+    let report =
+        Report::new(format!("installed `{id}` {}, signed by {publisher}", provider.version));
     let report = report.value("provider", id.as_str()).value("version", provider.version);
     let report = report.value("platforms", provider.sha256.into_keys().collect::<Vec<_>>());
     let report = match publisher {
         Publisher::Key(key) => report.value("fingerprint", key.fingerprint()),
-        _ => report.value("identity", provider.signer.identity).value("issuer", provider.signer.issuer),
+        _ => report
+            .value("identity", provider.signer.identity)
+            .value("issuer", provider.signer.issuer),
     };
-    let rows = changes.into_iter().map(|change| vec![json!(change.subject), json!(change.old), json!(change.new)]);
+    let rows = changes
+        .into_iter()
+        .map(|change| vec![json!(change.subject), json!(change.old), json!(change.new)]);
     report.table("changes", &["lock_file", "old", "new"], rows)
 }
 
 /// Goes on after a failure, so that one run reports all of them.
-async fn install_locked(host: &Host, launcher: &Launcher, only: Option<&ProviderId>) -> Result<(), Failure> {
+async fn install_locked(
+    host: &Host,
+    launcher: &Launcher,
+    only: Option<&ProviderId>,
+) -> Result<(), Failure> {
     let mut providers = locked(host, launcher)?.providers;
     if let Some(only) = only {
         providers.retain(|id, _| id == only);
@@ -121,7 +139,11 @@ async fn install_locked(host: &Host, launcher: &Launcher, only: Option<&Provider
         };
         rows.push(vec![json!(id.as_str()), json!(provider.version), json!(result)]);
     }
-    host.reporter.done(&Report::default().table("providers", &["provider", "version", "result"], rows))?;
+    host.reporter.done(&Report::default().table(
+        "providers",
+        &["provider", "version", "result"],
+        rows,
+    ))?;
     if problems.is_empty() { Ok(()) } else { Err(Failure::work(problems.join("\n"))) }
 }
 
@@ -136,7 +158,8 @@ async fn verify(host: &Host) -> Result<(), Failure> {
         let problem = result.err().map(|error| error.reason.to_string());
         vec![json!(id.as_str()), json!(version), json!(problem.is_none()), json!(problem)]
     });
-    let report = Report::default().table("providers", &["provider", "version", "verified", "problem"], rows);
+    let report =
+        Report::default().table("providers", &["provider", "version", "verified", "problem"], rows);
     host.reporter.done(&report)?;
     match failed {
         0 => Ok(()),
@@ -147,7 +170,8 @@ async fn verify(host: &Host) -> Result<(), Failure> {
 
 async fn uninstall(host: &Host, id: &ProviderId) -> Result<(), Failure> {
     let provider = host.launcher()?.uninstall(id).await?.ok_or_else(|| not_locked(host, id))?;
-    let report = Report::new(format!("uninstalled `{id}` {}; its stacks are unchanged", provider.version));
+    let report =
+        Report::new(format!("uninstalled `{id}` {}; its stacks are unchanged", provider.version));
     host.reporter.done(&report.value("provider", id.as_str()).value("version", provider.version))
 }
 
@@ -158,7 +182,8 @@ async fn prune(host: &Host) -> Result<(), Failure> {
         1 => "deleted one release".to_owned(),
         count => format!("deleted {count} releases"),
     });
-    let rows = deleted.into_iter().map(|(id, digest)| vec![json!(id.as_str()), json!(digest.to_string())]);
+    let rows =
+        deleted.into_iter().map(|(id, digest)| vec![json!(id.as_str()), json!(digest.to_string())]);
     host.reporter.done(&report.table("deleted", &["provider", "sha256"], rows))
 }
 

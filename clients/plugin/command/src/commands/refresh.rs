@@ -17,7 +17,12 @@ pub(super) async fn refresh(project: &Project, arguments: &Refresh) -> Result<()
     let name = stack.name.clone();
     // Only the result of the call tells whether this is needed.
     let flags = RiskFlags { allow_missing: arguments.allow_missing, ..RiskFlags::default() };
-    let to_forget = consent::judge(project, Subject { name: &name, record: Some(&record) }, flags, Risk::Missing);
+    let to_forget = consent::judge(
+        project,
+        Subject { name: &name, record: Some(&record) },
+        flags,
+        Risk::Missing,
+    );
     let accept_missing = async |session: &Session<'_>| {
         if !to_forget?.needs_question() {
             return Ok(());
@@ -29,7 +34,11 @@ pub(super) async fn refresh(project: &Project, arguments: &Refresh) -> Result<()
         let record = project.renew(session, &record).await?;
         let client = client(session, arguments.limit);
         let mut change = stack.begin(session, &REFRESH, Some(record.clone())).await?;
-        let call = client.refresh(stack_request(change.context(), record.plan.clone(), record.ownership()));
+        let call = client.refresh(stack_request(
+            change.context(),
+            record.plan.clone(),
+            record.ownership(),
+        ));
         let result = change.call(0, call, |done: &StackResult| done.state.clone()).await;
         let search = Search { session, client: &client, record: &record };
         if let Ok(done) = &result

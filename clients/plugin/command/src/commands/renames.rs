@@ -1,6 +1,7 @@
 //! Stacks that the configuration and the state do not agree on.
 //!
-//! The name of a stack marks its resources in the cloud, so a renamed project or environment is another stack.
+//! The name of a stack marks its resources in the cloud, so a renamed project or environment is
+//! another stack.
 
 use counterpart_clients::console::{Agreement, Failure};
 use counterpart_clients::journal::Location;
@@ -14,8 +15,11 @@ use crate::store::{StateError, Store};
 /// The number of resources that a preview has found in the cloud.
 pub(super) fn existing_resources(changes: &ChangeReport) -> usize {
     let counts = changes.counts.unwrap_or_default();
-    let counted = [counts.update, counts.delete, counts.replace, counts.same].into_iter().fold(0, u32::saturating_add);
-    let exists = |action| matches!(action, Action::Update | Action::Delete | Action::Replace | Action::Same);
+    let counted = [counts.update, counts.delete, counts.replace, counts.same]
+        .into_iter()
+        .fold(0, u32::saturating_add);
+    let exists =
+        |action| matches!(action, Action::Update | Action::Delete | Action::Replace | Action::Same);
     changes.changes.iter().filter(|change| exists(change.action())).count().max(counted as usize)
 }
 
@@ -39,7 +43,8 @@ pub(super) async fn refuse_take_over(
     )))
 }
 
-/// Warns about live stacks that are no longer in the configuration, since `plan` may be meant for one of them.
+/// Warns about live stacks that are no longer in the configuration, since `plan` may be meant for
+/// one of them.
 pub(super) async fn note_orphans(
     project: &Project,
     store: &mut Store,
@@ -51,28 +56,32 @@ pub(super) async fn note_orphans(
     let has_new_domain = !ours.domain.is_empty()
         && (is_new || record.is_some_and(|record| envelope(&record.plan).domain != ours.domain));
     let mut agreement = Agreement::Needless;
-    for name in store.stacks().await?.into_iter().filter(|name| project.environment(name).is_err()) {
+    for name in store.stacks().await?.into_iter().filter(|name| project.environment(name).is_err())
+    {
         let theirs = match store.read(&name).await {
             Ok(Some(other)) if !other.facts.is_destroyed => envelope(&other.plan),
             Ok(_) | Err(StateError::Damaged(_)) => continue,
             Err(error) => return Err(error.into()),
         };
         let takes_domain = has_new_domain && theirs.domain == ours.domain;
-        // Other projects on a server are none of our business, unless one looks like this project under its old name.
-        let is_related = !store.is_shared() || project.owns(&name) || is_new && theirs.environment == ours.environment;
+        // Other projects on a server are none of our business, unless one looks like this project
+        // under its old name.
+        let is_related = !store.is_shared()
+            || project.owns(&name)
+            || is_new && theirs.environment == ours.environment;
         if !is_related && !takes_domain {
             continue;
         }
         project.host.reporter.note(&format!(
-            "warning: `{name}` is live, but not in the configuration; if it was renamed, `{}` does not get its data: \
-             undo the rename, or remove it with `destroy {name}`",
+            "warning: `{name}` is live, but not in the configuration; if it was renamed, `{}` \
+             does not get its data: undo the rename, or remove it with `destroy {name}`",
             ours.stack
         ));
         if takes_domain {
-            project
-                .host
-                .reporter
-                .note(&format!("`{}` would take the domain `{}` from `{name}`", ours.stack, ours.domain));
+            project.host.reporter.note(&format!(
+                "`{}` would take the domain `{}` from `{name}`",
+                ours.stack, ours.domain
+            ));
             agreement = Agreement::Required;
         } else if is_new {
             agreement = agreement.max(Agreement::OnTerminal);
@@ -83,6 +92,11 @@ pub(super) async fn note_orphans(
 
 /// Whether the user has selected a new state, and forgotten to move the stack there.
 async fn is_live_in_default_state(project: &Project, stack: &str) -> bool {
-    let Ok(Some(mut store)) = Store::find(&Location::File(project.default_state())).await else { return false };
-    store.read(stack).await.is_ok_and(|record| record.is_some_and(|record| !record.facts.is_destroyed))
+    let Ok(Some(mut store)) = Store::find(&Location::File(project.default_state())).await else {
+        return false;
+    };
+    store
+        .read(stack)
+        .await
+        .is_ok_and(|record| record.is_some_and(|record| !record.facts.is_destroyed))
 }

@@ -1,4 +1,5 @@
-//! What an `apply` would change and put at risk. `plan --out` saves that, and `apply` asks about it.
+//! What an `apply` would change and put at risk. `plan --out` saves that, and `apply` asks about
+//! it.
 
 use counterpart_clients::console::{Agreement, Failure, Risk, RiskFlags};
 use plugin::client::Client;
@@ -63,7 +64,8 @@ impl Review<'_> {
             "`apply` will delete or replace resources of `{}`, and their data will be lost:",
             self.stack.name
         ));
-        let listed: Vec<&ResourceChange> = changes.changes.iter().filter(|change| is_loss(change)).collect();
+        let listed: Vec<&ResourceChange> =
+            changes.changes.iter().filter(|change| is_loss(change)).collect();
         for change in &listed {
             let ResourceChange { resource, r#type, changed_paths, .. } = change;
             let cause = if changed_paths.is_empty() {
@@ -71,8 +73,10 @@ impl Review<'_> {
             } else {
                 format!(", because of {}", changed_paths.join(", "))
             };
-            reporter
-                .note(&format!("  {} `{resource}`{cause}", format!("{} {type}", action(change.action())).trim_end()));
+            reporter.note(&format!(
+                "  {} `{resource}`{cause}",
+                format!("{} {type}", action(change.action())).trim_end()
+            ));
         }
         if count > listed.len() {
             reporter.note(&format!("  {} that the provider does not name", count - listed.len()));
@@ -92,12 +96,19 @@ impl Review<'_> {
             return None;
         }
         let (name, reporter) = (self.stack.name, self.session.reporter);
-        reporter.note("warning: this change may delete data: without a complete preview, it is unknown whether `apply` deletes any");
-        let Some(moved) = self.stack.record.filter(|record| !is_same_place(&record.plan, &self.planned.plan)) else {
+        reporter.note(
+            "warning: this change may delete data: without a complete preview, it is unknown \
+             whether `apply` deletes any",
+        );
+        let Some(moved) =
+            self.stack.record.filter(|record| !is_same_place(&record.plan, &self.planned.plan))
+        else {
             return Some(Risk::Unknown);
         };
         let (from, to) = (place(&moved.plan), place(&self.planned.plan));
-        reporter.note(&format!("`{name}` moves from {from} to {to}; expect that all its data will be lost"));
+        reporter.note(&format!(
+            "`{name}` moves from {from} to {to}; expect that all its data will be lost"
+        ));
         Some(Risk::Loss)
     }
 }

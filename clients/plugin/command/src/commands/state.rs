@@ -19,7 +19,13 @@ pub(super) async fn run(project: &Project, command: StateCommand) -> Result<(), 
     match command {
         StateCommand::Export { path } => export(project, path.as_deref()).await,
         StateCommand::Import { path, replace, flags } => {
-            import(project, &path, if replace { Existing::Replace } else { Existing::Refuse }, flags).await
+            import(
+                project,
+                &path,
+                if replace { Existing::Replace } else { Existing::Refuse },
+                flags,
+            )
+            .await
         }
         StateCommand::Forget(arguments) => forget(project, &arguments).await,
         StateCommand::Unprotect(arguments) => unprotect(project, &arguments).await,
@@ -30,7 +36,8 @@ pub(super) async fn run(project: &Project, command: StateCommand) -> Result<(), 
 
 async fn export(project: &Project, path: Option<&Path>) -> Result<(), Failure> {
     let location = project.location()?;
-    let nothing = || Failure::work(format!("the state `{location}` has no stacks of this project to export"));
+    let nothing =
+        || Failure::work(format!("the state `{location}` has no stacks of this project to export"));
     let mut store = project.find_store().await?.ok_or_else(nothing)?;
     let mut stacks = store.subjects().await?;
     // The secrets of other projects on a server stay there.
@@ -39,15 +46,30 @@ async fn export(project: &Project, path: Option<&Path>) -> Result<(), Failure> {
         return Err(nothing());
     }
     let export = store.export(&stacks).await?;
-    let Some(path) = path.filter(|path| *path != Path::new("-")) else { return Ok(export.write(std::io::stdout())?) };
-    export.save(path).map_err(|error| Failure::work(format!("`{}` cannot be created: {error}", path.display())))?;
-    let summary = format!("exported `{}` to `{}`, which contains secrets", stacks.join("`, `"), path.display());
+    let Some(path) = path.filter(|path| *path != Path::new("-")) else {
+        return Ok(export.write(std::io::stdout())?);
+    };
+    export.save(path).map_err(|error| {
+        Failure::work(format!("`{}` cannot be created: {error}", path.display()))
+    })?;
+    let summary = format!(
+        "exported `{}` to `{}`, which contains secrets",
+        stacks.join("`, `"),
+        path.display()
+    );
     project.host.reporter.done(&Report::new(summary).value("stacks", stacks))
 }
 
-async fn import(project: &Project, path: &Path, existing: Existing, flags: ImportFlags) -> Result<(), Failure> {
-    let document = std::fs::read(if path == Path::new("-") { Path::new("/dev/stdin") } else { path });
-    let document = document.map_err(|error| Failure::usage(format!("`{}` cannot be read: {error}", path.display())))?;
+async fn import(
+    project: &Project,
+    path: &Path,
+    existing: Existing,
+    flags: ImportFlags,
+) -> Result<(), Failure> {
+    let document =
+        std::fs::read(if path == Path::new("-") { Path::new("/dev/stdin") } else { path });
+    let document = document
+        .map_err(|error| Failure::usage(format!("`{}` cannot be read: {error}", path.display())))?;
     let export = parse_export(&document).map_err(|error| Failure::usage(error.to_string()))?;
     let stacks: Vec<String> = export.subjects().map(str::to_owned).collect();
     let mut store = project.store().await?;
@@ -75,10 +97,16 @@ async fn forget(project: &Project, arguments: &Edit) -> Result<(), Failure> {
     let (mut stack, record) = project.lock_existing(&arguments.stack.environment).await?;
     let name = stack.name.clone();
     consent::require_unprotected(project, &name, Some(&record))?;
-    confirm(arguments, &format!("Forget `{name}`, and leave its resources and backups unmanaged?"))?;
+    confirm(
+        arguments,
+        &format!("Forget `{name}`, and leave its resources and backups unmanaged?"),
+    )?;
     keep_copy(project, &mut stack.store, std::slice::from_ref(&name)).await?;
     stack.store.edit(&name, Update::Forget, "state forget").await?;
-    project.host.reporter.done(&Report::new(format!("forgot `{name}`; nothing was deleted in the cloud")))
+    project
+        .host
+        .reporter
+        .done(&Report::new(format!("forgot `{name}`; nothing was deleted in the cloud")))
 }
 
 /// For a stack on which no `apply` can succeed without a deletion.
@@ -87,7 +115,10 @@ async fn unprotect(project: &Project, arguments: &Edit) -> Result<(), Failure> {
     let name = stack.name.clone();
     consent::require_unprotected(project, &name, None)?;
     if Protection::of(project, &name, Some(&record)).is_some() {
-        confirm(arguments, &format!("End the protection of `{name}`, so that its data can be deleted?"))?;
+        confirm(
+            arguments,
+            &format!("End the protection of `{name}`, so that its data can be deleted?"),
+        )?;
         record.facts.is_protected = false;
         stack.store.edit(&name, Update::Replace(&record), "state unprotect").await?;
     }
@@ -98,12 +129,23 @@ async fn versions(project: &Project, environment: &str) -> Result<(), Failure> {
     let name = project.stack_name(environment);
     let mut store = project.find_store().await?.ok_or_else(|| project.missing(environment))?;
     let versions = store.versions(&name).await?;
-    let summary =
-        if versions.is_empty() { format!("the state has no earlier version of `{name}`") } else { String::new() };
+    let summary = if versions.is_empty() {
+        format!("the state has no earlier version of `{name}`")
+    } else {
+        String::new()
+    };
     let rows = versions.into_iter().map(|version| {
-        vec![json!(version.number), json!(Timestamp::from(version.kept_at).to_string()), json!(version.action)]
+        vec![
+            json!(version.number),
+            json!(Timestamp::from(version.kept_at).to_string()),
+            json!(version.action),
+        ]
     });
-    project.host.reporter.done(&Report::new(summary).table("versions", &["version", "kept_at", "before"], rows))
+    project.host.reporter.done(&Report::new(summary).table(
+        "versions",
+        &["version", "kept_at", "before"],
+        rows,
+    ))
 }
 
 /// It also brings back a stack that was forgotten, or whose present record is damaged.
@@ -116,9 +158,12 @@ async fn roll_back(project: &Project, arguments: &Edit, number: i64) -> Result<(
         Ok(()) | Err(StateError::Damaged(_)) => {}
         Err(error) => return Err(error.into()),
     }
-    let version = stack.store.versions(&name).await?.into_iter().find(|version| version.number == number);
+    let version =
+        stack.store.versions(&name).await?.into_iter().find(|version| version.number == number);
     let version = version.ok_or_else(|| {
-        Failure::usage(format!("`{name}` has no version {number}; `state versions {environment}` lists them"))
+        Failure::usage(format!(
+            "`{name}` has no version {number}; `state versions {environment}` lists them"
+        ))
     })?;
     let mut record = stack.store.read_version(&name, &version).await?;
     warn(project, &stack.store.setback_of_rollback(&name, &version).await?);
@@ -131,10 +176,14 @@ async fn roll_back(project: &Project, arguments: &Edit, number: i64) -> Result<(
     let (action, time) = (&version.action, Timestamp::from(version.kept_at));
     confirm(
         arguments,
-        &format!("The resources stay as they are. Return `{name}` to its state before `{action}` of {time}?"),
+        &format!(
+            "The resources stay as they are. Return `{name}` to its state before `{action}` of \
+             {time}?"
+        ),
     )?;
     stack.store.edit(&name, Update::Replace(&record), "state rollback").await?;
-    let summary = format!("returned `{name}` to version {number}; `refresh` compares it with the cloud");
+    let summary =
+        format!("returned `{name}` to version {number}; `refresh` compares it with the cloud");
     project.host.reporter.done(&Report::new(summary).value("version", number))
 }
 
@@ -143,10 +192,15 @@ fn warn(project: &Project, setback: &Setback) {
 }
 
 fn confirm(arguments: &Edit, question: &str) -> Result<(), Failure> {
-    if arguments.yes.confirm(question)? { Ok(()) } else { Err(Failure::work("not confirmed; nothing was changed")) }
+    if arguments.yes.confirm(question)? {
+        Ok(())
+    } else {
+        Err(Failure::work("not confirmed; nothing was changed"))
+    }
 }
 
-/// A state can hold the only copy of a password, so one that is replaced or forgotten is exported first.
+/// A state can hold the only copy of a password, so one that is replaced or forgotten is exported
+/// first.
 async fn keep_copy(project: &Project, store: &mut Store, stacks: &[String]) -> Result<(), Failure> {
     let mut present = store.stacks().await?;
     present.retain(|stack| stacks.contains(stack));
@@ -156,8 +210,14 @@ async fn keep_copy(project: &Project, store: &mut Store, stacks: &[String]) -> R
     let path = project.host.private_folder()?.join(format!("previous-{}.json", Uuid::now_v7()));
     let saved = store.export(&present).await?.save(&path);
     saved.map_err(|error| {
-        Failure::work(format!("`{}` cannot be created: {error}; nothing was changed", path.display()))
+        Failure::work(format!(
+            "`{}` cannot be created: {error}; nothing was changed",
+            path.display()
+        ))
     })?;
-    project.host.reporter.note(&format!("note: the previous state is kept in `{}`", path.display()));
+    project
+        .host
+        .reporter
+        .note(&format!("note: the previous state is kept in `{}`", path.display()));
     Ok(())
 }

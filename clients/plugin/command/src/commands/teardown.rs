@@ -25,12 +25,15 @@ pub(super) async fn teardown(project: &Project, arguments: &Teardown) -> Result<
     let (provider, requests) = if let Some(record) = &record {
         (&record.plan.provider_id, requests(arguments, &envelope(&record.plan), record.regions()))
     } else {
-        let Environment { target, envelope, .. } = project.environment(&arguments.stack.environment)?;
+        let Environment { target, envelope, .. } =
+            project.environment(&arguments.stack.environment)?;
         (&target.provider, requests(arguments, envelope, vec![envelope.region.clone()]))
     };
     if !arguments.dry_run {
         consent::require_unprotected(project, &name, record.as_ref())?;
-        if record.as_ref().is_some_and(|record| !record.facts.is_destroyed) && !arguments.without_destroy {
+        if record.as_ref().is_some_and(|record| !record.facts.is_destroyed)
+            && !arguments.without_destroy
+        {
             return Err(Failure::work(format!(
                 "`{name}` has not been destroyed, so nothing was deleted; run `destroy` first, \
                  or pass `--without-destroy` if that cannot succeed"
@@ -48,14 +51,19 @@ pub(super) async fn teardown(project: &Project, arguments: &Teardown) -> Result<
         let is_empty = show_losses(session, &client, &requests).await?;
         if record.is_none() && !is_empty && !arguments.without_destroy {
             return Err(Failure::work(format!(
-                "the state does not tell whether `{name}` was destroyed or is protected, so nothing was deleted; \
-                 pass `--without-destroy` to delete it even if it is live"
+                "the state does not tell whether `{name}` was destroyed or is protected, so \
+                 nothing was deleted; pass `--without-destroy` to delete it even if it is live"
             )));
         }
-        let forgets =
-            |record: &Record| record.has_resources() || arguments.delete_backups && !record.facts.backups.is_empty();
+        let forgets = |record: &Record| {
+            record.has_resources() || arguments.delete_backups && !record.facts.backups.is_empty()
+        };
         if is_empty && arguments.region.is_none() && record.as_ref().is_some_and(forgets) {
-            consent::note_missing(session, &name, "its resources and backups stay, but count as deleted");
+            consent::note_missing(
+                session,
+                &name,
+                "its resources and backups stay, but count as deleted",
+            );
         }
         let backups = if arguments.delete_backups { " and its backups" } else { "" };
         let question = format!("Delete all remaining resources and data of `{name}`{backups}?");
@@ -69,15 +77,23 @@ pub(super) async fn teardown(project: &Project, arguments: &Teardown) -> Result<
         };
         report(
             session,
-            if done.deleted.is_empty() { "found nothing to delete" } else { "deleted what remained" },
+            if done.deleted.is_empty() {
+                "found nothing to delete"
+            } else {
+                "deleted what remained"
+            },
             &done,
         )
     };
     project.with_provider(provider, &[&TEARDOWN], work).await
 }
 
-/// Goes on without what is damaged. A state that is only locked or out of reach may still protect the stack.
-async fn lock_if_readable(project: &Project, arguments: &Teardown) -> Result<Option<Stack>, Failure> {
+/// Goes on without what is damaged. A state that is only locked or out of reach may still protect
+/// the stack.
+async fn lock_if_readable(
+    project: &Project,
+    arguments: &Teardown,
+) -> Result<Option<Stack>, Failure> {
     let (location, name) = (project.location()?, project.stack_name(&arguments.stack.environment));
     let mut locked = None;
     let read = async {
@@ -87,7 +103,9 @@ async fn lock_if_readable(project: &Project, arguments: &Teardown) -> Result<Opt
     };
     match read.await {
         Ok(()) => return Ok(locked),
-        Err(StateError::Damaged(problem)) => project.host.reporter.note(&format!("warning: {problem}")),
+        Err(StateError::Damaged(problem)) => {
+            project.host.reporter.note(&format!("warning: {problem}"))
+        }
         Err(error) => return Err(error.into()),
     }
     // If only the record is damaged, the store can still lock the stack and keep its history.
@@ -96,13 +114,18 @@ async fn lock_if_readable(project: &Project, arguments: &Teardown) -> Result<Opt
 }
 
 /// A request for each region.
-fn requests(arguments: &Teardown, envelope: &Envelope, regions: Vec<String>) -> Vec<TeardownRequest> {
+fn requests(
+    arguments: &Teardown,
+    envelope: &Envelope,
+    regions: Vec<String>,
+) -> Vec<TeardownRequest> {
     let Teardown { delete_backups, dry_run, .. } = *arguments;
     let mut requests = Vec::new();
     for region in regions {
         let (project, marker) = (envelope.project.clone(), envelope.stack.clone());
         let region = arguments.region.clone().unwrap_or(region);
-        let request = TeardownRequest { context: None, project, region, marker, delete_backups, dry_run };
+        let request =
+            TeardownRequest { context: None, project, region, marker, delete_backups, dry_run };
         if !requests.contains(&request) {
             requests.push(request);
         }
@@ -111,7 +134,11 @@ fn requests(arguments: &Teardown, envelope: &Envelope, regions: Vec<String>) -> 
 }
 
 /// Returns whether there is nothing to delete.
-async fn show_losses(session: &Session<'_>, client: &Client, requests: &[TeardownRequest]) -> Result<bool, Failure> {
+async fn show_losses(
+    session: &Session<'_>,
+    client: &Client,
+    requests: &[TeardownRequest],
+) -> Result<bool, Failure> {
     let mut found = TeardownResult::default();
     for request in requests {
         add(&mut found, consent::inventory(session, client, request).await?);
@@ -121,8 +148,14 @@ async fn show_losses(session: &Session<'_>, client: &Client, requests: &[Teardow
     } else {
         "`teardown` will delete these resources, and their data will be lost:"
     });
-    found.deleted.iter().for_each(|resource| session.reporter.note(&consent::resource_line("delete", resource)));
-    found.left.iter().for_each(|resource| session.reporter.note(&consent::resource_line("keep", resource)));
+    found
+        .deleted
+        .iter()
+        .for_each(|resource| session.reporter.note(&consent::resource_line("delete", resource)));
+    found
+        .left
+        .iter()
+        .for_each(|resource| session.reporter.note(&consent::resource_line("keep", resource)));
     Ok(found.deleted.is_empty())
 }
 
@@ -133,7 +166,8 @@ async fn recorded(
 ) -> Result<TeardownResult, CallFailure> {
     let mut total = TeardownResult::default();
     for request in requests {
-        let call = client.teardown(TeardownRequest { context: Some(change.context()), ..request.clone() });
+        let call =
+            client.teardown(TeardownRequest { context: Some(change.context()), ..request.clone() });
         add(&mut total, change.call(0, call, |_| None).await?);
     }
     Ok(total)
@@ -146,15 +180,24 @@ async fn unrecorded(
 ) -> Result<TeardownResult, Failure> {
     let mut total = TeardownResult::default();
     for request in requests {
-        let call = client.teardown(TeardownRequest { context: Some(call_context(Uuid::now_v7())), ..request.clone() });
-        add(&mut total, Box::pin(session.follow(call)).await.map_err(|failure| session.reporter.failed(&failure))?);
+        let call = client.teardown(TeardownRequest {
+            context: Some(call_context(Uuid::now_v7())),
+            ..request.clone()
+        });
+        add(
+            &mut total,
+            Box::pin(session.follow(call))
+                .await
+                .map_err(|failure| session.reporter.failed(&failure))?,
+        );
     }
     Ok(total)
 }
 
 /// The record after a teardown, unless nothing is left of the stack.
 fn complete(mut record: Record, arguments: &Teardown, done: &TeardownResult) -> Option<Record> {
-    let was_visited = |region: &str| arguments.region.as_ref().is_none_or(|visited| visited == region);
+    let was_visited =
+        |region: &str| arguments.region.as_ref().is_none_or(|visited| visited == region);
     if arguments.delete_backups && done.left.is_empty() {
         record.facts.backups.retain(|backup| !was_visited(&backup.region));
     }
@@ -174,7 +217,8 @@ fn complete(mut record: Record, arguments: &Teardown, done: &TeardownResult) -> 
 /// Resources without a region are found in each.
 fn add(total: &mut TeardownResult, part: TeardownResult) {
     for (all, found) in [(&mut total.deleted, part.deleted), (&mut total.left, part.left)] {
-        let new: Vec<OwnedResource> = found.into_iter().filter(|resource| !all.contains(resource)).collect();
+        let new: Vec<OwnedResource> =
+            found.into_iter().filter(|resource| !all.contains(resource)).collect();
         all.extend(new);
     }
 }
@@ -187,5 +231,11 @@ fn report(session: &Session<'_>, summary: &str, done: &TeardownResult) -> Result
 }
 
 fn row(action: &str, resource: &OwnedResource) -> Vec<Json> {
-    vec![json!(action), json!(resource.id), json!(resource.r#type), json!(resource.location), json!(resource.protected)]
+    vec![
+        json!(action),
+        json!(resource.id),
+        json!(resource.r#type),
+        json!(resource.location),
+        json!(resource.protected),
+    ]
 }

@@ -8,7 +8,8 @@ use counterpart_clients::console::Failure;
 use plugin::method::{LOGS, OUTPUTS, REDACTED_OUTPUTS, REFRESH_CREDENTIALS, STATUS};
 use plugin::types::value::Kind;
 use plugin::types::{
-    Health, LogsRequest, OutputsRequest, RefreshCredentialsRequest, StatusRequest, Value, output, redacted_output,
+    Health, LogsRequest, OutputsRequest, RefreshCredentialsRequest, StatusRequest, Value, output,
+    redacted_output,
 };
 use prost_types::Timestamp;
 use serde_json::{Value as Json, json};
@@ -21,14 +22,21 @@ use crate::report::Report;
 use crate::session::Session;
 
 fn health(health: Health) -> String {
-    if health == Health::Unspecified { "unknown".to_owned() } else { label(health.as_str_name(), "HEALTH_") }
+    if health == Health::Unspecified {
+        "unknown".to_owned()
+    } else {
+        label(health.as_str_name(), "HEALTH_")
+    }
 }
 
 pub(super) async fn status(project: &Project, arguments: &Status) -> Result<(), Failure> {
     let record = project.existing(&arguments.stack.environment).await?;
     let name = project.stack_name(&arguments.stack.environment);
     if record.facts.is_destroyed {
-        project.host.reporter.note(&format!("note: `{name}` was destroyed; `apply` creates it again"));
+        project
+            .host
+            .reporter
+            .note(&format!("note: `{name}` was destroyed; `apply` creates it again"));
     }
     let work = async |session: &Session<'_>| {
         let plan = project.renew(session, &record).await?.plan;
@@ -36,8 +44,11 @@ pub(super) async fn status(project: &Project, arguments: &Status) -> Result<(), 
         let status = session.read(|| session.provider.status(request.clone())).await?;
         let has_doubts = record.require_settled().is_err()
             || status.checks.iter().any(|check| check.health() == Health::Unspecified);
-        let found =
-            if status.overall() == Health::Healthy && has_doubts { Health::Unspecified } else { status.overall() };
+        let found = if status.overall() == Health::Healthy && has_doubts {
+            Health::Unspecified
+        } else {
+            status.overall()
+        };
         let overall = health(found);
         let summary = if found == Health::Unspecified {
             format!("the health of `{name}` is unknown")
@@ -45,14 +56,19 @@ pub(super) async fn status(project: &Project, arguments: &Status) -> Result<(), 
             format!("`{name}` is {overall}")
         };
         let checks = status.checks.iter().map(|check| {
-            vec![json!(check.service), json!(check.layer), json!(health(check.health())), json!(check.detail)]
+            vec![
+                json!(check.service),
+                json!(check.layer),
+                json!(health(check.health())),
+                json!(check.detail),
+            ]
         });
-        let locks = status
-            .lock
-            .iter()
-            .map(|lock| vec![json!(lock.owner), json!(time(lock.acquired_at.as_ref())), json!(lock.reason)]);
-        let report =
-            Report::new(&summary).value("health", overall).value("observed_at", time(status.observed_at.as_ref()));
+        let locks = status.lock.iter().map(|lock| {
+            vec![json!(lock.owner), json!(time(lock.acquired_at.as_ref())), json!(lock.reason)]
+        });
+        let report = Report::new(&summary)
+            .value("health", overall)
+            .value("observed_at", time(status.observed_at.as_ref()));
         let report = report.table("checks", &["service", "layer", "health", "detail"], checks);
         session.reporter.done(&report.table("locks", &["locked_by", "since", "reason"], locks))?;
         record.require_settled()?;
@@ -77,8 +93,11 @@ pub(super) async fn logs(project: &Project, arguments: Logs) -> Result<(), Failu
             limit: arguments.limit,
             follow: arguments.follow,
         };
-        let client =
-            if arguments.follow { session.provider.with_timeout(UNLIMITED) } else { (*session.provider).clone() };
+        let client = if arguments.follow {
+            session.provider.with_timeout(UNLIMITED)
+        } else {
+            (*session.provider).clone()
+        };
         let done = match session.follow(client.logs(request)).await {
             Ok(done) => done,
             Err(_) if session.interrupt.reason() == Some(Reason::ReaderGone) => return Ok(()),
@@ -87,12 +106,17 @@ pub(super) async fn logs(project: &Project, arguments: Logs) -> Result<(), Failu
             Err(failure) => return Err(session.reporter.failed(&failure)),
         };
         for failure in &done.failures {
-            session.reporter.note(&format!("warning: `{}` could not be read: {}", failure.source, failure.reason));
+            session.reporter.note(&format!(
+                "warning: `{}` could not be read: {}",
+                failure.source, failure.reason
+            ));
         }
         if done.truncated {
             session.reporter.note("there are more entries; `--limit` and `--since` select them");
         }
-        session.reporter.done(&Report::default().value("returned", done.returned).value("truncated", done.truncated))
+        session.reporter.done(
+            &Report::default().value("returned", done.returned).value("truncated", done.truncated),
+        )
     };
     project.with_provider_of(&record.plan, &LOGS, work).await
 }
@@ -101,16 +125,33 @@ pub(super) async fn outputs(project: &Project, arguments: Outputs) -> Result<(),
     let record = project.existing(&arguments.stack.environment).await?;
     let work = async |session: &Session<'_>| {
         let plan = project.renew(session, &record).await?.plan;
-        let request = OutputsRequest { envelope: plan.envelope.clone(), plan: Some(plan), keys: arguments.names };
+        let request = OutputsRequest {
+            envelope: plan.envelope.clone(),
+            plan: Some(plan),
+            keys: arguments.names,
+        };
         let mut rows: Vec<Vec<Json>> = if arguments.show_secrets {
             let response = session.read(|| session.provider.outputs(request.clone())).await?;
-            response.outputs.into_iter().map(|(name, output)| output_row(&name, output.value)).collect()
+            response
+                .outputs
+                .into_iter()
+                .map(|(name, output)| output_row(&name, output.value))
+                .collect()
         } else {
-            let response = session.read(|| session.provider.redacted_outputs(request.clone())).await?;
-            response.outputs.into_iter().map(|(name, output)| redacted_row(&name, output.value)).collect()
+            let response =
+                session.read(|| session.provider.redacted_outputs(request.clone())).await?;
+            response
+                .outputs
+                .into_iter()
+                .map(|(name, output)| redacted_row(&name, output.value))
+                .collect()
         };
         rows.sort_by_key(|row| row.first().map(ToString::to_string));
-        session.reporter.done(&Report::default().table("outputs", &["name", "value", "secret"], rows))?;
+        session.reporter.done(&Report::default().table(
+            "outputs",
+            &["name", "value", "secret"],
+            rows,
+        ))?;
         record.require_settled()
     };
     let needed = if arguments.show_secrets { &OUTPUTS } else { &REDACTED_OUTPUTS };
@@ -129,7 +170,9 @@ fn output_row(name: &str, value: Option<output::Value>) -> Vec<Json> {
 fn redacted_row(name: &str, value: Option<redacted_output::Value>) -> Vec<Json> {
     let (value, is_secret) = match value {
         Some(redacted_output::Value::Plain(value)) => (to_json(value), false),
-        Some(redacted_output::Value::Redacted(secret)) => (json!(secret.present.then_some("[redacted]")), true),
+        Some(redacted_output::Value::Redacted(secret)) => {
+            (json!(secret.present.then_some("[redacted]")), true)
+        }
         None => (Json::Null, false),
     };
     vec![json!(name), value, json!(is_secret)]
@@ -144,7 +187,9 @@ fn to_json(value: Value) -> Json {
         Some(Kind::Flag(flag)) => json!(flag),
         Some(Kind::Blob(bytes)) => json!(STANDARD.encode(bytes)),
         Some(Kind::List(list)) => list.items.into_iter().map(to_json).collect(),
-        Some(Kind::Map(map)) => map.entries.into_iter().map(|(name, value)| (name, to_json(value))).collect(),
+        Some(Kind::Map(map)) => {
+            map.entries.into_iter().map(|(name, value)| (name, to_json(value))).collect()
+        }
     }
 }
 
@@ -157,13 +202,15 @@ pub(super) async fn credentials(project: &Project, arguments: Credentials) -> Re
             plan: Some(plan),
             audiences: arguments.audiences,
         };
-        let response = session.read(|| session.provider.refresh_credentials(request.clone())).await?;
+        let response =
+            session.read(|| session.provider.refresh_credentials(request.clone())).await?;
         let rows: Vec<Vec<Json>> = response
             .credentials
             .iter()
             .map(|credential| {
                 let secret = credential.secret.as_ref().filter(|_| arguments.show_secrets);
-                let secret = secret.map_or("[redacted]".into(), |secret| String::from_utf8_lossy(&secret.value));
+                let secret = secret
+                    .map_or("[redacted]".into(), |secret| String::from_utf8_lossy(&secret.value));
                 vec![
                     json!(credential.audience),
                     json!(credential.kind),

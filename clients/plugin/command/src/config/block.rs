@@ -1,4 +1,5 @@
-//! The settings of a provider for one environment, and their checks against what the provider publishes.
+//! The settings of a provider for one environment, and their checks against what the provider
+//! publishes.
 
 use std::path::Path;
 use std::sync::OnceLock;
@@ -13,20 +14,26 @@ use super::marks::collect_secrets;
 use super::references::{Reference, References, scalars};
 use crate::secrets::Secrets;
 
-/// `target.<provider>`, with the `settings` of a preset and an environment. Only the provider knows the meaning of its keys.
+/// `target.<provider>`, with the `settings` of a preset and an environment. Only the provider knows
+/// the meaning of its keys.
 #[derive(Clone)]
 pub(crate) struct Block {
     pub(crate) provider: String,
     node: Node,
     /// Sorted by position.
     references: Vec<Reference>,
-    /// The value of each reference. It is read once, so that what was checked is also what is planned.
+    /// The value of each reference. It is read once, so that what was checked is also what is
+    /// planned.
     values: OnceLock<Vec<Result<String, Problem>>>,
 }
 
 impl Block {
     /// Merges the layers into the provider's entry in `target`, in their order.
-    pub(super) fn new<'n>(entry: &Entry, layers: impl Iterator<Item = &'n Node>, references: &References) -> Self {
+    pub(super) fn new<'n>(
+        entry: &Entry,
+        layers: impl Iterator<Item = &'n Node>,
+        references: &References,
+    ) -> Self {
         let mut node = entry.node.clone();
         if node.value == Yaml::Null {
             node.value = Yaml::Map(Vec::new());
@@ -38,9 +45,12 @@ impl Block {
         Self { provider: entry.name.clone(), node, references, values: OnceLock::new() }
     }
 
-    /// Reads the variables and files that the block refers to, and returns a problem for each that cannot be read.
+    /// Reads the variables and files that the block refers to, and returns a problem for each that
+    /// cannot be read.
     pub(crate) fn resolve(&self, folder: &Path, secrets: &mut Secrets) -> Vec<Problem> {
-        let values = self.values.get_or_init(|| self.references.iter().map(|found| found.read(folder)).collect());
+        let values = self
+            .values
+            .get_or_init(|| self.references.iter().map(|found| found.read(folder)).collect());
         values.iter().flatten().for_each(|value| secrets.add(value));
         values.iter().filter_map(|value| value.as_ref().err()).cloned().collect()
     }
@@ -61,7 +71,8 @@ impl Block {
 
     /// The block with the values of its references, if all of them happen to be available.
     pub(crate) fn peek(&self, folder: &Path) -> Option<Json> {
-        let values: Option<Vec<_>> = self.references.iter().map(|found| found.peek(folder).map(Ok)).collect();
+        let values: Option<Vec<_>> =
+            self.references.iter().map(|found| found.peek(folder).map(Ok)).collect();
         Some(Self { values: OnceLock::from(values?), ..self.clone() }.to_json())
     }
 
@@ -73,12 +84,15 @@ impl Block {
     fn paths_below(&self, node: &Node, path: &str) -> Vec<String> {
         let below = |token: String, node: &Node| self.paths_below(node, &format!("{path}/{token}"));
         match &node.value {
-            Yaml::List(items) => {
-                items.iter().enumerate().flat_map(|(index, item)| below(index.to_string(), item)).collect()
-            }
-            Yaml::Map(entries) => {
-                entries.iter().flat_map(|entry| below(json_pointer::escape(&entry.name), &entry.node)).collect()
-            }
+            Yaml::List(items) => items
+                .iter()
+                .enumerate()
+                .flat_map(|(index, item)| below(index.to_string(), item))
+                .collect(),
+            Yaml::Map(entries) => entries
+                .iter()
+                .flat_map(|entry| below(json_pointer::escape(&entry.name), &entry.node))
+                .collect(),
             _ if self.is_reference(node.at) => vec![path.to_owned()],
             _ => Vec::new(),
         }
@@ -94,8 +108,12 @@ impl Block {
     fn insert_values(&self, node: &mut Node) {
         match &mut node.value {
             Yaml::List(items) => items.iter_mut().for_each(|item| self.insert_values(item)),
-            Yaml::Map(entries) => entries.iter_mut().for_each(|entry| self.insert_values(&mut entry.node)),
-            value if self.is_reference(node.at) => *value = Yaml::Text(self.value(node.at).unwrap_or("").to_owned()),
+            Yaml::Map(entries) => {
+                entries.iter_mut().for_each(|entry| self.insert_values(&mut entry.node))
+            }
+            value if self.is_reference(node.at) => {
+                *value = Yaml::Text(self.value(node.at).unwrap_or("").to_owned())
+            }
             _ => {}
         }
     }
@@ -109,8 +127,8 @@ impl Block {
         self.values.get()?.get(index)?.as_deref().ok()
     }
 
-    /// Checks the block against the provider's schema, except for references that have not been read. Messages contain no
-    /// values of the block.
+    /// Checks the block against the provider's schema, except for references that have not been
+    /// read. Messages contain no values of the block.
     ///
     /// # Errors
     ///
@@ -121,16 +139,23 @@ impl Block {
         let mut problems = Vec::new();
         for error in validator.iter_errors(&block) {
             let path = error.instance_path().as_str();
-            let (at, message) = (self.node.locate(path), error.masked_with("the value").to_string());
+            let (at, message) =
+                (self.node.locate(path), error.masked_with("the value").to_string());
             match error.kind() {
                 ValidationErrorKind::AdditionalProperties { unexpected } => {
                     problems.extend(unexpected.iter().map(|name| self.unknown_key(path, name)));
                 }
                 ValidationErrorKind::Type { .. } if self.is_reference(at) => {
-                    problems.push(Problem::error(at, format!("{message}; `!env` and `!file` always give text")));
+                    problems.push(Problem::error(
+                        at,
+                        format!("{message}; `!env` and `!file` always give text"),
+                    ));
                 }
-                ValidationErrorKind::Type { .. } if message.contains("\"string\"") && error.instance().is_number() => {
-                    problems.push(Problem::error(at, format!("{message}; put the number in quotes")));
+                ValidationErrorKind::Type { .. }
+                    if message.contains("\"string\"") && error.instance().is_number() =>
+                {
+                    problems
+                        .push(Problem::error(at, format!("{message}; put the number in quotes")));
                 }
                 _ if self.depends_on_unread(&block, path) => {}
                 _ => problems.push(Problem::error(at, message)),
@@ -144,7 +169,9 @@ impl Block {
         let is_unread = |at| self.is_reference(at) && self.value(at).is_none();
         let inside = |token: String| self.depends_on_unread(block, &format!("{path}/{token}"));
         match block.pointer(path) {
-            Some(Json::Object(entries)) => entries.keys().map(|name| json_pointer::escape(name)).any(inside),
+            Some(Json::Object(entries)) => {
+                entries.keys().map(|name| json_pointer::escape(name)).any(inside)
+            }
             Some(Json::Array(items)) => (0..items.len()).map(|index| index.to_string()).any(inside),
             _ => is_unread(self.node.locate(path)),
         }
@@ -165,13 +192,19 @@ impl Block {
     /// Adds the secrets in the block, and those of its references that happen to be available.
     pub(crate) fn collect_secrets(&self, folder: &Path, schema: &Json, secrets: &mut Secrets) {
         collect_secrets(&self.resolved(), schema, secrets);
-        self.references.iter().filter_map(|found| found.peek(folder)).for_each(|value| secrets.add(&value));
+        self.references
+            .iter()
+            .filter_map(|found| found.peek(folder))
+            .for_each(|value| secrets.add(&value));
     }
 }
 
 /// Settings are sent as JSON, so that providers need no YAML parser.
 pub(crate) fn target_block(settings: &Json) -> TargetBlock {
-    TargetBlock { media_type: "application/json".to_owned(), content: settings.to_string().into_bytes() }
+    TargetBlock {
+        media_type: "application/json".to_owned(),
+        content: settings.to_string().into_bytes(),
+    }
 }
 
 /// JSON Merge Patch (RFC 7396), but each value keeps its position in the file.
@@ -182,9 +215,13 @@ fn merge(base: &mut Node, patch: &Node) {
         _ => Vec::new(),
     };
     for change in changes {
-        let present = entries.iter().position(|entry| entry.name == change.name).map(|index| entries.remove(index));
+        let present = entries
+            .iter()
+            .position(|entry| entry.name == change.name)
+            .map(|index| entries.remove(index));
         if change.node.value != Yaml::Null {
-            let mut node = present.map_or(Node { at: change.at, value: Yaml::Null }, |entry| entry.node);
+            let mut node =
+                present.map_or(Node { at: change.at, value: Yaml::Null }, |entry| entry.node);
             merge(&mut node, &change.node);
             entries.push(Entry { name: change.name.clone(), at: change.at, node });
         }

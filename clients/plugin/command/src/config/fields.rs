@@ -22,12 +22,22 @@ impl<'n, 'p> Fields<'n, 'p> {
             Yaml::Map(entries) => entries.as_slice(),
             Yaml::Null => &[],
             _ => {
-                problems.push(Problem::error(node.at, format!("expected the settings of {place}, as `key: value`")));
+                problems.push(Problem::error(
+                    node.at,
+                    format!("expected the settings of {place}, as `key: value`"),
+                ));
                 &[]
             }
         };
         let is_mapping = matches!(node.value, Yaml::Map(_) | Yaml::Null);
-        Self { at: node.at, place: place.to_owned(), entries, is_mapping, known: Vec::new(), problems }
+        Self {
+            at: node.at,
+            place: place.to_owned(),
+            entries,
+            is_mapping,
+            known: Vec::new(),
+            problems,
+        }
     }
 
     pub(super) fn report(&mut self, at: Position, message: impl Into<String>) {
@@ -42,14 +52,22 @@ impl<'n, 'p> Fields<'n, 'p> {
         self.entries.iter().find(|entry| entry.name == name && entry.node.value != Yaml::Null)
     }
 
-    /// Reports a key without value, for keys whose default is dangerous. An empty variable in a template leaves one.
+    /// Reports a key without value, for keys whose default is dangerous. An empty variable in a
+    /// template leaves one.
     pub(super) fn refuse_empty(&mut self, name: &str) {
-        if let Some(entry) = self.entries.iter().find(|entry| entry.name == name && entry.node.value == Yaml::Null) {
+        if let Some(entry) =
+            self.entries.iter().find(|entry| entry.name == name && entry.node.value == Yaml::Null)
+        {
             self.report(entry.at, format!("`{name}` has no value; give it one, or remove the key"));
         }
     }
 
-    fn typed<T>(&mut self, name: &'static str, expected: &str, read: impl FnOnce(&'n Yaml) -> Option<T>) -> Option<T> {
+    fn typed<T>(
+        &mut self,
+        name: &'static str,
+        expected: &str,
+        read: impl FnOnce(&'n Yaml) -> Option<T>,
+    ) -> Option<T> {
         let entry = self.value(name)?;
         let value = read(&entry.node.value);
         if value.is_none() {
@@ -59,7 +77,9 @@ impl<'n, 'p> Fields<'n, 'p> {
     }
 
     pub(super) fn text(&mut self, name: &'static str) -> Option<String> {
-        self.matching(name, "text; put numbers and similar values in quotes", |text| !text.is_empty())
+        self.matching(name, "text; put numbers and similar values in quotes", |text| {
+            !text.is_empty()
+        })
     }
 
     /// A name of at most 63 letters, digits and hyphens.
@@ -134,9 +154,13 @@ impl<'n, 'p> Fields<'n, 'p> {
 
     /// Reports unknown keys.
     pub(super) fn finish(self) {
-        for entry in self.entries.iter().filter(|entry| !self.known.contains(&entry.name.as_str())) {
+        for entry in self.entries.iter().filter(|entry| !self.known.contains(&entry.name.as_str()))
+        {
             let (name, place) = (entry.name.escape_debug(), &self.place);
-            let message = format!("unknown key `{name}` in {place}; the keys are `{}`", self.known.join("`, `"));
+            let message = format!(
+                "unknown key `{name}` in {place}; the keys are `{}`",
+                self.known.join("`, `")
+            );
             self.problems.push(Problem::error(entry.at, message));
         }
     }
@@ -147,5 +171,7 @@ const NAME: &str = "at most 63 lower-case letters, digits and hyphens, beginning
 /// `[a-z][a-z0-9-]{0,62}`
 fn is_name(text: &str) -> bool {
     let is_allowed = |byte: u8| byte.is_ascii_lowercase() || byte.is_ascii_digit() || byte == b'-';
-    text.len() <= 63 && text.starts_with(|first: char| first.is_ascii_lowercase()) && text.bytes().all(is_allowed)
+    text.len() <= 63
+        && text.starts_with(|first: char| first.is_ascii_lowercase())
+        && text.bytes().all(is_allowed)
 }

@@ -1,6 +1,7 @@
 //! Finds the secrets in the settings of a provider: by their names, and by the marks in its schema.
 //!
-//! A value is marked if any part of the schema that could apply to it has `writeOnly` or `format: password`.
+//! A value is marked if any part of the schema that could apply to it has `writeOnly` or
+//! `format: password`.
 
 use counterpart_clients::marks::{Part, Search, expand};
 use counterpart_secret_names::is_secret_name;
@@ -10,7 +11,9 @@ use serde_json::{Value as Json, json};
 use crate::secrets::Secrets;
 
 pub(super) fn collect_secrets(node: &Node, schema: &Json, secrets: &mut Secrets) {
-    match Search::new(schema, |schema| schema["writeOnly"] == true || schema["format"] == "password") {
+    match Search::new(schema, |schema| {
+        schema["writeOnly"] == true || schema["format"] == "password"
+    }) {
         Some(search) => collect(&search, node, vec![search.root()], secrets),
         None => add_all(node, secrets),
     }
@@ -25,7 +28,9 @@ fn collect<'s>(search: &'s Search<'s>, node: &Node, parts: Vec<Part<'s>>, secret
         Yaml::Text(text) if text.contains("PRIVATE KEY-----") => secrets.add(text),
         Yaml::List(items) => {
             for (index, item) in items.iter().enumerate() {
-                let inner = parts.iter().flat_map(|part| search.children(part, item_schemas(part.schema, index)));
+                let inner = parts
+                    .iter()
+                    .flat_map(|part| search.children(part, item_schemas(part.schema, index)));
                 collect(search, item, inner.collect(), secrets);
             }
         }
@@ -35,10 +40,14 @@ fn collect<'s>(search: &'s Search<'s>, node: &Node, parts: Vec<Part<'s>>, secret
                     add_all(&entry.node, secrets);
                     continue;
                 }
-                let is_declared = parts.iter().any(|part| part.schema["properties"].get(&entry.name).is_some());
+                let is_declared =
+                    parts.iter().any(|part| part.schema["properties"].get(&entry.name).is_some());
                 let inner = parts.iter().flat_map(|part| {
                     let rest = part.schema.get("unevaluatedProperties").filter(|_| !is_declared);
-                    search.children(part, property_schemas(part.schema, &entry.name).into_iter().chain(rest))
+                    search.children(
+                        part,
+                        property_schemas(part.schema, &entry.name).into_iter().chain(rest),
+                    )
                 });
                 collect(search, &entry.node, inner.collect(), secrets);
             }
@@ -49,7 +58,8 @@ fn collect<'s>(search: &'s Search<'s>, node: &Node, parts: Vec<Part<'s>>, secret
 
 fn property_schemas<'s>(schema: &'s Json, name: &str) -> Vec<&'s Json> {
     let matches = |pattern: &str| {
-        jsonschema::validator_for(&json!({"pattern": pattern})).map_or(true, |found| found.is_valid(&json!(name)))
+        jsonschema::validator_for(&json!({"pattern": pattern}))
+            .map_or(true, |found| found.is_valid(&json!(name)))
     };
     let patterns = schema["patternProperties"].as_object().into_iter().flatten();
     let matching = patterns.filter(|(pattern, _)| matches(pattern)).map(|(_, schema)| schema);
@@ -60,7 +70,9 @@ fn property_schemas<'s>(schema: &'s Json, name: &str) -> Vec<&'s Json> {
 /// Before the draft 2020-12, `items` could be a list, and `additionalItems` described the rest.
 fn item_schemas(schema: &Json, index: usize) -> Vec<&Json> {
     let positional = schema["prefixItems"].get(index).or_else(|| schema["items"].get(index));
-    let rest = ["items", "additionalItems", "unevaluatedItems"].into_iter().filter_map(|keyword| schema.get(keyword));
+    let rest = ["items", "additionalItems", "unevaluatedItems"]
+        .into_iter()
+        .filter_map(|keyword| schema.get(keyword));
     let own = positional.or_else(|| rest.into_iter().find(|schema| !schema.is_array()));
     own.into_iter().chain(schema.get("contains")).collect()
 }
@@ -82,7 +94,11 @@ mod tests {
     /// What remains of the words `hidden` and `shown`.
     fn printed(settings: &str, schema: &Json) -> String {
         let mut secrets = Secrets::default();
-        collect_secrets(&counterpart_yaml::read(settings, &mut Vec::new()).unwrap(), schema, &mut secrets);
+        collect_secrets(
+            &counterpart_yaml::read(settings, &mut Vec::new()).unwrap(),
+            schema,
+            &mut secrets,
+        );
         secrets.printable("hidden shown")
     }
 
@@ -90,22 +106,32 @@ mod tests {
     fn marks_are_found_however_the_schema_is_composed() {
         let mark = json!({"writeOnly": true});
         let db = json!({"properties": {"a": mark}});
-        let (flat, nested, list) = ("{a: hidden, b: shown}", "{db: {a: hidden, b: shown}}", "[shown, hidden]");
+        let (flat, nested, list) =
+            ("{a: hidden, b: shown}", "{db: {a: hidden, b: shown}}", "[shown, hidden]");
         for (settings, schema) in [
             (nested, json!({"properties": {"db": {"$ref": "#/$defs/D"}}, "$defs": {"D": db}})),
             (flat, json!({"$ref": "#/definitions/a%20b~1c", "definitions": {"a b/c": db}})),
             (flat, json!({"$ref": "#D", "$defs": {"x": {"$anchor": "D", "allOf": [db]}}})),
-            (flat, json!({"$dynamicRef": "#D", "$defs": {"x": {"$dynamicAnchor": "D", "allOf": [db]}}})),
+            (
+                flat,
+                json!({"$dynamicRef": "#D", "$defs": {"x": {"$dynamicAnchor": "D", "allOf": [db]}}}),
+            ),
             (
                 flat,
                 json!({"$id": "https://a.example/root", "$ref": "db", "$defs": {
                     "x": {"$id": "db", "$ref": "#/$defs/D", "$defs": {"D": db}},
                 }}),
             ),
-            (flat, json!({"allOf": [true, {"anyOf": [{"oneOf": [{"required": ["c"], "allOf": [db]}]}]}]})),
+            (
+                flat,
+                json!({"allOf": [true, {"anyOf": [{"oneOf": [{"required": ["c"], "allOf": [db]}]}]}]}),
+            ),
             (flat, json!({"if": false, "else": db})),
             (flat, json!({"dependentSchemas": {"b": db}})),
-            (flat, json!({"properties": {"a": {"anyOf": [{"type": "null"}, {"format": "password"}]}}})),
+            (
+                flat,
+                json!({"properties": {"a": {"anyOf": [{"type": "null"}, {"format": "password"}]}}}),
+            ),
             (flat, json!({"properties": {"b": {}}, "additionalProperties": mark})),
             (flat, json!({"allOf": [{"properties": {"b": {}}}], "unevaluatedProperties": mark})),
             (flat, json!({"patternProperties": {"^a$": mark}})),
@@ -116,7 +142,10 @@ mod tests {
                 list,
                 json!({"$schema": "http://json-schema.org/draft-07/schema#", "items": [{}], "additionalItems": mark}),
             ),
-            ("{db: {db: {a: hidden, b: shown}}}", json!({"properties": {"db": {"$ref": "#"}, "a": mark}})),
+            (
+                "{db: {db: {a: hidden, b: shown}}}",
+                json!({"properties": {"db": {"$ref": "#"}, "a": mark}}),
+            ),
             (flat, json!({"allOf": [{"$ref": "#"}, db]})),
         ] {
             assert_eq!(printed(settings, &schema), "[redacted] shown", "{schema}");
@@ -129,6 +158,9 @@ mod tests {
             let settings = format!("{{{name}: [hidden], private_network: shown}}");
             assert_eq!(printed(&settings, &Json::Null), "[redacted] shown", "{name}");
         }
-        assert_eq!(printed(r#"ssh: "-----BEGIN PRIVATE KEY-----\nhidden""#, &json!(true)), "[redacted] shown");
+        assert_eq!(
+            printed(r#"ssh: "-----BEGIN PRIVATE KEY-----\nhidden""#, &json!(true)),
+            "[redacted] shown"
+        );
     }
 }

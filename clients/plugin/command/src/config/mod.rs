@@ -1,4 +1,5 @@
-//! The configuration file: an envelope that is the same for every provider, and a block for each provider.
+//! The configuration file: an envelope that is the same for every provider, and a block for each
+//! provider.
 //!
 //! ```yaml
 //! project: shop
@@ -47,7 +48,8 @@ pub(crate) struct Environment {
     pub(crate) runtime: Option<String>,
     pub(crate) allow_uncertified_runtime: bool,
     pub(crate) allow_expired_preview: bool,
-    /// Whether the file has `protected: false`. Without the key, as on an older branch, a protection stays.
+    /// Whether the file has `protected: false`. Without the key, as on an older branch, a
+    /// protection stays.
     pub(crate) ends_protection: bool,
     /// Empty unless it is a preview environment.
     pub(crate) owner: String,
@@ -94,12 +96,16 @@ fn read_root(root: &Node, references: &References, problems: &mut Vec<Problem>) 
     let overrides = presets.iter().chain(environments).filter_map(own_settings);
     references.confine(targets.iter().map(|entry| &entry.node).chain(overrides), problems);
     let warnings = application.map(|entry| look_alikes(&entry.node)).unwrap_or_default();
-    let application = application.map(|entry| read_application(&entry.node, problems)).unwrap_or_default();
-    let presets: Vec<Preset<'_>> = presets.iter().map(|entry| Preset::read(entry, targets, problems)).collect();
+    let application =
+        application.map(|entry| read_application(&entry.node, problems)).unwrap_or_default();
+    let presets: Vec<Preset<'_>> =
+        presets.iter().map(|entry| Preset::read(entry, targets, problems)).collect();
     let project = project.unwrap_or_default();
     let version = &application.version;
-    let shared = Shared { project: &project, version, presets: &presets, targets, references, warnings };
-    let environments = environments.iter().filter_map(|entry| shared.read_environment(entry, problems)).collect();
+    let shared =
+        Shared { project: &project, version, presets: &presets, targets, references, warnings };
+    let environments =
+        environments.iter().filter_map(|entry| shared.read_environment(entry, problems)).collect();
     Configuration { project, application, environments, state, unknown_effects }
 }
 
@@ -125,7 +131,9 @@ fn read_application(node: &Node, problems: &mut Vec<Problem>) -> Application {
 
 fn is_pinned(image: &str) -> bool {
     image.split_once("@sha256:").is_some_and(|(repository, digest)| {
-        !repository.is_empty() && digest.len() == 64 && digest.bytes().all(|byte| byte.is_ascii_hexdigit())
+        !repository.is_empty()
+            && digest.len() == 64
+            && digest.bytes().all(|byte| byte.is_ascii_hexdigit())
     })
 }
 
@@ -176,7 +184,9 @@ impl Settings {
         Self {
             target: self.target.or(preset.target),
             runtime: self.runtime.or(preset.runtime),
-            allow_uncertified_runtime: self.allow_uncertified_runtime.or(preset.allow_uncertified_runtime),
+            allow_uncertified_runtime: self
+                .allow_uncertified_runtime
+                .or(preset.allow_uncertified_runtime),
             class: self.class.or(preset.class),
             region: self.region.or(preset.region),
             domain: self.domain.or(preset.domain),
@@ -204,15 +214,20 @@ impl<'n> Preset<'n> {
         let settings = Settings::read(&mut fields);
         let provider_settings = fields.mapping("settings");
         if provider_settings.is_some() && settings.target.is_none() && targets.len() > 1 {
-            fields.report(entry.at, format!("{place} has `settings`, so it must name their provider with `target`"));
+            fields.report(
+                entry.at,
+                format!("{place} has `settings`, so it must name their provider with `target`"),
+            );
         }
         fields.finish();
         Self { entry, settings, provider_settings }
     }
 
-    /// Settings can be secrets, so they never reach another provider than the one that they were written for.
+    /// Settings can be secrets, so they never reach another provider than the one that they were
+    /// written for.
     fn settings_for(&self, provider: &str) -> Option<&'n Node> {
-        self.provider_settings.filter(|_| self.settings.target.as_deref().is_none_or(|target| target == provider))
+        self.provider_settings
+            .filter(|_| self.settings.target.as_deref().is_none_or(|target| target == provider))
     }
 }
 
@@ -234,7 +249,9 @@ impl Shared<'_> {
         let own = Settings::read(&mut fields);
         let preset = fields.name("preset");
         let provider_settings = fields.mapping("settings");
-        let inherited = preset.as_deref().map(|name| self.presets.iter().find(|preset| preset.entry.name == name));
+        let inherited = preset
+            .as_deref()
+            .map(|name| self.presets.iter().find(|preset| preset.entry.name == name));
         if let Some(None) = inherited {
             fields.report(entry.at, format!("the preset of {place} is not defined in `presets`"));
         }
@@ -245,12 +262,17 @@ impl Shared<'_> {
             fields.report(entry.at, Self::missing_target(&place, settings.target.as_deref()));
         }
         if settings.change_reference.is_some() && settings.owner.is_none() {
-            fields.report(entry.at, format!("{place} has a `change_reference`, so it needs an `owner`"));
+            fields.report(
+                entry.at,
+                format!("{place} has a `change_reference`, so it needs an `owner`"),
+            );
         }
         fields.finish();
         let target = target?;
-        let layers =
-            inherited.and_then(|preset| preset.settings_for(&target.name)).into_iter().chain(provider_settings);
+        let layers = inherited
+            .and_then(|preset| preset.settings_for(&target.name))
+            .into_iter()
+            .chain(provider_settings);
         let used = [target, entry].into_iter().chain(inherited.map(|preset| preset.entry));
         Some(Environment {
             name: entry.name.clone(),
@@ -263,7 +285,10 @@ impl Shared<'_> {
             change_reference: settings.change_reference.clone().unwrap_or_default(),
             envelope: self.envelope(&entry.name, settings, preset),
             target: Block::new(target, layers, self.references),
-            warnings: used.flat_map(|entry| look_alikes(&entry.node)).chain(self.warnings.clone()).collect(),
+            warnings: used
+                .flat_map(|entry| look_alikes(&entry.node))
+                .chain(self.warnings.clone())
+                .collect(),
         })
     }
 
@@ -271,14 +296,20 @@ impl Shared<'_> {
     fn target(&self, selected: Option<&str>) -> Option<&Entry> {
         match (selected, self.targets) {
             (None, [only]) => Some(only),
-            (selected, targets) => targets.iter().find(|target| Some(target.name.as_str()) == selected),
+            (selected, targets) => {
+                targets.iter().find(|target| Some(target.name.as_str()) == selected)
+            }
         }
     }
 
     fn missing_target(place: &str, selected: Option<&str>) -> String {
         match selected {
-            Some(name) => format!("{place} selects the target `{name}`, but `target.{name}` is not defined"),
-            None => format!("{place} must select one of the providers in `target` with `target: NAME`"),
+            Some(name) => {
+                format!("{place} selects the target `{name}`, but `target.{name}` is not defined")
+            }
+            None => {
+                format!("{place} must select one of the providers in `target` with `target: NAME`")
+            }
         }
     }
 

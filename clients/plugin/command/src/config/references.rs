@@ -2,7 +2,9 @@
 
 use std::path::Path;
 
-use counterpart_yaml::{External, Node, Position, Problem, Severity, Tagged, Value as Yaml, looks_like_reference};
+use counterpart_yaml::{
+    External, Node, Position, Problem, Severity, Tagged, Value as Yaml, looks_like_reference,
+};
 
 #[derive(Debug, Clone)]
 pub(super) struct Reference {
@@ -28,15 +30,25 @@ impl References {
     }
 
     pub(super) fn at(&self, at: Position) -> Option<&Reference> {
-        self.0.binary_search_by_key(&at, |reference| reference.at).ok().and_then(|index| self.0.get(index))
+        self.0
+            .binary_search_by_key(&at, |reference| reference.at)
+            .ok()
+            .and_then(|index| self.0.get(index))
     }
 
     /// Reports the references that are not values in these settings of providers.
-    pub(super) fn confine<'n>(&self, settings: impl Iterator<Item = &'n Node>, problems: &mut Vec<Problem>) {
-        let mut allowed: Vec<Position> = settings.flat_map(scalars).map(|scalar| scalar.at).collect();
+    pub(super) fn confine<'n>(
+        &self,
+        settings: impl Iterator<Item = &'n Node>,
+        problems: &mut Vec<Problem>,
+    ) {
+        let mut allowed: Vec<Position> =
+            settings.flat_map(scalars).map(|scalar| scalar.at).collect();
         allowed.sort();
-        let misplaced = self.0.iter().filter(|reference| allowed.binary_search(&reference.at).is_err());
-        let message = "`!env` and `!file` are only allowed as values below `target.<provider>` and `settings`";
+        let misplaced =
+            self.0.iter().filter(|reference| allowed.binary_search(&reference.at).is_err());
+        let message = "`!env` and `!file` are only allowed as values below `target.<provider>` \
+                       and `settings`";
         problems.extend(misplaced.map(|reference| Problem::error(reference.at, message)));
     }
 }
@@ -46,7 +58,8 @@ impl Reference {
         self.source.read(folder).map_err(|reason| Problem::error(self.at, reason))
     }
 
-    /// The value, if it is available. A pipe is not read, since that could block, and works only once.
+    /// The value, if it is available. A pipe is not read, since that could block, and works only
+    /// once.
     pub(super) fn peek(&self, folder: &Path) -> Option<String> {
         match &self.source {
             External::File(path) if !folder.join(path).is_file() => None,
@@ -55,13 +68,21 @@ impl Reference {
     }
 }
 
-/// Warns about text that other programs would replace by a variable. The message omits it, since it can be a password.
+/// Warns about text that other programs would replace by a variable. The message omits it, since it
+/// can be a password.
 pub(super) fn look_alikes(node: &Node) -> Vec<Problem> {
-    let message = "this looks like a reference, but is used as it is written; \
-                   for a secret in the settings of a provider, write `!env NAME` or `!file PATH` without quotes";
-    let is_suspect = |node: &&Node| matches!(&node.value, Yaml::Text(text) if looks_like_reference(text));
+    let message = "this looks like a reference, but is used as it is written; for a secret in the \
+                   settings of a provider, write `!env NAME` or `!file PATH` without quotes";
+    let is_suspect =
+        |node: &&Node| matches!(&node.value, Yaml::Text(text) if looks_like_reference(text));
     let found = scalars(node).into_iter().filter(is_suspect);
-    found.map(|node| Problem { at: node.at, severity: Severity::Warning, message: message.to_owned() }).collect()
+    found
+        .map(|node| Problem {
+            at: node.at,
+            severity: Severity::Warning,
+            message: message.to_owned(),
+        })
+        .collect()
 }
 
 /// All values that are neither lists nor mappings.

@@ -30,12 +30,20 @@ target:
 #[test]
 fn environments_inherit_from_presets() {
     let configuration = Configuration::read(SHOP).ok().unwrap();
-    let [staging, production] = configuration.environments.as_slice() else { panic!("two environments") };
+    let [staging, production] = configuration.environments.as_slice() else {
+        panic!("two environments")
+    };
     assert_eq!(staging.envelope.stack, "shop.staging");
     assert_eq!((staging.envelope.protected, production.envelope.protected), (false, true));
     for Environment { envelope, target, .. } in [staging, production] {
-        assert_eq!((envelope.region.as_str(), envelope.monthly_budget_cents), ("eu-central-1", 25000));
-        assert_eq!((envelope.application_version.as_str(), target.provider.as_str()), ("2.4", "gcp"));
+        assert_eq!(
+            (envelope.region.as_str(), envelope.monthly_budget_cents),
+            ("eu-central-1", 25000)
+        );
+        assert_eq!(
+            (envelope.application_version.as_str(), target.provider.as_str()),
+            ("2.4", "gcp")
+        );
     }
 }
 
@@ -66,8 +74,14 @@ fn files_that_are_no_configuration() {
         ("a: [", "1:4: error: unclosed bracket"),
         ("- a\n", "1:1: error: expected the settings of the file, as `key: value`\n"),
         ("project: shop\n", "1:1: error: `environments` is missing in the file\n"),
-        ("state:\nproject: a\nenvironments: {b: }\ntarget: {c: }", "1:1: error: `state` has no value"),
-        ("environments: {b: {protected: }}\nproject: a\ntarget: {c: }", "1:20: error: `protected` has no value"),
+        (
+            "state:\nproject: a\nenvironments: {b: }\ntarget: {c: }",
+            "1:1: error: `state` has no value",
+        ),
+        (
+            "environments: {b: {protected: }}\nproject: a\ntarget: {c: }",
+            "1:20: error: `protected` has no value",
+        ),
     ] {
         let found = problems(text);
         assert!(found.starts_with(expected), "{text:?}: {found}");
@@ -89,22 +103,32 @@ fn the_schema_of_a_provider_is_checked_without_showing_values() {
     let configuration = Configuration::read(&SHOP.replace("key: b", "kind: b")).ok().unwrap();
     let mut found = configuration.environments[0].target.check(&schema).unwrap();
     found.sort();
-    insta::assert_snapshot!(found.iter().map(|problem| format!("{problem}\n")).collect::<Vec<_>>().concat());
+    insta::assert_snapshot!(
+        found.iter().map(|problem| format!("{problem}\n")).collect::<Vec<_>>().concat()
+    );
 }
 
 #[test]
 fn a_number_in_place_of_text_needs_quotes() {
-    let configuration = Configuration::read("project: a\nenvironments: {b: }\ntarget: {c: {d: 1.10}}").ok().unwrap();
+    let configuration =
+        Configuration::read("project: a\nenvironments: {b: }\ntarget: {c: {d: 1.10}}")
+            .ok()
+            .unwrap();
     for (kind, has_hint) in [(json!(["string", "integer"]), true), (json!("array"), false)] {
-        let found = configuration.environments[0].target.check(&json!({"properties": {"d": {"type": kind}}})).unwrap();
+        let found = configuration.environments[0]
+            .target
+            .check(&json!({"properties": {"d": {"type": kind}}}))
+            .unwrap();
         assert_eq!(found[0].message.ends_with("put the number in quotes"), has_hint, "{kind}");
     }
 }
 
 #[test]
 fn secrets_are_found_by_schema_and_by_name() {
-    let schema = json!({"properties": {"nodes": {"items": {"properties": {"key": {"writeOnly": true}}}}}});
-    let configuration = Configuration::read(&SHOP.replace("key: b", "key: 'n0de-key'")).ok().unwrap();
+    let schema =
+        json!({"properties": {"nodes": {"items": {"properties": {"key": {"writeOnly": true}}}}}});
+    let configuration =
+        Configuration::read(&SHOP.replace("key: b", "key: 'n0de-key'")).ok().unwrap();
     let mut secrets = Secrets::default();
     configuration.environments[0].target.collect_secrets(Path::new(""), &schema, &mut secrets);
     let text = "correct-horse opened big e2-small with n0de-key";
@@ -114,7 +138,10 @@ fn secrets_are_found_by_schema_and_by_name() {
 /// What the provider of each environment receives.
 fn blocks(text: &str) -> Vec<Json> {
     let environments = Configuration::read(text).ok().unwrap().environments;
-    environments.iter().map(|found| serde_json::from_slice(&found.target.to_target().content).unwrap()).collect()
+    environments
+        .iter()
+        .map(|found| serde_json::from_slice(&found.target.to_target().content).unwrap())
+        .collect()
 }
 
 #[test]
@@ -134,13 +161,16 @@ target:
 ",
     );
     let test = json!({"machine": "small", "db": {"size": 5, "public": true, "name": "shop"}, "zones": ["a", "c"]});
-    let production = json!({"machine": "large", "db": {"size": 90, "name": "shop"}, "zones": ["b"], "port": 1});
+    let production =
+        json!({"machine": "large", "db": {"size": 90, "name": "shop"}, "zones": ["b"], "port": 1});
     assert_eq!(found, [test, production, json!({})]);
 }
 
 #[test]
 fn only_tags_are_references() {
-    let found = blocks("project: a\nenvironments: {b: }\ntarget: {c: {d: '${E}', f: {$env: G}, h: '!env I'}}");
+    let found = blocks(
+        "project: a\nenvironments: {b: }\ntarget: {c: {d: '${E}', f: {$env: G}, h: '!env I'}}",
+    );
     assert_eq!(found, [json!({"d": "${E}", "f": {"$env": "G"}, "h": "!env I"})]);
 }
 

@@ -7,13 +7,16 @@ use tokio::sync::watch;
 use super::Session;
 
 impl Session<'_> {
-    /// Runs `work`, and meanwhile passes each checkpoint to `store`, which is never dropped halfway.
+    /// Runs `work`, and meanwhile passes each checkpoint to `store`, which is never dropped
+    /// halfway.
     pub(super) async fn with_checkpoints<T>(
         &self,
         mut store: impl AsyncFnMut(ProviderState) -> Result<(), String>,
         work: impl Future<Output = T>,
     ) -> T {
-        let Some(Some(mut checkpoints)) = self.unless_interrupted(self.provider.checkpoints()).await else {
+        let Some(Some(mut checkpoints)) =
+            self.unless_interrupted(self.provider.checkpoints()).await
+        else {
             return work.await;
         };
         let (working, mut end) = watch::channel(());
@@ -29,7 +32,9 @@ impl Session<'_> {
                     Err(reason) => Err(reason),
                 };
                 if let Err(reason) = &stored {
-                    self.reporter.note(&format!("warning: a checkpoint of the provider was not stored: {reason}"));
+                    self.reporter.note(&format!(
+                        "warning: a checkpoint of the provider was not stored: {reason}"
+                    ));
                 }
                 until(&mut end, checkpoint.acknowledge(stored)).await;
             }
@@ -40,7 +45,11 @@ impl Session<'_> {
 
 fn intact(state: &ProviderState) -> Result<ProviderState, String> {
     let is_intact = Sha256::digest(&state.content).as_slice() == state.sha256;
-    if is_intact { Ok(state.clone()) } else { Err("the state does not match its digest".to_owned()) }
+    if is_intact {
+        Ok(state.clone())
+    } else {
+        Err("the state does not match its digest".to_owned())
+    }
 }
 
 /// Returns nothing if the sender of `end` is dropped first.

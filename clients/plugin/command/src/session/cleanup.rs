@@ -10,15 +10,16 @@ use super::Session;
 
 const IDLE_VARIABLE: &str = "COUNTERPART_CLEANUP_IDLE";
 
-/// Time without a sign of work after which a cancelled change is taken to be over, if the provider cannot report that.
-/// It exceeds the ten seconds after which earlier releases of the SDK abort a handler.
+/// Time without a sign of work after which a cancelled change is taken to be over, if the provider
+/// cannot report that. It exceeds the ten seconds after which earlier releases of the SDK abort a
+/// handler.
 const IDLE: Duration = Duration::from_secs(15);
 
 /// The same for calls that do not change the stack.
 const IDLE_AFTER_READ: Duration = Duration::from_millis(1500);
 
-/// Limit for `logs` and `exec`. Ctrl-C is their ordinary end, and input that the command of `exec` does not read can keep
-/// the cancellation from reaching the provider.
+/// Limit for `logs` and `exec`. Ctrl-C is their ordinary end, and input that the command of `exec`
+/// does not read can keep the cancellation from reaching the provider.
 const STREAM_LIMIT: Duration = Duration::from_secs(10);
 
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
@@ -29,13 +30,17 @@ pub(super) enum Cleanup {
 
 /// Reads the idle time of changes from the environment.
 pub(super) fn idle_time() -> Result<Duration, Failure> {
-    let Some(text) = std::env::var_os(IDLE_VARIABLE).filter(|text| !text.is_empty()) else { return Ok(IDLE) };
-    humantime::parse_duration(text.to_string_lossy().trim())
-        .map_err(|error| Failure::usage(format!("`{IDLE_VARIABLE}` must be a duration such as `2m`: {error}")))
+    let Some(text) = std::env::var_os(IDLE_VARIABLE).filter(|text| !text.is_empty()) else {
+        return Ok(IDLE);
+    };
+    humantime::parse_duration(text.to_string_lossy().trim()).map_err(|error| {
+        Failure::usage(format!("`{IDLE_VARIABLE}` must be a duration such as `2m`: {error}"))
+    })
 }
 
 impl Session<'_> {
-    /// Waits until the provider has cleaned up after a call that was just dropped, or kills it at the next Ctrl-C.
+    /// Waits until the provider has cleaned up after a call that was just dropped, or kills it at
+    /// the next Ctrl-C.
     pub(super) async fn wait_for_cleanup(&self, method: &Method) -> Cleanup {
         let ctrl_c = self.interrupt.next_ctrl_c();
         tokio::select! {
@@ -57,13 +62,16 @@ impl Session<'_> {
             method.operation
         ));
         if method.effect != Effect::Mutate {
-            // After a time limit nobody may be there to press Ctrl-C, and a script must not hang on a mere read.
-            let limit = if self.interrupt.reason().is_some() { Duration::MAX } else { self.idle_time };
+            // After a time limit nobody may be there to press Ctrl-C, and a script must not hang on
+            // a mere read.
+            let limit =
+                if self.interrupt.reason().is_some() { Duration::MAX } else { self.idle_time };
             let _ = tokio::time::timeout(limit, self.cleanup_after_read()).await;
         } else if !self.provider.drain().await {
             let time = humantime::format_duration(self.idle_time);
             self.reporter.note(&format!(
-                "the provider does not report when it is done; waiting until it has been idle for {time}"
+                "the provider does not report when it is done; waiting until it has been idle for \
+                 {time}"
             ));
             self.provider.idle(self.idle_time).await;
         }

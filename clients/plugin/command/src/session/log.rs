@@ -9,9 +9,11 @@ use plugin::types::{self, log_line::Level};
 use super::Session;
 use crate::event::level;
 
-/// The lowest level that is printed. `RUST_LOG` only lowers it, since users often set it for other programs.
+/// The lowest level that is printed. `RUST_LOG` only lowers it, since users often set it for other
+/// programs.
 static LOWEST: LazyLock<LogLevel> = LazyLock::new(|| {
-    let requested = std::env::var("RUST_LOG").ok().and_then(|filter| LogLevel::from_filter(&filter));
+    let requested =
+        std::env::var("RUST_LOG").ok().and_then(|filter| LogLevel::from_filter(&filter));
     requested.map_or(LogLevel::Warn, |level| level.min(LogLevel::Warn))
 });
 

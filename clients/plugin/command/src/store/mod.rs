@@ -1,4 +1,5 @@
-//! The records of stacks, next to the journal of what was done to them: in a file, or on a PostgreSQL server.
+//! The records of stacks, next to the journal of what was done to them: in a file, or on a
+//! PostgreSQL server.
 
 pub(crate) mod record;
 mod transfer;
@@ -7,8 +8,8 @@ use std::collections::BTreeMap;
 use std::fmt;
 
 use counterpart_clients::journal::{
-    Author, Entry, EntryId, JournalError, Location, LockWait, Migration, Program, SubjectLock, Table, Transaction,
-    Version,
+    Author, Entry, EntryId, JournalError, Location, LockWait, Migration, Program, SubjectLock,
+    Table, Transaction, Version,
 };
 use counterpart_grpc::Outcome;
 use plugin::method::EXEC;
@@ -22,15 +23,19 @@ pub(crate) const SUCCEEDED: &str = "SUCCEEDED";
 /// Why the outcome of an operation is unknown if its host has ended first.
 pub(crate) const INTERRUPTED: &str = "interrupted";
 
-/// `plan` is an encoded `StoredPlan`, which contains the state of the provider. `sha256` covers it and `facts`.
-const STACK: Table = Table { name: "stack", columns: &["name", "plan", "sha256", "facts"], entry_column: None };
+/// `plan` is an encoded `StoredPlan`, which contains the state of the provider. `sha256` covers it
+/// and `facts`.
+const STACK: Table =
+    Table { name: "stack", columns: &["name", "plan", "sha256", "facts"], entry_column: None };
 
 const PROGRAM: Program = Program {
     schema: "counterpart_plugins",
     migrations: &[
         Migration {
-            sqlite: "CREATE TABLE stack (name TEXT PRIMARY KEY, plan BLOB NOT NULL, sha256 BLOB NOT NULL) STRICT",
-            postgres: "CREATE TABLE stack (name text PRIMARY KEY, plan bytea NOT NULL, sha256 bytea NOT NULL)",
+            sqlite: "CREATE TABLE stack (name TEXT PRIMARY KEY, plan BLOB NOT NULL, sha256 BLOB \
+                     NOT NULL) STRICT",
+            postgres: "CREATE TABLE stack (name text PRIMARY KEY, plan bytea NOT NULL, sha256 \
+                       bytea NOT NULL)",
         },
         Migration {
             sqlite: "ALTER TABLE stack ADD COLUMN facts BLOB",
@@ -93,7 +98,10 @@ impl Store {
     /// The names of all stacks that have a record, in alphabetical order.
     pub(crate) async fn stacks(&mut self) -> Result<Vec<String>, StateError> {
         let rows = self.0.query("SELECT name FROM stack", &[]).await?;
-        let mut names = rows.iter().map(|row| row.text("name").map(str::to_owned)).collect::<Result<Vec<_>, _>>()?;
+        let mut names = rows
+            .iter()
+            .map(|row| row.text("name").map(str::to_owned))
+            .collect::<Result<Vec<_>, _>>()?;
         names.sort();
         Ok(names)
     }
@@ -116,17 +124,23 @@ impl Store {
         Ok(Some(Record { plan, facts }))
     }
 
-    /// Reads a record, and tells a running change from an interrupted one. It writes nothing, so it works on a full disk.
+    /// Reads a record, and tells a running change from an interrupted one. It writes nothing, so it
+    /// works on a full disk.
     pub(crate) async fn observe(&mut self, stack: &str) -> Result<Option<Record>, StateError> {
         let first = self.read(stack).await?;
-        let running = first.as_ref().and_then(|record| record.facts.unsettled.clone()).filter(Unsettled::is_running);
+        let running = first
+            .as_ref()
+            .and_then(|record| record.facts.unsettled.clone())
+            .filter(Unsettled::is_running);
         if running.is_none() || self.0.is_locked(stack).await? {
             return Ok(first);
         }
         // The change may have ended in between.
         let mut second = self.read(stack).await?;
         let unsettled = second.as_mut().and_then(|record| record.facts.unsettled.as_mut());
-        if let Some(unsettled) = unsettled.filter(|unsettled| Some(&**unsettled) == running.as_ref()) {
+        if let Some(unsettled) =
+            unsettled.filter(|unsettled| Some(&**unsettled) == running.as_ref())
+        {
             INTERRUPTED.clone_into(&mut unsettled.outcome);
         }
         Ok(second)
@@ -137,7 +151,8 @@ impl Store {
         match self.0.lock(stack).await {
             Err(busy) if busy.is_busy() => {
                 let running = self.unfinished_changes(stack).await?.pop();
-                let action = running.map(|entry| format!(" (`{}`)", entry.action)).unwrap_or_default();
+                let action =
+                    running.map(|entry| format!(" (`{}`)", entry.action)).unwrap_or_default();
                 Err(StateError::Unavailable(format!("{busy}{action}")))
             }
             locked => Ok(locked?),
@@ -153,7 +168,8 @@ impl Store {
             INTERRUPTED.clone_into(&mut unsettled.outcome);
         }
         for Entry { id, .. } in self.unfinished_changes(stack).await? {
-            let ending = Ending { entry: id, outcome: outcome_name(Outcome::Unknown), detail: INTERRUPTED };
+            let ending =
+                Ending { entry: id, outcome: outcome_name(Outcome::Unknown), detail: INTERRUPTED };
             self.end(stack, record.as_ref().map_or(Update::Keep, Update::Replace), ending).await?;
         }
         Ok(record)
@@ -173,12 +189,19 @@ impl Store {
     }
 
     /// The latest operations, newest first.
-    pub(crate) async fn history(&mut self, stack: &str, limit: u32) -> Result<Vec<Entry>, StateError> {
+    pub(crate) async fn history(
+        &mut self,
+        stack: &str,
+        limit: u32,
+    ) -> Result<Vec<Entry>, StateError> {
         Ok(self.0.history(stack, limit).await?)
     }
 
     /// Who has begun each operation. Earlier releases have not recorded that.
-    pub(crate) async fn authors(&mut self, stack: &str) -> Result<BTreeMap<EntryId, Author>, StateError> {
+    pub(crate) async fn authors(
+        &mut self,
+        stack: &str,
+    ) -> Result<BTreeMap<EntryId, Author>, StateError> {
         Ok(self.0.authors(stack).await?)
     }
 
@@ -203,7 +226,12 @@ impl Store {
     }
 
     /// Records the end of an operation together with its result.
-    pub(crate) async fn end(&mut self, stack: &str, update: Update<'_>, ending: Ending<'_>) -> Result<(), StateError> {
+    pub(crate) async fn end(
+        &mut self,
+        stack: &str,
+        update: Update<'_>,
+        ending: Ending<'_>,
+    ) -> Result<(), StateError> {
         let mut transaction = self.write(stack, update, None).await?;
         transaction.finish(ending.entry, ending.outcome, ending.detail).await?;
         transaction.commit().await?;
@@ -212,7 +240,12 @@ impl Store {
     }
 
     /// Changes a record without a provider, and adds that to the history.
-    pub(crate) async fn edit(&mut self, stack: &str, update: Update<'_>, action: &str) -> Result<(), StateError> {
+    pub(crate) async fn edit(
+        &mut self,
+        stack: &str,
+        update: Update<'_>,
+        action: &str,
+    ) -> Result<(), StateError> {
         let mut transaction = self.write(stack, update, Some(action)).await?;
         let entry = transaction.begin(stack, action, "").await?;
         transaction.finish(entry, SUCCEEDED, "").await?;
@@ -221,7 +254,8 @@ impl Store {
         Ok(())
     }
 
-    /// Begins a transaction with an update. The first write of an action names it, and keeps the record that it replaces.
+    /// Begins a transaction with an update. The first write of an action names it, and keeps the
+    /// record that it replaces.
     async fn write(
         &mut self,
         stack: &str,
@@ -247,13 +281,23 @@ impl Store {
 }
 
 impl Update<'_> {
-    async fn write(self, transaction: &mut Transaction<'_>, stack: &str) -> Result<(), JournalError> {
-        const REPLACE: &str = "INSERT INTO stack (name, plan, sha256, facts) VALUES ($1, $2, $3, $4) ON CONFLICT (name) \
-                               DO UPDATE SET plan = excluded.plan, sha256 = excluded.sha256, facts = excluded.facts";
+    async fn write(
+        self,
+        transaction: &mut Transaction<'_>,
+        stack: &str,
+    ) -> Result<(), JournalError> {
+        const REPLACE: &str = "INSERT INTO stack (name, plan, sha256, facts) VALUES ($1, $2, $3, \
+                               $4) ON CONFLICT (name) DO UPDATE SET plan = excluded.plan, sha256 \
+                               = excluded.sha256, facts = excluded.facts";
         match self {
             Self::Keep => Ok(()),
-            Self::Replace(record) => transaction.query(REPLACE, &record.encode(stack)).await.map(drop),
-            Self::Forget => transaction.query("DELETE FROM stack WHERE name = $1", &[stack.into()]).await.map(drop),
+            Self::Replace(record) => {
+                transaction.query(REPLACE, &record.encode(stack)).await.map(drop)
+            }
+            Self::Forget => transaction
+                .query("DELETE FROM stack WHERE name = $1", &[stack.into()])
+                .await
+                .map(drop),
         }
     }
 }
@@ -261,7 +305,9 @@ impl Update<'_> {
 impl From<JournalError> for StateError {
     fn from(error: JournalError) -> Self {
         if error.is_damage() {
-            Self::Damaged(format!("{error}; restore a copy of the file, or move it away and run `state import`"))
+            Self::Damaged(format!(
+                "{error}; restore a copy of the file, or move it away and run `state import`"
+            ))
         } else if error.is_taken_over() {
             Self::TakenOver(error.to_string())
         } else {

@@ -1,4 +1,5 @@
-//! Everything that the host knows about a stack. It is one row, so an export of that row is enough to go on.
+//! Everything that the host knows about a stack. It is one row, so an export of that row is enough
+//! to go on.
 
 use std::time::SystemTime;
 
@@ -15,7 +16,8 @@ use super::{INTERRUPTED, SUCCEEDED};
 
 #[derive(Clone)]
 pub(crate) struct Record {
-    /// The plan of the last `apply` that may have changed something, with the latest state of the provider.
+    /// The plan of the last `apply` that may have changed something, with the latest state of the
+    /// provider.
     pub(crate) plan: StoredPlan,
     pub(crate) facts: Facts,
 }
@@ -23,7 +25,8 @@ pub(crate) struct Record {
 /// Stored as a protobuf message, so never reuse a tag.
 #[derive(Clone, PartialEq, Message)]
 pub(crate) struct Facts {
-    /// Begins when an `apply` asks for it, and ends only when one with `protected: false` has succeeded.
+    /// Begins when an `apply` asks for it, and ends only when one with `protected: false` has
+    /// succeeded.
     #[prost(bool, tag = "1")]
     pub(crate) is_protected: bool,
     /// Whether a deletion has succeeded since the last operation that may have created something.
@@ -42,7 +45,8 @@ pub(crate) struct Facts {
     /// One for each of [`Record::plans`] whose settings have `!env` or `!file`.
     #[prost(message, repeated, tag = "7")]
     pub(crate) origins: Vec<Origin>,
-    /// It stays with an empty owner if the file no longer has one, so that a generation is never used twice.
+    /// It stays with an empty owner if the file no longer has one, so that a generation is never
+    /// used twice.
     #[prost(message, optional, tag = "8")]
     pub(crate) ownership: Option<PreviewOwnership>,
 }
@@ -50,7 +54,8 @@ pub(crate) struct Facts {
 /// What a stored plan was made from, so that it can be made again with renewed credentials.
 #[derive(Clone, PartialEq, Message)]
 pub(crate) struct Origin {
-    /// JSON, with `null` for each reference: only the provider decides whether the state has those secrets.
+    /// JSON, with `null` for each reference: only the provider decides whether the state has those
+    /// secrets.
     #[prost(string, tag = "1")]
     pub(crate) settings: String,
     /// The JSON pointers of the references.
@@ -131,7 +136,9 @@ impl Record {
     /// Sets the origin of the present plan, and forgets those of plans that are gone.
     pub(crate) fn set_origin(&mut self, origin: Option<Origin>) {
         let (present, Facts { origins, elsewhere, .. }) = (&self.plan.plan_id, &mut self.facts);
-        origins.retain(|old| old.plan_id != *present && elsewhere.iter().any(|plan| plan.plan_id == old.plan_id));
+        origins.retain(|old| {
+            old.plan_id != *present && elsewhere.iter().any(|plan| plan.plan_id == old.plan_id)
+        });
         origins.extend(origin.map(|origin| Origin { plan_id: present.clone(), ..origin }));
     }
 
@@ -152,9 +159,12 @@ impl Record {
         self
     }
 
-    /// Fails if the stored state may differ from the cloud, and no running operation will correct that.
+    /// Fails if the stored state may differ from the cloud, and no running operation will correct
+    /// that.
     pub(crate) fn require_settled(&self) -> Result<(), Failure> {
-        let Some(unsettled) = self.facts.unsettled.as_ref().filter(|unsettled| !unsettled.is_running()) else {
+        let Some(unsettled) =
+            self.facts.unsettled.as_ref().filter(|unsettled| !unsettled.is_running())
+        else {
             return Ok(());
         };
         let operation = &unsettled.operation;
@@ -170,16 +180,19 @@ impl Record {
 
     pub(crate) fn expectation(&self) -> Expectation {
         let unsettled = self.facts.unsettled.as_ref().map_or("", |unsettled| &unsettled.operation);
-        let is_deleted = self.facts.is_destroyed || [DESTROY.operation, TEARDOWN.operation].contains(&unsettled);
+        let is_deleted =
+            self.facts.is_destroyed || [DESTROY.operation, TEARDOWN.operation].contains(&unsettled);
         match self.facts.expectation() {
             _ if is_deleted => Expectation::Nothing,
-            // Only a row from before this fact has both, and the incomplete `apply` may be its first.
+            // Only a row from before this fact has both, and the incomplete `apply` may be its
+            // first.
             Expectation::All if unsettled == APPLY.operation => Expectation::Nothing,
             stored => stored,
         }
     }
 
-    /// This earlier record in place of the present one. Protection, ownership and the knowledge of backups stay.
+    /// This earlier record in place of the present one. Protection, ownership and the knowledge of
+    /// backups stay.
     pub(crate) fn in_place_of(mut self, present: &Self) -> Self {
         self.facts.is_protected |= present.facts.is_protected;
         self.facts.ownership.clone_from(&present.facts.ownership);
@@ -219,7 +232,9 @@ impl Record {
 
 impl Decoded {
     pub(super) fn is_protected(&self) -> bool {
-        self.facts.as_ref().map_or_else(|| envelope(&self.plan).protected, |facts| facts.is_protected)
+        self.facts
+            .as_ref()
+            .map_or_else(|| envelope(&self.plan).protected, |facts| facts.is_protected)
     }
 
     /// Returns nothing if the row is damaged.
@@ -229,23 +244,30 @@ impl Decoded {
         if digest(plan, facts.unwrap_or_default()) != sha256 {
             return None;
         }
-        Some(Self { plan: StoredPlan::decode(plan).ok()?, facts: facts.map(Facts::decode).transpose().ok()? })
+        Some(Self {
+            plan: StoredPlan::decode(plan).ok()?,
+            facts: facts.map(Facts::decode).transpose().ok()?,
+        })
     }
 }
 
 impl Facts {
     /// The facts of a row that has none. The history is newest first.
     pub(super) fn from_history(plan: &StoredPlan, history: &[Entry]) -> Self {
-        let is_one_of = |entry: &Entry, operations: [&str; 2]| operations.contains(&entry.action.as_str());
+        let is_one_of =
+            |entry: &Entry, operations: [&str; 2]| operations.contains(&entry.action.as_str());
         let changes = history.iter().filter(|entry| affects_stack(entry));
-        let mut since = changes.clone().take_while(|entry| !is_one_of(entry, [APPLY.operation, RESTORE.operation]));
+        let mut since = changes
+            .clone()
+            .take_while(|entry| !is_one_of(entry, [APPLY.operation, RESTORE.operation]));
         let deletes = |entry: &Entry| is_one_of(entry, [DESTROY.operation, TEARDOWN.operation]);
-        let unsettled = changes.take(1).find(|entry| outcome(entry) != SUCCEEDED).map(|entry| Unsettled {
-            operation: entry.action.clone(),
-            id: String::new(),
-            begun_at: Some(entry.begun_at.into()),
-            outcome: outcome(entry).to_owned(),
-        });
+        let unsettled =
+            changes.take(1).find(|entry| outcome(entry) != SUCCEEDED).map(|entry| Unsettled {
+                operation: entry.action.clone(),
+                id: String::new(),
+                begun_at: Some(entry.begun_at.into()),
+                outcome: outcome(entry).to_owned(),
+            });
         Self {
             is_protected: envelope(plan).protected,
             is_destroyed: since.any(|entry| deletes(entry) && outcome(entry) == SUCCEEDED),
@@ -258,8 +280,14 @@ impl Facts {
 impl Unsettled {
     pub(crate) fn new(operation: &str, id: Uuid) -> Self {
         let since = SystemTime::now().duration_since(SystemTime::UNIX_EPOCH).unwrap_or_default();
-        let begun_at = Timestamp { seconds: since.as_secs().try_into().unwrap_or_default(), nanos: 0 };
-        Self { operation: operation.to_owned(), id: id.to_string(), begun_at: Some(begun_at), outcome: String::new() }
+        let begun_at =
+            Timestamp { seconds: since.as_secs().try_into().unwrap_or_default(), nanos: 0 };
+        Self {
+            operation: operation.to_owned(),
+            id: id.to_string(),
+            begun_at: Some(begun_at),
+            outcome: String::new(),
+        }
     }
 
     pub(crate) fn is_running(&self) -> bool {
@@ -275,7 +303,10 @@ impl Unsettled {
         let text = match self.outcome.as_str() {
             "" => "is still running in another process",
             "PARTLY_CHANGED" => "has failed after some changes; `refresh` reads the present state",
-            _ => "was interrupted, and it is unknown what it has changed; `refresh` reads the present state",
+            _ => {
+                "was interrupted, and it is unknown what it has changed; `refresh` reads the \
+                 present state"
+            }
         };
         format!("`{}` of {} {text}", self.operation, self.begun_at.unwrap_or_default())
     }
@@ -285,18 +316,27 @@ pub(crate) fn envelope(plan: &StoredPlan) -> Envelope {
     plan.envelope.clone().unwrap_or_default()
 }
 
-/// Whether a provider that receives one plan looks for resources where the other one has created them.
+/// Whether a provider that receives one plan looks for resources where the other one has created
+/// them.
 pub(crate) fn is_same_place(left: &StoredPlan, right: &StoredPlan) -> bool {
     let (ours, theirs) = (envelope(left), envelope(right));
-    left.runtime == right.runtime && ours.region == theirs.region && ours.state_backend == theirs.state_backend
+    left.runtime == right.runtime
+        && ours.region == theirs.region
+        && ours.state_backend == theirs.state_backend
 }
 
 /// The place of a plan in words.
 pub(crate) fn place(plan: &StoredPlan) -> String {
     let Envelope { region, state_backend, .. } = envelope(plan);
-    let parts = [("region", &region), ("runtime", &plan.runtime), ("state backend", &state_backend)];
-    let parts = parts.iter().filter(|(_, value)| !value.is_empty()).map(|(name, value)| format!("{name} `{value}`"));
-    parts.reduce(|text, part| format!("{text}, {part}")).unwrap_or_else(|| "the default region".to_owned())
+    let parts =
+        [("region", &region), ("runtime", &plan.runtime), ("state backend", &state_backend)];
+    let parts = parts
+        .iter()
+        .filter(|(_, value)| !value.is_empty())
+        .map(|(name, value)| format!("{name} `{value}`"));
+    parts
+        .reduce(|text, part| format!("{text}, {part}"))
+        .unwrap_or_else(|| "the default region".to_owned())
 }
 
 fn digest(plan: &[u8], facts: &[u8]) -> Vec<u8> {
@@ -307,8 +347,10 @@ fn outcome(entry: &Entry) -> &str {
     entry.end.as_ref().map_or("", |end| &end.outcome)
 }
 
-/// A backup, a command, an import or a rejected call does not settle what an earlier operation has left uncertain.
+/// A backup, a command, an import or a rejected call does not settle what an earlier operation has
+/// left uncertain.
 fn affects_stack(entry: &Entry) -> bool {
-    let is_neutral = [BACKUP.operation, EXEC.operation, "state import"].contains(&entry.action.as_str());
+    let is_neutral =
+        [BACKUP.operation, EXEC.operation, "state import"].contains(&entry.action.as_str());
     !is_neutral && outcome(entry) != "NOTHING_CHANGED"
 }

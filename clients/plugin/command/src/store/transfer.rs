@@ -19,12 +19,20 @@ impl Store {
         Ok(self.0.export(stacks).await?)
     }
 
-    pub(crate) async fn import(&mut self, export: &Export, existing: Existing) -> Result<(), ImportError> {
+    pub(crate) async fn import(
+        &mut self,
+        export: &Export,
+        existing: Existing,
+    ) -> Result<(), ImportError> {
         self.0.import(export, existing, SUCCEEDED).await
     }
 
     /// What an import would undo of a stack, which must be locked.
-    pub(crate) async fn setback_of_import(&mut self, export: &Export, stack: &str) -> Result<Setback, Failure> {
+    pub(crate) async fn setback_of_import(
+        &mut self,
+        export: &Export,
+        stack: &str,
+    ) -> Result<Setback, Failure> {
         let mut setback = self.0.setback_of_import(export, stack).await?;
         let is_protected = match self.read(stack).await {
             Ok(present) => present.is_some_and(|present| present.facts.is_protected),
@@ -39,7 +47,11 @@ impl Store {
         Ok(setback)
     }
 
-    pub(crate) async fn setback_of_rollback(&mut self, stack: &str, version: &Version) -> Result<Setback, StateError> {
+    pub(crate) async fn setback_of_rollback(
+        &mut self,
+        stack: &str,
+        version: &Version,
+    ) -> Result<Setback, StateError> {
         Ok(self.0.setback_of_rollback(stack, version).await?)
     }
 
@@ -48,11 +60,20 @@ impl Store {
         Ok(self.0.versions(stack).await?)
     }
 
-    pub(crate) async fn read_version(&mut self, stack: &str, version: &Version) -> Result<Record, StateError> {
-        let row = self.0.version_rows(stack, version.number, &STACK).await?.unwrap_or_default().pop();
-        let Decoded { plan, facts } = row.as_ref().and_then(Decoded::from_row).ok_or_else(|| {
-            StateError::Damaged(format!("version {} of `{stack}` is damaged; choose another one", version.number))
-        })?;
+    pub(crate) async fn read_version(
+        &mut self,
+        stack: &str,
+        version: &Version,
+    ) -> Result<Record, StateError> {
+        let row =
+            self.0.version_rows(stack, version.number, &STACK).await?.unwrap_or_default().pop();
+        let Decoded { plan, facts } =
+            row.as_ref().and_then(Decoded::from_row).ok_or_else(|| {
+                StateError::Damaged(format!(
+                    "version {} of `{stack}` is damaged; choose another one",
+                    version.number
+                ))
+            })?;
         if let Some(facts) = facts {
             return Ok(Record { plan, facts });
         }
@@ -74,9 +95,18 @@ pub(crate) fn parse_export(document: &[u8]) -> Result<Export, ImportError> {
 }
 
 /// Writes the result of an operation to the first folder that accepts it. `folder` is tried first.
-pub(crate) fn rescue(folder: &Path, stack: &str, operation: &str, record: &Record) -> Option<PathBuf> {
+pub(crate) fn rescue(
+    folder: &Path,
+    stack: &str,
+    operation: &str,
+    record: &Record,
+) -> Option<PathBuf> {
     let mut export = Export::new(&PROGRAM);
-    export.add(stack, STACK.name, STACK.columns.iter().copied().zip(record.encode(stack)).collect());
+    export.add(
+        stack,
+        STACK.name,
+        STACK.columns.iter().copied().zip(record.encode(stack)).collect(),
+    );
     rescue_paths(folder, operation).find(|path| export.save(path).is_ok())
 }
 
@@ -87,7 +117,8 @@ pub(crate) fn rescued(folder: &Path, operation: &str) -> Option<PathBuf> {
 
 /// The folders are often on different disks. Those that survive a reboot come first.
 fn rescue_paths(folder: &Path, operation: &str) -> impl Iterator<Item = PathBuf> {
-    let folders = [Some(folder.to_owned()), env::home_dir(), Some(env::temp_dir()), Some("/dev/shm".into())];
+    let folders =
+        [Some(folder.to_owned()), env::home_dir(), Some(env::temp_dir()), Some("/dev/shm".into())];
     let name = format!("counterpart-rescued-{operation}.json");
     folders.into_iter().flatten().map(move |folder| folder.join(&name))
 }

@@ -1,7 +1,8 @@
 //! Waiting for a provider to clean up after its calls were cancelled.
 //!
-//! gRPC has no message for the end of a cancelled handler, and go-plugin stops its server without waiting for handlers.
-//! So a provider either reports the end through the checkpoint service, or the host has to watch its process.
+//! gRPC has no message for the end of a cancelled handler, and go-plugin stops its server without
+//! waiting for handlers. So a provider either reports the end through the checkpoint service, or
+//! the host has to watch its process.
 
 use std::time::Duration;
 
@@ -26,14 +27,17 @@ impl Connection {
 
     /// Waits until the provider has ended, or has shown no sign of work for `time`.
     ///
-    /// Signs of work are processes in its group that an operation has started and, on Linux, writing to files, pipes or
-    /// the network.
+    /// Signs of work are processes in its group that an operation has started and, on Linux,
+    /// writing to files, pipes or the network.
     pub async fn idle(&self, time: Duration) {
         let (mut idle_since, mut written) = (Instant::now(), self.process.written_bytes());
         while self.process.ended(POLL).await.is_none() {
             let before = std::mem::replace(&mut written, self.process.written_bytes());
-            let has_written = written.zip(before).is_some_and(|(now, before)| now.saturating_sub(before) > NOISE);
-            if has_written || self.process.members().iter().any(|member| !self.helpers.contains(member)) {
+            let has_written =
+                written.zip(before).is_some_and(|(now, before)| now.saturating_sub(before) > NOISE);
+            if has_written
+                || self.process.members().iter().any(|member| !self.helpers.contains(member))
+            {
                 idle_since = Instant::now();
             } else if idle_since.elapsed() >= time {
                 return;

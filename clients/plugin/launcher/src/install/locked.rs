@@ -11,7 +11,8 @@ use crate::release::{Location, Release, Signed, Wanted};
 impl Launcher {
     /// Fetches the release that the lock file names, unless its installed files are intact.
     ///
-    /// Any other digest or signer is refused. The provider is not started, and the lock file is not changed.
+    /// Any other digest or signer is refused. The provider is not started, and the lock file is not
+    /// changed.
     pub async fn install_locked(&self, id: &ProviderId) -> Result<Reproduction, ProviderError> {
         let entry = self.entry(id)?;
         if self.verified(id, &entry).await.is_ok() {
@@ -21,8 +22,12 @@ impl Launcher {
         Ok(Reproduction::Installed)
     }
 
-    /// Removes a provider from the lock file and deletes all its releases. Returns `None` if it has no entry.
-    pub async fn uninstall(&self, id: &ProviderId) -> Result<Option<LockedProvider>, ProviderError> {
+    /// Removes a provider from the lock file and deletes all its releases. Returns `None` if it has
+    /// no entry.
+    pub async fn uninstall(
+        &self,
+        id: &ProviderId,
+    ) -> Result<Option<LockedProvider>, ProviderError> {
         let (launcher, id) = (self.clone(), id.clone());
         let removed = blocking(move || {
             Lock::update(&launcher.lock_file, |lock| {
@@ -37,29 +42,35 @@ impl Launcher {
     pub async fn prune(&self) -> Result<Vec<(ProviderId, Digest)>, InstallError> {
         if !self.lock_file.exists() {
             let path = self.lock_file.display();
-            return Err(InstallError::Request(format!("there is no lock file `{path}`, so nothing was deleted")));
+            return Err(InstallError::Request(format!(
+                "there is no lock file `{path}`, so nothing was deleted"
+            )));
         }
         let launcher = self.clone();
         // Holding the lock keeps an installation from storing a release in between.
-        Ok(blocking(move || Lock::update(&launcher.lock_file, |lock| launcher.store().prune(lock))).await?)
+        Ok(blocking(move || Lock::update(&launcher.lock_file, |lock| launcher.store().prune(lock)))
+            .await?)
     }
 
     async fn reproduce(&self, id: ProviderId, entry: Entry) -> Result<(), Reason> {
         let required = locked_digest(&entry)?;
         let source = entry.sources.get(&platform()).ok_or_else(|| {
             self.lock_file_problem(format!(
-                "it names no source for {}; install the release with `counterpart-plugins install PATH`, and add \
-                 `--update` to record the source",
+                "it names no source for {}; install the release with `counterpart-plugins install \
+                 PATH`, and add `--update` to record the source",
                 platform()
             ))
         })?;
         let (trust, release) = (self.trust(&entry)?, self.fetch(source).await?);
         let launcher = self.clone();
         blocking(move || {
-            let program = release.open(&trust, Wanted::Digest(&required), launcher.fetcher.place)?;
+            let program =
+                release.open(&trust, Wanted::Digest(&required), launcher.fetcher.place)?;
             let offered = Digest::from(program.digest);
             if offered != required {
-                let problem = format!("it has the SHA-256 digest {offered}, but the lock file requires {required}");
+                let problem = format!(
+                    "it has the SHA-256 digest {offered}, but the lock file requires {required}"
+                );
                 return Err(release.file().location.problem(problem));
             }
             launcher.store().write(&id, &required, &release)
@@ -69,7 +80,8 @@ impl Launcher {
 
     async fn fetch(&self, source: &Source) -> Result<Release, Reason> {
         let location = |text: &str| {
-            Location::parse(text.as_ref(), self.folder()).map_err(|problem| self.lock_file_problem(problem))
+            Location::parse(text.as_ref(), self.folder())
+                .map_err(|problem| self.lock_file_problem(problem))
         };
         let file = self.fetcher.fetch(&location(&source.file)?).await?;
         let signature = self.fetcher.fetch_small(&location(&source.signature)?).await?;

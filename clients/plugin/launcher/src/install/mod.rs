@@ -1,7 +1,8 @@
 //! Installation of a release that a person names.
 //!
-//! The signature is verified first. Then the executable for this platform is started once to learn its ID and version,
-//! unless the lock file knows it or it may not replace the locked one. Executables for other platforms are only hashed.
+//! The signature is verified first. Then the executable for this platform is started once to learn
+//! its ID and version, unless the lock file knows it or it may not replace the locked one.
+//! Executables for other platforms are only hashed.
 
 mod locked;
 mod offer;
@@ -31,7 +32,8 @@ use crate::program::Program;
 use crate::release::{Format, Location, Release, Wanted};
 
 impl Launcher {
-    /// Verifies a release, stores it, and adds it to the lock file. An entry is changed only if the request allows it.
+    /// Verifies a release, stores it, and adds it to the lock file. An entry is changed only if the
+    /// request allows it.
     ///
     /// `accept` decides about a signer that neither the request nor the lock file names.
     pub async fn install_release(
@@ -39,14 +41,19 @@ impl Launcher {
         request: InstallRequest,
         accept: impl FnOnce(&Signer) -> bool,
     ) -> Result<Installation, InstallError> {
-        let location = |text: &OsStr| Location::parse(text, Path::new("")).map_err(InstallError::Request);
-        let (source, signature) = (location(&request.source)?, request.signature.as_deref().map(location).transpose()?);
-        let named: Result<Vec<_>, _> = request.platforms.iter().map(|text| platform::parse(text)).collect();
+        let location =
+            |text: &OsStr| Location::parse(text, Path::new("")).map_err(InstallError::Request);
+        let (source, signature) =
+            (location(&request.source)?, request.signature.as_deref().map(location).transpose()?);
+        let named: Result<Vec<_>, _> =
+            request.platforms.iter().map(|text| platform::parse(text)).collect();
         let named = named.map_err(InstallError::Request)?;
         let lock = Lock::read(&self.lock_file)?;
         let offer = Offer::find(&self.fetcher, &source, signature).await?;
-        let (launcher, signed, known, wish) = (self.clone(), offer.signed.clone(), lock.clone(), request.clone());
-        let mut voucher = blocking(move || Voucher::find(&launcher, &known, &wish, &signed)).await?;
+        let (launcher, signed, known, wish) =
+            (self.clone(), offer.signed.clone(), lock.clone(), request.clone());
+        let mut voucher =
+            blocking(move || Voucher::find(&launcher, &known, &wish, &signed)).await?;
         if let Basis::Undecided(signer) = &voucher.basis {
             if !accept(signer) {
                 return Err(InstallError::UnknownSigner(signer.clone()));
@@ -81,7 +88,11 @@ struct Identity {
 
 impl Installer<'_> {
     async fn run(self, mut platforms: Vec<String>) -> Result<Installation, InstallError> {
-        let own = if platforms.contains(&platform()) { Some(self.open(&platform()).await?) } else { None };
+        let own = if platforms.contains(&platform()) {
+            Some(self.open(&platform()).await?)
+        } else {
+            None
+        };
         let Identity { id, version } = match &own {
             Some(own) => self.identify(own).await?,
             None => self.locked_identity()?,
@@ -113,7 +124,8 @@ impl Installer<'_> {
         let (trust, name) = (self.voucher.trust.clone(), self.request.executable.clone());
         let (place, platform) = (self.launcher.fetcher.place, platform.to_owned());
         blocking(move || {
-            let program = release.open(&trust, name.as_deref().map_or(Wanted::Only, Wanted::Named), place)?;
+            let program =
+                release.open(&trust, name.as_deref().map_or(Wanted::Only, Wanted::Named), place)?;
             let suits = Format::of_file(&program.file).check_platform(&platform);
             suits.map_err(|problem| release.file().location.problem(problem))?;
             Ok(Opened { release, program })
@@ -123,7 +135,11 @@ impl Installer<'_> {
 
     async fn identify(&self, own: &Opened) -> Result<Identity, InstallError> {
         let offered = Digest::from(own.program.digest);
-        let locked = self.lock.providers.iter().find(|(_, entry)| entry.sha256.get(&platform()) == Some(&offered));
+        let locked = self
+            .lock
+            .providers
+            .iter()
+            .find(|(_, entry)| entry.sha256.get(&platform()) == Some(&offered));
         let identity = match locked {
             Some((id, entry)) if !self.request.may_update => {
                 Identity { id: id.clone(), version: entry.version.clone() }
@@ -139,11 +155,13 @@ impl Installer<'_> {
         }
         // The signer of one provider is not thereby trusted with another.
         let publisher = &self.voucher.trust.publisher;
-        let is_locked_signer = self.lock.providers.get(&identity.id).is_some_and(|entry| entry.signer == *publisher);
+        let is_locked_signer =
+            self.lock.providers.get(&identity.id).is_some_and(|entry| entry.signer == *publisher);
         if matches!(self.voucher.basis, Basis::Lock(_)) && !is_locked_signer {
             let id = &identity.id;
             return Err(InstallError::Request(format!(
-                "the lock file does not name {publisher} as the signer of `{id}`; if you trust this signer, name them"
+                "the lock file does not name {publisher} as the signer of `{id}`; if you trust \
+                 this signer, name them"
             )));
         }
         Ok(identity)
@@ -164,8 +182,13 @@ impl Installer<'_> {
         }
     }
 
-    /// Starts the provider. A version that the lock file has for this executable stays valid, whatever its form.
-    async fn describe(&self, own: &Opened, locked_version: Option<&str>) -> Result<Identity, InstallError> {
+    /// Starts the provider. A version that the lock file has for this executable stays valid,
+    /// whatever its form.
+    async fn describe(
+        &self,
+        own: &Opened,
+        locked_version: Option<&str>,
+    ) -> Result<Identity, InstallError> {
         let location = &own.release.file().location;
         let connection = self.launcher.run(&location.to_string(), &own.program).await?;
         let description = connection.description().clone();
@@ -174,31 +197,40 @@ impl Installer<'_> {
         let id = id.map_err(|problem| Reason::InvalidId(problem).about(location))?;
         let version = description.provider_version;
         if locked_version != Some(&version) && semver::Version::parse(&version).is_err() {
-            let problem = format!("its version `{version}` is not a semantic version such as `1.4.0` or `0.1.0-dev`");
+            let problem = format!(
+                "its version `{version}` is not a semantic version such as `1.4.0` or `0.1.0-dev`"
+            );
             return Err(location.problem(problem).into());
         }
         Ok(Identity { id, version })
     }
 
-    /// A file for another platform cannot tell what it is, so it joins an entry with the same signer.
+    /// A file for another platform cannot tell what it is, so it joins an entry with the same
+    /// signer.
     fn locked_identity(&self) -> Result<Identity, InstallError> {
         let publisher = &self.voucher.trust.publisher;
         let mut entries = self.lock.providers.iter().filter(|(id, entry)| {
-            entry.signer == *publisher && self.request.provider.as_ref().is_none_or(|named| named == *id)
+            entry.signer == *publisher
+                && self.request.provider.as_ref().is_none_or(|named| named == *id)
         });
         let problem = match (entries.next(), entries.next()) {
-            (Some((id, entry)), None) => return Ok(Identity { id: id.clone(), version: entry.version.clone() }),
-            (Some(_), Some(_)) => format!("{publisher} signs several providers; name this one with `--provider`"),
+            (Some((id, entry)), None) => {
+                return Ok(Identity { id: id.clone(), version: entry.version.clone() });
+            }
+            (Some(_), Some(_)) => {
+                format!("{publisher} signs several providers; name this one with `--provider`")
+            }
             (None, _) => format!(
-                "a file for another platform joins a locked release, and none is signed by {publisher}; install the \
-                 release for {} first",
+                "a file for another platform joins a locked release, and none is signed by \
+                 {publisher}; install the release for {} first",
                 platform()
             ),
         };
         Err(InstallError::Request(problem))
     }
 
-    /// Another release covers the platforms of the locked one, as far as its checksum file lists them.
+    /// Another release covers the platforms of the locked one, as far as its checksum file lists
+    /// them.
     fn platforms_to_renew(&self, id: &ProviderId, new: &Entry) -> Vec<String> {
         let old = self.lock.providers.get(id);
         let old = old.filter(|old| self.request.may_update || !covers(old, new));
@@ -210,7 +242,9 @@ impl Installer<'_> {
     }
 
     fn record(&self, entry: &mut Entry, platform: String, Opened { release, program }: &Opened) {
-        if let Some(source) = source_of(release, self.launcher.folder()).filter(|_| self.request.records_origin) {
+        if let Some(source) =
+            source_of(release, self.launcher.folder()).filter(|_| self.request.records_origin)
+        {
             entry.sources.insert(platform.clone(), source);
         }
         entry.sha256.insert(platform, program.digest.into());
@@ -241,10 +275,14 @@ fn commit(
             Some(old) if request.may_update => merge(old, new),
             Some(old) if covers(old, &new) => old.clone(),
             Some(old) => {
-                return Err(InstallError::OtherRelease { provider: id, changes: compare(old, &merge(old, new)) });
+                return Err(InstallError::OtherRelease {
+                    provider: id,
+                    changes: compare(old, &merge(old, new)),
+                });
             }
         };
-        let changes = old.filter(|old| **old != entry).map(|old| compare(old, &entry)).unwrap_or_default();
+        let changes =
+            old.filter(|old| **old != entry).map(|old| compare(old, &entry)).unwrap_or_default();
         if let Some(Opened { release, program }) = own {
             launcher.store().write(&id, &program.digest.into(), release)?;
         }
@@ -259,14 +297,16 @@ fn is_same_release(old: &Entry, new: &Entry) -> bool {
 
 /// Whether `old` allows every executable of `new`.
 fn covers(old: &Entry, new: &Entry) -> bool {
-    is_same_release(old, new) && new.sha256.iter().all(|(platform, digest)| old.sha256.get(platform) == Some(digest))
+    is_same_release(old, new)
+        && new.sha256.iter().all(|(platform, digest)| old.sha256.get(platform) == Some(digest))
 }
 
 /// Keeps the other platforms of the same release.
 fn merge(old: &Entry, mut new: Entry) -> Entry {
     if is_same_release(old, &new) {
         for (platform, digest) in &old.sha256 {
-            let is_kept = new.sha256.entry(platform.clone()).or_insert_with(|| digest.clone()) == digest;
+            let is_kept =
+                new.sha256.entry(platform.clone()).or_insert_with(|| digest.clone()) == digest;
             if let Some(source) = old.sources.get(platform).filter(|_| is_kept) {
                 new.sources.entry(platform.clone()).or_insert_with(|| source.clone());
             }

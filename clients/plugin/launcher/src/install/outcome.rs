@@ -48,7 +48,8 @@ pub enum InstallError {
     Provider(ProviderError),
     /// The request is wrong or incomplete.
     Request(String),
-    /// The signature is valid, but neither the request nor the lock file names its signer for this provider.
+    /// The signature is valid, but neither the request nor the lock file names its signer for this
+    /// provider.
     UnknownSigner(Signer),
     /// The executable is not the locked one. It was not started.
     OtherDigest { provider: ProviderId, offered: Digest, required: Option<Digest> },
@@ -63,17 +64,22 @@ pub(super) fn compare(old: &Entry, new: &Entry) -> Vec<Comparison> {
         old: value(old),
         new: value(new),
     };
-    let versions = semver::Version::parse(&old.version).ok().zip(semver::Version::parse(&new.version).ok());
+    let versions =
+        semver::Version::parse(&old.version).ok().zip(semver::Version::parse(&new.version).ok());
     let is_downgrade = versions.is_some_and(|(old, new)| new.cmp_precedence(&old).is_lt());
     let mut all = vec![
-        property(if is_downgrade { "version (downgrade)" } else { "version" }, &|entry| Some(entry.version.clone())),
+        property(if is_downgrade { "version (downgrade)" } else { "version" }, &|entry| {
+            Some(entry.version.clone())
+        }),
         property("signer", &|entry| Some(entry.signer.to_string())),
     ];
     let mut details = vec![property("trust root", &|entry| entry.trust_root.clone())];
     for platform in old.sha256.keys().chain(new.sha256.keys()).collect::<BTreeSet<_>>() {
         all.push(property(platform, &|entry| entry.sha256.get(platform).map(Digest::to_string)));
         let subject = format!("source for {platform}");
-        details.push(property(&subject, &|entry| Some(shown_source(&entry.sources.get(platform)?.file))));
+        details.push(property(&subject, &|entry| {
+            Some(shown_source(&entry.sources.get(platform)?.file))
+        }));
     }
     all.extend(details.into_iter().filter(|detail| detail.old != detail.new));
     all
@@ -98,15 +104,17 @@ impl fmt::Display for InstallError {
             Self::Request(problem) => f.write_str(problem),
             Self::UnknownSigner(signer) => write!(
                 f,
-                "the provider was signed by {signer}; if you trust this signer, pass both values with `--identity` and \
-                 `--issuer`"
+                "the provider was signed by {signer}; if you trust this signer, pass both values \
+                 with `--identity` and `--issuer`"
             ),
             Self::OtherDigest { provider, offered, required } => {
-                let required = required.as_ref().map_or("none for this platform".to_owned(), Digest::to_string);
+                let required = required
+                    .as_ref()
+                    .map_or("none for this platform".to_owned(), Digest::to_string);
                 write!(
                     f,
-                    "the executable has the SHA-256 digest {offered}, but for `{provider}` the lock file has {required}; \
-                     {UPDATE}; to add another provider, name its signer"
+                    "the executable has the SHA-256 digest {offered}, but for `{provider}` the \
+                     lock file has {required}; {UPDATE}; to add another provider, name its signer"
                 )
             }
             Self::OtherRelease { provider, changes } => {

@@ -22,7 +22,8 @@ pub struct InstallRequest {
 }
 
 impl InstallRequest {
-    /// `source` is the path or the URL of an executable, a `.tar.gz` or `.zip` archive, or a checksum file.
+    /// `source` is the path or the URL of an executable, a `.tar.gz` or `.zip` archive, or a
+    /// checksum file.
     pub fn new(source: impl Into<OsString>) -> Self {
         Self {
             source: source.into(),
@@ -60,7 +61,8 @@ impl InstallRequest {
         Self { executable: Some(name.into()), ..self }
     }
 
-    /// Adds a platform of a checksum file, or states the platform of a single file. Files for other platforms never run.
+    /// Adds a platform of a checksum file, or states the platform of a single file. Files for other
+    /// platforms never run.
     #[must_use]
     pub fn with_platform(mut self, platform: impl Into<String>) -> Self {
         self.platforms.push(platform.into());
@@ -73,10 +75,13 @@ impl InstallRequest {
         Self { may_update: true, ..self }
     }
 
-    /// Whether a URL has credentials in its query. They are used for this installation, but the lock file omits them.
+    /// Whether a URL has credentials in its query. They are used for this installation, but the
+    /// lock file omits them.
     pub fn has_credentials(&self) -> bool {
         let mut texts = std::iter::once(&self.source).chain(&self.signature);
-        texts.any(|text| Location::parse(text, Path::new("")).is_ok_and(|location| location.has_credentials()))
+        texts.any(|text| {
+            Location::parse(text, Path::new("")).is_ok_and(|location| location.has_credentials())
+        })
     }
 
     /// Keeps the lock file in the form that earlier hosts read.

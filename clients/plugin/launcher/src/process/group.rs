@@ -54,10 +54,12 @@ impl Group {
         self.kill();
     }
 
-    /// The running members. Zombies do not count: in a container without an init process they stay forever.
+    /// The running members. Zombies do not count: in a container without an init process they stay
+    /// forever.
     pub(super) fn members(&self) -> Vec<Pid> {
         let all = if cfg!(target_os = "linux") { read_proc() } else { run_ps() };
-        let members = all.into_iter().filter(|process| process.group == self.id && !process.is_zombie);
+        let members =
+            all.into_iter().filter(|process| process.group == self.id && !process.is_zombie);
         members.map(|process| process.id).collect()
     }
 }
@@ -90,7 +92,8 @@ fn read_proc() -> Vec<Entry> {
 }
 
 fn run_ps() -> Vec<Entry> {
-    let output = Command::new("/bin/ps").args(["-A", "-o", "pid=", "-o", "pgid=", "-o", "stat="]).output();
+    let output =
+        Command::new("/bin/ps").args(["-A", "-o", "pid=", "-o", "pgid=", "-o", "stat="]).output();
     output.map(|output| parse_ps(&String::from_utf8_lossy(&output.stdout))).unwrap_or_default()
 }
 
@@ -108,7 +111,11 @@ mod tests {
 
     #[test]
     fn the_table_of_ps_is_parsed() {
-        let entry = |id, is_zombie| Entry { id: Pid::from_raw(id), group: Pid::from_raw(70), is_zombie };
-        assert_eq!(parse_ps("   70    70 Ss\n12071    70 Z+\n\n"), [entry(70, false), entry(12071, true)]);
+        let entry =
+            |id, is_zombie| Entry { id: Pid::from_raw(id), group: Pid::from_raw(70), is_zombie };
+        assert_eq!(
+            parse_ps("   70    70 Ss\n12071    70 Z+\n\n"),
+            [entry(70, false), entry(12071, true)]
+        );
     }
 }

@@ -1,4 +1,5 @@
-//! Finds the executable in an archive. Nothing is unpacked to a path that the archive names, and links are skipped.
+//! Finds the executable in an archive. Nothing is unpacked to a path that the archive names, and
+//! links are skipped.
 
 use std::fs::File;
 use std::io::{self, BufReader, Read, Seek};
@@ -9,7 +10,8 @@ use super::Format;
 use crate::lock_file::Digest;
 use crate::program::{MAX_SIZE, Place, Program, check_size};
 
-/// Largest content of an archive, in bytes. A tar archive has to be read whole, also the files that are skipped.
+/// Largest content of an archive, in bytes. A tar archive has to be read whole, also the files that
+/// are skipped.
 const MAX_CONTENT: u64 = 2 * MAX_SIZE;
 
 /// Which executable of an archive is the provider.
@@ -21,15 +23,25 @@ pub(crate) enum Wanted<'w> {
     Digest(&'w Digest),
 }
 
-pub(super) fn from_tar_gz(mut file: &File, wanted: Wanted<'_>, place: Place) -> io::Result<Program> {
-    let damaged = |error: io::Error| io::Error::other(format!("it is not a valid `.tar.gz` archive: {error}"));
+pub(super) fn from_tar_gz(
+    mut file: &File,
+    wanted: Wanted<'_>,
+    place: Place,
+) -> io::Result<Program> {
+    let damaged = |error: io::Error| {
+        io::Error::other(format!("it is not a valid `.tar.gz` archive: {error}"))
+    };
     file.rewind()?;
     let mut archive = tar::Archive::new(MultiGzDecoder::new(file).take(MAX_CONTENT));
     let mut search = Search::new(wanted, place);
     for entry in archive.entries().map_err(damaged)? {
         let entry = entry.map_err(damaged)?;
         if entry.header().entry_type().is_file() || entry.header().entry_type().is_gnu_sparse() {
-            search.offer(String::from_utf8_lossy(&entry.path_bytes()).into_owned(), entry.size(), entry)?;
+            search.offer(
+                String::from_utf8_lossy(&entry.path_bytes()).into_owned(),
+                entry.size(),
+                entry,
+            )?;
         }
         if search.is_done() {
             break;
@@ -45,7 +57,11 @@ pub(super) fn from_zip(file: &File, wanted: Wanted<'_>, place: Place) -> io::Res
     for index in 0..archive.len() {
         let entry = archive.by_index(index).map_err(damaged)?;
         if entry.is_file() {
-            search.offer(String::from_utf8_lossy(entry.name_raw()).into_owned(), entry.size(), entry)?;
+            search.offer(
+                String::from_utf8_lossy(entry.name_raw()).into_owned(),
+                entry.size(),
+                entry,
+            )?;
         }
         if search.is_done() {
             break;
@@ -94,7 +110,8 @@ impl<'w> Search<'w> {
             return Err(io::Error::other("it contains more than 4 GiB"));
         }
         let program = Program::read(head.as_slice().chain(content.take(size)), self.place)?;
-        if !matches!(self.wanted, Wanted::Digest(digest) if *digest != Digest::from(program.digest)) {
+        if !matches!(self.wanted, Wanted::Digest(digest) if *digest != Digest::from(program.digest))
+        {
             (self.found, self.matches) = (Some(program), 1);
         }
         Ok(())
@@ -109,12 +126,21 @@ impl<'w> Search<'w> {
         let all = self.executables.join("`, `");
         let problem = match (self.found, self.wanted) {
             (Some(program), _) if self.matches == 1 => return Ok(program),
-            (Some(_), _) => format!("it contains the executables `{all}`; name the provider with `--executable`"),
+            (Some(_), _) => format!(
+                "it contains the executables `{all}`; name the provider with `--executable`"
+            ),
             (None, Wanted::Digest(digest)) => {
-                format!("it contains no executable with the SHA-256 digest {digest}, which the lock file requires")
+                format!(
+                    "it contains no executable with the SHA-256 digest {digest}, which the lock \
+                     file requires"
+                )
             }
-            (None, Wanted::Named(name)) if !all.is_empty() => format!("it contains no `{name}`, only `{all}`"),
-            (None, _) => "it contains no native executable; scripts and links are not accepted".to_owned(),
+            (None, Wanted::Named(name)) if !all.is_empty() => {
+                format!("it contains no `{name}`, only `{all}`")
+            }
+            (None, _) => {
+                "it contains no native executable; scripts and links are not accepted".to_owned()
+            }
         };
         Err(io::Error::other(problem))
     }

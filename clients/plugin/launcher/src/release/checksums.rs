@@ -17,7 +17,9 @@ impl Checksums {
     pub(crate) fn parse(text: &str) -> Result<Self, String> {
         let lines = text.lines().map(str::trim).enumerate();
         let lines = lines.filter(|(_, line)| !line.is_empty() && !line.starts_with('#'));
-        let parse = |(index, line)| Line::parse(line).map_err(|problem| format!("line {} {problem}", index + 1));
+        let parse = |(index, line)| {
+            Line::parse(line).map_err(|problem| format!("line {} {problem}", index + 1))
+        };
         lines.map(parse).collect::<Result<_, _>>().map(Self)
     }
 
@@ -39,14 +41,22 @@ impl Checksums {
         self.0.iter().map(|line| format!("`{}`", line.name)).collect::<Vec<_>>().join(", ")
     }
 
-    /// The name of the file for a platform. Releases also list packages and bills of materials, which are passed over.
+    /// The name of the file for a platform. Releases also list packages and bills of materials,
+    /// which are passed over.
     pub(crate) fn file_for(&self, platform: &str) -> Result<Option<&str>, String> {
-        let names = self.0.iter().map(|line| line.name.as_str()).filter(|name| is_named_for(name, platform));
+        let names = self
+            .0
+            .iter()
+            .map(|line| line.name.as_str())
+            .filter(|name| is_named_for(name, platform));
         let best = names.clone().map(Kind::of).min();
         match names.filter(|name| Some(Kind::of(name)) == best).collect::<Vec<_>>().as_slice() {
             [] => Ok(None),
             [name] => Ok(Some(name)),
-            several => Err(format!("it lists `{}` for {platform}; install one of these files", several.join("`, `"))),
+            several => Err(format!(
+                "it lists `{}` for {platform}; install one of these files",
+                several.join("`, `")
+            )),
         }
     }
 }
@@ -54,7 +64,8 @@ impl Checksums {
 impl Line {
     fn parse(line: &str) -> Result<Self, &'static str> {
         let (digest, name) = split(line).ok_or("is not a checksum with the name of a file")?;
-        let digest = Sha256Hash::from_hex(digest).map_err(|_| "has another checksum than SHA-256")?;
+        let digest =
+            Sha256Hash::from_hex(digest).map_err(|_| "has another checksum than SHA-256")?;
         let name = name.strip_prefix("./").unwrap_or(name);
         if !Path::new(name).components().all(|part| matches!(part, Component::Normal(_))) {
             return Err("names a file outside the folder of the checksum file");
@@ -65,7 +76,8 @@ impl Line {
 
 /// The digest and the name of `DIGEST  NAME`, `DIGEST *NAME` or `SHA256 (NAME) = DIGEST`.
 fn split(line: &str) -> Option<(&str, &str)> {
-    let is_digest = |text: &str| text.len() >= 32 && text.bytes().all(|byte| byte.is_ascii_hexdigit());
+    let is_digest =
+        |text: &str| text.len() >= 32 && text.bytes().all(|byte| byte.is_ascii_hexdigit());
     let (first, rest) = line.split_once([' ', '\t'])?;
     if is_digest(first) {
         let name = rest.trim_start();
@@ -90,7 +102,11 @@ impl Kind {
             "gz" | "tgz" => Self::TarGz,
             "zip" => Self::Zip,
             // What follows the last dot of `aws_1.4.0_linux_amd64` is no extension.
-            rest if rest.starts_with(char::is_alphabetic) && rest.chars().all(char::is_alphanumeric) => Self::Other,
+            rest if rest.starts_with(char::is_alphabetic)
+                && rest.chars().all(char::is_alphanumeric) =>
+            {
+                Self::Other
+            }
             _ => Self::Executable,
         }
     }
@@ -102,7 +118,11 @@ mod tests {
 
     fn listing(names: &str) -> Checksums {
         Checksums::parse(
-            &names.split(' ').map(|name| format!("{}  {name}\n", "a".repeat(64))).collect::<Vec<_>>().concat(),
+            &names
+                .split(' ')
+                .map(|name| format!("{}  {name}\n", "a".repeat(64)))
+                .collect::<Vec<_>>()
+                .concat(),
         )
         .unwrap()
     }
@@ -110,7 +130,13 @@ mod tests {
     #[test]
     fn lines_of_all_tools_are_read() {
         let digest = "aB".repeat(32);
-        for line in ["D  my file", "D *my file", "D my file\r\n\r\n", "# note\nD\t./my file", "SHA256 (my file) = D"] {
+        for line in [
+            "D  my file",
+            "D *my file",
+            "D my file\r\n\r\n",
+            "# note\nD\t./my file",
+            "SHA256 (my file) = D",
+        ] {
             let checksums = Checksums::parse(&line.replace('D', &digest)).unwrap();
             assert_eq!(checksums.only_file(), Some("my file"), "{line}");
             assert!(checksums.contains(Sha256Hash::new([0xab; 32])), "{line}");
@@ -127,12 +153,16 @@ mod tests {
 
     #[test]
     fn archives_and_executables_are_preferred() {
-        let file = |names| listing(names).file_for("linux/amd64").map(|name| name.unwrap_or_default().to_owned());
-        let all = "a_linux_amd64.deb a_linux_amd64.tar.gz.sbom.json a_linux_amd64.zip a_linux_amd64.tar.gz";
+        let file = |names| {
+            listing(names).file_for("linux/amd64").map(|name| name.unwrap_or_default().to_owned())
+        };
+        let all = "a_linux_amd64.deb a_linux_amd64.tar.gz.sbom.json a_linux_amd64.zip \
+                   a_linux_amd64.tar.gz";
         assert_eq!(file(all).unwrap(), "a_linux_amd64.tar.gz");
         assert_eq!(file("a_1.0_linux_amd64.rpm a_1.0_linux_amd64").unwrap(), "a_1.0_linux_amd64");
         assert_eq!(file("a_darwin_amd64.zip").unwrap(), "");
-        let problem = "it lists `a_linux_amd64`, `b_linux_amd64` for linux/amd64; install one of these files";
+        let problem =
+            "it lists `a_linux_amd64`, `b_linux_amd64` for linux/amd64; install one of these files";
         assert_eq!(file("a_linux_amd64 b_linux_amd64").unwrap_err(), problem);
     }
 }

@@ -79,7 +79,10 @@ impl Fetcher {
     }
 
     /// Fetches the first of these small files that exists.
-    pub(crate) async fn probe(&self, locations: impl IntoIterator<Item = Location>) -> Result<Option<Part>, Reason> {
+    pub(crate) async fn probe(
+        &self,
+        locations: impl IntoIterator<Item = Location>,
+    ) -> Result<Option<Part>, Reason> {
         let fetcher = self.for_small_files();
         for location in locations {
             match fetcher.copy(&location).await {
@@ -103,13 +106,18 @@ impl Fetcher {
             })?,
             Location::Url(url) => {
                 let (limit, name) = (self.limits.time, location.name());
-                let download = timeout(limit, Box::pin(with_retries(|| self.download(url, &name)))).await;
-                download.map_err(|_| Failure::Other(format!("the download did not end within {limit:?}")))??
+                let download =
+                    timeout(limit, Box::pin(with_retries(|| self.download(url, &name)))).await;
+                download.map_err(|_| {
+                    Failure::Other(format!("the download did not end within {limit:?}"))
+                })??
             }
         };
         let place = self.place;
         let copy = blocking(move || Ok::<_, Reason>(Program::copy(&file, place))).await;
-        let copy = copy.map_err(|reason| Failure::Other(reason.to_string()))?.map_err(|error| failure(&error))?;
+        let copy = copy
+            .map_err(|reason| Failure::Other(reason.to_string()))?
+            .map_err(|error| failure(&error))?;
         Ok(Part::new(location.clone(), copy))
     }
 
@@ -123,19 +131,33 @@ impl Fetcher {
         self.receive(response, name).await
     }
 
-    async fn get_from_github(&self, asset: &AssetAddress, token: Option<&Token>) -> Result<Response, Failure> {
+    async fn get_from_github(
+        &self,
+        asset: &AssetAddress,
+        token: Option<&Token>,
+    ) -> Result<Response, Failure> {
         let missing = || Failure::Missing("the release has no such file".to_owned());
-        let response = get(asset.listing_url().ok_or_else(missing)?, "application/vnd.github+json", token).await?;
+        let response =
+            get(asset.listing_url().ok_or_else(missing)?, "application/vnd.github+json", token)
+                .await?;
         let mut file = self.for_small_files().receive(response, "").await?;
         file.rewind().map_err(|error| failure(&error))?;
-        let listing: ReleaseListing = serde_json::from_reader(BufReader::new(file))
-            .map_err(|error| Failure::Other(format!("GitHub's description of the release is not valid: {error}")))?;
-        get(asset.content_url(&listing).ok_or_else(missing)?, "application/octet-stream", token).await
+        let listing: ReleaseListing =
+            serde_json::from_reader(BufReader::new(file)).map_err(|error| {
+                Failure::Other(format!("GitHub's description of the release is not valid: {error}"))
+            })?;
+        get(asset.content_url(&listing).ok_or_else(missing)?, "application/octet-stream", token)
+            .await
     }
 
     /// The file has no name, so nothing is left if this process is killed.
     async fn receive(&self, mut response: Response, name: &str) -> Result<File, Failure> {
-        let mut progress = DownloadProgress { name, received: 0, total: response.content_length(), is_complete: false };
+        let mut progress = DownloadProgress {
+            name,
+            received: 0,
+            total: response.content_length(),
+            is_complete: false,
+        };
         let mut file = tempfile::tempfile().map_err(|error| failure(&error))?;
         self.check_size(progress.total.unwrap_or_default())?;
         self.report(progress);
@@ -151,7 +173,11 @@ impl Fetcher {
 
     fn check_size(&self, size: u64) -> Result<(), Failure> {
         let limit = self.limits.size;
-        if size > limit { Err(Failure::Other(format!("it is larger than the limit of {limit} bytes"))) } else { Ok(()) }
+        if size > limit {
+            Err(Failure::Other(format!("it is larger than the limit of {limit} bytes")))
+        } else {
+            Ok(())
+        }
     }
 
     fn report(&self, progress: DownloadProgress<'_>) {

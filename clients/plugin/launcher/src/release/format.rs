@@ -45,7 +45,8 @@ impl Format {
     }
 
     pub(crate) fn of(head: &[u8]) -> Self {
-        let executable = |is_for_darwin, architecture| Self::Executable(Header { is_for_darwin, architecture });
+        let executable =
+            |is_for_darwin, architecture| Self::Executable(Header { is_for_darwin, architecture });
         match head {
             [0x7f, b'E', b'L', b'F', ..] => match head.get(18..20) {
                 Some([0x3e, 0]) => executable(false, Some("amd64")),
@@ -58,9 +59,12 @@ impl Format {
             [0xca, 0xfe, 0xba, 0xbe | 0xbf, ..] => executable(true, None),
             [0x1f, 0x8b, ..] => Self::Gzip,
             [b'P', b'K', 3, 4, ..] | [b'P', b'K', 5, 6, ..] => Self::Zip,
-            _ if head.get(257..HEAD) == Some(b"ustar") => Self::Unsupported("a tar archive without compression"),
+            _ if head.get(257..HEAD) == Some(b"ustar") => {
+                Self::Unsupported("a tar archive without compression")
+            }
             _ => {
-                let known = UNSUPPORTED.iter().find(|(mark, _)| head.trim_ascii_start().starts_with(mark));
+                let known =
+                    UNSUPPORTED.iter().find(|(mark, _)| head.trim_ascii_start().starts_with(mark));
                 known.map_or(Self::Unknown, |(_, name)| Self::Unsupported(name))
             }
         }
@@ -74,21 +78,29 @@ impl Format {
             Self::Unknown => "of an unknown format",
         };
         Err(format!(
-            "it is {what}; expected a native executable, a `.tar.gz` or `.zip` archive, or a file of SHA-256 checksums"
+            "it is {what}; expected a native executable, a `.tar.gz` or `.zip` archive, or a file \
+             of SHA-256 checksums"
         ))
     }
 
-    /// Catches an executable that would be locked for the wrong platform, where it would fail for a colleague.
+    /// Catches an executable that would be locked for the wrong platform, where it would fail for a
+    /// colleague.
     pub(crate) fn check_platform(self, platform: &str) -> Result<(), String> {
-        let Self::Executable(Header { is_for_darwin, architecture }) = self else { return self.check_supported() };
+        let Self::Executable(Header { is_for_darwin, architecture }) = self else {
+            return self.check_supported();
+        };
         let (system, required) = platform.split_once('/').unwrap_or_default();
         // macOS translates programs for Intel processors.
-        let runs = architecture.is_none_or(|built| built == required || is_for_darwin && built == "amd64");
+        let runs =
+            architecture.is_none_or(|built| built == required || is_for_darwin && built == "amd64");
         if is_for_darwin == (system == "darwin") && runs {
             return Ok(());
         }
         let built = [Some(if is_for_darwin { "darwin" } else { "linux" }), architecture];
         let built = built.into_iter().flatten().collect::<Vec<_>>().join("/");
-        Err(format!("the executable is for {built}, not for {platform}; `--platform` locks it for another platform"))
+        Err(format!(
+            "the executable is for {built}, not for {platform}; `--platform` locks it for another \
+             platform"
+        ))
     }
 }

@@ -1,4 +1,5 @@
-//! GitHub serves the assets of private releases only through its API, which knows them by number and not by name.
+//! GitHub serves the assets of private releases only through its API, which knows them by number
+//! and not by name.
 
 use reqwest::Url;
 use serde::Deserialize;
@@ -26,10 +27,17 @@ struct Asset {
 impl AssetAddress {
     pub(super) fn parse(api: &str, url: &Url) -> Option<Self> {
         let segments: Vec<&str> = url.path_segments()?.collect();
-        let [owner, repository, "releases", "download", tag @ .., name] = segments.as_slice() else { return None };
+        let [owner, repository, "releases", "download", tag @ .., name] = segments.as_slice()
+        else {
+            return None;
+        };
         // Semantic versions may contain a plus sign, which GitHub encodes in its links.
         let name = name.replace("%2B", "+");
-        Some(Self { releases: format!("{api}/repos/{owner}/{repository}/releases"), tag: tag.join("/"), name })
+        Some(Self {
+            releases: format!("{api}/repos/{owner}/{repository}/releases"),
+            tag: tag.join("/"),
+            name,
+        })
     }
 
     pub(super) fn listing_url(&self) -> Option<Url> {

@@ -16,7 +16,8 @@ const MAX_REDIRECTS: usize = 10;
 /// Longest time in which a server sends nothing.
 const SILENCE: Duration = Duration::from_mins(1);
 /// The pauses between the attempts of a download.
-const PAUSES: [Duration; 3] = [Duration::from_millis(500), Duration::from_secs(1), Duration::from_secs(2)];
+const PAUSES: [Duration; 3] =
+    [Duration::from_millis(500), Duration::from_secs(1), Duration::from_secs(2)];
 /// Longest `Retry-After` that is waited for.
 const MAX_PAUSE: Duration = Duration::from_secs(30);
 
@@ -52,10 +53,15 @@ where
 }
 
 /// Follows redirects itself, since each target has to be checked and needs its own settings.
-pub(super) async fn get(mut url: Url, accept: &'static str, token: Option<&Token>) -> Result<Response, Failure> {
+pub(super) async fn get(
+    mut url: Url,
+    accept: &'static str,
+    token: Option<&Token>,
+) -> Result<Response, Failure> {
     let mut authorization = token.map(|token| &token.authorization);
     for _ in 0..=MAX_REDIRECTS {
-        let mut request = client(&url).map_err(network_failure)?.get(url.clone()).header(ACCEPT, accept);
+        let mut request =
+            client(&url).map_err(network_failure)?.get(url.clone()).header(ACCEPT, accept);
         if let Some(authorization) = authorization {
             request = request.header(AUTHORIZATION, authorization.clone());
         }
@@ -64,11 +70,14 @@ pub(super) async fn get(mut url: Url, accept: &'static str, token: Option<&Token
         if status == StatusCode::OK {
             return Ok(response);
         }
-        let Some(target) = response.headers().get(LOCATION).filter(|_| status.is_redirection()) else {
+        let Some(target) = response.headers().get(LOCATION).filter(|_| status.is_redirection())
+        else {
             return Err(refusal(&response, token));
         };
-        let target = redirect(&url, &String::from_utf8_lossy(target.as_bytes())).map_err(Failure::Other)?;
-        // The token stays behind for good: another server must not choose a request that carries it.
+        let target =
+            redirect(&url, &String::from_utf8_lossy(target.as_bytes())).map_err(Failure::Other)?;
+        // The token stays behind for good: another server must not choose a request that carries
+        // it.
         authorization = authorization.filter(|_| target.origin() == url.origin());
         url = target;
     }
@@ -79,15 +88,24 @@ fn refusal(response: &Response, token: Option<&Token>) -> Failure {
     let status = response.status();
     let problem = format!("the server responded with {status}");
     let with_advice = match token {
-        Some(_) => format!("{problem}; check the URL, and that the token for this server may read the release"),
-        None => format!("{problem}; a private release needs a token for this server in `{TOKENS_VARIABLE}`"),
+        Some(_) => format!(
+            "{problem}; check the URL, and that the token for this server may read the release"
+        ),
+        None => format!(
+            "{problem}; a private release needs a token for this server in `{TOKENS_VARIABLE}`"
+        ),
     };
     match status {
         // Object stores respond with 403 for a missing file, unless the caller may list the bucket.
-        StatusCode::NOT_FOUND | StatusCode::GONE | StatusCode::FORBIDDEN => Failure::Missing(with_advice),
+        StatusCode::NOT_FOUND | StatusCode::GONE | StatusCode::FORBIDDEN => {
+            Failure::Missing(with_advice)
+        }
         StatusCode::UNAUTHORIZED => Failure::Other(with_advice),
         _ if status == StatusCode::TOO_MANY_REQUESTS || status.is_server_error() => {
-            let seconds = response.headers().get(RETRY_AFTER).and_then(|value| value.to_str().ok()?.parse().ok());
+            let seconds = response
+                .headers()
+                .get(RETRY_AFTER)
+                .and_then(|value| value.to_str().ok()?.parse().ok());
             Failure::Passing { problem, pause: Duration::from_secs(seconds.unwrap_or_default()) }
         }
         _ => Failure::Other(problem),
@@ -97,7 +115,8 @@ fn refusal(response: &Response, token: Option<&Token>) -> Failure {
 fn client(url: &Url) -> reqwest::Result<Client> {
     let agent = concat!("counterpart-plugins/", env!("CARGO_PKG_VERSION"));
     let mut builder = Client::builder().user_agent(agent).redirect(Policy::none());
-    // Some servers declare a `.tar.gz` file as encoded, and its digest is that of the compressed bytes.
+    // Some servers declare a `.tar.gz` file as encoded, and its digest is that of the compressed
+    // bytes.
     builder = builder.no_gzip().connect_timeout(SILENCE).read_timeout(SILENCE);
     if url.host_str().is_some_and(is_loopback) {
         builder = builder.no_proxy();
@@ -114,7 +133,11 @@ pub(super) fn network_failure(error: reqwest::Error) -> Failure {
     // After a timeout, the user has waited long enough.
     let is_final = error.is_builder() || error.is_timeout();
     let problem = with_causes(&error.without_url());
-    if is_final { Failure::Other(problem) } else { Failure::Passing { problem, pause: Duration::ZERO } }
+    if is_final {
+        Failure::Other(problem)
+    } else {
+        Failure::Passing { problem, pause: Duration::ZERO }
+    }
 }
 
 pub(super) fn failure(error: &dyn Error) -> Failure {

@@ -14,11 +14,13 @@ use crate::files::folder_of;
 
 /// Parts of the names of query parameters with credentials, besides those of secret settings.
 const CREDENTIAL_WORDS: [&str; 7] = ["auth", "hmac", "jwt", "key", "pass", "pwd", "sig"];
-/// So many letters and digits in a row look random. Names such as `x86_64-unknown-linux-gnu` have shorter words.
+/// So many letters and digits in a row look random. Names such as `x86_64-unknown-linux-gnu` have
+/// shorter words.
 const RANDOM_LENGTH: usize = 16;
-/// Query parameters with which servers select a file or its revision, so that their values may look random.
-const SELECTORS: &str =
-    "at checksum commit digest file filename generation id job name path ref rev sha sha256 tag version versionid";
+/// Query parameters with which servers select a file or its revision, so that their values may look
+/// random.
+const SELECTORS: &str = "at checksum commit digest file filename generation id job name path ref \
+                         rev sha sha256 tag version versionid";
 
 #[derive(Debug, Clone, PartialEq, Eq)]
 pub(crate) enum Location {
@@ -27,16 +29,19 @@ pub(crate) enum Location {
 }
 
 impl Location {
-    /// A relative path begins at `folder`. The error does not quote a URL, which may contain a password.
+    /// A relative path begins at `folder`. The error does not quote a URL, which may contain a
+    /// password.
     pub(crate) fn parse(text: &OsStr, folder: &Path) -> Result<Self, String> {
         let Some(url) = text.to_str().filter(|text| text.contains("://")) else {
             return Ok(Self::Path(folder.join(text)));
         };
-        let url = Url::parse(url.trim()).map_err(|error| format!("the URL is not valid: {error}"))?;
+        let url =
+            Url::parse(url.trim()).map_err(|error| format!("the URL is not valid: {error}"))?;
         check_url(&url).map(|()| Self::Url(url))
     }
 
-    /// The text for a lock file in `folder`. Paths are relative where that can work in another checkout.
+    /// The text for a lock file in `folder`. Paths are relative where that can work in another
+    /// checkout.
     ///
     /// The file is committed, so URLs lose their credentials.
     pub(crate) fn for_lock_file(&self, folder: &Path) -> Option<String> {
@@ -47,12 +52,15 @@ impl Location {
         // The file itself may be a link to the latest build, which is not resolved.
         let file = folder_of(path).canonicalize().ok()?.join(path.file_name()?);
         let folder = folder.canonicalize().ok()?;
-        let (steps, rest) =
-            folder.ancestors().enumerate().find_map(|(steps, above)| Some((steps, file.strip_prefix(above).ok()?)))?;
+        let (steps, rest) = folder
+            .ancestors()
+            .enumerate()
+            .find_map(|(steps, above)| Some((steps, file.strip_prefix(above).ok()?)))?;
         if steps > 0 && path.is_absolute() {
             return path.to_str().map(str::to_owned);
         }
-        let relative: PathBuf = std::iter::repeat_n(Component::ParentDir, steps).chain(rest.components()).collect();
+        let relative: PathBuf =
+            std::iter::repeat_n(Component::ParentDir, steps).chain(rest.components()).collect();
         relative.into_os_string().into_string().ok()
     }
 
@@ -73,7 +81,10 @@ impl Location {
             Self::Path(path) => Self::Path(path.with_file_name(name)),
             Self::Url(url) => {
                 let mut sibling = url.clone();
-                sibling.set_path(&format!("{}/{name}", url.path().rsplit_once('/').unwrap_or_default().0));
+                sibling.set_path(&format!(
+                    "{}/{name}",
+                    url.path().rsplit_once('/').unwrap_or_default().0
+                ));
                 Self::Url(sibling)
             }
         }
@@ -81,7 +92,9 @@ impl Location {
 
     pub(crate) fn with_suffix(&self, suffix: &str) -> Self {
         match self {
-            Self::Path(path) => Self::Path(OsString::from_iter([path.as_os_str(), suffix.as_ref()]).into()),
+            Self::Path(path) => {
+                Self::Path(OsString::from_iter([path.as_os_str(), suffix.as_ref()]).into())
+            }
             Self::Url(_) => self.sibling(&(self.name() + suffix)),
         }
     }
@@ -106,10 +119,13 @@ impl fmt::Display for Location {
     }
 }
 
-/// A source of the lock file as comparisons show it. Earlier hosts have locked URLs with their credentials.
+/// A source of the lock file as comparisons show it. Earlier hosts have locked URLs with their
+/// credentials.
 pub(crate) fn shown_source(source: &str) -> String {
     match Url::parse(source) {
-        Ok(url) if has_credentials(&url) => format!("{} with credentials", without_credentials(&url)),
+        Ok(url) if has_credentials(&url) => {
+            format!("{} with credentials", without_credentials(&url))
+        }
         _ => source.to_owned(),
     }
 }
@@ -121,7 +137,8 @@ fn has_credentials(url: &Url) -> bool {
 /// The other parameters stay as they were written.
 fn without_credentials(url: &Url) -> Url {
     let parameters = url.query().into_iter().flat_map(|query| query.split('&'));
-    let query = parameters.filter(|parameter| !is_credential(parameter)).collect::<Vec<_>>().join("&");
+    let query =
+        parameters.filter(|parameter| !is_credential(parameter)).collect::<Vec<_>>().join("&");
     let mut public = url.clone();
     public.set_query(Some(query.as_str()).filter(|query| !query.is_empty()));
     public.set_fragment(None);
@@ -136,8 +153,12 @@ fn is_credential(parameter: &str) -> bool {
 }
 
 fn looks_random(value: &str) -> bool {
-    let is_uuid = value.len() == 36 && value.bytes().all(|byte| byte == b'-' || byte.is_ascii_hexdigit());
-    is_uuid || value.split(|character: char| !character.is_ascii_alphanumeric()).any(|word| word.len() >= RANDOM_LENGTH)
+    let is_uuid =
+        value.len() == 36 && value.bytes().all(|byte| byte == b'-' || byte.is_ascii_hexdigit());
+    is_uuid
+        || value
+            .split(|character: char| !character.is_ascii_alphanumeric())
+            .any(|word| word.len() >= RANDOM_LENGTH)
 }
 
 /// The target of a redirect, if it may be followed.
@@ -154,13 +175,16 @@ pub(super) fn redirect(from: &Url, target: &str) -> Result<Url, String> {
 pub(super) fn check_url(url: &Url) -> Result<(), String> {
     if !url.username().is_empty() || url.password().is_some() {
         return Err(format!(
-            "a URL must not contain credentials; put the token for its server into `{TOKENS_VARIABLE}`"
+            "a URL must not contain credentials; put the token for its server into \
+             `{TOKENS_VARIABLE}`"
         ));
     }
     match url.scheme() {
         "https" => Ok(()),
         "http" if url.host_str().is_some_and(is_loopback) => Ok(()),
-        scheme => Err(format!("the URL begins with `{scheme}:`; downloads need https, or http on a loopback address")),
+        scheme => Err(format!(
+            "the URL begins with `{scheme}:`; downloads need https, or http on a loopback address"
+        )),
     }
 }
 
@@ -180,10 +204,16 @@ mod tests {
     fn credentials_are_neither_locked_nor_shown() {
         for (query, kept) in [
             ("?private_token=a", ""),
-            ("?ref=0123456789abcdef01234567&Job_Token=a&os=a%20b", "?ref=0123456789abcdef01234567&os=a%20b"),
+            (
+                "?ref=0123456789abcdef01234567&Job_Token=a&os=a%20b",
+                "?ref=0123456789abcdef01234567&os=a%20b",
+            ),
             ("?X-Amz-Credential=a&X-Amz-Signature=b&sig=c&key=d", ""),
             ("?t=0123456789abcdef&0123456789abcdef&raw#token=a", "?raw"),
-            ("?t=123e4567-e89b-12d3-a456-426614174000&target=x86_64-linux-gnu", "?target=x86_64-linux-gnu"),
+            (
+                "?t=123e4567-e89b-12d3-a456-426614174000&target=x86_64-linux-gnu",
+                "?target=x86_64-linux-gnu",
+            ),
         ] {
             let location = parse(&format!("https://releases.test/a{query}")).unwrap();
             assert_eq!(locked(&location), format!("https://releases.test/a{kept}"));
@@ -202,10 +232,20 @@ mod tests {
 
     #[test]
     fn only_https_and_loopback_are_accepted() {
-        for url in ["https://releases.test/a", "http://localhost:1/a", "http://127.0.0.2/a", "http://[::1]/a"] {
+        for url in [
+            "https://releases.test/a",
+            "http://localhost:1/a",
+            "http://127.0.0.2/a",
+            "http://[::1]/a",
+        ] {
             assert_eq!(parse(url).unwrap().to_string(), url);
         }
-        for url in ["http://releases.test/a", "http://localhost.test/a", "http://127.0.0.1.test/", "file:///a"] {
+        for url in [
+            "http://releases.test/a",
+            "http://localhost.test/a",
+            "http://127.0.0.1.test/",
+            "file:///a",
+        ] {
             assert!(parse(url).unwrap_err().contains("downloads need https"), "{url}");
         }
         let problem = parse("https://me:hunter2@releases.test/a").unwrap_err();
@@ -216,14 +256,19 @@ mod tests {
     fn redirects_stay_encrypted() {
         let from = Url::parse("https://releases.test/v1/a").unwrap();
         assert_eq!(redirect(&from, "../b?c").unwrap().as_str(), "https://releases.test/b?c");
-        assert!(redirect(&from, "http://releases.test/a").unwrap_err().contains("downloads need https"));
+        assert!(
+            redirect(&from, "http://releases.test/a").unwrap_err().contains("downloads need https")
+        );
         assert!(redirect(&from, "http://localhost/a").unwrap_err().contains("from https to http"));
     }
 
     #[test]
     fn names_are_changed_before_the_query() {
         let file = parse("https://releases.test/v1/a%2Bb?ref=main").unwrap();
-        assert_eq!(locked(&file.with_suffix(".sig")), "https://releases.test/v1/a%2Bb.sig?ref=main");
+        assert_eq!(
+            locked(&file.with_suffix(".sig")),
+            "https://releases.test/v1/a%2Bb.sig?ref=main"
+        );
         assert_eq!(locked(&file.sibling("c d#")), "https://releases.test/v1/c%20d%23?ref=main");
     }
 }

@@ -1,7 +1,8 @@
 //! The files of a release for one platform, and the chain from its signature to its executable.
 //!
-//! The signature is that of a checksum file or of the file itself, and the file is an executable or an archive. The
-//! installation and each start follow the same chain, on copies that cannot change in between.
+//! The signature is that of a checksum file or of the file itself, and the file is an executable or
+//! an archive. The installation and each start follow the same chain, on copies that cannot change
+//! in between.
 
 mod archive;
 mod checksums;
@@ -82,14 +83,18 @@ impl Signed {
     pub(crate) fn signature(&self) -> Result<Signature, String> {
         match self.signature.text() {
             Ok(text) => Signature::parse(&text),
-            Err(error) if error.kind() == io::ErrorKind::InvalidData => Err(UNKNOWN_FORM.to_owned()),
+            Err(error) if error.kind() == io::ErrorKind::InvalidData => {
+                Err(UNKNOWN_FORM.to_owned())
+            }
             Err(error) => Err(error.to_string()),
         }
     }
 
     pub(crate) fn verify(&self, Trust { publisher, root }: &Trust) -> Result<(), Reason> {
         let verified = self.signature().and_then(|signature| match publisher {
-            Publisher::Identity(signer) => root.verify(&signature, self.content.copy.digest, signer),
+            Publisher::Identity(signer) => {
+                root.verify(&signature, self.content.copy.digest, signer)
+            }
             Publisher::Key(key) => key.verify(&signature, &self.content.copy),
         });
         verified.map_err(|problem| Reason::Untrusted {
@@ -106,13 +111,21 @@ impl Release {
         self.listed.as_ref().unwrap_or(&self.signed.content)
     }
 
-    /// Verifies the chain, and returns the executable. Nothing is parsed or unpacked before its signature is verified.
-    pub(crate) fn open(&self, trust: &Trust, wanted: Wanted<'_>, place: Place) -> Result<Arc<Program>, Reason> {
+    /// Verifies the chain, and returns the executable. Nothing is parsed or unpacked before its
+    /// signature is verified.
+    pub(crate) fn open(
+        &self,
+        trust: &Trust,
+        wanted: Wanted<'_>,
+        place: Place,
+    ) -> Result<Arc<Program>, Reason> {
         self.signed.verify(trust)?;
         let file = self.file();
         if self.listed.is_some() && !self.signed.content.checksums()?.contains(file.copy.digest) {
             let (digest, checksums) = (file.copy.digest.to_hex(), &self.signed.content.location);
-            return Err(file.location.problem(format!("its SHA-256 digest {digest} is not listed in `{checksums}`")));
+            return Err(file
+                .location
+                .problem(format!("its SHA-256 digest {digest} is not listed in `{checksums}`")));
         }
         let unpacked = match file.format() {
             Format::Gzip => archive::from_tar_gz(&file.copy.file, wanted, place),

@@ -1,6 +1,7 @@
 //! Tokens for private releases.
 //!
-//! The person who has a token also names its server. The lock file has no say in this, since a pull request can change it.
+//! The person who has a token also names its server. The lock file has no say in this, since a pull
+//! request can change it.
 
 use std::env::{self, VarError};
 use std::path::Path;
@@ -18,9 +19,10 @@ pub(crate) const TOKENS_FILE_VARIABLE: &str = "COUNTERPART_RELEASE_TOKENS_FILE";
 
 /// Bearer tokens for the servers of private releases.
 ///
-/// The text has entries such as `https://git.example.com=TOKEN`, separated by spaces or line breaks. A token is sent only
-/// to this scheme, host and port, except that one for `https://github.com` is also sent to `https://api.github.com`.
-/// The path `/api/v3` marks a GitHub Enterprise Server.
+/// The text has entries such as `https://git.example.com=TOKEN`, separated by spaces or line
+/// breaks. A token is sent only to this scheme, host and port, except that one for
+/// `https://github.com` is also sent to `https://api.github.com`. The path `/api/v3` marks a GitHub
+/// Enterprise Server.
 #[derive(Debug, Clone, Default)]
 pub struct ReleaseTokens(Vec<Token>);
 
@@ -34,19 +36,27 @@ pub(super) struct Token {
 }
 
 impl ReleaseTokens {
-    /// Reads `COUNTERPART_RELEASE_TOKENS`, and then the file that `COUNTERPART_RELEASE_TOKENS_FILE` names.
+    /// Reads `COUNTERPART_RELEASE_TOKENS`, and then the file that `COUNTERPART_RELEASE_TOKENS_FILE`
+    /// names.
     ///
     /// The first entry for a server counts. Providers inherit neither variable.
     pub fn from_environment() -> Result<Self, InstallError> {
-        let invalid = |variable: &str, problem: String| InstallError::Request(format!("`{variable}`: {problem}"));
+        let invalid = |variable: &str, problem: String| {
+            InstallError::Request(format!("`{variable}`: {problem}"))
+        };
         let mut tokens = match env::var(TOKENS_VARIABLE) {
-            Ok(text) => text.parse::<Self>().map_err(|problem| invalid(TOKENS_VARIABLE, problem))?,
+            Ok(text) => {
+                text.parse::<Self>().map_err(|problem| invalid(TOKENS_VARIABLE, problem))?
+            }
             Err(VarError::NotPresent) => Self::default(),
-            Err(VarError::NotUnicode(_)) => return Err(invalid(TOKENS_VARIABLE, "it is not UTF-8".to_owned())),
+            Err(VarError::NotUnicode(_)) => {
+                return Err(invalid(TOKENS_VARIABLE, "it is not UTF-8".to_owned()));
+            }
         };
         if let Some(path) = env::var_os(TOKENS_FILE_VARIABLE).filter(|path| !path.is_empty()) {
             // The path is not quoted: it is a token if the two variables were mixed up.
-            let text = read_small_file(Path::new(&path)).map_err(|error| format!("the file cannot be read: {error}"));
+            let text = read_small_file(Path::new(&path))
+                .map_err(|error| format!("the file cannot be read: {error}"));
             let listed = text.and_then(|text| text.parse::<Self>());
             tokens.0.extend(listed.map_err(|problem| invalid(TOKENS_FILE_VARIABLE, problem))?.0);
         }
@@ -65,7 +75,10 @@ impl FromStr for ReleaseTokens {
     fn from_str(text: &str) -> Result<Self, String> {
         let entries = text.split_whitespace().zip(1_usize..).map(|(entry, number)| {
             Token::parse(entry).ok_or_else(|| {
-                format!("entry {number} must have the form `https://HOST=TOKEN`; http needs a loopback address")
+                format!(
+                    "entry {number} must have the form `https://HOST=TOKEN`; http needs a \
+                     loopback address"
+                )
             })
         });
         entries.collect::<Result<_, _>>().map(Self)
@@ -75,7 +88,9 @@ impl FromStr for ReleaseTokens {
 impl Token {
     fn parse(entry: &str) -> Option<Self> {
         let (server, secret) = entry.split_once('=').filter(|(_, secret)| !secret.is_empty())?;
-        let server = Url::parse(server).ok().filter(|url| check_url(url).is_ok() && url.query().is_none())?;
+        let server = Url::parse(server)
+            .ok()
+            .filter(|url| check_url(url).is_ok() && url.query().is_none())?;
         let origin = server.origin().ascii_serialization();
         let github_api = match server.path().trim_end_matches('/') {
             "" if origin == "https://github.com" => Some("https://api.github.com".to_owned()),
@@ -96,11 +111,20 @@ mod tests {
 
     #[test]
     fn a_token_belongs_to_one_origin() {
-        let tokens: ReleaseTokens = "https://Git.test=hunter2==\nhttps://github.com/=b".parse().unwrap();
+        let tokens: ReleaseTokens =
+            "https://Git.test=hunter2==\nhttps://github.com/=b".parse().unwrap();
         let token = |url: &str| tokens.for_url(&Url::parse(url).unwrap());
         assert_eq!(token("https://git.test:443/a").unwrap().authorization, "Bearer hunter2==");
-        assert_eq!(token("https://github.com/a").unwrap().github_api.as_deref(), Some("https://api.github.com"));
-        for url in ["http://git.test/", "https://git.test:444/", "https://a.git.test/", "https://git.test.test/"] {
+        assert_eq!(
+            token("https://github.com/a").unwrap().github_api.as_deref(),
+            Some("https://api.github.com")
+        );
+        for url in [
+            "http://git.test/",
+            "https://git.test:444/",
+            "https://a.git.test/",
+            "https://git.test.test/",
+        ] {
             assert!(token(url).is_none(), "{url}");
         }
         assert!(!format!("{tokens:?}").contains("hunter2"));
@@ -108,9 +132,13 @@ mod tests {
 
     #[test]
     fn a_wrong_entry_is_not_quoted() {
-        for entry in
-            ["hunter2", "a.test=hunter2", "http://a.test=hunter2", "https://a.test/b=hunter2", "https://a.test="]
-        {
+        for entry in [
+            "hunter2",
+            "a.test=hunter2",
+            "http://a.test=hunter2",
+            "https://a.test/b=hunter2",
+            "https://a.test=",
+        ] {
             let problem = format!("https://b.test=b {entry}").parse::<ReleaseTokens>().unwrap_err();
             assert!(problem.starts_with("entry 2 must") && !problem.contains("hunter2"), "{entry}");
         }

@@ -41,13 +41,22 @@ pub(super) enum Cell {
 impl Export {
     /// An export without subjects, for a state that could not be stored.
     pub fn new(program: &Program) -> Self {
-        Self { program: program.schema.to_owned(), version: program.migrations.len(), subjects: BTreeMap::new() }
+        Self {
+            program: program.schema.to_owned(),
+            version: program.migrations.len(),
+            subjects: BTreeMap::new(),
+        }
     }
 
     /// Adds a row to a table of a subject.
     pub fn add(&mut self, subject: &str, table: &str, row: Row) {
         let cells = row.0.into_iter().map(|(column, value)| (column, value.into())).collect();
-        self.subjects.entry(subject.to_owned()).or_default().entry(table.to_owned()).or_default().push(cells);
+        self.subjects
+            .entry(subject.to_owned())
+            .or_default()
+            .entry(table.to_owned())
+            .or_default()
+            .push(cells);
     }
 
     /// The subjects in alphabetical order.
@@ -63,8 +72,8 @@ impl Export {
         output.flush()
     }
 
-    /// Writes the document to a new file that only its owner can read. An existing file is an error, and a failure leaves no
-    /// file.
+    /// Writes the document to a new file that only its owner can read. An existing file is an
+    /// error, and a failure leaves no file.
     pub fn save(&self, path: &Path) -> io::Result<()> {
         let file = private_file().write(true).create_new(true).open(path)?;
         if let Err(error) = self.write(&file).and_then(|()| file.sync_all()) {
@@ -78,21 +87,28 @@ impl Export {
 }
 
 impl Store {
-    /// Reads the rows and entries of subjects as they are at one moment. Subjects without any are omitted.
+    /// Reads the rows and entries of subjects as they are at one moment. Subjects without any are
+    /// omitted.
     pub async fn export(&mut self, subjects: &[String]) -> Result<Export, JournalError> {
         let mut export = Export::new(self.program);
-        let mut queries = vec![(JOURNAL, "SELECT * FROM journal WHERE subject = $1 ORDER BY id".to_owned())];
-        queries.extend(self.program.tables.iter().map(|table| (table.name, table.select_statement())));
+        let mut queries =
+            vec![(JOURNAL, "SELECT * FROM journal WHERE subject = $1 ORDER BY id".to_owned())];
+        queries
+            .extend(self.program.tables.iter().map(|table| (table.name, table.select_statement())));
         let mut transaction = self.read().await?;
         if let Open::Postgres(connection) = &mut transaction.open {
-            sqlx::raw_sql("SET TRANSACTION ISOLATION LEVEL REPEATABLE READ").execute(&mut **connection).await?;
+            sqlx::raw_sql("SET TRANSACTION ISOLATION LEVEL REPEATABLE READ")
+                .execute(&mut **connection)
+                .await?;
         }
         for subject in subjects {
             for (table, sql) in &queries {
                 let rows = transaction.executor().query(sql, &[subject.as_str().into()]).await?;
                 for mut row in rows {
                     // An entry without an author is exported as the release that wrote it did.
-                    row.0.retain(|column, value| *table != JOURNAL || column != "author" || *value != Value::Null);
+                    row.0.retain(|column, value| {
+                        *table != JOURNAL || column != "author" || *value != Value::Null
+                    });
                     export.add(subject, table, row);
                 }
             }

@@ -1,7 +1,7 @@
 //! Writes an export into a store.
 //!
-//! The rows of a subject replace the present ones. Its entries are merged with the present history, so that none is lost
-//! and none appears twice.
+//! The rows of a subject replace the present ones. Its entries are merged with the present history,
+//! so that none is lost and none appears twice.
 
 use std::collections::{BTreeMap, VecDeque};
 use std::fmt;
@@ -14,7 +14,17 @@ use crate::journal::{Entry, JournalError, entry};
 
 const ENTRIES: Table = Table {
     name: JOURNAL,
-    columns: &["subject", "id", "action", "detail", "begun_at", "outcome", "outcome_detail", "ended_at", "author"],
+    columns: &[
+        "subject",
+        "id",
+        "action",
+        "detail",
+        "begun_at",
+        "outcome",
+        "outcome_detail",
+        "ended_at",
+        "author",
+    ],
     entry_column: None,
 };
 
@@ -45,7 +55,11 @@ impl Export {
         let document = document.strip_prefix("\u{feff}".as_bytes()).unwrap_or(document);
         // The message of the parser could quote a secret.
         let export: Self = serde_json::from_slice(document).map_err(|error| {
-            let problem = if error.is_eof() { "it ends early" } else { "it is not the output of `state export`" };
+            let problem = if error.is_eof() {
+                "it ends early"
+            } else {
+                "it is not the output of `state export`"
+            };
             invalid(format!("{problem} (line {}, column {})", error.line(), error.column()))
         })?;
         if export.program != program.schema {
@@ -57,17 +71,25 @@ impl Export {
         Ok(export)
     }
 
-    /// The rows of a subject in a table, so that a program can check them before they replace its own.
+    /// The rows of a subject in a table, so that a program can check them before they replace its
+    /// own.
     pub fn rows(&self, subject: &str, table: &Table) -> Result<Vec<Row>, ImportError> {
         self.subjects.get(subject).map_or(Ok(Vec::new()), |tables| rows(subject, table, tables))
     }
 }
 
 impl Store {
-    /// Locks the subjects of an export, and writes all of them or none. Each gets an entry `state import` with this outcome.
+    /// Locks the subjects of an export, and writes all of them or none. Each gets an entry
+    /// `state import` with this outcome.
     ///
-    /// It uses the locks that the caller has taken from this store, for example to ask about a [`Setback`](super::Setback).
-    pub async fn import(&mut self, export: &Export, existing: Existing, outcome: &str) -> Result<(), ImportError> {
+    /// It uses the locks that the caller has taken from this store, for example to ask about a
+    /// [`Setback`](super::Setback).
+    pub async fn import(
+        &mut self,
+        export: &Export,
+        existing: Existing,
+        outcome: &str,
+    ) -> Result<(), ImportError> {
         let program = self.program;
         let mut locks = Vec::new();
         for subject in export.subjects() {
@@ -77,7 +99,8 @@ impl Store {
         }
         let mut transaction = self.change().await?;
         for (subject, tables) in &export.subjects {
-            let mut import = Import { transaction: &mut transaction, subject, entries: BTreeMap::new() };
+            let mut import =
+                Import { transaction: &mut transaction, subject, entries: BTreeMap::new() };
             import.subject(program, tables, existing).await?;
             let entry = transaction.begin(subject, "state import", "").await?;
             transaction.finish(entry, outcome, "").await?;
@@ -97,13 +120,24 @@ struct Import<'i, 's> {
 }
 
 impl Import<'_, '_> {
-    async fn subject(&mut self, program: &Program, tables: &Tables, existing: Existing) -> Result<(), ImportError> {
-        let is_known = |name: &String| name == JOURNAL || program.tables.iter().any(|table| table.name == name);
+    async fn subject(
+        &mut self,
+        program: &Program,
+        tables: &Tables,
+        existing: Existing,
+    ) -> Result<(), ImportError> {
+        let is_known = |name: &String| {
+            name == JOURNAL || program.tables.iter().any(|table| table.name == name)
+        };
         if !tables.keys().all(is_known) {
             return Err(invalid("it has an unknown table"));
         }
         for table in program.tables {
-            let sql = format!("DELETE FROM {0} WHERE {1} = $1 RETURNING {1}", table.name, table.subject_column());
+            let sql = format!(
+                "DELETE FROM {0} WHERE {1} = $1 RETURNING {1}",
+                table.name,
+                table.subject_column()
+            );
             let deleted = self.transaction.executor().query(&sql, &[self.subject.into()]).await?;
             if existing == Existing::Refuse && !deleted.is_empty() {
                 return Err(ImportError::Exists(self.subject.to_owned()));
@@ -112,8 +146,11 @@ impl Import<'_, '_> {
         self.merge_entries(rows(self.subject, &ENTRIES, tables)?).await?;
         for table in program.tables {
             for mut row in rows(self.subject, table, tables)? {
-                if let Some(Value::Integer(id)) = table.entry_column.and_then(|column| row.0.get_mut(column)) {
-                    // No entry has the ID 0, so the row cannot refer to an entry of another subject.
+                if let Some(Value::Integer(id)) =
+                    table.entry_column.and_then(|column| row.0.get_mut(column))
+                {
+                    // No entry has the ID 0, so the row cannot refer to an entry of another
+                    // subject.
                     *id = self.entries.get(id).copied().unwrap_or(0);
                 }
                 self.insert(table, row, "").await?;
@@ -123,9 +160,10 @@ impl Import<'_, '_> {
     }
 
     async fn merge_entries(&mut self, imported: Vec<Row>) -> Result<(), ImportError> {
-        const PRESENT: &str = "SELECT id, begun_at, action, detail FROM journal WHERE subject = $1 ORDER BY id";
-        const END: &str =
-            "UPDATE journal SET outcome = $1, outcome_detail = $2, ended_at = $3 WHERE id = $4 AND outcome IS NULL";
+        const PRESENT: &str =
+            "SELECT id, begun_at, action, detail FROM journal WHERE subject = $1 ORDER BY id";
+        const END: &str = "UPDATE journal SET outcome = $1, outcome_detail = $2, ended_at = $3 \
+                           WHERE id = $4 AND outcome IS NULL";
         let mut present: BTreeMap<Begin, VecDeque<i64>> = BTreeMap::new();
         for row in self.transaction.query(PRESENT, &[self.subject.into()]).await? {
             present.entry(Begin::of(&row)?).or_default().push_back(row.integer("id")?);
@@ -137,28 +175,45 @@ impl Import<'_, '_> {
                 }
             }
             let old_id = row.integer("id")?;
-            let id = if let Some(id) = present.get_mut(&Begin::of(&row)?).and_then(VecDeque::pop_front) {
+            let id = if let Some(id) =
+                present.get_mut(&Begin::of(&row)?).and_then(VecDeque::pop_front)
+            {
                 if let Some(outcome) = row.optional_text("outcome")? {
                     let (detail, at) = (row.text("outcome_detail")?, row.integer("ended_at")?);
-                    self.transaction.query(END, &[outcome.into(), detail.into(), at.into(), id.into()]).await?;
+                    self.transaction
+                        .query(END, &[outcome.into(), detail.into(), at.into(), id.into()])
+                        .await?;
                 }
                 id
             } else {
                 row.0.remove("id");
-                self.insert(&ENTRIES, row, "RETURNING id").await?.pop().unwrap_or_default().integer("id")?
+                self.insert(&ENTRIES, row, "RETURNING id")
+                    .await?
+                    .pop()
+                    .unwrap_or_default()
+                    .integer("id")?
             };
             self.entries.insert(old_id, id);
         }
         Ok(())
     }
 
-    async fn insert(&mut self, table: &Table, row: Row, returning: &str) -> Result<Vec<Row>, JournalError> {
+    async fn insert(
+        &mut self,
+        table: &Table,
+        row: Row,
+        returning: &str,
+    ) -> Result<Vec<Row>, JournalError> {
         // A null parameter would have to have the type of its column.
         let (columns, values): (Vec<String>, Vec<Value>) =
             row.0.into_iter().filter(|(_, value)| *value != Value::Null).unzip();
         let places: Vec<String> = (1..=values.len()).map(|number| format!("${number}")).collect();
-        let sql =
-            format!("INSERT INTO {} ({}) VALUES ({}) {returning}", table.name, columns.join(", "), places.join(", "));
+        let sql = format!(
+            "INSERT INTO {} ({}) VALUES ({}) {returning}",
+            table.name,
+            columns.join(", "),
+            places.join(", ")
+        );
         self.transaction.executor().query(&sql, &values).await
     }
 }
@@ -194,7 +249,11 @@ impl KnownEntries {
 
     /// An export that was made during the work lacks its result.
     pub(super) fn contains(&self, entry: &Entry) -> bool {
-        let begin = Begin { at: entry.begun_at, action: entry.action.clone(), detail: entry.detail.clone() };
+        let begin = Begin {
+            at: entry.begun_at,
+            action: entry.action.clone(),
+            detail: entry.detail.clone(),
+        };
         self.0.get(&begin).is_some_and(|has_end| *has_end || entry.end.is_none())
     }
 }
@@ -228,7 +287,9 @@ impl fmt::Display for ImportError {
     fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
         match self {
             Self::Invalid(reason) => write!(f, "the file cannot be imported: {reason}"),
-            Self::Exists(subject) => write!(f, "the state already contains `{subject}`, so nothing was imported"),
+            Self::Exists(subject) => {
+                write!(f, "the state already contains `{subject}`, so nothing was imported")
+            }
             Self::Store(error) => error.fmt(f),
         }
     }

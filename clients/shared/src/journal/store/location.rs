@@ -35,7 +35,8 @@ impl FromStr for Location {
 /// Another scheme, no scheme, or the `key=value` form of libpq.
 fn is_mistyped_address(text: &str) -> bool {
     let has_credentials = text.split_once('@').is_some_and(|(before, _)| before.contains(':'));
-    let is_setting = |word: &str| ["host=", "dbname=", "password="].iter().any(|key| word.starts_with(key));
+    let is_setting =
+        |word: &str| ["host=", "dbname=", "password="].iter().any(|key| word.starts_with(key));
     text.contains("://") || has_credentials || text.to_lowercase().split([' ', ';']).any(is_setting)
 }
 

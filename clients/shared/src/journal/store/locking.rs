@@ -10,7 +10,8 @@ use super::{Engine, Store};
 use crate::console::LockFlag;
 use crate::journal::{Author, JournalError, SubjectLock};
 
-/// How long an attempt waits. A reader holds a lock for a moment, and a server needs one to notice that a holder has ended.
+/// How long an attempt waits. A reader holds a lock for a moment, and a server needs one to notice
+/// that a holder has ended.
 pub(super) const LOCK_PATIENCE: Duration = Duration::from_secs(2);
 
 /// How long a [`Store`] waits for a lock, and how it tells the operator.
@@ -28,7 +29,8 @@ impl LockWait {
 
     fn announce(&self, subject: &str, holder: Option<&Author>) {
         let limit = humantime::format_duration(self.timeout);
-        let holder = holder.map_or_else(|| "another process, which".to_owned(), |holder| format!("{holder}, who"));
+        let holder = holder
+            .map_or_else(|| "another process, which".to_owned(), |holder| format!("{holder}, who"));
         (self.notify)(&format!("waiting up to {limit} for {holder} is working on `{subject}`"));
     }
 }
@@ -45,10 +47,11 @@ impl Store {
         self.lock_wait = Some(wait);
     }
 
-    /// Locks a subject, after waiting for another holder: two seconds, or [as long as is set](Self::set_lock_wait).
+    /// Locks a subject, after waiting for another holder: two seconds, or [as long as is
+    /// set](Self::set_lock_wait).
     ///
-    /// If a server [loses the lock](SubjectLock::lost) and another process takes it, each later [`change`](Self::change)
-    /// fails.
+    /// If a server [loses the lock](SubjectLock::lost) and another process takes it, each later
+    /// [`change`](Self::change) fails.
     ///
     /// # Errors
     ///
@@ -78,7 +81,8 @@ impl Store {
         }
     }
 
-    /// Whether a process holds the lock of a subject. If none does, its unfinished entries were interrupted.
+    /// Whether a process holds the lock of a subject. If none does, its unfinished entries were
+    /// interrupted.
     pub async fn is_locked(&mut self, subject: &str) -> Result<bool, JournalError> {
         match &mut self.engine {
             Engine::File(journal) => {

@@ -32,11 +32,13 @@ pub struct Program {
     pub schema: &'static str,
     /// Each runs once for a database, in this order. Never change a released one.
     pub migrations: &'static [Migration],
-    /// All tables after the last migration. A column that a migration adds needs a default, for the rows of older exports.
+    /// All tables after the last migration. A column that a migration adds needs a default, for the
+    /// rows of older exports.
     pub tables: &'static [Table],
 }
 
-/// The same change of tables for both engines. In PostgreSQL, columns have the types `text`, `bigint` and `bytea`.
+/// The same change of tables for both engines. In PostgreSQL, columns have the types `text`,
+/// `bigint` and `bytea`.
 #[derive(Debug)]
 pub struct Migration {
     pub sqlite: &'static str,
@@ -72,10 +74,14 @@ enum Engine {
 
 impl Store {
     /// Opens a store, and creates its file or its tables if they are missing.
-    pub async fn open(location: &Location, program: &'static Program) -> Result<Self, JournalError> {
+    pub async fn open(
+        location: &Location,
+        program: &'static Program,
+    ) -> Result<Self, JournalError> {
         let engine = match location {
             Location::File(path) => {
-                let scripts: Vec<&str> = program.migrations.iter().map(|migration| migration.sqlite).collect();
+                let scripts: Vec<&str> =
+                    program.migrations.iter().map(|migration| migration.sqlite).collect();
                 Engine::File(Journal::open(path, &scripts).await?)
             }
             Location::Postgres(address) => {
@@ -84,15 +90,26 @@ impl Store {
                 Engine::Server(Box::new(server))
             }
         };
-        Ok(Self { location: location.clone(), program, engine, lock_wait: None, locked: Vec::new() })
+        Ok(Self {
+            location: location.clone(),
+            program,
+            engine,
+            lock_wait: None,
+            locked: Vec::new(),
+        })
     }
 
     /// Opens a store if it exists, so that a mistyped location does not look like an empty state.
-    pub async fn find(location: &Location, program: &'static Program) -> Result<Option<Self>, JournalError> {
+    pub async fn find(
+        location: &Location,
+        program: &'static Program,
+    ) -> Result<Option<Self>, JournalError> {
         let exists = match location {
             // If that cannot be told, opening it reports the reason.
             Location::File(path) => path.is_symlink() || path.try_exists().unwrap_or(true),
-            Location::Postgres(address) => Server::connect(address, program).await?.has_tables(program).await?,
+            Location::Postgres(address) => {
+                Server::connect(address, program).await?.has_tables(program).await?
+            }
         };
         if exists { Self::open(location, program).await.map(Some) } else { Ok(None) }
     }
@@ -105,18 +122,25 @@ impl Store {
         self.program
     }
 
-    /// Starts a transaction that writes. It can block other processes, so do not wait for anything else meanwhile.
+    /// Starts a transaction that writes. It can block other processes, so do not wait for anything
+    /// else meanwhile.
     pub async fn change(&mut self) -> Result<Transaction<'_>, JournalError> {
         let author = self.program.records_authors().then(Author::of_this_process);
         let open = match &mut self.engine {
-            Engine::File(journal) => Open::Sqlite(journal.connection.begin_with("BEGIN IMMEDIATE").await?),
+            Engine::File(journal) => {
+                Open::Sqlite(journal.connection.begin_with("BEGIN IMMEDIATE").await?)
+            }
             Engine::Server(server) => Open::Postgres(server.begin_write().await?),
         };
         Ok(Transaction { open, author })
     }
 
     /// Reads from the program's tables, with parameters `$1`, `$2` and so on.
-    pub async fn query(&mut self, sql: &'static str, parameters: &[Value]) -> Result<Vec<Row>, JournalError> {
+    pub async fn query(
+        &mut self,
+        sql: &'static str,
+        parameters: &[Value],
+    ) -> Result<Vec<Row>, JournalError> {
         let mut transaction = self.read().await?;
         let rows = transaction.query(sql, parameters).await?;
         transaction.commit().await.map(|()| rows)
@@ -145,16 +169,21 @@ impl Store {
         let mut transaction = self.read().await?;
         let rows = transaction.executor().query(&sql, &[]).await?;
         transaction.commit().await?;
-        let mut subjects =
-            rows.iter().map(|row| row.text("subject").map(str::to_owned)).collect::<Result<Vec<_>, _>>()?;
+        let mut subjects = rows
+            .iter()
+            .map(|row| row.text("subject").map(str::to_owned))
+            .collect::<Result<Vec<_>, _>>()?;
         subjects.sort();
         Ok(subjects)
     }
 
-    /// Merges the write-ahead log of a file, so that a copy of the main file is a complete backup. A failure loses nothing.
+    /// Merges the write-ahead log of a file, so that a copy of the main file is a complete backup.
+    /// A failure loses nothing.
     pub async fn merge_log(&mut self) {
         if let Engine::File(journal) = &mut self.engine {
-            let _ = sqlx::raw_sql("PRAGMA wal_checkpoint(TRUNCATE)").execute(journal.connection()).await;
+            let _ = sqlx::raw_sql("PRAGMA wal_checkpoint(TRUNCATE)")
+                .execute(journal.connection())
+                .await;
         }
     }
 
@@ -174,7 +203,12 @@ impl Table {
 
     /// The query for the rows of the subject `$1`.
     fn select_statement(&self) -> String {
-        format!("SELECT {} FROM {} WHERE {} = $1", self.columns.join(", "), self.name, self.subject_column())
+        format!(
+            "SELECT {} FROM {} WHERE {} = $1",
+            self.columns.join(", "),
+            self.name,
+            self.subject_column()
+        )
     }
 }
 
@@ -194,7 +228,12 @@ enum Open<'s> {
 
 impl Transaction<'_> {
     /// Writes an entry before its work begins.
-    pub async fn begin(&mut self, subject: &str, action: &str, detail: &str) -> Result<EntryId, JournalError> {
+    pub async fn begin(
+        &mut self,
+        subject: &str,
+        action: &str,
+        detail: &str,
+    ) -> Result<EntryId, JournalError> {
         const SIGN: &str = "UPDATE journal SET author = $1 WHERE id = $2";
         let entry = entry::begin(self.executor(), subject, action, detail).await?;
         if let Some(author) = self.author {
@@ -204,13 +243,22 @@ impl Transaction<'_> {
     }
 
     /// Writes the end of an entry. The first end counts: finishing it again has no effect.
-    pub async fn finish(&mut self, entry: EntryId, outcome: &str, detail: &str) -> Result<(), JournalError> {
+    pub async fn finish(
+        &mut self,
+        entry: EntryId,
+        outcome: &str,
+        detail: &str,
+    ) -> Result<(), JournalError> {
         entry::finish(self.executor(), entry, outcome, detail).await
     }
 
-    /// Runs a statement with parameters `$1`, `$2` and so on, and returns its rows, such as those of `RETURNING`.
-    /// After an error, the transaction must be dropped.
-    pub async fn query(&mut self, sql: &'static str, parameters: &[Value]) -> Result<Vec<Row>, JournalError> {
+    /// Runs a statement with parameters `$1`, `$2` and so on, and returns its rows, such as those
+    /// of `RETURNING`. After an error, the transaction must be dropped.
+    pub async fn query(
+        &mut self,
+        sql: &'static str,
+        parameters: &[Value],
+    ) -> Result<Vec<Row>, JournalError> {
         self.executor().query(sql, parameters).await
     }
 

@@ -1,11 +1,14 @@
-//! What the present state has that an import or a rollback would discard, and the agreement that this needs.
+//! What the present state has that an import or a rollback would discard, and the agreement that
+//! this needs.
 
 use std::fmt::Display;
 use std::time::{Duration, UNIX_EPOCH};
 
 use super::import::KnownEntries;
 use super::{Export, ImportError, Store, Version};
-use crate::console::{Agreement, Failure, ImportFlags, Risk, Safeguards, UnknownEffects, printable};
+use crate::console::{
+    Agreement, Failure, ImportFlags, Risk, Safeguards, UnknownEffects, printable,
+};
 use crate::journal::{Author, Entry, JournalError};
 
 /// The number of entries that a warning lists.
@@ -30,26 +33,35 @@ impl Setback {
 
     /// The lines to print before the question.
     pub fn warnings(&self) -> Vec<String> {
-        let protected = self.protected.iter().map(|name| format!("warning: this ends the protection of {name}"));
+        let protected = self
+            .protected
+            .iter()
+            .map(|name| format!("warning: this ends the protection of {name}"));
         self.newer.iter().cloned().chain(protected).collect()
     }
 
-    /// Asks if something is lost. A script that discards newer changes is treated like one with an [unknown](Risk::Unknown)
-    /// effect.
+    /// Asks if something is lost. A script that discards newer changes is treated like one with an
+    /// [unknown](Risk::Unknown) effect.
     ///
     /// # Errors
     ///
     /// If the operator declines, or if a protection would end without `--end-protection`.
-    pub fn confirm(&self, flags: ImportFlags, unknown_effects: UnknownEffects) -> Result<(), Failure> {
+    pub fn confirm(
+        &self,
+        flags: ImportFlags,
+        unknown_effects: UnknownEffects,
+    ) -> Result<(), Failure> {
         if !self.protected.is_empty() && !flags.end_protection {
             return Err(Failure::work(format!(
-                "the import would end the protection of {}, so nothing was changed; if you want that, pass \
-                 `--end-protection`",
+                "the import would end the protection of {}, so nothing was changed; if you want \
+                 that, pass `--end-protection`",
                 self.protected.join(", ")
             )));
         }
         let agreement = if !self.newer.is_empty() {
-            Safeguards { unknown_effects, ..Safeguards::default() }.judge(Risk::Unknown).unwrap_or(Agreement::Required)
+            Safeguards { unknown_effects, ..Safeguards::default() }
+                .judge(Risk::Unknown)
+                .unwrap_or(Agreement::Required)
         } else if self.protected.is_empty() {
             Agreement::Needless
         } else {
@@ -63,17 +75,25 @@ impl Setback {
 }
 
 impl Store {
-    /// The changes of a subject that an export lacks. The caller holds the lock until the import has ended.
-    pub async fn setback_of_import(&mut self, export: &Export, subject: &str) -> Result<Setback, ImportError> {
+    /// The changes of a subject that an export lacks. The caller holds the lock until the import
+    /// has ended.
+    pub async fn setback_of_import(
+        &mut self,
+        export: &Export,
+        subject: &str,
+    ) -> Result<Setback, ImportError> {
         if !self.has_rows(subject).await? {
             return Ok(Setback::default());
         }
         let known = KnownEntries::read(export, subject)?;
         let mut newer = self.history(subject, u32::MAX).await?;
         let headline = if known.is_empty() {
-            // A rescued result has no history, so only the operator can tell which of the two is newer.
+            // A rescued result has no history, so only the operator can tell which of the two is
+            // newer.
             newer.truncate(1);
-            format!("the file has no history of `{subject}`; the present state was last changed by:")
+            format!(
+                "the file has no history of `{subject}`; the present state was last changed by:"
+            )
         } else {
             newer.retain(|entry| !known.contains(entry));
             format!("the present state of `{subject}` is newer than the file, which lacks:")
@@ -82,21 +102,33 @@ impl Store {
     }
 
     /// The changes of a subject since a version was kept.
-    pub async fn setback_of_rollback(&mut self, subject: &str, version: &Version) -> Result<Setback, JournalError> {
+    pub async fn setback_of_rollback(
+        &mut self,
+        subject: &str,
+        version: &Version,
+    ) -> Result<Setback, JournalError> {
         let mut newer = self.history(subject, u32::MAX).await?;
         newer.retain(|entry| entry.begun_at >= version.kept_at);
-        let headline =
-            format!("the present state of `{subject}` is newer than version {}, which lacks:", version.number);
+        let headline = format!(
+            "the present state of `{subject}` is newer than version {}, which lacks:",
+            version.number
+        );
         self.setback(subject, &headline, &newer).await
     }
 
-    async fn setback(&mut self, subject: &str, headline: &str, newer: &[Entry]) -> Result<Setback, JournalError> {
+    async fn setback(
+        &mut self,
+        subject: &str,
+        headline: &str,
+        newer: &[Entry],
+    ) -> Result<Setback, JournalError> {
         if newer.is_empty() {
             return Ok(Setback::default());
         }
         let authors = self.authors(subject).await?;
         let mut lines = vec![headline.to_owned()];
-        lines.extend(newer.iter().take(LISTED).map(|entry| describe(entry, authors.get(&entry.id))));
+        lines
+            .extend(newer.iter().take(LISTED).map(|entry| describe(entry, authors.get(&entry.id))));
         if newer.len() > LISTED {
             lines.push(format!("  and {} more, which `history` lists", newer.len() - LISTED));
         }
@@ -109,7 +141,11 @@ impl Store {
         let mut transaction = self.read().await?;
         let mut found = false;
         for table in tables {
-            let sql = format!("SELECT {0} FROM {1} WHERE {0} = $1 LIMIT 1", table.subject_column(), table.name);
+            let sql = format!(
+                "SELECT {0} FROM {1} WHERE {0} = $1 LIMIT 1",
+                table.subject_column(),
+                table.name
+            );
             found |= !transaction.executor().query(&sql, &[subject.into()]).await?.is_empty();
         }
         transaction.commit().await.map(|()| found)

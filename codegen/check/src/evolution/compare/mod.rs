@@ -1,7 +1,8 @@
 //! Walks through two nodes of the graph side by side, and notes how they differ.
 //!
-//! A pair of components is compared once, however many operations reach it, and however often it contains itself: a
-//! [`Site`] holds its own differences and refers to the pairs of components inside.
+//! A pair of components is compared once, however many operations reach it, and however often it
+//! contains itself: a [`Site`] holds its own differences and refers to the pairs of components
+//! inside.
 
 mod pairing;
 mod walk;
@@ -22,9 +23,11 @@ use walk::Walk;
 pub(super) struct Site {
     /// Its own differences, in the order of their sentences.
     pub notes: Vec<Note>,
-    /// Differences that usually follow from others, and are only worth a sentence if there are no others.
+    /// Differences that usually follow from others, and are only worth a sentence if there are no
+    /// others.
     dependent: Vec<Note>,
-    /// Components inside that differ, as indices into [`Comparison::sites`], each with the way to it.
+    /// Components inside that differ, as indices into [`Comparison::sites`], each with the way to
+    /// it.
     inner: BTreeSet<(Flow, usize)>,
 }
 
@@ -61,7 +64,10 @@ impl<'g> Comparison<'g> {
     /// The differences between two versions of an operation.
     pub(super) fn operation(&mut self, old: NodeId, new: NodeId) -> Site {
         let graph = self.graph;
-        let location = Location { origins: [old, new].map(|node| graph.node(node).origin), ..Location::default() };
+        let location = Location {
+            origins: [old, new].map(|node| graph.node(node).origin),
+            ..Location::default()
+        };
         let mut site = Walk::run(self, [old, new], &location);
         for difference in words::dependent(&graph.node(old).facts, &graph.node(new).facts) {
             let text = difference.text.clone();
@@ -69,8 +75,10 @@ impl<'g> Comparison<'g> {
         }
         while let Some((at, nodes)) = self.waiting.pop() {
             let [old, new] = nodes.map(|node| graph.node(node));
-            let location = new.name.as_ref().map(|name| Location::component(name, old)).unwrap_or_default();
-            let found = Walk::run(self, nodes, &Location { origins: [old.origin, new.origin], ..location });
+            let location =
+                new.name.as_ref().map(|name| Location::component(name, old)).unwrap_or_default();
+            let found =
+                Walk::run(self, nodes, &Location { origins: [old.origin, new.origin], ..location });
             if let Some(slot) = self.sites.get_mut(at) {
                 *slot = found;
             }
@@ -78,13 +86,17 @@ impl<'g> Comparison<'g> {
         site
     }
 
-    /// The differences of an operation and of every component that it reaches, each with the way to it.
+    /// The differences of an operation and of every component that it reaches, each with the way to
+    /// it.
     pub(super) fn reached<'s>(&'s self, operation: &'s Site) -> Vec<(Flow, &'s Note)> {
-        let mut found: Vec<(Flow, &Note)> = operation.notes.iter().map(|note| (note.location.flow, note)).collect();
+        let mut found: Vec<(Flow, &Note)> =
+            operation.notes.iter().map(|note| (note.location.flow, note)).collect();
         let mut seen = HashSet::new();
         let mut open: Vec<(Flow, usize)> = operation.inner.iter().rev().copied().collect();
         while let Some((flow, at)) = open.pop() {
-            let Some(site) = self.sites.get(at).filter(|_| seen.insert((flow, at))) else { continue };
+            let Some(site) = self.sites.get(at).filter(|_| seen.insert((flow, at))) else {
+                continue;
+            };
             found.extend(site.notes.iter().map(|note| (flow.then(note.location.flow), note)));
             open.extend(site.inner.iter().rev().map(|(inner, at)| (flow.then(*inner), *at)));
         }
@@ -94,8 +106,8 @@ impl<'g> Comparison<'g> {
         found
     }
 
-    /// Counts a pair of nodes, and returns false if there were too many. Two cycles of schemas can have as many pairs as
-    /// the product of their lengths.
+    /// Counts a pair of nodes, and returns false if there were too many. Two cycles of schemas can
+    /// have as many pairs as the product of their lengths.
     fn step(&mut self) -> bool {
         self.steps += 1;
         let size = self.graph.nodes().len();
@@ -115,6 +127,12 @@ impl<'g> Comparison<'g> {
 
     fn note(&mut self, nodes: [NodeId; 2], location: &Location, edit: Edit, text: &str) -> Note {
         self.notes += 1;
-        Note { number: self.notes, sentence: location.sentence(text), edit, nodes, location: location.clone() }
+        Note {
+            number: self.notes,
+            sentence: location.sentence(text),
+            edit,
+            nodes,
+            location: location.clone(),
+        }
     }
 }

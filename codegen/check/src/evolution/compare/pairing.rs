@@ -29,7 +29,8 @@ impl<T: Copy> Pairing<T> {
         }
         let mut come: Vec<Option<T>> = self.come.iter().copied().map(Some).collect();
         self.gone.retain(|old| {
-            let partner = key(*old).and_then(|key| come.get_mut(candidates.get_mut(&key)?.pop_front()?)?.take());
+            let partner = key(*old)
+                .and_then(|key| come.get_mut(candidates.get_mut(&key)?.pop_front()?)?.take());
             self.pairs.extend(partner.map(|new| [*old, new]));
             partner.is_none()
         });

@@ -11,7 +11,8 @@ use super::super::topic::Topic;
 use super::super::words::{self, Difference, Verb};
 use super::{Comparison, Pairing, Site};
 
-/// Maximum number of steps within a site. References to places other than components can nest without end.
+/// Maximum number of steps within a site. References to places other than components can nest
+/// without end.
 const DEEPEST: usize = 200;
 
 pub(super) struct Walk<'c, 'g> {
@@ -22,7 +23,11 @@ pub(super) struct Walk<'c, 'g> {
 }
 
 impl<'c, 'g> Walk<'c, 'g> {
-    pub(super) fn run(comparison: &'c mut Comparison<'g>, nodes: [NodeId; 2], location: &Location) -> Site {
+    pub(super) fn run(
+        comparison: &'c mut Comparison<'g>,
+        nodes: [NodeId; 2],
+        location: &Location,
+    ) -> Site {
         let mut walk = Self { comparison, site: Site::default(), seen: HashSet::new() };
         walk.nodes(nodes, location);
         walk.site.notes.sort_by(|one, other| one.sentence.cmp(&other.sentence));
@@ -39,15 +44,27 @@ impl<'c, 'g> Walk<'c, 'g> {
     }
 
     fn nodes(&mut self, nodes: [NodeId; 2], location: &Location) {
-        if self.comparison.classes.same(nodes[0], nodes[1]) || !self.seen.insert((nodes, location.flow)) {
+        if self.comparison.classes.same(nodes[0], nodes[1])
+            || !self.seen.insert((nodes, location.flow))
+        {
             return;
         }
         let [old, new] = nodes.map(|node| self.node(node));
         if old.has(Topic::Fingerprint) || new.has(Topic::Fingerprint) {
-            return self.record(nodes, location, Edit::Unknown, "is not supported, and has changed");
+            return self.record(
+                nodes,
+                location,
+                Edit::Unknown,
+                "is not supported, and has changed",
+            );
         }
         if location.depth > DEEPEST || !self.comparison.step() {
-            return self.record(nodes, location, Edit::Unknown, "is too deep or too large to compare, and has changed");
+            return self.record(
+                nodes,
+                location,
+                Edit::Unknown,
+                "is too deep or too large to compare, and has changed",
+            );
         }
         let flow = location.flow.with_proof(Values::new(self.comparison).of_conditions(nodes));
         let location = &self.facts(nodes, &Location { flow, ..location.clone() });
@@ -66,9 +83,12 @@ impl<'c, 'g> Walk<'c, 'g> {
         let [old, new] = nodes.map(|node| self.node(node));
         let differences = words::differences(&old.facts, &new.facts);
         let remarks = words::differences(&old.remarks, &new.remarks);
-        let has_new_name = differences.iter().any(|fact| matches!(fact.topic, Topic::Name | Topic::OperationId));
-        let follows_name = has_new_name || location.is_renamed && matches!(new.role, Role::Definition { .. });
-        let is_rename = |remark: &Difference| remark.topic == Topic::RustName && remark.verb == Verb::Changed;
+        let has_new_name =
+            differences.iter().any(|fact| matches!(fact.topic, Topic::Name | Topic::OperationId));
+        let follows_name =
+            has_new_name || location.is_renamed && matches!(new.role, Role::Definition { .. });
+        let is_rename =
+            |remark: &Difference| remark.topic == Topic::RustName && remark.verb == Verb::Changed;
         let is_renamed = location.is_renamed || has_new_name || remarks.iter().any(is_rename);
         // The verdict on a fact includes its effect on Rust types.
         let is_implied = |remark: &Difference| match remark.topic {
@@ -85,15 +105,21 @@ impl<'c, 'g> Walk<'c, 'g> {
         Location { is_renamed, ..location.clone() }
     }
 
-    /// Notes error responses that have codes in only one version, and removes their parts from `parts`.
+    /// Notes error responses that have codes in only one version, and removes their parts from
+    /// `parts`.
     fn codes(&mut self, nodes: [NodeId; 2], location: &Location, parts: &mut BTreeSet<&'g Part>) {
         let [old, new] = nodes.map(|node| self.node(node));
         for (plain, coded, verb) in [(old, new, Verb::Added), (new, old, Verb::Removed)] {
             for (part, response) in only_in(plain, coded) {
                 let Role::Response { status, .. } = self.node(response).role else { continue };
-                let has_status = |(_, problem): &(&Part, NodeId)| self.node(*problem).role == Role::Problem(status);
-                let (replaced, problems): (Vec<&Part>, Vec<NodeId>) = only_in(coded, plain).filter(has_status).unzip();
-                let Some(first) = problems.first().map(|problem| self.node(*problem)) else { continue };
+                let has_status = |(_, problem): &(&Part, NodeId)| {
+                    self.node(*problem).role == Role::Problem(status)
+                };
+                let (replaced, problems): (Vec<&Part>, Vec<NodeId>) =
+                    only_in(coded, plain).filter(has_status).unzip();
+                let Some(first) = problems.first().map(|problem| self.node(*problem)) else {
+                    continue;
+                };
                 parts.retain(|other| *other != part && !replaced.contains(other));
                 let names = problems.iter().filter_map(|problem| self.node(*problem).name.as_ref());
                 let codes: Vec<String> = names.map(|code| format!("`{}`", code.name())).collect();
@@ -102,16 +128,27 @@ impl<'c, 'g> Walk<'c, 'g> {
                     Verb::Added => ("now", location.step(part, self.node(response), first)),
                     _ => ("no longer", location.step(part, first, self.node(response))),
                 };
-                let text = format!("{time} has the code{} {codes}", if problems.len() > 1 { "s" } else { "" });
+                let text = format!(
+                    "{time} has the code{} {codes}",
+                    if problems.len() > 1 { "s" } else { "" }
+                );
                 self.record(nodes, &location, Edit::Codes { response, problems, verb }, &text);
             }
         }
     }
 
-    /// Compares fields of a message that kept their number under another name, and removes them from `parts`.
-    fn renamed_fields(&mut self, holders: [NodeId; 2], location: &Location, parts: &mut BTreeSet<&'g Part>) {
+    /// Compares fields of a message that kept their number under another name, and removes them
+    /// from `parts`.
+    fn renamed_fields(
+        &mut self,
+        holders: [NodeId; 2],
+        location: &Location,
+        parts: &mut BTreeSet<&'g Part>,
+    ) {
         let [old, new] = holders.map(|node| self.node(node));
-        let fields = |node, other| only_in(node, other).filter(|(part, _)| matches!(part, Part::Field(_))).collect();
+        let fields = |node, other| {
+            only_in(node, other).filter(|(part, _)| matches!(part, Part::Field(_))).collect()
+        };
         let mut pairing = Pairing::new(fields(old, new), fields(new, old));
         pairing.by(|(_, field)| self.node(field).facts.get(&Topic::FieldNumber));
         for [(part, old), (new_part, new)] in pairing.pairs {
@@ -125,11 +162,14 @@ impl<'c, 'g> Walk<'c, 'g> {
         }
     }
 
-    /// Compares the nodes of one part pair by pair where the pairs are clear. The others were added or removed.
+    /// Compares the nodes of one part pair by pair where the pairs are clear. The others were added
+    /// or removed.
     fn part(&mut self, part: &Part, holders: [NodeId; 2], location: &Location) {
-        let [old, new] = holders.map(|node| self.node(node).parts.get(part).map(Vec::as_slice).unwrap_or_default());
+        let [old, new] = holders
+            .map(|node| self.node(node).parts.get(part).map(Vec::as_slice).unwrap_or_default());
         let (classes, on_wire) = (&self.comparison.classes, &self.comparison.on_wire);
-        let are_equal = |classes: &Classes| old.iter().zip(new).all(|(old, new)| classes.same(*old, *new));
+        let are_equal =
+            |classes: &Classes| old.iter().zip(new).all(|(old, new)| classes.same(*old, *new));
         if old.len() == new.len() && are_equal(classes) {
             return;
         }
@@ -137,12 +177,17 @@ impl<'c, 'g> Walk<'c, 'g> {
         pairing.by(|node| Some(classes.of(node)));
         pairing.pairs.clear();
         pairing.by(|node| Some(on_wire.of(node)));
-        if matches!(part, Part::AnyOf(_)) && pairing.gone.is_empty() && pairing.come.is_empty() && !are_equal(on_wire) {
+        if matches!(part, Part::AnyOf(_))
+            && pairing.gone.is_empty()
+            && pairing.come.is_empty()
+            && !are_equal(on_wire)
+        {
             self.record(holders, location, Edit::VariantsMoved, words::VARIANTS_MOVED);
         }
         pairing.by(|node| self.name(node).map(Component::name));
         pairing.by_unique(|node| (self.name(node).is_some(), self.type_of(node)));
-        // One edit of a shared schema can change all variants that contain it. They usually keep their order.
+        // One edit of a shared schema can change all variants that contain it. They usually keep
+        // their order.
         if pairing.gone.len() == pairing.come.len() {
             pairing.by(|node| self.name(node).is_none().then(|| self.type_of(node)));
         }
@@ -153,12 +198,18 @@ impl<'c, 'g> Walk<'c, 'g> {
         let gone = pairing.gone.into_iter().map(|node| (node, Verb::Removed));
         for (node, verb) in gone.chain(pairing.come.into_iter().map(|node| (node, Verb::Added))) {
             let mut location = location.step(part, self.node(node), self.node(node));
-            let variants = if verb == Verb::Added { [None, Some(node)] } else { [Some(node), None] };
+            let variants =
+                if verb == Verb::Added { [None, Some(node)] } else { [Some(node), None] };
             location.flow = self.through(part, holders, variants, location.flow);
             // The schema decides what the XML form has.
             if !location.place.is_in_xml() {
                 let text = self.whole(part, node, verb);
-                self.record(holders, &location, Edit::Part { part: part.clone(), node, verb }, &text);
+                self.record(
+                    holders,
+                    &location,
+                    Edit::Part { part: part.clone(), node, verb },
+                    &text,
+                );
             }
         }
     }
@@ -167,7 +218,9 @@ impl<'c, 'g> Walk<'c, 'g> {
         let [old, new] = nodes.map(|node| self.node(node));
         let mut location = outer.step(part, old, new);
         // The only media type need not be named in front of everything inside.
-        let is_only_media = |holder: NodeId| self.node(holder).parts.keys().filter(|other| other.is_media()).eq([part]);
+        let is_only_media = |holder: NodeId| {
+            self.node(holder).parts.keys().filter(|other| other.is_media()).eq([part])
+        };
         if part.is_media() && holders.into_iter().all(is_only_media) {
             location.place = outer.place.clone();
         }
@@ -180,9 +233,16 @@ impl<'c, 'g> Walk<'c, 'g> {
                 self.record(nodes, &location, Edit::Condition, "changed");
             }
         } else if let Some(text) = self.replaced(old, new) {
-            location.flow = location.flow.with_proof(Values::new(self.comparison).of_replacement(holders, nodes));
+            location.flow = location
+                .flow
+                .with_proof(Values::new(self.comparison).of_replacement(holders, nodes));
             // The change is at the use of a component, not in it.
-            self.record(nodes, &Location { origins: outer.origins, ..location }, Edit::Replaced, &text);
+            self.record(
+                nodes,
+                &Location { origins: outer.origins, ..location },
+                Edit::Replaced,
+                &text,
+            );
         } else if new.name.is_some() {
             let at = self.comparison.component(nodes);
             self.site.inner.insert((location.flow, at));
@@ -191,10 +251,19 @@ impl<'c, 'g> Walk<'c, 'g> {
         }
     }
 
-    /// Adds what the other variants mean for a change of one. A version that lacks the variant has `None`.
-    fn through(&self, part: &Part, unions: [NodeId; 2], variants: [Option<NodeId>; 2], flow: Flow) -> Flow {
+    /// Adds what the other variants mean for a change of one. A version that lacks the variant has
+    /// `None`.
+    fn through(
+        &self,
+        part: &Part,
+        unions: [NodeId; 2],
+        variants: [Option<NodeId>; 2],
+        flow: Flow,
+    ) -> Flow {
         let values = Values::new(self.comparison);
-        let can_overlap = |side: usize| variants[side].is_some_and(|one| values.can_overlap(unions[side], part, one));
+        let can_overlap = |side: usize| {
+            variants[side].is_some_and(|one| values.can_overlap(unions[side], part, one))
+        };
         if can_overlap(0) || can_overlap(1) {
             Flow { is_ambiguous: true, ..flow }
         } else if matches!(part, Part::OneOf | Part::AnyOf(_)) {
@@ -208,11 +277,14 @@ impl<'c, 'g> Walk<'c, 'g> {
     fn replaced(&self, old: &Node, new: &Node) -> Option<String> {
         let (before, after) = (old.facts.get(&Topic::TYPE), new.facts.get(&Topic::TYPE));
         if before != after {
-            let texts = words::changes(&Topic::TYPE, before?, after?).into_iter().map(|difference| difference.text);
+            let texts = words::changes(&Topic::TYPE, before?, after?)
+                .into_iter()
+                .map(|difference| difference.text);
             return Some(texts.collect::<Vec<_>>().join(", "));
         }
         let (before, after) = (old.name.as_ref()?.name(), new.name.as_ref()?.name());
-        let is_other = before != after && [before, after].iter().all(|name| self.comparison.common.contains(name));
+        let is_other = before != after
+            && [before, after].iter().all(|name| self.comparison.common.contains(name));
         is_other.then(|| format!("type changed from `{before}` to `{after}`"))
     }
 
@@ -225,13 +297,18 @@ impl<'c, 'g> Walk<'c, 'g> {
         match part {
             Part::OneOf | Part::AnyOf(_) => format!("variant {} was {verb}", label()),
             Part::Schema => format!("schema {} was {verb} as a condition", label()),
-            _ if verb == Verb::Added && self.node(node).has(Topic::Required) => "was added (required)".to_owned(),
+            _ if verb == Verb::Added && self.node(node).has(Topic::Required) => {
+                "was added (required)".to_owned()
+            }
             _ => format!("was {verb}"),
         }
     }
 
     fn type_of(&self, holder: NodeId) -> String {
-        let types = self.node(holder).first(&Part::Schema).map(|schema| self.node(schema).texts(Topic::TYPE));
+        let types = self
+            .node(holder)
+            .first(&Part::Schema)
+            .map(|schema| self.node(schema).texts(Topic::TYPE));
         types
             .filter(|types| !types.is_empty())
             .map_or_else(|| Kind::Any.words().to_owned(), |types| types.join(" and "))

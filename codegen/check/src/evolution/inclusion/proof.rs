@@ -1,7 +1,8 @@
 //! Proves that one schema accepts all values of another.
 //!
-//! The narrow schema is divided until each [`Subset`] fits one variant of the wide schema. A pair of schemas counts as
-//! proven while its own proof is under way, which ends the proofs for schemas that contain themselves.
+//! The narrow schema is divided until each [`Subset`] fits one variant of the wide schema. A pair
+//! of schemas counts as proven while its own proof is under way, which ends the proofs for schemas
+//! that contain themselves.
 
 use std::collections::{HashMap, HashSet};
 
@@ -28,7 +29,8 @@ const STEPS_OF_PATTERN: usize = 200;
 /// The pairs of schemas that a comparison has tested.
 #[derive(Debug, Default)]
 pub(in super::super) struct Proofs {
-    /// The schemas that may have a keyword that the model lacks, such as `format: color`. They prove nothing.
+    /// The schemas that may have a keyword that the model lacks, such as `format: color`. They
+    /// prove nothing.
     incomplete: HashSet<NodeId>,
     known: HashMap<Claim, bool>,
     /// The claims that count as true, in the order in which their proofs began.
@@ -41,8 +43,10 @@ pub(in super::super) struct Proofs {
 
 impl Proofs {
     pub(in super::super) fn new(graph: &Graph) -> Self {
-        // A property, parameter or body has the unenforced keywords of all schemas down to the next properties.
-        let mut waiting: Vec<&Node> = graph.nodes().iter().filter(|node| node.has(Topic::Unenforced)).collect();
+        // A property, parameter or body has the unenforced keywords of all schemas down to the next
+        // properties.
+        let mut waiting: Vec<&Node> =
+            graph.nodes().iter().filter(|node| node.has(Topic::Unenforced)).collect();
         let mut incomplete = HashSet::new();
         while let Some(node) = waiting.pop() {
             let parts = node.parts.iter().filter(|(part, _)| !matches!(part, Part::Property(_)));
@@ -69,23 +73,34 @@ pub(super) struct Proof<'c> {
 }
 
 impl<'c> Values<'c> {
-    /// The relation of two versions of a schema, if one has `anyOf` or `oneOf` as a condition. Their facts and parts can
-    /// then differ without an effect.
+    /// The relation of two versions of a schema, if one has `anyOf` or `oneOf` as a condition.
+    /// Their facts and parts can then differ without an effect.
     pub(in super::super) fn of_conditions(self, schemas: [NodeId; 2]) -> Relation {
-        let has_alternatives =
-            |schema| ALTERNATIVES.iter().any(|part| self.graph.node(schema).parts.contains_key(part));
-        if schemas.into_iter().any(has_alternatives) { self.of_schemas(schemas) } else { Relation::Unknown }
+        let has_alternatives = |schema| {
+            ALTERNATIVES.iter().any(|part| self.graph.node(schema).parts.contains_key(part))
+        };
+        if schemas.into_iter().any(has_alternatives) {
+            self.of_schemas(schemas)
+        } else {
+            Relation::Unknown
+        }
     }
 
-    /// The effect that the change of one variant has on its union. A version that lacks the variant has `None`.
-    pub(in super::super) fn of_variant(self, unions: [NodeId; 2], variants: [Option<NodeId>; 2]) -> Relation {
+    /// The effect that the change of one variant has on its union. A version that lacks the variant
+    /// has `None`.
+    pub(in super::super) fn of_variant(
+        self,
+        unions: [NodeId; 2],
+        variants: [Option<NodeId>; 2],
+    ) -> Relation {
         let is_covered = |proof: Proof<'c>, wide, own_union, variant: Option<NodeId>| {
             let Some(variant) = variant else { return true };
             let subsets = Subset::of_variant(self.graph, own_union, variant, &[]);
             subsets.is_some_and(|all| all.iter().all(|subset| proof.covers(wide, subset)))
         };
         let [old, new] = unions;
-        // Such a keyword sees the properties that a variant evaluates, so even a new variant can make values invalid.
+        // Such a keyword sees the properties that a variant evaluates, so even a new variant can
+        // make values invalid.
         if unions.into_iter().any(|union| self.graph.node(union).has_unevaluated()) {
             return Relation::Unknown;
         }
@@ -137,7 +152,8 @@ impl<'c> Proof<'c> {
         holds
     }
 
-    /// Returns true if a schema accepts all values of a subset, which may be spread over its variants.
+    /// Returns true if a schema accepts all values of a subset, which may be spread over its
+    /// variants.
     pub(super) fn covers(self, wide: NodeId, narrow: &Subset<'c>) -> bool {
         let covers_parts = || {
             let parts = narrow.divide(self.values.graph);
@@ -165,7 +181,8 @@ impl<'c> Proof<'c> {
         holds
     }
 
-    /// Returns true if a schema, or one variant of it, accepts a whole subset. `tags` select the schema.
+    /// Returns true if a schema, or one variant of it, accepts a whole subset. `tags` select the
+    /// schema.
     fn fits(self, wide: NodeId, tags: &[Tag<'c>], narrow: &Subset<'c>) -> bool {
         self.step(1, || {
             let is_incomplete = self.values.proofs.borrow().incomplete.contains(&wide);
@@ -174,7 +191,8 @@ impl<'c> Proof<'c> {
             }
             let node = self.node(wide);
             // A union removes its tag from the value of a variant that does not declare it.
-            let is_seen_alike = |tag: &Tag<'c>| tags.contains(tag) || self.property(wide, tag.property).is_some();
+            let is_seen_alike =
+                |tag: &Tag<'c>| tags.contains(tag) || self.property(wide, tag.property).is_some();
             let is_equal = narrow.schema().is_some_and(|own| self.values.on_wire.same(wide, own));
             match node.data.kind {
                 _ if is_equal && narrow.tags.iter().all(is_seen_alike) => true,
@@ -187,14 +205,17 @@ impl<'c> Proof<'c> {
 
     fn fits_variant(self, union: NodeId, tags: &[Tag<'c>], narrow: &Subset<'c>) -> bool {
         let node = self.node(union);
-        let is_null = || narrow.layers.is_empty() && narrow.constraints.values() == Some(vec![Literal::Null]);
+        let is_null =
+            || narrow.layers.is_empty() && narrow.constraints.values() == Some(vec![Literal::Null]);
         let fits = |(part, variant): (&'c Part, NodeId)| {
             let tags: Vec<Tag<'c>> = tags.iter().copied().chain(tag(node, part)).collect();
-            let is_accepted = self.values.schema(variant).is_some_and(|schema| self.fits(schema, &tags, narrow))
-                || tags.is_empty() && self.node(variant).has(Topic::Nullable) && is_null();
+            let is_accepted =
+                self.values.schema(variant).is_some_and(|schema| self.fits(schema, &tags, narrow))
+                    || tags.is_empty() && self.node(variant).has(Topic::Nullable) && is_null();
             let mut others = variants(node).filter(|(_, other)| *other != variant);
             is_accepted
-                && (!self.values.can_overlap(union, part, variant) || others.all(|(_, it)| self.excludes(it, narrow)))
+                && (!self.values.can_overlap(union, part, variant)
+                    || others.all(|(_, it)| self.excludes(it, narrow)))
         };
         !has_selector(node) && variants(node).any(fits) && self.satisfies(node, narrow)
     }
@@ -202,13 +223,14 @@ impl<'c> Proof<'c> {
     /// Returns true if a variant certainly accepts no value of a subset.
     fn excludes(self, variant: NodeId, narrow: &Subset<'c>) -> bool {
         let subsets = Subset::of_variant(self.values.graph, variant, variant, &[]);
-        let is_disjoint =
-            |own: &Subset<'c>| self.step(1, || own.constraints.and(&narrow.constraints).is_contradictory());
+        let is_disjoint = |own: &Subset<'c>| {
+            self.step(1, || own.constraints.and(&narrow.constraints).is_contradictory())
+        };
         subsets.is_some_and(|all| all.iter().all(is_disjoint))
     }
 
-    /// Returns true if a subset satisfies the keywords of a schema or an alternative, apart from its properties, items and
-    /// variants.
+    /// Returns true if a subset satisfies the keywords of a schema or an alternative, apart from
+    /// its properties, items and variants.
     fn satisfies(self, wide: &'c Node, narrow: &Subset<'c>) -> bool {
         let layers = || narrow.layers.iter().map(|layer| self.node(*layer));
         let mut facts = wide.facts.iter();
@@ -220,7 +242,9 @@ impl<'c> Proof<'c> {
             | Topic::Discriminator
             | Topic::Secret
             | Topic::Quoted => true,
-            Topic::RequiredProperty => wide.data.required.iter().all(|name| self.requires(narrow, name)),
+            Topic::RequiredProperty => {
+                wide.data.required.iter().all(|name| self.requires(narrow, name))
+            }
             _ => layers().any(|layer| layer.facts.get(topic) == Some(fact)),
         });
         let holds_part = |part: &Part, id: NodeId| {
@@ -246,8 +270,14 @@ impl<'c> Proof<'c> {
         let all = || variants(self.node(condition)).map(|(_, alternative)| alternative);
         let is_equal = |one| narrow.layers.iter().any(|own| self.values.on_wire.same(*own, one));
         let holds = |one| is_equal(one) || self.step(1, || self.satisfies(self.node(one), narrow));
-        let fails = |one| self.step(1, || self.node(one).data.constraints.and(&narrow.constraints).is_contradictory());
-        let is_only = |one| *keyword != Part::Condition("oneOf") || all().all(|other| other == one || fails(other));
+        let fails = |one| {
+            self.step(1, || {
+                self.node(one).data.constraints.and(&narrow.constraints).is_contradictory()
+            })
+        };
+        let is_only = |one| {
+            *keyword != Part::Condition("oneOf") || all().all(|other| other == one || fails(other))
+        };
         all().any(|one| holds(one) && is_only(one))
     }
 
@@ -258,7 +288,8 @@ impl<'c> Proof<'c> {
             return true;
         }
         // Listed arrays and objects have no parts to compare.
-        let is_alike = |own: &NodeId| self.values.kind(*own) == kind && !self.node(*own).has(Topic::ENUM);
+        let is_alike =
+            |own: &NodeId| self.values.kind(*own) == kind && !self.node(*own).has(Topic::ENUM);
         match narrow.schema().filter(is_alike) {
             Some(own) if kind == Some(Kind::Array) => self.has_items(node, self.node(own)),
             Some(own) => self.has_properties(wide, tags, own, narrow),

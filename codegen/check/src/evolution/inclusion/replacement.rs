@@ -12,7 +12,11 @@ use crate::verdict::Side;
 
 impl Values<'_> {
     /// `holders` are the two versions of the property, parameter or variant that has the `schemas`.
-    pub(in super::super) fn of_replacement(self, holders: [NodeId; 2], schemas: [NodeId; 2]) -> Relation {
+    pub(in super::super) fn of_replacement(
+        self,
+        holders: [NodeId; 2],
+        schemas: [NodeId; 2],
+    ) -> Relation {
         let [old, new] = holders;
         self.of_schemas(schemas)
             .and(Relation::wider_if(self.proof(Side::New).reads_as_list(new, old)))
@@ -21,12 +25,19 @@ impl Values<'_> {
 }
 
 impl Proof<'_> {
-    /// Returns true if the parameter `list` reads each value of the parameter `scalar` as a valid array of that one item.
+    /// Returns true if the parameter `list` reads each value of the parameter `scalar` as a valid
+    /// array of that one item.
     fn reads_as_list(self, list: NodeId, scalar: NodeId) -> bool {
-        let (Some(array), Some(value)) = (self.values.schema(list), self.values.schema(scalar)) else { return false };
+        let (Some(array), Some(value)) = (self.values.schema(list), self.values.schema(scalar))
+        else {
+            return false;
+        };
         let (parameter, array) = (self.node(list), self.node(array));
         let is_plain_array = array.data.kind == Some(Kind::Array) && array.parts.len() == 1;
-        let Some(item) = array.first(&Part::Items).and_then(|items| self.values.schema(items)) else { return false };
+        let Some(item) = array.first(&Part::Items).and_then(|items| self.values.schema(items))
+        else {
+            return false;
+        };
         if !is_plain_array || !self.values.kind(value).is_some_and(Kind::is_scalar) {
             return false;
         }
@@ -47,7 +58,8 @@ impl Proof<'_> {
             other => matches!(other, Constraint::Type(_) | Constraint::UniqueItems),
         });
         // Any text is a string.
-        let accepts_item = || self.values.plain_kind(item) == Some(Kind::String) || self.includes(item, value);
+        let accepts_item =
+            || self.values.plain_kind(item) == Some(Kind::String) || self.includes(item, value);
         self.node(scalar).data.style.is_some() && is_one_item && allows_one_item && accepts_item()
     }
 }

@@ -14,12 +14,14 @@ pub(super) struct Tag<'g> {
     pub value: &'g str,
 }
 
-/// Some values of a schema. Whatever a subset lacks of the schema's keywords makes it larger, so a proof stays sound.
+/// Some values of a schema. Whatever a subset lacks of the schema's keywords makes it larger, so a
+/// proof stays sound.
 #[derive(Debug, Clone)]
 pub(super) struct Subset<'g> {
     /// The schema that was divided.
     pub whole: NodeId,
-    /// A schema, and then the alternatives of its conditions that the values satisfy. Empty for a single value.
+    /// A schema, and then the alternatives of its conditions that the values satisfy. Empty for a
+    /// single value.
     pub layers: Vec<NodeId>,
     pub constraints: Constraints,
     /// The discriminators that selected the schema.
@@ -31,7 +33,9 @@ impl<'g> Subset<'g> {
         let node = graph.node(schema);
         // The constraints of these schemas apply to a converted value, not to the one that is sent.
         let constraints = if node.has(Topic::Quoted) || node.has(Topic::Trimmed) {
-            Constraints::from_iter([Constraint::Type(node.data.constraints.types().or(JsonTypes::STRING))])
+            Constraints::from_iter([Constraint::Type(
+                node.data.constraints.types().or(JsonTypes::STRING),
+            )])
         } else {
             node.data.constraints.clone()
         };
@@ -44,9 +48,18 @@ impl<'g> Subset<'g> {
     }
 
     /// The values of a variant, with `null` as a subset of its own.
-    pub(super) fn of_variant(graph: &Graph, whole: NodeId, variant: NodeId, tags: &[Tag<'g>]) -> Option<Vec<Self>> {
+    pub(super) fn of_variant(
+        graph: &Graph,
+        whole: NodeId,
+        variant: NodeId,
+        tags: &[Tag<'g>],
+    ) -> Option<Vec<Self>> {
         let variant = graph.node(variant);
-        let values = Self { whole, tags: tags.to_vec(), ..Self::all_of(graph, variant.first(&Part::Schema)?) };
+        let values = Self {
+            whole,
+            tags: tags.to_vec(),
+            ..Self::all_of(graph, variant.first(&Part::Schema)?)
+        };
         let null = variant.has(Topic::Nullable).then(|| Self::only(whole, &Literal::Null));
         Some([values].into_iter().chain(null).collect())
     }
@@ -59,7 +72,8 @@ impl<'g> Subset<'g> {
         self.tags.iter().copied().find(|tag| tag.property == property)
     }
 
-    /// Smaller subsets that together have all values: variants, alternatives of a condition, or single values.
+    /// Smaller subsets that together have all values: variants, alternatives of a condition, or
+    /// single values.
     pub(super) fn divide(&self, graph: &'g Graph) -> Option<Vec<Self>> {
         let last = graph.node(*self.layers.last()?);
         if last.data.kind.is_some_and(Kind::is_union) {
@@ -83,7 +97,8 @@ impl<'g> Subset<'g> {
     }
 }
 
-/// The conditions that have alternatives. Lowering makes them of unions whose variants have the same Rust type.
+/// The conditions that have alternatives. Lowering makes them of unions whose variants have the
+/// same Rust type.
 pub(super) static ALTERNATIVES: [Part; 2] = [Part::Condition("anyOf"), Part::Condition("oneOf")];
 
 /// The variants of a union, or the alternatives of a condition.

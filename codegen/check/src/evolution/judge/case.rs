@@ -21,7 +21,8 @@ pub(in super::super) struct Ruling {
     pub breaks: Breaks,
     /// The keyword of JSON Schema that changed, if there is one.
     pub keyword: &'static str,
-    /// What is proven about the change itself. `None` if it can break a party although the same values stay valid.
+    /// What is proven about the change itself. `None` if it can break a party although the same
+    /// values stay valid.
     pub relation: Option<Relation>,
 }
 
@@ -45,14 +46,16 @@ impl Ruling {
     }
 }
 
-/// Judges differences. Many operations reach the same difference in the same way, so verdicts are kept.
+/// Judges differences. Many operations reach the same difference in the same way, so verdicts are
+/// kept.
 #[derive(Debug, Default)]
 pub(in super::super) struct Judge {
     known: HashMap<(usize, Flow, bool), Option<Ruling>>,
 }
 
 impl Judge {
-    /// The verdict on a note that `operation` reaches by `flow`. `None` if it has no effect in this direction.
+    /// The verdict on a note that `operation` reaches by `flow`. `None` if it has no effect in this
+    /// direction.
     pub(in super::super) fn ruling(
         &mut self,
         comparison: &Comparison<'_>,
@@ -63,7 +66,8 @@ impl Judge {
         let is_webhook = operation.has(Topic::Webhook);
         *self.known.entry((note.number, flow, is_webhook)).or_insert_with(|| {
             let [old, new] = note.nodes.map(|node| comparison.graph.node(node));
-            Case { comparison, values: Values::new(comparison), note, old, new, flow, is_webhook }.ruling()
+            Case { comparison, values: Values::new(comparison), note, old, new, flow, is_webhook }
+                .ruling()
         })
     }
 }
@@ -80,17 +84,23 @@ pub(super) struct Case<'c> {
 
 impl<'c> Case<'c> {
     fn ruling(&self) -> Option<Ruling> {
-        let is_about_operation =
-            matches!(self.new.role, Role::Operation { .. } | Role::Document | Role::Scheme | Role::Event);
+        let is_about_operation = matches!(
+            self.new.role,
+            Role::Operation { .. } | Role::Document | Role::Scheme | Role::Event
+        );
         let ruling = match (&self.note.edit, self.flow.zone) {
             (Edit::Unknown, _) => Some(Ruling::new(&rules::NOT_JUDGED)),
             (Edit::Remark(remark), _) => Some(Ruling::new(remark_rule(remark))),
-            (Edit::Part { node, verb, .. }, _) if matches!(self.new.role, Role::Operation { .. } | Role::Document) => {
+            (Edit::Part { node, verb, .. }, _)
+                if matches!(self.new.role, Role::Operation { .. } | Role::Document) =>
+            {
                 self.operation_part(*node, *verb)
             }
             (_, Zone::Audit) => Some(Ruling::new(&rules::POLICY_CHANGED)),
             (_, Zone::Protocol) => Some(Ruling::new(&rules::PROTOCOL_CHANGED)),
-            (Edit::Codes { response, problems, verb }, _) => Some(self.codes(*response, problems, *verb)),
+            (Edit::Codes { response, problems, verb }, _) => {
+                Some(self.codes(*response, problems, *verb))
+            }
             (Edit::Fact(fact), _) if is_about_operation => self.operation_fact(fact),
             (Edit::Fact(fact), _) => self.value_fact(fact),
             (Edit::Part { part, node, verb }, _) => self.value_part(part, *node, *verb),
@@ -99,11 +109,17 @@ impl<'c> Case<'c> {
             (Edit::VariantsMoved, _) => Some(Ruling::new(&rules::RUST_TYPE_CHANGED)),
         };
         // The comparison makes no note of a Rust type that changes together with a fact.
-        let is_retyped = matches!(self.note.edit, Edit::Fact(_)) && !is_about_operation && self.differs_in_rust();
-        let ruling = ruling.or_else(|| is_retyped.then(|| Ruling::new(&rules::RUST_TYPE_CHANGED)))?;
+        let is_retyped = matches!(self.note.edit, Edit::Fact(_))
+            && !is_about_operation
+            && self.differs_in_rust();
+        let ruling =
+            ruling.or_else(|| is_retyped.then(|| Ruling::new(&rules::RUST_TYPE_CHANGED)))?;
         let ruling = ruling.also(Breaks::RUST_NAMES, is_retyped);
         if self.is_unsent() && !matches!(self.note.edit, Edit::Remark(_)) {
-            return ruling.breaks.intersects(Breaks::RUST_NAMES).then(|| Ruling::new(&rules::RUST_TYPE_CHANGED));
+            return ruling
+                .breaks
+                .intersects(Breaks::RUST_NAMES)
+                .then(|| Ruling::new(&rules::RUST_TYPE_CHANGED));
         }
         Some(self.by_values(ruling))
     }
@@ -111,20 +127,24 @@ impl<'c> Case<'c> {
     fn by_values(&self, ruling: Ruling) -> Ruling {
         let Some(proof) = ruling.relation else { return ruling };
         let relation = self.flow.with_proof(proof).relation;
-        Ruling { breaks: ruling.breaks.without(relation.spares(self.sender(), self.receiver())), ..ruling }
+        Ruling {
+            breaks: ruling.breaks.without(relation.spares(self.sender(), self.receiver())),
+            ..ruling
+        }
     }
 
     pub(super) fn node(&self, id: NodeId) -> &'c Node {
         self.comparison.graph.node(id)
     }
 
-    /// Returns true if callers send the value: in the request of an operation, or in the response to a webhook.
+    /// Returns true if callers send the value: in the request of an operation, or in the response
+    /// to a webhook.
     pub(super) fn is_from_callers(&self) -> bool {
         self.flow.way.is_some_and(|way| (way == Way::Request) != self.is_webhook)
     }
 
-    /// Returns true if `readOnly` and `writeOnly` have the meaning that they have in requests. Webhooks use the types of
-    /// responses.
+    /// Returns true if `readOnly` and `writeOnly` have the meaning that they have in requests.
+    /// Webhooks use the types of responses.
     pub(super) fn is_input(&self) -> bool {
         self.flow.way == Some(Way::Request) && !self.is_webhook
     }
@@ -142,12 +162,13 @@ impl<'c> Case<'c> {
     /// Applies a rule for values. The message decides the id, and its sender the verdict.
     pub(super) fn plain_pair(&self, pair: &'static Pair) -> Ruling {
         let rule = if self.flow.way == Some(Way::Request) { &pair.request } else { &pair.response };
-        let breaks = if self.is_from_callers() { pair.request.breaks } else { pair.response.breaks };
+        let breaks =
+            if self.is_from_callers() { pair.request.breaks } else { pair.response.breaks };
         Ruling { rule, breaks, keyword: pair.keyword, relation: None }
     }
 
-    /// Like [`plain_pair`](Self::plain_pair), for a change of the valid values. Such a change can move a value into or
-    /// out of a second variant of `oneOf`.
+    /// Like [`plain_pair`](Self::plain_pair), for a change of the valid values. Such a change can
+    /// move a value into or out of a second variant of `oneOf`.
     pub(super) fn pair(&self, pair: &'static Pair) -> Ruling {
         self.plain_pair(pair).also(BOTH, self.flow.is_ambiguous).with_proof(Relation::Unknown)
     }

@@ -23,17 +23,27 @@ pub(super) struct Subject<'s> {
     title: String,
     origin: Option<Span>,
     is_webhook: bool,
-    /// The indices in both contracts. `None` for webhooks, and unless both versions have the operation.
+    /// The indices in both contracts. `None` for webhooks, and unless both versions have the
+    /// operation.
     indices: Option<[usize; 2]>,
     scope: Scope,
 }
 
 impl<'s> Subject<'s> {
-    pub(super) fn new(graph: &Graph, operation: &Operation<'s>, indices: Option<[usize; 2]>, scope: Scope) -> Self {
+    pub(super) fn new(
+        graph: &Graph,
+        operation: &Operation<'s>,
+        indices: Option<[usize; 2]>,
+        scope: Scope,
+    ) -> Self {
         let node = graph.node(operation.node);
         let is_webhook = node.has(Topic::Webhook);
         let kind = if is_webhook { "webhook " } else { "" };
-        let path = if let Some(Fact::Spelled(path)) = node.facts.get(&Topic::Path) { &*path.key } else { "" };
+        let path = if let Some(Fact::Spelled(path)) = node.facts.get(&Topic::Path) {
+            &*path.key
+        } else {
+            ""
+        };
         let query = node.texts(Topic::FixedQuery).join("&").replace('`', "");
         let separator = if query.is_empty() { "" } else { "?" };
         let (method, spelled) = (node.texts(Topic::Method).concat(), spelled_path(node));
@@ -47,7 +57,8 @@ impl<'s> Subject<'s> {
     }
 }
 
-/// The scope of an operation. `old` is the remainder of the old version, so an added operation has no sunset.
+/// The scope of an operation. `old` is the remainder of the old version, so an added operation has
+/// no sunset.
 pub(super) fn scope(operation: &Node, old: &Remainder) -> Scope {
     Scope {
         path: (!operation.has(Topic::Webhook)).then(|| spelled_path(operation).to_owned()),
@@ -66,7 +77,8 @@ fn spelled_path(operation: &Node) -> &str {
 pub(super) struct Findings {
     all: Vec<Finding>,
     by_key: HashMap<Key, usize>,
-    /// A shortcut to `by_key` for notes that many operations reach, by their number, message and rule.
+    /// A shortcut to `by_key` for notes that many operations reach, by their number, message and
+    /// rule.
     by_note: HashMap<(usize, Message, &'static str), usize>,
 }
 
@@ -94,8 +106,15 @@ struct Finding {
 }
 
 impl Findings {
-    /// Adds a change of an operation as a whole. The text begins with its noun, after which the sentence names it.
-    pub(super) fn add_whole(&mut self, rule: &'static Rule, subject: &Subject<'_>, side: Side, text: &str) {
+    /// Adds a change of an operation as a whole. The text begins with its noun, after which the
+    /// sentence names it.
+    pub(super) fn add_whole(
+        &mut self,
+        rule: &'static Rule,
+        subject: &Subject<'_>,
+        side: Side,
+        text: &str,
+    ) {
         let sentence = text.replacen(' ', &format!(" `{}` ", subject.title), 1);
         let mut change = Change::new(rule, "", sentence).operations([subject.name]);
         change.position = subject.origin.map(|span| Position { side, span });
@@ -104,10 +123,23 @@ impl Findings {
         self.all.push(Finding { change, routes: vec![subject.route.clone()] });
     }
 
-    pub(super) fn add_note(&mut self, note: &Note, flow: Flow, ruling: Ruling, subject: Option<&Subject<'_>>) {
-        let message = Message { way: flow.way, is_of_webhook: subject.is_some_and(|subject| subject.is_webhook) };
+    pub(super) fn add_note(
+        &mut self,
+        note: &Note,
+        flow: Flow,
+        ruling: Ruling,
+        subject: Option<&Subject<'_>>,
+    ) {
+        let message = Message {
+            way: flow.way,
+            is_of_webhook: subject.is_some_and(|subject| subject.is_webhook),
+        };
         let shortcut = (note.number, message, ruling.rule.id);
-        let at = self.by_note.get(&shortcut).copied().unwrap_or_else(|| self.insert(note, message, ruling));
+        let at = self
+            .by_note
+            .get(&shortcut)
+            .copied()
+            .unwrap_or_else(|| self.insert(note, message, ruling));
         self.by_note.insert(shortcut, at);
         let Some(Finding { change, routes }) = self.all.get_mut(at) else { return };
         change.breaks = change.breaks.and(ruling.breaks);
@@ -119,12 +151,16 @@ impl Findings {
             change.operations.push(subject.name.to_owned());
             routes.extend((!note.location.place.is_shared()).then(|| subject.route.clone()));
         }
-        if let Some(indices) =
-            subject.indices.filter(|_| flow.way == Some(Way::Request) && ruling.breaks.hurts_callers())
+        if let Some(indices) = subject
+            .indices
+            .filter(|_| flow.way == Some(Way::Request) && ruling.breaks.hurts_callers())
         {
             change.narrowing = change.narrowing.take().or_else(|| narrowing(note, ruling));
             let operations = change.narrowing.as_mut().map(|narrowing| &mut narrowing.operations);
-            operations.filter(|all| all.last() != Some(&indices)).into_iter().for_each(|all| all.push(indices));
+            operations
+                .filter(|all| all.last() != Some(&indices))
+                .into_iter()
+                .for_each(|all| all.push(indices));
         }
     }
 
@@ -138,14 +174,19 @@ impl Findings {
             _ if place.is_empty() && note.sentence.text.starts_with("is ") => "operation ",
             _ => "",
         };
-        let mut change = Change::new(rule, place.clone(), format!("{subject}{}", note.sentence.text));
-        (change.breaks, change.values, change.position) = (ruling.breaks, values(note), position(note));
+        let mut change =
+            Change::new(rule, place.clone(), format!("{subject}{}", note.sentence.text));
+        (change.breaks, change.values, change.position) =
+            (ruling.breaks, values(note), position(note));
         // The same rule has the opposite verdict for a webhook, so that is a separate change.
-        if message.is_of_webhook && ["request-", "response-"].iter().any(|start| rule.id.starts_with(start)) {
+        if message.is_of_webhook
+            && ["request-", "response-"].iter().any(|start| rule.id.starts_with(start))
+        {
             change.sentence.insert_str(0, "webhook ");
             change.values = Some(format!("webhook\0{}", change.values.unwrap_or_default()));
         }
-        let position = change.position.map(|position| position.span).filter(|_| !has_common_cause(note, rule));
+        let position =
+            change.position.map(|position| position.span).filter(|_| !has_common_cause(note, rule));
         let key = Key { rule: rule.id, place, values: change.values.clone(), position };
         *self.by_key.entry(key).or_insert_with(|| {
             self.all.push(Finding { change, routes: Vec::new() });
@@ -188,7 +229,8 @@ impl Finding {
             [route] => change.place = format!("{route}, {}", change.place),
             // An accepted change must not cover the same edit of another operation.
             _ => {
-                change.values = Some(format!("{}\0{}", change.values.unwrap_or_default(), routes.join("\0")));
+                change.values =
+                    Some(format!("{}\0{}", change.values.unwrap_or_default(), routes.join("\0")));
                 if change.place.is_empty() {
                     "several operations".clone_into(&mut change.place);
                 }
@@ -203,7 +245,9 @@ impl Finding {
 fn has_common_cause(note: &Note, rule: &Rule) -> bool {
     let rules = [&rules::SECURITY_TIGHTENED, &rules::SECURITY_RELAXED, &rules::REFUSAL_CHANGED];
     let is_about_errors = rule.id.starts_with("response-error-");
-    note.location.place.is_shared() || is_about_errors || rules.iter().any(|other| other.id == rule.id)
+    note.location.place.is_shared()
+        || is_about_errors
+        || rules.iter().any(|other| other.id == rule.id)
 }
 
 /// The text that distinguishes a difference from others with the same rule and place.
@@ -212,9 +256,9 @@ fn values(note: &Note) -> Option<String> {
         Edit::Fact(fact) | Edit::Remark(fact) => {
             Some([fact.topic.to_string(), fact.old.join("\0"), fact.new.join("\0")].join("\n"))
         }
-        Edit::Part { part: Part::OneOf | Part::AnyOf(_) | Part::Schema, .. } | Edit::Replaced | Edit::Codes { .. } => {
-            Some(note.sentence.text.clone())
-        }
+        Edit::Part { part: Part::OneOf | Part::AnyOf(_) | Part::Schema, .. }
+        | Edit::Replaced
+        | Edit::Codes { .. } => Some(note.sentence.text.clone()),
         Edit::Part { .. } | Edit::Condition | Edit::VariantsMoved | Edit::Unknown => None,
     }
 }
@@ -228,8 +272,12 @@ fn position(note: &Note) -> Option<Position> {
 
 fn narrowing(note: &Note, ruling: Ruling) -> Option<Narrowing> {
     let value = match &note.edit {
-        Edit::Fact(fact) if fact.topic == Topic::ENUM && fact.verb != Verb::Added => fact.old.first().cloned(),
-        Edit::Part { part: Part::Variant(tag), .. } => Some(counterpart_model::Literal::String(tag.clone()).to_json()),
+        Edit::Fact(fact) if fact.topic == Topic::ENUM && fact.verb != Verb::Added => {
+            fact.old.first().cloned()
+        }
+        Edit::Part { part: Part::Variant(tag), .. } => {
+            Some(counterpart_model::Literal::String(tag.clone()).to_json())
+        }
         _ => None,
     };
     let (start, path) = (note.location.start.clone()?, note.location.path.clone());

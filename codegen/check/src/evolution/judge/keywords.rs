@@ -19,7 +19,9 @@ impl Case<'_> {
         let restricting = |keyword, pair| Some(Ruling { keyword, ..self.pair(pair) });
         let pair = match (topic, verb) {
             (Topic::Keyword(keyword), _) => return self.keyword(*keyword, verb),
-            (Topic::Required | Topic::RequiredInRequests | Topic::RequiredInResponses, _) => self.presence(topic)?,
+            (Topic::Required | Topic::RequiredInRequests | Topic::RequiredInResponses, _) => {
+                self.presence(topic)?
+            }
             (Topic::Nullable, Verb::Added) if self.holds_any(self.old) => return None,
             (Topic::Nullable, Verb::Added) => &rules::NULL_ADDED,
             (Topic::Nullable, _) if self.holds_any(self.new) => return None,
@@ -39,8 +41,12 @@ impl Case<'_> {
             (Topic::ClosedItems, _) => return restricting("maxItems", restriction(verb)),
             (Topic::Unenforced | Topic::Never | Topic::Dependency(_), _) => restriction(verb),
             (Topic::Trimmed, _) => &rules::CONSTRAINT_CHANGED,
-            (Topic::Quoted | Topic::AllowEmpty | Topic::AllowReserved, Verb::Added) => &rules::CONSTRAINT_REMOVED,
-            (Topic::Quoted | Topic::AllowEmpty | Topic::AllowReserved, _) => &rules::CONSTRAINT_ADDED,
+            (Topic::Quoted | Topic::AllowEmpty | Topic::AllowReserved, Verb::Added) => {
+                &rules::CONSTRAINT_REMOVED
+            }
+            (Topic::Quoted | Topic::AllowEmpty | Topic::AllowReserved, _) => {
+                &rules::CONSTRAINT_ADDED
+            }
             _ => return self.annotation(topic, verb),
         };
         Some(self.pair(pair))
@@ -72,7 +78,9 @@ impl Case<'_> {
             // XML names and any fact without a rule.
             _ => {
                 let is_typed = matches!(topic, Topic::Content | Topic::Repeatable);
-                self.pair(&rules::ENCODING_CHANGED).regardless_of_values().also(Breaks::RUST_NAMES, is_typed)
+                self.pair(&rules::ENCODING_CHANGED)
+                    .regardless_of_values()
+                    .also(Breaks::RUST_NAMES, is_typed)
             }
         })
     }
@@ -89,18 +97,34 @@ impl Case<'_> {
         let pair = match (keyword, verb) {
             (Keyword::Maximum, _) => limit(&rules::MAXIMUM_DECREASED, &rules::MAXIMUM_INCREASED)?,
             (Keyword::Minimum, _) => limit(&rules::MINIMUM_INCREASED, &rules::MINIMUM_DECREASED)?,
-            (Keyword::MaxLength, _) => limit(&rules::MAX_LENGTH_DECREASED, &rules::MAX_LENGTH_INCREASED)?,
-            (Keyword::MinLength, _) => limit(&rules::MIN_LENGTH_INCREASED, &rules::MIN_LENGTH_DECREASED)?,
-            (Keyword::MaxItems, _) => limit(&rules::MAX_ITEMS_DECREASED, &rules::MAX_ITEMS_INCREASED)?,
-            (Keyword::MinItems, _) => limit(&rules::MIN_ITEMS_INCREASED, &rules::MIN_ITEMS_DECREASED)?,
-            (Keyword::MaxProperties, _) => limit(&rules::MAX_PROPERTIES_DECREASED, &rules::MAX_PROPERTIES_INCREASED)?,
-            (Keyword::MinProperties, _) => limit(&rules::MIN_PROPERTIES_INCREASED, &rules::MIN_PROPERTIES_DECREASED)?,
+            (Keyword::MaxLength, _) => {
+                limit(&rules::MAX_LENGTH_DECREASED, &rules::MAX_LENGTH_INCREASED)?
+            }
+            (Keyword::MinLength, _) => {
+                limit(&rules::MIN_LENGTH_INCREASED, &rules::MIN_LENGTH_DECREASED)?
+            }
+            (Keyword::MaxItems, _) => {
+                limit(&rules::MAX_ITEMS_DECREASED, &rules::MAX_ITEMS_INCREASED)?
+            }
+            (Keyword::MinItems, _) => {
+                limit(&rules::MIN_ITEMS_INCREASED, &rules::MIN_ITEMS_DECREASED)?
+            }
+            (Keyword::MaxProperties, _) => {
+                limit(&rules::MAX_PROPERTIES_DECREASED, &rules::MAX_PROPERTIES_INCREASED)?
+            }
+            (Keyword::MinProperties, _) => {
+                limit(&rules::MIN_PROPERTIES_INCREASED, &rules::MIN_PROPERTIES_DECREASED)?
+            }
             (Keyword::Pattern, Verb::Added) => &rules::PATTERN_NARROWED,
             (Keyword::Pattern, Verb::Removed) => &rules::PATTERN_WIDENED,
-            (Keyword::Pattern, Verb::Changed) => {
-                by_direction(&rules::PATTERN_NARROWED, &rules::PATTERN_WIDENED, &rules::PATTERN_CHANGED)?
+            (Keyword::Pattern, Verb::Changed) => by_direction(
+                &rules::PATTERN_NARROWED,
+                &rules::PATTERN_WIDENED,
+                &rules::PATTERN_CHANGED,
+            )?,
+            (Keyword::Format, _) if self.new.data.kind == Some(Kind::Integer) => {
+                return self.integer_format();
             }
-            (Keyword::Format, _) if self.new.data.kind == Some(Kind::Integer) => return self.integer_format(),
             (Keyword::Format, Verb::Added) => &rules::FORMAT_NARROWED,
             (Keyword::Format, Verb::Removed) => &rules::FORMAT_WIDENED,
             (Keyword::Format, Verb::Changed) => &rules::FORMAT_CHANGED,
@@ -113,15 +137,22 @@ impl Case<'_> {
             // Other changes of the type replace the schema.
             (Keyword::Type, _) => return self.annotation(&Topic::TYPE, verb),
         };
-        Some(Ruling { keyword: keyword.name(), ..self.pair(pair) }.with_proof(self.in_schema(keyword)))
+        Some(
+            Ruling { keyword: keyword.name(), ..self.pair(pair) }
+                .with_proof(self.in_schema(keyword)),
+        )
     }
 
-    /// The format only decides the limits that neither version states. The others are differences themselves.
+    /// The format only decides the limits that neither version states. The others are differences
+    /// themselves.
     fn integer_format(&self) -> Option<Ruling> {
-        let is_implied = |end: &Keyword| !self.old.has(Topic::from(*end)) && !self.new.has(Topic::from(*end));
-        let ends: Vec<Keyword> = [Keyword::Minimum, Keyword::Maximum].into_iter().filter(is_implied).collect();
+        let is_implied =
+            |end: &Keyword| !self.old.has(Topic::from(*end)) && !self.new.has(Topic::from(*end));
+        let ends: Vec<Keyword> =
+            [Keyword::Minimum, Keyword::Maximum].into_iter().filter(is_implied).collect();
         let is_narrower = self.alone(*ends.first()?) == Relation::Narrower;
-        let ruling = self.pair(if is_narrower { &rules::FORMAT_NARROWED } else { &rules::FORMAT_WIDENED });
+        let ruling =
+            self.pair(if is_narrower { &rules::FORMAT_NARROWED } else { &rules::FORMAT_WIDENED });
         let has_no_effect = ends.into_iter().all(|end| self.in_schema(end) == Relation::Same);
         Some(if has_no_effect { ruling.with_proof(Relation::Same) } else { ruling })
     }
@@ -131,7 +162,8 @@ impl Case<'_> {
     }
 
     fn in_schema(&self, keyword: Keyword) -> Relation {
-        // The constraints of a trimmed string apply to different texts: those of its type to what remains of it.
+        // The constraints of a trimmed string apply to different texts: those of its type to what
+        // remains of it.
         let is_comparable = |node: &Node| node.data.kind.is_some() && !node.has(Topic::Trimmed);
         if is_comparable(self.old) && is_comparable(self.new) {
             compare(keyword, &self.old.data.constraints, &self.new.data.constraints)
@@ -140,7 +172,8 @@ impl Case<'_> {
         }
     }
 
-    /// Three facts make a property required. Only those count that apply in the direction of the value.
+    /// Three facts make a property required. Only those count that apply in the direction of the
+    /// value.
     fn presence(&self, topic: &Topic) -> Option<&'static Pair> {
         let applies = *topic == Topic::Required || *topic == self.required_here();
         match (self.is_required(self.old), self.is_required(self.new)) {
@@ -166,22 +199,27 @@ impl Case<'_> {
     fn style(&self) -> Option<Ruling> {
         let simple = ParameterStyle::Simple { explode: false };
         let style = |node: &Node| discriminant(node.data.style.as_ref().unwrap_or(&simple));
-        let kind = |node: &Node| node.first(&Part::Schema).and_then(|schema| self.values.kind(schema));
+        let kind =
+            |node: &Node| node.first(&Part::Schema).and_then(|schema| self.values.kind(schema));
         let ruling = self.pair(&rules::ENCODING_CHANGED);
         match kind(self.old).zip(kind(self.new)).filter(|_| style(self.old) == style(self.new)) {
             Some((old, new)) if old.is_scalar() && new.is_scalar() => None,
             // The change of the type has the verdict on the scalar as an item.
             Some((old, Kind::Array)) if old.is_scalar() => Some(ruling.with_proof(Relation::Wider)),
-            Some((Kind::Array, new)) if new.is_scalar() => Some(ruling.with_proof(Relation::Narrower)),
+            Some((Kind::Array, new)) if new.is_scalar() => {
+                Some(ruling.with_proof(Relation::Narrower))
+            }
             _ => Some(ruling),
         }
     }
 
-    /// Returns true if the default of a parameter is a scalar in one version, and the list of only that in the other.
+    /// Returns true if the default of a parameter is a scalar in one version, and the list of only
+    /// that in the other.
     fn keeps_default_as_list(&self) -> bool {
         let is_parameter = self.old.data.style.is_some() && self.new.data.style.is_some();
         match (self.old.data.default.as_deref(), self.new.data.default.as_deref()) {
-            (Some(Literal::Array(items)), Some(scalar)) | (Some(scalar), Some(Literal::Array(items))) => {
+            (Some(Literal::Array(items)), Some(scalar))
+            | (Some(scalar), Some(Literal::Array(items))) => {
                 is_parameter && items.iter().eq([scalar])
             }
             _ => false,

@@ -1,14 +1,16 @@
 //! Verdicts on the changes between two OpenAPI documents.
 //!
-//! A schema that accepts fewer values breaks the party that sends them, and one that accepts more breaks the party that
-//! receives them. Callers send requests and responses to webhooks; implementations send everything else. A change that
-//! cannot be shown to be one or the other breaks both.
+//! A schema that accepts fewer values breaks the party that sends them, and one that accepts more
+//! breaks the party that receives them. Callers send requests and responses to webhooks;
+//! implementations send everything else. A change that cannot be shown to be one or the other
+//! breaks both.
 //!
-//! The rule of a change follows from the edit, and with it the id that users store. The verdict then spares a party if the
-//! values of the schema as a whole are proven to stay valid for it.
+//! The rule of a change follows from the edit, and with it the id that users store. The verdict
+//! then spares a party if the values of the schema as a whole are proven to stay valid for it.
 //!
-//! Two assumptions keep ordinary additions from being breaking changes: senders do not use properties that the schema
-//! does not mention, and they do not send `readOnly` or `writeOnly` properties in the wrong direction.
+//! Two assumptions keep ordinary additions from being breaking changes: senders do not use
+//! properties that the schema does not mention, and they do not send `readOnly` or `writeOnly`
+//! properties in the wrong direction.
 
 mod case;
 mod findings;
@@ -45,8 +47,8 @@ pub struct Document<'d> {
 pub fn judge(old: Document<'_>, new: Document<'_>) -> Report {
     let schemes = Schemes::new([old.contract, new.contract]);
     let mut graph = Graph::default();
-    let [(before, old_catalog), (after, new_catalog)] =
-        [old, new].map(|side| meaning::add_for_verdicts(side.contract, side.remainder, &schemes, &mut graph));
+    let [(before, old_catalog), (after, new_catalog)] = [old, new]
+        .map(|side| meaning::add_for_verdicts(side.contract, side.remainder, &schemes, &mut graph));
     let common = before.components.intersection(&after.components).copied().collect();
     let mut trial = Trial {
         comparison: Comparison::new(&graph, common),
@@ -61,11 +63,15 @@ pub fn judge(old: Document<'_>, new: Document<'_>) -> Report {
 
     let mut report = trial.findings.into_report();
     let operations = before.operations.iter().chain(&after.operations);
-    report.scopes = operations.map(|operation| scope(graph.node(operation.node), old.remainder)).collect();
+    report.scopes =
+        operations.map(|operation| scope(graph.node(operation.node), old.remainder)).collect();
     for (side, document) in [(Side::Old, old), (Side::New, new)] {
         let gaps = document.remainder.gaps.iter();
-        let gaps = gaps.map(|(span, message)| (message.clone(), Some(Position { side, span: *span })));
-        report.not_compared.extend(gaps.map(|(sentence, position)| NotCompared { sentence, position }));
+        let gaps =
+            gaps.map(|(span, message)| (message.clone(), Some(Position { side, span: *span })));
+        report
+            .not_compared
+            .extend(gaps.map(|(sentence, position)| NotCompared { sentence, position }));
     }
     report
 }
@@ -91,7 +97,9 @@ impl Trial<'_> {
         let site = self.comparison.operation(old, new);
         let node = self.comparison.graph.node(new);
         for note in &site.notes {
-            if let Some(ruling) = self.judge.ruling(&self.comparison, note, note.location.flow, node) {
+            if let Some(ruling) =
+                self.judge.ruling(&self.comparison, note, note.location.flow, node)
+            {
                 self.findings.add_note(note, Flow::default(), ruling, None);
             }
         }
@@ -101,13 +109,15 @@ impl Trial<'_> {
         let graph = self.comparison.graph;
         let pairing = pair_operations(graph, old, new);
         for indices in pairing.pairs {
-            if let (Some(old), Some(new)) = (old.operations.get(indices[0]), new.operations.get(indices[1])) {
+            if let (Some(old), Some(new)) =
+                (old.operations.get(indices[0]), new.operations.get(indices[1]))
+            {
                 self.operation(old, new, indices);
             }
         }
         let gone = pairing.gone.iter().filter_map(|at| Some((old.operations.get(*at)?, Side::Old)));
-        for (operation, side) in
-            gone.chain(pairing.come.iter().filter_map(|at| Some((new.operations.get(*at)?, Side::New))))
+        for (operation, side) in gone
+            .chain(pairing.come.iter().filter_map(|at| Some((new.operations.get(*at)?, Side::New))))
         {
             let (rule, text) = match (graph.node(operation.node).has(Topic::Webhook), side) {
                 (false, Side::Old) => (&rules::OPERATION_REMOVED, "operation was removed"),
@@ -115,7 +125,12 @@ impl Trial<'_> {
                 (true, Side::Old) => (&rules::WEBHOOK_REMOVED, "webhook was removed"),
                 (true, Side::New) => (&rules::WEBHOOK_ADDED, "webhook was added"),
             };
-            let subject = Subject::new(graph, operation, None, scope(graph.node(operation.node), self.old_remainder));
+            let subject = Subject::new(
+                graph,
+                operation,
+                None,
+                scope(graph.node(operation.node), self.old_remainder),
+            );
             self.findings.add_whole(rule, &subject, side, text);
         }
     }
@@ -124,7 +139,8 @@ impl Trial<'_> {
         let graph = self.comparison.graph;
         let node = graph.node(new.node);
         let indices = Some(indices).filter(|_| !node.has(Topic::Webhook));
-        let subject = Subject::new(graph, new, indices, scope(graph.node(old.node), self.old_remainder));
+        let subject =
+            Subject::new(graph, new, indices, scope(graph.node(old.node), self.old_remainder));
         if let Some(text) = moved(old, new) {
             self.findings.add_whole(&rules::OPERATION_MOVED, &subject, Side::New, &text);
         }
@@ -142,9 +158,12 @@ impl Trial<'_> {
         let site = self.comparison.operation(old, new);
         let graph = self.comparison.graph;
         let notes = self.comparison.reached(&site);
-        for (_, note) in notes.into_iter().filter(|(_, note)| !self.covered.notes.contains(&note.number)) {
-            let is_covered =
-                |schema: Option<NodeId>| schema.is_some_and(|schema| self.covered.schemas.contains(&schema));
+        for (_, note) in
+            notes.into_iter().filter(|(_, note)| !self.covered.notes.contains(&note.number))
+        {
+            let is_covered = |schema: Option<NodeId>| {
+                schema.is_some_and(|schema| self.covered.schemas.contains(&schema))
+            };
             let rule = match &note.edit {
                 Edit::Part { verb: Verb::Added, .. } if note.nodes[0] == old => continue,
                 Edit::Part { node, .. } if note.nodes[0] == old => {
@@ -165,7 +184,8 @@ impl Trial<'_> {
 impl Covered {
     fn add(&mut self, note: &Note) {
         self.notes.insert(note.number);
-        let is_rename = matches!(&note.edit, Edit::Remark(remark) if remark.topic == Topic::RustName);
+        let is_rename =
+            matches!(&note.edit, Edit::Remark(remark) if remark.topic == Topic::RustName);
         if is_rename || matches!(note.edit, Edit::Replaced) {
             self.schemas.insert(note.nodes[0]);
         }

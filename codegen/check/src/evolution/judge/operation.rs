@@ -28,9 +28,12 @@ impl Case<'_> {
                 _ => &rules::BODY_LIMIT_DECREASED,
             },
             (Topic::Handler | Topic::LimitChecker, _) => &rules::POLICY_CHANGED,
-            (Topic::OrderOfChecks | Topic::OrderOfParameters | Topic::OrderOfRejections, _) => &rules::REFUSAL_CHANGED,
+            (Topic::OrderOfChecks | Topic::OrderOfParameters | Topic::OrderOfRejections, _) => {
+                &rules::REFUSAL_CHANGED
+            }
             (Topic::Refusal(_), verb) => {
-                let had_code = verb == Verb::Changed && self.old.data.coded_refusals.contains(&fact.topic);
+                let had_code =
+                    verb == Verb::Changed && self.old.data.coded_refusals.contains(&fact.topic);
                 return Some(Ruling::new(&rules::REFUSAL_CHANGED).also(Breaks::CALLERS, had_code));
             }
             (Topic::Permission | Topic::ItemPermission | Topic::Rejection(_), verb) => {
@@ -63,12 +66,20 @@ impl Case<'_> {
                     (true, false) => &rules::BODY_ADDED,
                     (true, true) => &rules::REQUIRED_BODY_ADDED,
                 };
-                let like = if is_required { &rules::REQUIRED_PROPERTY_ADDED } else { &rules::PROPERTY_ADDED };
+                let like = if is_required {
+                    &rules::REQUIRED_PROPERTY_ADDED
+                } else {
+                    &rules::PROPERTY_ADDED
+                };
                 Ruling { rule, ..self.plain_pair(like) }
             }
-            Role::Response { is_error: false, .. } if is_added => self.directed(&rules::SUCCESS_ADDED),
+            Role::Response { is_error: false, .. } if is_added => {
+                self.directed(&rules::SUCCESS_ADDED)
+            }
             Role::Response { is_error: false, .. } => self.directed(&rules::SUCCESS_REMOVED),
-            Role::Response { status, .. } | Role::Problem(status) if is_added => self.error_added(id, status),
+            Role::Response { status, .. } | Role::Problem(status) if is_added => {
+                self.error_added(id, status)
+            }
             Role::Response { status, .. } | Role::Problem(status) => self.error_removed(id, status),
             Role::Media(_) | Role::Header => return self.message_part(node, verb),
             Role::Audit => Ruling::new(&rules::POLICY_CHANGED),
@@ -101,16 +112,20 @@ impl Case<'_> {
         let is_coded = matches!(self.node(id).role, Role::Problem(_));
         let has_other_codes = self.roles(self.new).any(|(_, role)| *role == Role::Problem(status));
         let fallback = self.fallback(self.new, status).filter(|_| !has_other_codes);
-        let has_other_body = fallback.is_some_and(|fallback| !self.comparison.on_wire.same(fallback, id));
+        let has_other_body =
+            fallback.is_some_and(|fallback| !self.comparison.on_wire.same(fallback, id));
         let rule = if is_coded { &rules::CODE_REMOVED } else { &rules::ERROR_REMOVED };
         self.directed(rule).also(self.receiver(), has_other_body)
     }
 
-    /// The response that applies to a status for which an operation has none: its range, or else `default`.
+    /// The response that applies to a status for which an operation has none: its range, or else
+    /// `default`.
     fn fallback(&self, operation: &Node, status: Status) -> Option<NodeId> {
-        let range = if let Status::Exact(status) = status { u8::try_from(status / 100).ok() } else { None };
+        let range =
+            if let Status::Exact(status) = status { u8::try_from(status / 100).ok() } else { None };
         range.map(Status::Range).into_iter().chain([Status::Default]).find_map(|wanted| {
-            let is_wanted = |role: &Role| matches!(role, Role::Response { status, .. } if *status == wanted);
+            let is_wanted =
+                |role: &Role| matches!(role, Role::Response { status, .. } if *status == wanted);
             self.roles(operation).find(|(_, role)| is_wanted(role)).map(|(id, _)| id)
         })
     }
@@ -125,14 +140,19 @@ impl Case<'_> {
         else {
             return Ruling::new(&rules::SECURITY_TIGHTENED);
         };
-        // Another alternative rejects no caller. If one was removed too, that is a second difference.
+        // Another alternative rejects no caller. If one was removed too, that is a second
+        // difference.
         let is_alternative = verb == Verb::Added && self.old.has(Topic::Authentication);
         let all_work = old.iter().all(|sent| new.iter().any(|required| required.is_subset(sent)));
-        self.directed(if is_alternative || all_work { &rules::SECURITY_RELAXED } else { &rules::SECURITY_TIGHTENED })
+        self.directed(if is_alternative || all_work {
+            &rules::SECURITY_RELAXED
+        } else {
+            &rules::SECURITY_TIGHTENED
+        })
     }
 
-    /// Returns true if callers can go on using their URLs after servers were added. Without `servers`, the base path is
-    /// `/`, and an operation has the servers of the document.
+    /// Returns true if callers can go on using their URLs after servers were added. Without
+    /// `servers`, the base path is `/`, and an operation has the servers of the document.
     fn keeps_base_url(&self) -> bool {
         self.old.has(Topic::Server) || self.new.data.has_server_at_root
     }

@@ -1,7 +1,7 @@
 //! The rules for OpenAPI documents.
 //!
-//! The verdicts here are the usual ones. A change can get a stricter one, for example inside a `oneOf` whose variants
-//! overlap. For webhooks, callers and implementations swap places.
+//! The verdicts here are the usual ones. A change can get a stricter one, for example inside a
+//! `oneOf` whose variants overlap. For webhooks, callers and implementations swap places.
 
 use crate::verdict::{Breaks, Rule, Step};
 

@@ -1,8 +1,8 @@
 //! Parameters, header fields and the content of media types.
 
 use counterpart_model::{
-    Content, Field, HeaderField, Media, Parameter, ParameterStyle, Part as FormPart, PathTemplate, Place, Xml, XmlForm,
-    XmlMember, XmlName, XmlOthers, XmlPlace,
+    Content, Field, HeaderField, Media, Parameter, ParameterStyle, Part as FormPart, PathTemplate,
+    Place, Xml, XmlForm, XmlMember, XmlName, XmlOthers, XmlPlace,
 };
 
 use super::super::graph::{Node, NodeId, Part, Role};
@@ -12,7 +12,12 @@ use super::{Builder, schema};
 
 impl<'c> Builder<'c, '_> {
     /// Adds a parameter to its operation.
-    pub(super) fn parameter(&mut self, operation: &mut Node, parameter: &'c Parameter, path: &PathTemplate) {
+    pub(super) fn parameter(
+        &mut self,
+        operation: &mut Node,
+        parameter: &'c Parameter,
+        path: &PathTemplate,
+    ) {
         // The conversion of the text follows from the type.
         let Parameter {
             name,
@@ -45,7 +50,8 @@ impl<'c> Builder<'c, '_> {
         let key = match place {
             Place::Path => {
                 node.value(Topic::Name, Some(format!("`{}`", name.wire)));
-                position_in_path(path, &name.wire).map_or_else(|| name.wire.clone(), |position| position.to_string())
+                position_in_path(path, &name.wire)
+                    .map_or_else(|| name.wire.clone(), |position| position.to_string())
             }
             Place::Header => name.wire.to_ascii_lowercase(),
             Place::Query | Place::Cookie => name.wire.clone(),
@@ -79,7 +85,8 @@ impl<'c> Builder<'c, '_> {
     /// Adds the media types of a request body, response or error.
     pub(super) fn media(&mut self, node: &mut Node, media: &'c [Media]) {
         for Media { media_type, content, ends_with_done, rust: _ } in media {
-            let mut content = Node { role: Role::Media(media_type.clone()), ..self.content(content) };
+            let mut content =
+                Node { role: Role::Media(media_type.clone()), ..self.content(content) };
             if *ends_with_done {
                 content.value(Topic::Content, Some("server-sent events that end with `[DONE]`"));
             }
@@ -87,7 +94,8 @@ impl<'c> Builder<'c, '_> {
         }
     }
 
-    /// The spelling by which a media type is compared. The compiler's check of versions uses that of the document.
+    /// The spelling by which a media type is compared. The compiler's check of versions uses that
+    /// of the document.
     pub(super) fn media_type(&self, spelled: &str) -> String {
         if self.is_for_verdicts() { normalized_media_type(spelled) } else { spelled.to_owned() }
     }
@@ -138,8 +146,8 @@ impl<'c> Builder<'c, '_> {
         self.graph.add(node)
     }
 
-    /// Adds the elements and attributes of XML. The model refers to forms by their place in a list; here they are
-    /// nodes.
+    /// Adds the elements and attributes of XML. The model refers to forms by their place in a list;
+    /// here they are nodes.
     fn xml(&mut self, content: &mut Node, xml: &Xml) {
         let Xml { root, forms } = xml;
         content.value("XML root element", Some(xml_name(root)));
@@ -162,7 +170,10 @@ impl<'c> Builder<'c, '_> {
                 XmlForm::Object(members, others) => {
                     for XmlMember { wire, name, form, place } in members {
                         let mut member = Node::default();
-                        member.value("XML form", Some(format!("{} {}", xml_place(*place), xml_name(name))));
+                        member.value(
+                            "XML form",
+                            Some(format!("{} {}", xml_place(*place), xml_name(name))),
+                        );
                         link(&mut member, Part::Xml, *form);
                         node.part(Part::Property(wire.clone()), self.graph.add(member));
                     }
@@ -182,18 +193,22 @@ pub(super) fn header_part(name: &str) -> Part {
     Part::Section(format!("header `{}`", name.to_ascii_lowercase()))
 }
 
-/// Removes the differences in case and spaces that HTTP ignores, and the charset that applies anyway.
+/// Removes the differences in case and spaces that HTTP ignores, and the charset that applies
+/// anyway.
 pub(super) fn normalized_media_type(spelled: &str) -> String {
     let mut pieces = spelled.split(';').map(str::trim);
     let essence = pieces.next().unwrap_or_default().to_ascii_lowercase();
-    let parameters = pieces.filter(|parameter| !parameter.replace('"', "").eq_ignore_ascii_case("charset=utf-8"));
+    let parameters = pieces
+        .filter(|parameter| !parameter.replace('"', "").eq_ignore_ascii_case("charset=utf-8"));
     parameters.fold(essence, |text, parameter| text + "; " + parameter)
 }
 
 fn xml_name(name: &XmlName) -> String {
     let XmlName { local, namespace } = name;
     match namespace {
-        Some((namespace, prefix)) if prefix.is_empty() => format!("`{local}` of namespace `{namespace}`"),
+        Some((namespace, prefix)) if prefix.is_empty() => {
+            format!("`{local}` of namespace `{namespace}`")
+        }
         Some((namespace, prefix)) => format!("`{prefix}:{local}` of namespace `{namespace}`"),
         None => format!("`{local}`"),
     }

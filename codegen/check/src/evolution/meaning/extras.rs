@@ -1,6 +1,8 @@
-//! The facts that only a graph for verdicts has: the remainder of the document, names in Rust and deprecation.
+//! The facts that only a graph for verdicts has: the remainder of the document, names in Rust and
+//! deprecation.
 //!
-//! The compiler's check of versions leaves them out. A published version may differ in them from the present contract.
+//! The compiler's check of versions leaves them out. A published version may differ in them from
+//! the present contract.
 
 use std::collections::{BTreeMap, BTreeSet};
 
@@ -28,7 +30,12 @@ impl<'c> Builder<'c, '_> {
     }
 
     /// Adds a remark that is only compared if both versions have it.
-    pub(super) fn dependent_remark(&self, node: &mut Node, words: impl FnOnce() -> String, code: &str) {
+    pub(super) fn dependent_remark(
+        &self,
+        node: &mut Node,
+        words: impl FnOnce() -> String,
+        code: &str,
+    ) {
         if self.is_for_verdicts() {
             node.remarks.insert(words().into(), Fact::Dependent(format!("`{code}`")));
         }
@@ -48,7 +55,10 @@ impl<'c> Builder<'c, '_> {
         node.values(Topic::Unenforced, quoted(&details.unenforced));
         node.values(Topic::KnownValue, details.known_values.iter().cloned());
         node.values(Topic::Server, quoted(&details.servers));
-        node.values(Topic::Callback, details.callbacks.iter().map(|(name, url)| format!("`{name}` to `{url}`")));
+        node.values(
+            Topic::Callback,
+            details.callbacks.iter().map(|(name, url)| format!("`{name}` to `{url}`")),
+        );
         for (part, content) in &details.unread {
             let (part, unread) = unread_part(part, *content);
             // A media type whose schema is ignored has a node already.
@@ -57,12 +67,20 @@ impl<'c> Builder<'c, '_> {
     }
 
     /// Adds the skipped media types and headers of a response with codes, which has no node.
-    pub(super) fn unread_problem_parts(&mut self, operation: &mut Node, response: &str, origin: Span) {
-        for (part, content) in self.details(origin).into_iter().flat_map(|details| &details.unread) {
+    pub(super) fn unread_problem_parts(
+        &mut self,
+        operation: &mut Node,
+        response: &str,
+        origin: Span,
+    ) {
+        for (part, content) in self.details(origin).into_iter().flat_map(|details| &details.unread)
+        {
             let (UnreadPart::Media(name) | UnreadPart::Header(name)) = part else { continue };
             let noun = if matches!(part, UnreadPart::Media(_)) { "media type" } else { "header" };
             let node = self.graph.add(Node { label: None, ..unread_part(part, *content).1 });
-            operation.parts.insert(Part::Response(format!("{response}, {noun} `{name}`")), vec![node]);
+            operation
+                .parts
+                .insert(Part::Response(format!("{response}, {noun} `{name}`")), vec![node]);
         }
     }
 
@@ -86,13 +104,25 @@ impl<'c> Builder<'c, '_> {
         document.origin = remainder.servers_span.or(document.origin);
         document.values(Topic::Server, quoted(&remainder.servers));
         // Unlike the servers of the contract, these URLs cover every value of a variable.
-        let server = |url: &String| Server { url: url.clone(), variables: Vec::new(), docs: Docs::default() };
-        document.data.has_server_at_root = remainder.servers.iter().any(|url| server(url).base_path().is_none());
-        let alternatives = self.contract.all_operations().flat_map(|operation| &operation.security.alternatives);
-        let used: BTreeSet<_> = alternatives.flat_map(|one| &one.schemes).map(|(id, _)| id.0 as usize).collect();
+        let server = |url: &String| Server {
+            url: url.clone(),
+            variables: Vec::new(),
+            docs: Docs::default(),
+        };
+        document.data.has_server_at_root =
+            remainder.servers.iter().any(|url| server(url).base_path().is_none());
+        let alternatives =
+            self.contract.all_operations().flat_map(|operation| &operation.security.alternatives);
+        let used: BTreeSet<_> =
+            alternatives.flat_map(|one| &one.schemes).map(|(id, _)| id.0 as usize).collect();
         for scheme in used.into_iter().filter_map(|at| self.contract.schemes.get(at)) {
             let label = Some(format!("security scheme `{}`", scheme.name.wire));
-            let mut node = Node { role: Role::Scheme, origin: Some(scheme.origin.span), label, ..Node::default() };
+            let mut node = Node {
+                role: Role::Scheme,
+                origin: Some(scheme.origin.span),
+                label,
+                ..Node::default()
+            };
             for (words, value) in remainder.schemes.get(&scheme.name.wire).into_iter().flatten() {
                 node.value(words.clone(), Some(format!("`{value}`")));
             }
@@ -101,19 +131,24 @@ impl<'c> Builder<'c, '_> {
         }
     }
 
-    /// A node with a part for each schema under `components`, which has a Rust type even if no operation uses it.
+    /// A node with a part for each schema under `components`, which has a Rust type even if no
+    /// operation uses it.
     pub(super) fn catalog(&mut self) -> NodeId {
         let (types, mut catalog) = (&self.contract.types, Node::default());
         let root = self.contract.origin.span.source;
         let request_names: BTreeMap<_, _> = types.request_types();
-        for (id, definition) in types.iter().filter(|(_, definition)| definition.is_component(root)) {
+        for (id, definition) in types.iter().filter(|(_, definition)| definition.is_component(root))
+        {
             let mut node = Node { origin: Some(definition.origin.span), ..Node::default() };
             if definition.direction.request {
                 let name = request_names.get(&id).unwrap_or(&definition.name.rust);
                 self.dependent_remark(&mut node, || "Rust name in requests".to_owned(), name);
             }
             node.part(Part::Schema, self.reference(id));
-            catalog.part(Part::Section(format!("schema `{}`", definition.name.wire)), self.graph.add(node));
+            catalog.part(
+                Part::Section(format!("schema `{}`", definition.name.wire)),
+                self.graph.add(node),
+            );
         }
         self.graph.add(catalog)
     }
@@ -125,11 +160,14 @@ fn unread_part(part: &UnreadPart, content: Fingerprint) -> (Part, Node) {
             (Part::Media(normalized_media_type(name)), unread(content, Role::Media(name.clone())))
         }
         UnreadPart::Header(name) => {
-            let node = Node { label: Some(format!("header `{name}`")), ..unread(content, Role::Header) };
+            let node =
+                Node { label: Some(format!("header `{name}`")), ..unread(content, Role::Header) };
             (header_part(name), node)
         }
         UnreadPart::Body => (Part::Request("request body".to_owned()), unread(content, Role::Body)),
-        UnreadPart::Callback(name) => (Part::Section(format!("callback `{name}`")), unread(content, Role::Event)),
+        UnreadPart::Callback(name) => {
+            (Part::Section(format!("callback `{name}`")), unread(content, Role::Event))
+        }
     }
 }
 

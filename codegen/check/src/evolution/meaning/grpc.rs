@@ -3,8 +3,8 @@
 use std::collections::BTreeMap;
 
 use counterpart_model::rpc::{
-    Cardinality, Code, Contract, DeclaredError, Detail, Enum, EnumValue, Field, FieldKind, Input, Message, Method,
-    Output, Problems, Service, StandardMethod, Validation,
+    Cardinality, Code, Contract, DeclaredError, Detail, Enum, EnumValue, Field, FieldKind, Input,
+    Message, Method, Output, Problems, Service, StandardMethod, Validation,
 };
 
 use super::super::graph::{Component, Graph, Node, NodeId, Part};
@@ -36,20 +36,29 @@ pub(in super::super) fn add<'c>(contract: &'c Contract, graph: &mut Graph) -> Me
     for service in services {
         for method in &service.methods {
             let node = builder.method(service, method);
-            operations.push(Operation { name: &method.name.wire, service: Some(&service.name.wire), node });
+            operations.push(Operation {
+                name: &method.name.wire,
+                service: Some(&service.name.wire),
+                node,
+            });
         }
     }
     for service in standard_services {
         for method in &service.methods {
             let node = builder.standard_method(method);
-            operations.push(Operation { name: &method.name.wire, service: Some(&service.name.wire), node });
+            operations.push(Operation {
+                name: &method.name.wire,
+                service: Some(&service.name.wire),
+                node,
+            });
         }
     }
     while let Some((name, node)) = builder.waiting.pop() {
         let filled = builder.named(name);
         builder.graph.fill(node, filled);
     }
-    let names = messages.iter().map(|message| &message.name).chain(enums.iter().map(|one| &one.name));
+    let names =
+        messages.iter().map(|message| &message.name).chain(enums.iter().map(|one| &one.name));
     Meaning { operations, outside, components: names.map(|name| short(&name.wire)).collect() }
 }
 
@@ -96,7 +105,8 @@ impl<'c> Builder<'c, '_> {
 
     fn standard_method(&mut self, method: &'c StandardMethod) -> NodeId {
         let StandardMethod {
-            // Handlers and gRPC clients do not depend on them. `diff` reads them from the descriptors.
+            // Handlers and gRPC clients do not depend on them. `diff` reads them from the
+            // descriptors.
             bindings: _,
             errors,
             timeout,
@@ -112,7 +122,10 @@ impl<'c> Builder<'c, '_> {
         } = method;
         let mut node = Node::default();
         node.value("deadline", timeout.map(|timeout| format!("{} s", timeout.as_secs_f64())));
-        node.value("errors", Some(if errors.is_some() { "the declared ones" } else { "any status" }));
+        node.value(
+            "errors",
+            Some(if errors.is_some() { "the declared ones" } else { "any status" }),
+        );
         node.state("validated by the handler", *validation == Validation::Handler);
         self.messages(&mut node, input, output);
         for error in errors.iter().flatten().filter_map(|at| self.contract.errors.get(*at)) {
@@ -171,8 +184,16 @@ impl<'c> Builder<'c, '_> {
         } = service;
         let Problems { domain, detail, codes: _, code_enum: _ } = problems;
         // The fields are those of the message.
-        let Detail { message, code: _, text: _, retryable: _, retry_after: _, outcome: _, outcomes: _, others: _ } =
-            detail;
+        let Detail {
+            message,
+            code: _,
+            text: _,
+            retryable: _,
+            retry_after: _,
+            outcome: _,
+            outcomes: _,
+            others: _,
+        } = detail;
         node.value("protocol version", Some(format!("{major}.{minor}")));
         node.value("error domain", Some(format!("`{domain}`")));
         node.part(Part::Response("error details".to_owned()), self.holding(&message.wire));
@@ -180,7 +201,8 @@ impl<'c> Builder<'c, '_> {
 
     fn code(&mut self, code: &Code) -> NodeId {
         let Code { name, status, retry, number: _, upper: _, docs: _, origin: _ } = code;
-        let mut node = Node { name: Some(Component::Problem(name.wire.clone())), ..Node::default() };
+        let mut node =
+            Node { name: Some(Component::Problem(name.wire.clone())), ..Node::default() };
         node.value("gRPC status", Some(status));
         node.value("retry", Some(retry.word()));
         self.graph.add(node)
@@ -217,8 +239,9 @@ impl<'c> Builder<'c, '_> {
             node.name = Some(Component::Enum(short(name).to_owned()));
             node.value(Topic::TYPE, Some("enum"));
             let Enum { values, name: _, docs: _, origin: _ } = found;
-            let value =
-                |EnumValue { name, number, docs: _, origin: _ }: &EnumValue| format!("`{}` = {number}", name.wire);
+            let value = |EnumValue { name, number, docs: _, origin: _ }: &EnumValue| {
+                format!("`{}` = {number}", name.wire)
+            };
             node.values(Topic::ENUM, values.iter().map(value));
         } else {
             // A type of another package, such as `google.protobuf.Timestamp`.

@@ -1,8 +1,8 @@
 //! Validation rules of messages and their fields.
 
 use counterpart_model::rpc::{
-    Contract, ExclusiveFields, Field, FieldKind, FieldRules, Literal, Message, MessageRules, Nested, Requirement, Rule,
-    ValueRules,
+    Contract, ExclusiveFields, Field, FieldKind, FieldRules, Literal, Message, MessageRules,
+    Nested, Requirement, Rule, ValueRules,
 };
 
 use super::super::graph::{Fact, Node};
@@ -11,12 +11,14 @@ use super::super::topic::Topic;
 /// Adds the rules that concern a message as a whole.
 pub(super) fn add_to_message(contract: &Contract, message: &Message, node: &mut Node) {
     add_expressions(contract, &message.name.wire, node);
-    let Some(MessageRules { required_oneofs, exclusive, fields: _ }) = contract.rules.messages.get(&message.name.wire)
+    let Some(MessageRules { required_oneofs, exclusive, fields: _ }) =
+        contract.rules.messages.get(&message.name.wire)
     else {
         return;
     };
     for (index, requirement) in required_oneofs {
-        let exception = if *requirement == Requirement::Always { "" } else { " except in partial updates" };
+        let exception =
+            if *requirement == Requirement::Always { "" } else { " except in partial updates" };
         node.value(
             "required group",
             message.oneofs.get(*index).map(|oneof| format!("`{}`{exception}", oneof.name.wire)),
@@ -34,10 +36,17 @@ pub(super) fn add_to_message(contract: &Contract, message: &Message, node: &mut 
 pub(super) fn add_to_field(contract: &Contract, message: &Message, field: &Field, node: &mut Node) {
     add_expressions(contract, &field.origin.pointer, node);
     let index = message.fields.iter().position(|other| other.number == field.number);
-    let rules =
-        contract.rules.messages.get(&message.name.wire).zip(index).and_then(|(all, index)| all.fields.get(&index));
-    let is_nested = rules.is_some_and(|rules| rules.value.nested.or(rules.elements.nested).is_some());
-    if matches!(&field.kind, FieldKind::Message(inner) if contract.has_rules(&inner.wire)) && !is_nested {
+    let rules = contract
+        .rules
+        .messages
+        .get(&message.name.wire)
+        .zip(index)
+        .and_then(|(all, index)| all.fields.get(&index));
+    let is_nested =
+        rules.is_some_and(|rules| rules.value.nested.or(rules.elements.nested).is_some());
+    if matches!(&field.kind, FieldKind::Message(inner) if contract.has_rules(&inner.wire))
+        && !is_nested
+    {
         node.value("rule", Some("`ignore = IGNORE_ALWAYS`"));
     }
     let Some(FieldRules { required, value, keys, elements, is_group: _ }) = rules else { return };
@@ -56,7 +65,11 @@ fn add_expressions(contract: &Contract, owner: &str, node: &mut Node) {
     node.values("CEL rule", expressions.map(|expression| format!("`{expression}`")));
 }
 
-fn add_value(ValueRules { skip_zero, rules, nested }: &ValueRules, kind: &'static str, node: &mut Node) {
+fn add_value(
+    ValueRules { skip_zero, rules, nested }: &ValueRules,
+    kind: &'static str,
+    node: &mut Node,
+) {
     node.value(kind, skip_zero.then_some("`ignore`"));
     if let Some(nested) = nested {
         // Comes and goes with the rules of the nested message.
@@ -67,7 +80,9 @@ fn add_value(ValueRules { skip_zero, rules, nested }: &ValueRules, kind: &'stati
         let rule = |name: &str| format!("`{}.{name}`", group.word());
         match arguments.as_slice() {
             // The values of an enum are compared as a part of the enum.
-            _ if arguments.is_empty() || *name == "defined_only" => node.value(kind, Some(rule(name))),
+            _ if arguments.is_empty() || *name == "defined_only" => {
+                node.value(kind, Some(rule(name)))
+            }
             [Literal::List(items)] if *name != "const" => {
                 node.values(format!("{kind} {}", rule(name)), items.iter().map(Literal::to_string));
             }

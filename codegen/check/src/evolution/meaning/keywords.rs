@@ -1,4 +1,5 @@
-//! Keywords without a schema inside. Each becomes a fact for the sentences, and a constraint for the verdicts.
+//! Keywords without a schema inside. Each becomes a fact for the sentences, and a constraint for
+//! the verdicts.
 
 use std::fmt::Display;
 
@@ -27,7 +28,10 @@ pub(super) fn values<'l>(node: &mut Node, literals: impl IntoIterator<Item = &'l
     add_values(node, literals);
 }
 
-pub(super) fn add_values<'l>(node: &mut Node, literals: impl IntoIterator<Item = &'l Literal> + Clone) {
+pub(super) fn add_values<'l>(
+    node: &mut Node,
+    literals: impl IntoIterator<Item = &'l Literal> + Clone,
+) {
     node.fact(Topic::ENUM, Fact::Allowed(literals.clone().into_iter().map(json).collect()));
     node.data.constraints.push(Constraint::listed(literals));
 }
@@ -53,7 +57,12 @@ pub(super) fn json(value: &Literal) -> String {
 }
 
 /// The limits of a number of characters, items or properties.
-pub(super) fn range(node: &mut Node, min: Option<u64>, max: Option<u64>, [least, most]: [fn(u64) -> Constraint; 2]) {
+pub(super) fn range(
+    node: &mut Node,
+    min: Option<u64>,
+    max: Option<u64>,
+    [least, most]: [fn(u64) -> Constraint; 2],
+) {
     if let Some(min @ 1..) = min {
         constrain(node, least(min), min);
     }
@@ -77,7 +86,11 @@ pub(super) fn text(node: &mut Node, text: &Text) {
 }
 
 pub(super) fn format(node: &mut Node, format: Format) {
-    constrain(node, Constraint::Format(ValueFormat::OpenApi(format)), format_args!("`{}`", format.name()));
+    constrain(
+        node,
+        Constraint::Format(ValueFormat::OpenApi(format)),
+        format_args!("`{}`", format.name()),
+    );
 }
 
 pub(super) fn pattern(node: &mut Node, pattern: &Pattern) {
@@ -90,7 +103,9 @@ pub(super) fn integer(node: &mut Node, integer: &Integer) {
     node.state(Topic::Quoted, *quoted);
     kind(node, Kind::Integer);
     let (format, least, greatest) = match repr {
-        IntegerRepr::I32 | IntegerRepr::U32 => (Some("int32"), i128::from(i32::MIN), i128::from(i32::MAX)),
+        IntegerRepr::I32 | IntegerRepr::U32 => {
+            (Some("int32"), i128::from(i32::MIN), i128::from(i32::MAX))
+        }
         IntegerRepr::I64 | IntegerRepr::U64 => (None, i128::from(i64::MIN), i128::from(i64::MAX)),
     };
     node.value(Keyword::Format, format);

@@ -1,8 +1,9 @@
 //! Converts a contract to a [`Graph`] of everything that has a meaning.
 //!
-//! All structs of the model are destructured without `..`, so that a new field does not compile until it is decided
-//! whether a change of it is a change of the contract. Four kinds of fields are skipped: texts for people, positions in
-//! documents, names in Rust, and everything that follows from other fields. A graph for verdicts also has [`extras`].
+//! All structs of the model are destructured without `..`, so that a new field does not compile
+//! until it is decided whether a change of it is a change of the contract. Four kinds of fields are
+//! skipped: texts for people, positions in documents, names in Rust, and everything that follows
+//! from other fields. A graph for verdicts also has [`extras`].
 
 mod content;
 mod extras;
@@ -51,7 +52,8 @@ pub(super) fn add<'c>(contract: &'c Contract, schemes: &Schemes, graph: &mut Gra
     Builder::new(contract, None, schemes, graph).meaning()
 }
 
-/// Adds a whole document to the graph. Returns its meaning, and a node with all schemas under `components`.
+/// Adds a whole document to the graph. Returns its meaning, and a node with all schemas under
+/// `components`.
 pub(super) fn add_for_verdicts<'c>(
     contract: &'c Contract,
     remainder: &'c Remainder,
@@ -72,7 +74,8 @@ struct Builder<'c, 'g> {
     /// The node of each definition that was referred to.
     definitions: Vec<Option<NodeId>>,
     problems: Vec<Option<NodeId>>,
-    /// Definitions whose node is still empty: references are followed one after the other, not inside each other.
+    /// Definitions whose node is still empty: references are followed one after the other, not
+    /// inside each other.
     waiting: Vec<(TypeId, NodeId)>,
 }
 
@@ -83,7 +86,8 @@ impl<'c, 'g> Builder<'c, 'g> {
         schemes: &'g Schemes,
         graph: &'g mut Graph,
     ) -> Self {
-        let (definitions, problems) = (vec![None; contract.types.len()], vec![None; contract.problems.len()]);
+        let (definitions, problems) =
+            (vec![None; contract.types.len()], vec![None; contract.problems.len()]);
         Self { contract, remainder, schemes, graph, definitions, problems, waiting: Vec::new() }
     }
 
@@ -111,9 +115,11 @@ impl<'c, 'g> Builder<'c, 'g> {
         } = self.contract;
         let mut all = Vec::new();
         for operation in operations {
-            let service = services.get(operation.service.0 as usize).filter(|_| operation.is_served());
+            let service =
+                services.get(operation.service.0 as usize).filter(|_| operation.is_served());
             let node = self.operation(operation);
-            let (name, service) = (&operation.names.wire, service.map(|service| service.wire.as_str()));
+            let (name, service) =
+                (&operation.names.wire, service.map(|service| service.wire.as_str()));
             all.push(Operation { name, service, node: self.graph.add(node) });
         }
         // Callers receive webhooks, so their changes concern the version of clients.
@@ -123,14 +129,19 @@ impl<'c, 'g> Builder<'c, 'g> {
             if let Some(receiver) = webhooks.services.get(webhook.service.0 as usize) {
                 self.remark(&mut node, "Rust trait", &receiver.rust);
             }
-            all.push(Operation { name: &webhook.names.wire, service: None, node: self.graph.add(node) });
+            all.push(Operation {
+                name: &webhook.names.wire,
+                service: None,
+                node: self.graph.add(node),
+            });
         }
         for skipped in self.remainder.into_iter().flat_map(|remainder| &remainder.skipped) {
             all.push(self.skipped_operation(skipped));
         }
         let outside = self.outside(outside);
         self.finish();
-        let components = types.iter().map(|(_, definition)| definition.name.wire.as_str()).collect();
+        let components =
+            types.iter().map(|(_, definition)| definition.name.wire.as_str()).collect();
         Meaning { operations: all, outside, components }
     }
 
@@ -149,7 +160,11 @@ impl<'c, 'g> Builder<'c, 'g> {
     }
 
     fn outside(&mut self, answers: &[OutsideAnswer]) -> NodeId {
-        let mut node = Node { role: Role::Document, origin: Some(self.contract.origin.span), ..Node::default() };
+        let mut node = Node {
+            role: Role::Document,
+            origin: Some(self.contract.origin.span),
+            ..Node::default()
+        };
         self.deployment(&mut node);
         for OutsideAnswer { outside, answer } in answers {
             let when = match outside {
@@ -167,7 +182,8 @@ impl<'c, 'g> Builder<'c, 'g> {
         self.graph.add(node)
     }
 
-    /// A response that generated code sends by itself: `409 "stale"`. The node records whether it has a code.
+    /// A response that generated code sends by itself: `409 "stale"`. The node records whether it
+    /// has a code.
     fn answer(&self, node: &mut Node, refusal: &Topic, id: PreparedId) -> Option<String> {
         let answer = self.contract.answers.get(id.0 as usize)?;
         node.data.coded_refusals.extend(answer.code.is_some().then(|| refusal.clone()));

@@ -1,7 +1,8 @@
 //! Operations, and the responses that generated code sends for them.
 
 use counterpart_model::{
-    Fault, FaultAnswer, Operation, PathPart, PathTemplate, Phase, PreparedId, RejectRule, RequestBody, Served,
+    Fault, FaultAnswer, Operation, PathPart, PathTemplate, Phase, PreparedId, RejectRule,
+    RequestBody, Served,
 };
 
 use super::super::graph::{Fact, Node, Part, Role, Spelled};
@@ -33,7 +34,10 @@ impl<'c> Builder<'c, '_> {
         } = operation;
         let mut node = Node::default();
         route(&mut node, method.as_str(), text);
-        node.values(Topic::FixedQuery, query.iter().map(|(name, value)| format!("`{name}={value}`")));
+        node.values(
+            Topic::FixedQuery,
+            query.iter().map(|(name, value)| format!("`{name}={value}`")),
+        );
         node.value(Topic::OperationId, Some(format!("`{}`", names.wire)));
         self.remark(&mut node, Topic::RustName, &format!("{}, {}", names.method, names.request));
         self.remark_state(&mut node, Topic::Deprecated, *deprecated);
@@ -43,13 +47,17 @@ impl<'c> Builder<'c, '_> {
         };
         node.value(Topic::Handler, Some(handler));
         self.security(&mut node, security);
-        parameters.iter().for_each(|parameter| self.parameter(&mut node, parameter, &operation.path));
+        parameters
+            .iter()
+            .for_each(|parameter| self.parameter(&mut node, parameter, &operation.path));
         if let Some(body) = body {
             self.body(&mut node, body);
         }
         responses.iter().for_each(|response| self.response(&mut node, response));
         // `default` can be both.
-        let errors = errors.iter().filter(|case| responses.iter().all(|response| response.status != case.status));
+        let errors = errors
+            .iter()
+            .filter(|case| responses.iter().all(|response| response.status != case.status));
         errors.for_each(|case| self.error(&mut node, case));
         self.faults(&mut node, faults);
         order_of_checks(&mut node, &self.contract.phases, operation);
@@ -82,7 +90,8 @@ impl<'c> Builder<'c, '_> {
                 answers.push(*answer);
             }
         }
-        // The first invalid parameter decides, which only matters where parameters have different responses.
+        // The first invalid parameter decides, which only matters where parameters have different
+        // responses.
         if answers.len() > 1 {
             let names = faults.iter().filter_map(|fault| fault.parameter.clone());
             node.fact(Topic::OrderOfParameters, Fact::Order(names.collect()));
@@ -90,10 +99,12 @@ impl<'c> Builder<'c, '_> {
     }
 }
 
-/// Adds method and path. The names of path parameters are not sent, so they make no difference here.
+/// Adds method and path. The names of path parameters are not sent, so they make no difference
+/// here.
 pub(super) fn route(node: &mut Node, method: &str, path: &str) {
     node.value(Topic::Method, Some(method));
-    let literals = path.split('{').map(|piece| piece.split_once('}').map_or(piece, |(_, literal)| literal));
+    let literals =
+        path.split('{').map(|piece| piece.split_once('}').map_or(piece, |(_, literal)| literal));
     let key = literals.collect::<Vec<_>>().join("{}");
     node.fact(Topic::Path, Fact::Spelled(Spelled { key, text: format!("`{path}`") }));
 }
@@ -101,7 +112,8 @@ pub(super) fn route(node: &mut Node, method: &str, path: &str) {
 /// The position of a parameter among those of the path, counted from 1.
 pub(super) fn position_in_path(path: &PathTemplate, name: &str) -> Option<usize> {
     let parts = path.segments.iter().flat_map(|segment| &segment.parts);
-    let mut names = parts.filter_map(|part| if let PathPart::Parameter(name) = part { Some(name) } else { None });
+    let mut names = parts
+        .filter_map(|part| if let PathPart::Parameter(name) = part { Some(name) } else { None });
     names.position(|other| other == name).map(|at| at + 1)
 }
 
@@ -112,7 +124,9 @@ fn order_of_checks(node: &mut Node, phases: &[Phase], operation: &Operation) {
         match phase {
             Phase::Reject => rejects.any(|reject| reject.rule != RejectRule::Empty),
             Phase::RejectShape => rejects.any(|reject| reject.rule == RejectRule::Empty),
-            phase => operation.faults.iter().any(|answer| faults_of(**phase).contains(&answer.fault)),
+            phase => {
+                operation.faults.iter().any(|answer| faults_of(**phase).contains(&answer.fault))
+            }
         }
     };
     let phases = phases.iter().filter(fails).map(|phase| phase_words(*phase).to_owned());

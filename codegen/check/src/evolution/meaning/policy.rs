@@ -1,8 +1,8 @@
 //! Policies: what `x-counterpart` specifies in addition to requests and responses.
 
 use counterpart_model::{
-    Aggregate, Audit, AuditPlace, AuditWhen, Bind, Cursor, Event, Gate, GateId, LongRunning, Page, PassThrough,
-    PassedMethods, PathTemplate, Policy, Reject, RejectRule, Rows,
+    Aggregate, Audit, AuditPlace, AuditWhen, Bind, Cursor, Event, Gate, GateId, LongRunning, Page,
+    PassThrough, PassedMethods, PathTemplate, Policy, Reject, RejectRule, Rows,
 };
 
 use super::super::graph::{Fact, Node, Part, Role, Spelled};
@@ -79,11 +79,15 @@ impl<'c> Builder<'c, '_> {
 
     fn page(&mut self, operation: &mut Node, page: &'c Page) {
         // The type of an item follows from the response.
-        let Page { items, next, limit, cursor: Cursor { parameter, position, bind }, item: _ } = page;
+        let Page { items, next, limit, cursor: Cursor { parameter, position, bind }, item: _ } =
+            page;
         let mut node = Node { role: Role::Protocol, ..Node::default() };
         node.value("property with the items", Some(format!("`{}`", items.wire)));
         node.value("property with the next cursor", Some(format!("`{}`", next.wire)));
-        node.value("parameter that limits a page", limit.as_ref().map(|limit| format!("`{}`", limit.wire)));
+        node.value(
+            "parameter that limits a page",
+            limit.as_ref().map(|limit| format!("`{}`", limit.wire)),
+        );
         node.value("parameter that takes the cursor", Some(format!("`{}`", parameter.wire)));
         node.values("binding of the cursor", bind.iter().copied().map(bind_words));
         self.schema(&mut node, position);
@@ -91,9 +95,23 @@ impl<'c> Builder<'c, '_> {
     }
 
     fn long_running(&mut self, operation: &mut Node, work: &LongRunning) {
-        let LongRunning { status, id, poll, poll_parameter, running_field, running_value, interval_ms, wait_ms } = work;
+        let LongRunning {
+            status,
+            id,
+            poll,
+            poll_parameter,
+            running_field,
+            running_value,
+            interval_ms,
+            wait_ms,
+        } = work;
         let mut node = Node { role: Role::Protocol, ..Node::default() };
-        let poll = self.contract.operations.get(*poll).map(|poll| poll.names.wire.as_str()).unwrap_or_default();
+        let poll = self
+            .contract
+            .operations
+            .get(*poll)
+            .map(|poll| poll.names.wire.as_str())
+            .unwrap_or_default();
         node.value("status of the first response", Some(status));
         node.value("property with the id", Some(format!("`{}`", id.wire)));
         node.value("operation that reports the state", Some(format!("`{poll}`")));
@@ -105,7 +123,8 @@ impl<'c> Builder<'c, '_> {
         operation.part(Part::Section("long-running work".to_owned()), self.graph.add(node));
     }
 
-    /// Adds rejected properties. The first rule that holds decides about the response, so that their order counts.
+    /// Adds rejected properties. The first rule that holds decides about the response, so that
+    /// their order counts.
     fn reject(&mut self, node: &mut Node, rules: &[Reject]) {
         let mut order = Vec::new();
         for Reject { rule, problem, answer: _, docs: _ } in rules {
@@ -113,7 +132,11 @@ impl<'c> Builder<'c, '_> {
                 RejectRule::Member(name) => format!("`{name}`"),
                 RejectRule::Empty => "an empty request body".to_owned(),
             };
-            let code = self.contract.problems.get(problem.0 as usize).map(|problem| format!("`{}`", problem.code));
+            let code = self
+                .contract
+                .problems
+                .get(problem.0 as usize)
+                .map(|problem| format!("`{}`", problem.code));
             node.value(Topic::Rejection(subject.clone()), code);
             order.push(subject);
         }
@@ -125,7 +148,9 @@ fn permission(gate: &Gate, path: &PathTemplate) -> Fact {
     let Gate { object, id, permission } = gate;
     let words = |id: String| format!("`{}` for `{}` ({id})", permission.wire, object.wire);
     let (key, text) = match id {
-        GateId::Path(name) => (format!("{:?}", position_in_path(path, name)), format!("path parameter `{name}`")),
+        GateId::Path(name) => {
+            (format!("{:?}", position_in_path(path, name)), format!("path parameter `{name}`"))
+        }
         GateId::Const(id) => (format!("`{id}`"), format!("`{id}`")),
     };
     Fact::Spelled(Spelled { key: words(key), text: words(text) })

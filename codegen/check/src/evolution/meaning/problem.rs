@@ -1,6 +1,8 @@
 //! Problems with a code. Operations share them, as they share schemas.
 
-use counterpart_model::{Effect, MemberSource, Problem, ProblemId, ProblemMember, Retry, RetryWhen, Status};
+use counterpart_model::{
+    Effect, MemberSource, Problem, ProblemId, ProblemMember, Retry, RetryWhen, Status,
+};
 
 use super::super::graph::{Component, Node, NodeId, Part, Role};
 use super::super::topic::Topic;
@@ -31,7 +33,8 @@ impl<'c> Builder<'c, '_> {
             detail: _,
             docs: _,
         } = problem;
-        let (name, role) = (Some(Component::Problem(code.clone())), Role::Problem(Status::Exact(*status)));
+        let (name, role) =
+            (Some(Component::Problem(code.clone())), Role::Problem(Status::Exact(*status)));
         let mut node = Node { name, role, origin: Some(origin.span), ..Node::default() };
         self.remark(&mut node, Topic::RustName, rust);
         node.value("property with the code", Some(format!("`{discriminator}`")));

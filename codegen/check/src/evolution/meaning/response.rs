@@ -9,7 +9,8 @@ impl<'c> Builder<'c, '_> {
     /// Adds a response that reports success.
     pub(super) fn response(&mut self, operation: &mut Node, response: &'c Response) {
         let Response { status, headers, media, origin, rust: _, docs: _, choice: _ } = response;
-        let mut node = Node { role: Role::Response { status: *status, is_error: false }, ..Node::default() };
+        let mut node =
+            Node { role: Role::Response { status: *status, is_error: false }, ..Node::default() };
         self.headers(&mut node, headers);
         self.media(&mut node, media);
         self.locate(&mut node, origin.span);
@@ -19,7 +20,8 @@ impl<'c> Builder<'c, '_> {
     /// Adds a response that reports an error.
     pub(super) fn error(&mut self, operation: &mut Node, case: &'c ErrorCase) {
         let ErrorCase { status, kind, origin, rust: _, docs: _ } = case;
-        let mut node = Node { role: Role::Response { status: *status, is_error: true }, ..Node::default() };
+        let mut node =
+            Node { role: Role::Response { status: *status, is_error: true }, ..Node::default() };
         match kind {
             ErrorKind::Coded(id) => {
                 let Some(problem) = self.contract.problems.get(id.0 as usize) else { return };

@@ -1,7 +1,7 @@
 //! Assertions: keywords that are checked apart from the type.
 //!
-//! Simple ones are facts of the schema, like the limits of its type. The others (`not`, `if`, `contains`, ...) are
-//! conditions: a part each, in which differences are not told apart.
+//! Simple ones are facts of the schema, like the limits of its type. The others (`not`, `if`,
+//! `contains`, ...) are conditions: a part each, in which differences are not told apart.
 
 use counterpart_model::{Assertion, JsonType, Literal, Pattern};
 
@@ -44,8 +44,12 @@ impl<'c> Builder<'c, '_> {
                 node.values(Topic::RequiredProperty, quoted(names));
                 node.data.required.extend_from_slice(names);
             }
-            Assertion::MinMembers(limit) => constrain(node, Constraint::MinProperties(*limit), limit),
-            Assertion::MaxMembers(limit) => constrain(node, Constraint::MaxProperties(*limit), limit),
+            Assertion::MinMembers(limit) => {
+                constrain(node, Constraint::MinProperties(*limit), limit)
+            }
+            Assertion::MaxMembers(limit) => {
+                constrain(node, Constraint::MaxProperties(*limit), limit)
+            }
             Assertion::DependentRequired(name, others) => {
                 node.values(Topic::Dependency(name.clone()), quoted(others));
                 node.data.dependent.extend(others.iter().chain([name]).cloned());
@@ -55,32 +59,44 @@ impl<'c> Builder<'c, '_> {
                 node.part(Part::Schema, schema);
             }
             Assertion::Items { prefix, rest } => self.items(node, prefix, rest),
-            Assertion::Contains { items, min, max } => self.condition(node, "contains", |builder, inner| {
-                inner.value("minimum", Some(min));
-                inner.value("maximum", max.as_ref());
-                inner.part(Part::Items, builder.all_of(items));
-            }),
-            Assertion::Members { named, patterns, additional } => self.properties(node, named, patterns, additional),
+            Assertion::Contains { items, min, max } => {
+                self.condition(node, "contains", |builder, inner| {
+                    inner.value("minimum", Some(min));
+                    inner.value("maximum", max.as_ref());
+                    inner.part(Part::Items, builder.all_of(items));
+                })
+            }
+            Assertion::Members { named, patterns, additional } => {
+                self.properties(node, named, patterns, additional)
+            }
             Assertion::MemberNames(rules) => self.inside(node, "propertyNames", rules),
-            Assertion::Dependent(name, rules) => self.condition(node, "dependentSchemas", |builder, inner| {
-                inner.part(Part::Property(name.clone()), builder.all_of(rules));
-            }),
+            Assertion::Dependent(name, rules) => {
+                self.condition(node, "dependentSchemas", |builder, inner| {
+                    inner.part(Part::Property(name.clone()), builder.all_of(rules));
+                })
+            }
             Assertion::Not(rules) => self.inside(node, "not", rules),
             Assertion::AnyOf(lists) => self.alternatives(node, "anyOf", lists),
             Assertion::OneOf(lists) => self.alternatives(node, "oneOf", lists),
-            Assertion::If { condition, then, otherwise } => self.condition(node, "if", |builder, inner| {
-                for (words, rules) in [("if", condition), ("then", then), ("else", otherwise)] {
-                    inner.part(Part::Section(words.to_owned()), builder.all_of(rules));
-                }
-            }),
-            Assertion::UnevaluatedMembers(rules) => self.inside(node, "unevaluatedProperties", rules),
+            Assertion::If { condition, then, otherwise } => {
+                self.condition(node, "if", |builder, inner| {
+                    for (words, rules) in [("if", condition), ("then", then), ("else", otherwise)] {
+                        inner.part(Part::Section(words.to_owned()), builder.all_of(rules));
+                    }
+                })
+            }
+            Assertion::UnevaluatedMembers(rules) => {
+                self.inside(node, "unevaluatedProperties", rules)
+            }
             Assertion::UnevaluatedItems(rules) => self.inside(node, "unevaluatedItems", rules),
         }
     }
 
     fn listed(&mut self, node: &mut Node, keyword: &'static str, values: &[Literal]) {
         node.data.constraints.push(Constraint::listed(values));
-        self.condition(node, keyword, |_, inner| inner.values(Topic::ENUM, values.iter().map(json)));
+        self.condition(node, keyword, |_, inner| {
+            inner.values(Topic::ENUM, values.iter().map(json))
+        });
     }
 
     fn items(&mut self, node: &mut Node, prefix: &'c [Vec<Assertion>], rest: &'c [Assertion]) {
@@ -114,7 +130,12 @@ impl<'c> Builder<'c, '_> {
         self.condition(node, keyword, |builder, inner| builder.rules(inner, rules));
     }
 
-    fn alternatives(&mut self, node: &mut Node, keyword: &'static str, lists: &'c [Vec<Assertion>]) {
+    fn alternatives(
+        &mut self,
+        node: &mut Node,
+        keyword: &'static str,
+        lists: &'c [Vec<Assertion>],
+    ) {
         self.condition(node, keyword, |builder, inner| {
             for rules in lists {
                 inner.part(Part::OneOf, builder.all_of(rules));
@@ -122,7 +143,12 @@ impl<'c> Builder<'c, '_> {
         });
     }
 
-    fn condition(&mut self, node: &mut Node, keyword: &'static str, fill: impl FnOnce(&mut Self, &mut Node)) {
+    fn condition(
+        &mut self,
+        node: &mut Node,
+        keyword: &'static str,
+        fill: impl FnOnce(&mut Self, &mut Node),
+    ) {
         let mut inner = Node::default();
         fill(self, &mut inner);
         node.part(Part::Condition(keyword), self.graph.add(inner));

@@ -1,11 +1,12 @@
 //! Schemas.
 //!
-//! A schema means the same whether it is written in place, behind a `$ref`, or behind several. So references are
-//! followed until there is a type, and what holds on the way is collected.
+//! A schema means the same whether it is written in place, behind a `$ref`, or behind several. So
+//! references are followed until there is a type, and what holds on the way is collected.
 
 use counterpart_model::{
-    Additional, Array, CursorType, Definition, Enum, Map, Member, Object, OneWay, PatternMembers, Pin, Presence, Shape,
-    TaggedUnion, Tuple, Type, TypeId, UnionRule, UnionVariant, UntaggedUnion, Variant,
+    Additional, Array, CursorType, Definition, Enum, Map, Member, Object, OneWay, PatternMembers,
+    Pin, Presence, Shape, TaggedUnion, Tuple, Type, TypeId, UnionRule, UnionVariant, UntaggedUnion,
+    Variant,
 };
 
 use super::super::data::Kind;
@@ -47,7 +48,8 @@ impl<'c> Builder<'c, '_> {
         false
     }
 
-    /// The node of a definition. One that only gives another one a second name has no node of its own.
+    /// The node of a definition. One that only gives another one a second name has no node of its
+    /// own.
     pub(super) fn reference(&mut self, id: TypeId) -> NodeId {
         let mut id = id;
         for _ in 0..self.contract.types.len() {
@@ -69,7 +71,8 @@ impl<'c> Builder<'c, '_> {
     }
 
     pub(super) fn definition(&mut self, id: TypeId) -> Node {
-        let mut node = Node { role: Role::Definition { id, has_selector: false }, ..Node::default() };
+        let mut node =
+            Node { role: Role::Definition { id, has_selector: false }, ..Node::default() };
         let mut id = id;
         for _ in 0..=self.contract.types.len() {
             // The direction follows from the operations that use the definition.
@@ -94,7 +97,11 @@ impl<'c> Builder<'c, '_> {
                 Shape::Object(object) => self.object(&mut node, object),
                 Shape::Enum(Enum { variants }) => {
                     for Variant { value, rust, docs: _ } in variants {
-                        self.dependent_remark(&mut node, || format!("Rust name of {}", json(value)), rust);
+                        self.dependent_remark(
+                            &mut node,
+                            || format!("Rust name of {}", json(value)),
+                            rust,
+                        );
                     }
                     values(&mut node, variants.iter().map(|variant| &variant.value));
                 }
@@ -129,11 +136,26 @@ impl<'c> Builder<'c, '_> {
         for PatternMembers { pattern, values } in patterns {
             node.part(Part::Matching(pattern.ecma.clone()), self.holding(values));
         }
-        range(node, *min_members, *max_members, [Constraint::MinProperties, Constraint::MaxProperties]);
+        range(
+            node,
+            *min_members,
+            *max_members,
+            [Constraint::MinProperties, Constraint::MaxProperties],
+        );
     }
 
     pub(super) fn member(&mut self, member: &'c Member) -> NodeId {
-        let Member { ty, presence, one_way, secret, name, origin, deprecated, docs: _, null_is_absent: _ } = member;
+        let Member {
+            ty,
+            presence,
+            one_way,
+            secret,
+            name,
+            origin,
+            deprecated,
+            docs: _,
+            null_is_absent: _,
+        } = member;
         let mut node = Node::default();
         self.locate(&mut node, origin.span);
         self.remark(&mut node, Topic::RustName, &name.rust);
@@ -143,9 +165,13 @@ impl<'c> Builder<'c, '_> {
             node.state(Topic::WriteOnly, matches!(one_way, Some(OneWay::WriteOnly { .. })));
         }
         match one_way {
-            None | Some(OneWay::WriteOnly { required: false }) => self::presence(&mut node, presence),
+            None | Some(OneWay::WriteOnly { required: false }) => {
+                self::presence(&mut node, presence)
+            }
             Some(OneWay::ReadOnly) => node.state(Topic::RequiredInResponses, true),
-            Some(OneWay::WriteOnly { required: true }) => node.state(Topic::RequiredInRequests, true),
+            Some(OneWay::WriteOnly { required: true }) => {
+                node.state(Topic::RequiredInRequests, true)
+            }
         }
         node.state(Topic::Secret, *secret);
         self.schema(&mut node, ty);
@@ -174,13 +200,17 @@ impl<'c> Builder<'c, '_> {
     fn untagged(&mut self, node: &mut Node, union: &'c UntaggedUnion) {
         let UntaggedUnion { rule, variants, selector } = union;
         node.data.discriminator = selector.as_ref().map(|selector| selector.property.clone());
-        node.value(Topic::Discriminator, selector.as_ref().map(|selector| format!("`{}`", selector.property)));
+        node.value(
+            Topic::Discriminator,
+            selector.as_ref().map(|selector| format!("`{}`", selector.property)),
+        );
         if let Role::Definition { has_selector, .. } = &mut node.role {
             *has_selector = selector.is_some();
         }
         let is_open = selector.as_ref().is_some_and(|selector| !selector.is_closed);
         node.state(Topic::OpenDiscriminator, is_open && self.is_for_verdicts());
-        let types: Vec<Option<&str>> = variants.iter().map(|variant| self.json_type(&variant.ty)).collect();
+        let types: Vec<Option<&str>> =
+            variants.iter().map(|variant| self.json_type(&variant.ty)).collect();
         kind(node, if *rule == UnionRule::OneOf { Kind::OneOf } else { Kind::AnyOf });
         let has_several_types = types.contains(&None);
         for (variant, own) in variants.iter().zip(&types) {
@@ -214,7 +244,8 @@ impl<'c> Builder<'c, '_> {
                 Type::Named(id) | Type::Boxed(id) => match &self.contract.types.get(*id).shape {
                     Shape::Object(_) | Shape::Tagged(_) => Some("object"),
                     Shape::Enum(values) => {
-                        kind_of(values.variants.iter().map(|variant| &variant.value)).map(Kind::words)
+                        kind_of(values.variants.iter().map(|variant| &variant.value))
+                            .map(Kind::words)
                     }
                     Shape::Untagged(_) => None,
                     Shape::Alias(inner) | Shape::Newtype(inner) => {
@@ -234,7 +265,11 @@ impl<'c> Builder<'c, '_> {
             Type::Boolean => kind(node, Kind::Boolean),
             Type::Integer(integer) => {
                 keywords::integer(node, integer);
-                self.remark(node, Topic::RustType, &format!("{:?}", integer.repr).to_ascii_lowercase());
+                self.remark(
+                    node,
+                    Topic::RustType,
+                    &format!("{:?}", integer.repr).to_ascii_lowercase(),
+                );
             }
             Type::Number(number) => keywords::number(node, number),
             Type::Text(text) => {
@@ -249,9 +284,14 @@ impl<'c> Builder<'c, '_> {
                 let CursorType { position, text } = &**cursor;
                 kind(node, Kind::String);
                 keywords::text(node, text);
-                node.part(Part::Section("position that the cursor stands for".to_owned()), self.holding(position));
+                node.part(
+                    Part::Section("position that the cursor stands for".to_owned()),
+                    self.holding(position),
+                );
             }
-            Type::Named(_) | Type::Boxed(_) | Type::Nullable(_) => node.part(Part::Schema, self.holding(ty)),
+            Type::Named(_) | Type::Boxed(_) | Type::Nullable(_) => {
+                node.part(Part::Schema, self.holding(ty))
+            }
         }
     }
 
@@ -269,7 +309,12 @@ impl<'c> Builder<'c, '_> {
     fn tuple(&mut self, node: &mut Node, tuple: &'c Tuple) {
         let Tuple { prefix, required, rest, max_items } = tuple;
         kind(node, Kind::Array);
-        range(node, u64::try_from(*required).ok(), *max_items, [Constraint::MinItems, Constraint::MaxItems]);
+        range(
+            node,
+            u64::try_from(*required).ok(),
+            *max_items,
+            [Constraint::MinItems, Constraint::MaxItems],
+        );
         self.remark(node, Topic::RustType, &format!("{required} items without Option"));
         for (at, item) in prefix.iter().enumerate() {
             node.part(Part::Item(at + 1), self.holding(item));
@@ -283,7 +328,12 @@ impl<'c> Builder<'c, '_> {
     fn map(&mut self, node: &mut Node, map: &'c Map) {
         let Map { values, keys, min_members, max_members } = map;
         kind(node, Kind::Object);
-        range(node, *min_members, *max_members, [Constraint::MinProperties, Constraint::MaxProperties]);
+        range(
+            node,
+            *min_members,
+            *max_members,
+            [Constraint::MinProperties, Constraint::MaxProperties],
+        );
         if let Some(keys) = keys {
             let mut names = Node::default();
             names.data.kind = Some(Kind::String);
@@ -312,7 +362,10 @@ fn is_component(pointer: &str) -> bool {
     let mut tokens = pointer.rsplit('/');
     let parents = (tokens.next(), tokens.next(), tokens.next());
     pointer.is_empty()
-        || matches!(parents, (_, Some("schemas"), Some("components")) | (_, Some("$defs" | "definitions"), _))
+        || matches!(
+            parents,
+            (_, Some("schemas"), Some("components")) | (_, Some("$defs" | "definitions"), _)
+        )
 }
 
 fn without_null(ty: &Type) -> &Type {

@@ -12,7 +12,8 @@ use super::Builder;
 /// The words for the security schemes of two versions.
 #[derive(Debug)]
 pub(in super::super) struct Schemes {
-    /// Kinds that several schemes of one version have. Only those schemes are described with their name.
+    /// Kinds that several schemes of one version have. Only those schemes are described with their
+    /// name.
     shared: BTreeSet<String>,
     /// The old names of renamed schemes, by their new ones.
     old_names: BTreeMap<String, String>,
@@ -31,7 +32,8 @@ impl Schemes {
         pairing.by(|scheme| Some(&scheme.name.wire));
         pairing.pairs.clear();
         pairing.by_unique(|scheme| kind_of(&scheme.kind));
-        let old_names = pairing.pairs.iter().map(|[old, new]| (new.name.wire.clone(), old.name.wire.clone()));
+        let old_names =
+            pairing.pairs.iter().map(|[old, new]| (new.name.wire.clone(), old.name.wire.clone()));
         Self { shared, old_names: old_names.collect() }
     }
 
@@ -55,9 +57,15 @@ impl Builder<'_, '_> {
                 let Some(scheme) = self.contract.schemes.get(id.0 as usize) else { continue };
                 let scheme = self.schemes.words(scheme);
                 let scopes: BTreeSet<&str> = scopes.iter().map(String::as_str).collect();
-                required.extend(scopes.iter().map(|scope| format!("{scheme}\0{scope}")).chain([scheme.clone()]));
+                required.extend(
+                    scopes.iter().map(|scope| format!("{scheme}\0{scope}")).chain([scheme.clone()]),
+                );
                 let scopes = scopes.into_iter().collect::<Vec<_>>().join(", ");
-                words.insert(if scopes.is_empty() { scheme } else { format!("{scheme} with scopes {scopes}") });
+                words.insert(if scopes.is_empty() {
+                    scheme
+                } else {
+                    format!("{scheme} with scopes {scopes}")
+                });
             }
             let words = words.into_iter().collect::<Vec<_>>().join(" and ");
             node.value(Topic::Authentication, Some(if words.is_empty() { "none" } else { &words }));
@@ -78,7 +86,9 @@ fn kind_of(kind: &SchemeKind) -> String {
         SchemeKind::Basic => "HTTP Basic".to_owned(),
         SchemeKind::Http(scheme) => format!("HTTP {scheme}"),
         SchemeKind::ApiKey(Query, name) => format!("API key in query parameter `{name}`"),
-        SchemeKind::ApiKey(Header, name) => format!("API key in header `{}`", name.to_ascii_lowercase()),
+        SchemeKind::ApiKey(Header, name) => {
+            format!("API key in header `{}`", name.to_ascii_lowercase())
+        }
         SchemeKind::ApiKey(Cookie, name) => format!("API key in cookie `{name}`"),
         SchemeKind::MutualTls => "mutual TLS".to_owned(),
     }

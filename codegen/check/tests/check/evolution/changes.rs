@@ -14,7 +14,10 @@ const SAME: &[Row] = &[
     (
         "codes listed in another order",
         &[
-            ("      frozen: { status: 400, title: Frozen, means: The property never changes. }\n", ""),
+            (
+                "      frozen: { status: 400, title: Frozen, means: The property never changes. }\n",
+                "",
+            ),
             (
                 "    codes:\n",
                 "    codes:\n      frozen: { status: 400, title: Frozen, means: The property never changes. }\n",
@@ -23,7 +26,10 @@ const SAME: &[Row] = &[
     ),
     (
         "properties in another order",
-        &[("required: [type, title, status, detail, code]", "required: [code, title, status, type, detail]")],
+        &[(
+            "required: [type, title, status, detail, code]",
+            "required: [code, title, status, type, detail]",
+        )],
     ),
     ("values in another order", &[("enum: [open, paid, sent]", "enum: [sent, open, paid]")]),
     (
@@ -36,18 +42,27 @@ const SAME: &[Row] = &[
     (
         "schema moved to a component",
         &[
-            ("name: { type: string, maxLength: 60 }", "name: { $ref: '#/components/schemas/Name' }"),
+            (
+                "name: { type: string, maxLength: 60 }",
+                "name: { $ref: '#/components/schemas/Name' }",
+            ),
             ("  schemas:\n", "  schemas:\n    Name: { type: string, maxLength: 60 }\n"),
         ],
     ),
     (
         "component moved in place",
-        &[("state: { $ref: '#/components/schemas/State' }", "state: { type: string, enum: [open, paid, sent] }")],
+        &[(
+            "state: { $ref: '#/components/schemas/State' }",
+            "state: { type: string, enum: [open, paid, sent] }",
+        )],
     ),
     (
         "component renamed",
         &[
-            ("state: { $ref: '#/components/schemas/State' }", "state: { $ref: '#/components/schemas/Phase' }"),
+            (
+                "state: { $ref: '#/components/schemas/State' }",
+                "state: { $ref: '#/components/schemas/Phase' }",
+            ),
             ("    State: {", "    Phase: {"),
         ],
     ),
@@ -59,11 +74,17 @@ const SAME: &[Row] = &[
         ],
     ),
     ("servers", &[("tags: [{ name: orders }", "servers: [{ url: /v2 }]\ntags: [{ name: orders }")]),
-    ("deprecation", &[("operationId: AddPerson", "operationId: AddPerson\n      deprecated: true")]),
+    (
+        "deprecation",
+        &[("operationId: AddPerson", "operationId: AddPerson\n      deprecated: true")],
+    ),
     ("header in another case", &[("{ Location: {", "{ location: {")]),
     (
         "texts for people",
-        &[("description: The order.", "description: One order."), ("means: It is sold.", "means: Too late.")],
+        &[
+            ("description: The order.", "description: One order."),
+            ("means: It is sold.", "means: Too late."),
+        ],
     ),
 ];
 
@@ -86,7 +107,10 @@ const DIFFERENT: &[Row] = &[
     ("operation renamed", &[("operationId: AddPerson", "operationId: CreatePerson")]),
     (
         "operation in another tag",
-        &[("      operationId: GetOrder\n      tags: [orders]", "      operationId: GetOrder\n      tags: [people]")],
+        &[(
+            "      operationId: GetOrder\n      tags: [orders]",
+            "      operationId: GetOrder\n      tags: [people]",
+        )],
     ),
     ("path and method", &[("  /people:\n    post:", "  /persons:\n    put:")]),
     ("security", &[("scheme: bearer }", "scheme: basic }")]),
@@ -97,9 +121,21 @@ const DIFFERENT: &[Row] = &[
             "        - { name: page, in: query, required: true, schema: { type: integer } }\n        - { name: limit,",
         )],
     ),
-    ("parameter's limit and default", &[("maximum: 200, default: 50", "maximum: 100, default: 20")]),
-    ("parameter's type", &[("properties: { colour: { type: string } }", "properties: { colour: { type: boolean } }")]),
-    ("header removed", &[("          headers: { Location: { required: true, schema: { type: string } } }\n", "")]),
+    (
+        "parameter's limit and default",
+        &[("maximum: 200, default: 50", "maximum: 100, default: 20")],
+    ),
+    (
+        "parameter's type",
+        &[(
+            "properties: { colour: { type: string } }",
+            "properties: { colour: { type: boolean } }",
+        )],
+    ),
+    (
+        "header removed",
+        &[("          headers: { Location: { required: true, schema: { type: string } } }\n", "")],
+    ),
     (
         "response added",
         &[(
@@ -128,13 +164,25 @@ const DIFFERENT: &[Row] = &[
             "note: { type: string, maxLength: 40, pattern: '^b' }",
         )],
     ),
-    ("items", &[("maxItems: 10, items: { type: object, required: [count]", "maxItems: 12, items: { type: object")]),
+    (
+        "items",
+        &[(
+            "maxItems: 10, items: { type: object, required: [count]",
+            "maxItems: 12, items: { type: object",
+        )],
+    ),
     ("value added and removed", &[("enum: [open, paid, sent]", "enum: [open, paid, lost]")]),
     ("values limited", &[("coins: { type: integer }", "coins: { type: integer, enum: [1, 2] }")]),
-    ("type of a component", &[("State: { type: string, enum: [open, paid, sent] }", "State: { type: integer }")]),
+    (
+        "type of a component",
+        &[("State: { type: string, enum: [open, paid, sent] }", "State: { type: integer }")],
+    ),
     (
         "variant added",
-        &[("{ $ref: '#/components/schemas/Cash' }]", "{ $ref: '#/components/schemas/Cash' }, { type: string }]")],
+        &[(
+            "{ $ref: '#/components/schemas/Cash' }]",
+            "{ $ref: '#/components/schemas/Cash' }, { type: string }]",
+        )],
     ),
     (
         "variant changed",
@@ -152,13 +200,28 @@ const DIFFERENT: &[Row] = &[
     ),
     (
         "another component",
-        &[("payment: { $ref: '#/components/schemas/Payment' }", "payment: { $ref: '#/components/schemas/Cash' }")],
+        &[(
+            "payment: { $ref: '#/components/schemas/Payment' }",
+            "payment: { $ref: '#/components/schemas/Cash' }",
+        )],
     ),
     ("condition added", &[("    Card: {", "    Card: { not: { required: [pin] },")]),
-    ("code added", &[("problems: [invalid, bad_id, bad_limit]", "problems: [invalid, bad_id, bad_limit, sold]")]),
-    ("property of a problem", &[("buyer: { schema: { type: string }", "buyer: { schema: { type: integer }")]),
+    (
+        "code added",
+        &[(
+            "problems: [invalid, bad_id, bad_limit]",
+            "problems: [invalid, bad_id, bad_limit, sold]",
+        )],
+    ),
+    (
+        "property of a problem",
+        &[("buyer: { schema: { type: string }", "buyer: { schema: { type: integer }")],
+    ),
     ("response to a fault", &[("limit: bad_limit }", "limit: invalid }")]),
-    ("response to a fault added", &[("    panic: internal\n", "    panic: internal\n    not-provisioned: internal\n")]),
+    (
+        "response to a fault added",
+        &[("    panic: internal\n", "    panic: internal\n    not-provisioned: internal\n")],
+    ),
     (
         "rejected properties in another order",
         &[(
@@ -170,7 +233,10 @@ const DIFFERENT: &[Row] = &[
     (
         "parameters in another order",
         &[
-            ("    parameters: [{ name: id, in: path, required: true, schema: { type: integer } }]\n", ""),
+            (
+                "    parameters: [{ name: id, in: path, required: true, schema: { type: integer } }]\n",
+                "",
+            ),
             (
                 "        - { name: filter, in:",
                 "        - { name: id, in: path, required: true, schema: { type: integer } }\n        - { name: filter, in:",
@@ -187,7 +253,8 @@ const DIFFERENT: &[Row] = &[
 fn edits_without_a_meaning_are_no_changes() {
     let base = contract(BASE);
     for (name, edits) in SAME {
-        let changes: Vec<String> = edit(edits).changes_since(&base).iter().map(ToString::to_string).collect();
+        let changes: Vec<String> =
+            edit(edits).changes_since(&base).iter().map(ToString::to_string).collect();
         assert_eq!(changes, Vec::<String>::new(), "{name}");
     }
 }
@@ -223,7 +290,10 @@ paths:
         ))
     };
     let [plain, own, any] =
-        ["", "pass-through: { rest: path }", "pass-through: { rest: path, methods: any }"].map(version);
+        ["", "pass-through: { rest: path }", "pass-through: { rest: path, methods: any }"]
+            .map(version);
     let changes = [own.changes_since(&plain), any.changes_since(&own)];
-    insta::assert_snapshot!(changes.iter().flatten().map(ToString::to_string).collect::<Vec<_>>().join("\n"));
+    insta::assert_snapshot!(
+        changes.iter().flatten().map(ToString::to_string).collect::<Vec<_>>().join("\n")
+    );
 }

@@ -30,8 +30,8 @@ fn edit(edits: &[Edit]) -> Contract {
 fn contract(text: &str) -> Contract {
     let (mut sources, mut diagnostics) = (Sources::default(), Diagnostics::default());
     let files = BTreeMap::from([(PathBuf::from("shop.yaml"), text.as_bytes().to_vec())]);
-    let workspace =
-        Workspace::load(Path::new("shop.yaml"), &files, &mut sources, &mut diagnostics).expect("a document");
+    let workspace = Workspace::load(Path::new("shop.yaml"), &files, &mut sources, &mut diagnostics)
+        .expect("a document");
     let version = Version::of(workspace.root(), &mut diagnostics).expect("a version of OpenAPI");
     let resolver = Resolver::new(&workspace, version);
     let (lowered, found) = lower(&resolver, &Settings { name: "shop".to_owned(), version: None });

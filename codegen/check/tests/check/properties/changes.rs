@@ -26,8 +26,12 @@ pub(crate) fn pick(document: &Literal, random: &mut Random) -> Option<Pointer> {
 
 /// The schema with another limit, or with one more property.
 pub(crate) fn change(schema: &Literal) -> Option<Literal> {
-    // In 3.0 everything next to `$ref` is ignored, and a limit next to a closed set of values changes nothing.
-    if ["$ref", "enum", "const", "allOf", "oneOf", "anyOf", "format"].iter().any(|name| schema.get(name).is_some()) {
+    // In 3.0 everything next to `$ref` is ignored, and a limit next to a closed set of values
+    // changes nothing.
+    if ["$ref", "enum", "const", "allOf", "oneOf", "anyOf", "format"]
+        .iter()
+        .any(|name| schema.get(name).is_some())
+    {
         return None;
     }
     let mut changed = schema.clone();
@@ -49,16 +53,22 @@ pub(crate) fn change(schema: &Literal) -> Option<Literal> {
     Some(changed)
 }
 
-/// The operations that use a place of the document, by following references in its text. `None` if one has no id.
+/// The operations that use a place of the document, by following references in its text. `None` if
+/// one has no id.
 pub(crate) fn users(document: &Literal, place: &Pointer) -> Option<BTreeSet<String>> {
     let mut users = BTreeSet::new();
     let Some(Literal::Object(paths)) = document.get("paths") else { return None };
     for (path, item) in paths {
         let Literal::Object(members) = item else { continue };
-        for (method, operation) in members.iter().filter(|(_, operation)| operation.get("responses").is_some()) {
+        for (method, operation) in
+            members.iter().filter(|(_, operation)| operation.get("responses").is_some())
+        {
             let id = operation.get("operationId").and_then(Literal::as_str)?;
             let at = |name: &str| vec!["paths".to_owned(), path.clone(), name.to_owned()];
-            if reached(document, vec![at(method), at("parameters")]).iter().any(|root| place.starts_with(root)) {
+            if reached(document, vec![at(method), at("parameters")])
+                .iter()
+                .any(|root| place.starts_with(root))
+            {
                 users.insert(id.to_owned());
             }
         }
@@ -83,7 +93,8 @@ fn reached(document: &Literal, roots: Vec<Pointer>) -> BTreeSet<Pointer> {
 
 /// A base schema refers to its subtypes only in the mapping of its discriminator.
 fn subtypes(schema: &Literal) -> Vec<Pointer> {
-    let mapping = schema.get("discriminator").and_then(|discriminator| discriminator.get("mapping"));
+    let mapping =
+        schema.get("discriminator").and_then(|discriminator| discriminator.get("mapping"));
     let Some(Literal::Object(mapping)) = mapping else { return Vec::new() };
     mapping.iter().flat_map(|(_, target)| references(&object([("$ref", target.clone())]))).collect()
 }

@@ -10,16 +10,19 @@ use counterpart_model::{Contract, Literal};
 use counterpart_openapi::{Settings, lower};
 use counterpart_test_support::corpus::documents_up_to;
 
-/// The largest document of others that is tested, in bytes: larger ones take long in a build without optimisation.
+/// The largest document of others that is tested, in bytes: larger ones take long in a build
+/// without optimisation.
 const LARGEST: u64 = 500_000;
 
 /// Documents with their names, and how many random edits each of them is tested with.
 pub(crate) fn documents() -> Vec<(String, Literal, u64)> {
     let contracts = Path::new(env!("CARGO_MANIFEST_DIR")).join("../../contracts");
-    let own = ["provider-bundles", "provisioner"].map(|name| (contracts.join(name).join("openapi.yaml"), 12));
+    let own = ["provider-bundles", "provisioner"]
+        .map(|name| (contracts.join(name).join("openapi.yaml"), 12));
     let others = documents_up_to(LARGEST).into_iter().map(|path| (path, 1));
     let all = own.into_iter().chain(others);
-    all.filter_map(|(path, edits)| Some((path.display().to_string(), read(&path)?, edits))).collect()
+    all.filter_map(|(path, edits)| Some((path.display().to_string(), read(&path)?, edits)))
+        .collect()
 }
 
 /// Reads a document. `None` where it is not OpenAPI, or not of a version that is lowered.
@@ -33,7 +36,10 @@ fn read(path: &Path) -> Option<Literal> {
 fn operation_ids(tree: &Literal) -> Vec<&str> {
     match tree {
         Literal::Object(members) => {
-            let own = members.iter().filter(|(name, _)| name == "operationId").filter_map(|(_, id)| id.as_str());
+            let own = members
+                .iter()
+                .filter(|(name, _)| name == "operationId")
+                .filter_map(|(_, id)| id.as_str());
             own.chain(members.iter().flat_map(|(_, value)| operation_ids(value))).collect()
         }
         Literal::Array(items) => items.iter().flat_map(operation_ids).collect(),
@@ -47,15 +53,23 @@ pub(crate) fn lowered(document: &Literal) -> Result<Contract, String> {
     let files = BTreeMap::from([(path.clone(), document.to_json().into_bytes())]);
     let found = with_workspace(&path, &files, |workspace, version| {
         let resolver = Resolver::new(workspace, version);
-        let (lowered, diagnostics) = lower(&resolver, &Settings { name: "document".to_owned(), version: None });
+        let (lowered, diagnostics) =
+            lower(&resolver, &Settings { name: "document".to_owned(), version: None });
         let errors = diagnostics.iter().filter(|diagnostic| diagnostic.severity == Severity::Error);
         let errors: Vec<&str> = errors.map(|diagnostic| diagnostic.message.as_str()).collect();
-        lowered.filter(|_| errors.is_empty()).map(|lowered| lowered.contract).ok_or_else(|| errors.join("; "))
+        lowered
+            .filter(|_| errors.is_empty())
+            .map(|lowered| lowered.contract)
+            .ok_or_else(|| errors.join("; "))
     });
     found.unwrap_or_else(|| Err("it cannot be read".to_owned()))
 }
 
-fn with_workspace<T>(path: &Path, files: &dyn Files, then: impl FnOnce(&Workspace, Version) -> T) -> Option<T> {
+fn with_workspace<T>(
+    path: &Path,
+    files: &dyn Files,
+    then: impl FnOnce(&Workspace, Version) -> T,
+) -> Option<T> {
     let (mut sources, mut diagnostics) = (Sources::default(), Diagnostics::default());
     let workspace = Workspace::load(path, files, &mut sources, &mut diagnostics)?;
     workspace.root().get("openapi")?;
@@ -70,9 +84,9 @@ fn tree(node: Node<'_>) -> Literal {
         Kind::Number(text) => Literal::Number(text.to_owned()),
         Kind::String(text) => Literal::String(text.to_owned()),
         Kind::Array => Literal::Array(node.items().map(tree).collect()),
-        Kind::Object => {
-            Literal::Object(node.members().map(|member| (member.name.to_owned(), tree(member.value))).collect())
-        }
+        Kind::Object => Literal::Object(
+            node.members().map(|member| (member.name.to_owned(), tree(member.value))).collect(),
+        ),
     }
 }
 
@@ -92,7 +106,9 @@ impl Tree for Literal {
 
     fn at(&self, pointer: &[String]) -> Option<&Literal> {
         pointer.iter().try_fold(self, |tree, token| match tree {
-            Literal::Object(members) => members.iter().find(|(name, _)| name == token).map(|(_, value)| value),
+            Literal::Object(members) => {
+                members.iter().find(|(name, _)| name == token).map(|(_, value)| value)
+            }
             Literal::Array(items) => items.get(token.parse::<usize>().ok()?),
             _ => None,
         })
@@ -100,7 +116,9 @@ impl Tree for Literal {
 
     fn at_mut(&mut self, pointer: &[String]) -> Option<&mut Literal> {
         pointer.iter().try_fold(self, |tree, token| match tree {
-            Literal::Object(members) => members.iter_mut().find(|(name, _)| name == token).map(|(_, value)| value),
+            Literal::Object(members) => {
+                members.iter_mut().find(|(name, _)| name == token).map(|(_, value)| value)
+            }
             Literal::Array(items) => items.get_mut(token.parse::<usize>().ok()?),
             _ => None,
         })

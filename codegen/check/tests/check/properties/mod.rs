@@ -1,7 +1,8 @@
-//! Properties of the comparison that hold for every document: edits without a meaning make no difference, and a real
-//! change is reported for exactly the operations that it reaches.
+//! Properties of the comparison that hold for every document: edits without a meaning make no
+//! difference, and a real change is reported for exactly the operations that it reaches.
 //!
-//! The documents are the contracts of this repository and those in the folder that `COUNTERPART_CORPUS` names.
+//! The documents are the contracts of this repository and those in the folder that
+//! `COUNTERPART_CORPUS` names.
 
 #![expect(clippy::panic, reason = "a test fails by a panic")]
 
@@ -21,13 +22,15 @@ use document::{Tree, documents, lowered};
 use schemas::Pointer;
 use steps::{ADDED, Step};
 
-/// Differences between a document and what steps make of it, operations that were added not counted.
+/// Differences between a document and what steps make of it, operations that were added not
+/// counted.
 fn differences(old: &Contract, document: &Literal, steps: &[Step]) -> Result<Vec<String>, String> {
     let mut edited = document.clone();
     steps.iter().for_each(|step| step.apply(&mut edited));
     let new = lowered(&edited)?;
     let changes = new.changes_since(old);
-    let is_added = |change: &Change| change.affected.iter().all(|one| one.operation.starts_with(ADDED));
+    let is_added =
+        |change: &Change| change.affected.iter().all(|one| one.operation.starts_with(ADDED));
     Ok(changes.iter().filter(|change| !is_added(change)).map(ToString::to_string).collect())
 }
 
@@ -41,43 +44,62 @@ fn edits_without_a_meaning_make_no_difference() {
             if differences(&old, &document, &steps) == Ok(Vec::new()) {
                 continue;
             }
-            let steps = shrink::list(&steps, &|steps| differences(&old, &document, steps) != Ok(Vec::new()));
+            let steps = shrink::list(&steps, &|steps| {
+                differences(&old, &document, steps) != Ok(Vec::new())
+            });
             let found = |document: &Literal| differences(&lowered(document)?, document, &steps);
-            let small = shrink::document(&document, &|document| found(document).is_ok_and(|found| !found.is_empty()));
+            let small = shrink::document(&document, &|document| {
+                found(document).is_ok_and(|found| !found.is_empty())
+            });
             let (found, small) = (found(&small), small.to_json());
-            panic!("{name}, seed {seed}: {steps:?} should make no difference, but {found:#?}\nin {small}");
+            panic!(
+                "{name}, seed {seed}: {steps:?} should make no difference, but {found:#?}\nin {small}"
+            );
         }
     }
 }
 
-/// The operations that use the schema at a place, and those for which a change of that schema is reported.
+/// The operations that use the schema at a place, and those for which a change of that schema is
+/// reported.
 fn users_and_reported(document: &Literal, place: &Pointer) -> Option<[BTreeSet<String>; 2]> {
     let mut edited = document.clone();
     let schema = edited.at_mut(place)?;
     *schema = changes::change(schema)?;
     let (old, new) = (lowered(document).ok()?, lowered(&edited).ok()?);
-    let generated: BTreeSet<&str> = new.operations.iter().map(|operation| operation.names.wire.as_str()).collect();
-    let users = changes::users(document, place)?.into_iter().filter(|user| generated.contains(user.as_str()));
-    let reported =
-        new.changes_since(&old).into_iter().flat_map(|change| change.affected).map(|affected| affected.operation);
+    let generated: BTreeSet<&str> =
+        new.operations.iter().map(|operation| operation.names.wire.as_str()).collect();
+    let users = changes::users(document, place)?
+        .into_iter()
+        .filter(|user| generated.contains(user.as_str()));
+    let reported = new
+        .changes_since(&old)
+        .into_iter()
+        .flat_map(|change| change.affected)
+        .map(|affected| affected.operation);
     Some([users.collect(), reported.collect()])
 }
 
-/// A document in which schemas are used where lowering does not support them: in headers with `content`.
+/// A document in which schemas are used where lowering does not support them: in headers with
+/// `content`.
 const UNSUPPORTED: &str = "ogen-http-responses.json";
 
 #[test]
 fn a_change_is_reported_for_the_operations_that_it_reaches() {
-    for (name, document, seeds) in documents().into_iter().filter(|(name, ..)| !name.ends_with(UNSUPPORTED)) {
+    for (name, document, seeds) in
+        documents().into_iter().filter(|(name, ..)| !name.ends_with(UNSUPPORTED))
+    {
         for seed in 0..2 * seeds {
             let Some(place) = changes::pick(&document, &mut Random::new(seed)) else { continue };
             let is_exact = |document: &Literal| {
-                users_and_reported(document, &place).is_none_or(|[users, reported]| users == reported)
+                users_and_reported(document, &place)
+                    .is_none_or(|[users, reported]| users == reported)
             };
             if !is_exact(&document) {
                 let small = shrink::document(&document, &|document| !is_exact(document));
                 let (found, small) = (users_and_reported(&small, &place), small.to_json());
-                panic!("{name}, seed {seed}: [users, reported] of {place:?} are {found:#?}\nin {small}");
+                panic!(
+                    "{name}, seed {seed}: [users, reported] of {place:?} are {found:#?}\nin {small}"
+                );
             }
         }
     }

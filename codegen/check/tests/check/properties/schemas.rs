@@ -6,8 +6,9 @@ use counterpart_model::Literal;
 /// The tokens of a JSON pointer.
 pub(crate) type Pointer = Vec<String>;
 
-/// The places of schemas that can be written in place or behind a `$ref`, as one likes: those of properties, items,
-/// media types, parameters and headers. Variants of unions are not among them, since their names select them.
+/// The places of schemas that can be written in place or behind a `$ref`, as one likes: those of
+/// properties, items, media types, parameters and headers. Variants of unions are not among them,
+/// since their names select them.
 pub(crate) fn places(document: &Literal) -> Vec<Pointer> {
     let mut found = Vec::new();
     any(document, &mut Vec::new(), &mut found);
@@ -52,8 +53,12 @@ fn each(tree: &Literal, at: &mut Pointer, then: &mut dyn FnMut(&str, &Literal, &
         at.pop();
     };
     match tree {
-        Literal::Object(members) => members.iter().for_each(|(name, value)| step(name.clone(), value)),
-        Literal::Array(items) => items.iter().enumerate().for_each(|(index, value)| step(index.to_string(), value)),
+        Literal::Object(members) => {
+            members.iter().for_each(|(name, value)| step(name.clone(), value))
+        }
+        Literal::Array(items) => {
+            items.iter().enumerate().for_each(|(index, value)| step(index.to_string(), value))
+        }
         _ => {}
     }
 }
@@ -62,8 +67,10 @@ fn each(tree: &Literal, at: &mut Pointer, then: &mut dyn FnMut(&str, &Literal, &
 pub(crate) fn references(tree: &Literal) -> Vec<Pointer> {
     match tree {
         Literal::Object(members) => {
-            let own =
-                members.iter().filter(|(name, _)| name == "$ref").filter_map(|(_, value)| target(value.as_str()?));
+            let own = members
+                .iter()
+                .filter(|(name, _)| name == "$ref")
+                .filter_map(|(_, value)| target(value.as_str()?));
             own.chain(members.iter().flat_map(|(_, value)| references(value))).collect()
         }
         Literal::Array(items) => items.iter().flat_map(references).collect(),
@@ -74,5 +81,9 @@ pub(crate) fn references(tree: &Literal) -> Vec<Pointer> {
 /// `#/components/schemas/A~1b` → `components`, `schemas`, `A/b`
 pub(crate) fn target(reference: &str) -> Option<Pointer> {
     let tokens = reference.strip_prefix("#/")?.split('/');
-    Some(tokens.map(|token| json_pointer::unescape(token).replace("%7B", "{").replace("%7D", "}")).collect())
+    Some(
+        tokens
+            .map(|token| json_pointer::unescape(token).replace("%7B", "{").replace("%7D", "}"))
+            .collect(),
+    )
 }

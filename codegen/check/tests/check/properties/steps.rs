@@ -47,7 +47,10 @@ impl Step {
             Self::AddSchema(seed) => {
                 let mut random = Random::new(seed);
                 let name = format!("Unused{}", random.below(1000));
-                let schema = object([("type", text("object")), ("properties", object([("id", object([]))]))]);
+                let schema = object([
+                    ("type", text("object")),
+                    ("properties", object([("id", object([]))])),
+                ]);
                 insert(schemas(document), name, schema, &mut random);
             }
             Self::AddCode(seed) => add_code(document, &mut Random::new(seed)),
@@ -68,9 +71,9 @@ fn insert(members: &mut Vec<(String, Literal)>, name: String, value: Literal, ra
     }
 }
 
-/// Lists whose order has no meaning, by the key that they are at. The first tag names the trait, the first schema of
-/// `anyOf` that accepts a value is used, and so is the first default in `allOf`. The first invalid parameter may decide
-/// about the response.
+/// Lists whose order has no meaning, by the key that they are at. The first tag names the trait,
+/// the first schema of `anyOf` that accepts a value is used, and so is the first default in
+/// `allOf`. The first invalid parameter may decide about the response.
 const SETS: &[&str] = &["required", "enum", "oneOf", "type", "security", "problems", "everywhere"];
 
 fn shuffle(tree: &mut Literal, key: &str, random: &mut Random) {
@@ -103,7 +106,8 @@ fn add_operation(document: &mut Literal, random: &mut Random) {
     insert(document.object("paths"), format!("/{}{path}", id.to_lowercase()), item, random);
 }
 
-/// A path item with other names. Where operations list their problems, a new one would need the right list.
+/// A path item with other names. Where operations list their problems, a new one would need the
+/// right list.
 fn copy_of(mut item: Literal, id: &str) -> Literal {
     if let Literal::Object(operations) = &mut item {
         for (method, operation) in operations {
@@ -118,8 +122,10 @@ fn copy_of(mut item: Literal, id: &str) -> Literal {
 /// An operation that takes a schema of the document.
 fn new_item(document: &mut Literal, id: &str, random: &mut Random) -> Literal {
     let name = random.pick(schemas(document)).map(|(name, _)| json_pointer::escape(name));
-    let schema =
-        name.map_or_else(|| object([]), |name| object([("$ref", text(format!("#/components/schemas/{name}")))]));
+    let schema = name.map_or_else(
+        || object([]),
+        |name| object([("$ref", text(format!("#/components/schemas/{name}")))]),
+    );
     let content = object([("application/json", object([("schema", schema)]))]);
     let operation = object([
         ("operationId", text(id)),
@@ -132,8 +138,11 @@ fn new_item(document: &mut Literal, id: &str, random: &mut Random) -> Literal {
 fn add_code(document: &mut Literal, random: &mut Random) {
     let codes = ["x-counterpart", "problems", "codes"].map(str::to_owned);
     if let Some(Literal::Object(codes)) = document.at_mut(&codes) {
-        let problem =
-            object([("status", Literal::Integer(409)), ("title", text("Unused")), ("means", text("Nothing uses it."))]);
+        let problem = object([
+            ("status", Literal::Integer(409)),
+            ("title", text("Unused")),
+            ("means", text("Nothing uses it.")),
+        ]);
         insert(codes, format!("unused_{}", random.below(1000)), problem, random);
     }
 }
@@ -141,7 +150,8 @@ fn add_code(document: &mut Literal, random: &mut Random) {
 fn move_to_components(document: &mut Literal, random: &mut Random) {
     let referred = references(document);
     let is_free = |place: &Pointer| !referred.iter().any(|target| target.starts_with(place));
-    let is_inline = |place: &&Pointer| document.at(place).is_some_and(|schema| schema.get("$ref").is_none());
+    let is_inline =
+        |place: &&Pointer| document.at(place).is_some_and(|schema| schema.get("$ref").is_none());
     let inline: Vec<Pointer> =
         places(document).iter().filter(is_inline).filter(|place| is_free(place)).cloned().collect();
     let Some(place) = random.pick(&inline) else { return };
@@ -153,7 +163,8 @@ fn move_to_components(document: &mut Literal, random: &mut Random) {
 }
 
 fn move_in_place(document: &mut Literal, random: &mut Random) {
-    // Whether a schema with several codes tells which of them a status has depends on other responses with that schema.
+    // Whether a schema with several codes tells which of them a status has depends on other
+    // responses with that schema.
     let is_error = |place: &Pointer| {
         let status = place.iter().skip_while(|token| *token != "responses").nth(1);
         status.is_some_and(|status| !status.starts_with('2'))
@@ -176,7 +187,8 @@ fn move_in_place(document: &mut Literal, random: &mut Random) {
     }
 }
 
-/// Returns true if a discriminator, the schema's own or that of a schema it extends, has the schema's name as a value.
+/// Returns true if a discriminator, the schema's own or that of a schema it extends, has the
+/// schema's name as a value.
 fn selects_by_name(document: &Literal, schema: &Literal) -> bool {
     let parents = schema.get("allOf").map(references).unwrap_or_default();
     let parents = parents.iter().filter_map(|parent| document.at(parent));

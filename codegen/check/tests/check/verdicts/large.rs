@@ -1,17 +1,24 @@
-//! Documents whose schemas have very many paths or pairs. A comparison that follows each of them would not end.
+//! Documents whose schemas have very many paths or pairs. A comparison that follows each of them
+//! would not end.
 
 use counterpart_check::verdict::Report;
 
 use super::cases::with_root;
 use super::compare;
 
-/// A document whose request body is the schema `{prefix}0`. `properties` gives those of each schema.
+/// A document whose request body is the schema `{prefix}0`. `properties` gives those of each
+/// schema.
 fn document(prefix: &str, count: usize, properties: impl Fn(usize) -> String) -> String {
-    let schema = |at: usize| format!("{prefix}{at}: {{ type: object, properties: {{ {} }} }}", properties(at));
+    let schema = |at: usize| {
+        format!("{prefix}{at}: {{ type: object, properties: {{ {} }} }}", properties(at))
+    };
     let schemas: Vec<String> = (0..count).map(schema).collect();
-    let paths =
-        format!("paths: {{ /a: {{ put: {{ requestBody: {{ json(ref({prefix}0)) }}, responses: {{ DONE }} }} }} }}");
-    with_root(&format!("{paths}, components: {{ schemas: {{ ALL }} }}")).replace("ALL", &schemas.join(",\n"))
+    let paths = format!(
+        "paths: {{ /a: {{ put: {{ requestBody: {{ json(ref({prefix}0)) }}, responses: {{ DONE }} \
+         }} }} }}"
+    );
+    with_root(&format!("{paths}, components: {{ schemas: {{ ALL }} }}"))
+        .replace("ALL", &schemas.join(",\n"))
 }
 
 fn reference(prefix: &str, at: usize) -> String {
@@ -49,7 +56,11 @@ fn cycles_with_too_many_pairs_count_as_breaking() {
 
 #[test]
 fn patterns_with_too_many_states_count_as_changed() {
-    let version =
-        |length: u32| super::cases::with_schema(&format!("{{ type: string, pattern: 'a[ab]{{{length}}}$' }}"));
-    assert_eq!(rules(&compare(&version(30), &version(31))), ["request-pattern-changed", "response-pattern-changed"]);
+    let version = |length: u32| {
+        super::cases::with_schema(&format!("{{ type: string, pattern: 'a[ab]{{{length}}}$' }}"))
+    };
+    assert_eq!(
+        rules(&compare(&version(30), &version(31))),
+        ["request-pattern-changed", "response-pattern-changed"]
+    );
 }

@@ -33,20 +33,25 @@ impl Loaded {
         let resolver = Resolver::new(&workspace, Version::of(workspace.root(), &mut diagnostics)?);
         let mut options = Options::default();
         options.has_webhooks = true;
-        let (lowered, found) =
-            lower_with_options(&resolver, &Settings { name: "api".to_owned(), version: None }, &options);
+        let (lowered, found) = lower_with_options(
+            &resolver,
+            &Settings { name: "api".to_owned(), version: None },
+            &options,
+        );
         let lowered = lowered.filter(|_| !diagnostics.has_errors() && !found.has_errors())?;
         Some(Self { remainder: remainder(&lowered), contract: lowered.contract, sources })
     }
 
     fn new(text: &str) -> Self {
-        let loaded = Self::from_files(Path::new("api.yaml"), &|_: &Path| Ok(text.as_bytes().to_vec()));
+        let loaded =
+            Self::from_files(Path::new("api.yaml"), &|_: &Path| Ok(text.as_bytes().to_vec()));
         assert!(loaded.is_some(), "errors in {text}");
         loaded.expect("checked above")
     }
 
     fn changes_since(&self, old: &Self) -> Report {
-        let [old, new] = [old, self].map(|side| Document { contract: &side.contract, remainder: &side.remainder });
+        let [old, new] = [old, self]
+            .map(|side| Document { contract: &side.contract, remainder: &side.remainder });
         judge(old, new)
     }
 }
@@ -56,7 +61,12 @@ fn compare(old: &str, new: &str) -> Report {
 }
 
 fn line(change: &Change) -> String {
-    format!("{} [{}] {}", change.rule.id, change.breaks.names().collect::<Vec<_>>().join(" "), change.sentence)
+    format!(
+        "{} [{}] {}",
+        change.rule.id,
+        change.breaks.names().collect::<Vec<_>>().join(" "),
+        change.sentence
+    )
 }
 
 /// The changes of each case, and then those of the way back.
@@ -65,7 +75,9 @@ fn table(cases: &[Case]) -> String {
     for Case { name, old, new } in cases {
         text += &format!("{name}\n");
         for (arrow, report) in [('>', compare(old, new)), ('<', compare(new, old))] {
-            text.extend(report.changes.iter().map(|change| format!("  {arrow} {}\n", line(change))));
+            text.extend(
+                report.changes.iter().map(|change| format!("  {arrow} {}\n", line(change))),
+            );
         }
     }
     text
@@ -91,10 +103,15 @@ fn each_rule_is_listed_once_and_has_a_case() {
     let listed: Vec<&str> = rules().iter().map(|rule| rule.id).collect();
     let mut used = BTreeSet::new();
     for Case { old, new, .. } in cases::all() {
-        let changes = [compare(&old, &new), compare(&new, &old)].into_iter().flat_map(|report| report.changes);
+        let changes = [compare(&old, &new), compare(&new, &old)]
+            .into_iter()
+            .flat_map(|report| report.changes);
         used.extend(changes.map(|change| change.rule.id));
     }
-    assert_eq!(listed.iter().filter(|id| !used.contains(*id)).collect::<Vec<_>>(), Vec::<&&str>::new());
+    assert_eq!(
+        listed.iter().filter(|id| !used.contains(*id)).collect::<Vec<_>>(),
+        Vec::<&&str>::new()
+    );
     assert_eq!(listed.len(), used.len());
 }
 

@@ -9,10 +9,14 @@ use super::{Loaded, compare};
 /// Operations that each have a query parameter `q` with one of these limits.
 fn with_limits(limits: &[u32]) -> String {
     let path = |(at, limit): (usize, &u32)| {
-        let parameter = format!("{{ name: q, in: query, schema: {{ type: string, maxLength: {limit} }} }}");
+        let parameter =
+            format!("{{ name: q, in: query, schema: {{ type: string, maxLength: {limit} }} }}");
         format!("/p{at}: {{ get: {{ parameters: [{parameter}], responses: {{ DONE }} }} }}")
     };
-    with_root(&format!("paths: {{ {} }}", limits.iter().enumerate().map(path).collect::<Vec<_>>().join(",\n")))
+    with_root(&format!(
+        "paths: {{ {} }}",
+        limits.iter().enumerate().map(path).collect::<Vec<_>>().join(",\n")
+    ))
 }
 
 fn ids(report: &Report) -> Vec<String> {
@@ -36,16 +40,25 @@ fn a_shorter_limit_of_a_request_needs_a_major_step_and_a_longer_one_a_minor_step
 
 #[test]
 fn a_change_has_a_place_and_a_position() {
-    let document = |properties: &str| with_schema(&format!("{{ type: object, properties: {{\n{properties} }} }}"));
+    let document = |properties: &str| {
+        with_schema(&format!("{{ type: object, properties: {{\n{properties} }} }}"))
+    };
     let old = Loaded::new(&document("gone: {},\nkept: { type: string }"));
     let new = Loaded::new(&document("\n\nkept: { type: boolean }"));
     let report = new.changes_since(&old);
-    let found = report.changes.iter().filter(|change| change.rule.id.starts_with("request-")).map(|change| {
-        let position = change.position.expect("a position");
-        let sources = if position.side == Side::Old { &old.sources } else { &new.sources };
-        (change.place.as_str(), position.side, sources.get(position.span.source).position(position.span.start).line)
-    });
-    let expected = [("property Thing.x.gone", Side::Old, 3), ("property Thing.x.kept", Side::New, 5)];
+    let found = report.changes.iter().filter(|change| change.rule.id.starts_with("request-")).map(
+        |change| {
+            let position = change.position.expect("a position");
+            let sources = if position.side == Side::Old { &old.sources } else { &new.sources };
+            (
+                change.place.as_str(),
+                position.side,
+                sources.get(position.span.source).position(position.span.start).line,
+            )
+        },
+    );
+    let expected =
+        [("property Thing.x.gone", Side::Old, 3), ("property Thing.x.kept", Side::New, 5)];
     assert_eq!(found.collect::<Vec<_>>(), expected);
 }
 
@@ -60,8 +73,10 @@ fn a_narrower_request_has_the_path_to_its_schema() {
     assert_eq!((of_parameter.operations, of_parameter.keyword), (vec![[1, 1]], "maxLength"));
 
     let body = |values: &str| {
-        let schema =
-            format!("{{ type: object, properties: {{ a: {{ type: array, items: {{ enum: [{values}] }} }} }} }}");
+        let schema = format!(
+            "{{ type: object, properties: {{ a: {{ type: array, items: {{ enum: [{values}] }} }} \
+             }} }}"
+        );
         with_operation(&format!("requestBody: {{ json({schema}) }}, responses: {{ DONE }}"))
     };
     let of_body = narrowing(&body("l, m, n"), &body("m, n"));
@@ -69,7 +84,8 @@ fn a_narrower_request_has_the_path_to_its_schema() {
     assert_eq!(of_body.path, [Segment::Property("a".to_owned()), Segment::Items]);
     assert_eq!(of_body.value.as_deref(), Some("\"l\""));
 
-    let of_component = narrowing(&with_schema("{ type: number }"), &with_schema("{ type: integer }"));
+    let of_component =
+        narrowing(&with_schema("{ type: number }"), &with_schema("{ type: integer }"));
     assert!(matches!(of_component.start, Start::Definition(_)));
     assert_eq!(of_component.path, [Segment::Property("x".to_owned())]);
 }

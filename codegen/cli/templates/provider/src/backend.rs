@@ -14,18 +14,26 @@ pub(crate) fn routes() -> Router {
     let create = async |caller: Caller, Json(spec)| create_greeting(&caller, spec).await.map(Json);
     Router::new()
         .route("/", get(Html(include_str!("../ui/index.html"))))
-        .route("/icon.svg", get(([("content-type", "image/svg+xml")], include_str!("../ui/icon.svg"))))
+        .route(
+            "/icon.svg",
+            get(([("content-type", "image/svg+xml")], include_str!("../ui/icon.svg"))),
+        )
         .route("/greetings", get(list).post(create))
 }
 
 /// The messages that the controller has written in the workspace of the caller.
 pub(crate) async fn list_messages(caller: &Caller) -> Result<Vec<String>, Error> {
-    let greetings = Api::<Greeting>::all(caller.workspace().await?).list(&ListParams::default()).await?;
+    let greetings =
+        Api::<Greeting>::all(caller.workspace().await?).list(&ListParams::default()).await?;
     Ok(greetings.into_iter().filter_map(|greeting| greeting.status?.message).collect())
 }
 
-pub(crate) async fn create_greeting(caller: &Caller, spec: GreetingSpec) -> Result<Greeting, Error> {
-    let metadata = ObjectMeta { generate_name: Some("greeting-".to_owned()), ..ObjectMeta::default() };
+pub(crate) async fn create_greeting(
+    caller: &Caller,
+    spec: GreetingSpec,
+) -> Result<Greeting, Error> {
+    let metadata =
+        ObjectMeta { generate_name: Some("greeting-".to_owned()), ..ObjectMeta::default() };
     let greeting = Greeting { metadata, spec, status: None };
     Ok(Api::all(caller.workspace().await?).create(&PostParams::default(), &greeting).await?)
 }

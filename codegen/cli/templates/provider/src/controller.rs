@@ -16,7 +16,9 @@ pub(crate) async fn reconcile(greeting: Greeting, workspace: Client) -> Result<A
     let status = GreetingStatus { message: Some(compose(&greeting.spec, signature.as_deref())) };
     if greeting.status.as_ref() != Some(&status) {
         let patch = Patch::Merge(json!({ "status": status }));
-        Api::<Greeting>::all(workspace).patch_status(&greeting.name_any(), &PatchParams::default(), &patch).await?;
+        Api::<Greeting>::all(workspace)
+            .patch_status(&greeting.name_any(), &PatchParams::default(), &patch)
+            .await?;
     }
     // The signature can change without a change of the greeting.
     Ok(Action::requeue(Duration::from_mins(5)))
@@ -48,6 +50,9 @@ mod tests {
 
     #[test]
     fn greetings_are_friendly_by_default() {
-        assert_eq!(compose(&GreetingSpec::new("Grace".to_owned()), Some("Ada")), "Hello, Grace! Yours, Ada");
+        assert_eq!(
+            compose(&GreetingSpec::new("Grace".to_owned()), Some("Ada")),
+            "Hello, Grace! Yours, Ada"
+        );
     }
 }

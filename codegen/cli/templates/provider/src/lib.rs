@@ -1,7 +1,8 @@
 //! A provider of greetings.
 //!
-//! Tenants create `Greeting` objects with `kubectl`, on the page in `ui`, or through an AI assistant. The controller
-//! writes a message into each. The crate `api` has the types, which are generated from the folder `crds`.
+//! Tenants create `Greeting` objects with `kubectl`, on the page in `ui`, or through an AI
+//! assistant. The controller writes a message into each. The crate `api` has the types, which are
+//! generated from the folder `crds`.
 
 mod backend;
 mod controller;

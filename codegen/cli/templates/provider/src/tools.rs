@@ -4,8 +4,8 @@ use crate::backend::{create_greeting, list_messages};
 use counterpart_provider::Caller;
 use counterpart_provider::kube::ResourceExt;
 use counterpart_provider::rmcp::model::{
-    CallToolRequestParams, CallToolResponse, CallToolResult, ContentBlock, ListToolsResult, PaginatedRequestParams,
-    ServerCapabilities, ServerConfig, Tool, ToolAnnotations, object,
+    CallToolRequestParams, CallToolResponse, CallToolResult, ContentBlock, ListToolsResult,
+    PaginatedRequestParams, ServerCapabilities, ServerConfig, Tool, ToolAnnotations, object,
 };
 use counterpart_provider::rmcp::service::RequestContext;
 use counterpart_provider::rmcp::{ErrorData, RoleServer, ServerHandler};
@@ -31,8 +31,12 @@ impl ServerHandler for Tools {
         });
         Ok(ListToolsResult::with_all_items(vec![
             Tool::new("greet", "Creates a greeting.", object(recipient)),
-            Tool::new("list_greetings", "Lists the messages of all greetings.", object(json!({ "type": "object" })))
-                .with_annotations(ToolAnnotations::new().read_only(true)),
+            Tool::new(
+                "list_greetings",
+                "Lists the messages of all greetings.",
+                object(json!({ "type": "object" })),
+            )
+            .with_annotations(ToolAnnotations::new().read_only(true)),
         ]))
     }
 
@@ -44,11 +48,16 @@ impl ServerHandler for Tools {
         let outcome = match &*request.name {
             "greet" => {
                 let spec = serde_json::from_value(request.arguments.unwrap_or_default().into());
-                let spec = spec.map_err(|error| ErrorData::invalid_params(error.to_string(), None))?;
-                create_greeting(&self.0, spec).await.map(|greeting| format!("created {}", greeting.name_any()))
+                let spec =
+                    spec.map_err(|error| ErrorData::invalid_params(error.to_string(), None))?;
+                create_greeting(&self.0, spec)
+                    .await
+                    .map(|greeting| format!("created {}", greeting.name_any()))
             }
             "list_greetings" => list_messages(&self.0).await.map(|messages| messages.join("\n")),
-            other => return Err(ErrorData::invalid_params(format!("there is no tool `{other}`"), None)),
+            other => {
+                return Err(ErrorData::invalid_params(format!("there is no tool `{other}`"), None));
+            }
         };
         Ok(match outcome {
             Ok(text) => CallToolResult::success(vec![ContentBlock::text(text)]).into(),

@@ -19,9 +19,16 @@ fn listen() -> String {
         for mut stream in listener.incoming().flatten() {
             let lines = BufReader::new(&stream).lines().map_while(Result::ok);
             let head: Vec<String> = lines.take_while(|line| !line.is_empty()).collect();
-            let status = if head.first().is_some_and(|line| line.starts_with("GET /pets")) { 202 } else { 404 };
+            let status = if head.first().is_some_and(|line| line.starts_with("GET /pets")) {
+                202
+            } else {
+                404
+            };
             // The client ends a connection when it needs no more.
-            let _ = write!(stream, "HTTP/1.1 {status} X\r\nConnection: close\r\nContent-Length: 0\r\n\r\n");
+            let _ = write!(
+                stream,
+                "HTTP/1.1 {status} X\r\nConnection: close\r\nContent-Length: 0\r\n\r\n"
+            );
         }
     });
     format!("http://{address}")
@@ -38,14 +45,27 @@ fn a_run_with_the_overlay_of_a_failed_one_passes() {
     for (arguments, code, expected) in [
         ("--write-overlay observed.yaml", 1, "wrote 1 action to observed.yaml"),
         ("--write-overlay observed.yaml --overlay ./observed.yaml", 0, "wrote 0 actions"),
-        ("--write-overlay observed.yaml", 2, "also pass it as the last `--overlay`, or else remove it"),
+        (
+            "--write-overlay observed.yaml",
+            2,
+            "also pass it as the last `--overlay`, or else remove it",
+        ),
         ("--overlay observed.yaml", 0, ""),
         ("--write-overlay openapi.yaml", 2, "has content that would be lost"),
     ] {
         let mut command = Command::new(env!("CARGO_BIN_EXE_counterpart"));
-        command.current_dir(&folder).args(["conform", "--timeout=120", "--time=600", &url, "openapi.yaml"]);
+        command.current_dir(&folder).args([
+            "conform",
+            "--timeout=120",
+            "--time=600",
+            &url,
+            "openapi.yaml",
+        ]);
         let output = command.args(arguments.split(' ')).output().unwrap();
         assert_eq!(output.status.code(), Some(code), "{arguments}: {output:?}");
-        assert!(String::from_utf8_lossy(&output.stderr).contains(expected), "{arguments}: {output:?}");
+        assert!(
+            String::from_utf8_lossy(&output.stderr).contains(expected),
+            "{arguments}: {output:?}"
+        );
     }
 }

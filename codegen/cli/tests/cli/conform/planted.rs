@@ -1,4 +1,5 @@
-//! The issue tracker in `tests/toolkit/planted`, whose faults were written without a look at `counterpart conform`.
+//! The issue tracker in `tests/toolkit/planted`, whose faults were written without a look at
+//! `counterpart conform`.
 
 use std::path::{Path, PathBuf};
 use std::process::{Command, Stdio};
@@ -8,7 +9,8 @@ use counterpart_test_support::programs::Program;
 use counterpart_test_support::random::sample_or_all;
 use serde_json::Value;
 
-const CREDENTIALS: [&str; 4] = ["-H", "Authorization: Bearer planted-token", "-H", "X-API-Key: planted-key"];
+const CREDENTIALS: [&str; 4] =
+    ["-H", "Authorization: Bearer planted-token", "-H", "X-API-Key: planted-key"];
 
 fn file(name: &str) -> PathBuf {
     Path::new(env!("CARGO_MANIFEST_DIR")).join("../../tests/toolkit/planted").join(name)
@@ -56,15 +58,29 @@ struct Run {
 impl Run {
     fn against(url: &str) -> Self {
         let mut command = Command::new(env!("CARGO_BIN_EXE_counterpart"));
-        command.args(["conform", "--all", "--format=json", "--timeout=120", "--time=1200"]).args(CREDENTIALS);
+        command
+            .args(["conform", "--all", "--format=json", "--timeout=120", "--time=1200"])
+            .args(CREDENTIALS);
         let output = command.arg(url).arg(file("openapi.yaml")).output().unwrap();
-        let printed = String::from_utf8_lossy(&[output.stdout.as_slice(), &output.stderr].concat()).into_owned();
-        assert!(!printed.contains("planted-token") && !printed.contains("planted-key"), "{printed}");
-        Self { code: output.status.code(), report: serde_json::from_slice(&output.stdout).expect(&printed) }
+        let printed = String::from_utf8_lossy(&[output.stdout.as_slice(), &output.stderr].concat())
+            .into_owned();
+        assert!(
+            !printed.contains("planted-token") && !printed.contains("planted-key"),
+            "{printed}"
+        );
+        Self {
+            code: output.status.code(),
+            report: serde_json::from_slice(&output.stdout).expect(&printed),
+        }
     }
 
     fn complaints(&self) -> Vec<&Value> {
-        self.report["checks"].as_array().unwrap().iter().filter(|check| check["result"] != "pass").collect()
+        self.report["checks"]
+            .as_array()
+            .unwrap()
+            .iter()
+            .filter(|check| check["result"] != "pass")
+            .collect()
     }
 
     fn has_found(&self, fault: &Fault) -> bool {
@@ -83,7 +99,8 @@ fn the_correct_server_has_no_finding() {
     assert_eq!(operations["reached"], operations["declared"]);
 }
 
-/// Neighbours in the list may hide each other, so a server has every other fault, or only one in a soak run.
+/// Neighbours in the list may hide each other, so a server has every other fault, or only one in a
+/// soak run.
 #[test]
 fn each_fault_is_found() {
     let Some(python) = component("COUNTERPART_FASTAPI") else { return };
@@ -94,7 +111,9 @@ fn each_fault_is_found() {
         let planted: Vec<&Fault> = faults.iter().skip(first).step_by(servers).collect();
         let tracker = Tracker::start(&python, &planted);
         let run = Run::against(&tracker.url);
-        missed.extend(planted.into_iter().filter(|fault| !run.has_found(fault)).map(|fault| &fault.name));
+        missed.extend(
+            planted.into_iter().filter(|fault| !run.has_found(fault)).map(|fault| &fault.name),
+        );
     }
     assert!(missed.is_empty(), "{missed:#?}");
 }
@@ -104,7 +123,9 @@ fn a_soak_run_finds_all_that_schemathesis_finds() {
     if !sample_or_all(false, true) {
         return;
     }
-    let (Some(python), Some(peer)) = (component("COUNTERPART_FASTAPI"), component("COUNTERPART_SCHEMATHESIS")) else {
+    let (Some(python), Some(peer)) =
+        (component("COUNTERPART_FASTAPI"), component("COUNTERPART_SCHEMATHESIS"))
+    else {
         return;
     };
     let (tracker, faults) = (Tracker::start(&python, &[]), faults());

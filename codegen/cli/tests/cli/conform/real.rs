@@ -1,4 +1,5 @@
-//! `counterpart conform --all` reaches most operations of real servers, and leaves their data as it was.
+//! `counterpart conform --all` reaches most operations of real servers, and leaves their data as it
+//! was.
 
 use std::fs::{self, File};
 use std::net::TcpStream;
@@ -16,8 +17,14 @@ use counterpart_test_support::wait::eventually_blocking;
 use serde_json::{Value, json};
 
 /// The operations that would make Gitea contact other addresses.
-const OUTGOING: [&str; 6] =
-    ["/activitypub/*", "*/hooks*", "*mirror*", "/repos/migrate", "/admin/cron/*", "POST /user/emails"];
+const OUTGOING: [&str; 6] = [
+    "/activitypub/*",
+    "*/hooks*",
+    "*mirror*",
+    "/repos/migrate",
+    "/admin/cron/*",
+    "POST /user/emails",
+];
 
 /// Resources by name, by two parts, and by a number below a parent.
 const SAMPLE: [&str; 6] = [
@@ -39,8 +46,10 @@ fn most_operations_of_gitea_succeed_and_its_data_stays() {
     let before = data_of_gitea(&server);
 
     // Without `auto_init`, a new repository has no commit, and so no branches, tags or files.
-    let whole =
-        OUTGOING.iter().flat_map(|pattern| ["--skip", pattern]).chain(["--value=auto_init=true", "--requests=200"]);
+    let whole = OUTGOING
+        .iter()
+        .flat_map(|pattern| ["--skip", pattern])
+        .chain(["--value=auto_init=true", "--requests=200"]);
     let sample = SAMPLE.iter().flat_map(|pattern| ["--only", pattern]).chain(["--requests=12"]);
     let flags: Vec<&str> = sample_or_all(sample.collect(), whole.collect());
     let run = server.conform("/swagger.v1.json", &folder, &flags);
@@ -59,19 +68,37 @@ fn add_to_gitea(server: &Server) {
     add("/repos/ada/notes/issues/1/comments", json!({ "body": "Agreed." }));
     add("/repos/ada/notes/labels", json!({ "name": "bug", "color": "#ee0701" }));
     if sample_or_all(false, true) {
-        add("/repos/ada/notes/contents/todo.txt", json!({ "content": "dG9kbw==", "new_branch": "draft" }));
-        add("/repos/ada/notes/pulls", json!({ "title": "Add a list", "head": "draft", "base": "main" }));
+        add(
+            "/repos/ada/notes/contents/todo.txt",
+            json!({ "content": "dG9kbw==", "new_branch": "draft" }),
+        );
+        add(
+            "/repos/ada/notes/pulls",
+            json!({ "title": "Add a list", "head": "draft", "base": "main" }),
+        );
         add("/repos/ada/notes/releases", json!({ "tag_name": "v1" }));
     }
 }
 
 fn data_of_gitea(server: &Server) -> Vec<Value> {
-    let all = ["/admin/users", "/admin/orgs", "/repos/search", "/user/settings", "/user/emails", "/orgs/acme/members"];
-    let parts = ["branches", "tags", "issues", "issues/comments", "labels", "releases", "collaborators"];
+    let all = [
+        "/admin/users",
+        "/admin/orgs",
+        "/repos/search",
+        "/user/settings",
+        "/user/emails",
+        "/orgs/acme/members",
+    ];
+    let parts =
+        ["branches", "tags", "issues", "issues/comments", "labels", "releases", "collaborators"];
     // A repository without a commit has no list of pull requests.
     let parts = parts.into_iter().chain(sample_or_all(None, Some("pulls")));
-    let paths = all.map(String::from).into_iter().chain(parts.map(|part| format!("/repos/ada/notes/{part}")));
-    let mut data: Vec<Value> = paths.map(|path| server.send(&Request::new("GET", format!("/api/v1{path}")))).collect();
+    let paths = all
+        .map(String::from)
+        .into_iter()
+        .chain(parts.map(|part| format!("/repos/ada/notes/{part}")));
+    let mut data: Vec<Value> =
+        paths.map(|path| server.send(&Request::new("GET", format!("/api/v1{path}")))).collect();
     data.iter_mut().for_each(remove_derived);
     data
 }
@@ -81,7 +108,8 @@ fn remove_derived(value: &mut Value) {
     match value {
         Value::Object(members) => {
             members.retain(|name, _| {
-                !["size", "updated_at", "mergeable", "language", "licenses"].contains(&name.as_str())
+                !["size", "updated_at", "mergeable", "language", "licenses"]
+                    .contains(&name.as_str())
             });
             members.values_mut().for_each(remove_derived);
         }
@@ -93,18 +121,31 @@ fn remove_derived(value: &mut Value) {
 #[test]
 fn most_operations_of_chroma_succeed_and_its_data_stays() {
     const DATABASES: &str = "/api/v2/tenants/default_tenant/databases";
-    let Some(program) = sample_or_all(false, true).then(|| component("COUNTERPART_CHROMA")).flatten() else { return };
+    let Some(program) =
+        sample_or_all(false, true).then(|| component("COUNTERPART_CHROMA")).flatten()
+    else {
+        return;
+    };
     let folder = empty_folder("chroma");
     let (url, _process) = start_chroma(&program, &folder);
     let server = Server::new(&url, ("x-chroma-token", "test-token".to_owned()));
     let collections = format!("{DATABASES}/default_database/collections");
     let notes = server.post(&collections, &json!({ "name": "notes" }));
     let notes = format!("{collections}/{}", notes["id"].as_str().unwrap());
-    server.post(&format!("{notes}/add"), &json!({ "ids": ["a"], "embeddings": [[1, 2]], "documents": ["First"] }));
+    server.post(
+        &format!("{notes}/add"),
+        &json!({ "ids": ["a"], "embeddings": [[1, 2]], "documents": ["First"] }),
+    );
     let data = || {
-        let records =
-            server.post(&format!("{notes}/get"), &json!({ "include": ["documents", "embeddings", "metadatas"] }));
-        [server.send(&Request::new("GET", DATABASES)), server.send(&Request::new("GET", &*collections)), records]
+        let records = server.post(
+            &format!("{notes}/get"),
+            &json!({ "include": ["documents", "embeddings", "metadatas"] }),
+        );
+        [
+            server.send(&Request::new("GET", DATABASES)),
+            server.send(&Request::new("GET", &*collections)),
+            records,
+        ]
     };
     let before = data();
 
@@ -116,12 +157,18 @@ fn most_operations_of_chroma_succeed_and_its_data_stays() {
     assert!(run.leftovers.iter().all(|reason| reason.contains("no `DELETE`")), "{run:?}");
 }
 
-/// Returns its URL. This server computes no embeddings, so it calls no embedding function that a request names.
+/// Returns its URL. This server computes no embeddings, so it calls no embedding function that a
+/// request names.
 fn start_chroma(program: &Path, folder: &Path) -> (String, Program) {
     let (address, log) = (reserve_address(), folder.join("log"));
     let mut command = Command::new(program);
-    command.args(["run", "--host=127.0.0.1", &format!("--port={}", address.port()), "--path"]).arg(folder.join("data"));
-    command.env("HOME", folder).env("ANONYMIZED_TELEMETRY", "False").stdout(File::create(&log).unwrap());
+    command
+        .args(["run", "--host=127.0.0.1", &format!("--port={}", address.port()), "--path"])
+        .arg(folder.join("data"));
+    command
+        .env("HOME", folder)
+        .env("ANONYMIZED_TELEMETRY", "False")
+        .stdout(File::create(&log).unwrap());
     let mut process = Program::start(command.stderr(File::create(folder.join("errors")).unwrap()));
     eventually_blocking("Chroma listens", || {
         let printed = fs::read_to_string(&log).unwrap_or_default();
@@ -155,16 +202,25 @@ struct Run {
 impl Server {
     fn new(url: &str, (name, value): (&str, String)) -> Self {
         // Another test may have installed it.
-        #[expect(deprecated, reason = "the command uses this provider too, and the tests use no TLS")]
+        #[expect(
+            deprecated,
+            reason = "the command uses this provider too, and the tests use no TLS"
+        )]
         let _ = rustls::crypto::ring::default_provider().install_default();
         let header = format!("{name}: {value}");
-        let client = Client::new(url, vec![(name.to_owned(), value)], Duration::from_mins(2)).unwrap();
+        let client =
+            Client::new(url, vec![(name.to_owned(), value)], Duration::from_mins(2)).unwrap();
         Self { client, header }
     }
 
     fn send(&self, request: &Request) -> Value {
         let response = self.client.send(request).unwrap();
-        assert!(response.status < 300, "{}: {}", request.path, String::from_utf8_lossy(&response.body));
+        assert!(
+            response.status < 300,
+            "{}: {}",
+            request.path,
+            String::from_utf8_lossy(&response.body)
+        );
         response.json().unwrap_or_default()
     }
 
@@ -172,23 +228,36 @@ impl Server {
         self.send(&Request::new("POST", path).with_json(body.to_string()))
     }
 
-    /// Checks the server against the document that it serves at a path. The report stays in the folder.
+    /// Checks the server against the document that it serves at a path. The report stays in the
+    /// folder.
     fn conform(&self, path: &str, folder: &Path, flags: &[&str]) -> Run {
         let document = folder.join("document.json");
         fs::write(&document, self.client.send(&Request::new("GET", path)).unwrap().body).unwrap();
         let mut command = Command::new(env!("CARGO_BIN_EXE_counterpart"));
-        command.args(["conform", self.client.base()]).arg(document).args(["--header", &self.header]);
+        command
+            .args(["conform", self.client.base()])
+            .arg(document)
+            .args(["--header", &self.header]);
         // A test program must print something within 20 minutes.
-        let output =
-            command.args(["--all", "--format=json", "--timeout=120", "--time=900"]).args(flags).output().unwrap();
+        let output = command
+            .args(["--all", "--format=json", "--timeout=120", "--time=900"])
+            .args(flags)
+            .output()
+            .unwrap();
         fs::write(folder.join("report.json"), &output.stdout).unwrap();
         assert!(!output.stdout.is_empty(), "{output:?}");
         let report: Value = serde_json::from_slice(&output.stdout).unwrap();
         let operations = report["coverage"]["operations"].as_array().unwrap();
-        let leftovers = report["leftovers"].as_array().unwrap().iter().map(|one| one["reason"].to_string());
+        let leftovers =
+            report["leftovers"].as_array().unwrap().iter().map(|one| one["reason"].to_string());
         let reached = operations.iter().filter(|operation| operation["succeeded"] == true).count();
         let run = Run { selected: operations.len(), reached, leftovers: leftovers.collect() };
-        println!("reached {} of {} operations, and left {} resources", run.reached, run.selected, run.leftovers.len());
+        println!(
+            "reached {} of {} operations, and left {} resources",
+            run.reached,
+            run.selected,
+            run.leftovers.len()
+        );
         run
     }
 }

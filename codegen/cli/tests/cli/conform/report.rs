@@ -17,7 +17,8 @@ paths:
   /b: *item
 ";
 
-/// A mock, and a document that requires a property which the mock does not send. Its names have line breaks.
+/// A mock, and a document that requires a property which the mock does not send. Its names have
+/// line breaks.
 struct Scene {
     _mock: Program,
     url: String,
@@ -38,7 +39,10 @@ impl Scene {
     }
 
     fn conform(&self, flags: &[&str]) -> Output {
-        counterpart(&self.folder, &[["conform", self.url.as_str(), "openapi.yaml"].as_slice(), flags].concat())
+        counterpart(
+            &self.folder,
+            &[["conform", self.url.as_str(), "openapi.yaml"].as_slice(), flags].concat(),
+        )
     }
 }
 
@@ -46,7 +50,11 @@ impl Scene {
 fn a_cause_is_printed_once_and_no_name_begins_a_line() {
     let scene = Scene::new("conform-causes");
     let printed = text(&scene.conform(&[]));
-    assert!(printed.contains("fail  GET /a and 1 more\n") && printed.contains("\n        also GET /b\n"), "{printed}");
+    assert!(
+        printed.contains("fail  GET /a and 1 more\n")
+            && printed.contains("\n        also GET /b\n"),
+        "{printed}"
+    );
     assert!(printed.contains("\n2 failed, 1 passed; 1 cause\n"), "{printed}");
     for format in ["text", "json", "junit", "accepted"] {
         let printed = text(&scene.conform(&["--format", format]));
@@ -60,13 +68,15 @@ fn accepted_differences_pass_and_stale_entries_are_named() {
     let scene = Scene::new("conform-accepted");
     let written = scene.conform(&["--format=accepted"]);
     assert_eq!(written.status.code(), Some(1));
-    let entries = String::from_utf8(written.stdout).unwrap() + "response-status:000000000000 fixed long ago\n";
+    let entries = String::from_utf8(written.stdout).unwrap()
+        + "response-status:000000000000 fixed long ago\n";
     fs::write(scene.folder.join("known.txt"), entries).unwrap();
     for (flag, accepted) in [("--seed=2", "; 2 accepted"), ("--only=/b", "; 1 accepted")] {
         let output = scene.conform(&["--accept=known.txt", flag]);
         let printed = text(&output);
         assert!(output.status.success() && printed.contains(accepted), "{printed}");
-        let stale: Vec<&str> = printed.lines().map(str::trim).filter(|line| line.contains("known.txt:")).collect();
+        let stale: Vec<&str> =
+            printed.lines().map(str::trim).filter(|line| line.contains("known.txt:")).collect();
         assert_eq!(stale, ["- known.txt:5: response-status:000000000000"]);
     }
 }
@@ -82,7 +92,8 @@ fn a_pattern_that_matches_nothing_is_an_error() {
 fn the_format_accepted_says_why_a_run_has_failed() {
     let scene = Scene::new("conform-remarks");
     let url = format!("{}/elsewhere", scene.url);
-    let output = counterpart(&scene.folder, &["conform", url.as_str(), "openapi.yaml", "--format=accepted"]);
+    let output =
+        counterpart(&scene.folder, &["conform", url.as_str(), "openapi.yaml", "--format=accepted"]);
     assert!(String::from_utf8_lossy(&output.stderr).contains("check the base path"), "{output:?}");
 }
 
@@ -93,8 +104,11 @@ fn a_mistake_in_the_arguments_gets_advice() {
     assert!(printed.contains("did you mean the check `life-cycle`?"), "{printed}");
 
     let (document, server) = (format!("{}/openapi.json", scene.url), format!("{}/v1", scene.url));
-    for (first, second, is_swapped) in [(&document, &server, true), (&server, &format!("{server}/lost.json"), false)] {
-        let printed = text(&counterpart(&scene.folder, &["conform", first.as_str(), second.as_str()]));
+    for (first, second, is_swapped) in
+        [(&document, &server, true), (&server, &format!("{server}/lost.json"), false)]
+    {
+        let printed =
+            text(&counterpart(&scene.folder, &["conform", first.as_str(), second.as_str()]));
         assert_eq!(printed.contains("the URL of the server comes first"), is_swapped, "{printed}");
     }
 

@@ -1,4 +1,5 @@
-//! Verdicts on CustomResourceDefinitions, and their examples. The tests of `counterpart-crd` have a case for each rule.
+//! Verdicts on CustomResourceDefinitions, and their examples. The tests of `counterpart-crd` have a
+//! case for each rule.
 
 use counterpart_test_support::components::component;
 use counterpart_test_support::random::{folder_size, sample_within};
@@ -48,34 +49,55 @@ fn a_narrower_schema_breaks_callers() {
     assert_eq!(counterpart(&folder, &["diff", "new", "old"]).status.code(), Some(0));
 }
 
-/// The example of the only change. Another kind comes first in the old version, so the two have different operations.
+/// The example of the only change. Another kind comes first in the old version, so the two have
+/// different operations.
 fn example(base: &str, from: &str, to: &str) -> Value {
     let other = GREETINGS.replace("Greeting", "Apology").replace("greetings", "apologies");
-    let [old, new] = [format!("{other}---\n{base}"), format!("{}---\n{other}", base.replace(from, to))];
-    let report = report(&folder_with(&[("old.yaml", &old), ("new.yaml", &new)]), &["old.yaml", "new.yaml"]);
+    let [old, new] =
+        [format!("{other}---\n{base}"), format!("{}---\n{other}", base.replace(from, to))];
+    let report =
+        report(&folder_with(&[("old.yaml", &old), ("new.yaml", &new)]), &["old.yaml", "new.yaml"]);
     assert_eq!(report["changes"].as_array().unwrap().len(), 1, "{report}");
     report["changes"][0]["example"]["value"].clone()
 }
 
 #[test]
 fn an_example_shows_an_object_that_is_no_longer_valid() {
-    let text = example(GREETINGS, "maxLength: 9", "maxLength: 3")["spec"]["text"].as_str().unwrap().to_owned();
-    assert!((4..=9).contains(&text.len()) && text.bytes().all(|byte| byte.is_ascii_lowercase()), "{text}");
-    assert_eq!(example(GREETINGS, "[formal, warm]", "[warm]"), json!({ "spec": { "count": 1, "tone": "formal" } }));
-    assert_eq!(example(GREETINGS, "[count, tone]", "[count, tone, text]"), json!({ "spec": { "count": 1 } }));
+    let text = example(GREETINGS, "maxLength: 9", "maxLength: 3")["spec"]["text"]
+        .as_str()
+        .unwrap()
+        .to_owned();
+    assert!(
+        (4..=9).contains(&text.len()) && text.bytes().all(|byte| byte.is_ascii_lowercase()),
+        "{text}"
+    );
+    assert_eq!(
+        example(GREETINGS, "[formal, warm]", "[warm]"),
+        json!({ "spec": { "count": 1, "tone": "formal" } })
+    );
+    assert_eq!(
+        example(GREETINGS, "[count, tone]", "[count, tone, text]"),
+        json!({ "spec": { "count": 1 } })
+    );
 }
 
 #[test]
 fn there_is_no_example_that_only_a_cluster_could_check() {
     assert_eq!(example(GREETINGS, "maxLength: 8", "maxLength: 2"), Value::Null);
     let rule = "x-kubernetes-validations: [{ rule: has(self.wait) }]\n              required:";
-    assert_eq!(example(&GREETINGS.replace("required:", rule), "maxLength: 9", "maxLength: 3"), Value::Null);
+    assert_eq!(
+        example(&GREETINGS.replace("required:", rule), "maxLength: 9", "maxLength: 3"),
+        Value::Null
+    );
 }
 
 #[test]
 fn public_definitions_equal_themselves() {
     let Some(crds) = component("COUNTERPART_CRDS") else { return };
-    let folders = std::fs::read_dir(&crds).unwrap().map(|entry| entry.unwrap().path()).filter(|path| path.is_dir());
+    let folders = std::fs::read_dir(&crds)
+        .unwrap()
+        .map(|entry| entry.unwrap().path())
+        .filter(|path| path.is_dir());
     let mut folders: Vec<_> = folders.collect();
     folders.sort();
     for folder in sample_within(folders, 300_000, |folder| folder_size(folder)) {

@@ -1,8 +1,10 @@
-//! One table of edits, which have the same verdict in an OpenAPI document and in a CustomResourceDefinition.
+//! One table of edits, which have the same verdict in an OpenAPI document and in a
+//! CustomResourceDefinition.
 
 use super::{folder_with, report, write};
 
-/// Whether the edit from the first schema to the second breaks callers, and whether the way back does.
+/// Whether the edit from the first schema to the second breaks callers, and whether the way back
+/// does.
 #[derive(Clone, Copy)]
 enum Breaks {
     Neither,
@@ -16,9 +18,17 @@ const EDITS: &[(&str, &str, Breaks)] = &[
     ("type: string, pattern: '^[a-z]+$'", "type: string, pattern: '^[b-z0-9]+$'", Breaks::Both),
     ("type: string, format: uuid", "type: string, format: uuid, maxLength: 36", Breaks::Neither),
     ("type: string, format: uuid, maxLength: 35", "type: string, format: uuid", Breaks::WayBack),
-    ("type: integer, minimum: 0, exclusiveMinimum: true", "type: integer, minimum: 1", Breaks::Neither),
+    (
+        "type: integer, minimum: 0, exclusiveMinimum: true",
+        "type: integer, minimum: 1",
+        Breaks::Neither,
+    ),
     ("type: integer, maximum: 2.5", "type: integer, maximum: 2", Breaks::Neither),
-    ("type: number, minimum: 1", "type: number, minimum: 0, exclusiveMinimum: true", Breaks::WayBack),
+    (
+        "type: number, minimum: 1",
+        "type: number, minimum: 0, exclusiveMinimum: true",
+        Breaks::WayBack,
+    ),
     ("type: integer, multipleOf: 10", "type: integer, multipleOf: 5", Breaks::WayBack),
     ("type: integer, multipleOf: 10", "type: integer, multipleOf: 4", Breaks::Both),
     ("type: number, multipleOf: 0.3", "type: number, multipleOf: 0.1", Breaks::WayBack),
@@ -26,13 +36,37 @@ const EDITS: &[(&str, &str, Breaks)] = &[
     ("type: string, enum: [a, b]", "type: string, maxLength: 5", Breaks::WayBack),
     ("type: string, enum: [a, bcdefg]", "type: string, maxLength: 5", Breaks::Both),
     ("type: string, enum: [a, b]", "type: string, pattern: '^[a-c]$'", Breaks::WayBack),
-    ("type: integer, enum: [2, 4]", "type: integer, minimum: 2, multipleOf: 2, format: int32", Breaks::WayBack),
+    (
+        "type: integer, enum: [2, 4]",
+        "type: integer, minimum: 2, multipleOf: 2, format: int32",
+        Breaks::WayBack,
+    ),
     ("type: integer, enum: [1, 2]", "type: integer, minimum: 1, maximum: 2", Breaks::Neither),
-    ("type: string, pattern: '^a{1,5}$'", "type: string, pattern: '^a+$', maxLength: 5", Breaks::Neither),
-    ("type: string, pattern: '^a{1,6}$'", "type: string, pattern: '^a+$', maxLength: 7", Breaks::WayBack),
-    ("type: string, maxLength: 3", "type: string, anyOf: [{ maxLength: 4 }, { pattern: ^a }]", Breaks::WayBack),
-    ("type: string, maxLength: 3", "type: string, oneOf: [{ maxLength: 4 }, { pattern: ^a }]", Breaks::Both),
-    ("type: integer, maximum: 0", "type: integer, oneOf: [{ maximum: 0 }, { minimum: 9 }]", Breaks::WayBack),
+    (
+        "type: string, pattern: '^a{1,5}$'",
+        "type: string, pattern: '^a+$', maxLength: 5",
+        Breaks::Neither,
+    ),
+    (
+        "type: string, pattern: '^a{1,6}$'",
+        "type: string, pattern: '^a+$', maxLength: 7",
+        Breaks::WayBack,
+    ),
+    (
+        "type: string, maxLength: 3",
+        "type: string, anyOf: [{ maxLength: 4 }, { pattern: ^a }]",
+        Breaks::WayBack,
+    ),
+    (
+        "type: string, maxLength: 3",
+        "type: string, oneOf: [{ maxLength: 4 }, { pattern: ^a }]",
+        Breaks::Both,
+    ),
+    (
+        "type: integer, maximum: 0",
+        "type: integer, oneOf: [{ maximum: 0 }, { minimum: 9 }]",
+        Breaks::WayBack,
+    ),
 ];
 
 fn openapi(schema: &str) -> String {
@@ -58,7 +92,8 @@ fn an_edit_has_one_verdict_in_both_languages() {
     for (one, other, breaks) in EDITS {
         for (language, file) in [("OpenAPI", openapi as fn(&str) -> String), ("CRD", definition)] {
             let folder = folder_with(&[("one.yaml", &file(one)), ("other.yaml", &file(other))]);
-            let fails = [["one.yaml", "other.yaml"], ["other.yaml", "one.yaml"]].map(|files| report(&folder, &files));
+            let fails = [["one.yaml", "other.yaml"], ["other.yaml", "one.yaml"]]
+                .map(|files| report(&folder, &files));
             let fails = fails.map(|report| report["fails"] == true);
             if fails != [matches!(breaks, Breaks::Both), !matches!(breaks, Breaks::Neither)] {
                 wrong.push(format!("{language}: {one} and {other}: {fails:?}"));
@@ -68,7 +103,8 @@ fn an_edit_has_one_verdict_in_both_languages() {
     assert!(wrong.is_empty(), "{wrong:#?}");
 }
 
-/// `accepted.txt` has the ids that the release `50d1d47` printed for each edit and its way back, in the order of the table.
+/// `accepted.txt` has the ids that the release `50d1d47` printed for each edit and its way back, in
+/// the order of the table.
 #[test]
 fn accepted_changes_of_a_release_still_match() {
     let mut lines = include_str!("accepted.txt").lines();
@@ -77,8 +113,14 @@ fn accepted_changes_of_a_release_still_match() {
             let folder = folder_with(&[("one.yaml", &file(one)), ("other.yaml", &file(other))]);
             for [old, new] in [["one.yaml", "other.yaml"], ["other.yaml", "one.yaml"]] {
                 write(&folder, &[("accepted", &lines.next().unwrap().replace(' ', "\n"))]);
-                let report = report(&folder, &[old, new, "--accept", "accepted", "--fail-on", "implementations"]);
-                assert!(report["fails"] == false && report["unused_entries"] == serde_json::json!([]), "{report:#}");
+                let report = report(
+                    &folder,
+                    &[old, new, "--accept", "accepted", "--fail-on", "implementations"],
+                );
+                assert!(
+                    report["fails"] == false && report["unused_entries"] == serde_json::json!([]),
+                    "{report:#}"
+                );
             }
         }
     }

@@ -23,19 +23,27 @@ components:
     );
     let version = |side: usize| {
         let parts = document.split(['<', '>']).enumerate();
-        parts.map(|(at, part)| if at % 2 == 0 { part } else { part.split('|').nth(side).unwrap() }).collect::<String>()
+        parts
+            .map(|(at, part)| if at % 2 == 0 { part } else { part.split('|').nth(side).unwrap() })
+            .collect::<String>()
     };
-    let found =
-        report(&folder_with(&[("old.yaml", &version(0)), ("new.yaml", &version(1))]), &["old.yaml", "new.yaml"]);
-    let examples = found["changes"].as_array().unwrap().iter().map(|change| change["example"].clone());
+    let found = report(
+        &folder_with(&[("old.yaml", &version(0)), ("new.yaml", &version(1))]),
+        &["old.yaml", "new.yaml"],
+    );
+    let examples =
+        found["changes"].as_array().unwrap().iter().map(|change| change["example"].clone());
     examples.filter(|example| !example.is_null()).collect()
 }
 
 /// The values of the examples for a body with this schema, as sorted JSON texts.
 fn bodies(schema: &str, schemas: &str) -> String {
-    let found =
-        examples(&format!("requestBody: {{ content: {{ application/json: {{ schema: {schema} }} }} }}"), schemas);
-    let mut values: Vec<String> = found.iter().map(|example| example["value"].to_string()).collect();
+    let found = examples(
+        &format!("requestBody: {{ content: {{ application/json: {{ schema: {schema} }} }} }}"),
+        schemas,
+    );
+    let mut values: Vec<String> =
+        found.iter().map(|example| example["value"].to_string()).collect();
     values.sort();
     values.join(" ")
 }
@@ -64,21 +72,34 @@ fn each_keyword_gets_the_smallest_example() {
         ("{ type: number, <maximum|exclusiveMaximum>: 1.5 }", "1.5"),
         ("{ type: <number|integer>, minimum: 0, maximum: 9 }", "0.5"),
         ("{ type: <[string, 'null']|string> }", "null"),
-        ("{ type: array, items: { type: integer }, uniqueItems: true, maxItems: <5|2> }", "[1,2,3]"),
+        (
+            "{ type: array, items: { type: integer }, uniqueItems: true, maxItems: <5|2> }",
+            "[1,2,3]",
+        ),
         ("{ type: array, items: { type: integer }<|, minItems: 1> }", "[]"),
         ("{ type: array, items: { type: integer }<|, uniqueItems: true> }", "[1,1]"),
         ("{ type: object, properties: { a: { type: string } }<|, required: [a]> }", "{}"),
-        ("{ type: object, properties: { a: { type: string } }<|, additionalProperties: false> }", r#"{"other":1}"#),
+        (
+            "{ type: object, properties: { a: { type: string } }<|, additionalProperties: false> }",
+            r#"{"other":1}"#,
+        ),
         (
             "{ additionalProperties: false, properties: { a: { type: string }<, b: { type: boolean }|> } }",
             r#"{"b":true}"#,
         ),
-        ("{ type: object, additionalProperties: { type: integer, maximum: <9|5> } }", r#"{"other":6}"#),
+        (
+            "{ type: object, additionalProperties: { type: integer, maximum: <9|5> } }",
+            r#"{"other":6}"#,
+        ),
         ("{ oneOf: [{ type: string }, { type: integer }<, { type: boolean }|>] }", "true"),
-        ("{ type: object, properties: { a: { type: integer } }<|, not: { required: [a] }> }", r#"{"a":1}"#),
+        (
+            "{ type: object, properties: { a: { type: integer } }<|, not: { required: [a] }> }",
+            r#"{"a":1}"#,
+        ),
     ];
     let found = cases.map(|(schema, _)| (schema, bodies(schema, "")));
-    let wrong: Vec<_> = found.iter().zip(cases).filter(|((_, found), (_, expected))| found != expected).collect();
+    let wrong: Vec<_> =
+        found.iter().zip(cases).filter(|((_, found), (_, expected))| found != expected).collect();
     assert!(wrong.is_empty(), "{wrong:#?}");
 }
 
@@ -87,7 +108,10 @@ fn an_example_reaches_deep_and_optional_places() {
     let order = "Order: { type: object, required: [id], properties: { id: { type: integer }, note: { type: string }, \
                  parent: { $ref: '#/components/schemas/Order' }, lines: { type: array, items: { $ref: '#/components/schemas/Line' } } } }
     Line: { type: object, properties: { price: { type: [object, 'null'], properties: { cents: { type: integer, maximum: <99|9> } } } } }";
-    assert_eq!(bodies("{ $ref: '#/components/schemas/Order' }", order), r#"{"id":1,"lines":[{"price":{"cents":10}}]}"#);
+    assert_eq!(
+        bodies("{ $ref: '#/components/schemas/Order' }", order),
+        r#"{"id":1,"lines":[{"price":{"cents":10}}]}"#
+    );
 
     let union = "{ discriminator: { propertyName: kind }, oneOf: [{ $ref: '#/components/schemas/Cat' }, \
                  { $ref: '#/components/schemas/Fish' }<, { $ref: '#/components/schemas/Dog' }|>] }";
@@ -99,8 +123,12 @@ fn an_example_reaches_deep_and_optional_places() {
 fn each_of_several_changes_gets_its_own_reason() {
     let schema = "{ type: object, <|required: [a],> properties: { a: { type: integer }, \
                   b: { type: string, maxLength: <9|2><|, pattern: '^[a-z]*$'> } } }";
-    let found = examples(&format!("requestBody: {{ content: {{ application/json: {{ schema: {schema} }} }} }}"), "");
-    let mut reasons: Vec<&str> = found.iter().map(|example| example["violation"].as_str().unwrap()).collect();
+    let found = examples(
+        &format!("requestBody: {{ content: {{ application/json: {{ schema: {schema} }} }} }}"),
+        "",
+    );
+    let mut reasons: Vec<&str> =
+        found.iter().map(|example| example["violation"].as_str().unwrap()).collect();
     reasons.sort_unstable();
     let expected = [
         "lacks the required property `a`",
@@ -113,7 +141,10 @@ fn each_of_several_changes_gets_its_own_reason() {
 #[test]
 fn a_new_variant_can_make_a_value_ambiguous() {
     let schema = "{ oneOf: [{ type: string }, { type: integer }<|, { type: number }>] }";
-    let found = examples(&format!("requestBody: {{ content: {{ application/json: {{ schema: {schema} }} }} }}"), "");
+    let found = examples(
+        &format!("requestBody: {{ content: {{ application/json: {{ schema: {schema} }} }} }}"),
+        "",
+    );
     assert_eq!(found[0]["violation"], "must match one alternative of `oneOf`, and matches 2");
 }
 
@@ -121,18 +152,33 @@ fn a_new_variant_can_make_a_value_ambiguous() {
 fn parameters_and_forms_get_examples_that_are_invalid_as_text() {
     let of_query = |rest: &str| {
         let found = examples(&format!("parameters: [{{ name: limit, in: query, {rest} }}]"), "");
-        found.iter().map(|example| json!([example["in"], example["name"], example.get("value")])).collect::<Vec<_>>()
+        found
+            .iter()
+            .map(|example| json!([example["in"], example["name"], example.get("value")]))
+            .collect::<Vec<_>>()
     };
-    assert_eq!(of_query("schema: { type: integer, maximum: <100|50> }"), [json!(["query", "limit", 51])]);
-    assert_eq!(of_query("required: <false|true>, schema: { type: integer }"), [json!(["query", "limit", null])]);
+    assert_eq!(
+        of_query("schema: { type: integer, maximum: <100|50> }"),
+        [json!(["query", "limit", 51])]
+    );
+    assert_eq!(
+        of_query("required: <false|true>, schema: { type: integer }"),
+        [json!(["query", "limit", null])]
+    );
     assert_eq!(of_query("schema: { type: <string|integer> }"), [json!(["query", "limit", "a"])]);
     // `?limit=5` is a valid string too.
     assert!(of_query("schema: { type: <integer|string> }").is_empty());
 
     for media_type in ["application/x-www-form-urlencoded", "multipart/form-data"] {
         let schema = "{ type: object, properties: { name: { type: string, maxLength: <9|1> } } }";
-        let found = examples(&format!("requestBody: {{ content: {{ {media_type}: {{ schema: {schema} }} }} }}"), "");
-        assert!(found.len() == 1 && found[0]["value"].to_string().contains(r#""aa""#), "{media_type}: {found:?}");
+        let found = examples(
+            &format!("requestBody: {{ content: {{ {media_type}: {{ schema: {schema} }} }} }}"),
+            "",
+        );
+        assert!(
+            found.len() == 1 && found[0]["value"].to_string().contains(r#""aa""#),
+            "{media_type}: {found:?}"
+        );
     }
 }
 

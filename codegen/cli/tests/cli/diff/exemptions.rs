@@ -1,4 +1,5 @@
-//! Lines of the file of accepted changes that exempt a rule, a path, a package, or operations past their sunset.
+//! Lines of the file of accepted changes that exempt a rule, a path, a package, or operations past
+//! their sunset.
 
 use std::path::{Path, PathBuf};
 
@@ -13,16 +14,21 @@ const DIFF: &str = "diff old.yaml new.yaml --accept policy.txt";
 fn document(operations: &[(&str, &str)], max_length: u32) -> String {
     let body = "requestBody: { content: { application/json: { schema: { $ref: '#/components/schemas/Name' } } } }";
     let item = |(path, more): &(&str, &str)| {
-        format!("  {path}: {{ put: {{ {body}, responses: {{ '204': {{ description: Done. }} }}, {more} }} }}\n")
+        format!(
+            "  {path}: {{ put: {{ {body}, responses: {{ '204': {{ description: Done. }} }}, {more} }} }}\n"
+        )
     };
     let schemas = format!("{{ schemas: {{ Name: {{ type: string, maxLength: {max_length} }} }} }}");
     let paths: String = operations.iter().map(item).collect();
-    format!("openapi: 3.1.0\ninfo: {{ title: Pets, version: 1.0.0 }}\ncomponents: {schemas}\npaths:\n{paths}")
+    format!(
+        "openapi: 3.1.0\ninfo: {{ title: Pets, version: 1.0.0 }}\ncomponents: {schemas}\npaths:\n{paths}"
+    )
 }
 
 /// A folder in which `/beta/a`, with these further properties, was removed.
 fn removal(more: &str) -> PathBuf {
-    let (old, new) = (document(&[("/pets", ""), ("/beta/a", more)], 9), document(&[("/pets", "")], 9));
+    let (old, new) =
+        (document(&[("/pets", ""), ("/beta/a", more)], 9), document(&[("/pets", "")], 9));
     folder_with(&[("old.yaml", &old), ("new.yaml", &new)])
 }
 
@@ -51,8 +57,13 @@ fn all_conditions_of_a_line_have_to_hold() {
 #[test]
 fn a_change_is_exempt_only_if_all_that_it_reaches_is() {
     let both = [("/pets", ""), ("/beta/a", "")];
-    let folder = folder_with(&[("old.yaml", &document(&both, 9)), ("new.yaml", &document(&both, 3))]);
-    check(&folder, DIFF, &[("exempt path=/beta/*", 1), ("exempt path=/beta/*\nexempt path=/pets", 0)]);
+    let folder =
+        folder_with(&[("old.yaml", &document(&both, 9)), ("new.yaml", &document(&both, 3))]);
+    check(
+        &folder,
+        DIFF,
+        &[("exempt path=/beta/*", 1), ("exempt path=/beta/*\nexempt path=/pets", 0)],
+    );
 
     // An operation does not become exempt by moving.
     let [old, new] = ["/pets", "/beta/a"].map(|path| document(&[(path, "operationId: put")], 9));
@@ -68,12 +79,17 @@ fn an_operation_is_exempt_from_the_sunset_of_the_old_version() {
         ("'2030-01-31T12:00:00Z'", "2030-01-31", 1),
         ("'2030-01-31T12:00:00Z'", "2030-02-01", 0),
     ] {
-        check(&removal(&format!("x-sunset: {sunset}")), &format!("{DIFF} --today {today}"), &[("exempt sunset", code)]);
+        check(
+            &removal(&format!("x-sunset: {sunset}")),
+            &format!("{DIFF} --today {today}"),
+            &[("exempt sunset", code)],
+        );
     }
     let folder = removal("x-sunset: 2001-01-01");
     check(&folder, DIFF, &[("", 1), ("exempt sunset", 0)]);
     // The change itself cannot declare the sunset.
-    let (old, new) = (document(&[("/pets", "")], 9), document(&[("/pets", "x-sunset: 2001-01-01")], 3));
+    let (old, new) =
+        (document(&[("/pets", "")], 9), document(&[("/pets", "x-sunset: 2001-01-01")], 3));
     write(&folder, &[("old.yaml", &old), ("new.yaml", &new)]);
     run(&folder, DIFF, 1);
 
@@ -84,22 +100,32 @@ fn an_operation_is_exempt_from_the_sunset_of_the_old_version() {
 
 #[test]
 fn a_package_of_protos_is_exempt_unless_a_stable_one_uses_it() {
-    let trial =
-        "syntax = 'proto3'; package a.v1beta; message M { string name = 1; } service Lab { rpc Get(M) returns (M); }";
-    let stable = "syntax = 'proto3'; package a.v1; import 'trial.proto'; service Shop { rpc Get(a.v1beta.M) returns (a.v1beta.M); }";
+    let trial = "syntax = 'proto3'; package a.v1beta; message M { string name = 1; } service Lab \
+                 { rpc Get(M) returns (M); }";
+    let stable = "syntax = 'proto3'; package a.v1; import 'trial.proto'; service Shop { rpc \
+                  Get(a.v1beta.M) returns (a.v1beta.M); }";
     let changed = trial.replace("string", "int32");
     let folder = folder_with(&[("old/trial.proto", trial), ("new/trial.proto", &changed)]);
     let line = "diff old new --accept policy.txt";
     check(
         &folder,
         line,
-        &[("exempt package=*.v1beta", 0), ("exempt path=/a.v1beta.Lab/*", 0), ("exempt package=a.v1", 1)],
+        &[
+            ("exempt package=*.v1beta", 0),
+            ("exempt path=/a.v1beta.Lab/*", 0),
+            ("exempt package=a.v1", 1),
+        ],
     );
     write(&folder, &[("old/stable.proto", stable), ("new/stable.proto", stable)]);
-    check(&folder, line, &[("exempt package=*.v1beta", 1), ("exempt package=*.v1beta\nexempt package=a.v1", 0)]);
+    check(
+        &folder,
+        line,
+        &[("exempt package=*.v1beta", 1), ("exempt package=*.v1beta\nexempt package=a.v1", 0)],
+    );
 
     // No method sends this message.
-    let event = "syntax = 'proto3'; package a.v1; import 'trial.proto'; message Event { a.v1beta.M m = 1; }";
+    let event = "syntax = 'proto3'; package a.v1; import 'trial.proto'; message Event { \
+                 a.v1beta.M m = 1; }";
     write(&folder, &[("old/stable.proto", event), ("new/stable.proto", event)]);
     let policies = [
         ("exempt package=*.v1beta", 1),
@@ -144,8 +170,10 @@ fn each_format_shows_an_exempt_change() {
 #[test]
 fn a_path_or_package_that_neither_version_has_gets_a_warning() {
     let api = document(&[("/pets", ""), ("/beta/a", "")], 9);
-    let proto = "syntax = 'proto3'; package a.v1; message M {} service Lab { rpc Get(M) returns (M); }";
-    let folder = folder_with(&[("api.yaml", &api), ("lab/lab.proto", proto), ("crd.yaml", GREETINGS)]);
+    let proto =
+        "syntax = 'proto3'; package a.v1; message M {} service Lab { rpc Get(M) returns (M); }";
+    let folder =
+        folder_with(&[("api.yaml", &api), ("lab/lab.proto", proto), ("crd.yaml", GREETINGS)]);
     for (contract, known, unknown) in [
         ("api.yaml", "path=/beta/*", "path=beta/*"),
         ("api.yaml", "path=/pets", "path=/beta"),
@@ -166,7 +194,10 @@ fn a_path_or_package_that_neither_version_has_gets_a_warning() {
 fn a_mistyped_exemption_is_an_error() {
     let folder = removal("");
     for (policy, expected) in [
-        ("exempt rule=operation-remved", "there is no rule `operation-remved`; did you mean `operation-removed`?"),
+        (
+            "exempt rule=operation-remved",
+            "there is no rule `operation-remved`; did you mean `operation-removed`?",
+        ),
         ("exempt rule=nothing-*", "there is no rule `nothing-*`"),
         ("exempt rule=operation-removed pth=/pets", "found `pth=/pets`"),
         ("exempt rule=operation-removed path= # why", "found `path=`"),
@@ -184,7 +215,8 @@ fn a_mistyped_exemption_is_an_error() {
 #[test]
 fn exemptions_are_read_as_people_save_them() {
     let folder = removal("");
-    let utf16 = "\u{feff}exempt path=/beta/* # why\r\n".encode_utf16().flat_map(u16::to_le_bytes).collect();
+    let utf16 =
+        "\u{feff}exempt path=/beta/* # why\r\n".encode_utf16().flat_map(u16::to_le_bytes).collect();
     let texts = [
         "\u{feff}exempt path=/beta/* # why\r\n\r\n",
         "# Note\r  exempt\tpath=/beta/*\u{a0}#why \r",
@@ -193,7 +225,11 @@ fn exemptions_are_read_as_people_save_them() {
     for bytes in texts.map(|text| text.as_bytes().to_vec()).into_iter().chain([utf16]) {
         std::fs::write(folder.join("policy.txt"), &bytes).unwrap();
         let found = report(&folder, &["old.yaml", "new.yaml", "--accept", "policy.txt"]);
-        assert_eq!((&found["changes"][0]["reason"], &found["fails"]), (&json!("why"), &json!(false)), "{bytes:?}");
+        assert_eq!(
+            (&found["changes"][0]["reason"], &found["fails"]),
+            (&json!("why"), &json!(false)),
+            "{bytes:?}"
+        );
     }
 }
 
@@ -201,7 +237,8 @@ fn exemptions_are_read_as_people_save_them() {
 fn conform_refuses_an_exemption_before_it_sends_a_request() {
     let listener = std::net::TcpListener::bind("127.0.0.1:0").unwrap();
     let folder = removal("");
-    let line = format!("conform http://{} old.yaml --accept policy.txt", listener.local_addr().unwrap());
+    let line =
+        format!("conform http://{} old.yaml --accept policy.txt", listener.local_addr().unwrap());
     for policy in ["# Note\nexempt path=/beta/*", "# Note\nexempt rule=server-error"] {
         write(&folder, &[("policy.txt", policy)]);
         let printed = run(&folder, &line, 2);

@@ -18,8 +18,9 @@ use serde_json::Value;
 
 use crate::command::{DOCUMENT, counterpart, text};
 
-/// Compares two versions of the file `name`. Returns a line per change, `RULE [WHOM IT BREAKS] OPERATIONS: SENTENCE`, and
-/// then `not compared: SENTENCE` for each such part.
+/// Compares two versions of the file `name`. Returns a line per change,
+/// `RULE [WHOM IT BREAKS] OPERATIONS: SENTENCE`, and then `not compared: SENTENCE` for each such
+/// part.
 fn check(name: &str, old: &str, new: &str) -> String {
     let [old_path, new_path] = ["old", "new"].map(|side| format!("{side}/{name}"));
     lines(&report(&folder_with(&[(&old_path, old), (&new_path, new)]), &[&old_path, &new_path]))
@@ -81,7 +82,8 @@ fn report(folder: &Path, arguments: &[&str]) -> Value {
 /// A report in the form that [`check`] describes.
 fn lines(report: &Value) -> String {
     let word = |value: &Value| value.as_str().unwrap().to_owned();
-    let words = |list: &Value| list.as_array().unwrap().iter().map(word).collect::<Vec<_>>().join(", ");
+    let words =
+        |list: &Value| list.as_array().unwrap().iter().map(word).collect::<Vec<_>>().join(", ");
     let changes = report["changes"].as_array().unwrap().iter().map(|change| {
         let (breaks, operations) = (words(&change["breaks"]), words(&change["operations"]));
         format!("{} [{breaks}] {operations}: {}\n", word(&change["rule"]), word(&change["message"]))

@@ -27,7 +27,13 @@ fn after(edits: &[(&str, &str)]) -> String {
 
 #[test]
 fn new_names_hide_no_change() {
-    let edits = [("Put", "Set"), ("{id}", "{key}"), ("name: id", "name: key"), ("X-Trace", "x-trace"), (": 9", ": 3")];
+    let edits = [
+        ("Put", "Set"),
+        ("{id}", "{key}"),
+        ("name: id", "name: key"),
+        ("X-Trace", "x-trace"),
+        (": 9", ": 3"),
+    ];
     assert_eq!(
         after(&edits),
         "request-max-length-decreased [callers] Set: path parameter `key`: maximum length changed from 9 to 3
@@ -52,10 +58,13 @@ fn a_repeated_variant_of_one_of_breaks_callers() {
     for variant in ["{ type: string }", "{ enum: [a, b] }"] {
         let [once, twice] = [variant.to_owned(), format!("{variant}, {variant}")].map(|variants| {
             let schema = format!("{{ oneOf: [{{ type: integer }}, {variants}] }}");
-            let body = format!("requestBody: {{ content: {{ application/json: {{ schema: {schema} }} }} }}");
+            let body = format!(
+                "requestBody: {{ content: {{ application/json: {{ schema: {schema} }} }} }}"
+            );
             OLD.replace("operationId: Put", &format!("operationId: Put\n      {body}"))
         });
-        let (added, removed) = (check("openapi.yaml", &once, &twice), check("openapi.yaml", &twice, &once));
+        let (added, removed) =
+            (check("openapi.yaml", &once, &twice), check("openapi.yaml", &twice, &once));
         assert!(added.contains("request-constraint-added [callers"), "{added}");
         assert!(removed.contains("request-constraint-removed [implementations"), "{removed}");
     }

@@ -1,4 +1,5 @@
-//! Verdicts on protos, for each kind of input. The tests of `counterpart-proto` have a case for each rule.
+//! Verdicts on protos, for each kind of input. The tests of `counterpart-proto` have a case for
+//! each rule.
 
 mod buf;
 
@@ -36,7 +37,10 @@ fn methods_of_the_same_name_belong_to_their_services() {
 #[test]
 fn only_the_formats_decide_the_exit_code() {
     let code = |field: &str| {
-        let folder = folder_with(&[("old.proto", SHOP), ("new.proto", &SHOP.replace("string name = 1;", field))]);
+        let folder = folder_with(&[
+            ("old.proto", SHOP),
+            ("new.proto", &SHOP.replace("string name = 1;", field)),
+        ]);
         counterpart(&folder, &["diff", "old.proto", "new.proto"]).status.code()
     };
     assert_eq!(code("string name = 2;"), Some(1));
@@ -47,9 +51,11 @@ fn only_the_formats_decide_the_exit_code() {
 
 #[test]
 fn a_change_that_only_diff_sees_keeps_the_published_version_valid() {
-    let folder = folder_with(&[("shop.proto", SHOP), ("shop.counterpart.toml", "version = '1.0.0'")]);
+    let folder =
+        folder_with(&[("shop.proto", SHOP), ("shop.counterpart.toml", "version = '1.0.0'")]);
     assert!(counterpart(&folder, &["publish", "shop.proto"]).status.success());
-    let edited = SHOP.replace("name = 1;", "name = 1 [json_name = 'n']; reserved 2;") + "message Event {}";
+    let edited =
+        SHOP.replace("name = 1;", "name = 1 [json_name = 'n']; reserved 2;") + "message Event {}";
     std::fs::write(folder.join("shop.proto"), edited).unwrap();
     let output = counterpart(&folder, &["check", "shop.proto"]);
     assert!(output.status.success(), "{}", text(&output));
@@ -57,8 +63,10 @@ fn a_change_that_only_diff_sees_keeps_the_published_version_valid() {
 
 #[test]
 fn folders_and_include_folders_are_compared() {
-    let order = "syntax = 'proto3'; package a; import 'money.proto'; message Order { Money total = 1; }";
-    let money = "syntax = 'proto3'; package a; message Money { int64 cents = 1; } message Unused { bool a = 1; }";
+    let order =
+        "syntax = 'proto3'; package a; import 'money.proto'; message Order { Money total = 1; }";
+    let money = "syntax = 'proto3'; package a; message Money { int64 cents = 1; } message Unused \
+                 { bool a = 1; }";
     let folder = folder_with(&[
         ("old/order.proto", order),
         ("new/order.proto", &format!("\u{feff}{}\r\n", order.replace("; ", ";\r\n"))),
@@ -76,8 +84,11 @@ fn folders_and_include_folders_are_compared() {
 #[test]
 fn a_descriptor_set_is_compared_with_a_proto() {
     let proto = "syntax = 'proto3'; message M { string name = 1; }";
-    let folder = folder_with(&[("same/shop.proto", proto), ("shop.proto", &proto.replace("= 1", "= 2"))]);
-    let entry = |number: u8, bytes: &[u8]| [&[number << 3 | 2, u8::try_from(bytes.len()).unwrap()], bytes].concat();
+    let folder =
+        folder_with(&[("same/shop.proto", proto), ("shop.proto", &proto.replace("= 1", "= 2"))]);
+    let entry = |number: u8, bytes: &[u8]| {
+        [&[number << 3 | 2, u8::try_from(bytes.len()).unwrap()], bytes].concat()
+    };
     // After the name: the number 1, the label `optional` and the type `string`.
     let field = [entry(1, b"name"), vec![3 << 3, 1, 4 << 3, 1, 5 << 3, 9]].concat();
     let message = [entry(1, b"M"), entry(2, &field)].concat();
@@ -87,7 +98,10 @@ fn a_descriptor_set_is_compared_with_a_proto() {
     for (arguments, numbers) in
         [(["shop.binpb", "shop.proto"], "`1` to `2`"), (["shop.proto", "shop.binpb"], "`2` to `1`")]
     {
-        assert!(lines(&report(&folder, &arguments)).ends_with(&format!("number changed from {numbers}\n")));
+        assert!(
+            lines(&report(&folder, &arguments))
+                .ends_with(&format!("number changed from {numbers}\n"))
+        );
     }
 }
 
@@ -95,7 +109,10 @@ fn a_descriptor_set_is_compared_with_a_proto() {
 fn public_apis_equal_themselves() {
     let Some(protos) = component("COUNTERPART_PROTOS") else { return };
     let index = std::fs::read_to_string(protos.join("INDEX.tsv")).unwrap();
-    let rows = index.lines().skip(1).filter(|row| !row.starts_with("imports/") && !row.starts_with("editions"));
+    let rows = index
+        .lines()
+        .skip(1)
+        .filter(|row| !row.starts_with("imports/") && !row.starts_with("editions"));
     let rows: Vec<Vec<&str>> = rows.map(|row| row.split('\t').collect()).collect();
     for row in sample_within(rows, 200_000, |row| folder_size(&protos.join(row[0]))) {
         let [name, .., entries, includes] = row[..] else { unreachable!("a row has six columns") };
@@ -108,5 +125,8 @@ fn public_apis_equal_themselves() {
 fn build_of(protos: &Path, entries: &str, includes: &str) -> Build {
     let mut entries = entries.split(' ').map(|entry| protos.join(entry));
     let first = Build::new(entries.next().unwrap());
-    includes.split(' ').map(|folder| protos.join(folder)).fold(entries.fold(first, Build::input), Build::include)
+    includes
+        .split(' ')
+        .map(|folder| protos.join(folder))
+        .fold(entries.fold(first, Build::input), Build::include)
 }

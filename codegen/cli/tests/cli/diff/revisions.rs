@@ -10,7 +10,9 @@ const PET: &str = "{ type: string, maxLength: 9 }";
 
 fn git(folder: &Path, line: &str) {
     let mut command = Command::new("git");
-    command.args(["-c", "user.name=Test", "-c", "user.email=test@example.com"]).args(line.split(' '));
+    command
+        .args(["-c", "user.name=Test", "-c", "user.email=test@example.com"])
+        .args(line.split(' '));
     command.env("GIT_CONFIG_GLOBAL", folder.join("no-config")).env("GIT_CONFIG_NOSYSTEM", "1");
     let output = command.current_dir(folder).output().unwrap();
     assert!(output.status.success(), "git {line}: {}", String::from_utf8_lossy(&output.stderr));
@@ -45,15 +47,22 @@ fn add_submodule(folder: &Path, path: &str, files: &[(&str, &str)]) -> PathBuf {
 fn a_document_comes_with_the_files_that_it_refers_to() {
     let document = pets("1.0.0", 9).replace(PET, "{ $ref: '../shared/pet%20name.yaml' }");
     let other = pets("1.0.0", 3);
-    let folder =
-        repository(&[("api/openapi.yaml", &document), ("shared/pet name.yaml", PET), ("openapi.yaml", &other)]);
+    let folder = repository(&[
+        ("api/openapi.yaml", &document),
+        ("shared/pet name.yaml", PET),
+        ("openapi.yaml", &other),
+    ]);
     run(&folder, "diff main:api/openapi.yaml api/openapi.yaml", 0);
 
     write(&folder, &[("shared/pet name.yaml", &PET.replace('9', "3"))]);
     run(&folder, "diff main:api/openapi.yaml api/openapi.yaml", 1);
-    for old in
-        ["main:openapi.yaml", "main:./openapi.yaml", "main:api/openapi.yaml", "main:../api/openapi.yaml", "HEAD:"]
-    {
+    for old in [
+        "main:openapi.yaml",
+        "main:./openapi.yaml",
+        "main:api/openapi.yaml",
+        "main:../api/openapi.yaml",
+        "HEAD:",
+    ] {
         run(&folder.join("api"), &format!("diff {old} openapi.yaml"), 1);
     }
     assert!(run(&folder, "diff api/openapi.yaml main:", 0).contains("changed from 3 to 9"));
@@ -77,9 +86,11 @@ fn a_file_in_a_submodule_comes_from_the_recorded_commit() {
 
 #[test]
 fn protos_in_a_submodule_come_from_the_recorded_commit() {
-    let shop = "syntax = 'proto3'; import 'money.proto'; service Shop { rpc Pay(Money) returns (Money); }";
+    let shop =
+        "syntax = 'proto3'; import 'money.proto'; service Shop { rpc Pay(Money) returns (Money); }";
     let money = "syntax = 'proto3'; message Money { int64 cents = 1; }";
-    let folder = repository(&[("protos/shop.proto", shop), ("vendor/own.proto", "syntax = 'proto3';")]);
+    let folder =
+        repository(&[("protos/shop.proto", shop), ("vendor/own.proto", "syntax = 'proto3';")]);
     let submodule = add_submodule(&folder, "vendor/common", &[("money.proto", money)]);
     let forms = ["protos -I vendor/common", "vendor", "vendor/common", "vendor/common/money.proto"];
     let check = |code| forms.map(|form| run(&folder, &format!("diff main: {form}"), code));
@@ -89,7 +100,11 @@ fn protos_in_a_submodule_come_from_the_recorded_commit() {
     check(1);
 
     std::fs::remove_file(submodule.join(".git")).unwrap();
-    assert!(check(2).iter().all(|printed| printed.contains("the submodule `vendor/common` is not checked out")));
+    assert!(
+        check(2)
+            .iter()
+            .all(|printed| printed.contains("the submodule `vendor/common` is not checked out"))
+    );
     // The contract does not need the submodule.
     run(&folder, "diff main: vendor/own.proto", 0);
 }
@@ -105,15 +120,27 @@ fn definitions_in_a_submodule_come_from_the_recorded_commit() {
 
 #[test]
 fn protos_come_with_their_imports() {
-    let shop = "syntax = \"proto3\"; package shop; import \"money/money.proto\"; import \"extra.proto\";
+    let shop =
+        "syntax = \"proto3\"; package shop; import \"money/money.proto\"; import \"extra.proto\";
         service Shop { rpc Pay(money.Money) returns (Extra); }";
     let money = "syntax = \"proto3\"; package money; message Money { int64 cents = 1; }";
-    let folder = repository(&[("protos/shop/shop.proto", shop), ("vendor/money/money.proto", money)]);
+    let folder =
+        repository(&[("protos/shop/shop.proto", shop), ("vendor/money/money.proto", money)]);
     // Downloaded protos are in no revision.
-    write(&folder, &[("downloads/extra.proto", "syntax = \"proto3\"; package shop; message Extra {}")]);
-    let forms = ["main: protos", "main: protos/shop/shop.proto", "main:shop/shop.proto shop/shop.proto -I protos"];
-    let check =
-        |code| forms.iter().for_each(|form| drop(run(&folder, &format!("diff {form} -I vendor -I downloads"), code)));
+    write(
+        &folder,
+        &[("downloads/extra.proto", "syntax = \"proto3\"; package shop; message Extra {}")],
+    );
+    let forms = [
+        "main: protos",
+        "main: protos/shop/shop.proto",
+        "main:shop/shop.proto shop/shop.proto -I protos",
+    ];
+    let check = |code| {
+        forms.iter().for_each(|form| {
+            drop(run(&folder, &format!("diff {form} -I vendor -I downloads"), code))
+        })
+    };
     check(0);
     write(&folder, &[("vendor/money/money.proto", &money.replace("int64", "string"))]);
     check(1);
@@ -135,7 +162,8 @@ spec:
             name = kind.to_lowercase()
         )
     };
-    let folder = repository(&[("crds/cat.yaml", &definition("Cat")), ("crds/dog.yaml", &definition("Dog"))]);
+    let folder =
+        repository(&[("crds/cat.yaml", &definition("Cat")), ("crds/dog.yaml", &definition("Dog"))]);
     run(&folder, "diff main: crds", 0);
     std::fs::remove_file(folder.join("crds/dog.yaml")).unwrap();
     assert!(run(&folder.join("crds"), "diff main: .", 1).contains("main:crds/dog.yaml"));
@@ -144,7 +172,10 @@ spec:
 #[cfg(unix)]
 #[test]
 fn links_are_followed_within_the_revision_and_no_copy_is_left() {
-    let folder = repository(&[("v1/openapi.yaml", &pets("1.0.0", 9)), ("v2/openapi.yaml", &pets("2.0.0", 3))]);
+    let folder = repository(&[
+        ("v1/openapi.yaml", &pets("1.0.0", 9)),
+        ("v2/openapi.yaml", &pets("2.0.0", 3)),
+    ]);
     std::os::unix::fs::symlink("v1", folder.join("latest")).unwrap();
     commit(&folder);
     std::fs::remove_file(folder.join("latest")).unwrap();
@@ -168,7 +199,11 @@ fn a_revision_that_cannot_be_read_is_explained() {
     commit(&folder);
     write(
         &folder,
-        &[("new.yaml", &pets("1.0.0", 9)), ("sub/openapi.yaml", &pets("1.0.0", 9)), ("a:b.yaml", &pets("1.0.0", 9))],
+        &[
+            ("new.yaml", &pets("1.0.0", 9)),
+            ("sub/openapi.yaml", &pets("1.0.0", 9)),
+            ("a:b.yaml", &pets("1.0.0", 9)),
+        ],
     );
     let fails = |place: &str, arguments: &str, expected: &str| {
         let printed = run(&folder.join(place), &format!("diff {arguments}"), 2);

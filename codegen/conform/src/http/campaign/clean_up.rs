@@ -11,7 +11,8 @@ use crate::http::paths::title;
 use crate::http::resources::{Address, State};
 
 impl Campaign<'_> {
-    /// Deletes a resource of this run. Returns the status, if the request was sent and got a response.
+    /// Deletes a resource of this run. Returns the status, if the request was sent and got a
+    /// response.
     pub(super) fn discard(&mut self, address: &Address) -> Option<u16> {
         self.visit(Method::Delete, address, "a resource of this run is deleted")
     }
@@ -52,12 +53,19 @@ impl Campaign<'_> {
         let draft = self.draft_for(at, address)?;
         let probe = Probe { purpose: Purpose::CleanUp, ..Probe::valid(draft, description) };
         let has_succeeded = self.subjects[at].reach.has_succeeded;
-        let exchange = if has_succeeded { self.send(at, &probe) } else { self.send_in_any_spelling(at, &probe) }?;
-        // If no resource of this kind was ever found, the path may be wrong, and the resource is still there.
-        // The same holds for a name in the path, which may have changed.
+        let exchange = if has_succeeded {
+            self.send(at, &probe)
+        } else {
+            self.send_in_any_spelling(at, &probe)
+        }?;
+        // If no resource of this kind was ever found, the path may be wrong, and the resource is
+        // still there. The same holds for a name in the path, which may have changed.
         let is_spelled = method == Method::Delete && self.subjects[at].spelling.is_some();
         let is_checked_later = is_spelled && self.find(Method::Get, &address.template).is_some();
-        if exchange.is_absent() && self.resources.has_reached(&address.template) && !is_checked_later {
+        if exchange.is_absent()
+            && self.resources.has_reached(&address.template)
+            && !is_checked_later
+        {
             self.resources.remove(address);
         }
         Some(exchange.response.status)
@@ -82,12 +90,17 @@ impl Campaign<'_> {
             let reason = format!("{creator} has not shown whether it responds with a new resource");
             leftovers.add(reason, self.client.redact(&doubt.address.path()));
         }
-        let strays = evidence.strays.iter().filter(|stray| !stray.parent.as_ref().is_some_and(is_gone));
+        let strays =
+            evidence.strays.iter().filter(|stray| !stray.parent.as_ref().is_some_and(is_gone));
         for stray in strays {
             let parent = stray.parent.as_ref().map(|parent| format!(" below {}", parent.path()));
             let mark = stray.mark.as_ref().map(|mark| format!(" in which {mark}"));
-            let resource = format!("a resource{}{}", parent.unwrap_or_default(), mark.unwrap_or_default());
-            leftovers.add(format!("the responses of {creator} lead to no path"), self.client.redact(&resource));
+            let resource =
+                format!("a resource{}{}", parent.unwrap_or_default(), mark.unwrap_or_default());
+            leftovers.add(
+                format!("the responses of {creator} lead to no path"),
+                self.client.redact(&resource),
+            );
         }
     }
 }

@@ -1,4 +1,5 @@
-//! Combines changes that the server has accepted one by one. A refusal is no fault here, but a server error is.
+//! Combines changes that the server has accepted one by one. A refusal is no fault here, but a
+//! server error is.
 
 use std::collections::HashSet;
 
@@ -27,9 +28,11 @@ struct Blend<'t, 'c> {
 
 impl<'c> Blend<'_, 'c> {
     fn probe(&self) -> Probe<'c> {
-        let mut descriptions: Vec<&str> = self.steps.iter().map(|step| step.probe.description.as_str()).collect();
+        let mut descriptions: Vec<&str> =
+            self.steps.iter().map(|step| step.probe.description.as_str()).collect();
         // The server has accepted a single change in the baseline.
-        descriptions.extend((self.steps.len() == 1).then_some("the request has further optional parts"));
+        descriptions
+            .extend((self.steps.len() == 1).then_some("the request has further optional parts"));
         Probe::valid(self.draft.clone(), &descriptions.join(", and "))
     }
 }
@@ -41,7 +44,8 @@ impl<'c> Campaign<'c> {
             .iter()
             .filter_map(|trial| Some(Step { spot: trial.spot.as_ref()?, probe: &trial.probe }))
             .collect();
-        let choices: Vec<Step<'_, 'c>> = steps.iter().copied().filter(|step| self.is_choice(*step)).collect();
+        let choices: Vec<Step<'_, 'c>> =
+            steps.iter().copied().filter(|step| self.is_choice(*step)).collect();
         let mut probes = vec![Probe::valid(full.clone(), "the request has all optional parts")];
         probes.extend(self.without_each(full, accepted));
         let mut blends = self.pairs(full, &choices);
@@ -65,17 +69,23 @@ impl<'c> Campaign<'c> {
         self.send_renewed(at, probe, None).is_some_and(|exchange| exchange.response.status >= 500)
     }
 
-    /// Takes back each change that a server error does not need. The finding at `start` gives way to the smallest request.
+    /// Takes back each change that a server error does not need. The finding at `start` gives way
+    /// to the smallest request.
     fn reduce(&mut self, at: usize, mut blend: Blend<'_, 'c>, full: &Draft<'c>, start: usize) {
         for step in blend.steps.clone() {
             let reverted = self.transplanted(full, step.spot, &blend.draft);
             let reverted = reverted.filter(|draft| draft.values != blend.draft.values);
-            let draft = reverted.or_else(|| blend.draft.without(step.spot).filter(|draft| self.is_valid_draft(draft)));
+            let draft = reverted.or_else(|| {
+                blend.draft.without(step.spot).filter(|draft| self.is_valid_draft(draft))
+            });
             let Some(draft) = draft.filter(|_| blend.steps.len() > 1) else { continue };
-            let steps = blend.steps.iter().copied().filter(|other| other.spot != step.spot).collect();
+            let steps =
+                blend.steps.iter().copied().filter(|other| other.spot != step.spot).collect();
             let (smaller, end) = (Blend { draft, steps }, self.subjects[at].findings.end());
             // A declared 503 is no finding, so it cannot take the place of one.
-            if self.causes_server_error(at, smaller.probe()) && self.subjects[at].findings.end() > end {
+            if self.causes_server_error(at, smaller.probe())
+                && self.subjects[at].findings.end() > end
+            {
                 self.subjects[at].findings.retract_server_errors(start..end);
                 blend = smaller;
             }
@@ -83,7 +93,9 @@ impl<'c> Campaign<'c> {
     }
 
     fn is_valid_draft(&self, draft: &Draft<'c>) -> bool {
-        draft.present().all(|(input, value)| self.sampler.validator().check(&input.ty, value).is_ok())
+        draft
+            .present()
+            .all(|(input, value)| self.sampler.validator().check(&input.ty, value).is_ok())
     }
 
     /// Whether a change selects one of a few values: those of an enumeration, a boolean, or `null`.
@@ -100,13 +112,22 @@ impl<'c> Campaign<'c> {
             let draft = full.without(spot).filter(|draft| self.is_valid_draft(draft))?;
             Some(Probe::valid(draft, &format!("the request has all optional parts but {subject}")))
         };
-        accepted.iter().filter(|trial| trial.is_addition).filter_map(|trial| without(trial.spot.as_ref()?)).collect()
+        accepted
+            .iter()
+            .filter(|trial| trial.is_addition)
+            .filter_map(|trial| without(trial.spot.as_ref()?))
+            .collect()
     }
 
     /// Returns false if the request already has a change at that spot, or would be invalid.
     fn blend<'t>(&self, blend: &mut Blend<'t, 'c>, step: Step<'t, 'c>) -> bool {
-        let is_free = !blend.steps.iter().any(|other| other.spot.contains(step.spot) || step.spot.contains(other.spot));
-        let Some(draft) = is_free.then(|| self.transplanted(&step.probe.draft, step.spot, &blend.draft)).flatten()
+        let is_free = !blend
+            .steps
+            .iter()
+            .any(|other| other.spot.contains(step.spot) || step.spot.contains(other.spot));
+        let Some(draft) = is_free
+            .then(|| self.transplanted(&step.probe.draft, step.spot, &blend.draft))
+            .flatten()
         else {
             return false;
         };
@@ -115,20 +136,28 @@ impl<'c> Campaign<'c> {
         true
     }
 
-    /// Requests in which each two choices occur together. A request covers as many new pairs as it can.
+    /// Requests in which each two choices occur together. A request covers as many new pairs as it
+    /// can.
     fn pairs<'t>(&self, full: &Draft<'c>, choices: &[Step<'t, 'c>]) -> Vec<Blend<'t, 'c>> {
         let choices = choices.get(..MOST).unwrap_or(choices);
-        let pairs = || (0..choices.len()).flat_map(|second| (0..second).map(move |first| (first, second)));
+        let pairs =
+            || (0..choices.len()).flat_map(|second| (0..second).map(move |first| (first, second)));
         let (mut covered, mut blends) = (HashSet::new(), Vec::new());
         for (first, second) in pairs() {
-            if blends.len() == MOST || covered.contains(&(first, second)) || choices[first].spot == choices[second].spot
+            if blends.len() == MOST
+                || covered.contains(&(first, second))
+                || choices[first].spot == choices[second].spot
             {
                 continue;
             }
-            let (mut blend, mut taken) = (Blend { draft: full.clone(), steps: Vec::new() }, Vec::new());
+            let (mut blend, mut taken) =
+                (Blend { draft: full.clone(), steps: Vec::new() }, Vec::new());
             for next in [first, second].into_iter().chain(0..choices.len()) {
-                let is_new = |other: &usize| !covered.contains(&(next.min(*other), next.max(*other)));
-                if (taken.is_empty() || taken.iter().any(is_new)) && self.blend(&mut blend, choices[next]) {
+                let is_new =
+                    |other: &usize| !covered.contains(&(next.min(*other), next.max(*other)));
+                if (taken.is_empty() || taken.iter().any(is_new))
+                    && self.blend(&mut blend, choices[next])
+                {
                     covered.extend(taken.iter().map(|other| (next.min(*other), next.max(*other))));
                     taken.push(next);
                 }
@@ -138,7 +167,11 @@ impl<'c> Campaign<'c> {
         blends
     }
 
-    fn random_blends<'t>(&mut self, full: &Draft<'c>, steps: &[Step<'t, 'c>]) -> Vec<Blend<'t, 'c>> {
+    fn random_blends<'t>(
+        &mut self,
+        full: &Draft<'c>,
+        steps: &[Step<'t, 'c>],
+    ) -> Vec<Blend<'t, 'c>> {
         let mut blends = Vec::new();
         for _ in 0..MOST.min(steps.len() / 2) {
             let mut blend = Blend { draft: full.clone(), steps: Vec::new() };
@@ -152,12 +185,17 @@ impl<'c> Campaign<'c> {
         blends
     }
 
-    /// Changes a property from each of its choices to each other one, since it may be the state of the resource.
+    /// Changes a property from each of its choices to each other one, since it may be the state of
+    /// the resource.
     fn send_transitions(&mut self, at: usize, choices: &[Step<'_, 'c>]) {
         let all = choices.iter().flat_map(|from| choices.iter().map(move |to| (from, to)));
-        let transitions = all.filter(|(from, to)| from.spot == to.spot && !std::ptr::eq(*from, *to));
+        let transitions =
+            all.filter(|(from, to)| from.spot == to.spot && !std::ptr::eq(*from, *to));
         for (from, to) in transitions.take(MOST.min(self.room(at) / 4)) {
-            let description = format!("{}, after a request in which {}", to.probe.description, from.probe.description);
+            let description = format!(
+                "{}, after a request in which {}",
+                to.probe.description, from.probe.description
+            );
             self.send_renewed(at, from.probe.clone(), Some(from.spot));
             self.send_renewed(at, Probe { description, ..to.probe.clone() }, Some(to.spot));
         }

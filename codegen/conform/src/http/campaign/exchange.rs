@@ -14,7 +14,8 @@ use crate::http::response::{Comparison, compare};
 use crate::http::success::Success;
 use crate::http::wire;
 
-/// An operation is given up after this many requests without a response, since each may take until the timeout.
+/// An operation is given up after this many requests without a response, since each may take until
+/// the timeout.
 const MAX_UNANSWERED: usize = 3;
 
 /// From this size on, a server or a proxy may refuse a request as too large without declaring it.
@@ -27,7 +28,8 @@ pub(super) enum Purpose {
     Valid,
     /// A value breaks its schema.
     Invalid,
-    /// The request may be refused before it reaches the operation, with a status that is not declared.
+    /// The request may be refused before it reaches the operation, with a status that is not
+    /// declared.
     Malformed,
     /// The credentials are missing or wrong.
     Unauthenticated,
@@ -47,7 +49,12 @@ pub(super) struct Probe<'c> {
 
 impl<'c> Probe<'c> {
     pub(super) fn valid(draft: Draft<'c>, description: &str) -> Self {
-        Self { draft, purpose: Purpose::Valid, description: description.to_owned(), edits: Vec::new() }
+        Self {
+            draft,
+            purpose: Purpose::Valid,
+            description: description.to_owned(),
+            edits: Vec::new(),
+        }
     }
 }
 
@@ -81,10 +88,14 @@ impl Sent {
         match edit {
             Edit::RemoveHeader(name) => {
                 // The cookies of the request itself are parameters.
-                self.request.headers.retain(|(known, _)| known == "Cookie" || !known.eq_ignore_ascii_case(name));
+                self.request
+                    .headers
+                    .retain(|(known, _)| known == "Cookie" || !known.eq_ignore_ascii_case(name));
                 self.without.push(name.clone());
             }
-            Edit::AddHeader(name, value) => self.request.headers.push((name.clone(), value.clone())),
+            Edit::AddHeader(name, value) => {
+                self.request.headers.push((name.clone(), value.clone()))
+            }
             Edit::RemoveQuery(name) => wire::remove_from_query(&mut self.request, name),
             Edit::AddQuery(name, value) => wire::add_to_query(&mut self.request, name, value),
             Edit::Body(body) => self.request.body = Some(body.clone()),
@@ -94,7 +105,9 @@ impl Sent {
 
     fn is_large(&self) -> bool {
         let Request { path, headers, body, .. } = &self.request;
-        path.len() + headers.iter().map(|(_, value)| value.len()).sum::<usize>() + body.as_ref().map_or(0, Vec::len)
+        path.len()
+            + headers.iter().map(|(_, value)| value.len()).sum::<usize>()
+            + body.as_ref().map_or(0, Vec::len)
             > LARGE
     }
 }
@@ -103,7 +116,8 @@ pub(super) struct Exchange {
     pub(super) sent: Sent,
     pub(super) response: Response,
     pub(super) is_success: bool,
-    /// Whether the server treats the request as invalid, rather than as one that it cannot fulfil now.
+    /// Whether the server treats the request as invalid, rather than as one that it cannot fulfil
+    /// now.
     pub(super) is_refused: bool,
     /// The resource with which a `POST` has responded, whether it is new or not.
     pub(super) addressed: Option<Address>,
@@ -171,12 +185,19 @@ impl<'c> Campaign<'c> {
         }
     }
 
-    fn receive(&mut self, at: usize, probe: &Probe<'c>, mut sent: Sent, response: Response) -> Exchange {
+    fn receive(
+        &mut self,
+        at: usize,
+        probe: &Probe<'c>,
+        mut sent: Sent,
+        response: Response,
+    ) -> Exchange {
         let (operation, status) = (self.subjects[at].operation, response.status);
         let comparison = compare(self.contract, &self.responses, operation, &response);
-        let is_success =
-            (200..300).contains(&status) || (status < 400 && comparison.status == Some(Status::Exact(status)));
-        let is_rule = comparison.problem.is_some_and(|problem| self.is_business_rule(operation, problem));
+        let is_success = (200..300).contains(&status)
+            || (status < 400 && comparison.status == Some(Status::Exact(status)));
+        let is_rule =
+            comparison.problem.is_some_and(|problem| self.is_business_rule(operation, problem));
         let is_refused = matches!(status, 400 | 415 | 422) && !is_rule;
         let last_posted = &mut self.subjects[at].last_posted;
         if is_success && operation.method == Method::Post {
@@ -184,20 +205,38 @@ impl<'c> Campaign<'c> {
         } else if probe.purpose == Purpose::Valid {
             sent.is_duplicate = last_posted.as_ref() == Some(&sent.request);
         }
-        let mut exchange =
-            Exchange { sent, response, is_success, is_refused, addressed: None, created: None, rewritten: None };
+        let mut exchange = Exchange {
+            sent,
+            response,
+            is_success,
+            is_refused,
+            addressed: None,
+            created: None,
+            rewritten: None,
+        };
         let subject = &mut self.subjects[at];
-        subject.reach.record(status, comparison.status, comparison.problem.map(|problem| problem.code.as_str()));
-        subject.reach.has_succeeded |= is_success && matches!(probe.purpose, Purpose::Valid | Purpose::CleanUp);
+        subject.reach.record(
+            status,
+            comparison.status,
+            comparison.problem.map(|problem| problem.code.as_str()),
+        );
+        subject.reach.has_succeeded |=
+            is_success && matches!(probe.purpose, Purpose::Valid | Purpose::CleanUp);
         subject.knows_absence |= exchange.is_absent() && probe.purpose == Purpose::Valid;
         self.report_mismatches(at, probe, &exchange, comparison);
         if is_success {
             let links = self.plan.hints.links.iter().filter(|link| link.source == at);
-            let links: Vec<_> =
-                links.filter_map(|link| Some((link, self.contract.operations.get(link.target)?))).collect();
+            let links: Vec<_> = links
+                .filter_map(|link| Some((link, self.contract.operations.get(link.target)?)))
+                .collect();
             let body = exchange.response.json().unwrap_or_default();
             let may_have_replaced = self.may_have_replaced(at, probe);
-            let success = Success { draft: &probe.draft, response: &exchange.response, body, may_have_replaced };
+            let success = Success {
+                draft: &probe.draft,
+                response: &exchange.response,
+                body,
+                may_have_replaced,
+            };
             let written = self.learn_written(at, &success, &links);
             self.locate_listed(at, &success);
             self.resources.learn(&success, &links);
@@ -208,9 +247,16 @@ impl<'c> Campaign<'c> {
         exchange
     }
 
-    fn report_mismatches(&mut self, at: usize, probe: &Probe<'c>, exchange: &Exchange, comparison: Comparison<'_>) {
+    fn report_mismatches(
+        &mut self,
+        at: usize,
+        probe: &Probe<'c>,
+        exchange: &Exchange,
+        comparison: Comparison<'_>,
+    ) {
         let (status, sent) = (exchange.response.status, &exchange.sent);
-        // A declared 503 may be the response to all requests, such as for a feature that is turned off.
+        // A declared 503 may be the response to all requests, such as for a feature that is turned
+        // off.
         let is_expected = status != 500
             && comparison.status == Some(Status::Exact(status))
             && (probe.purpose == Purpose::Valid || !self.subjects[at].is_established());
@@ -231,7 +277,8 @@ impl<'c> Campaign<'c> {
         // The response to an accepted fault may repeat it.
         let is_echo = probe.purpose == Purpose::Invalid && exchange.is_success;
         if let Some(overlay) = self.plan.overlay.as_ref().filter(|_| !is_echo) {
-            let is_sent = |text: &str| probe.draft.present().any(|(_, value)| has_string(value, text));
+            let is_sent =
+                |text: &str| probe.draft.present().any(|(_, value)| has_string(value, text));
             overlay.observe(&Observation {
                 contract: self.contract,
                 validator: &self.responses,
@@ -257,10 +304,15 @@ impl<'c> Campaign<'c> {
         let faults = operation.faults.iter().filter(|answer| {
             matches!(
                 answer.fault,
-                Fault::Parameter | Fault::Shape | Fault::Constraint | Fault::Unreadable | Fault::MediaType
+                Fault::Parameter
+                    | Fault::Shape
+                    | Fault::Constraint
+                    | Fault::Unreadable
+                    | Fault::MediaType
             )
         });
-        let answers = faults.filter_map(|answer| self.contract.answers.get(answer.answer.0 as usize));
+        let answers =
+            faults.filter_map(|answer| self.contract.answers.get(answer.answer.0 as usize));
         let codes: Vec<&String> = answers.filter_map(|answer| answer.code.as_ref()).collect();
         !codes.is_empty() && !codes.contains(&&problem.code)
     }

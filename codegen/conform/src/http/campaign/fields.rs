@@ -1,7 +1,8 @@
 //! The values of a writing request by which a server may select an existing resource.
 //!
-//! `POST /jobs {"name": "nightly"}` replaces the job of that name on many servers, and no document says so.
-//! A run guesses such names from the names of properties, and learns further ones from the server.
+//! `POST /jobs {"name": "nightly"}` replaces the job of that name on many servers, and no document
+//! says so. A run guesses such names from the names of properties, and learns further ones from the
+//! server.
 
 use std::collections::HashMap;
 use std::sync::LazyLock;
@@ -20,9 +21,11 @@ use crate::http::provenance::{default_text, is_varied};
 use crate::http::resources::{Address, Resources, State};
 use crate::http::wire::scalar;
 
-/// The stems of the objects that hold the properties of the resource itself, rather than those of a part.
-pub(super) static WRAPPERS: LazyLock<[String; 7]> =
-    LazyLock::new(|| ["metadata", "data", "attributes", "properties", "resource", "item", "record"].map(stem));
+/// The stems of the objects that hold the properties of the resource itself, rather than those of a
+/// part.
+pub(super) static WRAPPERS: LazyLock<[String; 7]> = LazyLock::new(|| {
+    ["metadata", "data", "attributes", "properties", "resource", "item", "record"].map(stem)
+});
 
 /// Maximum number of fields whose role is tested, with one request each.
 const MAX_TESTED: usize = 12;
@@ -72,9 +75,11 @@ pub(super) struct Target {
 
 impl Target {
     pub(super) fn new(resources: &Resources, operation: &Operation) -> Self {
-        let path = resources.collected_by(operation).cloned().or_else(|| item_paths(operation).pop());
+        let path =
+            resources.collected_by(operation).cloned().or_else(|| item_paths(operation).pop());
         let keys = path.as_ref().map_or_else(|| vec!["id".to_owned()], key_names);
-        let nouns = template(operation).split('/').map(stem).filter(|noun| !noun.is_empty()).collect();
+        let nouns =
+            template(operation).split('/').map(stem).filter(|noun| !noun.is_empty()).collect();
         Self { path, keys, nouns }
     }
 }
@@ -88,12 +93,19 @@ impl Field {
 impl<'c> Campaign<'c> {
     /// The strings, ids and names of a request. It need not be valid.
     pub(super) fn fields(&self, at: usize, draft: &Draft<'c>) -> Vec<Field> {
-        let types: HashMap<Spot, &Type> = self.leaves(draft).into_iter().map(|(spot, leaf)| (spot, leaf.ty)).collect();
+        let types: HashMap<Spot, &Type> =
+            self.leaves(draft).into_iter().map(|(spot, leaf)| (spot, leaf.ty)).collect();
         let mut fields = Vec::new();
         for (index, input) in draft.layout.inputs.iter().enumerate() {
-            let is_wanted = !draft.layout.path.contains(&index) && input.encoding() != Encoding::Bytes;
+            let is_wanted =
+                !draft.layout.path.contains(&index) && input.encoding() != Encoding::Bytes;
             if let Some(value) = draft.value(index).filter(|_| is_wanted) {
-                collect_fields(Spot { input: index, pointer: String::new() }, input.name, value, &mut fields);
+                collect_fields(
+                    Spot { input: index, pointer: String::new() },
+                    input.name,
+                    value,
+                    &mut fields,
+                );
             }
         }
         fields.iter_mut().for_each(|field| field.ty = types.get(&field.spot).copied().cloned());
@@ -101,8 +113,10 @@ impl<'c> Campaign<'c> {
         fields.extend(self.defaults(draft));
         let mut kinds = HashMap::new();
         for (index, field) in fields.iter_mut().enumerate() {
-            let guess = *kinds.entry(field.place.clone()).or_insert_with(|| self.guess_kind(at, field));
-            let is_top = field.spot.pointer.matches('/').count() <= usize::from(is_body(draft, &field.spot));
+            let guess =
+                *kinds.entry(field.place.clone()).or_insert_with(|| self.guess_kind(at, field));
+            let is_top =
+                field.spot.pointer.matches('/').count() <= usize::from(is_body(draft, &field.spot));
             field.kind = match guess {
                 Kind::Id if is_top && index < present => Kind::Id,
                 _ if self.role(at, field) == Some(Role::Selects) => Kind::Name,
@@ -112,9 +126,13 @@ impl<'c> Campaign<'c> {
                 Kind::Other => Kind::Other,
             };
         }
-        let is_value = |field: &Field| field.value.is_string() || (field.value.is_number() && is_id(&field.name));
+        let is_value = |field: &Field| {
+            field.value.is_string() || (field.value.is_number() && is_id(&field.name))
+        };
         let fields = fields.into_iter().enumerate();
-        let kept = fields.filter(|(index, field)| field.kind != Kind::Other || (*index < present && is_value(field)));
+        let kept = fields.filter(|(index, field)| {
+            field.kind != Kind::Other || (*index < present && is_value(field))
+        });
         kept.map(|(_, field)| field).collect()
     }
 
@@ -131,8 +149,10 @@ impl<'c> Campaign<'c> {
         }
         // A resource that gets the `newName` of another one may take its place.
         let name = name.strip_prefix("new").unwrap_or(&name);
-        let mut unqualified = target.nouns.iter().filter_map(|noun| name.strip_prefix(noun.as_str())).chain([name]);
-        // `username` refers to a user if there is a path for users, unless the operation writes one.
+        let mut unqualified =
+            target.nouns.iter().filter_map(|noun| name.strip_prefix(noun.as_str())).chain([name]);
+        // `username` refers to a user if there is a path for users, unless the operation writes
+        // one.
         let is_reference = || {
             let mut referred = self.resources.referred_by(&field.name).peekable();
             referred.peek().is_some() && referred.all(|other| Some(other) != target.path.as_ref())
@@ -141,7 +161,8 @@ impl<'c> Campaign<'c> {
         if is_own_name { Kind::Name } else { Kind::Other }
     }
 
-    /// The missing parameters and properties of the body for which the server takes a string from the document.
+    /// The missing parameters and properties of the body for which the server takes a string from
+    /// the document.
     fn defaults(&self, draft: &Draft<'c>) -> Vec<Field> {
         let mut declared = Vec::new();
         for (index, input) in draft.layout.inputs.iter().enumerate() {
@@ -151,9 +172,12 @@ impl<'c> Campaign<'c> {
                     declared.push((spot(String::new()), input.name, ty, &parameter.presence));
                 }
                 (Carrier::Body(_), Type::Named(id) | Type::Boxed(id)) => {
-                    let Shape::Object(object) = &self.contract.types.get(*id).shape else { continue };
+                    let Shape::Object(object) = &self.contract.types.get(*id).shape else {
+                        continue;
+                    };
                     for member in &object.members {
-                        let (name, ty) = (member.name.wire.as_str(), self.contract.types.behind(&member.ty));
+                        let (name, ty) =
+                            (member.name.wire.as_str(), self.contract.types.behind(&member.ty));
                         declared.push((spot(step(name)), name, ty, &member.presence));
                     }
                 }
@@ -168,22 +192,27 @@ impl<'c> Campaign<'c> {
                 applies && matches!(ty, Type::Text(_)) && draft.at(spot).is_none_or(Value::is_null)
             })
             .filter_map(|(spot, name, ty, presence)| {
-                let (place, name, value) = (name.to_owned(), name.to_owned(), default_text(presence)?.into());
+                let (place, name, value) =
+                    (name.to_owned(), name.to_owned(), default_text(presence)?.into());
                 Some(Field { spot, place, name, value, ty: Some(ty.clone()), kind: Kind::Other })
             })
             .collect()
     }
 
-    /// Whether the user has given the value, or it is the id of a known resource to which the request refers.
+    /// Whether the user has given the value, or it is the id of a known resource to which the
+    /// request refers.
     pub(super) fn is_intended(&self, draft: &Draft<'c>, field: &Field) -> bool {
         let text = field.text();
-        let is_known = |path| self.resources.state(&Address::below(path, &draft.ids(), text.clone())).is_some();
+        let is_known = |path| {
+            self.resources.state(&Address::below(path, &draft.ids(), text.clone())).is_some()
+        };
         self.plan.value(&field.name) == Some(&text)
             || match field.kind {
                 Kind::Id => self.provenance.is_own_id(&text),
                 Kind::Name => is_id(&field.name) && self.provenance.is_own_id(&text),
                 Kind::Other => {
-                    self.provenance.is_own_id(&text) || self.resources.referred_by(&field.name).any(is_known)
+                    self.provenance.is_own_id(&text)
+                        || self.resources.referred_by(&field.name).any(is_known)
                 }
             }
     }
@@ -196,20 +225,28 @@ impl<'c> Campaign<'c> {
             && !self.is_unique(draft, field)
     }
 
-    /// Returns true for an id that an existing resource may have, unless the server is known to refuse a duplicate.
+    /// Returns true for an id that an existing resource may have, unless the server is known to
+    /// refuse a duplicate.
     pub(super) fn is_risky_id(&self, at: usize, draft: &Draft<'c>, field: &Field) -> bool {
-        field.kind == Kind::Id && self.role(at, field) != Some(Role::Inert) && !self.is_unique(draft, field)
+        field.kind == Kind::Id
+            && self.role(at, field) != Some(Role::Inert)
+            && !self.is_unique(draft, field)
     }
 
     pub(super) fn is_unique(&self, draft: &Draft<'c>, field: &Field) -> bool {
         let text = field.text();
         let is_valid = || {
-            let input = draft.layout.inputs.get(field.spot.input).zip(draft.value(field.spot.input));
-            input.is_some_and(|(input, value)| self.sampler.validator().check(&input.ty, value).is_ok())
+            let input =
+                draft.layout.inputs.get(field.spot.input).zip(draft.value(field.spot.input));
+            input.is_some_and(|(input, value)| {
+                self.sampler.validator().check(&input.ty, value).is_ok()
+            })
         };
         match &field.ty {
             _ if self.provenance.is_minted(&text) => true,
-            Some(ty @ Type::Text(_)) => is_varied(&free_part(ty, &text)) && self.provenance.is_unique_name(&text),
+            Some(ty @ Type::Text(_)) => {
+                is_varied(&free_part(ty, &text)) && self.provenance.is_unique_name(&text)
+            }
             Some(_) => self.provenance.is_unique_id(&text),
             // The type of a field is also unknown within a union that has a fault.
             None => !is_valid() && self.provenance.is_unique_name(&text),
@@ -225,19 +262,30 @@ impl<'c> Campaign<'c> {
         role.filter(|role| *role == Role::Selects || !self.subjects[at].evidence.needs_unique_names)
     }
 
-    /// Whether the request lacks a field that selects the resource, so that the server may choose one by itself.
+    /// Whether the request lacks a field that selects the resource, so that the server may choose
+    /// one by itself.
     pub(super) fn lacks_selector(&self, at: usize, fields: &[Field]) -> bool {
-        let mut selectors = self.subjects[at].roles.iter().filter(|(_, role)| **role == Role::Selects);
+        let mut selectors =
+            self.subjects[at].roles.iter().filter(|(_, role)| **role == Role::Selects);
         selectors.any(|(place, _)| fields.iter().all(|field| field.place != *place))
     }
 
-    /// Learns the roles of the fields of a successful `POST` from the response to the same request, sent `again`.
-    pub(super) fn learn_roles(&mut self, at: usize, draft: &Draft<'c>, first: Option<&Address>, again: &Exchange) {
+    /// Learns the roles of the fields of a successful `POST` from the response to the same request,
+    /// sent `again`.
+    pub(super) fn learn_roles(
+        &mut self,
+        at: usize,
+        draft: &Draft<'c>,
+        first: Option<&Address>,
+        again: &Exchange,
+    ) {
         let mut fields = self.fields(at, draft);
         let is_refused = matches!(again.response.status, 400 | 409 | 412 | 422);
         let addresses = first.zip(again.addressed.as_ref());
         if is_refused || addresses.is_some_and(|(first, second)| first != second) {
-            return self.subjects[at].roles.extend(fields.into_iter().map(|field| (field.place, Role::Inert)));
+            return self.subjects[at]
+                .roles
+                .extend(fields.into_iter().map(|field| (field.place, Role::Inert)));
         }
         let Some((first, _)) = addresses else { return };
         fields.retain(|field| !self.is_intended(draft, field));
@@ -255,14 +303,23 @@ impl<'c> Campaign<'c> {
         }
     }
 
-    /// Gives a `PUT` a new id instead of one from the document, unless a resource of the run encloses it.
+    /// Gives a `PUT` a new id instead of one from the document, unless a resource of the run
+    /// encloses it.
     pub(super) fn make_target_unique(&mut self, draft: &mut Draft<'c>) {
         let (operation, ids) = (draft.layout.operation, draft.ids());
         let paths = item_paths(operation);
-        let (Some(path), Some(id), Some(input)) = (paths.last(), ids.last(), draft.layout.path.last()) else { return };
+        let (Some(path), Some(id), Some(input)) =
+            (paths.last(), ids.last(), draft.layout.path.last())
+        else {
+            return;
+        };
         let is_own = |path| self.resources.state(&Address::new(path, &ids)) == Some(State::Own);
         let is_named = self.plan.value(&path.parameter) == Some(id);
-        if !creates_at_path(operation) || is_named || !self.provenance.is_supplied(id) || paths.iter().any(is_own) {
+        if !creates_at_path(operation)
+            || is_named
+            || !self.provenance.is_supplied(id)
+            || paths.iter().any(is_own)
+        {
             return;
         }
         let spot = Spot { input: *input, pointer: String::new() };
@@ -278,12 +335,18 @@ fn creates_at_path(operation: &Operation) -> bool {
 }
 
 fn is_body(draft: &Draft<'_>, spot: &Spot) -> bool {
-    draft.layout.inputs.get(spot.input).is_some_and(|input| matches!(input.carrier, Carrier::Body(_)))
+    draft
+        .layout
+        .inputs
+        .get(spot.input)
+        .is_some_and(|input| matches!(input.carrier, Carrier::Body(_)))
 }
 
-/// Adds the values without structure that are at or below a place. Their types and kinds are not known yet.
+/// Adds the values without structure that are at or below a place. Their types and kinds are not
+/// known yet.
 fn collect_fields(spot: Spot, place: &str, value: &Value, fields: &mut Vec<Field>) {
-    let below = |name: &str| Spot { input: spot.input, pointer: spot.pointer.clone() + &step(name) };
+    let below =
+        |name: &str| Spot { input: spot.input, pointer: spot.pointer.clone() + &step(name) };
     match value {
         Value::Object(members) => {
             for (name, value) in members {
@@ -298,8 +361,16 @@ fn collect_fields(spot: Spot, place: &str, value: &Value, fields: &mut Vec<Field
         }
         Value::Null => {}
         _ => {
-            let (name, place) = (place.rsplit('/').next().unwrap_or_default().to_owned(), place.to_owned());
-            fields.push(Field { spot, place, name, value: value.clone(), ty: None, kind: Kind::Other });
+            let (name, place) =
+                (place.rsplit('/').next().unwrap_or_default().to_owned(), place.to_owned());
+            fields.push(Field {
+                spot,
+                place,
+                name,
+                value: value.clone(),
+                ty: None,
+                kind: Kind::Other,
+            });
         }
     }
 }

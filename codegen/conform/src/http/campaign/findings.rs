@@ -1,4 +1,5 @@
-//! Collects the differences between the server and the document, and turns them into the results of the run.
+//! Collects the differences between the server and the document, and turns them into the results of
+//! the run.
 
 use std::collections::{BTreeMap, HashMap};
 use std::ops::Range;
@@ -34,7 +35,8 @@ impl Findings {
         self.0.len()
     }
 
-    /// Removes the server errors at these positions, because another request explains them with fewer values.
+    /// Removes the server errors at these positions, because another request explains them with
+    /// fewer values.
     pub(super) fn retract_server_errors(&mut self, positions: Range<usize>) {
         self.0.extract_if(positions, |finding| finding.cause == SERVER_ERRORS).for_each(drop);
     }
@@ -52,7 +54,8 @@ impl Findings {
     }
 }
 
-/// The cause is a heading, or that of a [`Mismatch`](crate::http::Mismatch), or one of the life cycle.
+/// The cause is a heading, or that of a [`Mismatch`](crate::http::Mismatch), or one of the life
+/// cycle.
 fn kind(cause: &str) -> Kind {
     match cause {
         SERVER_ERRORS => Kind::ServerError,
@@ -75,19 +78,40 @@ pub(super) fn check(id: &str, outcome: Outcome, message: String) -> Check {
 
 impl Campaign<'_> {
     /// Adds a finding, unless there is one with the same cause and gist.
-    pub(super) fn report(&mut self, at: usize, cause: &str, (outcome, message): (Outcome, &str), sent: &Sent) {
+    pub(super) fn report(
+        &mut self,
+        at: usize,
+        cause: &str,
+        (outcome, message): (Outcome, &str),
+        sent: &Sent,
+    ) {
         let finding = self.finding(cause, (outcome, message), sent);
         self.subjects[at].findings.add(finding);
     }
 
     /// Adds a case to the list below a heading.
-    pub(super) fn report_case(&mut self, at: usize, (outcome, heading): (Outcome, &str), case: &str, sent: &Sent) {
-        let finding = Finding { case: Some(self.one_line(case)), ..self.finding(heading, (outcome, heading), sent) };
+    pub(super) fn report_case(
+        &mut self,
+        at: usize,
+        (outcome, heading): (Outcome, &str),
+        case: &str,
+        sent: &Sent,
+    ) {
+        let finding = Finding {
+            case: Some(self.one_line(case)),
+            ..self.finding(heading, (outcome, heading), sent)
+        };
         self.subjects[at].findings.add(finding);
     }
 
     fn finding(&self, cause: &str, (outcome, message): (Outcome, &str), sent: &Sent) -> Finding {
-        Finding { cause: cause.to_owned(), outcome, message: self.one_line(message), case: None, sent: sent.clone() }
+        Finding {
+            cause: cause.to_owned(),
+            outcome,
+            message: self.one_line(message),
+            case: None,
+            sent: sent.clone(),
+        }
     }
 
     /// A line break in a name from the document or the server must not begin a line of the report.
@@ -97,18 +121,27 @@ impl Campaign<'_> {
 
     /// The results for these operations, and those for the whole run.
     pub(super) fn results(&self, subjects: &[&Subject<'_>]) -> Results {
-        let uncalled = self.subjects.iter().filter(|subject| subject.sent == 0).map(|subject| title(subject.operation));
+        let uncalled = self
+            .subjects
+            .iter()
+            .filter(|subject| subject.sent == 0)
+            .map(|subject| title(subject.operation));
         let mut results = Results { uncalled: uncalled.collect(), ..Results::default() };
         for subject in subjects {
             self.add_results(subject, &mut results);
         }
         for check in self.outside.iter().cloned() {
-            let kind = if check.message == outside::SERVER_ERROR { Kind::ServerError } else { Kind::Outside };
+            let kind = if check.message == outside::SERVER_ERROR {
+                Kind::ServerError
+            } else {
+                Kind::Outside
+            };
             let symptom = match check.outcome {
                 Outcome::Pass => Symptom::note(check, "an undeclared request is refused"),
                 _ => Symptom::difference(kind, check, None, true),
             };
-            let list = if self.is_accepted(&symptom) { &mut results.accepted } else { &mut results.open };
+            let list =
+                if self.is_accepted(&symptom) { &mut results.accepted } else { &mut results.open };
             list.push(symptom);
         }
         let failure = self.without_success().or_else(|| self.refused_credentials());
@@ -121,7 +154,8 @@ impl Campaign<'_> {
         let mut lines: HashMap<String, String> = HashMap::new();
         for Finding { cause, outcome, message, case, sent } in &subject.findings.0 {
             let check = check(&title(subject.operation), *outcome, message.clone());
-            let mut symptom = Symptom::difference(kind(cause), check, case.clone(), subject.reach.has_succeeded);
+            let mut symptom =
+                Symptom::difference(kind(cause), check, case.clone(), subject.reach.has_succeeded);
             if self.is_accepted(&symptom) {
                 results.accepted.push(symptom);
                 continue;
@@ -155,21 +189,41 @@ impl Campaign<'_> {
         for (status, count) in self.subjects.iter().flat_map(|subject| &subject.reach.responses) {
             *responses.entry(*status).or_default() += count;
         }
-        let hint = match responses.iter().max_by_key(|(_, count)| **count).map(|(status, _)| *status) {
-            Some(401 | 403) => "the server refuses the caller, so pass valid credentials with `--header`".to_owned(),
-            Some(404 | 405) => {
-                format!("check the base path: the paths of the document were added to {}", self.client.base())
-            }
-            Some(300..=399) => "the server redirects, so check the scheme and the base path of the URL".to_owned(),
-            Some(500..) => "the server fails, so read its log".to_owned(),
-            Some(_) => "the server refuses the generated values, so pass better ones with `--value`".to_owned(),
-            None if self.subjects.iter().any(|subject| subject.sent > 0) => "the server did not respond".to_owned(),
-            None if self.plan.options.calls == Calls::Reading => {
-                "no operation was called; `--all` also calls those that may change data".to_owned()
-            }
-            None => "no operation was called".to_owned(),
+        let hint =
+            match responses.iter().max_by_key(|(_, count)| **count).map(|(status, _)| *status) {
+                Some(401 | 403) => {
+                    "the server refuses the caller, so pass valid credentials with `--header`"
+                        .to_owned()
+                }
+                Some(404 | 405) => {
+                    format!(
+                        "check the base path: the paths of the document were added to {}",
+                        self.client.base()
+                    )
+                }
+                Some(300..=399) => {
+                    "the server redirects, so check the scheme and the base path of the URL"
+                        .to_owned()
+                }
+                Some(500..) => "the server fails, so read its log".to_owned(),
+                Some(_) => {
+                    "the server refuses the generated values, so pass better ones with `--value`"
+                        .to_owned()
+                }
+                None if self.subjects.iter().any(|subject| subject.sent > 0) => {
+                    "the server did not respond".to_owned()
+                }
+                None if self.plan.options.calls == Calls::Reading => {
+                    "no operation was called; `--all` also calls those that may change data"
+                        .to_owned()
+                }
+                None => "no operation was called".to_owned(),
+            };
+        let counts = if responses.is_empty() {
+            String::new()
+        } else {
+            format!(" ({})", counted(&responses))
         };
-        let counts = if responses.is_empty() { String::new() } else { format!(" ({})", counted(&responses)) };
         Some(check("run", Outcome::Fail, format!("no request succeeded{counts}; {hint}")))
     }
 }
@@ -177,21 +231,30 @@ impl Campaign<'_> {
 impl Subject<'_> {
     fn summary(&self) -> Symptom {
         let (responses, id) = (counted(&self.reach.responses), title(self.operation));
-        let note = |outcome, message: String, cause: &str| Symptom::note(check(&id, outcome, message), cause);
+        let note = |outcome, message: String, cause: &str| {
+            Symptom::note(check(&id, outcome, message), cause)
+        };
         let skip = |reason: &str| note(Outcome::Skip, reason.to_owned(), reason);
         let warning = |fact: &str, advice: &str| {
-            note(Outcome::Warn, format!("{fact} ({responses}); {advice}"), &format!("{fact}; {advice}"))
+            note(
+                Outcome::Warn,
+                format!("{fact} ({responses}); {advice}"),
+                &format!("{fact}; {advice}"),
+            )
         };
         if let Some(reason) = &self.skip {
             skip(reason)
         } else if self.reach.has_succeeded && self.left_out > 0 {
-            let message = format!("responses: {responses}; {} more requests exceed `--requests`", self.left_out);
+            let message = format!(
+                "responses: {responses}; {} more requests exceed `--requests`",
+                self.left_out
+            );
             note(Outcome::Pass, message, "further requests exceed `--requests`")
         } else if self.reach.has_succeeded {
             note(Outcome::Pass, format!("responses: {responses}"), "")
         } else if self.is_withheld {
-            let reason =
-                "it would change data that this run has not created; name a resource with `--value`, or allow it";
+            let reason = "it would change data that this run has not created; name a resource \
+                          with `--value`, or allow it";
             let message = format!("{reason} with `--overwrite {}`", quoted(&id));
             note(Outcome::Skip, message, &format!("{reason} with `--overwrite`"))
         } else if self.baseline.is_none() && self.attempts > 0 {
@@ -202,17 +265,28 @@ impl Subject<'_> {
             let message = "no request succeeded, because none got a response";
             note(Outcome::Warn, message.to_owned(), message)
         } else if self.reach.responses.keys().all(|status| matches!(status, 401 | 403)) {
-            let advice = "pass credentials with `--header`, or with `--value` if they are in the query or the body";
+            let advice = "pass credentials with `--header`, or with `--value` if they are in the \
+                          query or the body";
             warning("every request was refused", advice)
         } else if self.reach.responses.contains_key(&404) && !self.operation.parameters.is_empty() {
-            warning("no request succeeded", "if it needs an existing resource, pass a value for its parameter")
+            warning(
+                "no request succeeded",
+                "if it needs an existing resource, pass a value for its parameter",
+            )
         } else {
-            warning("no request succeeded", "it may be turned off, or need other values, which `--value` can pass")
+            warning(
+                "no request succeeded",
+                "it may be turned off, or need other values, which `--value` can pass",
+            )
         }
     }
 }
 
 /// `5 × 200, 1 × 404`
 fn counted(responses: &BTreeMap<u16, usize>) -> String {
-    responses.iter().map(|(status, count)| format!("{count} × {status}")).collect::<Vec<_>>().join(", ")
+    responses
+        .iter()
+        .map(|(status, count)| format!("{count} × {status}"))
+        .collect::<Vec<_>>()
+        .join(", ")
 }

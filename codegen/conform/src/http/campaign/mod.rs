@@ -1,7 +1,8 @@
 //! Calls the operations of a contract, and reports where the server differs from it.
 //!
-//! A run first searches for one request that succeeds for each operation, its baseline. All other requests differ from
-//! the baseline in one respect, so that a different response has only one explanation.
+//! A run first searches for one request that succeeds for each operation, its baseline. All other
+//! requests differ from the baseline in one respect, so that a different response has only one
+//! explanation.
 
 mod addressing;
 mod baseline;
@@ -46,11 +47,13 @@ use findings::{Findings, check};
 pub use options::{Calls, Options, Plan, Topic};
 use ownership::Evidence;
 
-/// Maximum number of times that operations without a baseline are tried again with newly learned ids.
+/// Maximum number of times that operations without a baseline are tried again with newly learned
+/// ids.
 const ROUNDS: usize = 4;
 
-/// Calls the operations of a document with valid and invalid requests, and adds a check for each difference between the
-/// server and the document. A run in which no request succeeds has a failed check, too.
+/// Calls the operations of a document with valid and invalid requests, and adds a check for each
+/// difference between the server and the document. A run in which no request succeeds has a failed
+/// check, too.
 ///
 /// Returns an error if the server accepts no connection. [`Plan`] has further settings.
 pub fn check_server(
@@ -64,12 +67,19 @@ pub fn check_server(
 
 impl Plan {
     /// Like [`check_server`], with the settings of this plan.
-    pub fn check_server(&self, client: &Client, document: &Document, report: &mut Report) -> Result<(), SendError> {
+    pub fn check_server(
+        &self,
+        client: &Client,
+        document: &Document,
+        report: &mut Report,
+    ) -> Result<(), SendError> {
         let mut campaign = Campaign::new(self, client, &document.contract);
         campaign.find_base_path()?;
         campaign.undeclared_path()?;
-        let (removals, others): (Vec<usize>, Vec<usize>) =
-            campaign.schedule().into_iter().partition(|at| campaign.subjects[*at].operation.method == Method::Delete);
+        let (removals, others): (Vec<usize>, Vec<usize>) = campaign
+            .schedule()
+            .into_iter()
+            .partition(|at| campaign.subjects[*at].operation.method == Method::Delete);
         // Each operation gets its first success before the time runs out in the details of others.
         let early = removals.iter().filter(|at| campaign.only_removes_own(**at));
         let first: Vec<usize> = others.iter().chain(early).copied().collect();
@@ -86,14 +96,19 @@ impl Plan {
         let is_late = !has_finished || campaign.started.elapsed() > self.options.time;
         campaign.conclude(report);
         if is_late {
-            let message = "the time limit was reached, so some requests were not sent, and test data may be left";
+            let message = "the time limit was reached, so some requests were not sent, and test \
+                           data may be left";
             report.add(check("run", Outcome::Warn, message.to_owned()));
         }
         for warning in &self.hints.warnings {
             report.add(check("document", Outcome::Warn, warning.trim_end().to_owned()));
         }
         for reason in &document.skipped {
-            report.add(check("document", Outcome::Skip, format!("an operation is not checked: {reason}")));
+            report.add(check(
+                "document",
+                Outcome::Skip,
+                format!("an operation is not checked: {reason}"),
+            ));
         }
         Ok(())
     }
@@ -106,7 +121,8 @@ struct Campaign<'c> {
     client: Client,
     contract: &'c Contract,
     sampler: Sampler<'c>,
-    /// Makes values unique. It has its own random numbers, so that the server's data does not affect the other values.
+    /// Makes values unique. It has its own random numbers, so that the server's data does not
+    /// affect the other values.
     mint: Sampler<'c>,
     responses: Validator<'c>,
     resources: Resources,
@@ -146,7 +162,8 @@ struct Subject<'c> {
     /// The number of resources in its responses that were searched in vain.
     misses: usize,
     spelling: Option<Spelling>,
-    /// True if the operation has not found a resource by its name, or the `GET` finds it by its name and by its id.
+    /// True if the operation has not found a resource by its name, or the `GET` finds it by its
+    /// name and by its id.
     takes_ids: bool,
     /// The last `POST` that has succeeded.
     last_posted: Option<Request>,
@@ -163,19 +180,32 @@ struct Subject<'c> {
 }
 
 impl<'c> Subject<'c> {
-    fn new(plan: &Plan, contract: &Contract, resources: &Resources, operation: &'c Operation) -> Self {
+    fn new(
+        plan: &Plan,
+        contract: &Contract,
+        resources: &Resources,
+        operation: &'c Operation,
+    ) -> Self {
         let layouts = Layout::all(operation);
-        let unwritable = operation.body.as_ref().and_then(|body| body.media.first()).filter(|_| layouts.is_empty());
+        let unwritable = operation
+            .body
+            .as_ref()
+            .and_then(|body| body.media.first())
+            .filter(|_| layouts.is_empty());
         let skip = if !plan.selection.contains(operation) {
             Some("not selected".to_owned())
         } else if !operation.is_served() {
-            Some("not called, because no request distinguishes it from another operation".to_owned())
+            Some(
+                "not called, because no request distinguishes it from another operation".to_owned(),
+            )
         } else if operation.policy.pass_through.is_some() {
             Some("not called, because a pass-through operation may return any response".to_owned())
         } else if plan.options.calls == Calls::Reading && !is_reading(operation) {
             Some("not called, because it may change data".to_owned())
         } else {
-            unwritable.map(|media| format!("requests with a body of `{}` cannot be generated", media.media_type))
+            unwritable.map(|media| {
+                format!("requests with a body of `{}` cannot be generated", media.media_type)
+            })
         };
         Self {
             operation,
@@ -212,8 +242,11 @@ impl<'c> Subject<'c> {
 impl<'c> Campaign<'c> {
     fn new(plan: &'c Plan, client: &Client, contract: &'c Contract) -> Self {
         let resources = Resources::new(contract);
-        let subjects =
-            contract.operations.iter().map(|operation| Subject::new(plan, contract, &resources, operation)).collect();
+        let subjects = contract
+            .operations
+            .iter()
+            .map(|operation| Subject::new(plan, contract, &resources, operation))
+            .collect();
         Self {
             plan,
             client: security::hiding_keys(client, contract, &plan.options.values),
@@ -233,9 +266,11 @@ impl<'c> Campaign<'c> {
         }
     }
 
-    /// The operations to call. Lists come first, since they show the existing resources; parents precede children.
+    /// The operations to call. Lists come first, since they show the existing resources; parents
+    /// precede children.
     fn schedule(&self) -> Vec<usize> {
-        let mut order: Vec<usize> = (0..self.subjects.len()).filter(|at| self.subjects[*at].skip.is_none()).collect();
+        let mut order: Vec<usize> =
+            (0..self.subjects.len()).filter(|at| self.subjects[*at].skip.is_none()).collect();
         order.sort_by_cached_key(|at| {
             let operation = self.subjects[*at].operation;
             let stage = match operation.method {
@@ -253,7 +288,8 @@ impl<'c> Campaign<'c> {
     /// Returns false if the user has named something that a `DELETE` may remove.
     fn only_removes_own(&self, at: usize) -> bool {
         let operation = self.subjects[at].operation;
-        let takes_named = operation.parameters.iter().any(|one| self.plan.value(&one.name.wire).is_some());
+        let takes_named =
+            operation.parameters.iter().any(|one| self.plan.value(&one.name.wire).is_some());
         let may_have_named_ids = operation.body.is_some()
             && self.plan.options.values.iter().any(|(_, value)| value.parse::<bool>().is_err());
         !takes_named && !may_have_named_ids && !self.plan.may_overwrite(operation)
@@ -261,7 +297,8 @@ impl<'c> Campaign<'c> {
 
     fn establish_all(&mut self, operations: &[usize], report: &mut Report) {
         // An operation that needs the id from a later one succeeds in the next round.
-        let established = |campaign: &Self| campaign.subjects.iter().filter(|one| one.is_established()).count();
+        let established =
+            |campaign: &Self| campaign.subjects.iter().filter(|one| one.is_established()).count();
         for _ in 0..ROUNDS {
             let (known, succeeded) = (self.resources.knowledge(), established(self));
             for at in operations {
@@ -270,7 +307,8 @@ impl<'c> Campaign<'c> {
                     self.establish(*at);
                 }
             }
-            // Resources that are created for failing operations add knowledge too, and help no other.
+            // Resources that are created for failing operations add knowledge too, and help no
+            // other.
             if self.resources.knowledge() == known || established(self) == succeeded {
                 break;
             }
@@ -294,9 +332,12 @@ impl<'c> Campaign<'c> {
 
     fn conclude(&self, report: &mut Report) {
         let mut subjects: Vec<&Subject<'c>> = self.subjects.iter().collect();
-        subjects.retain(|one| one.operation.is_served() && self.plan.selection.contains(one.operation));
+        subjects
+            .retain(|one| one.operation.is_served() && self.plan.selection.contains(one.operation));
         subjects.sort_by_key(|subject| report_order(subject.operation));
-        report.set_coverage(Coverage { operations: subjects.iter().map(|subject| subject.reach.clone()).collect() });
+        report.set_coverage(Coverage {
+            operations: subjects.iter().map(|subject| subject.reach.clone()).collect(),
+        });
         report.add_results(self.results(&subjects));
     }
 

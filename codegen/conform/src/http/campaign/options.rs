@@ -17,7 +17,8 @@ pub enum Calls {
     /// Only `GET`, `HEAD` and the other methods that change nothing.
     #[default]
     Reading,
-    /// Also `POST`, `PUT`, `PATCH` and `DELETE`, for resources that the run creates or [`Options::values`] names.
+    /// Also `POST`, `PUT`, `PATCH` and `DELETE`, for resources that the run creates or
+    /// [`Options::values`] names.
     All,
 }
 
@@ -28,11 +29,13 @@ pub struct Options {
     pub calls: Calls,
     /// The same seed yields the same requests.
     pub seed: u64,
-    /// Maximum number of requests to each operation. Those that locate or remove test data do not count.
+    /// Maximum number of requests to each operation. Those that locate or remove test data do not
+    /// count.
     pub requests: usize,
     /// Maximum duration of the whole run.
     pub time: Duration,
-    /// Values for parameters and properties by name, such as the id of an existing resource, or an API key for the query.
+    /// Values for parameters and properties by name, such as the id of an existing resource, or an
+    /// API key for the query.
     pub values: Vec<(String, String)>,
 }
 
@@ -110,7 +113,8 @@ impl Plan {
         Self { hints, ..self }
     }
 
-    /// Limits the run to some operations. The others get no request, not even to create or remove test data.
+    /// Limits the run to some operations. The others get no request, not even to create or remove
+    /// test data.
     #[must_use]
     pub fn select(self, selection: Selection) -> Self {
         Self { selection, ..self }
@@ -123,7 +127,8 @@ impl Plan {
         self
     }
 
-    /// Lets an operation change or delete data that the run has not created. It needs [`Calls::All`], too.
+    /// Lets an operation change or delete data that the run has not created. It needs
+    /// [`Calls::All`], too.
     #[must_use]
     pub fn overwrite(mut self, operation: &Operation) -> Self {
         self.overwritten.push(title(operation));

@@ -1,4 +1,5 @@
-//! Requests that belong to no operation: undeclared paths and methods, and the search for the base path.
+//! Requests that belong to no operation: undeclared paths and methods, and the search for the base
+//! path.
 
 use std::collections::HashSet;
 use std::rc::Rc;
@@ -22,16 +23,21 @@ const SAMPLES: usize = 4;
 pub(super) const SERVER_ERROR: &str = "the request causes a server error (status 500)";
 
 impl Campaign<'_> {
-    /// Adds the path of an entry of `servers` to a URL that has none, if more paths are found there. Hosts are ignored.
+    /// Adds the path of an entry of `servers` to a URL that has none, if more paths are found
+    /// there. Hosts are ignored.
     pub(super) fn find_base_path(&mut self) -> Result<(), SendError> {
-        let mut prefixes: Vec<String> = self.contract.servers.iter().filter_map(base_path).collect();
+        let mut prefixes: Vec<String> =
+            self.contract.servers.iter().filter_map(base_path).collect();
         prefixes.dedup();
         if prefixes.is_empty() || self.client.base().matches('/').count() > 2 {
             return Ok(());
         }
         let mut order: Vec<usize> = (0..self.subjects.len()).collect();
         order.sort_by_key(|at| {
-            (self.subjects[*at].operation.method != Method::Get, item_paths(self.subjects[*at].operation).len())
+            (
+                self.subjects[*at].operation.method != Method::Get,
+                item_paths(self.subjects[*at].operation).len(),
+            )
         });
         let mut samples = Vec::new();
         order.retain(|at| {
@@ -40,7 +46,8 @@ impl Campaign<'_> {
         });
         for at in order.into_iter().take(SAMPLES) {
             let layout = self.subjects[at].layouts.first().map(Rc::clone);
-            let path = layout.and_then(|layout| wire::path(&self.draft(at, &layout, Recipe::default())?));
+            let path = layout
+                .and_then(|layout| wire::path(&self.draft(at, &layout, Recipe::default())?));
             samples.extend(path.map(|path| (at, Request::new("GET", path))));
         }
         samples.retain(|(at, request)| !self.reaches_unselected(*at, request));
@@ -56,8 +63,13 @@ impl Campaign<'_> {
         Ok(())
     }
 
-    /// A score for the responses that come from the operations, rather than from a router or a page for all paths.
-    fn count_found(&self, client: &Client, samples: &[(usize, Request)]) -> Result<usize, SendError> {
+    /// A score for the responses that come from the operations, rather than from a router or a page
+    /// for all paths.
+    fn count_found(
+        &self,
+        client: &Client,
+        samples: &[(usize, Request)],
+    ) -> Result<usize, SendError> {
         let mut count = 0;
         for (at, request) in samples {
             let response = match client.send(request) {
@@ -66,7 +78,9 @@ impl Campaign<'_> {
                 Err(error) => return Err(error),
             };
             let is_declared =
-                compare(self.contract, &self.responses, self.subjects[*at].operation, &response).mismatches.is_empty();
+                compare(self.contract, &self.responses, self.subjects[*at].operation, &response)
+                    .mismatches
+                    .is_empty();
             count += match response.status {
                 404 => usize::from(is_declared),
                 _ => 2 + usize::from(is_declared),
@@ -77,9 +91,11 @@ impl Campaign<'_> {
 
     /// Requests a path that the document does not declare.
     ///
-    /// OpenAPI does not forbid other paths, so a success is only a warning, unless the contract declares a response.
+    /// OpenAPI does not forbid other paths, so a success is only a warning, unless the contract
+    /// declares a response.
     pub(super) fn undeclared_path(&mut self) -> Result<(), SendError> {
-        let request = Request::new("GET", format!("/undeclared-{:x}", self.sampler.random().number()));
+        let request =
+            Request::new("GET", format!("/undeclared-{:x}", self.sampler.random().number()));
         if self.unselected(&request).next().is_some() {
             return Ok(());
         }
@@ -90,31 +106,54 @@ impl Campaign<'_> {
         if !self.is_passed_through(&request) && !self.is_declared(&request) {
             let (outcome, message) = self.judge_outside(Outside::NoPath, &response);
             let check = self.outside_check("undeclared path", (outcome, message), &request);
-            self.outside
-                .push(Check { rule: "A path that the document does not declare is not found.".to_owned(), ..check });
+            self.outside.push(Check {
+                rule: "A path that the document does not declare is not found.".to_owned(),
+                ..check
+            });
         }
         Ok(())
     }
 
-    /// Sends the methods that a path does not declare, and reports the first that is not refused properly.
+    /// Sends the methods that a path does not declare, and reports the first that is not refused
+    /// properly.
     pub(super) fn undeclared_methods(&mut self) {
         let mut seen = HashSet::new();
         for at in 0..self.subjects.len() {
             let (subject, text) = (&self.subjects[at], &self.contract.operations[at].path.text);
-            let Some(baseline) = subject.baseline.as_ref().filter(|baseline| baseline.has_succeeded) else { continue };
-            let Some(path) = wire::path(&baseline.draft).filter(|_| seen.insert(text)) else { continue };
-            let address = item_paths(subject.operation).pop().map(|path| Address::new(&path, &baseline.draft.ids()));
-            let is_own = address.is_some_and(|address| self.resources.state(&address) == Some(State::Own));
-            let changing: &[&str] =
-                if is_own && self.plan.options.calls == Calls::All { &["POST", "PUT", "PATCH", "DELETE"] } else { &[] };
+            let Some(baseline) =
+                subject.baseline.as_ref().filter(|baseline| baseline.has_succeeded)
+            else {
+                continue;
+            };
+            let Some(path) = wire::path(&baseline.draft).filter(|_| seen.insert(text)) else {
+                continue;
+            };
+            let address = item_paths(subject.operation)
+                .pop()
+                .map(|path| Address::new(&path, &baseline.draft.ids()));
+            let is_own =
+                address.is_some_and(|address| self.resources.state(&address) == Some(State::Own));
+            let changing: &[&str] = if is_own && self.plan.options.calls == Calls::All {
+                &["POST", "PUT", "PATCH", "DELETE"]
+            } else {
+                &[]
+            };
             for method in ["GET", "TRACE"].iter().chain(changing) {
                 let request = Request::new(method, &*path);
-                if self.has_ended() || self.is_passed_through(&request) || self.is_declared(&request) {
+                if self.has_ended()
+                    || self.is_passed_through(&request)
+                    || self.is_declared(&request)
+                {
                     continue;
                 }
-                let (outcome, message) = self.judge_outside(Outside::NoMethod, &self.client.send(&request));
+                let (outcome, message) =
+                    self.judge_outside(Outside::NoMethod, &self.client.send(&request));
                 if outcome != Outcome::Pass {
-                    let check = self.outside_check(&format!("{method} {text}"), (outcome, message), &request);
+                    let check = self.outside_check(
+                        &format!("{method} {text}"),
+                        (outcome, message),
+                        &request,
+                    );
                     let rule = "A method that the document does not declare is refused.".to_owned();
                     self.outside.push(Check { rule, ..check });
                     break;
@@ -123,12 +162,15 @@ impl Campaign<'_> {
         }
     }
 
-    /// Returns true if the server may route a request to an operation that is not selected, as `GET /users/{name}` with
-    /// the name `export` reaches `GET /users/export`. In the opposite case, the path without the parameter has priority.
+    /// Returns true if the server may route a request to an operation that is not selected, as
+    /// `GET /users/{name}` with the name `export` reaches `GET /users/export`. In the opposite
+    /// case, the path without the parameter has priority.
     pub(super) fn reaches_unselected(&self, at: usize, request: &Request) -> bool {
         let intended = self.subjects[at].operation;
-        self.unselected(request)
-            .any(|other| other.method != intended.method || match_path(&template(other), &template(intended)).is_none())
+        self.unselected(request).any(|other| {
+            other.method != intended.method
+                || match_path(&template(other), &template(intended)).is_none()
+        })
     }
 
     /// The operations that are not selected, and have the method and the path of a request.
@@ -142,17 +184,25 @@ impl Campaign<'_> {
     }
 
     fn is_declared(&self, request: &Request) -> bool {
-        let mut operations =
-            self.contract.operations.iter().filter(|operation| operation.method.as_str() == request.method);
+        let mut operations = self
+            .contract
+            .operations
+            .iter()
+            .filter(|operation| operation.method.as_str() == request.method);
         operations.any(|operation| match_path(&template(operation), &request.path).is_some())
     }
 
     /// Whether a pass-through operation may take a request that no other operation takes.
     fn is_passed_through(&self, request: &Request) -> bool {
-        let mut passing = self.contract.operations.iter().filter(|operation| operation.policy.pass_through.is_some());
+        let mut passing = self
+            .contract
+            .operations
+            .iter()
+            .filter(|operation| operation.policy.pass_through.is_some());
         passing.any(|operation| {
             let mut sent = request.path.split('/').skip(1);
-            let mut prefix = operation.path.segments.split_last().into_iter().flat_map(|(_, prefix)| prefix);
+            let mut prefix =
+                operation.path.segments.split_last().into_iter().flat_map(|(_, prefix)| prefix);
             prefix.all(|segment| match (segment.parts.as_slice(), sent.next()) {
                 ([PathPart::Literal(literal)], Some(sent)) => literal == sent,
                 (_, sent) => sent.is_some(),
@@ -160,7 +210,11 @@ impl Campaign<'_> {
         })
     }
 
-    fn judge_outside(&self, kind: Outside, response: &Result<Response, SendError>) -> (Outcome, String) {
+    fn judge_outside(
+        &self,
+        kind: Outside,
+        response: &Result<Response, SendError>,
+    ) -> (Outcome, String) {
         let response = match response {
             Ok(response) => response,
             Err(error) => return (Outcome::Fail, error.to_string()),
@@ -168,23 +222,36 @@ impl Campaign<'_> {
         let answer = self.contract.outside.iter().find(|answer| answer.outside == kind);
         let answer = answer.and_then(|answer| self.contract.answers.get(answer.answer.0 as usize));
         match (response.status, answer) {
-            (status, Some(answer)) if status != answer.status => {
-                (Outcome::Fail, format!("the status is {status}; the document declares {}", answer.status))
-            }
+            (status, Some(answer)) if status != answer.status => (
+                Outcome::Fail,
+                format!("the status is {status}; the document declares {}", answer.status),
+            ),
             (500, None) => (Outcome::Fail, SERVER_ERROR.to_owned()),
-            (status @ (0..=399 | 502..), None) => {
-                (Outcome::Warn, format!("the status is {status}, although the document does not declare this request"))
-            }
+            (status @ (0..=399 | 502..), None) => (
+                Outcome::Warn,
+                format!(
+                    "the status is {status}, although the document does not declare this request"
+                ),
+            ),
             (405, _) if response.header("allow").is_none() => (
                 Outcome::Warn,
-                "the response with status 405 lacks the header field `Allow`, which HTTP requires".to_owned(),
+                "the response with status 405 lacks the header field `Allow`, which HTTP requires"
+                    .to_owned(),
             ),
             _ => (Outcome::Pass, String::new()),
         }
     }
 
-    fn outside_check(&self, id: &str, (outcome, message): (Outcome, String), request: &Request) -> Check {
-        Check { curl: (outcome != Outcome::Pass).then(|| self.client.curl(request)), ..check(id, outcome, message) }
+    fn outside_check(
+        &self,
+        id: &str,
+        (outcome, message): (Outcome, String),
+        request: &Request,
+    ) -> Check {
+        Check {
+            curl: (outcome != Outcome::Pass).then(|| self.client.curl(request)),
+            ..check(id, outcome, message)
+        }
     }
 }
 

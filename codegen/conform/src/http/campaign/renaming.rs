@@ -25,7 +25,8 @@ impl<'c> Campaign<'c> {
         let shown = if is_update { self.shown_addresses(success, &path) } else { Vec::new() };
         match shown.first() {
             _ if shown.contains(&old) => {
-                let identity = self.resources.identity(&path, resource_in(&success.body, &path), &Value::Null);
+                let identity =
+                    self.resources.identity(&path, resource_in(&success.body, &path), &Value::Null);
                 self.resources.update_aliases(&old, &identity);
             }
             Some(new) => self.learn_shown_name(at, success, &path, &old, new),
@@ -40,7 +41,11 @@ impl<'c> Campaign<'c> {
             return Vec::from_iter(self.resources.guessed(path, object, &parents));
         }
         let identity = self.resources.identity(path, object, &Value::Null);
-        self.resources.candidates(path, &identity, &parents).into_iter().map(|one| one.address).collect()
+        self.resources
+            .candidates(path, &identity, &parents)
+            .into_iter()
+            .map(|one| one.address)
+            .collect()
     }
 
     fn learn_shown_name(
@@ -51,33 +56,53 @@ impl<'c> Campaign<'c> {
         old: &Address,
         new: &Address,
     ) {
-        // With a name that was seen elsewhere, only its id shows that this is still the same resource.
-        let identity = self.resources.identity(path, resource_in(&success.body, path), &Value::Null);
-        let is_same = find(identity.aliases(), "id").is_some_and(|id| self.resources.aliases(old).contains(id));
-        let Some(id) = new.ids.last().filter(|id| is_same || !self.provenance.is_borrowed(id)) else { return };
-        // A small number that the request lacks may be the id of something else, such as a revision.
-        let is_sent = |field: &Field| field.kind != Kind::Other && field.text().trim() == id.as_str();
-        let is_unrelated =
-            !is_same && serial_number(id).is_some() && !self.fields(at, success.draft).iter().any(is_sent);
+        // With a name that was seen elsewhere, only its id shows that this is still the same
+        // resource.
+        let identity =
+            self.resources.identity(path, resource_in(&success.body, path), &Value::Null);
+        let is_same = find(identity.aliases(), "id")
+            .is_some_and(|id| self.resources.aliases(old).contains(id));
+        let Some(id) = new.ids.last().filter(|id| is_same || !self.provenance.is_borrowed(id))
+        else {
+            return;
+        };
+        // A small number that the request lacks may be the id of something else, such as a
+        // revision.
+        let is_sent =
+            |field: &Field| field.kind != Kind::Other && field.text().trim() == id.as_str();
+        let is_unrelated = !is_same
+            && serial_number(id).is_some()
+            && !self.fields(at, success.draft).iter().any(is_sent);
         if is_unrelated || self.resources.state(new) == Some(State::Found) {
             return;
         }
         if !is_id(&path.parameter) || self.resources.is_addressed_by_name(path) {
             self.rename(old, new);
-        } else if self.is_made_up(id) && (self.provenance.is_unique_id(id) || id.parse::<i64>().is_err()) {
-            // Servers rarely change an id, so another one in the response only counts if the request has made it up.
+        } else if self.is_made_up(id)
+            && (self.provenance.is_unique_id(id) || id.parse::<i64>().is_err())
+        {
+            // Servers rarely change an id, so another one in the response only counts if the
+            // request has made it up.
             self.adopt(new);
         }
     }
 
-    /// Looks for the resource under the names in a request such as `POST /teams/red/rename {"newName": "blue"}`.
-    fn search_new_name(&mut self, at: usize, success: &Success<'_, 'c>, path: &ItemPath, old: &Address) {
+    /// Looks for the resource under the names in a request such as
+    /// `POST /teams/red/rename {"newName": "blue"}`.
+    fn search_new_name(
+        &mut self,
+        at: usize,
+        success: &Success<'_, 'c>,
+        path: &ItemPath,
+        old: &Address,
+    ) {
         let (draft, Some((name, parents))) = (success.draft, old.ids.split_last()) else { return };
         let is_post = draft.layout.operation.method == Method::Post;
         // A `POST` with a plain `name` adds something to the resource.
         let is_new_name = |field: &Field| {
             field.kind != Kind::Other
-                && (!is_post || (stem(&field.name).starts_with("new") && self.is_unique(draft, field)))
+                && (!is_post
+                    || (stem(&field.name).starts_with("new") && self.is_unique(draft, field)))
                 && !self.is_intended(draft, field)
                 && fits_in_path(&field.text())
         };
@@ -95,7 +120,9 @@ impl<'c> Campaign<'c> {
                 continue;
             }
             match (self.may_have_moved(path, old, &new), stem(&field.name).starts_with("new")) {
-                (Some(true), _) if self.is_readable(old) == Some(false) => return self.rename(old, &new),
+                (Some(true), _) if self.is_readable(old) == Some(false) => {
+                    return self.rename(old, &new);
+                }
                 // Nothing can be read, so the run deletes both in the end.
                 (None, true) if self.is_unique(draft, &field) => self.adopt(&new),
                 _ => {}
@@ -103,14 +130,17 @@ impl<'c> Campaign<'c> {
         }
     }
 
-    /// Returns true if `new` can be read, and has no other id than `old` had. Returns `None` without a response.
+    /// Returns true if `new` can be read, and has no other id than `old` had. Returns `None`
+    /// without a response.
     fn may_have_moved(&mut self, path: &ItemPath, old: &Address, new: &Address) -> Option<bool> {
         let response = self.peek(new)?;
         let body = response.json().unwrap_or_default();
         let read = self.resources.identity(path, resource_in(&body, path), &Value::Null);
         // An id that is in the path changes with it.
-        let id = find(self.resources.aliases(old), "id").filter(|id| old.ids.last() != Some(&id.text));
-        let is_same = id.zip(find(read.aliases(), "id")).is_none_or(|(before, after)| before == after);
+        let id =
+            find(self.resources.aliases(old), "id").filter(|id| old.ids.last() != Some(&id.text));
+        let is_same =
+            id.zip(find(read.aliases(), "id")).is_none_or(|(before, after)| before == after);
         Some((200..300).contains(&response.status) && is_same)
     }
 
@@ -118,11 +148,12 @@ impl<'c> Campaign<'c> {
         self.peek(address).map(|response| (200..300).contains(&response.status))
     }
 
-    /// The resources below the renamed one move with it. So do those that have its unique name elsewhere in their path,
-    /// as `/repos/{owner}/{repo}` does for an owner.
+    /// The resources below the renamed one move with it. So do those that have its unique name
+    /// elsewhere in their path, as `/repos/{owner}/{repo}` does for an owner.
     fn rename(&mut self, old: &Address, new: &Address) {
         let (Some(before), Some(after)) = (old.ids.last(), new.ids.last()) else { return };
-        let is_unique = self.provenance.was_written(before) && self.provenance.is_unique_name(before);
+        let is_unique =
+            self.provenance.was_written(before) && self.provenance.is_unique_name(before);
         let moved = |address: &Address| {
             let mut moved = address.clone();
             if old.contains(address) {
@@ -133,7 +164,8 @@ impl<'c> Campaign<'c> {
             }
             (moved != *address).then(|| (address.clone(), moved))
         };
-        let renamed: Vec<(Address, Address)> = self.resources.in_state(State::Own).filter_map(moved).collect();
+        let renamed: Vec<(Address, Address)> =
+            self.resources.in_state(State::Own).filter_map(moved).collect();
         self.resources.remove(old);
         for (from, to) in renamed {
             if self.resources.state(&to) != Some(State::Found) {

@@ -1,4 +1,5 @@
-//! Checks that an operation refuses callers without the credentials that it declares, and needs no others.
+//! Checks that an operation refuses callers without the credentials that it declares, and needs no
+//! others.
 
 use counterpart_model::{Alternative, ApiKeyPlace, Contract, Scheme, SchemeKind};
 
@@ -19,9 +20,16 @@ const WRONG: &str = "wrong-credentials";
 const WRONG_BASIC: &str = "Y291bnRlcnBhcnQ6d3Jvbmc=";
 
 /// A client that also hides the secrets among the user's values.
-pub(super) fn hiding_keys(client: &Client, contract: &Contract, values: &[(String, String)]) -> Client {
+pub(super) fn hiding_keys(
+    client: &Client,
+    contract: &Contract,
+    values: &[(String, String)],
+) -> Client {
     let is_key = |name: &str| {
-        contract.schemes.iter().any(|scheme| matches!(&scheme.kind, SchemeKind::ApiKey(_, key) if key == name))
+        contract
+            .schemes
+            .iter()
+            .any(|scheme| matches!(&scheme.kind, SchemeKind::ApiKey(_, key) if key == name))
     };
     let mut client = client.clone();
     for (_, value) in values.iter().filter(|(name, _)| is_key(name) || is_secret(name)) {
@@ -37,13 +45,25 @@ impl<'c> Campaign<'c> {
         let alternatives = &self.subjects[at].operation.security.alternatives;
         let key = |scheme: &Scheme| {
             let SchemeKind::ApiKey(ApiKeyPlace::Query, name) = &scheme.kind else { return None };
-            Some([Edit::RemoveQuery(name.clone()), Edit::AddQuery(name.clone(), self.plan.value(name)?.to_owned())])
+            Some([
+                Edit::RemoveQuery(name.clone()),
+                Edit::AddQuery(name.clone(), self.plan.value(name)?.to_owned()),
+            ])
         };
-        alternatives.iter().flat_map(|alternative| self.schemes(alternative)).filter_map(key).flatten().collect()
+        alternatives
+            .iter()
+            .flat_map(|alternative| self.schemes(alternative))
+            .filter_map(key)
+            .flatten()
+            .collect()
     }
 
     fn schemes(&self, alternative: &Alternative) -> Vec<&'c Scheme> {
-        alternative.schemes.iter().filter_map(|(id, _)| self.contract.schemes.get(id.0 as usize)).collect()
+        alternative
+            .schemes
+            .iter()
+            .filter_map(|(id, _)| self.contract.schemes.get(id.0 as usize))
+            .collect()
     }
 
     pub(super) fn check_security(&mut self, at: usize) {
@@ -51,7 +71,8 @@ impl<'c> Campaign<'c> {
         let alternatives: Vec<Vec<&Scheme>> =
             alternatives.iter().map(|alternative| self.schemes(alternative)).collect();
         // A proxy in front of the server may present the certificate.
-        let is_testable = alternatives.iter().flatten().all(|scheme| scheme.kind != SchemeKind::MutualTls);
+        let is_testable =
+            alternatives.iter().flatten().all(|scheme| scheme.kind != SchemeKind::MutualTls);
         if !self.plan.checks(Topic::Security) || !is_testable || self.contract.schemes.is_empty() {
             return;
         }
@@ -62,23 +83,38 @@ impl<'c> Campaign<'c> {
         let mut attempts = vec![(ANONYMOUS.to_owned(), self.only(&[]))];
         for schemes in &alternatives {
             for scheme in schemes {
-                let others: Vec<&Scheme> = schemes.iter().copied().filter(|other| other.name != scheme.name).collect();
+                let others: Vec<&Scheme> =
+                    schemes.iter().copied().filter(|other| other.name != scheme.name).collect();
                 let (name, without) = (&scheme.name.wire, self.only(&others));
                 // The other schemes may suffice by themselves.
-                if alternatives.iter().any(|other| other.iter().all(|needed| others.contains(needed))) {
+                if alternatives
+                    .iter()
+                    .any(|other| other.iter().all(|needed| others.contains(needed)))
+                {
                     continue;
                 }
-                attempts.extend((!others.is_empty()).then(|| (format!("`{name}` is missing"), without.clone())));
+                attempts.extend(
+                    (!others.is_empty()).then(|| (format!("`{name}` is missing"), without.clone())),
+                );
                 for (fault, edit) in self.wrong_credentials(scheme) {
-                    attempts.push((format!("`{name}` is {fault}"), [without.clone(), vec![edit]].concat()));
+                    attempts.push((
+                        format!("`{name}` is {fault}"),
+                        [without.clone(), vec![edit]].concat(),
+                    ));
                 }
             }
         }
         for (description, edits) in attempts {
-            if let Some(exchange) =
-                self.send_with(at, &description, edits).filter(|exchange| exchange.response.status < 300)
+            if let Some(exchange) = self
+                .send_with(at, &description, edits)
+                .filter(|exchange| exchange.response.status < 300)
             {
-                self.report_case(at, (Outcome::Fail, UNAUTHENTICATED), &description, &exchange.sent);
+                self.report_case(
+                    at,
+                    (Outcome::Fail, UNAUTHENTICATED),
+                    &description,
+                    &exchange.sent,
+                );
                 // Wrong credentials are not the reason if the operation needs none.
                 if description == ANONYMOUS {
                     break;
@@ -96,7 +132,8 @@ impl<'c> Campaign<'c> {
             if !schemes.iter().all(|scheme| self.is_proven(scheme)) {
                 continue;
             }
-            let names: Vec<String> = schemes.iter().map(|scheme| format!("`{}`", scheme.name.wire)).collect();
+            let names: Vec<String> =
+                schemes.iter().map(|scheme| format!("`{}`", scheme.name.wire)).collect();
             let description = format!("there is only {}", names.join(" with "));
             let exchange = self.send_with(at, &description, self.only(schemes));
             if let Some(exchange) = exchange.filter(|exchange| exchange.response.status == 401) {
@@ -105,7 +142,8 @@ impl<'c> Campaign<'c> {
         }
     }
 
-    /// Whether the user's credentials for a scheme are valid: an operation that always needs them has succeeded.
+    /// Whether the user's credentials for a scheme are valid: an operation that always needs them
+    /// has succeeded.
     fn is_proven(&self, scheme: &Scheme) -> bool {
         let needs_it = |alternative: &Alternative| self.schemes(alternative).contains(&scheme);
         let mut established = self.subjects.iter().filter(|subject| subject.is_established());
@@ -124,19 +162,29 @@ impl<'c> Campaign<'c> {
         }
     }
 
-    /// The failure of a run whose credentials are never accepted. The public operations would let it pass.
+    /// The failure of a run whose credentials are never accepted. The public operations would let
+    /// it pass.
     pub(super) fn refused_credentials(&self) -> Option<Check> {
         let needs_them = |subject: &&Subject<'_>| {
             let alternatives = &subject.operation.security.alternatives;
             alternatives.iter().all(|alternative| !alternative.schemes.is_empty())
-                && alternatives.iter().any(|one| self.schemes(one).iter().all(|scheme| self.is_given(scheme)))
+                && alternatives
+                    .iter()
+                    .any(|one| self.schemes(one).iter().all(|scheme| self.is_given(scheme)))
         };
-        let statuses: Vec<&u16> =
-            self.subjects.iter().filter(needs_them).flat_map(|subject| subject.reach.responses.keys()).collect();
+        let statuses: Vec<&u16> = self
+            .subjects
+            .iter()
+            .filter(needs_them)
+            .flat_map(|subject| subject.reach.responses.keys())
+            .collect();
         // Some frameworks respond with 403 to the requests without credentials.
-        let is_refused = statuses.contains(&&401) && statuses.iter().all(|status| matches!(status, 401 | 403));
-        let message = "every operation that needs credentials has refused the given ones; check that they are valid";
-        (is_refused && self.plan.checks(Topic::Security)).then(|| check("run", Outcome::Fail, message.to_owned()))
+        let is_refused =
+            statuses.contains(&&401) && statuses.iter().all(|status| matches!(status, 401 | 403));
+        let message = "every operation that needs credentials has refused the given ones; check \
+                       that they are valid";
+        (is_refused && self.plan.checks(Topic::Security))
+            .then(|| check("run", Outcome::Fail, message.to_owned()))
     }
 
     fn check_anonymous_access(&mut self, at: usize) {
@@ -148,7 +196,8 @@ impl<'c> Campaign<'c> {
         let is_stated = security.ignores_credentials || !security.alternatives.is_empty();
         let exchange = self.send_with(at, ANONYMOUS, self.only(&[]));
         if let Some(exchange) = exchange.filter(|exchange| exchange.response.status == 401) {
-            let message = "a request without credentials gets status 401, although the document requires none";
+            let message = "a request without credentials gets status 401, although the document \
+                           requires none";
             self.report(
                 at,
                 "anonymous",
@@ -160,14 +209,23 @@ impl<'c> Campaign<'c> {
 
     fn send_with(&mut self, at: usize, description: &str, edits: Vec<Edit>) -> Option<Exchange> {
         let draft = self.usual(at)?;
-        self.send(at, &Probe { purpose: Purpose::Unauthenticated, edits, ..Probe::valid(draft, description) })
+        self.send(
+            at,
+            &Probe { purpose: Purpose::Unauthenticated, edits, ..Probe::valid(draft, description) },
+        )
     }
 
     /// Removes all credentials but those for some schemes.
     fn only(&self, kept: &[&Scheme]) -> Vec<Edit> {
         let kept: Vec<Edit> = kept.iter().map(|scheme| removal(scheme)).collect();
         let usual = ["authorization", "cookie"].map(|name| Edit::RemoveHeader(name.to_owned()));
-        self.contract.schemes.iter().map(removal).chain(usual).filter(|edit| !kept.contains(edit)).collect()
+        self.contract
+            .schemes
+            .iter()
+            .map(removal)
+            .chain(usual)
+            .filter(|edit| !kept.contains(edit))
+            .collect()
     }
 
     /// Credentials that no server has issued, each with an adjective for it.
@@ -186,9 +244,14 @@ impl<'c> Campaign<'c> {
             SchemeKind::Http(word) => both(word, WRONG),
             SchemeKind::ApiKey(ApiKeyPlace::Header, name) => {
                 // Some keys follow a word, as in `Token 123`.
-                let word = self.client.header(name).and_then(|value| value.split_once(' ')).map(|(word, _)| word);
-                let word =
-                    word.filter(|word| ["token", "bearer", "apikey", "key"].contains(&word.to_lowercase().as_str()));
+                let word = self
+                    .client
+                    .header(name)
+                    .and_then(|value| value.split_once(' '))
+                    .map(|(word, _)| word);
+                let word = word.filter(|word| {
+                    ["token", "bearer", "apikey", "key"].contains(&word.to_lowercase().as_str())
+                });
                 vec![(
                     "wrong",
                     Edit::AddHeader(

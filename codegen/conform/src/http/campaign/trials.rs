@@ -16,7 +16,8 @@ use crate::http::values::{Fill, Recipe};
 use crate::http::variation::{Change, Intent, Variator};
 use crate::http::wire::{self, has_valid_reading, scalar};
 
-/// Maximum length of a string in a parameter. Servers limit the request line and the header to a few kilobytes.
+/// Maximum length of a string in a parameter. Servers limit the request line and the header to a
+/// few kilobytes.
 const LONGEST_PARAMETER: u64 = 1_024;
 const LONGEST_TEXT: u64 = 100_000;
 /// Maximum number of own and of found resources that a reading operation is called for.
@@ -38,7 +39,8 @@ pub(super) struct Trial<'c> {
     pub(super) expectation: Expectation,
     /// The part in which the request differs from the baseline.
     pub(super) spot: Option<Spot>,
-    /// Whether the trial adds an optional part. If that fails, the changes within the part prove nothing.
+    /// Whether the trial adds an optional part. If that fails, the changes within the part prove
+    /// nothing.
     pub(super) is_addition: bool,
 }
 
@@ -48,22 +50,28 @@ impl<'c> Trial<'c> {
     }
 
     fn edited(draft: &Draft<'c>, purpose: Purpose, description: &str, edits: Vec<Edit>) -> Self {
-        let expectation =
-            if purpose == Purpose::Invalid { Expectation::Refused(Outcome::Fail) } else { Expectation::Declared };
+        let expectation = if purpose == Purpose::Invalid {
+            Expectation::Refused(Outcome::Fail)
+        } else {
+            Expectation::Declared
+        };
         Self::new(Probe { purpose, edits, ..Probe::valid(draft.clone(), description) }, expectation)
     }
 }
 
 impl<'c> Campaign<'c> {
-    /// The variants of a request in one media type. Parameters are only varied from the input `first` on.
+    /// The variants of a request in one media type. Parameters are only varied from the input
+    /// `first` on.
     pub(super) fn trials(&mut self, at: usize, base: &Draft<'c>, first: usize) -> Vec<Trial<'c>> {
         let mut trials = Vec::new();
         for (index, input) in base.layout.inputs.iter().enumerate().skip(first) {
             if !self.is_supplied(input) {
                 trials.extend(self.input_trials(at, base, index, input));
             } else if input.is_required && input.is_in(Place::Header) {
-                let (description, edit) =
-                    (format!("{} is missing", input.subject("")), Edit::RemoveHeader(input.name.to_owned()));
+                let (description, edit) = (
+                    format!("{} is missing", input.subject("")),
+                    Edit::RemoveHeader(input.name.to_owned()),
+                );
                 trials.push(Trial::edited(base, Purpose::Invalid, &description, vec![edit]));
             }
         }
@@ -76,21 +84,41 @@ impl<'c> Campaign<'c> {
         trials
     }
 
-    fn input_trials(&mut self, at: usize, base: &Draft<'c>, index: usize, input: &Input<'c>) -> Vec<Trial<'c>> {
-        let recipe = self.subjects[at].baseline.as_ref().map(|baseline| baseline.recipe).unwrap_or_default();
-        let examples = input.origin.map(|origin| self.plan.hints.examples(origin)).unwrap_or_default();
+    fn input_trials(
+        &mut self,
+        at: usize,
+        base: &Draft<'c>,
+        index: usize,
+        input: &Input<'c>,
+    ) -> Vec<Trial<'c>> {
+        let recipe =
+            self.subjects[at].baseline.as_ref().map(|baseline| baseline.recipe).unwrap_or_default();
+        let examples =
+            input.origin.map(|origin| self.plan.hints.examples(origin)).unwrap_or_default();
         let mut builder = self.builder(at, Recipe { fill: Fill::Least, ..recipe });
-        let Some(value) = base.value(index).cloned().or_else(|| builder.input(input)) else { return Vec::new() };
-        let addition = Change { is_opaque: builder.opaque > 0, ..Change::new(Intent::Structure, value.clone()) };
+        let Some(value) = base.value(index).cloned().or_else(|| builder.input(input)) else {
+            return Vec::new();
+        };
+        let addition = Change {
+            is_opaque: builder.opaque > 0,
+            ..Change::new(Intent::Structure, value.clone())
+        };
         let mut changes = if base.value(index).is_none() { vec![addition] } else { Vec::new() };
         let longest = if input.is_parameter() { LONGEST_PARAMETER } else { LONGEST_TEXT };
-        changes.extend(Variator::new(&mut builder, input.encoding(), longest).changes(input.name, &input.ty, &value));
-        changes.extend(examples.iter().map(|example| Change::new(Intent::Unusual, example.clone())));
-        let mut trials: Vec<Trial<'c>> =
-            changes.into_iter().filter_map(|change| self.classify(base, index, input, change)).collect();
+        changes.extend(
+            Variator::new(&mut builder, input.encoding(), longest)
+                .changes(input.name, &input.ty, &value),
+        );
+        changes
+            .extend(examples.iter().map(|example| Change::new(Intent::Unusual, example.clone())));
+        let mut trials: Vec<Trial<'c>> = changes
+            .into_iter()
+            .filter_map(|change| self.classify(base, index, input, change))
+            .collect();
         trials.extend(omission(base, index, input));
         if let Some(text) = scalar(&value).filter(|_| input.is_in(Place::Query)) {
-            let (draft, edit) = (base.with(index, Some(value)), Edit::AddQuery(input.name.to_owned(), text));
+            let (draft, edit) =
+                (base.with(index, Some(value)), Edit::AddQuery(input.name.to_owned(), text));
             trials.push(Trial::edited(
                 &draft,
                 Purpose::Malformed,
@@ -102,11 +130,18 @@ impl<'c> Campaign<'c> {
     }
 
     /// Decides whether a changed value is valid, and how sure that is.
-    fn classify(&self, base: &Draft<'c>, index: usize, input: &Input<'c>, change: Change) -> Option<Trial<'c>> {
+    fn classify(
+        &self,
+        base: &Draft<'c>,
+        index: usize,
+        input: &Input<'c>,
+        change: Change,
+    ) -> Option<Trial<'c>> {
         let Change { value, pointer, intent, is_opaque } = change;
         let (validator, part) = (self.sampler.validator(), value.pointer(&pointer));
         let is_text = input.encoding() == Encoding::Text;
-        // Many frameworks treat an empty text like a missing one, and an unknown property is just another parameter.
+        // Many frameworks treat an empty text like a missing one, and an unknown property is just
+        // another parameter.
         let is_ambiguous = is_text
             && (part.is_some_and(|part| *part == "")
                 || (input.is_parameter() && pointer.ends_with("/unknownProperty")));
@@ -118,21 +153,32 @@ impl<'c> Campaign<'c> {
         let expectation = match (validator.check(&input.ty, &value), intent) {
             (_, Intent::Beyond) => Expectation::Declared,
             (Err(_), Intent::Promised | Intent::Implied | Intent::Unusual) => return None,
-            _ if is_ambiguous || is_list_in_part || has_separator(base, input, &value) => Expectation::Declared,
+            _ if is_ambiguous || is_list_in_part || has_separator(base, input, &value) => {
+                Expectation::Declared
+            }
             (Err(_), _) if is_text && has_valid_reading(validator, &input.ty, &value, &pointer) => {
                 Expectation::Declared
             }
             (Err(fault), _) => {
                 description = format!("{} {}", input.subject(&fault.pointer), fault.message);
-                Expectation::Refused(if intent == Intent::Convertible { Outcome::Warn } else { Outcome::Fail })
+                Expectation::Refused(if intent == Intent::Convertible {
+                    Outcome::Warn
+                } else {
+                    Outcome::Fail
+                })
             }
             _ if is_opaque => Expectation::Declared,
             (Ok(()), Intent::Promised | Intent::Structure) => Expectation::Accepted(Outcome::Fail),
             (Ok(()), Intent::Implied) => Expectation::Accepted(Outcome::Warn),
             (Ok(()), _) => Expectation::Declared,
         };
-        let purpose = if matches!(expectation, Expectation::Refused(_)) { Purpose::Invalid } else { Purpose::Valid };
-        let is_addition = intent == Intent::Structure && purpose == Purpose::Valid && part.is_some();
+        let purpose = if matches!(expectation, Expectation::Refused(_)) {
+            Purpose::Invalid
+        } else {
+            Purpose::Valid
+        };
+        let is_addition =
+            intent == Intent::Structure && purpose == Purpose::Valid && part.is_some();
         let probe = Probe { purpose, ..Probe::valid(base.with(index, Some(value)), &description) };
         Some(Trial { probe, expectation, spot: Some(Spot { input: index, pointer }), is_addition })
     }
@@ -140,12 +186,18 @@ impl<'c> Campaign<'c> {
     /// Requests for other resources and for other media types of the response.
     pub(super) fn further_reads(&mut self, at: usize, base: &Draft<'c>) -> Vec<Probe<'c>> {
         let (operation, mut probes) = (base.layout.operation, Vec::new());
-        for media in
-            operation.responses.iter().filter(|response| response.media.len() > 1).flat_map(|response| &response.media)
+        for media in operation
+            .responses
+            .iter()
+            .filter(|response| response.media.len() > 1)
+            .flat_map(|response| &response.media)
         {
             let edits = vec![Edit::AddHeader("Accept".to_owned(), media.media_type.clone())];
             let draft = self.renewed(at, base.clone(), None);
-            probes.push(Probe { edits, ..Probe::valid(draft, &format!("`Accept` is `{}`", media.media_type)) });
+            probes.push(Probe {
+                edits,
+                ..Probe::valid(draft, &format!("`Accept` is `{}`", media.media_type))
+            });
         }
         if let Some(path) = item_paths(operation).pop().filter(|_| is_reading(operation)) {
             let known = [State::Found, State::Own]
@@ -153,7 +205,8 @@ impl<'c> Campaign<'c> {
                 .flat_map(|state| self.resources.at(&path, state).take(RESOURCES));
             for address in known.cloned().collect::<Vec<Address>>() {
                 probes.extend(
-                    self.valid_draft_for(at, &address).map(|draft| Probe::valid(draft, "an existing resource is read")),
+                    self.valid_draft_for(at, &address)
+                        .map(|draft| Probe::valid(draft, "an existing resource is read")),
                 );
             }
         }
@@ -161,10 +214,12 @@ impl<'c> Campaign<'c> {
     }
 }
 
-/// Whether a server may divide a segment of the path in another way, as for the page `1.5` in `/{page}.{format}`.
+/// Whether a server may divide a segment of the path in another way, as for the page `1.5` in
+/// `/{page}.{format}`.
 fn has_separator(base: &Draft<'_>, input: &Input<'_>, value: &Value) -> bool {
     let Some(text) = scalar(value).filter(|_| input.is_in(Place::Path)) else { return false };
-    let is_input = |part: &PathPart| matches!(part, PathPart::Parameter(name) if name == input.name);
+    let is_input =
+        |part: &PathPart| matches!(part, PathPart::Parameter(name) if name == input.name);
     let segments = base.layout.operation.path.segments.iter();
     let own_segments = segments.filter(|segment| segment.parts.iter().any(is_input));
     let mut triples = own_segments.flat_map(|segment| segment.parts.windows(3));
@@ -179,40 +234,74 @@ fn omission<'c>(base: &Draft<'c>, index: usize, input: &Input<'c>) -> Option<Tri
     let (purpose, expectation) = match input.encoding() {
         // An empty form, text or file is indistinguishable from a missing one.
         Encoding::Text | Encoding::Bytes if is_body => (Purpose::Malformed, Expectation::Declared),
-        _ if !input.is_parameter() && !is_body && draft.present().all(|(other, _)| other.is_parameter()) => {
-            let is_required =
-                input.is_required && base.layout.operation.body.as_ref().is_some_and(|body| body.required);
-            (Purpose::Malformed, if is_required { Expectation::Refused(Outcome::Fail) } else { Expectation::Declared })
+        _ if !input.is_parameter()
+            && !is_body
+            && draft.present().all(|(other, _)| other.is_parameter()) =>
+        {
+            let is_required = input.is_required
+                && base.layout.operation.body.as_ref().is_some_and(|body| body.required);
+            (
+                Purpose::Malformed,
+                if is_required {
+                    Expectation::Refused(Outcome::Fail)
+                } else {
+                    Expectation::Declared
+                },
+            )
         }
         _ if input.is_required => (Purpose::Invalid, Expectation::Refused(Outcome::Fail)),
         // Many documents forget `required: true` for a body.
-        _ => (Purpose::Valid, Expectation::Accepted(if is_body { Outcome::Warn } else { Outcome::Fail })),
+        _ => (
+            Purpose::Valid,
+            Expectation::Accepted(if is_body { Outcome::Warn } else { Outcome::Fail }),
+        ),
     };
-    let probe = Probe { purpose, ..Probe::valid(draft, &format!("{} is missing", input.subject(""))) };
-    Some(Trial { spot: Some(Spot { input: index, pointer: String::new() }), ..Trial::new(probe, expectation) })
+    let probe =
+        Probe { purpose, ..Probe::valid(draft, &format!("{} is missing", input.subject(""))) };
+    Some(Trial {
+        spot: Some(Spot { input: index, pointer: String::new() }),
+        ..Trial::new(probe, expectation)
+    })
 }
 
 /// Bodies that cannot be parsed, or that have another media type.
 fn malformed_bodies<'c>(base: &Draft<'c>) -> Vec<Trial<'c>> {
-    let (operation, Some(media)) = (base.layout.operation, base.layout.media) else { return Vec::new() };
-    let Some((_, body)) = base.present().find(|(input, _)| !input.is_parameter()) else { return Vec::new() };
+    let (operation, Some(media)) = (base.layout.operation, base.layout.media) else {
+        return Vec::new();
+    };
+    let Some((_, body)) = base.present().find(|(input, _)| !input.is_parameter()) else {
+        return Vec::new();
+    };
     let labelled = |media_type: &str| {
         vec![
             Edit::RemoveHeader("Content-Type".to_owned()),
             Edit::AddHeader("Content-Type".to_owned(), media_type.to_owned()),
         ]
     };
-    let malformed = |description: &str, edits| Trial::edited(base, Purpose::Malformed, description, edits);
-    let mut undeclared =
-        malformed("the body has a media type that is not declared", labelled("application/x-undeclared"));
-    let takes_any = operation.body.iter().flat_map(|body| &body.media).any(|media| media.media_type.contains('*'));
+    let malformed =
+        |description: &str, edits| Trial::edited(base, Purpose::Malformed, description, edits);
+    let mut undeclared = malformed(
+        "the body has a media type that is not declared",
+        labelled("application/x-undeclared"),
+    );
+    let takes_any = operation
+        .body
+        .iter()
+        .flat_map(|body| &body.media)
+        .any(|media| media.media_type.contains('*'));
     if !takes_any && operation.errors.iter().any(|error| error.status == Status::Exact(415)) {
         undeclared.expectation = Expectation::Refused(Outcome::Fail);
     }
     let mut trials = vec![
         undeclared,
-        malformed("the body has no media type", vec![Edit::RemoveHeader("Content-Type".to_owned())]),
-        malformed("the body is `multipart/form-data` without a boundary", labelled("multipart/form-data")),
+        malformed(
+            "the body has no media type",
+            vec![Edit::RemoveHeader("Content-Type".to_owned())],
+        ),
+        malformed(
+            "the body is `multipart/form-data` without a boundary",
+            labelled("multipart/form-data"),
+        ),
         malformed("the body is empty", vec![Edit::Body(Vec::new())]),
         malformed("the body is not UTF-8", vec![Edit::Body(b"{\"a\":\"\xff\"}".to_vec())]),
     ];
@@ -234,7 +323,9 @@ fn described(value: &Value, client: &Client) -> String {
     match value {
         _ if text.chars().count() <= 40 => text,
         Value::String(text) if text.is_ascii() => format!("a string of {} characters", text.len()),
-        Value::String(text) => format!("a string of {} characters in {} bytes", text.chars().count(), text.len()),
+        Value::String(text) => {
+            format!("a string of {} characters in {} bytes", text.chars().count(), text.len())
+        }
         Value::Array(items) => format!("an array of length {}", items.len()),
         _ => format!("{}…", text.chars().take(60).collect::<String>()),
     }

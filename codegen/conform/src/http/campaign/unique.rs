@@ -1,8 +1,10 @@
 //! Makes the values of a writing request unique, so that it cannot select an existing resource.
 //!
-//! A name is always made unique. Any other borrowed value may be a name too, so it is only sent as it is after the server
-//! has refused the request without it. For the example `{"name": "nightly", "cron": "0 0 * * *"}`, the requests are
-//! `{"name": "nightlyqhzvke", "cron": "0 0 * * *wbdmxa"}` and then `{"name": "nightlyuuprcf", "cron": "0 0 * * *"}`.
+//! A name is always made unique. Any other borrowed value may be a name too, so it is only sent as
+//! it is after the server has refused the request without it. For the example
+//! `{"name": "nightly", "cron": "0 0 * * *"}`, the requests are
+//! `{"name": "nightlyqhzvke", "cron": "0 0 * * *wbdmxa"}` and then
+//! `{"name": "nightlyuuprcf", "cron": "0 0 * * *"}`.
 
 use std::collections::HashSet;
 
@@ -16,9 +18,11 @@ use crate::http::draft::Draft;
 use crate::http::provenance::{is_unguessable, is_varied};
 use crate::http::wire::scalar;
 
-/// Maximum number of requests that keep one or two borrowed values, before a request keeps all of them.
+/// Maximum number of requests that keep one or two borrowed values, before a request keeps all of
+/// them.
 const MAX_ATTEMPTS: usize = 32;
-/// Maximum number of names that are tried for one request. Earlier runs may have left a long row of them.
+/// Maximum number of names that are tried for one request. Earlier runs may have left a long row of
+/// them.
 const MAX_TAKEN: usize = 200;
 /// The number of random characters that make a text unique.
 const SUFFIX: usize = 6;
@@ -33,11 +37,13 @@ struct Rewritten<'c> {
 }
 
 impl<'c> Campaign<'c> {
-    /// Sends a request, with unique values if it writes. Returns `None` if it is not sent, or gets no response.
+    /// Sends a request, with unique values if it writes. Returns `None` if it is not sent, or gets
+    /// no response.
     pub(super) fn send(&mut self, at: usize, probe: &Probe<'c>) -> Option<Exchange> {
         let operation = probe.draft.layout.operation;
         let writes = matches!(operation.method, Method::Post | Method::Put | Method::Patch);
-        // A creation is tried with unique values first, since only then can the run delete its resource.
+        // A creation is tried with unique values first, since only then can the run delete its
+        // resource.
         let may_overwrite = self.plan.may_overwrite(operation);
         if !writes || (may_overwrite && !self.resources.is_creator(operation)) || self.has_ended() {
             return self.send_unchanged(at, probe);
@@ -45,7 +51,8 @@ impl<'c> Campaign<'c> {
         let Rewritten { draft, places } = self.with_vacant_names(at, &probe.draft, &[])?;
         let mut last = self.send_instead(at, probe, draft)?;
         for kept in choices(&places, MAX_ATTEMPTS.min(self.room(at) / 4)) {
-            let may_miss_value = !last.is_success && !matches!(last.response.status, 401 | 405 | 429);
+            let may_miss_value =
+                !last.is_success && !matches!(last.response.status, 401 | 405 | 429);
             if probe.purpose != Purpose::Valid || !may_miss_value {
                 break;
             }
@@ -56,7 +63,11 @@ impl<'c> Campaign<'c> {
             }
             last = exchange;
         }
-        if may_overwrite && probe.purpose == Purpose::Valid && !last.is_success && last.rewritten.is_some() {
+        if may_overwrite
+            && probe.purpose == Purpose::Valid
+            && !last.is_success
+            && last.rewritten.is_some()
+        {
             return self.send_unchanged(at, probe);
         }
         Some(last)
@@ -72,7 +83,12 @@ impl<'c> Campaign<'c> {
     }
 
     /// Returns `None` if each name that the run tries is taken.
-    fn with_vacant_names(&mut self, at: usize, original: &Draft<'c>, kept: &[String]) -> Option<Rewritten<'c>> {
+    fn with_vacant_names(
+        &mut self,
+        at: usize,
+        original: &Draft<'c>,
+        kept: &[String],
+    ) -> Option<Rewritten<'c>> {
         for _ in 0..MAX_TAKEN {
             let rewritten = self.rewritten(at, original, kept);
             if !self.finds_taken_name(at, &rewritten.draft) {
@@ -89,7 +105,8 @@ impl<'c> Campaign<'c> {
         let mut done = HashSet::new();
         for field in &fields {
             let text = field.text();
-            let is_borrowed = self.provenance.is_borrowed(&text) && !self.is_intended(original, field);
+            let is_borrowed =
+                self.provenance.is_borrowed(&text) && !self.is_intended(original, field);
             let is_wanted = match field.kind {
                 // The guard does not look up the ids of an operation that may overwrite.
                 Kind::Id if self.plan.may_overwrite(original.layout.operation) => {
@@ -98,16 +115,23 @@ impl<'c> Campaign<'c> {
                 Kind::Id => is_borrowed,
                 Kind::Name => is_borrowed || self.is_risky_name(at, original, field),
                 Kind::Other => {
-                    is_borrowed && !kept.contains(&field.place) && !self.subjects[at].verbatim.contains(&field.place)
+                    is_borrowed
+                        && !kept.contains(&field.place)
+                        && !self.subjects[at].verbatim.contains(&field.place)
                 }
             };
             if !is_wanted || !done.insert((&field.place, text)) {
                 continue;
             }
             // Items of an array may be equal on purpose.
-            let equal: Vec<&Field> =
-                fields.iter().filter(|other| other.place == field.place && other.value == field.value).collect();
-            if self.replace_all(&mut draft, &equal) && field.kind == Kind::Other && !places.contains(&field.place) {
+            let equal: Vec<&Field> = fields
+                .iter()
+                .filter(|other| other.place == field.place && other.value == field.value)
+                .collect();
+            if self.replace_all(&mut draft, &equal)
+                && field.kind == Kind::Other
+                && !places.contains(&field.place)
+            {
                 places.push(field.place.clone());
             }
         }
@@ -125,10 +149,13 @@ impl<'c> Campaign<'c> {
         let layout = std::rc::Rc::clone(&draft.layout);
         let Some(input) = layout.inputs.get(field.spot.input) else { return false };
         let validator = self.sampler.validator();
-        let is_valid =
-            |draft: &Draft<'c>| draft.value(field.spot.input).is_none_or(|all| validator.check(&input.ty, all).is_ok());
+        let is_valid = |draft: &Draft<'c>| {
+            draft.value(field.spot.input).is_none_or(|all| validator.check(&input.ty, all).is_ok())
+        };
         let was_valid = is_valid(draft);
-        let fits = |value: &Value| field.ty.as_ref().map_or(was_valid, |ty| validator.check(ty, value).is_ok());
+        let fits = |value: &Value| {
+            field.ty.as_ref().map_or(was_valid, |ty| validator.check(ty, value).is_ok())
+        };
         if !fits(&field.value) {
             return false;
         }
@@ -140,12 +167,19 @@ impl<'c> Campaign<'c> {
             candidates = (0..SAMPLES).filter_map(|_| self.mint.value(ty)).collect();
             candidates.sort_by_key(|value| !is_random(ty, value));
             is_unique = candidates.first().is_some_and(|value| is_random(ty, value));
-            candidates.retain(|value| is_random(ty, value) == is_unique && (is_unique || field.kind != Kind::Name));
+            candidates.retain(|value| {
+                is_random(ty, value) == is_unique && (is_unique || field.kind != Kind::Name)
+            });
         }
         for value in candidates {
-            let Some(text) = scalar(&value).filter(|text| !self.provenance.is_borrowed(text)) else { continue };
+            let Some(text) = scalar(&value).filter(|text| !self.provenance.is_borrowed(text))
+            else {
+                continue;
+            };
             let mut changed = draft.clone();
-            if equal.iter().all(|field| changed.insert(&field.spot, value.clone())) && is_valid(&changed) == was_valid {
+            if equal.iter().all(|field| changed.insert(&field.spot, value.clone()))
+                && is_valid(&changed) == was_valid
+            {
                 if is_unique {
                     self.provenance.note_minted(&text);
                 }
@@ -157,13 +191,13 @@ impl<'c> Campaign<'c> {
     }
 }
 
-/// The sets of places whose values are kept, the smallest first: at most `most` of one or two, and then all.
+/// The sets of places whose values are kept, the smallest first: at most `most` of one or two, and
+/// then all.
 fn choices(places: &[String], most: usize) -> Vec<Vec<String>> {
     let singles = places.iter().map(|place| vec![place.clone()]);
-    let pairs = places
-        .iter()
-        .enumerate()
-        .flat_map(|(index, second)| places.iter().take(index).map(move |first| vec![first.clone(), second.clone()]));
+    let pairs = places.iter().enumerate().flat_map(|(index, second)| {
+        places.iter().take(index).map(move |first| vec![first.clone(), second.clone()])
+    });
     let smaller = singles.chain(pairs).filter(|kept| kept.len() < places.len()).take(most);
     smaller.chain((!places.is_empty()).then(|| places.to_vec())).collect()
 }
@@ -171,38 +205,51 @@ fn choices(places: &[String], most: usize) -> Vec<Vec<String>> {
 /// Unique values of the same form, since the server may have rules that the schema lacks.
 fn similar_values(value: &Value, random: &mut crate::Random) -> Vec<Value> {
     let Value::String(text) = value else {
-        return Vec::from_iter(value.is_number().then(|| (2_000_000_000 + random.below(100_000_000)).into()));
+        return Vec::from_iter(
+            value.is_number().then(|| (2_000_000_000 + random.below(100_000_000)).into()),
+        );
     };
     let alphabet: &[u8] = match text {
         _ if !text.is_empty() && text.chars().all(|c| c.is_ascii_digit()) => b"0123456789",
-        _ if text.contains(char::is_uppercase) && !text.contains(char::is_lowercase) => b"ABCDEFGHIJKLMNOPQRSTUVWXYZ",
+        _ if text.contains(char::is_uppercase) && !text.contains(char::is_lowercase) => {
+            b"ABCDEFGHIJKLMNOPQRSTUVWXYZ"
+        }
         _ => b"abcdefghijklmnopqrstuvwxyz",
     };
-    let suffix: String = (0..SUFFIX).filter_map(|_| random.pick(alphabet).copied().map(char::from)).collect();
+    let suffix: String =
+        (0..SUFFIX).filter_map(|_| random.pick(alphabet).copied().map(char::from)).collect();
     // The server may contact an address, so it stays within its domain.
     let texts = match text.split_once('@') {
         _ if text.contains("://") => vec![format!("{}/{suffix}", text.trim_end_matches('/'))],
         Some((user, domain)) => vec![format!("{user}{suffix}@{domain}")],
         None if text.contains('.') && !text.contains(' ') => vec![format!("{suffix}.{text}")],
         None => {
-            let start: String = text.chars().take(text.chars().count().saturating_sub(SUFFIX)).collect();
+            let start: String =
+                text.chars().take(text.chars().count().saturating_sub(SUFFIX)).collect();
             vec![format!("{text}{suffix}"), format!("{start}{suffix}")]
         }
     };
     texts.into_iter().map(Value::String).collect()
 }
 
-/// Whether a sampled value is plain enough to be accepted, and has enough characters that its schema does not dictate.
+/// Whether a sampled value is plain enough to be accepted, and has enough characters that its
+/// schema does not dictate.
 fn is_random(ty: &Type, value: &Value) -> bool {
     match value {
-        Value::String(text) => text.chars().all(|c| c.is_ascii_graphic()) && is_varied(&free_part(ty, text)),
+        Value::String(text) => {
+            text.chars().all(|c| c.is_ascii_graphic()) && is_varied(&free_part(ty, text))
+        }
         number => is_unguessable(&number.to_string()),
     }
 }
 
-/// A text without the words of a pattern such as `^(nightly|weekly)-[0-9]$`, which come from the document.
+/// A text without the words of a pattern such as `^(nightly|weekly)-[0-9]$`, which come from the
+/// document.
 pub(super) fn free_part(ty: &Type, text: &str) -> String {
     let Type::Text(limits) = ty else { return text.to_owned() };
-    let words = limits.patterns.iter().flat_map(|pattern| pattern.ecma.split(|c: char| !c.is_alphanumeric()));
+    let words = limits
+        .patterns
+        .iter()
+        .flat_map(|pattern| pattern.ecma.split(|c: char| !c.is_alphanumeric()));
     words.filter(|word| word.len() > 2).fold(text.to_owned(), |rest, word| rest.replace(word, ""))
 }

@@ -1,7 +1,7 @@
 //! Looks a made-up name up before a request writes with it.
 //!
-//! The same seed yields the same names, so a resource that an earlier run has left may have one. It is not a resource
-//! of this run, and may have been put to use since.
+//! The same seed yields the same names, so a resource that an earlier run has left may have one. It
+//! is not a resource of this run, and may have been put to use since.
 
 use counterpart_model::Method;
 
@@ -13,10 +13,13 @@ use crate::http::paths::{ItemPath, item_paths};
 use crate::http::resources::{Address, State};
 
 impl<'c> Campaign<'c> {
-    /// Returns true if the server has a resource under a made-up name in a request. That name then counts as borrowed.
+    /// Returns true if the server has a resource under a made-up name in a request. That name then
+    /// counts as borrowed.
     pub(super) fn finds_taken_name(&mut self, at: usize, draft: &Draft<'c>) -> bool {
         let path = self.subjects[at].target.path.clone();
-        let Some(path) = path.filter(|path| self.may_have_older_names(draft, path)) else { return false };
+        let Some(path) = path.filter(|path| self.may_have_older_names(draft, path)) else {
+            return false;
+        };
         let mut fields = self.fields(at, draft);
         fields.retain(|field| {
             field.kind != Kind::Other
@@ -28,16 +31,19 @@ impl<'c> Campaign<'c> {
         taken.inspect(|field| self.provenance.note_taken(&field.text())).is_some()
     }
 
-    /// Returns true if the path may take names, the request has its other values, and none of its parents is new.
+    /// Returns true if the path may take names, the request has its other values, and none of its
+    /// parents is new.
     fn may_have_older_names(&self, draft: &Draft<'c>, path: &ItemPath) -> bool {
         let ids = draft.ids();
         let is_own_parent = |outer: &ItemPath| {
             let is_parent = outer.depth < path.depth && path.template.starts_with(&outer.template);
             is_parent && self.resources.state(&Address::new(outer, &ids)) == Some(State::Own)
         };
-        let takes_names =
-            self.resources.is_addressed_by_name(path) || !(self.resources.has_key(path) || is_id(&path.parameter));
-        takes_names && ids.len() + 1 >= path.depth && !item_paths(draft.layout.operation).iter().any(is_own_parent)
+        let takes_names = self.resources.is_addressed_by_name(path)
+            || !(self.resources.has_key(path) || is_id(&path.parameter));
+        takes_names
+            && ids.len() + 1 >= path.depth
+            && !item_paths(draft.layout.operation).iter().any(is_own_parent)
     }
 
     fn is_taken(&mut self, path: &ItemPath, parents: &[String], name: &str) -> bool {
@@ -46,8 +52,11 @@ impl<'c> Campaign<'c> {
         if self.vacant.contains(&address) || self.resources.state(&address) == Some(State::Own) {
             return false;
         }
-        let knows_absence = self.find(Method::Get, &path.template).is_some_and(|at| self.subjects[at].knows_absence);
-        let mut is_found = |name: String| Some(self.peek(&Address::below(path, parents, name))?.status < 300);
+        let knows_absence = self
+            .find(Method::Get, &path.template)
+            .is_some_and(|at| self.subjects[at].knows_absence);
+        let mut is_found =
+            |name: String| Some(self.peek(&Address::below(path, parents, name))?.status < 300);
         // A mock finds a resource under any name.
         let is_taken = is_found(name.to_owned()) == Some(true)
             && (knows_absence || is_found(name.chars().rev().collect()) == Some(false));

@@ -1,4 +1,5 @@
-//! Sends the variants of an operation's baseline, and decides whether the server was right to accept or refuse each.
+//! Sends the variants of an operation's baseline, and decides whether the server was right to
+//! accept or refuse each.
 
 use std::rc::Rc;
 
@@ -39,10 +40,14 @@ impl<'c> Campaign<'c> {
     pub(super) fn vary(&mut self, at: usize) {
         let subject = &self.subjects[at];
         let is_shut_out = subject.reach.responses.keys().all(|status| matches!(status, 401 | 403));
-        let Some(baseline) = subject.baseline.clone().filter(|_| !is_shut_out && !self.has_ended()) else { return };
+        let Some(baseline) = subject.baseline.clone().filter(|_| !is_shut_out && !self.has_ended())
+        else {
+            return;
+        };
         let mut others = subject.layouts.clone();
         others.retain(|layout| !Rc::ptr_eq(layout, &baseline.draft.layout));
-        let failure = if subject.findings.has(SERVER_ERRORS) { Reply::ServerError } else { Reply::Other };
+        let failure =
+            if subject.findings.has(SERVER_ERRORS) { Reply::ServerError } else { Reply::Other };
         let reply = if baseline.has_succeeded { Reply::Success } else { failure };
         let control = Control { draft: &baseline.draft, spot: None, reply };
         let trials = self.trials(at, &baseline.draft, 0);
@@ -55,39 +60,70 @@ impl<'c> Campaign<'c> {
         }
     }
 
-    fn vary_media_type(&mut self, at: usize, control: Control<'_, 'c>, layout: &Rc<Layout<'c>>, shares: usize) {
+    fn vary_media_type(
+        &mut self,
+        at: usize,
+        control: Control<'_, 'c>,
+        layout: &Rc<Layout<'c>>,
+        shares: usize,
+    ) {
         let baseline = control.draft;
-        let recipe = self.subjects[at].baseline.as_ref().map(|baseline| baseline.recipe).unwrap_or_default();
-        let (Some(mut base), Some(media)) = (self.draft(at, layout, recipe), layout.media) else { return };
+        let recipe =
+            self.subjects[at].baseline.as_ref().map(|baseline| baseline.recipe).unwrap_or_default();
+        let (Some(mut base), Some(media)) = (self.draft(at, layout, recipe), layout.media) else {
+            return;
+        };
         let parameters = layout.operation.parameters.len();
         (0..parameters).for_each(|input| base.set(input, baseline.value(input).cloned()));
         // The content of a file may be the reason for a refusal.
-        let is_same_type =
-            layout.inputs.last().map(|input| &input.ty) == baseline.layout.inputs.last().map(|input| &input.ty);
+        let is_same_type = layout.inputs.last().map(|input| &input.ty)
+            == baseline.layout.inputs.last().map(|input| &input.ty);
         let outcome = if is_same_type { Outcome::Fail } else { Outcome::Warn };
         let probe = Probe::valid(base.clone(), &format!("the body is `{}`", media.media_type));
-        let reply = self.run_trial(at, &Trial::new(probe, Expectation::Accepted(outcome)), None, &[control]);
+        let reply = self.run_trial(
+            at,
+            &Trial::new(probe, Expectation::Accepted(outcome)),
+            None,
+            &[control],
+        );
         let mut trials = self.trials(at, &base, parameters);
         trials.retain(|trial| reply == Reply::Success || trial.probe.purpose != Purpose::Valid);
         self.run_trials(at, Control { draft: &base, spot: None, reply }, trials, shares);
     }
 
     /// Uses one of `shares` equal parts of the requests that are left.
-    fn run_trials(&mut self, at: usize, base: Control<'_, 'c>, mut trials: Vec<Trial<'c>>, shares: usize) {
-        // The rest is for confirming refusals, and for creating and reading the resources of other operations.
+    fn run_trials(
+        &mut self,
+        at: usize,
+        base: Control<'_, 'c>,
+        mut trials: Vec<Trial<'c>>,
+        shares: usize,
+    ) {
+        // The rest is for confirming refusals, and for creating and reading the resources of other
+        // operations.
         self.select(at, &mut trials, self.room(at) * 2 / 3 / shares);
         let (full, mut controls) = (self.full(at, base.draft), vec![base]);
         let (mut refused, mut accepted): (Vec<Spot>, Vec<&Trial<'c>>) = (Vec::new(), Vec::new());
         for trial in &trials {
-            let is_moot = trial.spot.as_ref().is_some_and(|spot| refused.iter().any(|outer| outer.contains(spot)));
+            let is_moot = trial
+                .spot
+                .as_ref()
+                .is_some_and(|spot| refused.iter().any(|outer| outer.contains(spot)));
             let reply = match trial.expectation {
-                Expectation::Accepted(_) if is_moot => {
-                    self.run_trial(at, &Trial { expectation: Expectation::Declared, ..trial.clone() }, None, &controls)
-                }
+                Expectation::Accepted(_) if is_moot => self.run_trial(
+                    at,
+                    &Trial { expectation: Expectation::Declared, ..trial.clone() },
+                    None,
+                    &controls,
+                ),
                 _ => self.run_trial(at, trial, full.as_ref(), &controls),
             };
             if trial.probe.purpose == Purpose::Valid && trial.spot.is_some() {
-                controls.push(Control { draft: &trial.probe.draft, spot: trial.spot.as_ref(), reply });
+                controls.push(Control {
+                    draft: &trial.probe.draft,
+                    spot: trial.spot.as_ref(),
+                    reply,
+                });
             }
             let is_success = reply == Reply::Success;
             if is_success && matches!(trial.expectation, Expectation::Accepted(_)) {
@@ -101,10 +137,15 @@ impl<'c> Campaign<'c> {
         }
     }
 
-    /// Keeps at most `most` trials, in their order. Additions and trials with a definite expectation are preferred.
+    /// Keeps at most `most` trials, in their order. Additions and trials with a definite
+    /// expectation are preferred.
     fn select(&mut self, at: usize, trials: &mut Vec<Trial<'c>>, most: usize) {
         let mut rank = |trial: &Trial<'_>| {
-            (!trial.is_addition, trial.expectation == Expectation::Declared, self.sampler.random().number())
+            (
+                !trial.is_addition,
+                trial.expectation == Expectation::Declared,
+                self.sampler.random().number(),
+            )
         };
         let ranks: Vec<_> = trials.iter().map(&mut rank).collect();
         let mut sorted = ranks.clone();
@@ -168,21 +209,36 @@ impl<'c> Campaign<'c> {
         if exchange.is_success { Reply::Success } else { Reply::Other }
     }
 
-    pub(super) fn send_renewed(&mut self, at: usize, probe: Probe<'c>, changed: Option<&Spot>) -> Option<Exchange> {
+    pub(super) fn send_renewed(
+        &mut self,
+        at: usize,
+        probe: Probe<'c>,
+        changed: Option<&Spot>,
+    ) -> Option<Exchange> {
         let draft = self.renewed(at, probe.draft, changed);
         self.send(at, &Probe { draft, ..probe })
     }
 
-    /// Rules out other reasons for a refusal: the value needs another one next to it, or the server's state has changed.
-    fn is_refused_for_itself(&mut self, at: usize, trial: &Trial<'c>, full: Option<&Draft<'c>>) -> bool {
+    /// Rules out other reasons for a refusal: the value needs another one next to it, or the
+    /// server's state has changed.
+    fn is_refused_for_itself(
+        &mut self,
+        at: usize,
+        trial: &Trial<'c>,
+        full: Option<&Draft<'c>>,
+    ) -> bool {
         if !self.plan.checks(Topic::Acceptance) || !self.subjects[at].is_established() {
             return false;
         }
         let (draft, spot) = (&trial.probe.draft, trial.spot.as_ref());
         let with_all = spot.zip(full).and_then(|(spot, full)| self.transplanted(draft, spot, full));
-        let levelled = spot.and_then(|spot| self.levelled(with_all.as_ref().unwrap_or(draft), spot));
-        for draft in
-            with_all.into_iter().chain(levelled).filter(|other| other.values != draft.values).collect::<Vec<_>>()
+        let levelled =
+            spot.and_then(|spot| self.levelled(with_all.as_ref().unwrap_or(draft), spot));
+        for draft in with_all
+            .into_iter()
+            .chain(levelled)
+            .filter(|other| other.values != draft.values)
+            .collect::<Vec<_>>()
         {
             if self
                 .send_renewed(at, Probe { draft, ..trial.probe.clone() }, spot)
@@ -194,15 +250,17 @@ impl<'c> Campaign<'c> {
         self.send_usual(at).is_some_and(|exchange| exchange.is_success)
     }
 
-    /// Whether the trial has invented text where the server may expect a currency, a time zone or the like.
+    /// Whether the trial has invented text where the server may expect a currency, a time zone or
+    /// the like.
     fn may_break_hidden_rule(&self, at: usize, trial: &Trial<'c>) -> bool {
-        let needs_examples = self.subjects[at].baseline.as_ref().is_some_and(|baseline| baseline.recipe.uses_examples);
+        let needs_examples = self.subjects[at]
+            .baseline
+            .as_ref()
+            .is_some_and(|baseline| baseline.recipe.uses_examples);
         let Some(changed) = &trial.spot else { return false };
-        let is_container = trial
-            .probe
-            .draft
-            .at(changed)
-            .is_some_and(|value| value.is_object() || value.as_array().is_some_and(|items| items.len() == 1));
+        let is_container = trial.probe.draft.at(changed).is_some_and(|value| {
+            value.is_object() || value.as_array().is_some_and(|items| items.len() == 1)
+        });
         let is_free = |ty: &Type| matches!(ty, Type::Text(text) if text.format.is_none() && text.patterns.is_empty());
         let mut leaves = self.leaves(&trial.probe.draft).into_iter();
         (trial.is_addition || is_container || needs_examples)
@@ -210,16 +268,23 @@ impl<'c> Campaign<'c> {
     }
 
     /// A request with the value that another one has at a spot, if that is valid.
-    pub(super) fn transplanted(&self, from: &Draft<'c>, spot: &Spot, into: &Draft<'c>) -> Option<Draft<'c>> {
+    pub(super) fn transplanted(
+        &self,
+        from: &Draft<'c>,
+        spot: &Spot,
+        into: &Draft<'c>,
+    ) -> Option<Draft<'c>> {
         let mut draft = into.clone();
         draft.at_mut(spot)?.clone_from(from.at(spot)?);
         let ty = &draft.layout.inputs.get(spot.input)?.ty;
         self.sampler.validator().check(ty, draft.value(spot.input)?).is_ok().then_some(draft)
     }
 
-    /// A request in which all numbers are equal to one of them where they can, so that no minimum exceeds a maximum.
+    /// A request in which all numbers are equal to one of them where they can, so that no minimum
+    /// exceeds a maximum.
     fn levelled(&self, draft: &Draft<'c>, changed: &Spot) -> Option<Draft<'c>> {
-        let (number, mut levelled) = (draft.at(changed).filter(|value| value.is_number())?, draft.clone());
+        let (number, mut levelled) =
+            (draft.at(changed).filter(|value| value.is_number())?, draft.clone());
         for (spot, leaf) in self.leaves(draft) {
             if !is_id(leaf.name) && self.sampler.validator().check(leaf.ty, number).is_ok() {
                 levelled.at_mut(&spot)?.clone_from(number);
@@ -229,8 +294,9 @@ impl<'c> Campaign<'c> {
     }
 }
 
-/// The reply to the same request without the change of a trial. Within an optional part or another variant of a union,
-/// that request is not the baseline, but the trial that has introduced the part.
+/// The reply to the same request without the change of a trial. Within an optional part or another
+/// variant of a union, that request is not the baseline, but the trial that has introduced the
+/// part.
 fn reply_without_change(trial: &Trial<'_>, controls: &[Control<'_, '_>]) -> Reply {
     let is_control = |control: &&Control<'_, '_>| {
         let Some(spot) = &trial.spot else { return true };

@@ -23,7 +23,11 @@ impl Actions {
     }
 
     fn push(&mut self, target: &str, description: &str, effect: (&str, Literal)) {
-        self.list.push(object([("target", text(target)), ("description", text(&format!("{description}."))), effect]));
+        self.list.push(object([
+            ("target", text(target)),
+            ("description", text(&format!("{description}."))),
+            effect,
+        ]));
     }
 
     pub(super) fn omit(&mut self, difference: &str, reason: &str) {
@@ -31,7 +35,12 @@ impl Actions {
     }
 
     /// Returns false, and records the omission, if no action can change a value.
-    pub(super) fn can_reach(&mut self, source: &Source<'_>, node: Node<'_>, difference: &str) -> bool {
+    pub(super) fn can_reach(
+        &mut self,
+        source: &Source<'_>,
+        node: Node<'_>,
+        difference: &str,
+    ) -> bool {
         let is_editable = source.is_editable(node);
         if !is_editable {
             self.omit(difference, &format!("`{}` is not in the root document", source.place(node)));

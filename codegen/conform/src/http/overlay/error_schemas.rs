@@ -40,7 +40,11 @@ impl ErrorSchemas {
         if schema == object([]) {
             return schema;
         }
-        let found = self.known.iter().find(|(_, known)| describes(known, &schema)).map(|(name, _)| name.clone());
+        let found = self
+            .known
+            .iter()
+            .find(|(_, known)| describes(known, &schema))
+            .map(|(name, _)| name.clone());
         let name = found.unwrap_or_else(|| {
             let (mut name, mut number) = (SCHEMA_NAME.to_owned(), 1);
             while self.known.iter().any(|(known, _)| *known == name) {
@@ -54,7 +58,8 @@ impl ErrorSchemas {
     }
 
     pub(super) fn describe(&self, source: &Source<'_>, actions: &mut Actions) {
-        let new: Vec<_> = self.known.iter().filter(|(name, _)| !self.taken.contains(name)).cloned().collect();
+        let new: Vec<_> =
+            self.known.iter().filter(|(name, _)| !self.taken.contains(name)).cloned().collect();
         if !new.is_empty() {
             let keys = section(self.dialect).rsplit('/').filter(|key| !key.is_empty());
             let update = keys.fold(Literal::Object(new), |inner, key| object([(key, inner)]));
@@ -69,7 +74,9 @@ fn section(dialect: Dialect) -> &'static str {
 
 /// Returns true if a schema is an inferred one, apart from further properties.
 fn describes(known: &Literal, inferred: &Literal) -> bool {
-    let (Literal::Object(keywords), Literal::Object(known_keywords)) = (inferred, known) else { return false };
+    let (Literal::Object(keywords), Literal::Object(known_keywords)) = (inferred, known) else {
+        return false;
+    };
     let has = |(keyword, value): &(String, Literal)| match (value, property(known, keyword)) {
         (Literal::Object(properties), Some(all)) if keyword == "properties" => {
             properties.iter().all(|(name, schema)| property(all, name) == Some(schema))

@@ -25,19 +25,29 @@ pub(super) struct OutputFile {
 impl OutputFile {
     pub(super) fn open(path: &Path, overlays: &[PathBuf]) -> Result<Self, String> {
         let real = path.canonicalize().ok();
-        let position = overlays.iter().rposition(|overlay| real.is_some() && overlay.canonicalize().ok() == real);
+        let position = overlays
+            .iter()
+            .rposition(|overlay| real.is_some() && overlay.canonicalize().ok() == real);
         if position.is_some_and(|position| position + 1 < overlays.len()) {
             return Err(format!(
                 "`{}` has to be the last overlay, because its new actions build on all",
                 path.display()
             ));
         }
-        if position.is_none() && path.extension().is_some_and(|extension| extension.eq_ignore_ascii_case("json")) {
-            return Err(format!("a new overlay is written as YAML, so `{}` needs another extension", path.display()));
+        if position.is_none()
+            && path.extension().is_some_and(|extension| extension.eq_ignore_ascii_case("json"))
+        {
+            return Err(format!(
+                "a new overlay is written as YAML, so `{}` needs another extension",
+                path.display()
+            ));
         }
         let file = Self { path: path.to_owned(), is_input: position.is_some() };
         // A file that cannot take the result should be noticed before the run.
-        file.text_with(&[Literal::Object(vec![("target".to_owned(), Literal::String("$".to_owned()))])])?;
+        file.text_with(&[Literal::Object(vec![(
+            "target".to_owned(),
+            Literal::String("$".to_owned()),
+        )])])?;
         Ok(file)
     }
 
@@ -59,17 +69,23 @@ impl OutputFile {
             Err(error) => return Err(format!("`{name}` cannot be read: {error}")),
         };
         if self.is_input {
-            return extended(&name, &present, actions)
-                .ok_or_else(|| format!("no action can be added to the list in `{name}`; write to another file"));
+            return extended(&name, &present, actions).ok_or_else(|| {
+                format!("no action can be added to the list in `{name}`; write to another file")
+            });
         }
-        // Even the result of an earlier run can have actions for responses that this one does not reach.
+        // Even the result of an earlier run can have actions for responses that this one does not
+        // reach.
         if !present.is_empty() {
             return Err(format!(
-                "`{name}` has content that would be lost; to add to it, also pass it as the last `--overlay`, or else remove it"
+                "`{name}` has content that would be lost; to add to it, also pass it as the last \
+                 `--overlay`, or else remove it"
             ));
         }
-        let list =
-            if actions.is_empty() { NO_ACTIONS.to_owned() } else { format!("actions:\n{}", yaml::list(actions, 2)) };
+        let list = if actions.is_empty() {
+            NO_ACTIONS.to_owned()
+        } else {
+            format!("actions:\n{}", yaml::list(actions, 2))
+        };
         Ok(format!("{HEAD}{list}"))
     }
 }
@@ -96,7 +112,8 @@ fn extended(name: &str, text: &str, actions: &[Literal]) -> Option<String> {
 fn in_brackets(text: &str, list: Node<'_>, actions: &[Literal]) -> Option<String> {
     let end = list.items().last().map_or(list.span().start + 1, |item| item.span().end);
     let (before, after) = text.split_at_checked(end as usize)?;
-    let lines: Vec<String> = actions.iter().map(|action| format!("\n    {}", action.to_json())).collect();
+    let lines: Vec<String> =
+        actions.iter().map(|action| format!("\n    {}", action.to_json())).collect();
     Some(format!("{before}{}{}{after}", if list.is_empty() { "" } else { "," }, lines.join(",")))
 }
 
@@ -104,8 +121,13 @@ fn in_block(text: &str, list: Node<'_>, actions: &[Literal]) -> Option<String> {
     let mut lines = text.get(list.key_span()?.end as usize..)?.lines().skip(1);
     let indent = lines.find(|line| line.trim_start().starts_with('-'))?.find('-')?;
     let next = list.parent()?.members().skip_while(|member| member.value != list).nth(1);
-    let (before, after) = text.split_at_checked(next.map_or(text.len(), |next| next.name_span.start as usize))?;
-    Some(format!("{before}{}{}{after}", if before.ends_with('\n') { "" } else { "\n" }, yaml::list(actions, indent)))
+    let (before, after) =
+        text.split_at_checked(next.map_or(text.len(), |next| next.name_span.start as usize))?;
+    Some(format!(
+        "{before}{}{}{after}",
+        if before.ends_with('\n') { "" } else { "\n" },
+        yaml::list(actions, indent)
+    ))
 }
 
 fn parsed(name: &str, text: &str) -> Option<Document> {

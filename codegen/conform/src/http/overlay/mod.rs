@@ -1,9 +1,11 @@
 //! Turns what a server has done into an OpenAPI Overlay that corrects its document.
 //!
-//! Each response is reduced to its differences from the document as it arrives, and no body is kept. `responses` handles
-//! statuses and error bodies, and `schemas` the values that a declared schema refuses.
+//! Each response is reduced to its differences from the document as it arrives, and no body is
+//! kept. `responses` handles statuses and error bodies, and `schemas` the values that a declared
+//! schema refuses.
 //!
-//! Both read the document and not the model, because an action needs the place of a keyword as it is written.
+//! Both read the document and not the model, because an action needs the place of a keyword as it
+//! is written.
 
 mod action;
 mod error_schemas;
@@ -31,8 +33,9 @@ use schemas::Deviations;
 pub(super) use source::Texts;
 use source::{Original, Source};
 
-/// An overlay that adds to a document what its server does: statuses, error bodies, `null`, values of enums, and required
-/// properties that are missing. Responses with a status from 500 on are ignored.
+/// An overlay that adds to a document what its server does: statuses, error bodies, `null`, values
+/// of enums, and required properties that are missing. Responses with a status from 500 on are
+/// ignored.
 ///
 /// ```no_run
 /// # use counterpart_conform::http::{Client, Document, Format, Options, Overlay, Plan, Report};
@@ -59,7 +62,8 @@ pub struct Overlay {
 pub struct WrittenOverlay {
     /// The number of new actions.
     pub actions: usize,
-    /// A sentence for each difference that no action can express. It may contain any text of the document.
+    /// A sentence for each difference that no action can express. It may contain any text of the
+    /// document.
     pub omissions: Vec<String>,
 }
 
@@ -76,7 +80,8 @@ pub(super) struct Observation<'o> {
     pub(super) operation: &'o Operation,
     pub(super) response: &'o Response,
     pub(super) comparison: &'o Comparison<'o>,
-    /// Is false if the document need not declare the status, such as 401 for a request without credentials.
+    /// Is false if the document need not declare the status, such as 401 for a request without
+    /// credentials.
     pub(super) needs_declaration: bool,
     /// Returns true for a text that contains a secret, or that is a value of the request.
     pub(super) is_private: &'o dyn Fn(&str) -> bool,
@@ -85,11 +90,16 @@ pub(super) struct Observation<'o> {
 }
 
 impl Overlay {
-    /// Prepares the file at `path`, for the document of these hints and the overlays with which it was read.
+    /// Prepares the file at `path`, for the document of these hints and the overlays with which it
+    /// was read.
     ///
-    /// If the file is the last of these overlays, [`write`](Self::write) adds to it. Any other file with content is an error.
+    /// If the file is the last of these overlays, [`write`](Self::write) adds to it. Any other file
+    /// with content is an error.
     pub fn open(path: &Path, hints: &Hints, overlays: &[PathBuf]) -> Result<Self, String> {
-        let texts = hints.texts.as_ref().ok_or("an overlay can only correct an OpenAPI document, and not protos")?;
+        let texts = hints
+            .texts
+            .as_ref()
+            .ok_or("an overlay can only correct an OpenAPI document, and not protos")?;
         let file = OutputFile::open(path, overlays)?;
         let original = Arc::new(Original::load(texts, overlays)?);
         Ok(Self { file, original, observations: Arc::default() })
@@ -102,7 +112,10 @@ impl Overlay {
         observations.cases.describe(&source, &mut actions);
         observations.deviations.describe(&source, &mut actions);
         self.file.write(&actions.list)?;
-        Ok(WrittenOverlay { actions: actions.list.len(), omissions: actions.omissions.into_iter().collect() })
+        Ok(WrittenOverlay {
+            actions: actions.list.len(),
+            omissions: actions.omissions.into_iter().collect(),
+        })
     }
 
     pub(super) fn observe(&self, observation: &Observation<'_>) {
@@ -123,7 +136,11 @@ impl Overlay {
     }
 }
 
-fn declared_schema<'w>(source: &Source<'w>, operation: Node<'w>, observation: &Observation<'_>) -> Option<Node<'w>> {
+fn declared_schema<'w>(
+    source: &Source<'w>,
+    operation: Node<'w>,
+    observation: &Observation<'_>,
+) -> Option<Node<'w>> {
     let response = source::response(operation, &status_name(observation.comparison.status?))?;
     source::schema(source.follow(response)?, observation.response.header("content-type")?)
 }

@@ -1,7 +1,8 @@
 //! Declares statuses, and the bodies of errors.
 //!
-//! A response that many errors share gets the body once, which also describes the operations that no request has reached.
-//! An operation that was seen to differ from the others gets a response of its own.
+//! A response that many errors share gets the body once, which also describes the operations that
+//! no request has reached. An operation that was seen to differ from the others gets a response of
+//! its own.
 
 use std::cmp::Reverse;
 use std::collections::{BTreeMap, BTreeSet};
@@ -43,9 +44,12 @@ impl Cases {
         let (response, declared) = (observation.response, observation.comparison.status);
         let is_error = response.status >= 400;
         // `default` describes success too if the operation has no other response for it.
-        let is_for_success = observation.operation.responses.iter().any(|success| Some(success.status) == declared);
+        let is_for_success =
+            observation.operation.responses.iter().any(|success| Some(success.status) == declared);
         let is_declared_success = is_for_success || (declared.is_some() && !is_error);
-        if is_declared_success || declares_media_type(observation.contract, observation.operation, response) {
+        if is_declared_success
+            || declares_media_type(observation.contract, observation.operation, response)
+        {
             return;
         }
         let like = similar_success(observation);
@@ -65,7 +69,8 @@ impl Cases {
         if !is_described {
             case.is_bare = true;
         } else if case.bodies.len() < MAX_MEDIA_TYPES || case.bodies.contains_key(&media_type) {
-            let shape = body.filter(|_| is_error).map(|body| Shape::of_body(&body, observation.is_private));
+            let shape =
+                body.filter(|_| is_error).map(|body| Shape::of_body(&body, observation.is_private));
             case.bodies.entry(media_type).or_default().merge(shape.unwrap_or_default());
         }
     }
@@ -78,11 +83,14 @@ impl Cases {
             let site = Site { operation, status, case };
             match response(operation, status).map(|entry| source.follow(entry)) {
                 Some(Some(target)) => declared.entry(target.identity()).or_default().push(site),
-                None if case.needs_declaration => undeclared.entry(*identity).or_default().push(site),
+                None if case.needs_declaration => {
+                    undeclared.entry(*identity).or_default().push(site)
+                }
                 _ => {}
             }
         }
-        let mut planner = Planner { source, actions, edits: Vec::new(), of_success: used_for_success(source) };
+        let mut planner =
+            Planner { source, actions, edits: Vec::new(), of_success: used_for_success(source) };
         for (identity, sites) in &declared {
             source.node(*identity).into_iter().for_each(|target| planner.complete(target, sites));
         }
@@ -134,8 +142,9 @@ struct Edit<'w> {
     /// The properties of the response, apart from its new bodies.
     properties: Vec<(String, Literal)>,
     bodies: BTreeMap<String, Shape>,
-    /// Is true if `schema` of Swagger 2.0 describes the body. Otherwise the response gets `content`, which the conversion
-    /// keeps: a media type in `produces` would apply to the responses for success too.
+    /// Is true if `schema` of Swagger 2.0 describes the body. Otherwise the response gets
+    /// `content`, which the conversion keeps: a media type in `produces` would apply to the
+    /// responses for success too.
     has_schema: bool,
 }
 
@@ -152,7 +161,9 @@ impl Edit<'_> {
         let mut properties = self.properties.clone();
         match content.first() {
             None => {}
-            Some((_, Literal::Object(medium))) if self.has_schema => properties.extend(medium.iter().cloned()),
+            Some((_, Literal::Object(medium))) if self.has_schema => {
+                properties.extend(medium.iter().cloned())
+            }
             Some(_) => {
                 properties.retain(|(name, _)| name != "content");
                 properties.push(("content".to_owned(), Literal::Object(content)));
@@ -161,7 +172,10 @@ impl Edit<'_> {
         if let Some(reference) = self.replaced {
             actions.remove(&json_path(reference), "The next action replaces this shared response");
         }
-        let update = self.path.iter().rfold(Literal::Object(properties), |inner, key| object([(key.as_str(), inner)]));
+        let update = self
+            .path
+            .iter()
+            .rfold(Literal::Object(properties), |inner, key| object([(key.as_str(), inner)]));
         actions.update(self.target, &self.description, update);
     }
 }
@@ -177,15 +191,19 @@ struct Planner<'a, 'w> {
 impl<'w> Planner<'_, 'w> {
     /// Adds bodies to a declared response, or to copies of it.
     fn complete(&mut self, target: Node<'w>, sites: &[Site<'_, 'w>]) {
-        if swagger_schema(target).is_some() || target.get("content").is_some_and(|content| !content.is_empty()) {
+        if swagger_schema(target).is_some()
+            || target.get("content").is_some_and(|content| !content.is_empty())
+        {
             return self.add_media_types(target, sites);
         }
         let mut groups: BTreeMap<Vec<&String>, Vec<Site<'_, 'w>>> = BTreeMap::new();
         for site in sites.iter().filter(|site| !site.media_types().is_empty()) {
             groups.entry(site.media_types()).or_default().push(*site);
         }
-        let can_change = self.source.is_editable(target) && !self.of_success.contains(&target.identity());
-        let common = groups.iter().min_by_key(|(_, group)| Reverse(group.len())).filter(|_| can_change);
+        let can_change =
+            self.source.is_editable(target) && !self.of_success.contains(&target.identity());
+        let common =
+            groups.iter().min_by_key(|(_, group)| Reverse(group.len())).filter(|_| can_change);
         if let Some((_, group)) = common {
             self.edits.push(self.edit(target, group));
         }
@@ -202,7 +220,8 @@ impl<'w> Planner<'_, 'w> {
         let mut reached = Vec::new();
         for site in sites.iter().filter(|site| !site.media_types().is_empty()) {
             if swagger_schema(target).is_some() {
-                self.actions.omit(&site.difference(), "Swagger 2.0 has one schema for all media types");
+                self.actions
+                    .omit(&site.difference(), "Swagger 2.0 has one schema for all media types");
             } else if self.actions.can_reach(self.source, target, &site.difference()) {
                 reached.push(*site);
             }
@@ -214,17 +233,20 @@ impl<'w> Planner<'_, 'w> {
 
     /// Replaces the reference to a response by a copy.
     fn detach(&mut self, target: Node<'w>, site: Site<'_, 'w>) {
-        let (Some(entry), Literal::Object(properties)) = (response(site.operation, site.status), literal(target))
+        let (Some(entry), Literal::Object(properties)) =
+            (response(site.operation, site.status), literal(target))
         else {
             return;
         };
         // References in another file would be relative to the wrong one.
-        let obstacle = if has_reference(target) && self.source.is_editable(entry) { target } else { entry };
+        let obstacle =
+            if has_reference(target) && self.source.is_editable(entry) { target } else { entry };
         if self.actions.can_reach(self.source, obstacle, &site.difference()) {
             let replaced = entry.get("$ref");
             let mut edit = self.edit(entry, &[site]);
             if replaced.is_some() {
-                edit.properties = properties.into_iter().filter(|(name, _)| entry.get(name).is_none()).collect();
+                edit.properties =
+                    properties.into_iter().filter(|(name, _)| entry.get(name).is_none()).collect();
             }
             self.edits.push(Edit { replaced, ..edit });
         }
@@ -239,7 +261,8 @@ impl<'w> Planner<'_, 'w> {
         let mut edit = self.edit(site.operation, &[site]);
         edit.path = vec!["responses".to_owned(), site.status.to_owned()];
         edit.properties = vec![("description".to_owned(), text(reason_phrase(site.status)))];
-        let similar = site.case.like.and_then(|status| response(site.operation, &status_name(status)));
+        let similar =
+            site.case.like.and_then(|status| response(site.operation, &status_name(status)));
         if let Some(Literal::Object(properties)) = similar.map(literal) {
             edit.properties = properties;
             edit.bodies.clear();
@@ -256,47 +279,70 @@ impl<'w> Planner<'_, 'w> {
     /// An edit that gives a response the bodies of all sites.
     fn edit(&self, target: Node<'w>, sites: &[Site<'_, 'w>]) -> Edit<'w> {
         let mut bodies: BTreeMap<String, Shape> = BTreeMap::new();
-        for (media_type, shape) in sites.iter().filter(|site| !site.case.is_bare).flat_map(|site| &site.case.bodies) {
+        for (media_type, shape) in
+            sites.iter().filter(|site| !site.case.is_bare).flat_map(|site| &site.case.bodies)
+        {
             bodies.entry(media_type.clone()).or_default().merge(shape.clone());
         }
         let is_produced = |(media_type, shape): (&String, &Shape)| {
             sites.iter().all(|site| produces(self.source, site.operation, media_type, shape))
         };
-        let has_schema = self.source.dialect == Dialect::Swagger && bodies.len() == 1 && bodies.iter().all(is_produced);
+        let has_schema = self.source.dialect == Dialect::Swagger
+            && bodies.len() == 1
+            && bodies.iter().all(is_produced);
         let first = sites.first().map(Site::difference).unwrap_or_default();
-        let description = if sites.len() > 1 { format!("{first}, as do others that use this response") } else { first };
-        Edit { target, path: Vec::new(), description, replaced: None, properties: Vec::new(), bodies, has_schema }
+        let description = if sites.len() > 1 {
+            format!("{first}, as do others that use this response")
+        } else {
+            first
+        };
+        Edit {
+            target,
+            path: Vec::new(),
+            description,
+            replaced: None,
+            properties: Vec::new(),
+            bodies,
+            has_schema,
+        }
     }
 }
 
-/// The declared response for success that describes one with an undeclared status, such as 200 for 201.
+/// The declared response for success that describes one with an undeclared status, such as 200
+/// for 201.
 fn similar_success(observation: &Observation<'_>) -> Option<Status> {
     let Observation { contract, validator, operation, response, comparison, .. } = *observation;
     if comparison.status.is_some() || response.status >= 300 {
         return None;
     }
-    let mut statuses = operation.responses.iter().filter(|one| !one.media.is_empty()).map(|one| one.status);
+    let mut statuses =
+        operation.responses.iter().filter(|one| !one.media.is_empty()).map(|one| one.status);
     statuses.find(|declared| {
         let Status::Exact(status) = *declared else { return false };
-        compare(contract, validator, operation, &Response { status, ..response.clone() }).mismatches.is_empty()
+        compare(contract, validator, operation, &Response { status, ..response.clone() })
+            .mismatches
+            .is_empty()
     })
 }
 
-/// The shared responses that some operation uses for success, so that they must not get the body of an error.
+/// The shared responses that some operation uses for success, so that they must not get the body of
+/// an error.
 fn used_for_success(source: &Source<'_>) -> BTreeSet<Identity> {
     let nodes = source.resolver.workspace().documents().flat_map(Document::nodes);
     let mut found = BTreeSet::new();
     for responses in nodes.filter(|node| node.key() == Some("responses")) {
         let is_success = |name: &str| name.starts_with(['1', '2', '3']);
         let has_success = responses.members().any(|entry| is_success(entry.name));
-        let entries =
-            responses.members().filter(|entry| is_success(entry.name) || (entry.name == "default" && !has_success));
+        let entries = responses
+            .members()
+            .filter(|entry| is_success(entry.name) || (entry.name == "default" && !has_success));
         found.extend(entries.filter_map(|entry| source.follow(entry.value)).map(Node::identity));
     }
     found
 }
 
-/// Returns true if `schema` in a response of this operation applies to a media type, by the rules of the conversion.
+/// Returns true if `schema` in a response of this operation applies to a media type, by the rules
+/// of the conversion.
 fn produces(source: &Source<'_>, operation: Node<'_>, media_type: &str, shape: &Shape) -> bool {
     let list = if operation.get("produces").is_some() {
         items(operation, "produces")
@@ -305,17 +351,22 @@ fn produces(source: &Source<'_>, operation: Node<'_>, media_type: &str, shape: &
     };
     let declared: Vec<String> = list.into_iter().filter_map(Node::as_str).map(essence).collect();
     let is_for_files = |name: &String| {
-        !["json", "xml", "yaml", "protobuf", "msgpack", "cbor"].iter().any(|format| name.ends_with(format))
+        !["json", "xml", "yaml", "protobuf", "msgpack", "cbor"]
+            .iter()
+            .any(|format| name.ends_with(format))
     };
     if !is_json(media_type) {
         return declared == [media_type] && media_type.starts_with("text/");
     }
     declared.iter().any(|name| name == media_type)
-        || (media_type == "application/json" && shape.is_structured() && declared.iter().all(is_for_files))
+        || (media_type == "application/json"
+            && shape.is_structured()
+            && declared.iter().all(is_for_files))
 }
 
 fn has_reference(node: Node<'_>) -> bool {
-    node.members().any(|member| member.name == "$ref" || has_reference(member.value)) || node.items().any(has_reference)
+    node.members().any(|member| member.name == "$ref" || has_reference(member.value))
+        || node.items().any(has_reference)
 }
 
 fn is_json(media_type: &str) -> bool {
@@ -324,7 +375,8 @@ fn is_json(media_type: &str) -> bool {
 
 fn is_media_type(essence: &str) -> bool {
     let is_name = |name: &str| {
-        (1..=64).contains(&name.len()) && name.chars().all(|c| c.is_ascii_alphanumeric() || "+-._".contains(c))
+        (1..=64).contains(&name.len())
+            && name.chars().all(|c| c.is_ascii_alphanumeric() || "+-._".contains(c))
     };
     essence.split_once('/').is_some_and(|(kind, subtype)| is_name(kind) && is_name(subtype))
 }

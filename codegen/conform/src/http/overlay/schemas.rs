@@ -1,4 +1,5 @@
-//! Widens the declared schemas by `null`, by values of enums, and by required properties that were missing.
+//! Widens the declared schemas by `null`, by values of enums, and by required properties that were
+//! missing.
 
 use std::collections::{BTreeMap, BTreeSet, HashSet};
 
@@ -34,7 +35,8 @@ enum Kind {
 
 #[derive(Debug)]
 struct Deviation {
-    /// The first operation in the alphabet that has shown it, so that the order of requests makes no difference.
+    /// The first operation in the alphabet that has shown it, so that the order of requests makes
+    /// no difference.
     operation: String,
     /// The new values as JSON, or the names of the missing properties.
     texts: BTreeSet<String>,
@@ -65,11 +67,19 @@ impl Deviations {
             }
             match kind {
                 Kind::Values if is_data => {
-                    actions.omit(&difference, &format!("`{}` would get more than {MAX_VALUES}", source.place(schema)));
+                    actions.omit(
+                        &difference,
+                        &format!("`{}` would get more than {MAX_VALUES}", source.place(schema)),
+                    );
                 }
                 Kind::Values => {
-                    let values = texts.iter().filter_map(|value| value.parse().ok()).map(json::literal);
-                    actions.update(schema, &difference, object([("enum", Literal::Array(values.collect()))]));
+                    let values =
+                        texts.iter().filter_map(|value| value.parse().ok()).map(json::literal);
+                    actions.update(
+                        schema,
+                        &difference,
+                        object([("enum", Literal::Array(values.collect()))]),
+                    );
                 }
                 Kind::Missing => actions.remove(&required_target(schema, texts), &difference),
                 Kind::Null => allow_null(source, schema, &difference, actions),
@@ -90,7 +100,9 @@ impl<'w> Walk<'_, 'w, '_> {
     fn visit(&mut self, schemas: &[Node<'w>], value: &Value) {
         let source = self.source;
         if value.is_null() {
-            for schema in schemas.iter().filter(|schema| refuses_null(source, **schema, MAX_NESTING)) {
+            for schema in
+                schemas.iter().filter(|schema| refuses_null(source, **schema, MAX_NESTING))
+            {
                 self.note(*schema, Kind::Null);
             }
             return;
@@ -105,7 +117,9 @@ impl<'w> Walk<'_, 'w, '_> {
             }
             Value::Object(members) => {
                 self.note_missing(&parts, members);
-                members.iter().for_each(|(name, member)| self.visit(&property(&parts, name), member));
+                members
+                    .iter()
+                    .for_each(|(name, member)| self.visit(&property(&parts, name), member));
             }
             _ => parts.iter().for_each(|part| self.note_value(*part, value)),
         }
@@ -136,15 +150,20 @@ impl<'w> Walk<'_, 'w, '_> {
     fn note_value(&mut self, schema: Node<'w>, value: &Value) {
         let known = items(schema, "enum");
         let written = match value {
-            Value::String(written) if known.iter().any(|item| item.as_str().is_some()) => written.clone(),
-            Value::Number(number) if number.is_i64() && known.iter().any(|item| item.as_i64().is_some()) => {
+            Value::String(written) if known.iter().any(|item| item.as_str().is_some()) => {
+                written.clone()
+            }
+            Value::Number(number)
+                if number.is_i64() && known.iter().any(|item| item.as_i64().is_some()) =>
+            {
                 number.to_string()
             }
             _ => return,
         };
         let is_known = known.iter().any(|item| item.scalar_text() == Some(written.as_str()));
         // A server that has accepted an invalid value of this run shows it later.
-        let is_ours = || (self.observation.is_private)(&written) || (self.observation.was_written)(&written);
+        let is_ours =
+            || (self.observation.is_private)(&written) || (self.observation.was_written)(&written);
         if is_known || written.len() > MAX_VALUE_LENGTH || is_ours() {
             return;
         }
@@ -155,8 +174,8 @@ impl<'w> Walk<'_, 'w, '_> {
     }
 }
 
-/// The schemas with the targets of their references and the parts of their `allOf`. With a value, the result also has
-/// the variants of unions that this value selects.
+/// The schemas with the targets of their references and the parts of their `allOf`. With a value,
+/// the result also has the variants of unions that this value selects.
 fn flatten<'w>(source: &Source<'w>, schemas: &[Node<'w>], value: Option<&Value>) -> Vec<Node<'w>> {
     let (mut parts, mut waiting, mut seen) = (Vec::new(), schemas.to_vec(), HashSet::new());
     while let Some(schema) = waiting.pop() {
@@ -184,7 +203,8 @@ fn is_true(schema: Node<'_>, keyword: &str) -> bool {
 
 fn property<'w>(parts: &[Node<'w>], name: &str) -> Vec<Node<'w>> {
     let of_part = |part: &Node<'w>| {
-        let additional = part.get("additionalProperties").filter(|_| part.get("patternProperties").is_none());
+        let additional =
+            part.get("additionalProperties").filter(|_| part.get("patternProperties").is_none());
         part.get("properties").and_then(|properties| properties.get(name)).or(additional)
     };
     parts.iter().filter_map(of_part).collect()
@@ -194,32 +214,47 @@ fn variants(schema: Node<'_>) -> Vec<Node<'_>> {
     [items(schema, "oneOf"), items(schema, "anyOf")].concat()
 }
 
-/// The variant that the discriminator names, or else the only one with the type and the constants of a value. If several
-/// could be meant, none is changed.
+/// The variant that the discriminator names, or else the only one with the type and the constants
+/// of a value. If several could be meant, none is changed.
 fn variant<'w>(source: &Source<'w>, union: Node<'w>, value: &Value) -> Option<Node<'w>> {
     let mut candidates = variants(union);
     let tagged = union.get("discriminator").and_then(|discriminator| {
         let tag = value.get(discriminator.get("propertyName")?.as_str()?)?.as_str()?;
         let mapped = discriminator.get("mapping").and_then(|mapping| mapping.get(tag));
-        let mapped = mapped.and_then(|mapped| source.resolver.resolve_mapping(mapped, &mut Diagnostics::default()));
-        mapped.or_else(|| candidates.iter().filter_map(|one| source.step(*one)).find(|one| one.key() == Some(tag)))
+        let mapped = mapped.and_then(|mapped| {
+            source.resolver.resolve_mapping(mapped, &mut Diagnostics::default())
+        });
+        mapped.or_else(|| {
+            candidates.iter().filter_map(|one| source.step(*one)).find(|one| one.key() == Some(tag))
+        })
     });
-    candidates.retain(|one| flatten(source, &[*one], None).iter().all(|part| could_describe(*part, value)));
+    candidates.retain(|one| {
+        flatten(source, &[*one], None).iter().all(|part| could_describe(*part, value))
+    });
     tagged.or(candidates.first().copied().filter(|_| candidates.len() == 1))
 }
 
 fn could_describe(schema: Node<'_>, value: &Value) -> bool {
     let mut properties = schema.get("properties").into_iter().flat_map(Node::members);
     let has_constants = properties.all(|property| {
-        let only = property.value.get("enum").filter(|values| values.len() == 1).and_then(|values| values.item(0));
-        let constant = property.value.get("const").or(only).and_then(|node| json::constant(&literal(node)));
+        let only = property
+            .value
+            .get("enum")
+            .filter(|values| values.len() == 1)
+            .and_then(|values| values.item(0));
+        let constant =
+            property.value.get("const").or(only).and_then(|node| json::constant(&literal(node)));
         constant.zip(value.get(property.name)).is_none_or(|(constant, found)| constant == *found)
     });
-    has_constants && (allows_type(schema, type_name(value)) || (value.is_number() && allows_type(schema, "number")))
+    has_constants
+        && (allows_type(schema, type_name(value))
+            || (value.is_number() && allows_type(schema, "number")))
 }
 
 fn allows_type(schema: Node<'_>, name: &str) -> bool {
-    schema.get("type").is_none_or(|types| types.items().chain([types]).any(|one| one.scalar_text() == Some(name)))
+    schema
+        .get("type")
+        .is_none_or(|types| types.items().chain([types]).any(|one| one.scalar_text() == Some(name)))
 }
 
 fn enum_lacks_null(schema: Node<'_>) -> bool {
@@ -235,8 +270,8 @@ fn refuses_null<'w>(source: &Source<'w>, schema: Node<'w>, nesting: usize) -> bo
         return source.step(schema).is_some_and(refuses);
     }
     let (parts, variants) = (items(schema, "allOf"), variants(schema));
-    let is_nullable =
-        is_true(schema, "nullable") || parts.iter().any(|part| part.len() == 1 && is_true(*part, "nullable"));
+    let is_nullable = is_true(schema, "nullable")
+        || parts.iter().any(|part| part.len() == 1 && is_true(*part, "nullable"));
     // Generated code has a struct for properties even without `type`.
     let is_struct = schema.get("type").is_none() && schema.get("properties").is_some();
     !is_nullable
@@ -247,7 +282,8 @@ fn refuses_null<'w>(source: &Source<'w>, schema: Node<'w>, nesting: usize) -> bo
             || (!variants.is_empty() && variants.into_iter().all(refuses)))
 }
 
-/// Changes the place in which `null` was found, and not a schema to which it refers, since other places use that too.
+/// Changes the place in which `null` was found, and not a schema to which it refers, since other
+/// places use that too.
 fn allow_null(source: &Source<'_>, schema: Node<'_>, difference: &str, actions: &mut Actions) {
     let yes = Literal::Boolean(true);
     let (replaced, mut update) = match (source.dialect, schema.get("$ref")) {
@@ -259,7 +295,10 @@ fn allow_null(source: &Source<'_>, schema: Node<'_>, difference: &str, actions: 
         }
         (Dialect::V3_1, _) => {
             let Some(change) = null_as_type(schema) else {
-                return actions.omit(difference, &format!("`{}` combines too many keywords", source.place(schema)));
+                return actions.omit(
+                    difference,
+                    &format!("`{}` combines too many keywords", source.place(schema)),
+                );
             };
             change
         }
@@ -268,7 +307,10 @@ fn allow_null(source: &Source<'_>, schema: Node<'_>, difference: &str, actions: 
         update.push(("enum", Literal::Array(vec![Literal::Null])));
     }
     if let Some(replaced) = replaced {
-        actions.remove(&json_path(replaced), "The next action moves this into a schema that allows null");
+        actions.remove(
+            &json_path(replaced),
+            "The next action moves this into a schema that allows null",
+        );
     }
     actions.update(schema, difference, object(update));
 }
@@ -276,7 +318,8 @@ fn allow_null(source: &Source<'_>, schema: Node<'_>, difference: &str, actions: 
 /// The keyword that has to be removed, and the keywords to merge into the schema.
 type Change<'w> = (Option<Node<'w>>, Vec<(&'static str, Literal)>);
 
-/// In OpenAPI 3.1, each keyword has to allow `null` by itself. An update appends to a list, and replaces a string.
+/// In OpenAPI 3.1, each keyword has to allow `null` by itself. An update appends to a list, and
+/// replaces a string.
 fn null_as_type(schema: Node<'_>) -> Option<Change<'_>> {
     let null = || object([("type", text("null"))]);
     let mut update = Vec::new();
@@ -291,7 +334,8 @@ fn null_as_type(schema: Node<'_>) -> Option<Change<'_>> {
         _ => {}
     }
     let keywords = ["$ref", "allOf", "anyOf", "oneOf", "const"];
-    let present: Vec<_> = keywords.into_iter().filter_map(|name| Some((name, schema.get(name)?))).collect();
+    let present: Vec<_> =
+        keywords.into_iter().filter_map(|name| Some((name, schema.get(name)?))).collect();
     match present[..] {
         [] => Some((None, update)),
         [(name @ ("anyOf" | "oneOf"), _)] => {
@@ -299,7 +343,9 @@ fn null_as_type(schema: Node<'_>) -> Option<Change<'_>> {
             Some((None, update))
         }
         // A copy of an inline schema would lack what other actions change in it.
-        [(name, moved)] if name != "allOf" || moved.items().all(|part| part.get("$ref").is_some()) => {
+        [(name, moved)]
+            if name != "allOf" || moved.items().all(|part| part.get("$ref").is_some()) =>
+        {
             update.push(("anyOf", Literal::Array(vec![object([(name, literal(moved))]), null()])));
             Some((Some(moved), update))
         }
@@ -313,6 +359,7 @@ fn required_target(schema: Node<'_>, missing: &BTreeSet<String>) -> String {
     if missing.len() == items(schema, "required").len() {
         return list;
     }
-    let conditions: Vec<String> = missing.iter().map(|name| format!("@ == {}", path_string(name))).collect();
+    let conditions: Vec<String> =
+        missing.iter().map(|name| format!("@ == {}", path_string(name))).collect();
     format!("{list}[?{}]", conditions.join(" || "))
 }

@@ -1,7 +1,8 @@
 //! Infers a schema from the bodies of errors.
 //!
-//! A few responses cannot show that a property is always there, so none is required. Values are never kept. The names in a
-//! map are values too, so an object that looks like a map has no properties.
+//! A few responses cannot show that a property is always there, so none is required. Values are
+//! never kept. The names in a map are values too, so an object that looks like a map has no
+//! properties.
 
 use std::collections::{BTreeMap, BTreeSet};
 
@@ -35,22 +36,30 @@ impl Shape {
     }
 
     fn of_value(value: &Value, depth: usize, is_data: &dyn Fn(&str) -> bool) -> Self {
-        let mut shape = Self { types: BTreeSet::from([type_name(value)]), values: 1, ..Self::default() };
+        let mut shape =
+            Self { types: BTreeSet::from([type_name(value)]), values: 1, ..Self::default() };
         shape.objects = usize::from(value.is_object());
         match value {
             Value::Array(_) | Value::Object(_) if depth == MAX_DEPTH => shape.is_opaque = true,
             Value::Array(items) => {
                 for item in items {
-                    shape.items.get_or_insert_default().merge(Self::of_value(item, depth + 1, is_data));
+                    shape.items.get_or_insert_default().merge(Self::of_value(
+                        item,
+                        depth + 1,
+                        is_data,
+                    ));
                 }
             }
             Value::Object(members) => {
-                shape.is_opaque =
-                    members.len() > MAX_PROPERTIES || (depth > 0 && members.keys().any(|name| is_data(name)));
+                shape.is_opaque = members.len() > MAX_PROPERTIES
+                    || (depth > 0 && members.keys().any(|name| is_data(name)));
                 if !shape.is_opaque {
                     let named = members.iter().filter(|(name, _)| !is_data(name));
-                    shape.properties =
-                        named.map(|(name, value)| (name.clone(), Self::of_value(value, depth + 1, is_data))).collect();
+                    shape.properties = named
+                        .map(|(name, value)| {
+                            (name.clone(), Self::of_value(value, depth + 1, is_data))
+                        })
+                        .collect();
                 }
             }
             _ => {}
@@ -95,7 +104,8 @@ impl Shape {
 
     /// The type of all values other than `null`, if they have one.
     fn only_type(&self) -> Option<&'static str> {
-        let types: Vec<&'static str> = self.types.iter().copied().filter(|name| *name != "null").collect();
+        let types: Vec<&'static str> =
+            self.types.iter().copied().filter(|name| *name != "null").collect();
         match types[..] {
             [only] => Some(only),
             ["integer", "number"] => Some("number"),
@@ -107,15 +117,25 @@ impl Shape {
         let Some(name) = self.only_type() else { return object([]) };
         let mut schema = match (self.types.contains("null"), dialect) {
             (false, _) => vec![("type", text(name))],
-            (true, Dialect::Swagger) => vec![("type", text(name)), ("x-nullable", Literal::Boolean(true))],
-            (true, Dialect::V3_0) => vec![("type", text(name)), ("nullable", Literal::Boolean(true))],
+            (true, Dialect::Swagger) => {
+                vec![("type", text(name)), ("x-nullable", Literal::Boolean(true))]
+            }
+            (true, Dialect::V3_0) => {
+                vec![("type", text(name)), ("nullable", Literal::Boolean(true))]
+            }
             (true, Dialect::V3_1) => vec![("type", Literal::Array(vec![text(name), text("null")]))],
         };
         if name == "array" {
-            schema.push(("items", self.items.as_ref().map_or(object([]), |items| items.inner_schema(dialect))));
+            schema.push((
+                "items",
+                self.items.as_ref().map_or(object([]), |items| items.inner_schema(dialect)),
+            ));
         }
         if !self.properties.is_empty() {
-            let properties = self.properties.iter().map(|(name, shape)| (name.as_str(), shape.inner_schema(dialect)));
+            let properties = self
+                .properties
+                .iter()
+                .map(|(name, shape)| (name.as_str(), shape.inner_schema(dialect)));
             schema.push(("properties", object(properties)));
         }
         object(schema)
@@ -123,7 +143,9 @@ impl Shape {
 
     /// Within a body, objects that have no name in common are taken for a map.
     fn inner_schema(&self, dialect: Dialect) -> Literal {
-        if self.properties.is_empty() || self.properties.values().any(|property| property.values == self.objects) {
+        if self.properties.is_empty()
+            || self.properties.values().any(|property| property.values == self.objects)
+        {
             return self.schema(dialect);
         }
         Self { types: self.types.clone(), ..Self::default() }.schema(dialect)

@@ -1,4 +1,5 @@
-//! The document as an overlay sees it: with the earlier overlays applied, and before Swagger 2.0 is converted.
+//! The document as an overlay sees it: with the earlier overlays applied, and before Swagger 2.0 is
+//! converted.
 
 use std::collections::BTreeMap;
 use std::io::{self, ErrorKind};
@@ -20,7 +21,8 @@ pub(super) enum Dialect {
     V3_1,
 }
 
-/// The files of a document and its overlays as they were read, since they may have come from a server.
+/// The files of a document and its overlays as they were read, since they may have come from a
+/// server.
 #[derive(Debug, Clone)]
 pub(in crate::http) struct Texts {
     root: PathBuf,
@@ -29,8 +31,14 @@ pub(in crate::http) struct Texts {
 
 impl Texts {
     pub(in crate::http) fn of(loaded: &LoadedDocument) -> Option<Self> {
-        let root = loaded.workspace().files().next().filter(|_| !loaded.is_from_protos())?.to_owned();
-        let by_name = loaded.sources.all().iter().map(|file| (file.name().to_owned(), file.shared_text())).collect();
+        let root =
+            loaded.workspace().files().next().filter(|_| !loaded.is_from_protos())?.to_owned();
+        let by_name = loaded
+            .sources
+            .all()
+            .iter()
+            .map(|file| (file.name().to_owned(), file.shared_text()))
+            .collect();
         Some(Self { root, by_name })
     }
 }
@@ -49,7 +57,8 @@ impl Original {
             Ok(text.as_bytes().to_vec())
         };
         let (mut sources, mut diagnostics) = (Sources::default(), Diagnostics::default());
-        let Some(workspace) = Workspace::load_unconverted(path, overlays, &files, &mut sources, &mut diagnostics)
+        let Some(workspace) =
+            Workspace::load_unconverted(path, overlays, &files, &mut sources, &mut diagnostics)
         else {
             return Err(diagnostics
                 .iter()
@@ -88,7 +97,11 @@ impl<'w> Source<'w> {
 
     /// The conversion of Swagger 2.0 leaves operations in their places.
     pub(super) fn operation(&self, operation: &Operation) -> Option<Node<'w>> {
-        self.resolver.workspace().document(operation.origin.span.source)?.root().at(&operation.origin.pointer)
+        self.resolver
+            .workspace()
+            .document(operation.origin.span.source)?
+            .root()
+            .at(&operation.origin.pointer)
     }
 
     /// The object at the end of all references.
@@ -98,7 +111,8 @@ impl<'w> Source<'w> {
 
     /// The schema to which this one refers directly.
     pub(super) fn step(&self, schema: Node<'w>) -> Option<Node<'w>> {
-        let resolved = self.resolver.follow(schema, Position::Schema, &mut Diagnostics::default())?;
+        let resolved =
+            self.resolver.follow(schema, Position::Schema, &mut Diagnostics::default())?;
         resolved.is_reference().then(|| resolved.through.get(1).copied().unwrap_or(resolved.node))
     }
 
@@ -109,14 +123,26 @@ impl<'w> Source<'w> {
 
     /// `pets.yaml#/Pet/properties/name`
     pub(super) fn place(&self, node: Node<'_>) -> String {
-        let file = self.resolver.workspace().path(node.source()).and_then(Path::file_name).unwrap_or_default();
+        let file = self
+            .resolver
+            .workspace()
+            .path(node.source())
+            .and_then(Path::file_name)
+            .unwrap_or_default();
         format!("{}#{}", file.to_string_lossy(), node.pointer())
     }
 }
 
-/// The entry of an operation's `responses` for a status such as `404` or `4XX`. It may be a reference.
+/// The entry of an operation's `responses` for a status such as `404` or `4XX`. It may be a
+/// reference.
 pub(super) fn response<'w>(operation: Node<'w>, status: &str) -> Option<Node<'w>> {
-    Some(operation.get("responses")?.members().find(|entry| entry.name.eq_ignore_ascii_case(status))?.value)
+    Some(
+        operation
+            .get("responses")?
+            .members()
+            .find(|entry| entry.name.eq_ignore_ascii_case(status))?
+            .value,
+    )
 }
 
 /// The schema of a response for a media type.
@@ -128,8 +154,8 @@ pub(super) fn schema<'w>(response: Node<'w>, media_type: &str) -> Option<Node<'w
     }
 }
 
-/// The schema that a response of Swagger 2.0 has for all media types. Documents of go-swagger also refer to a definition in
-/// place of a response.
+/// The schema that a response of Swagger 2.0 has for all media types. Documents of go-swagger also
+/// refer to a definition in place of a response.
 pub(super) fn swagger_schema(response: Node<'_>) -> Option<Node<'_>> {
     let is_definition = response.parent().and_then(Node::key) == Some("definitions");
     if is_definition { Some(response) } else { response.get("schema") }

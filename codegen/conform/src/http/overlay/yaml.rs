@@ -35,17 +35,22 @@ fn block(members: &[(String, Literal)], indent: usize) -> String {
 fn flow(value: &Literal) -> String {
     match value {
         Literal::String(text) => string(text),
-        Literal::Array(items) => format!("[{}]", items.iter().map(flow).collect::<Vec<_>>().join(", ")),
+        Literal::Array(items) => {
+            format!("[{}]", items.iter().map(flow).collect::<Vec<_>>().join(", "))
+        }
         Literal::Object(members) if !members.is_empty() => {
-            let members: Vec<_> =
-                members.iter().map(|(name, value)| format!("{}: {}", string(name), flow(value))).collect();
+            let members: Vec<_> = members
+                .iter()
+                .map(|(name, value)| format!("{}: {}", string(name), flow(value)))
+                .collect();
             format!("{{ {} }}", members.join(", "))
         }
         other => other.to_json(),
     }
 }
 
-/// Only words have no quotes. Whatever a reviewer could not see, or a parser could take for a line break, is escaped.
+/// Only words have no quotes. Whatever a reviewer could not see, or a parser could take for a line
+/// break, is escaped.
 fn string(text: &str) -> String {
     let is_word = text.starts_with(|c: char| c.is_ascii_alphabetic() || c == '$')
         && text.chars().all(|c| c.is_ascii_alphanumeric() || "_-/+$".contains(c))

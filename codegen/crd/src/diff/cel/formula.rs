@@ -58,8 +58,12 @@ impl Formula {
                 Value::Boolean(value) => Value::Boolean(!value),
                 _ => Value::Error,
             },
-            Self::All(operands) => decide(operands, [Value::Boolean(false), Value::Boolean(true)], variables)?,
-            Self::Any(operands) => decide(operands, [Value::Boolean(true), Value::Boolean(false)], variables)?,
+            Self::All(operands) => {
+                decide(operands, [Value::Boolean(false), Value::Boolean(true)], variables)?
+            }
+            Self::Any(operands) => {
+                decide(operands, [Value::Boolean(true), Value::Boolean(false)], variables)?
+            }
             Self::Choice(parts) => {
                 let [condition, then, otherwise] = &**parts;
                 match condition.evaluate(variables)? {
@@ -76,27 +80,42 @@ impl Formula {
                     _ => Value::Error,
                 })
             })?,
-            Self::Comparison(holds, sides) => match (sides[0].evaluate(variables)?, sides[1].evaluate(variables)?) {
-                (Value::Boolean(left), Value::Boolean(right)) => Value::Boolean(holds(left.cmp(&right))),
-                (Value::Integer(left), Value::Integer(right)) => Value::Boolean(holds(left.cmp(&right))),
-                _ => Value::Error,
-            },
+            Self::Comparison(holds, sides) => {
+                match (sides[0].evaluate(variables)?, sides[1].evaluate(variables)?) {
+                    (Value::Boolean(left), Value::Boolean(right)) => {
+                        Value::Boolean(holds(left.cmp(&right)))
+                    }
+                    (Value::Integer(left), Value::Integer(right)) => {
+                        Value::Boolean(holds(left.cmp(&right)))
+                    }
+                    _ => Value::Error,
+                }
+            }
         })
     }
 
-    /// Returns true if the formula can have a value of another type than its variables stand for, such as a string.
+    /// Returns true if the formula can have a value of another type than its variables stand for,
+    /// such as a string.
     pub(super) fn may_be_opaque(&self) -> bool {
         match self {
             Self::Variable(variable) => matches!(variable, Variable::Opaque(_)),
             Self::Choice(parts) => parts.iter().skip(1).any(Self::may_be_opaque),
             Self::Sum(terms) => terms.iter().any(Self::may_be_opaque),
-            Self::Constant(_) | Self::Not(_) | Self::All(_) | Self::Any(_) | Self::Comparison(..) => false,
+            Self::Constant(_)
+            | Self::Not(_)
+            | Self::All(_)
+            | Self::Any(_)
+            | Self::Comparison(..) => false,
         }
     }
 }
 
 /// Evaluates `||` or `&&`. A decisive operand decides in any position, even if others are errors.
-fn decide(operands: &[Formula], [decisive, neutral]: [Value; 2], variables: &Variables) -> Result<Value, Variable> {
+fn decide(
+    operands: &[Formula],
+    [decisive, neutral]: [Value; 2],
+    variables: &Variables,
+) -> Result<Value, Variable> {
     let mut result = Ok(neutral);
     for operand in operands {
         match operand.evaluate(variables) {

@@ -46,7 +46,9 @@ impl<'s> Parser<'s> {
     fn operation(&mut self, tokens: &[Token]) -> Option<Formula> {
         if let Some((condition, results)) = split_once(tokens, "?") {
             let (then, otherwise) = split_once(results, ":")?;
-            return Some(Formula::Choice(Box::new([condition, then, otherwise].map(|part| self.formula(part)))));
+            return Some(Formula::Choice(Box::new(
+                [condition, then, otherwise].map(|part| self.formula(part)),
+            )));
         }
         if let Some(operands) = self.operands(tokens, "||") {
             return Some(Formula::Any(operands));
@@ -57,9 +59,12 @@ impl<'s> Parser<'s> {
         if tokens.iter().any(|token| token.is("in")) {
             return None;
         }
-        if let Some((at, holds)) = tokens.iter().enumerate().rev().find_map(|(at, it)| Some((at, comparison(it)?))) {
+        if let Some((at, holds)) =
+            tokens.iter().enumerate().rev().find_map(|(at, it)| Some((at, comparison(it)?)))
+        {
             let sides = [tokens.get(..at)?, tokens.get(at + 1..)?].map(|side| self.formula(side));
-            return (!sides.iter().any(Formula::may_be_opaque)).then(|| Formula::Comparison(holds, Box::new(sides)));
+            return (!sides.iter().any(Formula::may_be_opaque))
+                .then(|| Formula::Comparison(holds, Box::new(sides)));
         }
         if let Some(terms) = self.operands(tokens, "+") {
             return Some(Formula::Sum(terms));
@@ -69,13 +74,18 @@ impl<'s> Parser<'s> {
 
     fn operands(&mut self, tokens: &[Token], operator: &str) -> Option<Vec<Formula>> {
         let is_operator = |token: &Token| token.is(operator);
-        tokens.iter().any(is_operator).then(|| tokens.split(is_operator).map(|part| self.formula(part)).collect())
+        tokens
+            .iter()
+            .any(is_operator)
+            .then(|| tokens.split(is_operator).map(|part| self.formula(part)).collect())
     }
 
     fn operand(&mut self, tokens: &[Token]) -> Option<Formula> {
         match tokens {
             [Token::Group('(', inner)] => Some(self.formula(inner)),
-            [word] if word.is("true") || word.is("false") => Some(Formula::boolean(word.is("true"))),
+            [word] if word.is("true") || word.is("false") => {
+                Some(Formula::boolean(word.is("true")))
+            }
             [Token::Text(number)] => Some(Formula::Constant(Value::Integer(number.parse().ok()?))),
             [not, rest @ ..] if not.is("!") => Some(Formula::Not(Box::new(self.formula(rest)))),
             [has, Token::Group('(', path)] if has.is("has") => {
@@ -90,8 +100,14 @@ impl<'s> Parser<'s> {
         }
     }
 
-    /// Interprets `all` over a list if its condition holds for each old item, and `exists` if it holds for none.
-    fn quantifier(&mut self, range: &[Token], method: &str, arguments: &[Token]) -> Option<Formula> {
+    /// Interprets `all` over a list if its condition holds for each old item, and `exists` if it
+    /// holds for none.
+    fn quantifier(
+        &mut self,
+        range: &[Token],
+        method: &str,
+        arguments: &[Token],
+    ) -> Option<Formula> {
         let result = match method {
             "all" => true,
             "exists" => false,
@@ -99,17 +115,23 @@ impl<'s> Parser<'s> {
         };
         let ([variable], condition) = split_once(arguments, ",")? else { return None };
         let Selection { steps, schemas } = self.select(range)?;
-        let (old, new) = schemas.and_then(|list| list.old.items.as_deref().zip(list.new.items.as_deref()))?;
-        if old.is(Flag::Nullable) || old.default != new.default || condition.iter().any(|token| token.is(",")) {
+        let (old, new) =
+            schemas.and_then(|list| list.old.items.as_deref().zip(list.new.items.as_deref()))?;
+        if old.is(Flag::Nullable)
+            || old.default != new.default
+            || condition.iter().any(|token| token.is(","))
+        {
             return None;
         }
         self.scope.push((variable.name()?.to_owned(), Versions { old, new, role: Role::of(old) }));
         let condition = self.formula(condition);
         self.scope.pop();
-        is_always(&condition, Value::Boolean(result), &[]).then(|| if_present(steps, Formula::boolean(result)))
+        is_always(&condition, Value::Boolean(result), &[])
+            .then(|| if_present(steps, Formula::boolean(result)))
     }
 
-    /// `None` unless the tokens are names with dots between them, and the schemas tell what the names select.
+    /// `None` unless the tokens are names with dots between them, and the schemas tell what the
+    /// names select.
     fn select(&mut self, path: &[Token]) -> Option<Selection<'s>> {
         let (first, rest) = path.split_first()?;
         let (_, start) = self.scope.iter().rfind(|(name, _)| first.is(name))?;
@@ -131,8 +153,12 @@ impl<'s> Parser<'s> {
             selection.steps.push(match old {
                 None if unnamed(object.old).is_some() => return None,
                 None => Formula::boolean(false),
-                Some(old) if object.old.requires(&name) && !old.is(Flag::Nullable) => Formula::boolean(true),
-                Some(_) => Formula::Variable(Variable::Presence(self.number(path.get(..2 * index + 3)?))),
+                Some(old) if object.old.requires(&name) && !old.is(Flag::Nullable) => {
+                    Formula::boolean(true)
+                }
+                Some(_) => {
+                    Formula::Variable(Variable::Presence(self.number(path.get(..2 * index + 3)?)))
+                }
             });
         }
         (rest.len() == 2 * selection.steps.len()).then_some(selection)
@@ -167,9 +193,11 @@ fn split_once<'t>(tokens: &'t [Token], separator: &str) -> Option<(&'t [Token], 
     tokens.get(..at).zip(tokens.get(at + 1..))
 }
 
-/// Kubernetes escapes the names of properties that are no identifiers: `__namespace__`, `max__dash__age`.
+/// Kubernetes escapes the names of properties that are no identifiers: `__namespace__`,
+/// `max__dash__age`.
 fn property_name(identifier: &str) -> String {
-    const ESCAPES: [(&str, &str); 4] = [("dash", "-"), ("dot", "."), ("slash", "/"), ("underscores", "__")];
+    const ESCAPES: [(&str, &str); 4] =
+        [("dash", "-"), ("dot", "."), ("slash", "/"), ("underscores", "__")];
     let unescaped = identifier.split("__").enumerate().map(|(index, piece)| {
         let escape = ESCAPES.iter().find(|(name, _)| index % 2 == 1 && *name == piece);
         escape.map_or(piece, |(_, text)| text)

@@ -21,7 +21,9 @@ impl Token {
 
     pub(super) fn name(&self) -> Option<&str> {
         match self {
-            Self::Text(text) if text.starts_with(|first: char| first.is_ascii_alphabetic() || first == '_') => {
+            Self::Text(text)
+                if text.starts_with(|first: char| first.is_ascii_alphabetic() || first == '_') =>
+            {
                 text.chars().all(is_in_word).then_some(text)
             }
             _ => None,
@@ -41,7 +43,9 @@ pub(super) fn read(expression: &str) -> Option<Vec<Token>> {
             '(' | '[' | '{' if outer.len() == DEEPEST => return None,
             '(' | '[' | '{' => outer.push((first, std::mem::take(&mut tokens))),
             ')' | ']' | '}' => {
-                let matches = |(open, _): &(char, _)| matches!((open, first), ('(', ')') | ('[', ']') | ('{', '}'));
+                let matches = |(open, _): &(char, _)| {
+                    matches!((open, first), ('(', ')') | ('[', ']') | ('{', '}'))
+                };
                 let (open, before) = outer.pop().filter(matches)?;
                 let inner = std::mem::replace(&mut tokens, before);
                 tokens.push(Token::Group(open, inner));
@@ -61,9 +65,15 @@ fn token_length(text: &str) -> Option<usize> {
     let word = text.find(|next| !is_in_word(next)).unwrap_or(text.len());
     let (prefix, rest) = text.split_at(word);
     let is_prefix = matches!(prefix.to_ascii_lowercase().as_str(), "" | "r" | "b" | "br" | "rb");
-    let quote = ["'''", "\"\"\"", "'", "\"", "`"].into_iter().find(|quote| is_prefix && rest.starts_with(quote));
+    let quote = ["'''", "\"\"\"", "'", "\"", "`"]
+        .into_iter()
+        .find(|quote| is_prefix && rest.starts_with(quote));
     let Some(quote) = quote else {
-        let symbol = if PAIRS.iter().any(|pair| text.starts_with(pair)) { 2 } else { text.chars().next()?.len_utf8() };
+        let symbol = if PAIRS.iter().any(|pair| text.starts_with(pair)) {
+            2
+        } else {
+            text.chars().next()?.len_utf8()
+        };
         return Some(if word > 0 { word } else { symbol });
     };
     let is_raw = prefix.contains(['r', 'R']);

@@ -33,8 +33,8 @@ impl Scanner<'_> {
         Ok(Text { owned: true, ..crate::load::builder::Builder::source_text(from, end) })
     }
 
-    /// Skips all characters that need no special treatment. Tests eight bytes at once for `"`, `\` and control
-    /// characters.
+    /// Skips all characters that need no special treatment. Tests eight bytes at once for `"`, `\`
+    /// and control characters.
     fn plain(&mut self) {
         const ONES: u64 = 0x0101_0101_0101_0101;
         const HIGH: u64 = 0x8080_8080_8080_8080;
@@ -98,7 +98,13 @@ impl Scanner<'_> {
         let rest = self.text.get(start + 1..).unwrap_or_default();
         let end = start + 1 + rest.chars().next().map_or(0, char::len_utf8);
         let found = self.text.get(start..end).unwrap_or_default();
-        self.fault(codes::load::JSON_SYNTAX, start, end, &format!("`{found}` is not a valid escape sequence"), label)
+        self.fault(
+            codes::load::JSON_SYNTAX,
+            start,
+            end,
+            &format!("`{found}` is not a valid escape sequence"),
+            label,
+        )
     }
 
     /// Reads `\uXXXX`, or two of them that form a surrogate pair.
@@ -134,6 +140,8 @@ impl Scanner<'_> {
 
     fn hex(&self, at: usize) -> Option<u32> {
         let digits = self.bytes.get(at..at + 6)?.strip_prefix(b"\\u")?;
-        digits.iter().try_fold(0, |number, digit| Some(number * 16 + char::from(*digit).to_digit(16)?))
+        digits
+            .iter()
+            .try_fold(0, |number, digit| Some(number * 16 + char::from(*digit).to_digit(16)?))
     }
 }

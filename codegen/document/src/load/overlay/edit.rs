@@ -1,4 +1,5 @@
-//! Changes a document in memory. Its values keep their positions, and added ones are at the start of their parent.
+//! Changes a document in memory. Its values keep their positions, and added ones are at the start
+//! of their parent.
 
 use super::query::children;
 use crate::load::builder::LARGE;
@@ -27,7 +28,8 @@ impl Value {
             Kind::Array => (Tag::Array, ""),
             Kind::Object => (Tag::Object, ""),
         };
-        let children = children(node).map(|child| (child.key().map(str::to_owned), Self::of(child))).collect();
+        let children =
+            children(node).map(|child| (child.key().map(str::to_owned), Self::of(child))).collect();
         Self { tag, text: text.to_owned(), children }
     }
 }
@@ -50,12 +52,17 @@ impl Document {
         Ok(())
     }
 
-    /// Merges a value into an object, appends it or its items to an array, or replaces another value with it.
+    /// Merges a value into an object, appends it or its items to an array, or replaces another
+    /// value with it.
     pub(super) fn update(&mut self, target: NodeId, value: &Value) -> Edited {
         let depth = std::iter::successors(Some(self.node(target)), |node| node.parent()).count();
         match (self.raw(target.0).tag, value.tag) {
-            (Tag::Array, tag) if tag != Tag::Array => self.append(target.0, [(None, value)].into_iter(), depth),
-            (Tag::Object, tag) if tag != Tag::Object => Err("an object can only be updated with an object"),
+            (Tag::Array, tag) if tag != Tag::Array => {
+                self.append(target.0, [(None, value)].into_iter(), depth)
+            }
+            (Tag::Object, tag) if tag != Tag::Object => {
+                Err("an object can only be updated with an object")
+            }
             _ => self.merge(target.0, value, depth),
         }
     }
@@ -77,8 +84,11 @@ impl Document {
     /// Makes a node a scalar, or an empty array or object.
     fn overwrite(&mut self, id: u32, value: &Value) -> Edited {
         let text = self.own(&value.text)?;
-        let (first, count) =
-            if matches!(value.tag, Tag::Array | Tag::Object) { (NONE, 0) } else { (text.start, text.end) };
+        let (first, count) = if matches!(value.tag, Tag::Array | Tag::Object) {
+            (NONE, 0)
+        } else {
+            (text.start, text.end)
+        };
         self.sorted.remove(&id);
         if let Some(raw) = self.nodes.get_mut(id as usize) {
             *raw = Raw { tag: value.tag, end: raw.start, first, count, ..*raw };
@@ -121,7 +131,9 @@ impl Document {
     }
 
     fn own(&mut self, text: &str) -> Edited<Text> {
-        let length = |owned: &str| u32::try_from(owned.len()).ok().filter(|length| u64::from(*length) <= MAX_BYTES);
+        let length = |owned: &str| {
+            u32::try_from(owned.len()).ok().filter(|length| u64::from(*length) <= MAX_BYTES)
+        };
         let start = length(&self.owned).ok_or(TOO_LARGE)?;
         self.owned.push_str(text);
         Ok(Text { start, end: length(&self.owned).ok_or(TOO_LARGE)?, owned: true })

@@ -21,9 +21,14 @@ use edit::Value;
 const ACTION: &[&str] = &["target", "description", "update", "remove", "copy"];
 
 /// Applies all actions in order. Returns `false` and adds an error if one of them is invalid.
-pub(super) fn apply(overlay: Node<'_>, document: &mut Document, diagnostics: &mut Diagnostics) -> bool {
-    let applied = actions(overlay)
-        .and_then(|actions| actions.items().try_for_each(|action| apply_action(action, document, diagnostics)));
+pub(super) fn apply(
+    overlay: Node<'_>,
+    document: &mut Document,
+    diagnostics: &mut Diagnostics,
+) -> bool {
+    let applied = actions(overlay).and_then(|actions| {
+        actions.items().try_for_each(|action| apply_action(action, document, diagnostics))
+    });
     let Err(Invalid { place, message }) = applied else { return true };
     diagnostics.push(Diagnostic::error(codes::load::OVERLAY, message).at(place, "in this overlay"));
     false
@@ -42,8 +47,15 @@ fn invalid(node: Node<'_>, message: impl Into<String>) -> Invalid {
 fn actions(overlay: Node<'_>) -> Result<Node<'_>, Invalid> {
     match overlay.get("overlay").and_then(Node::scalar_text) {
         Some(version) if version.starts_with("1.") => {}
-        Some(version) => return Err(invalid(overlay, format!("version `{version}` of overlays is not supported"))),
-        None => return Err(invalid(overlay, "the file is not an overlay: it lacks `overlay: 1.0.0`")),
+        Some(version) => {
+            return Err(invalid(
+                overlay,
+                format!("version `{version}` of overlays is not supported"),
+            ));
+        }
+        None => {
+            return Err(invalid(overlay, "the file is not an overlay: it lacks `overlay: 1.0.0`"));
+        }
     }
     overlay
         .get("actions")
@@ -51,11 +63,21 @@ fn actions(overlay: Node<'_>) -> Result<Node<'_>, Invalid> {
         .ok_or_else(|| invalid(overlay, "expected a list `actions`"))
 }
 
-fn apply_action(action: Node<'_>, document: &mut Document, diagnostics: &mut Diagnostics) -> Result<(), Invalid> {
-    if let Some(other) = action.members().find(|own| !own.name.starts_with("x-") && !ACTION.contains(&own.name)) {
-        return Err(invalid(other.value, format!("`{}` is not a property of an action", other.name)));
+fn apply_action(
+    action: Node<'_>,
+    document: &mut Document,
+    diagnostics: &mut Diagnostics,
+) -> Result<(), Invalid> {
+    if let Some(other) =
+        action.members().find(|own| !own.name.starts_with("x-") && !ACTION.contains(&own.name))
+    {
+        return Err(invalid(
+            other.value,
+            format!("`{}` is not a property of an action", other.name),
+        ));
     }
-    let target = action.get("target").ok_or_else(|| invalid(action, "the action has no `target`"))?;
+    let target =
+        action.get("target").ok_or_else(|| invalid(action, "the action has no `target`"))?;
     let targets = select(target, document)?;
     if targets.is_empty() {
         diagnostics.push(idle_target(target, document));
@@ -67,12 +89,27 @@ fn apply_action(action: Node<'_>, document: &mut Document, diagnostics: &mut Dia
         (Some(update), None) => Value::of(update),
         (None, Some(copy)) => match select(copy, document)?.as_slice() {
             [source] => Value::of(document.node(*source)),
-            other => return Err(invalid(copy, format!("`copy` must select one value, not {}", other.len()))),
+            other => {
+                return Err(invalid(
+                    copy,
+                    format!("`copy` must select one value, not {}", other.len()),
+                ));
+            }
         },
-        (None, None) if action.get("remove").and_then(Node::as_bool) == Some(false) => return Ok(()),
-        _ => return Err(invalid(action, "an action needs one of `update`, `copy` and `remove: true`")),
+        (None, None) if action.get("remove").and_then(Node::as_bool) == Some(false) => {
+            return Ok(());
+        }
+        _ => {
+            return Err(invalid(
+                action,
+                "an action needs one of `update`, `copy` and `remove: true`",
+            ));
+        }
     };
-    targets.into_iter().try_for_each(|id| document.update(id, &value)).map_err(|message| invalid(target, message))
+    targets
+        .into_iter()
+        .try_for_each(|id| document.update(id, &value))
+        .map_err(|message| invalid(target, message))
 }
 
 /// The warning about a target that selects nothing.
@@ -83,7 +120,10 @@ fn idle_target(target: Node<'_>, document: &Document) -> Diagnostic {
             format!("overlays do not follow references; select the value at `{reference}` itself")
         }
         Some(reference) => {
-            format!("overlays do not reach other files; change `{reference}`, or bundle the document into one file")
+            format!(
+                "overlays do not reach other files; change `{reference}`, or bundle the document \
+                 into one file"
+            )
         }
         None => "correct the path; to add a property, `update` the object that gets it".to_owned(),
     };
@@ -94,9 +134,11 @@ fn idle_target(target: Node<'_>, document: &Document) -> Diagnostic {
 
 /// The values that a JSONPath selects, each once.
 fn select(path: Node<'_>, document: &Document) -> Result<Vec<NodeId>, Invalid> {
-    let text =
-        path.as_str().ok_or_else(|| invalid(path, format!("expected a JSONPath, found {}", path.described())))?;
-    let query = parse::query(text).map_err(|reason| invalid(path, format!("invalid JSONPath: {reason}")))?;
+    let text = path
+        .as_str()
+        .ok_or_else(|| invalid(path, format!("expected a JSONPath, found {}", path.described())))?;
+    let query = parse::query(text)
+        .map_err(|reason| invalid(path, format!("invalid JSONPath: {reason}")))?;
     let mut ids: Vec<NodeId> = query.select(document.root()).into_iter().map(Node::id).collect();
     ids.sort_unstable();
     ids.dedup();

@@ -69,7 +69,9 @@ impl<'t> Parser<'t> {
         if self.take(":") {
             return Err("slices are not supported; list the indices".to_owned());
         }
-        index.map(Selector::Index).or_else(|_| self.expected("a name in quotes, an index, `*` or `?`"))
+        index
+            .map(Selector::Index)
+            .or_else(|_| self.expected("a name in quotes, an index, `*` or `?`"))
     }
 
     fn alternatives(&mut self) -> Result<Filter, String> {
@@ -77,7 +79,8 @@ impl<'t> Parser<'t> {
         if self.depth > DEEPEST {
             return Err(format!("filters are nested more than {DEEPEST} levels deep"));
         }
-        let all = self.separated("||", |parser| parser.separated("&&", Self::condition).map(Filter::And))?;
+        let all = self
+            .separated("||", |parser| parser.separated("&&", Self::condition).map(Filter::And))?;
         self.depth -= 1;
         Ok(Filter::Or(all))
     }
@@ -109,14 +112,20 @@ impl<'t> Parser<'t> {
             "true" => Ok(Operand::Bool(true)),
             "false" => Ok(Operand::Bool(false)),
             "null" => Ok(Operand::Null),
-            number if number.parse().is_ok_and(f64::is_finite) => Ok(Operand::Number(number.to_owned())),
-            name if !name.is_empty() && self.take("(") => Err(format!("functions such as `{name}` are not supported")),
+            number if number.parse().is_ok_and(f64::is_finite) => {
+                Ok(Operand::Number(number.to_owned()))
+            }
+            name if !name.is_empty() && self.take("(") => {
+                Err(format!("functions such as `{name}` are not supported"))
+            }
             _ => self.expected("`@`, a string in quotes, or another value"),
         }
     }
 
     fn string(&mut self) -> Result<Option<String>, String> {
-        let Some(quote) = ["'", "\""].into_iter().find(|quote| self.take(quote)) else { return Ok(None) };
+        let Some(quote) = ["'", "\""].into_iter().find(|quote| self.take(quote)) else {
+            return Ok(None);
+        };
         let (mut text, mut characters) = (String::new(), self.rest.chars());
         while let Some(character) = characters.next() {
             if quote.starts_with(character) {
@@ -126,13 +135,19 @@ impl<'t> Parser<'t> {
             text.push(match (character == '\\').then(|| characters.next()).flatten() {
                 None => character,
                 Some(escaped @ ('\\' | '/' | '\'' | '"')) => escaped,
-                Some(other) => return Err(format!("write the character itself instead of `\\{other}`")),
+                Some(other) => {
+                    return Err(format!("write the character itself instead of `\\{other}`"));
+                }
             });
         }
         Err(format!("the closing {quote} is missing"))
     }
 
-    fn separated<T>(&mut self, separator: &str, one: fn(&mut Self) -> Result<T, String>) -> Result<Vec<T>, String> {
+    fn separated<T>(
+        &mut self,
+        separator: &str,
+        one: fn(&mut Self) -> Result<T, String>,
+    ) -> Result<Vec<T>, String> {
         let mut all = vec![one(self)?];
         while self.take(separator) {
             all.push(one(self)?);

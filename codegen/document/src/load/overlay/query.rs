@@ -33,7 +33,8 @@ pub(super) enum Filter {
     And(Vec<Self>),
     Not(Box<Self>),
     Exists(Query),
-    /// Holds if the order of the operands is one of these. `None` stands for different values without an order.
+    /// Holds if the order of the operands is one of these. `None` stands for different values
+    /// without an order.
     Compare(Operand, &'static [Option<Ordering>], Operand),
 }
 
@@ -52,7 +53,8 @@ impl Query {
         self.segments.iter().fold(vec![start], |nodes, segment| segment.select(nodes))
     }
 
-    /// The `$ref` of an object in which the next segment finds nothing, if the query ends in this way.
+    /// The `$ref` of an object in which the next segment finds nothing, if the query ends in this
+    /// way.
     pub(super) fn reference_in_the_way<'a>(&self, root: Node<'a>) -> Option<&'a str> {
         let mut nodes = vec![root];
         for segment in &self.segments {
@@ -82,12 +84,18 @@ impl Selector {
         match self {
             Self::Name(name) => found.extend(parent.get(name)),
             Self::Index(index) => {
-                let at = usize::try_from(*index).ok().or_else(|| parent.len().checked_add_signed(*index));
+                let at = usize::try_from(*index)
+                    .ok()
+                    .or_else(|| parent.len().checked_add_signed(*index));
                 // `[200]` is a common spelling of `['200']`.
-                found.extend(at.and_then(|at| parent.item(at)).or_else(|| parent.get(&index.to_string())));
+                found.extend(
+                    at.and_then(|at| parent.item(at)).or_else(|| parent.get(&index.to_string())),
+                );
             }
             Self::All => found.extend(children(parent)),
-            Self::Filter(filter) => found.extend(children(parent).filter(|child| filter.holds(*child))),
+            Self::Filter(filter) => {
+                found.extend(children(parent).filter(|child| filter.holds(*child)))
+            }
         }
     }
 }
@@ -99,7 +107,9 @@ impl Filter {
             Self::And(all) => all.iter().all(|filter| filter.holds(current)),
             Self::Not(filter) => !filter.holds(current),
             Self::Exists(query) => !query.select(current).is_empty(),
-            Self::Compare(left, orders, right) => orders.contains(&order(left.value(current), right.value(current))),
+            Self::Compare(left, orders, right) => {
+                orders.contains(&order(left.value(current), right.value(current)))
+            }
         }
     }
 }

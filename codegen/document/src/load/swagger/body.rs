@@ -1,7 +1,8 @@
-//! Request bodies and responses, whose media types move from `consumes` and `produces` into `content`.
+//! Request bodies and responses, whose media types move from `consumes` and `produces` into
+//! `content`.
 //!
-//! A shared body or response gets the media types of its document. An operation that has other media types gets a copy
-//! in place of its reference.
+//! A shared body or response gets the media types of its document. An operation that has other
+//! media types gets a copy in place of its reference.
 
 use super::parameter::{Encoding, KEYWORDS, Serialization};
 use super::plan::{Plan, Role};
@@ -68,7 +69,8 @@ impl<'w> Plan<'w> {
             content.push_object(media_type, origin, Object::single("schema", origin, value));
         }
         let description = text(reference, "description").or_else(|| text(schema, "description"));
-        let mut response = Object::single("description", origin, Value::text(description.unwrap_or_default()));
+        let mut response =
+            Object::single("description", origin, Value::text(description.unwrap_or_default()));
         response.push_object("content", origin, content);
         response
     }
@@ -111,7 +113,8 @@ impl<'w> Plan<'w> {
         let fields = self.fields(items, operation);
         let origin = items.first().copied().unwrap_or(operation);
         let listed = self.listed_types(operation, "consumes");
-        let find = |wanted: &str| listed.iter().copied().find(|media_type| essence(media_type) == wanted);
+        let find =
+            |wanted: &str| listed.iter().copied().find(|media_type| essence(media_type) == wanted);
         let (url_encoded, multipart) = match (find(URL_ENCODED), find(MULTIPART)) {
             (_, multipart) if fields.iter().any(|field| self.has_files(field.parameter)) => {
                 (None, multipart.or(Some(MULTIPART)))
@@ -120,7 +123,9 @@ impl<'w> Plan<'w> {
             found => found,
         };
         let mut content = Object::default();
-        for (media_type, encoding) in [(url_encoded, Encoding::Url), (multipart, Encoding::Multipart)] {
+        for (media_type, encoding) in
+            [(url_encoded, Encoding::Url), (multipart, Encoding::Multipart)]
+        {
             let Some(media_type) = media_type else { continue };
             content.push_object(media_type, origin, self.form_medium(&fields, encoding, origin));
         }
@@ -136,7 +141,11 @@ impl<'w> Plan<'w> {
         for item in items {
             let parameter = self.references.follow(*item);
             let Some(written) = parameter.get("name") else { continue };
-            let origin = if written.source() == operation.source() { Some(written) } else { item.get("$ref") };
+            let origin = if written.source() == operation.source() {
+                Some(written)
+            } else {
+                item.get("$ref")
+            };
             let name = written.scalar_text().unwrap_or_default();
             let field = Field { name, parameter, origin: origin.unwrap_or(*item) };
             let index = *indices.entry(name).or_insert(fields.len());
@@ -148,7 +157,12 @@ impl<'w> Plan<'w> {
         fields
     }
 
-    fn form_medium(&mut self, fields: &[Field<'w>], encoding: Encoding, origin: Node<'w>) -> Object<'w> {
+    fn form_medium(
+        &mut self,
+        fields: &[Field<'w>],
+        encoding: Encoding,
+        origin: Node<'w>,
+    ) -> Object<'w> {
         let (mut properties, mut styles) = (Object::default(), Object::default());
         for field in fields {
             self.report_invalid(field.parameter, &["required"]);
@@ -159,8 +173,11 @@ impl<'w> Plan<'w> {
             styles.push_object(field.name, field.origin, style);
         }
         let mut schema = Object::single("type", origin, Value::text("object"));
-        let required: Vec<Value<'w>> =
-            fields.iter().filter(|field| field.is_required()).map(|field| Value::text(field.name)).collect();
+        let required: Vec<Value<'w>> = fields
+            .iter()
+            .filter(|field| field.is_required())
+            .map(|field| Value::text(field.name))
+            .collect();
         if !required.is_empty() {
             schema.push("required", origin, Value::Array(required));
         }
@@ -173,35 +190,55 @@ impl<'w> Plan<'w> {
     fn body_types(&mut self, parameter: Node<'w>, user: Node<'w>) -> Vec<&'w str> {
         let mut media_types = self.listed_types(user, "consumes");
         if media_types.is_empty() {
-            media_types.push(if self.has_files(parameter) { "application/octet-stream" } else { JSON });
+            media_types.push(if self.has_files(parameter) {
+                "application/octet-stream"
+            } else {
+                JSON
+            });
         }
         media_types
     }
 
-    /// The media types of a response, if it is used at `user`. A response without a schema has a body only if an example
-    /// shows one.
+    /// The media types of a response, if it is used at `user`. A response without a schema has a
+    /// body only if an example shows one.
     fn response_types(&mut self, response: Node<'w>, user: Node<'w>) -> Vec<&'w str> {
         self.work += response.get("examples").map_or(0, Node::len);
-        let of_examples: Vec<&'w str> =
-            values(response, "examples").filter_map(Node::key).filter(|name| name.contains('/')).collect();
+        let of_examples: Vec<&'w str> = values(response, "examples")
+            .filter_map(Node::key)
+            .filter(|name| name.contains('/'))
+            .collect();
         let Some(schema) = response.get("schema") else { return of_examples };
         self.produced_types(schema, user, of_examples)
     }
 
-    fn produced_types(&mut self, schema: Node<'w>, user: Node<'w>, of_examples: Vec<&'w str>) -> Vec<&'w str> {
+    fn produced_types(
+        &mut self,
+        schema: Node<'w>,
+        user: Node<'w>,
+        of_examples: Vec<&'w str>,
+    ) -> Vec<&'w str> {
         let candidates = [self.listed_types(user, "produces"), of_examples];
-        let media_types = candidates.into_iter().find(|found| !found.is_empty()).unwrap_or_else(|| vec!["*/*"]);
-        // `produces` covers all statuses, but the error of a download is not another archive or image.
-        let is_error = user.key().is_some_and(|status| status == "default" || status.starts_with(['4', '5']));
+        let media_types =
+            candidates.into_iter().find(|found| !found.is_empty()).unwrap_or_else(|| vec!["*/*"]);
+        // `produces` covers all statuses, but the error of a download is not another archive or
+        // image.
+        let is_error =
+            user.key().is_some_and(|status| status == "default" || status.starts_with(['4', '5']));
         let is_object_error = is_error && has_structure(self.references.follow(schema));
-        if is_object_error && !media_types.iter().copied().any(is_structured) { vec![JSON] } else { media_types }
+        if is_object_error && !media_types.iter().copied().any(is_structured) {
+            vec![JSON]
+        } else {
+            media_types
+        }
     }
 
-    /// The closest `consumes` or `produces` around a value, or else that of the root document. An empty list counts.
+    /// The closest `consumes` or `produces` around a value, or else that of the root document. An
+    /// empty list counts.
     fn listed_types(&mut self, node: Node<'w>, name: &str) -> Vec<&'w str> {
         let holders = std::iter::successors(Some(node), |inner| inner.parent()).chain([self.root]);
-        let list =
-            holders.filter_map(|holder| holder.get(name)).find(|list| list.is_array() || list.as_str().is_some());
+        let list = holders
+            .filter_map(|holder| holder.get(name))
+            .find(|list| list.is_array() || list.as_str().is_some());
         self.work += list.map_or(0, Node::len);
         list.into_iter().flat_map(texts).collect()
     }
@@ -213,7 +250,8 @@ impl Field<'_> {
     }
 }
 
-/// A media type object for the file of `user`. A copy of a schema from another file would lose its positions.
+/// A media type object for the file of `user`. A copy of a schema from another file would lose its
+/// positions.
 fn with_schema<'w>(schema: Node<'w>, user: Node<'w>) -> Object<'w> {
     let value = if schema.source() == user.source() {
         Value::Original(schema)
@@ -231,7 +269,18 @@ fn has_structure(schema: Node<'_>) -> bool {
 /// Returns `true` if this media type can represent an object or an array.
 fn is_structured(media_type: &str) -> bool {
     let name = essence(media_type);
-    let ends = ["/json", "+json", "/xml", "+xml", "*/*", "application/*", "yaml", "protobuf", "msgpack", "cbor"];
+    let ends = [
+        "/json",
+        "+json",
+        "/xml",
+        "+xml",
+        "*/*",
+        "application/*",
+        "yaml",
+        "protobuf",
+        "msgpack",
+        "cbor",
+    ];
     ends.into_iter().any(|end| name.ends_with(end))
 }
 

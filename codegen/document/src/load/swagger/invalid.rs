@@ -1,4 +1,5 @@
-//! Reports invalid values of the properties that the conversion removes, since lowering never sees them.
+//! Reports invalid values of the properties that the conversion removes, since lowering never sees
+//! them.
 
 use super::plan::Plan;
 use super::root::SCHEMES;
@@ -15,13 +16,18 @@ impl<'w> Plan<'w> {
             for part in parts {
                 let Some(expected) = unmet_expectation(name, part) else { continue };
                 let message = format!("`{name}` expects {expected}, found {}", part.described());
-                self.report(part, Diagnostic::warning(codes::load::NOT_CONVERTED, message).at(part.place(), "ignored"));
+                self.report(
+                    part,
+                    Diagnostic::warning(codes::load::NOT_CONVERTED, message)
+                        .at(part.place(), "ignored"),
+                );
             }
         }
     }
 }
 
-/// Describes the valid values of a property, unless `value` is one of them. Lists are checked item by item.
+/// Describes the valid values of a property, unless `value` is one of them. Lists are checked item
+/// by item.
 fn unmet_expectation(name: &str, value: Node<'_>) -> Option<&'static str> {
     let is_scheme = |text: &str| SCHEMES.iter().any(|scheme| scheme.eq_ignore_ascii_case(text));
     let (is_valid, expected) = match name {

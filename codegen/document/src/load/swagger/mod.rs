@@ -1,12 +1,14 @@
 //! Converts Swagger 2.0 to OpenAPI 3.0, so that no later stage knows the older version.
 //!
 //! 1. `references` finds the target of each reference in the original files.
-//! 2. `plan` walks the contract from its root, and decides on a replacement for each object. Only a reference reveals
-//!    whether an object in another file is a schema, a parameter or a response.
-//! 3. `write` copies each file with these replacements, and points the references at the new places of their targets.
+//! 2. `plan` walks the contract from its root, and decides on a replacement for each object. Only a
+//!    reference reveals whether an object in another file is a schema, a parameter or a response.
+//! 3. `write` copies each file with these replacements, and points the references at the new places
+//!    of their targets.
 //!
-//! Values keep their positions, and a new value has the position of the one from which it was derived. Invalid values are
-//! copied unchanged, so that lowering reports them. `invalid` reports those that have no place in the copy.
+//! Values keep their positions, and a new value has the position of the one from which it was
+//! derived. Invalid values are copied unchanged, so that lowering reports them. `invalid` reports
+//! those that have no place in the copy.
 
 mod body;
 mod invalid;
@@ -24,10 +26,11 @@ use super::{Document, Identity, Node, Workspace};
 use counterpart_diagnostic::{Diagnostic, Diagnostics, SourceId, Span, codes};
 use std::collections::HashMap;
 
-/// The target of each reference whose text is not enough to find it, or the diagnostic for a missing one.
+/// The target of each reference whose text is not enough to find it, or the diagnostic for a
+/// missing one.
 ///
-/// The conversion can link two files between which there is no known relative path, and a missing target must be
-/// reported with the names of the original.
+/// The conversion can link two files between which there is no known relative path, and a missing
+/// target must be reported with the names of the original.
 pub(super) type Targets = HashMap<Identity, Result<Identity, Box<Diagnostic>>>;
 
 pub(super) struct Converted {
@@ -51,8 +54,11 @@ pub(super) fn convert(workspace: &Workspace, diagnostics: &mut Diagnostics) -> O
 
 /// Each media type gets a copy of its schema, so a small document can have a huge conversion.
 fn too_large(place: Span) -> Fault {
-    Diagnostic::error(codes::load::LIMIT, "the contract is too large after its conversion to OpenAPI 3.0")
-        .at(place, "limit exceeded here")
-        .help("list fewer media types, or move schemas to `definitions`")
-        .into()
+    Diagnostic::error(
+        codes::load::LIMIT,
+        "the contract is too large after its conversion to OpenAPI 3.0",
+    )
+    .at(place, "limit exceeded here")
+    .help("list fewer media types, or move schemas to `definitions`")
+    .into()
 }

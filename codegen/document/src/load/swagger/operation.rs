@@ -13,14 +13,18 @@ impl<'w> Plan<'w> {
     pub(super) fn path_item(&mut self, node: Node<'w>) -> Object<'w> {
         // Parameters next to a `$ref` also apply to the operations of its target.
         let parts = self.references.chain(node);
-        let operations: Vec<Node<'w>> =
-            parts.flat_map(|part| METHODS.into_iter().filter_map(move |method| part.get(method))).collect();
+        let operations: Vec<Node<'w>> = parts
+            .flat_map(|part| METHODS.into_iter().filter_map(move |method| part.get(method)))
+            .collect();
         self.visit(operations, Role::Operation { path_item: node });
         self.without_body_parameters(node)
     }
 
     pub(super) fn operation(&mut self, node: Node<'w>, path_item: Node<'w>) -> Object<'w> {
-        self.visit(values(node, "responses").filter(|response| !is_extension(*response)), Role::Response);
+        self.visit(
+            values(node, "responses").filter(|response| !is_extension(*response)),
+            Role::Response,
+        );
         self.report_own_schemes(node);
         self.report_invalid(node, &["consumes", "produces", "schemes"]);
         let mut operation = self.without_body_parameters(node);
@@ -33,7 +37,11 @@ impl<'w> Plan<'w> {
         let mut converted = Object::copy_of(holder);
         if let Some(list) = holder.get("parameters").filter(|list| list.is_array()) {
             let kept = self.parameters_in(holder, &[Place::Query, Place::PathOrHeader]);
-            converted.set("parameters", list, Value::Array(kept.iter().copied().map(Value::Original).collect()));
+            converted.set(
+                "parameters",
+                list,
+                Value::Array(kept.iter().copied().map(Value::Original).collect()),
+            );
             self.visit(kept, Role::Parameter);
         }
         converted
@@ -53,7 +61,11 @@ impl<'w> Plan<'w> {
         self.work += fields.len();
         if let Some(body) = body {
             fields.into_iter().for_each(|field| self.report_second_body(field));
-            return Object::single("requestBody", body, Value::Object(self.body_of_operation(body, operation)));
+            return Object::single(
+                "requestBody",
+                body,
+                Value::Object(self.body_of_operation(body, operation)),
+            );
         }
         let Some(first) = fields.first().copied() else { return Object::default() };
         Object::single("requestBody", first, Value::Object(self.form(&fields, operation)))
@@ -65,19 +77,33 @@ impl<'w> Plan<'w> {
     }
 
     fn report_second_body(&mut self, parameter: Node<'w>) {
-        let name = self.references.follow(parameter).get("name").and_then(Node::scalar_text).unwrap_or_default();
-        let message = format!("parameter `{name}` is ignored, because another one is the whole body");
-        let diagnostic = Diagnostic::warning(codes::load::NOT_CONVERTED, message).at(parameter.place(), "ignored");
-        self.report(parameter, diagnostic.help("use either one parameter `in: body`, or parameters `in: formData`"));
+        let name = self
+            .references
+            .follow(parameter)
+            .get("name")
+            .and_then(Node::scalar_text)
+            .unwrap_or_default();
+        let message =
+            format!("parameter `{name}` is ignored, because another one is the whole body");
+        let diagnostic = Diagnostic::warning(codes::load::NOT_CONVERTED, message)
+            .at(parameter.place(), "ignored");
+        self.report(
+            parameter,
+            diagnostic.help("use either one parameter `in: body`, or parameters `in: formData`"),
+        );
     }
 
-    /// `servers` of its own would send an operation to the document's host, even if the caller has chosen another one.
+    /// `servers` of its own would send an operation to the document's host, even if the caller has
+    /// chosen another one.
     fn report_own_schemes(&mut self, operation: Node<'w>) {
         let own = schemes(operation);
-        let is_narrower = !own.is_empty() && self.schemes.iter().any(|scheme| !own.contains(scheme));
+        let is_narrower =
+            !own.is_empty() && self.schemes.iter().any(|scheme| !own.contains(scheme));
         if let Some(list) = operation.get("schemes").filter(|_| is_narrower) {
-            let diagnostic =
-                Diagnostic::unsupported(codes::load::NOT_CONVERTED, "`schemes` of an operation is ignored");
+            let diagnostic = Diagnostic::unsupported(
+                codes::load::NOT_CONVERTED,
+                "`schemes` of an operation is ignored",
+            );
             self.report(list, diagnostic.at(list.place(), "the base URL of the client decides"));
         }
     }

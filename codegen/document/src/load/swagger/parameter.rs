@@ -82,8 +82,13 @@ impl<'w> Plan<'w> {
         self.with_schema(node, Encoding::Simple)
     }
 
-    pub(super) fn serialization(&mut self, node: Node<'w>, encoding: Encoding) -> Serialization<'w> {
-        // Swagger allows `schema` only for bodies, but generators also write it for other parameters.
+    pub(super) fn serialization(
+        &mut self,
+        node: Node<'w>,
+        encoding: Encoding,
+    ) -> Serialization<'w> {
+        // Swagger allows `schema` only for bodies, but generators also write it for other
+        // parameters.
         let described = node.get("schema").filter(|schema| schema.is_object());
         let mut schema = match described {
             Some(schema) => self.schema(schema),
@@ -95,7 +100,11 @@ impl<'w> Plan<'w> {
             return Serialization { schema, style: Object::default() };
         }
         self.report_invalid(node, &["collectionFormat"]);
-        let format = if self.has_files(node) { "multi" } else { text(node, "collectionFormat").unwrap_or("csv") };
+        let format = if self.has_files(node) {
+            "multi"
+        } else {
+            text(node, "collectionFormat").unwrap_or("csv")
+        };
         let origin = node.get("collectionFormat").or_else(|| node.get("type")).unwrap_or(node);
         let Some(style) = style(format, encoding, origin) else {
             self.report_format(node, origin, &format!("the format `{format}`"));
@@ -108,8 +117,11 @@ impl<'w> Plan<'w> {
                 schema.set("items", items, Value::Object(string_schema(items)));
                 schema.remove(&["default", "enum"]);
             } else if item.get("enum").is_some() {
-                // Springfox repeats the values of the items here, where no array could satisfy them.
-                schema.entries.retain(|entry| entry.name != "enum" || entry.origin.items().all(Node::is_array));
+                // Springfox repeats the values of the items here, where no array could satisfy
+                // them.
+                schema.entries.retain(|entry| {
+                    entry.name != "enum" || entry.origin.items().all(Node::is_array)
+                });
             }
         }
         Serialization { schema, style }
@@ -118,7 +130,8 @@ impl<'w> Plan<'w> {
     /// Returns `true` if a parameter or a schema describes a file, or an array of files.
     pub(super) fn has_files(&self, node: Node<'w>) -> bool {
         let described = self.references.follow(node.get("schema").unwrap_or(node));
-        let single = described.get("items").map_or(described, |items| self.references.follow(items));
+        let single =
+            described.get("items").map_or(described, |items| self.references.follow(items));
         text(single, "type") == Some("file") || text(single, "format") == Some("binary")
     }
 
@@ -137,18 +150,28 @@ impl<'w> Plan<'w> {
     }
 
     fn report_format(&mut self, parameter: Node<'w>, cause: Node<'w>, format: &str) {
-        let name = parameter.get("name").and_then(Node::scalar_text).or_else(|| parameter.key()).unwrap_or_default();
+        let name = parameter
+            .get("name")
+            .and_then(Node::scalar_text)
+            .or_else(|| parameter.key())
+            .unwrap_or_default();
         let message = format!("{format} of `{name}` cannot be converted");
         let diagnostic = Diagnostic::unsupported(codes::load::COLLECTION_FORMAT, message);
         let help = "join and split the items in your code";
-        self.report(cause, diagnostic.at(cause.place(), "the array is treated as a string").help(help));
+        self.report(
+            cause,
+            diagnostic.at(cause.place(), "the array is treated as a string").help(help),
+        );
     }
 }
 
-/// The properties that have the effect of a `collectionFormat`. Returns `None` if OpenAPI 3.0 has none.
+/// The properties that have the effect of a `collectionFormat`. Returns `None` if OpenAPI 3.0 has
+/// none.
 fn style<'w>(format: &str, encoding: Encoding, origin: Node<'w>) -> Option<Object<'w>> {
     let name = match (encoding, format) {
-        (Encoding::Url | Encoding::Multipart, "multi") | (Encoding::Simple, "csv") => return Some(Object::default()),
+        (Encoding::Url | Encoding::Multipart, "multi") | (Encoding::Simple, "csv") => {
+            return Some(Object::default());
+        }
         (Encoding::Url, "csv") => "form",
         (Encoding::Url, "ssv") => "spaceDelimited",
         (Encoding::Url, "pipes") => "pipeDelimited",

@@ -61,7 +61,11 @@ impl<'w> Plan<'w> {
             }
         }
         // Lowering names types after the components of other files too.
-        for document in workspace.documents().map(Document::root).filter(|document| document.get("swagger").is_some()) {
+        for document in workspace
+            .documents()
+            .map(Document::root)
+            .filter(|document| document.get("swagger").is_some())
+        {
             let replacement = plan.with_components(document);
             plan.replacements.entry(document.identity()).or_insert(replacement);
         }

@@ -22,7 +22,10 @@ impl<'w> Plan<'w> {
     pub(super) fn root_document(&mut self) -> Object<'w> {
         let root = self.root;
         self.report_invalid(root, &["schemes", "host", "basePath", "consumes", "produces"]);
-        self.report_invalid(root, &["definitions", "parameters", "responses", "securityDefinitions"]);
+        self.report_invalid(
+            root,
+            &["definitions", "parameters", "responses", "securityDefinitions"],
+        );
         self.visit(values(root, "definitions"), Role::Schema);
         self.visit(values(root, "parameters"), Role::Parameter);
         self.visit(values(root, "responses"), Role::Response);
@@ -31,7 +34,8 @@ impl<'w> Plan<'w> {
         self.visit(values(root, "x-webhooks"), Role::PathItem);
         if let Some(paths) = root.get("x-ms-paths").filter(|paths| !paths.is_empty()) {
             let message = "the operations under `x-ms-paths` are not generated";
-            let diagnostic = Diagnostic::unsupported(codes::load::NOT_CONVERTED, message).at(paths.place(), "ignored");
+            let diagnostic = Diagnostic::unsupported(codes::load::NOT_CONVERTED, message)
+                .at(paths.place(), "ignored");
             self.report(paths, diagnostic.help("copy them to `paths` with an overlay"));
         }
         let mut document = self.with_components(root);
@@ -58,7 +62,12 @@ impl<'w> Plan<'w> {
                     Place::Query | Place::PathOrHeader => new == "parameters",
                 });
             }
-            section.append(written.and_then(|written| written.get(new)).map(Object::copy_of).unwrap_or_default());
+            section.append(
+                written
+                    .and_then(|written| written.get(new))
+                    .map(Object::copy_of)
+                    .unwrap_or_default(),
+            );
             components.push_object(new, origin, section);
             converted.remove(&[old]);
         }
@@ -71,17 +80,23 @@ impl<'w> Plan<'w> {
     /// An object with the property `servers`, or an empty one.
     fn servers(&mut self) -> Object<'w> {
         let root = self.root;
-        let filled = |name: &str| root.get(name).filter(|node| node.as_str().is_some_and(|value| !value.is_empty()));
-        let Some(origin) = filled("host").or_else(|| filled("basePath")) else { return Object::default() };
+        let filled = |name: &str| {
+            root.get(name).filter(|node| node.as_str().is_some_and(|value| !value.is_empty()))
+        };
+        let Some(origin) = filled("host").or_else(|| filled("basePath")) else {
+            return Object::default();
+        };
         let path = text(root, "basePath").unwrap_or_default().trim_matches('/');
         let urls: Vec<String> = match filled("host") {
             Some(host) => {
-                let url = |start: &String| format!("{start}/{path}").trim_end_matches('/').to_owned();
+                let url =
+                    |start: &String| format!("{start}/{path}").trim_end_matches('/').to_owned();
                 self.hosts_with_scheme(host).iter().map(url).collect()
             }
             None => vec![format!("/{path}")],
         };
-        let server = |url: String| Value::Object(Object::single("url", origin, Value::Text(url.into())));
+        let server =
+            |url: String| Value::Object(Object::single("url", origin, Value::Text(url.into())));
         Object::single("servers", origin, Value::Array(urls.into_iter().map(server).collect()))
     }
 
@@ -91,7 +106,8 @@ impl<'w> Plan<'w> {
             return vec![name.to_owned()];
         }
         if self.schemes.is_empty() {
-            let diagnostic = Diagnostic::unsupported(codes::load::NO_SCHEME, "the document specifies no scheme");
+            let diagnostic =
+                Diagnostic::unsupported(codes::load::NO_SCHEME, "the document specifies no scheme");
             let diagnostic = diagnostic.at(host.span(), "`https` is assumed for this host");
             self.report(host, diagnostic.help("add `schemes: [https]` or `schemes: [http]`"));
             return vec![format!("https://{name}")];

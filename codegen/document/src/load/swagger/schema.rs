@@ -6,7 +6,8 @@ use super::value::{Object, Value, is_definition, text, texts, values};
 use crate::load::{Identity, Node, Workspace};
 use std::collections::{HashMap, HashSet};
 
-/// The extensions with which AutoRest, swagger-codegen and go-swagger replace the name of a schema in a discriminator.
+/// The extensions with which AutoRest, swagger-codegen and go-swagger replace the name of a schema
+/// in a discriminator.
 const TAG_EXTENSIONS: [&str; 3] = ["x-ms-discriminator-value", "x-discriminator-value", "x-class"];
 
 /// The schemas under `definitions` in all files.
@@ -20,7 +21,9 @@ pub(super) struct Inheritance<'w> {
 impl<'w> Inheritance<'w> {
     pub(super) fn find(workspace: &'w Workspace, references: &References<'w>) -> Self {
         let mut found = Self::default();
-        for definition in workspace.documents().flat_map(|document| values(document.root(), "definitions")) {
+        for definition in
+            workspace.documents().flat_map(|document| values(document.root(), "definitions"))
+        {
             let schema = references.follow(definition);
             let is_alias = schema != definition && is_definition(schema);
             if is_alias || found.names.contains_key(&schema.identity()) {
@@ -69,8 +72,13 @@ impl<'w> Plan<'w> {
         schema
     }
 
-    /// Converts the keywords that schemas and parameters have in common. `keywords` are entries of `node`.
-    pub(super) fn convert_keywords(&mut self, node: Node<'w>, mut keywords: Object<'w>) -> Object<'w> {
+    /// Converts the keywords that schemas and parameters have in common. `keywords` are entries of
+    /// `node`.
+    pub(super) fn convert_keywords(
+        &mut self,
+        node: Node<'w>,
+        mut keywords: Object<'w>,
+    ) -> Object<'w> {
         let target = self.references.step(node);
         self.visit(target.into_iter().chain(subschemas(node)), Role::Schema);
         match node.get("type") {
@@ -78,13 +86,16 @@ impl<'w> Plan<'w> {
                 keywords.set("type", origin, Value::text("string"));
                 keywords.set("format", origin, Value::text("binary"));
             }
-            Some(list) if list.is_array() && node.get("anyOf").is_none() => convert_type_list(list, &mut keywords),
+            Some(list) if list.is_array() && node.get("anyOf").is_none() => {
+                convert_type_list(list, &mut keywords)
+            }
             _ => {}
         }
         keywords
     }
 
-    /// Lists all subtypes, since OpenAPI finds only those in the root document, and only by their names.
+    /// Lists all subtypes, since OpenAPI finds only those in the root document, and only by their
+    /// names.
     fn mapping(&mut self, base: Node<'w>, property: &str) -> Object<'w> {
         let mut schemas = self.inheritance.descendants(base, property);
         self.visit(schemas.iter().copied(), Role::Schema);
@@ -92,7 +103,9 @@ impl<'w> Plan<'w> {
         let declared = base.get("properties").and_then(|properties| properties.get(property));
         let allowed = declared.and_then(|declared| self.references.follow(declared).get("enum"));
         let own_tag = self.inheritance.tag(base);
-        if !schemas.is_empty() && allowed.is_none_or(|list| texts(list).any(|tag| Some(tag) == own_tag)) {
+        if !schemas.is_empty()
+            && allowed.is_none_or(|list| texts(list).any(|tag| Some(tag) == own_tag))
+        {
             schemas.push(base);
         }
         let mut mapping = Object::default();
@@ -110,19 +123,28 @@ fn convert_nullable<'w>(node: Node<'w>, schema: &mut Object<'w>) {
     schema.rename(extension, "nullable");
     if let Some(reference) = node.get("$ref") {
         // `nullable` has no effect next to `$ref`. The other keywords there must not gain one.
-        schema.entries.retain(|entry| matches!(entry.name, "nullable" | "description") || entry.name.starts_with("x-"));
-        schema.push("allOf", reference, Value::Array(vec![Value::Object(Object::selected(node, &["$ref"]))]));
+        schema.entries.retain(|entry| {
+            matches!(entry.name, "nullable" | "description") || entry.name.starts_with("x-")
+        });
+        schema.push(
+            "allOf",
+            reference,
+            Value::Array(vec![Value::Object(Object::selected(node, &["$ref"]))]),
+        );
     }
 }
 
 /// Swagger 2.0 allows `type: [string, 'null']`, as JSON Schema does, but OpenAPI 3.0 does not.
 fn convert_type_list<'w>(list: Node<'w>, keywords: &mut Object<'w>) {
-    let names: Vec<Node<'w>> = list.items().filter(|name| !name.is_null() && name.as_str() != Some("null")).collect();
+    let names: Vec<Node<'w>> =
+        list.items().filter(|name| !name.is_null() && name.as_str() != Some("null")).collect();
     match names.as_slice() {
         [] => return,
         [only] => keywords.set("type", list, Value::Original(*only)),
         several => {
-            let variant = |name: &Node<'w>| Value::Object(Object::single("type", *name, Value::Original(*name)));
+            let variant = |name: &Node<'w>| {
+                Value::Object(Object::single("type", *name, Value::Original(*name)))
+            };
             keywords.remove(&["type"]);
             keywords.push("anyOf", list, Value::Array(several.iter().map(variant).collect()));
         }
@@ -138,7 +160,8 @@ fn all_of(schema: Node<'_>) -> impl Iterator<Item = Node<'_>> {
 
 /// Includes keywords that Swagger 2.0 lacks, since documents use them and lowering supports them.
 fn subschemas(schema: Node<'_>) -> impl Iterator<Item = Node<'_>> {
-    let named = ["properties", "definitions"].into_iter().flat_map(move |name| values(schema, name));
+    let named =
+        ["properties", "definitions"].into_iter().flat_map(move |name| values(schema, name));
     let keywords = ["items", "additionalProperties", "not", "allOf", "anyOf", "oneOf"];
     let unnamed = keywords.into_iter().filter_map(move |name| schema.get(name));
     named.chain(unnamed.flat_map(|value| value.items().chain([value])))

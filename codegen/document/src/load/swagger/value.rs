@@ -15,8 +15,8 @@ pub(super) enum Value<'w> {
     Object(Object<'w>),
 }
 
-/// If a name occurs twice, the first entry is used. Properties of OpenAPI 3.0 in the original therefore take precedence
-/// over those that are appended.
+/// If a name occurs twice, the first entry is used. Properties of OpenAPI 3.0 in the original
+/// therefore take precedence over those that are appended.
 #[derive(Clone, Default)]
 pub(super) struct Object<'w> {
     pub(super) entries: Vec<Entry<'w>>,
@@ -67,8 +67,11 @@ impl<'w> Object<'w> {
     }
 
     fn from_members(members: impl Iterator<Item = Node<'w>>) -> Self {
-        let entry =
-            |origin: Node<'w>| Entry { name: origin.key().unwrap_or_default(), origin, value: Value::Original(origin) };
+        let entry = |origin: Node<'w>| Entry {
+            name: origin.key().unwrap_or_default(),
+            origin,
+            value: Value::Original(origin),
+        };
         Self { entries: members.map(entry).collect() }
     }
 
@@ -92,7 +95,10 @@ impl<'w> Object<'w> {
     }
 
     pub(super) fn rename(&mut self, old: &str, new: &'w str) {
-        self.entries.iter_mut().filter(|entry| entry.name == old).for_each(|entry| entry.name = new);
+        self.entries
+            .iter_mut()
+            .filter(|entry| entry.name == old)
+            .for_each(|entry| entry.name = new);
     }
 
     pub(super) fn remove(&mut self, names: &[&str]) {

@@ -6,7 +6,9 @@ use super::{Converted, Targets, too_large};
 use crate::load::builder::Builder;
 use crate::load::document::{NONE, Tag, Text};
 use crate::load::findings::{Fault, too_deep};
-use crate::load::{Document, Identity, Kind, MAX_BYTES, MAX_DEPTH, MAX_NODES, Node, NodeId, Workspace};
+use crate::load::{
+    Document, Identity, Kind, MAX_BYTES, MAX_DEPTH, MAX_NODES, Node, NodeId, Workspace,
+};
 use counterpart_diagnostic::{SourceId, Span};
 use std::collections::HashMap;
 use std::path::Path;
@@ -25,13 +27,16 @@ pub(super) fn documents<'w>(workspace: &'w Workspace, plan: &Plan<'w>) -> Result
     for link in std::mem::take(&mut ledger.links) {
         // A reference to a value that the conversion drops keeps its text, and lowering reports it.
         let Some(target) = ledger.places.get(&link.target.identity()).copied() else { continue };
-        let Some(pointer) = documents.get(&target.source).map(|copy| copy.node(target.node).pointer()) else {
+        let Some(pointer) =
+            documents.get(&target.source).map(|copy| copy.node(target.node).pointer())
+        else {
             continue;
         };
         let mut file = "";
         if target.source != link.text.source {
             let name = || workspace.path(target.source).and_then(Path::file_name)?.to_str();
-            file = Some(link.file).filter(|written| !written.is_empty()).or_else(name).unwrap_or(".");
+            file =
+                Some(link.file).filter(|written| !written.is_empty()).or_else(name).unwrap_or(".");
             ledger.targets.insert(link.text, Ok(target));
         }
         let text = format!("{file}#{}", pointer.replace('%', "%25"));
@@ -100,11 +105,16 @@ impl<'w> Writer<'_, 'w> {
 
     fn original(&mut self, node: Node<'w>, otherwise: Span) -> Result<(), Fault> {
         let plan = self.plan;
-        let (span, literal_span) =
-            if node.source() == self.source { (node.span(), node.span()) } else { (otherwise, collapsed(otherwise)) };
+        let (span, literal_span) = if node.source() == self.source {
+            (node.span(), node.span())
+        } else {
+            (otherwise, collapsed(otherwise))
+        };
         match node.kind() {
             Kind::Null => self.literal(Tag::Null, "", literal_span),
-            Kind::Bool(value) => self.literal(if value { Tag::True } else { Tag::False }, "", literal_span),
+            Kind::Bool(value) => {
+                self.literal(if value { Tag::True } else { Tag::False }, "", literal_span)
+            }
             Kind::Number(text) => self.literal(Tag::NumberOwned, text, literal_span),
             Kind::String(text) => {
                 self.note_reference(node, text);
@@ -168,7 +178,8 @@ impl<'w> Writer<'_, 'w> {
     }
 
     fn literal(&mut self, tag: Tag, content: &str, span: Span) -> Result<(), Fault> {
-        let (start, end, text) = (span.start as usize, span.end as usize, self.store(content, span)?);
+        let (start, end, text) =
+            (span.start as usize, span.end as usize, self.store(content, span)?);
         match tag {
             Tag::StringOwned => self.builder.string(start, end, text),
             Tag::NumberOwned => self.builder.number(start, end, text),

@@ -19,23 +19,32 @@ pub(super) fn syntax(kind: &ErrorKind, place: Span) -> Fault {
 /// The help text for frequent mistakes.
 fn advice(kind: &ErrorKind) -> Option<&'static str> {
     let advice = match kind {
-        ErrorKind::TabNotAllowed | ErrorKind::TabInBlockIndentation | ErrorKind::TabInIndentation => {
-            "indent with spaces; YAML does not allow tabs here"
-        }
+        ErrorKind::TabNotAllowed
+        | ErrorKind::TabInBlockIndentation
+        | ErrorKind::TabInIndentation => "indent with spaces; YAML does not allow tabs here",
         ErrorKind::MappingValueNotAllowed | ErrorKind::InvalidColonPlacement => {
-            "quote values that contain `: `, and write an ordinary space after the colon of each name"
+            "quote values that contain `: `, and write an ordinary space after the colon of each \
+             name"
         }
         ErrorKind::UnclosedQuotedScalar => "close the quotes",
         ErrorKind::UnclosedFlowCollection { .. }
         | ErrorKind::UnexpectedEofFlowSequence
         | ErrorKind::UnexpectedEofFlowMapping
-        | ErrorKind::MismatchedFlowCollectionEnd { .. } => "close each `[` with `]` and each `{` with `}`",
-        ErrorKind::UnexpectedCharacter { character: '@' | '`' | '%' } => "quote values that begin with this character",
-        ErrorKind::UnknownQuotedScalarEscape => "write `\\\\` for a backslash in double quotes, or use single quotes",
+        | ErrorKind::MismatchedFlowCollectionEnd { .. } => {
+            "close each `[` with `]` and each `{` with `}`"
+        }
+        ErrorKind::UnexpectedCharacter { character: '@' | '`' | '%' } => {
+            "quote values that begin with this character"
+        }
+        ErrorKind::UnknownQuotedScalarEscape => {
+            "write `\\\\` for a backslash in double quotes, or use single quotes"
+        }
         ErrorKind::InvalidIndentation | ErrorKind::ExpectedBlockMappingKey => {
             "begin all entries of an object in the same column"
         }
-        ErrorKind::SimpleKeyExpected | ErrorKind::InvalidSimpleKey => "write `: ` after the name, on the same line",
+        ErrorKind::SimpleKeyExpected | ErrorKind::InvalidSimpleKey => {
+            "write `: ` after the name, on the same line"
+        }
         _ => return None,
     };
     Some(advice)

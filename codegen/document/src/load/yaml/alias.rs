@@ -16,7 +16,10 @@ impl Reader<'_> {
             Anchored::Name(text) => Some(text),
             Anchored::Node(node) => {
                 let raw = self.builder.raw(node)?;
-                let scalar = !matches!(raw.tag, Tag::Array | Tag::Object | Tag::Null | Tag::True | Tag::False);
+                let scalar = !matches!(
+                    raw.tag,
+                    Tag::Array | Tag::Object | Tag::Null | Tag::True | Tag::False
+                );
                 scalar.then(|| Builder::scalar_text(raw))
             }
         }
@@ -42,17 +45,26 @@ impl Reader<'_> {
         };
         if self.builder.is_open(node) {
             self.findings.push(
-                Diagnostic::error(codes::load::YAML_ALIAS, "the alias refers to a value that contains it")
-                    .at(self.findings.span(range.start, range.end), "infinite recursion")
-                    .help("describe recursive schemas with `$ref`"),
+                Diagnostic::error(
+                    codes::load::YAML_ALIAS,
+                    "the alias refers to a value that contains it",
+                )
+                .at(self.findings.span(range.start, range.end), "infinite recursion")
+                .help("describe recursive schemas with `$ref`"),
             );
             return Ok(self.builder.word(Tag::Null, range.start, range.end));
         }
         self.copy(node, &range, Some(range.clone()))
     }
 
-    /// Copies a value without recursion. The copy gets the position `place`; values inside keep their own positions.
-    fn copy(&mut self, from: u32, cause: &Range<usize>, place: Option<Range<usize>>) -> Result<u32, Fault> {
+    /// Copies a value without recursion. The copy gets the position `place`; values inside keep
+    /// their own positions.
+    fn copy(
+        &mut self,
+        from: u32,
+        cause: &Range<usize>,
+        place: Option<Range<usize>>,
+    ) -> Result<u32, Fault> {
         let copy = self.builder.len();
         let mut pending = Vec::new();
         self.copy_one(from, cause, place, &mut pending)?;
@@ -100,11 +112,13 @@ impl Reader<'_> {
         Ok(())
     }
 
-    /// Replaces the `<<` entries of the open object with the entries that they name. Existing entries take precedence.
+    /// Replaces the `<<` entries of the open object with the entries that they name. Existing
+    /// entries take precedence.
     pub(super) fn merge(&mut self, mapping: u32, merges: &[u32]) -> Result<(), Fault> {
         let own: Vec<u32> = self.builder.children(mapping);
         let own: Vec<u32> = own.into_iter().filter(|child| !merges.contains(child)).collect();
-        let mut names: HashSet<String> = own.iter().map(|child| self.builder.key(*child).to_owned()).collect();
+        let mut names: HashSet<String> =
+            own.iter().map(|child| self.builder.key(*child).to_owned()).collect();
         self.builder.keep(&own);
         for merge in merges {
             let Some(raw) = self.builder.raw(*merge) else { continue };
@@ -136,7 +150,10 @@ impl Reader<'_> {
     fn not_mergeable(&mut self, cause: &Range<usize>) {
         self.findings.push(
             Diagnostic::error(codes::load::MERGE_KEY, "`<<` expects an object")
-                .at(self.findings.span(cause.start, cause.end), "expected an object, or an array of objects")
+                .at(
+                    self.findings.span(cause.start, cause.end),
+                    "expected an object, or an array of objects",
+                )
                 .help("write `<<: *anchor`; to define an entry that is named `<<`, quote the name"),
         );
     }

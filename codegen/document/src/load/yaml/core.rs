@@ -63,9 +63,13 @@ fn decimal(text: &str) -> Option<Cow<'_, str>> {
     };
     let digits = |text: &str| text.bytes().all(|byte| byte.is_ascii_digit());
     let some = |text: &str| !text.is_empty() && digits(text);
-    let mantissa_holds =
-        if whole.is_empty() { fraction.is_some_and(some) } else { digits(whole) && fraction.is_none_or(digits) };
-    let exponent_holds = exponent.is_none_or(|exponent| some(exponent.strip_prefix(['-', '+']).unwrap_or(exponent)));
+    let mantissa_holds = if whole.is_empty() {
+        fraction.is_some_and(some)
+    } else {
+        digits(whole) && fraction.is_none_or(digits)
+    };
+    let exponent_holds =
+        exponent.is_none_or(|exponent| some(exponent.strip_prefix(['-', '+']).unwrap_or(exponent)));
     if !mantissa_holds || !exponent_holds {
         return None;
     }
@@ -98,8 +102,22 @@ mod tests {
 
     #[test]
     fn words_of_yaml_1_1_are_strings() {
-        for text in ["yes", "No", "on", "OFF", "y", "1_000", "2020-01-01", "12:30:45", "0b1", "+", "-", ".", "1e", "e3"]
-        {
+        for text in [
+            "yes",
+            "No",
+            "on",
+            "OFF",
+            "y",
+            "1_000",
+            "2020-01-01",
+            "12:30:45",
+            "0b1",
+            "+",
+            "-",
+            ".",
+            "1e",
+            "e3",
+        ] {
             assert_eq!(meaning(text), Meaning::String, "{text}");
         }
     }

@@ -12,7 +12,8 @@ impl Reader<'_> {
     /// Returns the text of a scalar, which is copied only if it differs from the source.
     pub(super) fn text_of(&mut self, scalar: &Scalar<'_>) -> Text {
         let Range { start, end } = scalar.range;
-        let quotes = usize::from(scalar.style.is_single_quoted() || scalar.style.is_double_quoted());
+        let quotes =
+            usize::from(scalar.style.is_single_quoted() || scalar.style.is_double_quoted());
         let (start, end) = (start + quotes, end.saturating_sub(quotes));
         if self.text.get(start..end) == Some(scalar.value) {
             return Builder::source_text(start, end);
@@ -60,9 +61,12 @@ impl Reader<'_> {
 
     fn not_finite(&mut self, scalar: &Scalar<'_>) {
         self.findings.push(
-            Diagnostic::error(codes::load::YAML_NUMBER, format!("`{}` is not a finite number", scalar.value))
-                .at(self.findings.span(scalar.range.start, scalar.range.end), "JSON has no such number")
-                .help("write a finite number, or quote the value if it is meant as a string"),
+            Diagnostic::error(
+                codes::load::YAML_NUMBER,
+                format!("`{}` is not a finite number", scalar.value),
+            )
+            .at(self.findings.span(scalar.range.start, scalar.range.end), "JSON has no such number")
+            .help("write a finite number, or quote the value if it is meant as a string"),
         );
     }
 
@@ -71,7 +75,9 @@ impl Reader<'_> {
         let meant = meaning(scalar.value);
         let fits = match (tag.core_suffix(), &meant) {
             (Some("str"), _) => return Meaning::String,
-            (Some("int"), Meaning::Number(number)) => number.bytes().all(|byte| byte.is_ascii_digit() || byte == b'-'),
+            (Some("int"), Meaning::Number(number)) => {
+                number.bytes().all(|byte| byte.is_ascii_digit() || byte == b'-')
+            }
             (Some("float"), Meaning::Number(_) | Meaning::NotFinite)
             | (Some("bool"), Meaning::Bool(_))
             | (Some("null"), Meaning::Null) => true,
@@ -104,9 +110,12 @@ impl Reader<'_> {
         let written = tag.original();
         let end = range.end.max(range.start + 1).min(self.text.len());
         self.findings.push(
-            Diagnostic::error(codes::load::YAML_TAG, format!("tag `{written}` is unknown or does not fit the value"))
-                .at(self.findings.span(range.start, end), "value with this tag")
-                .help("remove the tag; to include another file, use `$ref`"),
+            Diagnostic::error(
+                codes::load::YAML_TAG,
+                format!("tag `{written}` is unknown or does not fit the value"),
+            )
+            .at(self.findings.span(range.start, end), "value with this tag")
+            .help("remove the tag; to include another file, use `$ref`"),
         );
     }
 }

@@ -17,7 +17,8 @@ enum Kind {
     Verbatim,
 }
 
-/// Languages of code fences that rustdoc knows not to be Rust. Any other word would make the code a test.
+/// Languages of code fences that rustdoc knows not to be Rust. Any other word would make the code a
+/// test.
 pub(super) const LANGUAGES: &[&str] = &[
     "bash",
     "console",
@@ -45,7 +46,10 @@ impl Block {
     }
 
     pub(super) fn is_prose(&self) -> bool {
-        let marker = self.lines.first().is_some_and(|line| marker(line).is_some() || line.starts_with(['#', '>']));
+        let marker = self
+            .lines
+            .first()
+            .is_some_and(|line| marker(line).is_some() || line.starts_with(['#', '>']));
         matches!(self.kind, Kind::Prose(0)) && !marker
     }
 
@@ -164,7 +168,8 @@ impl Reader {
         let count = line.chars().take_while(|character| *character == tick).count();
         let fence: String = std::iter::repeat_n(tick, count).collect();
         let word = line.get(count..).unwrap_or_default().trim();
-        let language = LANGUAGES.iter().find(|language| **language == word).copied().unwrap_or("text");
+        let language =
+            LANGUAGES.iter().find(|language| **language == word).copied().unwrap_or("text");
         let lines = vec![format!("{fence}{language}")];
         self.fence = Some((fence, lines));
     }
@@ -186,7 +191,8 @@ impl Reader {
             return;
         }
         let leading = line.len() - line.trim_start().len();
-        // Deeper text is code to Markdown, and a test to rustdoc; within a list it belongs to an item.
+        // Deeper text is code to Markdown, and a test to rustdoc; within a list it belongs to an
+        // item.
         let kept = if self.in_list { leading.min(8) } else { 0 };
         let line = format!("{}{}", " ".repeat(kept), line.trim_start());
         if let Some(width) = marker(&line) {

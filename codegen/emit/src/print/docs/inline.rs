@@ -1,14 +1,19 @@
-//! Inline Markdown. Code spans, links and URLs are kept. Everything else that rustdoc would take for a link or a tag is
-//! escaped.
+//! Inline Markdown. Code spans, links and URLs are kept. Everything else that rustdoc would take
+//! for a link or a tag is escaped.
 
-/// Removes characters that must not be in a comment: control characters, and those that change the direction of text.
+/// Removes characters that must not be in a comment: control characters, and those that change the
+/// direction of text.
 pub(super) fn clean(text: &str) -> String {
     text.replace("\r\n", "\n")
         .chars()
         .filter_map(|character| match character {
             '\n' | '\r' | '\u{2028}' | '\u{2029}' => Some('\n'),
             '\t' | '\u{a0}' => Some(' '),
-            '\u{200e}' | '\u{200f}' | '\u{202a}'..='\u{202e}' | '\u{2066}'..='\u{2069}' | '\u{feff}' => None,
+            '\u{200e}'
+            | '\u{200f}'
+            | '\u{202a}'..='\u{202e}'
+            | '\u{2066}'..='\u{2069}'
+            | '\u{feff}' => None,
             other if other.is_control() => None,
             other => Some(other),
         })
@@ -55,7 +60,8 @@ fn code_span(rest: &str, out: &mut String) -> usize {
     let mut from = 0;
     while let Some(found) = behind.get(from..).and_then(|tail| tail.find('`')) {
         let start = from + found;
-        let run = behind.get(start..).map_or(0, |tail| tail.chars().take_while(|c| *c == '`').count());
+        let run =
+            behind.get(start..).map_or(0, |tail| tail.chars().take_while(|c| *c == '`').count());
         if run == count {
             let length = count + start + run;
             return literal(rest, length, "", out);
@@ -71,7 +77,9 @@ fn code_span(rest: &str, out: &mut String) -> usize {
 fn escaped(rest: &str, out: &mut String) -> usize {
     let next = rest.chars().nth(1);
     match next {
-        Some(character) if character.is_ascii_punctuation() => literal(rest, 1 + character.len_utf8(), "", out),
+        Some(character) if character.is_ascii_punctuation() => {
+            literal(rest, 1 + character.len_utf8(), "", out)
+        }
         _ => literal(rest, 1, "\\\\", out),
     }
 }
@@ -85,8 +93,11 @@ fn angle(rest: &str, out: &mut String) -> usize {
 }
 
 fn is_address(text: &str) -> bool {
-    let known = text.starts_with("http://") || text.starts_with("https://") || text.starts_with("mailto:");
-    known && !text.contains(|character: char| character.is_whitespace() || matches!(character, '<' | '>'))
+    let known =
+        text.starts_with("http://") || text.starts_with("https://") || text.starts_with("mailto:");
+    known
+        && !text
+            .contains(|character: char| character.is_whitespace() || matches!(character, '<' | '>'))
 }
 
 fn link(rest: &str, out: &mut String) -> usize {
@@ -95,7 +106,9 @@ fn link(rest: &str, out: &mut String) -> usize {
         .and_then(|tail| tail.split_once("]("))
         .and_then(|(label, tail)| tail.split_once(')').map(|(target, _)| (label, target)));
     match parts {
-        Some((label, target)) if is_address(target) && !label.contains(['[', ']']) && !label.contains("http") => {
+        Some((label, target))
+            if is_address(target) && !label.contains(['[', ']']) && !label.contains("http") =>
+        {
             out.push('[');
             out.push_str(&escape(label));
             out.push_str("](");
@@ -113,7 +126,9 @@ fn address(rest: &str, out: &mut String) -> usize {
         return literal(rest, 1, "", out);
     }
     let end = rest
-        .find(|character: char| character.is_whitespace() || matches!(character, '<' | '>' | '`' | '"' | '\''))
+        .find(|character: char| {
+            character.is_whitespace() || matches!(character, '<' | '>' | '`' | '"' | '\'')
+        })
         .unwrap_or(rest.len());
     let mut text = rest.get(..end).unwrap_or_default();
     if let Some((before, _)) = text.split_once(')').filter(|(before, _)| !before.contains('(')) {

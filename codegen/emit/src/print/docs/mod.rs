@@ -52,7 +52,8 @@ impl Paragraphs {
         paragraphs.and_docs(docs)
     }
 
-    /// Puts a status or a name before the documentation in the contract: `` `404 Not Found`: No such pet. ``
+    /// Puts a status or a name before the documentation in the contract:
+    /// `` `404 Not Found`: No such pet. ``
     pub(crate) fn labelled(lead: &str, docs: &Docs) -> Self {
         let mut paragraphs = Self::of(docs);
         match paragraphs.blocks.first_mut() {
@@ -132,7 +133,9 @@ mod tests {
 
     #[test]
     fn fences_and_indented_text() {
-        insta::assert_snapshot!(check("Text:\n\n```\nlet a = [1];\n```\n\n    indented [x]\n\n~~~json\n{}\n"));
+        insta::assert_snapshot!(check(
+            "Text:\n\n```\nlet a = [1];\n```\n\n    indented [x]\n\n~~~json\n{}\n"
+        ));
     }
 
     #[test]

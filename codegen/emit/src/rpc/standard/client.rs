@@ -11,8 +11,15 @@ pub(super) fn client_sheet(input: Input<'_>, service: &StandardService) -> Sheet
     let mut sheet = sheet(input, &format!("Client of the service `{}`.", service.name.wire));
     shared_uses(input, service).print(&mut sheet);
     sheet.open("counterpart_grpc::standard_client! {");
-    sheet.docs(&Paragraphs::sentence(format!("Calls the methods of `{}`.", service.name.wire)).and_docs(&service.docs));
-    sheet.line(if input.options.evolution.is_some() { "Client for version::Current" } else { "Client" });
+    sheet.docs(
+        &Paragraphs::sentence(format!("Calls the methods of `{}`.", service.name.wire))
+            .and_docs(&service.docs),
+    );
+    sheet.line(if input.options.evolution.is_some() {
+        "Client for version::Current"
+    } else {
+        "Client"
+    });
     sheet.close("}");
     sheet.blank();
     sheet.open("impl<T: grpc::Transport> Client<T> {");
@@ -24,9 +31,10 @@ pub(super) fn client_sheet(input: Input<'_>, service: &StandardService) -> Sheet
 fn print_method(service: &StandardService, method: &StandardMethod, sheet: &mut Sheet) {
     let message = rust_type::message(method.input.message());
     let (parameter, argument) = match &method.input {
-        Sent::One(_) => {
-            (format!("request: impl grpc::IntoRequest<{message}>"), "grpc::IntoRequest::into_request(request)")
-        }
+        Sent::One(_) => (
+            format!("request: impl grpc::IntoRequest<{message}>"),
+            "grpc::IntoRequest::into_request(request)",
+        ),
         Sent::Stream(_) => (
             format!("requests: impl grpc::IntoStreamingRequest<Message = {message}>"),
             "grpc::IntoStreamingRequest::into_streaming_request(requests)",
@@ -38,14 +46,18 @@ fn print_method(service: &StandardService, method: &StandardMethod, sheet: &mut 
         Output::Stream(_) | Output::Events(_) => format!("grpc::Messages<{response}, {error}>"),
     };
     let path = string(&format!("/{}/{}", service.name.wire, method.name.wire));
-    let timeout = method.timeout.map(|timeout| format!(" within {}", timeout.as_secs())).unwrap_or_default();
+    let timeout =
+        method.timeout.map(|timeout| format!(" within {}", timeout.as_secs())).unwrap_or_default();
     sheet.blank();
     sheet.docs(&method_docs(service, method));
     if method.deprecated {
         sheet.line("#[deprecated]");
     }
     let result = format!("Result<grpc::Response<{response}>, grpc::CallError<{error}>>");
-    sheet.open(format!("pub async fn {}(&self, {parameter}) -> {result} {{", method.client_function));
+    sheet.open(format!(
+        "pub async fn {}(&self, {parameter}) -> {result} {{",
+        method.client_function
+    ));
     sheet.line(format!("let method = counterpart_grpc::method!({path}{timeout});"));
     sheet.line(format!("self.0.{}(method, {argument}).await", call_kind(method)));
     sheet.close("}");

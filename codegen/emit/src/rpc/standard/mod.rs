@@ -1,7 +1,8 @@
-//! Services whose errors are standard statuses. Each is a module with its errors, a client and a server.
+//! Services whose errors are standard statuses. Each is a module with its errors, a client and a
+//! server.
 //!
-//! Nothing in it is named after the service, and the runtime's types are qualified with `grpc::`. So no name in a proto can
-//! clash with one of ours.
+//! Nothing in it is named after the service, and the runtime's types are qualified with `grpc::`.
+//! So no name in a proto can clash with one of ours.
 
 mod client;
 mod problem;
@@ -17,7 +18,11 @@ use crate::print::Sheet;
 use crate::print::docs::Paragraphs;
 use crate::print::uses::Uses;
 
-pub(super) fn service_files(input: Input<'_>, service: &StandardService, interface: Interface) -> Vec<File> {
+pub(super) fn service_files(
+    input: Input<'_>,
+    service: &StandardService,
+    interface: Interface,
+) -> Vec<File> {
     let sides = input.options.sides;
     let sheets = [
         ("mod.rs", Some(root_sheet(input, service))),
@@ -25,7 +30,10 @@ pub(super) fn service_files(input: Input<'_>, service: &StandardService, interfa
         ("server.rs", sides.server().then(|| server::server_sheet(input, service, interface))),
     ];
     let folder = file_stem(&service.name.rust);
-    sheets.into_iter().filter_map(|(name, sheet)| Some(file(input, &format!("{folder}/{name}"), sheet?))).collect()
+    sheets
+        .into_iter()
+        .filter_map(|(name, sheet)| Some(file(input, &format!("{folder}/{name}"), sheet?)))
+        .collect()
 }
 
 fn root_sheet(input: Input<'_>, service: &StandardService) -> Sheet {
@@ -48,8 +56,9 @@ fn print_error(input: Input<'_>, method: &StandardMethod, sheet: &mut Sheet) {
     let (name, wire) = (&method.error_type, &method.name.wire);
     sheet.blank();
     let Some(errors) = &method.errors else {
-        sheet
-            .docs(&Paragraphs::sentence(format!("Errors of `{wire}`. None are declared, so every status is allowed.")));
+        sheet.docs(&Paragraphs::sentence(format!(
+            "Errors of `{wire}`. None are declared, so every status is allowed."
+        )));
         sheet.line(format!("pub type {name} = super::grpc::StatusError;"));
         return;
     };
@@ -66,7 +75,8 @@ fn print_error(input: Input<'_>, method: &StandardMethod, sheet: &mut Sheet) {
 
 /// The imports of a client or a server.
 fn shared_uses(input: Input<'_>, service: &StandardService) -> Uses {
-    let mut messages = service.methods.iter().flat_map(|method| [method.input.message(), method.output.message()]);
+    let mut messages =
+        service.methods.iter().flat_map(|method| [method.input.message(), method.output.message()]);
     let mut uses = Uses::default();
     uses.add("super::super", "grpc");
     if messages.any(rust_type::is_generated) {

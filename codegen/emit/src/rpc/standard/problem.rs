@@ -13,7 +13,10 @@ pub(in crate::rpc) fn problem_file(input: Input<'_>) -> Option<File> {
     if input.contract.errors.is_empty() {
         return None;
     }
-    let mut sheet = sheet(input, "The declared errors. `?` converts one into the error of each method that lists it.");
+    let mut sheet = sheet(
+        input,
+        "The declared errors. `?` converts one into the error of each method that lists it.",
+    );
     input.contract.errors.iter().for_each(|error| print_error(error, &mut sheet));
     Some(file(input, "problem.rs", sheet))
 }
@@ -24,8 +27,12 @@ pub(super) fn error_docs(error: &DeclaredError) -> Paragraphs {
 
 fn print_error(error: &DeclaredError, sheet: &mut Sheet) {
     let detail_name = error.detail.as_ref().map(|detail| detail.wire.clone());
-    let keys =
-        [("reason", &error.reason), ("domain", &error.domain), ("detail", &detail_name), ("message", &error.message)];
+    let keys = [
+        ("reason", &error.reason),
+        ("domain", &error.domain),
+        ("detail", &detail_name),
+        ("message", &error.message),
+    ];
     sheet.blank();
     sheet.open("counterpart_grpc::declared_error! {");
     sheet.docs(&error_docs(error));
@@ -35,7 +42,10 @@ fn print_error(error: &DeclaredError, sheet: &mut Sheet) {
     }
     sheet.close("}");
     let message = error.message.as_deref().map_or_else(|| "message".to_owned(), string);
-    let detail = error.detail.as_ref().map(|detail| format!(" with {}", rust_type::message_in("super::types", detail)));
+    let detail = error
+        .detail
+        .as_ref()
+        .map(|detail| format!(" with {}", rust_type::message_in("super::types", detail)));
     sheet.line(format!("new({message}){}", detail.unwrap_or_default()));
     sheet.close("}");
 }

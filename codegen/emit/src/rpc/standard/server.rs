@@ -9,11 +9,16 @@ use crate::print::docs::Paragraphs;
 use crate::print::literal::string;
 use crate::rpc::validation::RequestCheck;
 
-pub(super) fn server_sheet(input: Input<'_>, service: &StandardService, interface: Interface) -> Sheet {
+pub(super) fn server_sheet(
+    input: Input<'_>,
+    service: &StandardService,
+    interface: Interface,
+) -> Sheet {
     let mut sheet = sheet(input, &format!("Server of the service `{}`.", service.name.wire));
     let mut uses = shared_uses(input, service);
     if !service.methods.is_empty() {
-        // The crate that includes the code of a build script can have an edition without it in the prelude.
+        // The crate that includes the code of a build script can have an edition without it in the
+        // prelude.
         uses.add("std::future", "Future");
     }
     let mut checks = service
@@ -28,7 +33,8 @@ pub(super) fn server_sheet(input: Input<'_>, service: &StandardService, interfac
     print_handlers(input, service, &handlers, &mut sheet);
     print_partial_handlers(input, service, &handlers, &mut sheet);
     print_forwarding(input, "grpc::SharedHandlers<H>", "&*self.0", &handlers, &mut sheet);
-    // A released program may have this implementation itself, or call its own method of the same name through an `Arc`.
+    // A released program may have this implementation itself, or call its own method of the same
+    // name through an `Arc`.
     if interface >= Interface::V3 {
         print_forwarding(input, "::std::sync::Arc<H>", "&**self", &handlers, &mut sheet);
     }
@@ -46,8 +52,10 @@ struct Handler<'a> {
 
 impl<'a> Handler<'a> {
     fn new(method: &'a StandardMethod) -> Self {
-        let (request, response) =
-            (rust_type::message(method.input.message()), rust_type::message(method.output.message()));
+        let (request, response) = (
+            rust_type::message(method.input.message()),
+            rust_type::message(method.output.message()),
+        );
         let mut parameters = vec![("call", "grpc::Call".to_owned())];
         parameters.push(match method.input {
             Sent::One(_) => ("request", request),
@@ -59,15 +67,25 @@ impl<'a> Handler<'a> {
             parameters.push(("responses", format!("grpc::Sender<{response}>")));
             "()".to_owned()
         };
-        let declared: Vec<String> = parameters.iter().map(|(name, ty)| format!("{name}: {ty}")).collect();
+        let declared: Vec<String> =
+            parameters.iter().map(|(name, ty)| format!("{name}: {ty}")).collect();
         let names: Vec<&str> = parameters.iter().map(|(name, _)| *name).collect();
-        let future = format!("impl Future<Output = Result<{success}, grpc::Failure<{}>>> + Send", method.error_type);
-        let signature = format!("fn {}(&self, {}) -> {future}", method.name.rust, declared.join(", "));
+        let future = format!(
+            "impl Future<Output = Result<{success}, grpc::Failure<{}>>> + Send",
+            method.error_type
+        );
+        let signature =
+            format!("fn {}(&self, {}) -> {future}", method.name.rust, declared.join(", "));
         Self { method, signature, arguments: names.join(", ") }
     }
 }
 
-fn print_handlers(input: Input<'_>, service: &StandardService, handlers: &[Handler<'_>], sheet: &mut Sheet) {
+fn print_handlers(
+    input: Input<'_>,
+    service: &StandardService,
+    handlers: &[Handler<'_>],
+    sheet: &mut Sheet,
+) {
     let lead = Paragraphs::sentence(format!("Handlers of all methods of `{}`.", service.name.wire));
     sheet.docs(&lead.and_docs(&service.docs));
     sheet.open("pub trait Handlers: Send + Sync + 'static {");
@@ -80,17 +98,26 @@ fn print_handlers(input: Input<'_>, service: &StandardService, handlers: &[Handl
     sheet.close("}");
 }
 
-fn print_partial_handlers(input: Input<'_>, service: &StandardService, handlers: &[Handler<'_>], sheet: &mut Sheet) {
+fn print_partial_handlers(
+    input: Input<'_>,
+    service: &StandardService,
+    handlers: &[Handler<'_>],
+    sheet: &mut Sheet,
+) {
     sheet.blank();
     sheet.docs(&Paragraphs::sentence(
-        "Implement this in place of [`Handlers`] to serve only some methods. The others respond with `UNIMPLEMENTED`, so \
-         the compiler does not report a method that is added to the contract.",
+        "Implement this in place of [`Handlers`] to serve only some methods. The others respond \
+         with `UNIMPLEMENTED`, so the compiler does not report a method that is added to the \
+         contract.",
     ));
     sheet.open("pub trait PartialHandlers: Send + Sync + 'static {");
     print_version(input, service, sheet);
     for handler in handlers {
         sheet.blank();
-        sheet.line(format!("/// See [`Handlers::{}`].", handler.method.name.rust.trim_start_matches("r#")));
+        sheet.line(format!(
+            "/// See [`Handlers::{}`].",
+            handler.method.name.rust.trim_start_matches("r#")
+        ));
         sheet.open(format!("{} {{", handler.signature));
         sheet.line(format!("grpc::__private::unimplemented(({}))", handler.arguments));
         sheet.close("}");
@@ -105,14 +132,23 @@ fn print_partial_handlers(input: Input<'_>, service: &StandardService, handlers:
     for handler in handlers {
         sheet.blank();
         sheet.open(format!("{} {{", handler.signature));
-        sheet.line(format!("PartialHandlers::{}(self, {})", handler.method.name.rust, handler.arguments));
+        sheet.line(format!(
+            "PartialHandlers::{}(self, {})",
+            handler.method.name.rust, handler.arguments
+        ));
         sheet.close("}");
     }
     sheet.close("}");
 }
 
 /// Implements `Handlers` for a type that contains handlers. `inner` is the expression for them.
-fn print_forwarding(input: Input<'_>, ty: &str, inner: &str, handlers: &[Handler<'_>], sheet: &mut Sheet) {
+fn print_forwarding(
+    input: Input<'_>,
+    ty: &str,
+    inner: &str,
+    handlers: &[Handler<'_>],
+    sheet: &mut Sheet,
+) {
     sheet.blank();
     sheet.line("#[diagnostic::do_not_recommend]");
     sheet.open(format!("impl<H: Handlers> Handlers for {ty} {{"));
@@ -122,7 +158,10 @@ fn print_forwarding(input: Input<'_>, ty: &str, inner: &str, handlers: &[Handler
     for handler in handlers {
         sheet.blank();
         sheet.open(format!("{} {{", handler.signature));
-        sheet.line(format!("Handlers::{}({inner}, {})", handler.method.name.rust, handler.arguments));
+        sheet.line(format!(
+            "Handlers::{}({inner}, {})",
+            handler.method.name.rust, handler.arguments
+        ));
         sheet.close("}");
     }
     sheet.close("}");
@@ -150,12 +189,18 @@ fn print_routes(input: Input<'_>, service: &StandardService, sheet: &mut Sheet) 
     sheet.open("counterpart_grpc::routes! {");
     sheet.open(format!("{} {{", string(&service.name.wire)));
     for method in &service.methods {
-        let check = match RequestCheck::of(input.contract, method.input.message(), method.validation) {
-            RequestCheck::None => "unchecked",
-            RequestCheck::Own => "validated",
-            RequestCheck::Extern => "validated_extern",
-        };
-        sheet.line(format!("{} => {} {} {check},", string(&method.name.wire), call_kind(method), method.name.rust));
+        let check =
+            match RequestCheck::of(input.contract, method.input.message(), method.validation) {
+                RequestCheck::None => "unchecked",
+                RequestCheck::Own => "validated",
+                RequestCheck::Extern => "validated_extern",
+            };
+        sheet.line(format!(
+            "{} => {} {} {check},",
+            string(&method.name.wire),
+            call_kind(method),
+            method.name.rust
+        ));
     }
     sheet.close("}");
     sheet.close("}");

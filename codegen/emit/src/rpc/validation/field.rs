@@ -1,7 +1,8 @@
 //! The checks of one field.
 
 use counterpart_model::rpc::{
-    Cardinality, Field, FieldKind, FieldRules, Message, Nested, RuleGroup, Scalar, ValueRules, primitive_type,
+    Cardinality, Field, FieldKind, FieldRules, Message, Nested, RuleGroup, Scalar, ValueRules,
+    primitive_type,
 };
 
 use super::is_missing;
@@ -31,7 +32,11 @@ impl FieldPrinter<'_> {
                 self.elements("at.keys(value.keys()", &FieldKind::Scalar(key), &rules.keys);
             }
             let is_map = matches!(self.field.cardinality, Cardinality::Map(_));
-            self.elements(if is_map { "at.values(value" } else { "at.items(value" }, kind, &rules.elements);
+            self.elements(
+                if is_map { "at.values(value" } else { "at.items(value" },
+                kind,
+                &rules.elements,
+            );
         }
         self.sheet.close("});");
     }
@@ -58,7 +63,9 @@ impl FieldPrinter<'_> {
         match Storage::of(self.message, self.field) {
             Storage::Plain(place) => format!("let value = &{place};"),
             Storage::Optional(place) => format!("let Some(value) = &{place} else {{ return }};"),
-            Storage::Variant { place, variant } => format!("let Some({variant}(value)) = &{place} else {{ return }};"),
+            Storage::Variant { place, variant } => {
+                format!("let Some({variant}(value)) = &{place} else {{ return }};")
+            }
         }
     }
 
@@ -75,14 +82,17 @@ impl FieldPrinter<'_> {
         for rule in &rules.rules {
             match primitive.filter(|_| rule.name == "unique") {
                 Some(primitive) => self.sheet.line(format!(
-                    "at.unique(&value.iter().map(|item| unwrapped::<{primitive}>(item)).collect::<Vec<_>>());"
+                    "at.unique(&value.iter().map(|item| \
+                     unwrapped::<{primitive}>(item)).collect::<Vec<_>>());"
                 )),
                 None => self.sheet.code(rule::call(rule, self.patterns)),
             }
         }
         let message = match kind {
             // With the type, a `Box` around the value is dereferenced.
-            FieldKind::Message(name) if !rust_type::is_generated(name) => format!("&Extern::<{}>(value)", name.rust),
+            FieldKind::Message(name) if !rust_type::is_generated(name) => {
+                format!("&Extern::<{}>(value)", name.rust)
+            }
             _ => "value".to_owned(),
         };
         match rules.nested {
@@ -92,11 +102,13 @@ impl FieldPrinter<'_> {
         }
     }
 
-    /// The type inside a wrapper such as `Int32Value`, if the field can have the wrapper as a struct.
+    /// The type inside a wrapper such as `Int32Value`, if the field can have the wrapper as a
+    /// struct.
     fn primitive_to_unwrap(&self, kind: &FieldKind) -> Option<&'static str> {
         let FieldKind::Message(wrapper) = kind else { return None };
         let is_in_other_crate = !rust_type::is_generated(&self.message.name);
-        primitive_type(&wrapper.wire).filter(|primitive| is_in_other_crate || wrapper.rust != *primitive)
+        primitive_type(&wrapper.wire)
+            .filter(|primitive| is_in_other_crate || wrapper.rust != *primitive)
     }
 
     fn elements(&mut self, call: &str, kind: &FieldKind, rules: &ValueRules) {
@@ -123,7 +135,11 @@ pub(super) fn is_absent(message: &Message, field: &Field) -> String {
 
 /// The expression for a field of the checked message.
 pub(super) fn place(message: &Message, field: &str) -> String {
-    if rust_type::is_generated(&message.name) { format!("self.{field}") } else { format!("self.0.{field}") }
+    if rust_type::is_generated(&message.name) {
+        format!("self.{field}")
+    } else {
+        format!("self.0.{field}")
+    }
 }
 
 /// Where prost keeps the value of a field.
@@ -142,7 +158,9 @@ impl Storage {
         }
         let place = place(message, &field.name.rust);
         match (&field.cardinality, &field.kind) {
-            (Cardinality::Optional, _) | (Cardinality::Implicit, FieldKind::Message(_)) => Self::Optional(place),
+            (Cardinality::Optional, _) | (Cardinality::Implicit, FieldKind::Message(_)) => {
+                Self::Optional(place)
+            }
             _ => Self::Plain(place),
         }
     }

@@ -11,12 +11,15 @@
 //! }
 //! ```
 //!
-//! The orphan rule forbids that for a message of another crate, so a local wrapper `Extern` implements the trait for it.
+//! The orphan rule forbids that for a message of another crate, so a local wrapper `Extern`
+//! implements the trait for it.
 
 mod field;
 mod rule;
 
-use counterpart_model::rpc::{Contract, ExclusiveFields, Message, MessageRules, Requirement, TypeName, Validation};
+use counterpart_model::rpc::{
+    Contract, ExclusiveFields, Message, MessageRules, Requirement, TypeName, Validation,
+};
 
 use self::field::FieldPrinter;
 use self::rule::Patterns;
@@ -36,8 +39,10 @@ pub(super) enum RequestCheck {
 
 impl RequestCheck {
     pub(super) fn of(contract: &Contract, request: &TypeName, validation: Validation) -> Self {
-        match (validation == Validation::Server && contract.has_rules(&request.wire), rust_type::is_generated(request))
-        {
+        match (
+            validation == Validation::Server && contract.has_rules(&request.wire),
+            rust_type::is_generated(request),
+        ) {
             (false, _) => Self::None,
             (true, true) => Self::Own,
             (true, false) => Self::Extern,
@@ -51,7 +56,8 @@ pub(super) fn validation_file(input: Input<'_>) -> Option<File> {
     if all.is_empty() {
         return None;
     }
-    let mut sheet = sheet(input, "Checks of the rules that the contract specifies for its messages.");
+    let mut sheet =
+        sheet(input, "Checks of the rules that the contract specifies for its messages.");
     sheet.line("pub use counterpart_grpc::validation::{Validate, Violation, Violations};");
     sheet.line("use counterpart_grpc::validation::prelude::*;");
     let externs = &input.contract.rules.extern_messages;
@@ -74,17 +80,29 @@ pub(super) fn validation_file(input: Input<'_>) -> Option<File> {
     Some(file(input, "validation.rs", sheet))
 }
 
-fn print_message(message: &Message, rules: &MessageRules, patterns: &mut Patterns, sheet: &mut Sheet) {
+fn print_message(
+    message: &Message,
+    rules: &MessageRules,
+    patterns: &mut Patterns,
+    sheet: &mut Sheet,
+) {
     sheet.blank();
     let rust = rust_type::message(&message.name);
-    let checked = if rust_type::is_generated(&message.name) { rust } else { format!("Extern<'_, {rust}>") };
+    let checked =
+        if rust_type::is_generated(&message.name) { rust } else { format!("Extern<'_, {rust}>") };
     sheet.open(format!("impl Validate for {checked} {{"));
     sheet.open("fn check(&self, at: &mut Checker) {");
     rules.exclusive.iter().for_each(|rule| print_exclusive(message, rule, sheet));
     for (index, requirement) in &rules.required_oneofs {
         let Some(oneof) = message.oneofs.get(*index) else { continue };
-        let condition = is_missing(&format!("{}.is_none()", field::place(message, &oneof.name.rust)), *requirement);
-        sheet.line(format!("if {condition} {{ at.missing_oneof({}); }}", literal::string(&oneof.name.wire)));
+        let condition = is_missing(
+            &format!("{}.is_none()", field::place(message, &oneof.name.rust)),
+            *requirement,
+        );
+        sheet.line(format!(
+            "if {condition} {{ at.missing_oneof({}); }}",
+            literal::string(&oneof.name.wire)
+        ));
     }
     for (index, rules) in &rules.fields {
         let Some(field) = message.fields.get(*index) else { continue };

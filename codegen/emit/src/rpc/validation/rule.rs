@@ -27,18 +27,24 @@ impl Patterns {
 
 pub(super) fn call(rule: &Rule, patterns: &mut Patterns) -> String {
     let Rule { group, name, arguments } = rule;
-    let arguments = literal::joined(arguments.iter().map(|argument| expression(argument, patterns)));
-    let variant = if arguments.is_empty() { pascal(name) } else { format!("{}({arguments})", pascal(name)) };
+    let arguments =
+        literal::joined(arguments.iter().map(|argument| expression(argument, patterns)));
+    let variant =
+        if arguments.is_empty() { pascal(name) } else { format!("{}({arguments})", pascal(name)) };
     let function = |function: &str, value: &str| {
         let separator = if arguments.is_empty() { "" } else { ", " };
         format!("at.{function}({value}{separator}{arguments});")
     };
-    let compare = |value: &str| format!("at.compare(Group::{}, {value}, Compare::{variant});", pascal(group.word()));
+    let compare = |value: &str| {
+        format!("at.compare(Group::{}, {value}, Compare::{variant});", pascal(group.word()))
+    };
     let time = "Time::new(value.seconds, value.nanos)";
     match (group, *name) {
         (RuleGroup::Scalar(Scalar::String), _) => format!("at.string(value, Text::{variant});"),
         (RuleGroup::Scalar(Scalar::Bytes), _) => format!("at.bytes(value, Bytes::{variant});"),
-        (RuleGroup::Scalar(scalar), "finite") => format!("at.finite(Group::{}, *value);", pascal(scalar.word())),
+        (RuleGroup::Scalar(scalar), "finite") => {
+            format!("at.finite(Group::{}, *value);", pascal(scalar.word()))
+        }
         (RuleGroup::Enum, "defined_only") => function(name, "*value"),
         (RuleGroup::Scalar(_) | RuleGroup::Enum, _) => compare("*value"),
         (RuleGroup::Duration, _) => compare("Span::new(value.seconds, value.nanos)"),

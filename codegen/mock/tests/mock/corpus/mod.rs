@@ -1,4 +1,5 @@
-//! Calls every operation of the public documents over HTTP, and lets an independent validator judge the responses.
+//! Calls every operation of the public documents over HTTP, and lets an independent validator judge
+//! the responses.
 
 mod oracle;
 mod request;
@@ -46,47 +47,81 @@ struct Visited {
 fn responses_satisfy_the_original_documents() {
     let documents = documents();
     let visit_all = move || {
-        let (runtime, mut tally) =
-            (tokio::runtime::Builder::new_current_thread().enable_all().build().unwrap(), Tally::default());
+        let (runtime, mut tally) = (
+            tokio::runtime::Builder::new_current_thread().enable_all().build().unwrap(),
+            Tally::default(),
+        );
         documents.iter().for_each(|path| runtime.block_on(visit_document(path, &mut tally)));
         tally
     };
     // The validator compiles references recursively.
-    let tally = std::thread::Builder::new().stack_size(256 << 20).spawn(visit_all).unwrap().join().unwrap();
+    let tally =
+        std::thread::Builder::new().stack_size(256 << 20).spawn(visit_all).unwrap().join().unwrap();
     let Tally { accepted, validated, explained, unexplained } = tally;
     let all = accepted + explained.len() + unexplained.len();
-    println!("{}\n{accepted} of {all} operations are accepted, {validated} with a schema", explained.join("\n"));
-    assert!(unexplained.is_empty(), "{} failures without a reason:\n{}", unexplained.len(), unexplained.join("\n"));
+    println!(
+        "{}\n{accepted} of {all} operations are accepted, {validated} with a schema",
+        explained.join("\n")
+    );
+    assert!(
+        unexplained.is_empty(),
+        "{} failures without a reason:\n{}",
+        unexplained.len(),
+        unexplained.join("\n")
+    );
     // One odd document can be a large part of a sample.
     assert!(accepted * 100 >= all * sample_or_all(80, 98), "{accepted} of {all}");
 }
 
 async fn visit_document(path: &Path, tally: &mut Tally) {
-    let (mock, contract, mut oracle) = (Mock::read(path).unwrap(), contract(path), Oracle::read(path));
+    let (mock, contract, mut oracle) =
+        (Mock::read(path).unwrap(), contract(path), Oracle::read(path));
     let gaps = mock.gaps().to_vec();
-    let caller =
-        Caller { base: format!("http://{}", serve(Server::new(mock)).await), client: client(), contract, gaps };
+    let caller = Caller {
+        base: format!("http://{}", serve(Server::new(mock)).await),
+        client: client(),
+        contract,
+        gaps,
+    };
     let mut visited = Vec::new();
     for operation in oracle.operations() {
-        let name = format!("{} {} {}", path.file_name().unwrap().display(), operation.method, operation.path);
+        let name = format!(
+            "{} {} {}",
+            path.file_name().unwrap().display(),
+            operation.method,
+            operation.path
+        );
         visited.push(match caller.call(&operation).await {
-            Ok(reply) => Visited { name, excuse: excuse(&reply), head: oracle.check_head(&operation, &reply) },
-            Err(Failure::Gap(reason)) => Visited { name, excuse: Some(reason), head: Err("not mocked".to_owned()) },
+            Ok(reply) => Visited {
+                name,
+                excuse: excuse(&reply),
+                head: oracle.check_head(&operation, &reply),
+            },
+            Err(Failure::Gap(reason)) => {
+                Visited { name, excuse: Some(reason), head: Err("not mocked".to_owned()) }
+            }
             Err(Failure::Rejected(reason)) => {
-                let excuse = UNREACHABLE.iter().find(|(known, _)| *known == name).map(|(_, why)| (*why).to_owned());
+                let excuse = UNREACHABLE
+                    .iter()
+                    .find(|(known, _)| *known == name)
+                    .map(|(_, why)| (*why).to_owned());
                 Visited { name, excuse, head: Err(reason) }
             }
         });
     }
-    let claims: Vec<&Claim> = visited.iter().filter_map(|one| one.head.as_ref().ok()?.as_ref()).collect();
+    let claims: Vec<&Claim> =
+        visited.iter().filter_map(|one| one.head.as_ref().ok()?.as_ref()).collect();
     let mut violations = oracle.check_bodies(&claims).into_iter();
     for Visited { name, excuse, head } in visited {
         let has_schema = matches!(head, Ok(Some(_)));
         match (if has_schema { violations.next().unwrap() } else { head.err() }, excuse) {
             (None, _) => {
-                (tally.accepted, tally.validated) = (tally.accepted + 1, tally.validated + usize::from(has_schema));
+                (tally.accepted, tally.validated) =
+                    (tally.accepted + 1, tally.validated + usize::from(has_schema));
             }
-            (Some(fault), Some(excuse)) => tally.explained.push(format!("{name}: {fault}; {excuse}")),
+            (Some(fault), Some(excuse)) => {
+                tally.explained.push(format!("{name}: {fault}; {excuse}"))
+            }
             (Some(fault), None) => tally.unexplained.push(format!("{name}: {fault}")),
         }
     }
@@ -112,28 +147,41 @@ enum Failure {
 
 impl Caller {
     async fn call(&self, declared: &DeclaredOperation) -> Result<Reply, Failure> {
-        if let Some(gap) = self.gaps.iter().find(|gap| gap.method == declared.method && gap.path == declared.path) {
+        if let Some(gap) =
+            self.gaps.iter().find(|gap| gap.method == declared.method && gap.path == declared.path)
+        {
             return Err(Failure::Gap(gap.reason.clone()));
         }
         let (path, query) = declared.path.split('#').next().unwrap().split_once('?').unzip();
         let path = path.unwrap_or_else(|| declared.path.split('#').next().unwrap());
-        let mut served =
-            self.contract.operations.iter().filter(|one| one.is_served() && one.method.as_str() == declared.method);
-        let operation = served.find(|one| one.path.text == path && one.path.query.is_empty() == query.is_none());
-        let operation = operation.ok_or(Failure::Rejected("the model lacks it, but it is no gap".to_owned()))?;
+        let mut served = self
+            .contract
+            .operations
+            .iter()
+            .filter(|one| one.is_served() && one.method.as_str() == declared.method);
+        let operation = served
+            .find(|one| one.path.text == path && one.path.query.is_empty() == query.is_none());
+        let operation = operation
+            .ok_or(Failure::Rejected("the model lacks it, but it is no gap".to_owned()))?;
         let mut reason = "no request was found".to_owned();
         for attempt in 0..TRIES {
-            let Some(request) = request::request(&self.base, &self.contract, operation, seed() * TRIES + attempt)
+            let Some(request) =
+                request::request(&self.base, &self.contract, operation, seed() * TRIES + attempt)
             else {
                 continue;
             };
             let reply = Reply::of(self.client.execute(request).await.unwrap()).await;
             // Operations that only declare errors respond with one, and without a note.
             match excuse(&reply).filter(|_| reply.status >= 400 && reply.status != 501) {
-                None if reply.status < 400 || reply.status == 501 || operation.responses.is_empty() => {
+                None if reply.status < 400
+                    || reply.status == 501
+                    || operation.responses.is_empty() =>
+                {
                     return Ok(reply);
                 }
-                note => reason = format!("rejected with {}: {}", reply.status, note.unwrap_or_default()),
+                note => {
+                    reason = format!("rejected with {}: {}", reply.status, note.unwrap_or_default())
+                }
             }
         }
         Err(Failure::Rejected(reason))
@@ -144,7 +192,8 @@ impl Caller {
 fn contract(path: &Path) -> Contract {
     let (mut sources, mut diagnostics) = (Sources::default(), Diagnostics::default());
     let workspace = Workspace::load(path, &Disk, &mut sources, &mut diagnostics).unwrap();
-    let resolver = Resolver::new(&workspace, Version::of(workspace.root(), &mut diagnostics).unwrap());
+    let resolver =
+        Resolver::new(&workspace, Version::of(workspace.root(), &mut diagnostics).unwrap());
     let mut options = counterpart_openapi::Options::default();
     options.knows_frameworks = true;
     let settings = counterpart_openapi::Settings { name: "api".to_owned(), version: None };

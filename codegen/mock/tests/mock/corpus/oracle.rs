@@ -1,4 +1,5 @@
-//! Judges responses with the crate `jsonschema` and the original document. It uses nothing of the model.
+//! Judges responses with the crate `jsonschema` and the original document. It uses nothing of the
+//! model.
 
 use std::collections::{BTreeSet, HashMap};
 use std::path::{Path, PathBuf};
@@ -55,7 +56,13 @@ pub(super) struct Claim {
 impl Oracle {
     pub(super) fn read(path: &Path) -> Self {
         let root = Place { file: Rc::new((path.to_owned(), yaml(path))), pointer: String::new() };
-        Self { files: HashMap::new(), root, numbers: HashMap::new(), definitions: Map::new(), waiting: Vec::new() }
+        Self {
+            files: HashMap::new(),
+            root,
+            numbers: HashMap::new(),
+            definitions: Map::new(),
+            waiting: Vec::new(),
+        }
     }
 
     pub(super) fn operations(&mut self) -> Vec<DeclaredOperation> {
@@ -65,28 +72,45 @@ impl Oracle {
             for method in ["get", "put", "post", "delete", "options", "head", "patch", "trace"] {
                 if item.value().get(method).is_some() {
                     let place = self.follow(item.get(method));
-                    operations.push(DeclaredOperation { method: method.to_uppercase(), path: path.clone(), place });
+                    operations.push(DeclaredOperation {
+                        method: method.to_uppercase(),
+                        path: path.clone(),
+                        place,
+                    });
                 }
             }
         }
         operations
     }
 
-    /// Checks status, required header fields and media type, and returns the body if a schema applies to it.
-    pub(super) fn check_head(&mut self, operation: &DeclaredOperation, reply: &Reply) -> Result<Option<Claim>, String> {
+    /// Checks status, required header fields and media type, and returns the body if a schema
+    /// applies to it.
+    pub(super) fn check_head(
+        &mut self,
+        operation: &DeclaredOperation,
+        reply: &Reply,
+    ) -> Result<Option<Claim>, String> {
         let responses = operation.place.get("responses");
-        let keys = [reply.status.to_string(), format!("{}XX", reply.status / 100), "default".to_owned()];
+        let keys =
+            [reply.status.to_string(), format!("{}XX", reply.status / 100), "default".to_owned()];
         let key = keys.iter().find(|key| responses.value().get(key).is_some());
-        let response = self.follow(responses.get(key.ok_or(format!("the status {} is not declared", reply.status))?));
+        let response = self.follow(
+            responses.get(key.ok_or(format!("the status {} is not declared", reply.status))?),
+        );
         for name in response.get("headers").names() {
-            let is_required = self.follow(response.get("headers").get(&name)).value()["required"] == true;
+            let is_required =
+                self.follow(response.get("headers").get(&name)).value()["required"] == true;
             if is_required && !reply.headers.contains_key(&name) {
                 return Err(format!("the header `{name}` is missing"));
             }
         }
         let declared = response.get("content").names();
         if declared.is_empty() || operation.method == "HEAD" || matches!(reply.status, 204 | 304) {
-            return if reply.body.is_empty() { Ok(None) } else { Err("the response has a body".to_owned()) };
+            return if reply.body.is_empty() {
+                Ok(None)
+            } else {
+                Err("the response has a body".to_owned())
+            };
         }
         let sent = reply.header("content-type");
         let media_type = media_type(&declared, sent).ok_or(format!("`{sent}` is not declared"))?;
@@ -102,19 +126,26 @@ impl Oracle {
         Ok((!schema.value().is_null()).then(|| Claim { schema: self.number(schema), body }))
     }
 
-    /// The first violation of each claim. One validator has all schemas, because they share most of their parts.
+    /// The first violation of each claim. One validator has all schemas, because they share most of
+    /// their parts.
     pub(super) fn check_bodies(mut self, claims: &[&Claim]) -> Vec<Option<String>> {
         while let Some((number, place)) = self.waiting.pop() {
             let converted = self.convert(&place, place.value());
             self.definitions.insert(number.to_string(), converted);
         }
-        let properties: Map<_, _> =
-            claims.iter().map(|claim| (claim.schema.to_string(), reference(claim.schema))).collect();
+        let properties: Map<_, _> = claims
+            .iter()
+            .map(|claim| (claim.schema.to_string(), reference(claim.schema)))
+            .collect();
         let schema = json!({ "properties": properties, "$defs": self.definitions });
-        let validator = jsonschema::draft202012::options().should_validate_formats(true).build(&schema).unwrap();
+        let validator = jsonschema::draft202012::options()
+            .should_validate_formats(true)
+            .build(&schema)
+            .unwrap();
         let check = |claim: &&Claim| {
             let instance = json!({ claim.schema.to_string(): claim.body });
-            let error = (!validator.is_valid(&instance)).then(|| validator.validate(&instance).unwrap_err())?;
+            let error = (!validator.is_valid(&instance))
+                .then(|| validator.validate(&instance).unwrap_err())?;
             Some(format!("{}: {}", error.instance_path(), error.masked()))
         };
         claims.iter().map(check).collect()
@@ -126,8 +157,11 @@ impl Oracle {
         if file.is_empty() {
             return Place { pointer, ..from.clone() };
         }
-        let Ok(path) = from.file.0.with_file_name(file).canonicalize() else { return from.get("missing") };
-        let file = self.files.entry(path.clone()).or_insert_with(|| Rc::new((path.clone(), yaml(&path))));
+        let Ok(path) = from.file.0.with_file_name(file).canonicalize() else {
+            return from.get("missing");
+        };
+        let file =
+            self.files.entry(path.clone()).or_insert_with(|| Rc::new((path.clone(), yaml(&path))));
         Place { file: file.clone(), pointer }
     }
 
@@ -149,7 +183,8 @@ impl Oracle {
     /// A schema of OpenAPI as one of JSON Schema 2020-12, for responses.
     fn convert(&mut self, file: &Place, schema: &Value) -> Value {
         let Some(keywords) = schema.as_object() else { return Value::Bool(*schema != false) };
-        let is_old = self.root.value()["openapi"].as_str().is_some_and(|version| version.starts_with("3.0"));
+        let is_old =
+            self.root.value()["openapi"].as_str().is_some_and(|version| version.starts_with("3.0"));
         let mut converted = Map::new();
         if let Some(target) = schema["$ref"].as_str() {
             let target = self.target(file, target);
@@ -186,10 +221,16 @@ impl Oracle {
     fn keyword(&mut self, file: &Place, name: &str, value: &Value) -> Option<Value> {
         let mut convert = |schema| self.convert(file, schema);
         match name {
-            "properties" | "patternProperties" | "dependentSchemas" => {
-                Some(value.as_object()?.iter().map(|(name, schema)| (name.clone(), convert(schema))).collect())
+            "properties" | "patternProperties" | "dependentSchemas" => Some(
+                value
+                    .as_object()?
+                    .iter()
+                    .map(|(name, schema)| (name.clone(), convert(schema)))
+                    .collect(),
+            ),
+            "allOf" | "anyOf" | "oneOf" | "prefixItems" => {
+                Some(value.as_array()?.iter().map(convert).collect())
             }
-            "allOf" | "anyOf" | "oneOf" | "prefixItems" => Some(value.as_array()?.iter().map(convert).collect()),
             "items"
             | "additionalProperties"
             | "not"
@@ -200,15 +241,25 @@ impl Oracle {
             | "propertyNames"
             | "unevaluatedProperties"
             | "unevaluatedItems" => Some(convert(value)),
-            "minimum" | "maximum" | "exclusiveMinimum" | "exclusiveMaximum" | "multipleOf" | "minLength"
-            | "maxLength" | "minItems" | "maxItems" | "minProperties" | "maxProperties" | "minContains"
-            | "maxContains" => value.is_number().then(|| value.clone()),
-            // The validator refuses a name that is listed twice.
-            "required" => {
-                Some(value.as_array()?.iter().filter_map(Value::as_str).collect::<BTreeSet<_>>().into_iter().collect())
+            "minimum" | "maximum" | "exclusiveMinimum" | "exclusiveMaximum" | "multipleOf"
+            | "minLength" | "maxLength" | "minItems" | "maxItems" | "minProperties"
+            | "maxProperties" | "minContains" | "maxContains" => {
+                value.is_number().then(|| value.clone())
             }
+            // The validator refuses a name that is listed twice.
+            "required" => Some(
+                value
+                    .as_array()?
+                    .iter()
+                    .filter_map(Value::as_str)
+                    .collect::<BTreeSet<_>>()
+                    .into_iter()
+                    .collect(),
+            ),
             "enum" => value.is_array().then(|| value.clone()),
-            "type" | "const" | "format" | "pattern" | "uniqueItems" | "dependentRequired" => Some(value.clone()),
+            "type" | "const" | "format" | "pattern" | "uniqueItems" | "dependentRequired" => {
+                Some(value.clone())
+            }
             _ => None,
         }
     }
@@ -225,9 +276,13 @@ fn essence(media_type: &str) -> &str {
 fn media_type<'d>(declared: &'d [String], sent: &str) -> Option<&'d String> {
     let in_range = |range: &&String| {
         let pattern = essence(range).replace("*/*", "*");
-        pattern.split_once('*').is_some_and(|(start, end)| sent.starts_with(start) && essence(sent).ends_with(end))
+        pattern
+            .split_once('*')
+            .is_some_and(|(start, end)| sent.starts_with(start) && essence(sent).ends_with(end))
     };
-    let same =
-        declared.iter().find(|own| *own == sent).or_else(|| declared.iter().find(|own| essence(own) == essence(sent)));
+    let same = declared
+        .iter()
+        .find(|own| *own == sent)
+        .or_else(|| declared.iter().find(|own| essence(own) == essence(sent)));
     same.or_else(|| declared.iter().find(in_range))
 }

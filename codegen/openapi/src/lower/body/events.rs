@@ -1,4 +1,5 @@
-//! `itemSchema` of an event stream. It describes a whole event, whose `data` is a string that may contain JSON:
+//! `itemSchema` of an event stream. It describes a whole event, whose `data` is a string that may
+//! contain JSON:
 //!
 //! ```yaml
 //! properties:
@@ -6,8 +7,8 @@
 //!   data: { type: string, contentMediaType: application/json, contentSchema: { $ref: '#/components/schemas/Tick' } }
 //! ```
 //!
-//! With the interface `v3`, a union of events with different names becomes an enum, and `[DONE]` is no value but the end
-//! of the stream.
+//! With the interface `v3`, a union of events with different names becomes an enum, and `[DONE]` is
+//! no value but the end of the stream.
 
 use super::super::context::Lowering;
 use super::super::media_type::{Family, essence, family};
@@ -26,8 +27,13 @@ const FIELDS: &[&str] = &["data", "event", "id", "retry"];
 const UNNAMED: &str = "message";
 
 /// The type of the data of all events.
-pub(super) fn data<'a>(lowering: &mut Lowering<'a>, medium: &Medium<'_, 'a>, event: Node<'a>) -> Type {
-    let mut kinds: Vec<Node<'a>> = union(lowering, event).map_or_else(|| vec![event], |union| union.items().collect());
+pub(super) fn data<'a>(
+    lowering: &mut Lowering<'a>,
+    medium: &Medium<'_, 'a>,
+    event: Node<'a>,
+) -> Type {
+    let mut kinds: Vec<Node<'a>> =
+        union(lowering, event).map_or_else(|| vec![event], |union| union.items().collect());
     if describes_data(lowering, &kinds, event) {
         return described_data(lowering, medium, event);
     }
@@ -39,11 +45,14 @@ pub(super) fn data<'a>(lowering: &mut Lowering<'a>, medium: &Medium<'_, 'a>, eve
     }
     let schemas: Vec<Option<Node<'a>>> = kinds
         .iter()
-        .map(|kind| field(lowering, "data", *kind, event).and_then(|data| json_schema(lowering, data)))
+        .map(|kind| {
+            field(lowering, "data", *kind, event).and_then(|data| json_schema(lowering, data))
+        })
         .collect();
     let Some(Some(first)) = schemas.iter().copied().find(Option::is_some) else {
-        let is_json =
-            |kind: &Node<'a>| field(lowering, "data", *kind, event).is_some_and(|data| has_json(lowering, data));
+        let is_json = |kind: &Node<'a>| {
+            field(lowering, "data", *kind, event).is_some_and(|data| has_json(lowering, data))
+        };
         return if kinds.iter().all(is_json) { Type::Json } else { Type::Text(Text::default()) };
     };
     if schemas.iter().all(|schema| schema.is_some_and(|schema| literal(schema) == literal(first))) {
@@ -51,17 +60,27 @@ pub(super) fn data<'a>(lowering: &mut Lowering<'a>, medium: &Medium<'_, 'a>, eve
     }
     let is_json = schemas.iter().all(Option::is_some);
     let label = if is_json { "the data is any JSON value" } else { "the data is a string" };
-    let diagnostic =
-        Diagnostic::unsupported(codes::operation::BINARY_SCHEMA, "the events have different schemas for `data`");
-    lowering.diagnostics.push(diagnostic.at(event.place(), label).help("use one `contentSchema` with a `oneOf`"));
+    let diagnostic = Diagnostic::unsupported(
+        codes::operation::BINARY_SCHEMA,
+        "the events have different schemas for `data`",
+    );
+    lowering
+        .diagnostics
+        .push(diagnostic.at(event.place(), label).help("use one `contentSchema` with a `oneOf`"));
     lowering.diagnostics.count_losses(usize::from(is_json), 0);
     if is_json { Type::Json } else { Type::Text(Text::default()) }
 }
 
 /// The type for a schema that describes the data instead of the event.
-pub(super) fn described_data<'a>(lowering: &mut Lowering<'a>, medium: &Medium<'_, 'a>, schema: Node<'a>) -> Type {
+pub(super) fn described_data<'a>(
+    lowering: &mut Lowering<'a>,
+    medium: &Medium<'_, 'a>,
+    schema: Node<'a>,
+) -> Type {
     match variants_of_v3(lowering, schema).into_iter().find(|variant| is_done(lowering, *variant)) {
-        Some(done) => lowering.schemas.lower_without_variant(schema, done, medium.hint, medium.direction),
+        Some(done) => {
+            lowering.schemas.lower_without_variant(schema, done, medium.hint, medium.direction)
+        }
         None => lowering.schemas.lower(schema, medium.hint, medium.direction),
     }
 }
@@ -76,7 +95,8 @@ pub(super) fn ends_with_done<'a>(lowering: &mut Lowering<'a>, media: Node<'a>) -
     })
 }
 
-/// The variants among which `[DONE]` is looked for. With earlier interfaces, it is a value like any other.
+/// The variants among which `[DONE]` is looked for. With earlier interfaces, it is a value like any
+/// other.
 fn variants_of_v3<'a>(lowering: &mut Lowering<'a>, schema: Node<'a>) -> Vec<Node<'a>> {
     let union = if lowering.options.is_v3 { union(lowering, schema) } else { None };
     union.into_iter().flat_map(Node::items).collect()
@@ -114,7 +134,9 @@ fn named_kinds<'a>(lowering: &mut Lowering<'a>, event: Node<'a>) -> Option<Vec<N
     }
     let mut named = Vec::new();
     for schema in kinds {
-        named.extend(names(lowering, schema, event)?.into_iter().map(|name| NamedKind { name, schema }));
+        named.extend(
+            names(lowering, schema, event)?.into_iter().map(|name| NamedKind { name, schema }),
+        );
     }
     let can_be_sent = |name: &str| !name.is_empty() && !name.contains(['\n', '\r', '\0']);
     let mut seen = HashSet::new();
@@ -151,13 +173,25 @@ fn union_by_name<'a>(
             None => Type::Text(Text::default()),
         };
         let (docs, tags) = (lowering.schema_docs(kind.schema), vec![kind.name.to_owned()]);
-        variants.push(UnionVariant { rust, docs, ty, tags, carries_tag: true, requires_tag: false });
+        variants.push(UnionVariant {
+            rust,
+            docs,
+            ty,
+            tags,
+            carries_tag: true,
+            requires_tag: false,
+        });
     }
     lowering.schemas.union_of_events(event, variants, &hint, medium.direction)
 }
 
 /// The type of the property `data` of one kind of event.
-fn variant_type<'a>(lowering: &mut Lowering<'a>, data: Node<'a>, hint: &Hint, direction: Direction) -> Type {
+fn variant_type<'a>(
+    lowering: &mut Lowering<'a>,
+    data: Node<'a>,
+    hint: &Hint,
+    direction: Direction,
+) -> Type {
     let text = Type::Text(Text::default());
     let is_value = match lowering.type_besides_null(data) {
         Some(ty) => ty != "string",
@@ -192,7 +226,12 @@ fn union<'a>(lowering: &mut Lowering<'a>, schema: Node<'a>) -> Option<Node<'a>> 
 }
 
 /// A property of one kind of event, or else of all events.
-fn field<'a>(lowering: &mut Lowering<'a>, name: &str, kind: Node<'a>, event: Node<'a>) -> Option<Node<'a>> {
+fn field<'a>(
+    lowering: &mut Lowering<'a>,
+    name: &str,
+    kind: Node<'a>,
+    event: Node<'a>,
+) -> Option<Node<'a>> {
     let mut properties = [kind, event].into_iter().flat_map(|schema| lowering.properties(schema));
     properties.find(|property| property.name == name).map(|property| property.schema)
 }
@@ -208,6 +247,7 @@ fn json_schema<'a>(lowering: &mut Lowering<'a>, data: Node<'a>) -> Option<Node<'
 }
 
 fn has_json<'a>(lowering: &mut Lowering<'a>, data: Node<'a>) -> bool {
-    let media_type = lowering.keyword(data, "contentMediaType").and_then(Node::as_str).and_then(essence);
+    let media_type =
+        lowering.keyword(data, "contentMediaType").and_then(Node::as_str).and_then(essence);
     media_type.is_some_and(|media_type| family(&media_type) == Family::Json)
 }

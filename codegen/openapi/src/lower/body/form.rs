@@ -12,12 +12,19 @@ use counterpart_model::{Content, Field, Kind, Media, ParameterStyle, Place, Shap
 const ENCODING: &[&str] = &["contentType", "headers", "style", "explode", "allowReserved"];
 const NESTED: &[&str] = &["encoding", "itemEncoding", "prefixEncoding"];
 
-pub(super) fn content<'a>(lowering: &mut Lowering<'a>, medium: &Medium<'_, 'a>) -> Result<Content, Reported> {
+pub(super) fn content<'a>(
+    lowering: &mut Lowering<'a>,
+    medium: &Medium<'_, 'a>,
+) -> Result<Content, Reported> {
     let Some(schema) = medium.node.get("schema") else { return Err(fieldless(lowering, medium)) };
     let ty = lowering.schemas.lower(schema, medium.hint, medium.direction);
     let Some(members) = members(lowering, &ty) else { return Err(fieldless(lowering, medium)) };
     let whole = kind(&lowering.schemas, &ty);
-    let encoding = encodings(lowering, medium, &members.iter().map(|(name, _)| name.as_str()).collect::<Vec<_>>());
+    let encoding = encodings(
+        lowering,
+        medium,
+        &members.iter().map(|(name, _)| name.as_str()).collect::<Vec<_>>(),
+    );
     let mut fields = Vec::new();
     let mut failed = false;
     for (name, member) in members {
@@ -50,8 +57,10 @@ fn members(lowering: &Lowering<'_>, ty: &Type) -> Option<Vec<(String, Type)>> {
     };
     let variants = match &lowering.schemas.get(id).shape {
         Shape::Object(object) => {
-            let pins = object.pins.iter().map(|pin| (pin.wire.clone(), Type::Literal(pin.value.clone())));
-            let members = object.members.iter().map(|member| (member.name.wire.clone(), member.ty.clone()));
+            let pins =
+                object.pins.iter().map(|pin| (pin.wire.clone(), Type::Literal(pin.value.clone())));
+            let members =
+                object.members.iter().map(|member| (member.name.wire.clone(), member.ty.clone()));
             return Some(pins.chain(members).collect());
         }
         Shape::Tagged(union) => &union.variants,
@@ -120,21 +129,36 @@ fn json_field(name: &str, ty: &Type) -> Field {
         content: Content::Json(ty.clone()),
         ends_with_done: false,
     };
-    Field { wire: name.to_owned(), style: ParameterStyle::Content(Box::new(media)), kind: Kind::Text }
+    Field {
+        wire: name.to_owned(),
+        style: ParameterStyle::Content(Box::new(media)),
+        kind: Kind::Text,
+    }
 }
 
-fn unwritable<'a>(lowering: &mut Lowering<'a>, medium: &Medium<'_, 'a>, name: &str, why: Why) -> Reported {
+fn unwritable<'a>(
+    lowering: &mut Lowering<'a>,
+    medium: &Medium<'_, 'a>,
+    name: &str,
+    why: Why,
+) -> Reported {
     lowering.report(
-        Diagnostic::skipped(codes::operation::BODY_FIELD, format!("field `{name}` cannot be serialized: {why}"))
-            .at(medium.node.place(), "the media type is skipped"),
+        Diagnostic::skipped(
+            codes::operation::BODY_FIELD,
+            format!("field `{name}` cannot be serialized: {why}"),
+        )
+        .at(medium.node.place(), "the media type is skipped"),
     )
 }
 
 fn fieldless<'a>(lowering: &mut Lowering<'a>, medium: &Medium<'_, 'a>) -> Reported {
     lowering.report(
-        Diagnostic::skipped(codes::operation::BODY_FIELDS, format!("schema of `{}` has no fields", medium.name))
-            .at(medium.node.place(), "the media type is skipped")
-            .help("describe the fields as `properties` of an object"),
+        Diagnostic::skipped(
+            codes::operation::BODY_FIELDS,
+            format!("schema of `{}` has no fields", medium.name),
+        )
+        .at(medium.node.place(), "the media type is skipped")
+        .help("describe the fields as `properties` of an object"),
     )
 }
 
@@ -151,7 +175,11 @@ pub(super) fn encodings<'a>(
             lowering.unused(node, NESTED, "the nested encodings of OpenAPI 3.2 are not supported");
             encodings.push((name, node));
         } else {
-            unused(lowering, node, &format!("`encoding` names `{name}`, which is not a property of the schema"));
+            unused(
+                lowering,
+                node,
+                &format!("`encoding` names `{name}`, which is not a property of the schema"),
+            );
         }
     }
     encodings
@@ -166,7 +194,11 @@ pub(super) fn unused_members<'a>(
 ) {
     for node in members.iter().filter_map(|member| encoding.get(member)) {
         let member = node.key().unwrap_or_default();
-        unused(lowering, node, &format!("`{member}` has no effect in an encoding of `{}`", medium.name));
+        unused(
+            lowering,
+            node,
+            &format!("`{member}` has no effect in an encoding of `{}`", medium.name),
+        );
     }
 }
 
@@ -178,7 +210,8 @@ pub(super) fn unused_encoding<'a>(lowering: &mut Lowering<'a>, medium: &Medium<'
 }
 
 fn unused(lowering: &mut Lowering<'_>, node: Node<'_>, message: &str) {
-    lowering
-        .diagnostics
-        .push(Diagnostic::unsupported(codes::operation::ENCODING_UNUSED, message).at(node.place(), "ignored"));
+    lowering.diagnostics.push(
+        Diagnostic::unsupported(codes::operation::ENCODING_UNUSED, message)
+            .at(node.place(), "ignored"),
+    );
 }

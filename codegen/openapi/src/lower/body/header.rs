@@ -6,7 +6,9 @@ use super::super::parameter::{kind::kind, style};
 use super::super::schema::Hint;
 use counterpart_diagnostic::{Diagnostic, codes};
 use counterpart_document::load::Node;
-use counterpart_model::{Direction, Enum, HeaderField, Name, ParameterStyle, Presence, Shape, Text, Type};
+use counterpart_model::{
+    Direction, Enum, HeaderField, Name, ParameterStyle, Presence, Shape, Text, Type,
+};
 
 const HEADER: &[&str] = &[
     "description",
@@ -48,14 +50,19 @@ pub(in super::super) fn fields<'a>(
     // Fields that a variant has in addition to its header fields.
     scope.take("status");
     scope.take("body");
-    let claim = |field: &HeaderField| Claim::field(&field.name.wire).or(snake(&format!("{} header", field.name.wire)));
+    let claim = |field: &HeaderField| {
+        Claim::field(&field.name.wire).or(snake(&format!("{} header", field.name.wire)))
+    };
     let names = scope.assign(&fields.iter().map(claim).collect::<Vec<_>>());
     fields.iter_mut().zip(names).for_each(|(field, rust)| field.name.rust = rust);
     Ok(fields)
 }
 
 /// Header fields of a problem. Generated code fills in constant ones, so they need no type.
-pub(in super::super) fn pinned(lowering: &Lowering<'_>, mut fields: Vec<HeaderField>) -> Vec<HeaderField> {
+pub(in super::super) fn pinned(
+    lowering: &Lowering<'_>,
+    mut fields: Vec<HeaderField>,
+) -> Vec<HeaderField> {
     for field in &mut fields {
         let value = match lowering.schemas.target(&field.ty) {
             Type::Named(id) => match &lowering.schemas.get(*id).shape {
@@ -82,7 +89,8 @@ fn field<'a>(
     direction: Direction,
 ) -> Result<Option<HeaderField>, Reported> {
     let resolved = lowering.follow(reference).ok_or(Reported)?;
-    let hint = &Hint::referenced(lowering.resolver, &resolved, "Header").unwrap_or_else(|| hint.clone());
+    let hint =
+        &Hint::referenced(lowering.resolver, &resolved, "Header").unwrap_or_else(|| hint.clone());
     let node = lowering.object(resolved.node).ok_or(Reported)?;
     lowering.known(node, "a header", HEADER);
     lowering.known_aside(node);
@@ -100,7 +108,12 @@ fn field<'a>(
     let ty = match schema {
         Some(schema) => lowering.schemas.lower(schema, hint, direction),
         None if node.get("content").is_some() => {
-            return Ok(dropped(lowering, reference, name, "headers with `content` are not supported"));
+            return Ok(dropped(
+                lowering,
+                reference,
+                name,
+                "headers with `content` are not supported",
+            ));
         }
         None => Type::Text(Text::default()),
     };
@@ -117,13 +130,28 @@ fn field<'a>(
         None if required => Presence::Required,
         None => Presence::Optional,
     };
-    Ok(Some(HeaderField { name: Name::new(name, ""), docs: resolved_docs(&resolved), ty, kind, explode, presence }))
+    Ok(Some(HeaderField {
+        name: Name::new(name, ""),
+        docs: resolved_docs(&resolved),
+        ty,
+        kind,
+        explode,
+        presence,
+    }))
 }
 
-fn dropped(lowering: &mut Lowering<'_>, node: Node<'_>, name: &str, why: &str) -> Option<HeaderField> {
+fn dropped(
+    lowering: &mut Lowering<'_>,
+    node: Node<'_>,
+    name: &str,
+    why: &str,
+) -> Option<HeaderField> {
     lowering.diagnostics.push(
-        Diagnostic::unsupported(codes::operation::HEADER_RESERVED, format!("header `{name}` is ignored: {why}"))
-            .at(node.place(), "no effect"),
+        Diagnostic::unsupported(
+            codes::operation::HEADER_RESERVED,
+            format!("header `{name}` is ignored: {why}"),
+        )
+        .at(node.place(), "no effect"),
     );
     None
 }

@@ -35,7 +35,8 @@ pub(in super::super) fn lower<'a>(
     lower_each(lowering, &members, hint, direction)
 }
 
-/// Like [`lower`], for the body of a webhook. Its receiver cannot ask for JSON, so it needs the other notations too.
+/// Like [`lower`], for the body of a webhook. Its receiver cannot ask for JSON, so it needs the
+/// other notations too.
 pub(super) fn lower_of_webhook<'a>(
     lowering: &mut Lowering<'a>,
     content: Node<'a>,
@@ -46,8 +47,13 @@ pub(super) fn lower_of_webhook<'a>(
     lower_each(lowering, &members, hint, direction)
 }
 
-fn listed<'a>(lowering: &mut Lowering<'a>, content: Node<'a>, direction: Direction) -> Vec<Member<'a>> {
-    let mut members: Vec<_> = lowering.object(content).into_iter().flat_map(Node::members).collect();
+fn listed<'a>(
+    lowering: &mut Lowering<'a>,
+    content: Node<'a>,
+    direction: Direction,
+) -> Vec<Member<'a>> {
+    let mut members: Vec<_> =
+        lowering.object(content).into_iter().flat_map(Node::members).collect();
     if lowering.options.knows_frameworks {
         synonyms::remove_those_of_asp_net(lowering, &mut members, direction);
     }
@@ -75,13 +81,15 @@ fn lower_each<'a>(
         let medium = Medium { name: member.name, node, hint, direction };
         if let Ok(content) = content_of(lowering, &medium, essence.as_deref()) {
             let rust = pascal(&words(&essence.unwrap_or_default()));
-            let ends_with_done = matches!(content, Content::EventStream(_)) && events::ends_with_done(lowering, node);
+            let ends_with_done = matches!(content, Content::EventStream(_))
+                && events::ends_with_done(lowering, node);
             media.push(Media { media_type: member.name.to_owned(), rust, content, ends_with_done });
         }
     }
     // `Json`, or `ApplicationJsonCharsetUtf8` if there are several kinds of JSON.
-    let claim =
-        |media: &Media| Claim::identifier(&media.rust).or(pascal(&media.media_type)).ordered_by(&media.media_type);
+    let claim = |media: &Media| {
+        Claim::identifier(&media.rust).or(pascal(&media.media_type)).ordered_by(&media.media_type)
+    };
     let names = Scope::new().assign(&media.iter().map(claim).collect::<Vec<_>>());
     media.iter_mut().zip(names).for_each(|(media, rust)| media.rust = rust);
     if media.is_empty() && !members.is_empty() { Err(Reported) } else { Ok(media) }
@@ -94,15 +102,26 @@ fn content_of<'a>(
 ) -> Result<Content, Reported> {
     let Some(essence) = essence else {
         return Err(lowering.report(
-            Diagnostic::skipped(codes::operation::MEDIA_SYNTAX, format!("`{}` is not a valid media type", medium.name))
-                .at(medium.node.place(), "skipped"),
+            Diagnostic::skipped(
+                codes::operation::MEDIA_SYNTAX,
+                format!("`{}` is not a valid media type", medium.name),
+            )
+            .at(medium.node.place(), "skipped"),
         ));
     };
     // Earlier interfaces have bytes for this name.
-    let family =
-        if lowering.options.is_v3 && essence == "application/x-jsonl" { Family::JsonLines } else { family(essence) };
-    let items = medium.node.get("itemSchema").filter(|_| matches!(family, Family::JsonLines | Family::EventStream));
-    let mut unsupported = ["itemEncoding", "prefixEncoding"].into_iter().chain(items.is_none().then_some("itemSchema"));
+    let family = if lowering.options.is_v3 && essence == "application/x-jsonl" {
+        Family::JsonLines
+    } else {
+        family(essence)
+    };
+    let items = medium
+        .node
+        .get("itemSchema")
+        .filter(|_| matches!(family, Family::JsonLines | Family::EventStream));
+    let mut unsupported = ["itemEncoding", "prefixEncoding"]
+        .into_iter()
+        .chain(items.is_none().then_some("itemSchema"));
     newer(lowering, unsupported.find_map(|name| medium.node.get(name)))?;
     lowering.known(medium.node, "a media type", &[MEDIA, &["itemSchema"]].concat());
     lowering.known_aside(medium.node);
@@ -150,10 +169,11 @@ fn plain<'a>(lowering: &mut Lowering<'a>, medium: &Medium<'_, 'a>, family: Famil
         _ if binary => Content::Bytes,
         Family::Any if schema.is_none() => Content::Bytes,
         Family::Text => Content::Text(text(lowering, medium)),
-        Family::EventStream => {
-            Content::EventStream(schema.map_or(Type::Json, |schema| events::described_data(lowering, medium, schema)))
-        }
-        // `type: string` describes the whole content. Lines that are JSON strings are never intended.
+        Family::EventStream => Content::EventStream(
+            schema.map_or(Type::Json, |schema| events::described_data(lowering, medium, schema)),
+        ),
+        // `type: string` describes the whole content. Lines that are JSON strings are never
+        // intended.
         Family::JsonLines if is_text(lowering, schema) => Content::Text(text(lowering, medium)),
         Family::JsonLines => Content::JsonLines(value(lowering, medium)),
         _ => Content::Json(value(lowering, medium)),
@@ -189,14 +209,19 @@ fn unenforced<'a>(lowering: &mut Lowering<'a>, schema: Node<'a>) {
     let conjuncts = lowering.conjuncts(schema);
     let says = |node: &Node<'a>| {
         node.members().any(|member| {
-            !matches!(member.name, "description" | "title" | "example" | "examples" | "format" | "$ref")
-                && (member.name != "type" || member.value.as_str() != Some("string"))
+            !matches!(
+                member.name,
+                "description" | "title" | "example" | "examples" | "format" | "$ref"
+            ) && (member.name != "type" || member.value.as_str() != Some("string"))
         })
     };
     if conjuncts.iter().any(says) {
         lowering.diagnostics.push(
-            Diagnostic::unsupported(codes::operation::BINARY_SCHEMA, "the schema of this body is not enforced")
-                .at(schema.place(), "the body is passed on without validation"),
+            Diagnostic::unsupported(
+                codes::operation::BINARY_SCHEMA,
+                "the schema of this body is not enforced",
+            )
+            .at(schema.place(), "the body is passed on without validation"),
         );
     }
 }
@@ -226,5 +251,13 @@ pub(in super::super) fn of_parameter<'a>(
         }
         _ => return None,
     };
-    Some((Media { media_type: name.to_owned(), rust: pascal(&words(&essence)), content, ends_with_done: false }, ty))
+    Some((
+        Media {
+            media_type: name.to_owned(),
+            rust: pascal(&words(&essence)),
+            content,
+            ends_with_done: false,
+        },
+        ty,
+    ))
 }

@@ -20,10 +20,14 @@ const REQUEST_BODY: &[&str] = &["description", "content", "required", "$ref", "s
 
 /// OpenAPI 3.0 ignores request bodies of some methods.
 fn is_ignored(lowering: &Lowering<'_>, site: &Site<'_>) -> bool {
-    lowering.resolver.version() == Version::V3_0 && matches!(site.method, Method::Get | Method::Head | Method::Trace)
+    lowering.resolver.version() == Version::V3_0
+        && matches!(site.method, Method::Get | Method::Head | Method::Trace)
 }
 
-pub(super) fn lower<'a>(lowering: &mut Lowering<'a>, site: &Site<'a>) -> Result<Option<RequestBody>, Reported> {
+pub(super) fn lower<'a>(
+    lowering: &mut Lowering<'a>,
+    site: &Site<'a>,
+) -> Result<Option<RequestBody>, Reported> {
     let Some(reference) = site.operation.get("requestBody") else { return Ok(None) };
     if is_ignored(lowering, site) {
         let message = format!("request body of `{}` is ignored", site.method.as_str());
@@ -37,9 +41,11 @@ pub(super) fn lower<'a>(lowering: &mut Lowering<'a>, site: &Site<'a>) -> Result<
     let resolved = lowering.follow(reference).ok_or(Reported)?;
     let node = lowering.object(resolved.node).ok_or(Reported)?;
     lowering.known(node, "a request body", REQUEST_BODY);
-    // The owner of the API sends a webhook, so it has the `readOnly` properties of a response, and none that are `writeOnly`.
+    // The owner of the API sends a webhook, so it has the `readOnly` properties of a response, and
+    // none that are `writeOnly`.
     let direction = Direction { request: site.webhook.is_none(), response: site.webhook.is_some() };
-    let hint = Hint::referenced(lowering.resolver, &resolved, "Body").unwrap_or_else(|| site.hint().then("Body"));
+    let hint = Hint::referenced(lowering.resolver, &resolved, "Body")
+        .unwrap_or_else(|| site.hint().then("Body"));
     let Some(content) = node.get("content") else {
         lowering.missing(node, "content");
         return Err(Reported);

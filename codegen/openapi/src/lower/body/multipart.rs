@@ -12,17 +12,24 @@ use counterpart_diagnostic::{Diagnostic, codes};
 use counterpart_document::load::Node;
 use counterpart_model::{Content, Name, Part, Presence, Text, Type};
 
-pub(super) fn content<'a>(lowering: &mut Lowering<'a>, medium: &Medium<'_, 'a>) -> Result<Content, Reported> {
+pub(super) fn content<'a>(
+    lowering: &mut Lowering<'a>,
+    medium: &Medium<'_, 'a>,
+) -> Result<Content, Reported> {
     if medium.node.get("schema").is_some_and(|schema| lowering.is_binary(schema)) {
         // The document describes no parts, so callers send and receive the whole body.
         return Ok(Content::Bytes);
     }
-    let properties = medium.node.get("schema").map(|schema| lowering.properties(schema)).unwrap_or_default();
+    let properties =
+        medium.node.get("schema").map(|schema| lowering.properties(schema)).unwrap_or_default();
     if properties.is_empty() {
         return Err(lowering.report(
-            Diagnostic::skipped(codes::operation::BODY_FIELDS, format!("schema of `{}` has no parts", medium.name))
-                .at(medium.node.place(), "the media type is skipped")
-                .help("describe the parts as `properties` of an object"),
+            Diagnostic::skipped(
+                codes::operation::BODY_FIELDS,
+                format!("schema of `{}` has no parts", medium.name),
+            )
+            .at(medium.node.place(), "the media type is skipped")
+            .help("describe the parts as `properties` of an object"),
         ));
     }
     across(lowering, medium);
@@ -30,7 +37,8 @@ pub(super) fn content<'a>(lowering: &mut Lowering<'a>, medium: &Medium<'_, 'a>) 
     let encodings = encodings(lowering, medium, &names);
     let mut parts = Vec::new();
     for (property, field) in properties.iter().zip(fields(names.iter().copied())) {
-        let encoding = encodings.iter().find(|(name, _)| *name == property.name).map(|(_, node)| *node);
+        let encoding =
+            encodings.iter().find(|(name, _)| *name == property.name).map(|(_, node)| *node);
         parts.push(part(lowering, medium, property, encoding, field)?);
     }
     Ok(Content::Multipart(parts))
@@ -53,17 +61,23 @@ fn across<'a>(lowering: &mut Lowering<'a>, medium: &Medium<'_, 'a>) {
     let Some(schema) = medium.node.get("schema") else { return };
     let conjuncts = lowering.conjuncts(schema);
     let with = |keywords: &[&str]| -> Vec<Node<'a>> {
-        conjuncts.iter().flat_map(|conjunct| keywords.iter().filter_map(move |keyword| conjunct.get(keyword))).collect()
+        conjuncts
+            .iter()
+            .flat_map(|conjunct| keywords.iter().filter_map(move |keyword| conjunct.get(keyword)))
+            .collect()
     };
     // Undeclared parts are dropped, which only `true` and `{}` allow without a condition.
-    let restricts = |node: &Node<'a>| node.as_bool() == Some(false) || node.members().next().is_some();
+    let restricts =
+        |node: &Node<'a>| node.as_bool() == Some(false) || node.members().next().is_some();
     let mut found = with(KEYWORDS);
-    found.extend(with(&["additionalProperties", "unevaluatedProperties"]).into_iter().filter(restricts));
+    found.extend(
+        with(&["additionalProperties", "unevaluatedProperties"]).into_iter().filter(restricts),
+    );
     report_unenforced(lowering, found);
 }
 
-/// Reports keywords that apply to the items of a list together. A list without items has no part, so it is absent, and
-/// `minItems: 1` always holds.
+/// Reports keywords that apply to the items of a list together. A list without items has no part,
+/// so it is absent, and `minItems: 1` always holds.
 fn across_items<'a>(lowering: &mut Lowering<'a>, schema: Node<'a>) {
     let mut schemas = lowering.alternatives(schema);
     if schemas != [schema] {
@@ -71,19 +85,27 @@ fn across_items<'a>(lowering: &mut Lowering<'a>, schema: Node<'a>) {
     }
     let mut found: Vec<Node<'a>> = Vec::new();
     for conjunct in schemas.into_iter().flat_map(|one| lowering.conjuncts(one)) {
-        found.extend(conjunct.get("minItems").filter(|node| node.as_u64().is_some_and(|least| least > 1)));
+        found.extend(
+            conjunct.get("minItems").filter(|node| node.as_u64().is_some_and(|least| least > 1)),
+        );
         found.extend(conjunct.get("uniqueItems").filter(|node| node.as_bool() == Some(true)));
-        found.extend(["maxItems", "contains", "prefixItems"].into_iter().filter_map(|keyword| conjunct.get(keyword)));
+        found.extend(
+            ["maxItems", "contains", "prefixItems"]
+                .into_iter()
+                .filter_map(|keyword| conjunct.get(keyword)),
+        );
     }
     report_unenforced(lowering, found);
 }
 
 fn report_unenforced<'a>(lowering: &mut Lowering<'a>, keywords: Vec<Node<'a>>) {
     for node in keywords {
-        let message = format!("`{}` is not enforced for multipart bodies", node.key().unwrap_or_default());
-        lowering
-            .diagnostics
-            .push(Diagnostic::unsupported(codes::operation::BODY_ASSERTIONS, message).at(node.place(), "ignored"));
+        let message =
+            format!("`{}` is not enforced for multipart bodies", node.key().unwrap_or_default());
+        lowering.diagnostics.push(
+            Diagnostic::unsupported(codes::operation::BODY_ASSERTIONS, message)
+                .at(node.place(), "ignored"),
+        );
     }
 }
 
@@ -100,8 +122,8 @@ fn part<'a>(
         across_items(lowering, property.schema);
     }
     // A file or a list that is `null` has no part.
-    let is_null_missing =
-        (items.is_some() || lowering.is_binary(property.schema)) && is_union_with_null(lowering, property.schema);
+    let is_null_missing = (items.is_some() || lowering.is_binary(property.schema))
+        && is_union_with_null(lowering, property.schema);
     let presence = if is_null_missing {
         Presence::Optional
     } else {
@@ -114,7 +136,9 @@ fn part<'a>(
         unused_members(lowering, encoding, &["style", "explode", "allowReserved"], medium);
     }
     let headers = match encoding {
-        Some(encoding) => header::lower(lowering, encoding, &medium.hint.then("Header"), medium.direction)?,
+        Some(encoding) => {
+            header::lower(lowering, encoding, &medium.hint.then("Header"), medium.direction)?
+        }
         None => Vec::new(),
     };
     let (media_type, content) = part_content(lowering, medium, property.name, schema, declared)?;
@@ -129,7 +153,8 @@ fn part<'a>(
     })
 }
 
-/// The `items` of a list, which may be `null`. A union of a file and a list of files is such a list.
+/// The `items` of a list, which may be `null`. A union of a file and a list of files is such a
+/// list.
 fn repeated<'a>(lowering: &mut Lowering<'a>, schema: Node<'a>) -> Option<Node<'a>> {
     let alternatives = lowering.alternatives(schema);
     let listed = alternatives.iter().find_map(|variant| items(lowering, *variant))?;
@@ -165,7 +190,9 @@ fn part_content<'a>(
     let first = declared.and_then(|list| list.split(',').next()).map(str::trim);
     let Some(first) = first else { return Ok(default_content(lowering, medium, name, schema)) };
     let family = essence(first).map(|essence| family(&essence));
-    let ty = |lowering: &mut Lowering<'a>| lowering.schemas.lower(schema, &medium.hint.then(name), medium.direction);
+    let ty = |lowering: &mut Lowering<'a>| {
+        lowering.schemas.lower(schema, &medium.hint.then(name), medium.direction)
+    };
     let content = match family {
         Some(Family::Json) => Content::Json(ty(lowering)),
         Some(Family::Text | Family::Any) => match ty(lowering) {
@@ -177,15 +204,19 @@ fn part_content<'a>(
         Some(Family::Bytes) => Content::Bytes,
         _ => {
             return Err(lowering.report(
-                Diagnostic::skipped(codes::operation::BODY_FIELD, format!("part `{name}` cannot be sent as `{first}`"))
-                    .at(medium.node.place(), "the media type is skipped"),
+                Diagnostic::skipped(
+                    codes::operation::BODY_FIELD,
+                    format!("part `{name}` cannot be sent as `{first}`"),
+                )
+                .at(medium.node.place(), "the media type is skipped"),
             ));
         }
     };
     Ok((declared.unwrap_or(first).to_owned(), content))
 }
 
-/// The default content: text for plain values, JSON for lists and objects, and bytes for an empty schema.
+/// The default content: text for plain values, JSON for lists and objects, and bytes for an empty
+/// schema.
 fn default_content<'a>(
     lowering: &mut Lowering<'a>,
     medium: &Medium<'_, 'a>,

@@ -7,7 +7,8 @@ use super::media::is_text;
 use counterpart_document::load::{Member, Node};
 use counterpart_model::{Direction, Literal};
 
-/// ASP.NET lists one schema under several names of JSON, and in responses also under `text/plain`. One of them is enough.
+/// ASP.NET lists one schema under several names of JSON, and in responses also under `text/plain`.
+/// One of them is enough.
 pub(super) fn remove_those_of_asp_net<'a>(
     lowering: &mut Lowering<'a>,
     members: &mut Vec<Member<'a>>,
@@ -19,7 +20,8 @@ pub(super) fn remove_those_of_asp_net<'a>(
     } else {
         ("application/json", &["text/json", "text/plain"])
     };
-    let find = |name: &str| members.iter().find(|member| member.name == name).map(|member| member.value);
+    let find =
+        |name: &str| members.iter().find(|member| member.name == name).map(|member| member.value);
     let Some(main) = find(kept).filter(|_| find("text/json").is_some()) else { return };
     let (content, is_string) = (literal(main), is_text(lowering, main.get("schema")));
     members.retain(|member| {
@@ -29,27 +31,41 @@ pub(super) fn remove_those_of_asp_net<'a>(
     });
 }
 
-/// Removes the media types that have the schema of a JSON one, and are only another notation for its values.
+/// Removes the media types that have the schema of a JSON one, and are only another notation for
+/// its values.
 ///
-/// Swagger 2.0 has one schema for all that an operation `produces`, so this is decided by the media type: `text/html` and
-/// XML are removed, while `text/csv` and `application/pdf` are other content.
-pub(super) fn remove_other_notations<'a>(lowering: &mut Lowering<'a>, members: &mut Vec<Member<'a>>) {
+/// Swagger 2.0 has one schema for all that an operation `produces`, so this is decided by the media
+/// type: `text/html` and XML are removed, while `text/csv` and `application/pdf` are other content.
+pub(super) fn remove_other_notations<'a>(
+    lowering: &mut Lowering<'a>,
+    members: &mut Vec<Member<'a>>,
+) {
     if members.len() < 2 {
         return;
     }
-    let content = |member: &Member<'a>| member.value.get("schema").map(|schema| literal(schema).sorted());
-    let is_json = |member: &&Member<'a>| essence(member.name).is_some_and(|essence| family(&essence) == Family::Json);
+    let content =
+        |member: &Member<'a>| member.value.get("schema").map(|schema| literal(schema).sorted());
+    let is_json = |member: &&Member<'a>| {
+        essence(member.name).is_some_and(|essence| family(&essence) == Family::Json)
+    };
     let of_any_json: Vec<Literal> = members.iter().filter(is_json).filter_map(content).collect();
     let of_plain_json = members.iter().find(|member| member.name == PLAIN_JSON).and_then(content);
     members.retain(|member| {
-        let (Some(essence), Some(schema)) = (essence(member.name), member.value.get("schema")) else { return true };
+        let (Some(essence), Some(schema)) = (essence(member.name), member.value.get("schema"))
+        else {
+            return true;
+        };
         let own = literal(schema).sorted();
         let is_repetition = match family(&essence) {
             // The media type of a patch says how it is applied.
             _ if essence.contains("patch") => false,
             // Without `application/json`, no name of JSON is preferable, and they may be versions.
             Family::Json => member.name != PLAIN_JSON && of_plain_json.as_ref() == Some(&own),
-            _ => is_notation(&essence) && of_any_json.contains(&own) && excludes_strings(lowering, schema),
+            _ => {
+                is_notation(&essence)
+                    && of_any_json.contains(&own)
+                    && excludes_strings(lowering, schema)
+            }
         };
         !is_repetition
     });
@@ -57,7 +73,8 @@ pub(super) fn remove_other_notations<'a>(lowering: &mut Lowering<'a>, members: &
 
 const PLAIN_JSON: &str = "application/json";
 
-/// Returns true if a media type can be a notation for any value, or is listed for JSON out of habit.
+/// Returns true if a media type can be a notation for any value, or is listed for JSON out of
+/// habit.
 fn is_notation(essence: &str) -> bool {
     matches!(family(essence), Family::Xml | Family::Form | Family::Any)
         || matches!(essence, "text/html" | "text/plain")
@@ -66,9 +83,13 @@ fn is_notation(essence: &str) -> bool {
 
 /// A string can be the whole content, such as a page, a diff or a file.
 fn excludes_strings<'a>(lowering: &mut Lowering<'a>, schema: Node<'a>) -> bool {
-    lowering.alternatives(schema).into_iter().all(|variant| match lowering.type_besides_null(variant) {
-        Some(ty) => matches!(ty, "object" | "array" | "integer" | "number" | "boolean"),
-        None if lowering.keyword(variant, "type").is_some() => false,
-        None => ["properties", "items"].iter().any(|name| lowering.keyword(variant, name).is_some()),
+    lowering.alternatives(schema).into_iter().all(|variant| {
+        match lowering.type_besides_null(variant) {
+            Some(ty) => matches!(ty, "object" | "array" | "integer" | "number" | "boolean"),
+            None if lowering.keyword(variant, "type").is_some() => false,
+            None => {
+                ["properties", "items"].iter().any(|name| lowering.keyword(variant, name).is_some())
+            }
+        }
     })
 }

@@ -22,13 +22,17 @@ const ANY: &str = "any JSON value has no XML representation";
 const UNION: &str = "a value with several types has no XML representation";
 const TUPLE: &str = "a tuple has no XML representation";
 
-pub(super) fn content<'a>(lowering: &mut Lowering<'a>, medium: &Medium<'_, 'a>) -> Result<Content, Reported> {
+pub(super) fn content<'a>(
+    lowering: &mut Lowering<'a>,
+    medium: &Medium<'_, 'a>,
+) -> Result<Content, Reported> {
     let Some(schema) = medium.node.get("schema") else { return Ok(Content::Bytes) };
     if lowering.is_binary(schema) {
         return Ok(Content::Bytes);
     }
     let ty = lowering.schemas.lower(schema, medium.hint, medium.direction);
-    let mut walk = Walk { lowering, forms: Vec::new(), known: HashMap::new(), read: Vec::new(), depth: 0 };
+    let mut walk =
+        Walk { lowering, forms: Vec::new(), known: HashMap::new(), read: Vec::new(), depth: 0 };
     match walk.document(schema, &ty) {
         Ok(xml) => {
             let read = walk.read;
@@ -74,7 +78,8 @@ impl<'a> Walk<'_, 'a> {
         if self.is_text(&ty) {
             return self.scalar(&ty).map(|kind| self.text(kind));
         }
-        let target = self.lowering.resolver.follow(schema, Position::Schema, &mut self.lowering.diagnostics);
+        let target =
+            self.lowering.resolver.follow(schema, Position::Schema, &mut self.lowering.diagnostics);
         let target = target.ok_or("it contains a broken reference")?.node;
         let called = matches!(ty, Type::Array(_)).then(|| own.local.clone());
         let key = (target.identity(), called);
@@ -85,8 +90,11 @@ impl<'a> Walk<'_, 'a> {
         self.known.insert(key, index);
         self.forms.push(XmlForm::Items(own.clone(), index));
         self.depth += 1;
-        let form =
-            if self.depth > DEPTH { Err("it is nested too deeply".to_owned()) } else { self.made(schema, &ty, own) };
+        let form = if self.depth > DEPTH {
+            Err("it is nested too deeply".to_owned())
+        } else {
+            self.made(schema, &ty, own)
+        };
         self.depth -= 1;
         let form = form?;
         if let Some(place) = self.forms.get_mut(index) {
@@ -109,7 +117,8 @@ impl<'a> Walk<'_, 'a> {
                 let others = self.others(schema, &map.values)?;
                 Ok(XmlForm::Object(Vec::new(), others))
             }
-            Type::Named(id) | Type::Boxed(id) => match self.lowering.schemas.get(*id).shape.clone() {
+            Type::Named(id) | Type::Boxed(id) => match self.lowering.schemas.get(*id).shape.clone()
+            {
                 Shape::Object(object) => self.object(schema, &object),
                 _ => Err(UNION.to_owned()),
             },
@@ -121,7 +130,9 @@ impl<'a> Walk<'_, 'a> {
     fn is_text(&self, ty: &Type) -> bool {
         match ty {
             Type::Json | Type::Tuple(_) | Type::Array(_) | Type::Map(_) => false,
-            Type::Named(id) | Type::Boxed(id) => !matches!(self.lowering.schemas.get(*id).shape, Shape::Object(_)),
+            Type::Named(id) | Type::Boxed(id) => {
+                !matches!(self.lowering.schemas.get(*id).shape, Shape::Object(_))
+            }
             _ => true,
         }
     }
@@ -150,7 +161,9 @@ impl<'a> Walk<'_, 'a> {
         if *values == Type::Json {
             return Err(ANY.to_owned());
         }
-        let node = found.filter(|node| node.is_object()).ok_or("`patternProperties` has no XML representation")?;
+        let node = found
+            .filter(|node| node.is_object())
+            .ok_or("`patternProperties` has no XML representation")?;
         let own = XmlName { local: "item".to_owned(), namespace: None };
         self.form(node, values, &own).map(XmlOthers::Kept)
     }
@@ -158,10 +171,13 @@ impl<'a> Walk<'_, 'a> {
     /// The other schema in a union with `null`.
     fn beside_null(&mut self, schema: Node<'a>) -> Node<'a> {
         let unions = ["oneOf", "anyOf"];
-        let Some(union) = unions.iter().find_map(|keyword| self.lowering.keyword(schema, keyword)) else {
+        let Some(union) = unions.iter().find_map(|keyword| self.lowering.keyword(schema, keyword))
+        else {
             return schema;
         };
-        let mut others = union.items().filter(|variant| variant.get("type").and_then(Node::as_str) != Some("null"));
+        let mut others = union
+            .items()
+            .filter(|variant| variant.get("type").and_then(Node::as_str) != Some("null"));
         match (others.next(), others.next()) {
             (Some(only), None) => only,
             _ => schema,

@@ -9,7 +9,8 @@ use super::infer::infer;
 use super::prepare::{self, Filled, Source};
 use counterpart_diagnostic::{Diagnostic, Diagnostics, codes};
 use counterpart_model::{
-    ErrorKind, Fault, FaultAnswer, Operation, PreparedId, Problem, ProblemId, Raised, Reject, Status, Types, raised,
+    ErrorKind, Fault, FaultAnswer, Operation, PreparedId, Problem, ProblemId, Raised, Reject,
+    Status, Types, raised,
 };
 
 pub(in super::super) struct Known<'k> {
@@ -21,7 +22,8 @@ pub(in super::super) struct Known<'k> {
     pub(in super::super) broken: &'k dyn Fn(&str) -> bool,
 }
 
-/// Finds the responses to all faults of an operation: those that `x-counterpart` names, and otherwise those that fit.
+/// Finds the responses to all faults of an operation: those that `x-counterpart` names, and
+/// otherwise those that fit.
 pub(in super::super) fn answers<'a>(
     known: &Known<'_>,
     draft: &Draft<'a>,
@@ -29,7 +31,8 @@ pub(in super::super) fn answers<'a>(
     prepared: &mut Prepared<'a>,
     diagnostics: &mut Diagnostics,
 ) -> Vec<FaultAnswer> {
-    let own = draft.notation.as_ref().map(|notation| notation.faults.as_slice()).unwrap_or_default();
+    let own =
+        draft.notation.as_ref().map(|notation| notation.faults.as_slice()).unwrap_or_default();
     unknown_parameters(draft, own, diagnostics);
     let mut answers = Vec::new();
     for raised in raised(&draft.operation, known.types) {
@@ -46,35 +49,53 @@ pub(in super::super) fn answers<'a>(
             continue;
         }
         let outcome = match find(known, &draft.operation, entry.answer) {
-            Some(found) => fill(known, &found, &raised, prepared).map_err(|why| Reason::Unfilled(entry.answer, why)),
+            Some(found) => fill(known, &found, &raised, prepared)
+                .map_err(|why| Reason::Unfilled(entry.answer, why)),
             // Without a response for it, the operation ignores `Accept`.
             None if raised.fault == Fault::NotAcceptable => continue,
             None => Err(Reason::Undocumented(entry.answer)),
         };
         match outcome {
             Ok(answer) => answers.push(raised.answer(answer)),
-            // The entry is meant for operations with a `gate`. A missing scope then gets a plain 403.
+            // The entry is meant for operations with a `gate`. A missing scope then gets a
+            // plain 403.
             Err(_) if raised.fault == Fault::Denied && raised.optional => {}
             Err(reason) => prepared.gaps.push(Gap::new(&draft.operation, &raised, reason)),
         }
     }
-    if draft.is_webhook && draft.operation.security.alternatives.iter().all(|own| own.schemes.is_empty()) {
+    if draft.is_webhook
+        && draft.operation.security.alternatives.iter().all(|own| own.schemes.is_empty())
+    {
         answers.extend(wrong_signature(known, &draft.operation, prepared));
     }
     answers
 }
 
-/// The 401 or else the 403 of a webhook. Documents describe signatures in prose, so it needs no `security` for that.
-fn wrong_signature(known: &Known<'_>, webhook: &Operation, prepared: &mut Prepared<'_>) -> Option<FaultAnswer> {
+/// The 401 or else the 403 of a webhook. Documents describe signatures in prose, so it needs no
+/// `security` for that.
+fn wrong_signature(
+    known: &Known<'_>,
+    webhook: &Operation,
+    prepared: &mut Prepared<'_>,
+) -> Option<FaultAnswer> {
     let source = Source { types: known.types, violations: prepared.violations };
-    let filled =
-        [Fault::Unauthenticated, Fault::Denied].into_iter().find_map(|fault| infer(known, source, webhook, fault))?;
-    Some(FaultAnswer { fault: Fault::Unauthenticated, parameter: None, answer: prepared.take(filled) })
+    let filled = [Fault::Unauthenticated, Fault::Denied]
+        .into_iter()
+        .find_map(|fault| infer(known, source, webhook, fault))?;
+    Some(FaultAnswer {
+        fault: Fault::Unauthenticated,
+        parameter: None,
+        answer: prepared.take(filled),
+    })
 }
 
-/// Finds the entry for a fault. Entries of the operation take precedence over those of the root, and named parameters
-/// over `*`.
-fn entry<'e, 'a>(own: &'e [FaultEntry<'a>], root: &'e [FaultEntry<'a>], raised: &Raised) -> Option<&'e FaultEntry<'a>> {
+/// Finds the entry for a fault. Entries of the operation take precedence over those of the root,
+/// and named parameters over `*`.
+fn entry<'e, 'a>(
+    own: &'e [FaultEntry<'a>],
+    root: &'e [FaultEntry<'a>],
+    raised: &Raised,
+) -> Option<&'e FaultEntry<'a>> {
     let find = |entries: &'e [FaultEntry<'a>], parameter: Option<&str>| {
         entries.iter().find(|entry| entry.fault == raised.fault && entry.parameter == parameter)
     };
@@ -93,14 +114,19 @@ fn find<'o>(known: &Known<'_>, operation: &'o Operation, answer: Answer<'_>) -> 
     match answer.kind {
         AnswerKind::Code(code) => {
             let id = (known.registered)(code).or_else(|| plain(known, operation, code))?;
-            let documented =
-                operation.errors.iter().any(|case| matches!(case.kind, ErrorKind::Coded(known) if known == id));
+            let documented = operation
+                .errors
+                .iter()
+                .any(|case| matches!(case.kind, ErrorKind::Coded(known) if known == id));
             documented.then_some(Found::Coded(id))
         }
         AnswerKind::Status(status) => {
             let hundreds = u8::try_from(status / 100).ok()?;
             let open = |wanted| {
-                operation.errors.iter().find(|case| case.status == wanted && !matches!(case.kind, ErrorKind::Coded(_)))
+                operation
+                    .errors
+                    .iter()
+                    .find(|case| case.status == wanted && !matches!(case.kind, ErrorKind::Coded(_)))
             };
             let case = open(Status::Exact(status))
                 .or_else(|| open(Status::Range(hundreds)))
@@ -113,7 +139,9 @@ fn find<'o>(known: &Known<'_>, operation: &'o Operation, answer: Answer<'_>) -> 
 /// Finds a problem that the operation documents with a schema instead of `x-counterpart`.
 fn plain(known: &Known<'_>, operation: &Operation, code: &str) -> Option<ProblemId> {
     operation.errors.iter().find_map(|case| match case.kind {
-        ErrorKind::Coded(id) if known.problems.get(id.0 as usize).is_some_and(|problem| problem.code == code) => {
+        ErrorKind::Coded(id)
+            if known.problems.get(id.0 as usize).is_some_and(|problem| problem.code == code) =>
+        {
             Some(id)
         }
         _ => None,
@@ -129,16 +157,21 @@ fn fill(
 ) -> Result<PreparedId, String> {
     let source = Source { types: known.types, violations: prepared.violations };
     let filled = match found {
-        Found::Coded(id) => known.problems.get(id.0 as usize).map(|problem| prepare::coded(source, *id, problem)),
+        Found::Coded(id) => {
+            known.problems.get(id.0 as usize).map(|problem| prepare::coded(source, *id, problem))
+        }
         Found::Open(status, ErrorKind::Codeless { headers, media, .. }) => {
             prepare::codeless(source, *status, headers, media)
         }
-        Found::Open(status, ErrorKind::Bare { headers }) => Some(prepare::bare(source, *status, headers)),
+        Found::Open(status, ErrorKind::Bare { headers }) => {
+            Some(prepare::bare(source, *status, headers))
+        }
         Found::Open(_, ErrorKind::Coded(_)) => None,
     };
     let filled = filled.ok_or("its body is not a JSON object")?;
     // The implementation of the authorization check creates these problems itself.
-    let by_hand = matches!(raised.fault, Fault::Denied | Fault::GateUnavailable) && !raised.optional;
+    let by_hand =
+        matches!(raised.fault, Fault::Denied | Fault::GateUnavailable) && !raised.optional;
     if !filled.unfilled.is_empty() && !by_hand {
         return Err(format!("no known value for {}", filled.unfilled.join(" and ")));
     }
@@ -166,7 +199,12 @@ pub(in super::super) fn rejects<'a>(
             continue;
         }
         let answer = prepared.intern(answer);
-        rejects.push(Reject { rule: rule.clone(), problem: *id, answer, docs: problem.docs.clone() });
+        rejects.push(Reject {
+            rule: rule.clone(),
+            problem: *id,
+            answer,
+            docs: problem.docs.clone(),
+        });
     }
     rejects
 }

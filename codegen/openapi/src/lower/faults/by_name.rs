@@ -1,11 +1,13 @@
 //! Values for properties of error responses whose meaning follows from their name.
 //!
-//! Most documents describe errors with a few common words, as in `{ "code": 422, "message": "name is required" }`.
+//! Most documents describe errors with a few common words, as in
+//! `{ "code": 422, "message": "name is required" }`.
 
 use super::super::status::reason;
 use super::prepare::{Fill, constant, constants, form, object};
 use counterpart_model::{
-    Array, FaultSource, Format, Literal, Map, Member, Object, Presence, Text, Type, Types, ViolationForm,
+    Array, FaultSource, Format, Literal, Map, Member, Object, Presence, Text, Type, Types,
+    ViolationForm,
 };
 
 /// Names of the property that explains an error, best first.
@@ -26,8 +28,19 @@ const PATH: &[&str] = &["instance", "path"];
 /// Names of the property that identifies the kind of an error.
 const KIND: &[&str] = &["code", "type", "errorCode", "error_code", "status"];
 /// Names of the property that locates a violation.
-const POINTER: &[&str] =
-    &["pointer", "field", "path", "property", "param", "parameter", "name", "location", "loc", "source", "attribute"];
+const POINTER: &[&str] = &[
+    "pointer",
+    "field",
+    "path",
+    "property",
+    "param",
+    "parameter",
+    "name",
+    "location",
+    "loc",
+    "source",
+    "attribute",
+];
 
 /// Deeper objects are not filled.
 const MAX_DEPTH: usize = 4;
@@ -47,18 +60,26 @@ pub(super) fn sentence_among<'t>(types: &Types, members: &[&'t Member]) -> Optio
 }
 
 /// The value of a property, if its name and its type leave no doubt.
-pub(super) fn value(fill: &mut Fill<'_>, wire: &str, ty: &Type, presence: &Presence) -> Option<FaultSource> {
+pub(super) fn value(
+    fill: &mut Fill<'_>,
+    wire: &str,
+    ty: &Type,
+    presence: &Presence,
+) -> Option<FaultSource> {
     let status = fill.status?;
     let types = fill.source.types;
     match ty {
         Type::Integer(limits) => {
-            let fits = STATUS.contains(&wire) && (limits.minimum..=limits.maximum).contains(&status.into());
+            let fits = STATUS.contains(&wire)
+                && (limits.minimum..=limits.maximum).contains(&status.into());
             fits.then(|| FaultSource::Literal(Literal::Integer(status.into())))
         }
         Type::Text(_) if PATH.contains(&wire) => Some(FaultSource::Instance),
         Type::Text(text) => self::text(wire, text, status, presence).map(FaultSource::Literal),
         Type::Array(array) if is_unlimited(array) => form(types, ty).map(FaultSource::Violations),
-        Type::Map(map) => is_by_property(types, map).then_some(FaultSource::Violations(ViolationForm::ByProperty)),
+        Type::Map(map) => {
+            is_by_property(types, map).then_some(FaultSource::Violations(ViolationForm::ByProperty))
+        }
         ty if fill.depth < MAX_DEPTH => {
             let object = object(types, ty)?;
             fill.nested(object, presence)
@@ -73,10 +94,14 @@ fn text(wire: &str, text: &Text, status: u16, presence: &Presence) -> Option<Lit
     let value = match wire {
         // as RFC 9457 defines them
         "title" => reason.to_owned(),
-        "type" if text.format.is_some() || *presence != Presence::Required => "about:blank".to_owned(),
+        "type" if text.format.is_some() || *presence != Presence::Required => {
+            "about:blank".to_owned()
+        }
         _ if *presence != Presence::Required => return None,
         "error" => reason.to_owned(),
-        _ if KIND.contains(&wire) => reason.to_lowercase().replace([' ', '-'], "_").replace('\'', ""),
+        _ if KIND.contains(&wire) => {
+            reason.to_lowercase().replace([' ', '-'], "_").replace('\'', "")
+        }
         _ => return None,
     };
     let is_uri = matches!(text.format, Some(Format::Uri | Format::UriReference)) && wire == "type";
@@ -126,9 +151,10 @@ fn holds_text(types: &Types, ty: &Type) -> bool {
     match types.target(ty) {
         Type::Text(text) => text.is_plain(),
         Type::Named(id) | Type::Boxed(id) => match &types.get(*id).shape {
-            counterpart_model::Shape::Untagged(union) => {
-                union.variants.iter().any(|variant| matches!(&variant.ty, Type::Text(text) if text.is_plain()))
-            }
+            counterpart_model::Shape::Untagged(union) => union
+                .variants
+                .iter()
+                .any(|variant| matches!(&variant.ty, Type::Text(text) if text.is_plain())),
             _ => false,
         },
         _ => false,

@@ -1,6 +1,8 @@
-//! Reports faults whose response the operation does not document, or that cannot be generated, once for each cause.
+//! Reports faults whose response the operation does not document, or that cannot be generated, once
+//! for each cause.
 //!
-//! A problem code that is missing in `x-counterpart.problems.everywhere` concerns every operation and several faults.
+//! A problem code that is missing in `x-counterpart.problems.everywhere` concerns every operation
+//! and several faults.
 
 use super::super::x_counterpart::{Answer, AnswerKind, fault_name};
 use counterpart_diagnostic::{Diagnostic, Diagnostics, Span, codes};
@@ -37,7 +39,9 @@ impl<'a> Gap<'a> {
         match (&self.reason, &other.reason) {
             (Reason::Unanswered, Reason::Unanswered) => self.fault == other.fault,
             (Reason::Undocumented(one), Reason::Undocumented(other)) => one.kind == other.kind,
-            (Reason::Unfilled(one, why), Reason::Unfilled(other, because)) => one.kind == other.kind && why == because,
+            (Reason::Unfilled(one, why), Reason::Unfilled(other, because)) => {
+                one.kind == other.kind && why == because
+            }
             _ => false,
         }
     }
@@ -53,16 +57,19 @@ impl<'a> Gap<'a> {
             .help(format!("add `{fault}` to `faults`")),
             Reason::Undocumented(answer) => {
                 let (what, help) = match answer.kind {
-                    AnswerKind::Code(code) => {
-                        (format!("code `{code}`"), format!("add `{code}` to the `problems` of the operation"))
-                    }
+                    AnswerKind::Code(code) => (
+                        format!("code `{code}`"),
+                        format!("add `{code}` to the `problems` of the operation"),
+                    ),
                     AnswerKind::Status(status) => (
                         format!("status {status} without a code"),
                         format!("add `'{status}'` to the `responses` of the operation"),
                     ),
                 };
-                let message =
-                    format!("`{name}` responds to the fault `{fault}` with {what}, which it does not document");
+                let message = format!(
+                    "`{name}` responds to the fault `{fault}` with {what}, which it does not \
+                     document"
+                );
                 Diagnostic::error(codes::policy::FAULT_UNDOCUMENTED, message)
                     .at(self.span, "this operation")
                     .at(answer.node.span(), "response to the fault")
@@ -70,7 +77,9 @@ impl<'a> Gap<'a> {
             }
             Reason::Unfilled(answer, why) => Diagnostic::error(
                 codes::policy::FAULT_UNFILLED,
-                format!("the response of `{name}` to the fault `{fault}` cannot be generated: {why}"),
+                format!(
+                    "the response of `{name}` to the fault `{fault}` cannot be generated: {why}"
+                ),
             )
             .at(self.span, "this operation")
             .at(answer.node.span(), "response to the fault"),
@@ -78,8 +87,8 @@ impl<'a> Gap<'a> {
     }
 }
 
-/// Faults without any response are left to the lints, except those of the authorization check: its error type consists of
-/// the responses.
+/// Faults without any response are left to the lints, except those of the authorization check: its
+/// error type consists of the responses.
 pub(in super::super) fn report_gaps(gaps: &[Gap<'_>], diagnostics: &mut Diagnostics) {
     let is_check = |gap: &Gap<'_>| matches!(gap.fault, Fault::Denied | Fault::GateUnavailable);
     let is_reported = |gap: &&Gap<'_>| !matches!(gap.reason, Reason::Unanswered) || is_check(gap);
@@ -90,16 +99,21 @@ pub(in super::super) fn report_gaps(gaps: &[Gap<'_>], diagnostics: &mut Diagnost
         }
         let alike = gaps.iter().skip(at).filter(|other| other.has_cause_of(first));
         let operations: BTreeSet<&str> = alike.clone().map(|gap| gap.operation.as_str()).collect();
-        let faults: BTreeSet<Fault> = alike.map(|gap| gap.fault).filter(|fault| *fault != first.fault).collect();
+        let faults: BTreeSet<Fault> =
+            alike.map(|gap| gap.fault).filter(|fault| *fault != first.fault).collect();
         let mut diagnostic = first.diagnostic();
         if !faults.is_empty() {
-            let faults: Vec<String> = faults.into_iter().map(|fault| format!("`{}`", fault_name(fault))).collect();
+            let faults: Vec<String> =
+                faults.into_iter().map(|fault| format!("`{}`", fault_name(fault))).collect();
             diagnostic = diagnostic.note(format!("the same applies to {}", faults.join(", ")));
         }
         match operations.len() {
             0 | 1 => {}
             2 => diagnostic = diagnostic.note("one other operation has the same problem"),
-            count => diagnostic = diagnostic.note(format!("{} other operations have the same problem", count - 1)),
+            count => {
+                diagnostic =
+                    diagnostic.note(format!("{} other operations have the same problem", count - 1))
+            }
         }
         diagnostics.push(diagnostic);
     }

@@ -1,10 +1,13 @@
 //! Chooses the response to a fault for which the contract names none.
 //!
-//! An operation that documents `422` with an error schema wants invalid bodies to be answered with it.
+//! An operation that documents `422` with an error schema wants invalid bodies to be answered with
+//! it.
 
 use super::answers::Known;
 use super::prepare::{self, Filled, Source};
-use counterpart_model::{ErrorCase, ErrorKind, Fault, FaultSource, Literal, Operation, PreparedAnswer, Status};
+use counterpart_model::{
+    ErrorCase, ErrorKind, Fault, FaultSource, Literal, Operation, PreparedAnswer, Status,
+};
 
 /// Error codes that only mean that a request is invalid, in lower case and without separators.
 const INVALID: &[&str] = &[
@@ -18,10 +21,16 @@ const INVALID: &[&str] = &[
     "unprocessablecontent",
 ];
 /// The same for missing or invalid credentials.
-const UNAUTHENTICATED: &[&str] = &["unauthenticated", "unauthorized", "notauthenticated", "authenticationrequired"];
+const UNAUTHENTICATED: &[&str] =
+    &["unauthenticated", "unauthorized", "notauthenticated", "authenticationrequired"];
 
 /// The response that fits best, if generated code can send one of them.
-pub(super) fn infer(known: &Known<'_>, source: Source<'_>, operation: &Operation, fault: Fault) -> Option<Filled> {
+pub(super) fn infer(
+    known: &Known<'_>,
+    source: Source<'_>,
+    operation: &Operation,
+    fault: Fault,
+) -> Option<Filled> {
     let exact = |status: &u16| fitting(known, operation, *status).map(|case| (*status, case));
     let (usual, others) = statuses(fault);
     let specific = usual.iter().filter_map(exact);
@@ -33,10 +42,11 @@ pub(super) fn infer(known: &Known<'_>, source: Source<'_>, operation: &Operation
     candidates.find_map(|(status, case)| fill(known, source, status, case))
 }
 
-/// The response with this status. Problems with a code have a meaning of their own, so one of them only fits if the
-/// status or the code leaves no doubt.
+/// The response with this status. Problems with a code have a meaning of their own, so one of them
+/// only fits if the status or the code leaves no doubt.
 fn fitting<'o>(known: &Known<'_>, operation: &'o Operation, status: u16) -> Option<&'o ErrorCase> {
-    let cases: Vec<&ErrorCase> = operation.errors.iter().filter(|case| case.status == Status::Exact(status)).collect();
+    let cases: Vec<&ErrorCase> =
+        operation.errors.iter().filter(|case| case.status == Status::Exact(status)).collect();
     let first = *cases.first()?;
     if !matches!(first.kind, ErrorKind::Coded(_)) || cases.len() == 1 && !is_general(status) {
         return Some(first);
@@ -51,7 +61,9 @@ fn fitting<'o>(known: &Known<'_>, operation: &'o Operation, status: u16) -> Opti
         let code = known.problems.get(id.0 as usize)?.code.to_lowercase();
         Some(code.replace(|character: char| !character.is_alphanumeric(), ""))
     };
-    words.iter().find_map(|wanted| cases.iter().copied().find(|case| word(case).as_deref() == Some(*wanted)))
+    words.iter().find_map(|wanted| {
+        cases.iter().copied().find(|case| word(case).as_deref() == Some(*wanted))
+    })
 }
 
 /// The range or `default` that documents a status. A more specific response hides it.
@@ -59,7 +71,8 @@ fn covering(operation: &Operation, status: u16) -> Option<&ErrorCase> {
     let range = Status::Range(u8::try_from(status / 100).ok()?);
     let find = |wanted: Status| operation.errors.iter().find(|case| case.status == wanted);
     let case = [Status::Exact(status), range, Status::Default].into_iter().find_map(find)?;
-    (case.status != Status::Exact(status) && !matches!(case.kind, ErrorKind::Coded(_))).then_some(case)
+    (case.status != Status::Exact(status) && !matches!(case.kind, ErrorKind::Coded(_)))
+        .then_some(case)
 }
 
 /// Whether a status says nothing about the reason.
@@ -70,7 +83,9 @@ fn is_general(status: u16) -> bool {
 fn fill(known: &Known<'_>, source: Source<'_>, status: u16, case: &ErrorCase) -> Option<Filled> {
     let filled = match &case.kind {
         ErrorKind::Coded(id) => prepare::coded(source, *id, known.problems.get(id.0 as usize)?),
-        ErrorKind::Codeless { headers, media, .. } => prepare::codeless(source, status, headers, media)?,
+        ErrorKind::Codeless { headers, media, .. } => {
+            prepare::codeless(source, status, headers, media)?
+        }
         ErrorKind::Bare { headers } => {
             let bare = prepare::bare(source, status, headers);
             if is_general(status) { explained(bare) } else { bare }
@@ -79,7 +94,8 @@ fn fill(known: &Known<'_>, source: Source<'_>, status: u16, case: &ErrorCase) ->
     (filled.unfilled.is_empty() && !filled.is_doubtful).then_some(filled)
 }
 
-/// Adds a problem as RFC 9457 defines it to a response without a documented body, so that callers learn what to fix.
+/// Adds a problem as RFC 9457 defines it to a response without a documented body, so that callers
+/// learn what to fix.
 fn explained(bare: Filled) -> Filled {
     let status = bare.answer.status;
     let text = |text: &str| FaultSource::Literal(Literal::String(text.to_owned()));
@@ -96,7 +112,8 @@ fn explained(bare: Filled) -> Filled {
     Filled { answer: PreparedAnswer { media_type, members, ..bare.answer }, ..bare }
 }
 
-/// Statuses whose documented responses fit a fault: the usual ones, best first, and those that also cover it.
+/// Statuses whose documented responses fit a fault: the usual ones, best first, and those that also
+/// cover it.
 fn statuses(fault: Fault) -> (&'static [u16], &'static [u16]) {
     match fault {
         Fault::Unauthenticated => (&[401], &[]),

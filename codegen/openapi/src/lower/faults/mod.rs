@@ -41,14 +41,21 @@ impl Prepared<'_> {
     }
 }
 
-pub(super) fn parameters_known(notation: &Notation<'_>, operations: &[Operation], diagnostics: &mut Diagnostics) {
+pub(super) fn parameters_known(
+    notation: &Notation<'_>,
+    operations: &[Operation],
+    diagnostics: &mut Diagnostics,
+) {
     for entry in notation.faults.iter().flatten() {
         let Some(name) = entry.parameter else { continue };
         let mut parameters = operations.iter().flat_map(|operation| &operation.parameters);
         if !parameters.any(|parameter| parameter.name.wire == name) {
             diagnostics.push(
-                Diagnostic::warning(codes::policy::FAULT_PARAMETER, format!("no operation has a parameter `{name}`"))
-                    .at(entry.answer.node.place(), "unknown parameter"),
+                Diagnostic::warning(
+                    codes::policy::FAULT_PARAMETER,
+                    format!("no operation has a parameter `{name}`"),
+                )
+                .at(entry.answer.node.place(), "unknown parameter"),
             );
         }
     }
@@ -66,6 +73,9 @@ pub(super) fn violations_used(prepared: &Prepared<'_>, diagnostics: &mut Diagnos
             format!("no response to a fault has a property `{}` for violations", violations.into),
         )
         .at(violations.node.span(), "violations are not sent")
-        .help("add the property to the problem: a string, an array of strings, or an array of objects with `pointer` and `detail`"),
+        .help(
+            "add the property to the problem: a string, an array of strings, or an array of \
+             objects with `pointer` and `detail`",
+        ),
     );
 }

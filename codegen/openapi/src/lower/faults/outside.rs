@@ -34,8 +34,11 @@ pub(in super::super) fn outside<'a>(
         if !filled.unfilled.is_empty() {
             let why = format!("no known value for {}", filled.unfilled.join(" and "));
             diagnostics.push(
-                Diagnostic::error(codes::policy::FAULT_UNFILLED, "this response cannot be generated")
-                    .at(answer.node.span(), why),
+                Diagnostic::error(
+                    codes::policy::FAULT_UNFILLED,
+                    "this response cannot be generated",
+                )
+                .at(answer.node.span(), why),
             );
             continue;
         }
@@ -46,9 +49,12 @@ pub(in super::super) fn outside<'a>(
 }
 
 fn unknown(known: &Known<'_>, code: &str, answer: &Answer<'_>, diagnostics: &mut Diagnostics) {
-    let mut diagnostic = Diagnostic::error(codes::policy::UNKNOWN_CODE, format!("undefined problem code `{code}`"))
-        .at(answer.node.span(), "not in `problems.codes`");
-    if let Some(meant) = nearest_name(code, known.problems.iter().map(|problem| problem.code.as_str())) {
+    let mut diagnostic =
+        Diagnostic::error(codes::policy::UNKNOWN_CODE, format!("undefined problem code `{code}`"))
+            .at(answer.node.span(), "not in `problems.codes`");
+    if let Some(meant) =
+        nearest_name(code, known.problems.iter().map(|problem| problem.code.as_str()))
+    {
         diagnostic = diagnostic.help(format!("did you mean `{meant}`?"));
     }
     diagnostics.push(diagnostic);

@@ -1,10 +1,11 @@
-//! Prepares responses that generated code sends itself. Everything except for the reason is known in advance.
+//! Prepares responses that generated code sends itself. Everything except for the reason is known
+//! in advance.
 
 use super::super::x_counterpart::Violations;
 use super::by_name::{self, sentence};
 use counterpart_model::{
-    Content, FaultSource, Format, HeaderField, Literal, Media, Member, MemberSource, Name, Object, PreparedAnswer,
-    Presence, Problem, ProblemId, Shape, Type, Types, ViolationForm,
+    Content, FaultSource, Format, HeaderField, Literal, Media, Member, MemberSource, Name, Object,
+    PreparedAnswer, Presence, Problem, ProblemId, Shape, Type, Types, ViolationForm,
 };
 
 /// A prepared response, and its required parts without a known value.
@@ -32,7 +33,8 @@ pub(super) fn coded(source: Source<'_>, id: ProblemId, problem: &Problem) -> Fil
         _ => None,
     });
     let fields: Vec<&Member> = fields.filter(|field| field.name.wire != "title").collect();
-    let detail = problem.detail.as_deref().or_else(|| by_name::sentence_among(source.types, &fields));
+    let detail =
+        problem.detail.as_deref().or_else(|| by_name::sentence_among(source.types, &fields));
     for member in &problem.members {
         let value = match &member.source {
             MemberSource::Pinned(value) => Some(FaultSource::Literal(value.clone())),
@@ -61,11 +63,23 @@ pub(super) fn coded(source: Source<'_>, id: ProblemId, problem: &Problem) -> Fil
 pub(super) fn bare(source: Source<'_>, status: u16, headers: &[HeaderField]) -> Filled {
     let mut fill = Fill::new(source, None);
     let headers = fill.headers(headers, status, None);
-    fill.finish(PreparedAnswer { problem: None, status, code: None, media_type: None, members: Vec::new(), headers })
+    fill.finish(PreparedAnswer {
+        problem: None,
+        status,
+        code: None,
+        media_type: None,
+        members: Vec::new(),
+        headers,
+    })
 }
 
 /// A response with a body but without a problem code. `None` if the body is not a JSON object.
-pub(super) fn codeless(source: Source<'_>, status: u16, headers: &[HeaderField], media: &[Media]) -> Option<Filled> {
+pub(super) fn codeless(
+    source: Source<'_>,
+    status: u16,
+    headers: &[HeaderField],
+    media: &[Media],
+) -> Option<Filled> {
     let (media, object) = media.iter().find_map(|media| match &media.content {
         Content::Json(ty) => object(source.types, ty).map(|object| (media, object)),
         _ => None,
@@ -97,29 +111,40 @@ pub(super) struct Fill<'s> {
 
 impl<'s> Fill<'s> {
     fn new(source: Source<'s>, status: Option<u16>) -> Self {
-        Self { source, status, depth: 0, unfilled: Vec::new(), takes_violations: false, is_doubtful: false }
+        Self {
+            source,
+            status,
+            depth: 0,
+            unfilled: Vec::new(),
+            takes_violations: false,
+            is_doubtful: false,
+        }
     }
 
     fn object(&mut self, object: &Object) -> Vec<(String, FaultSource)> {
         let detail = sentence(self.source.types, object);
         let mut members = constants(object);
         for member in &object.members {
-            members.extend(self.member(member, detail).map(|value| (member.name.wire.clone(), value)));
+            members
+                .extend(self.member(member, detail).map(|value| (member.name.wire.clone(), value)));
         }
         members
     }
 
-    /// Fills an object within the response. `None` if that is not possible, or if it would say nothing.
+    /// Fills an object within the response. `None` if that is not possible, or if it would say
+    /// nothing.
     pub(super) fn nested(&mut self, object: &Object, presence: &Presence) -> Option<FaultSource> {
         let mut inner = Self { depth: self.depth + 1, ..Self::new(self.source, self.status) };
         let members = inner.object(object);
         self.takes_violations |= inner.takes_violations;
         self.is_doubtful |= inner.is_doubtful;
-        let is_useful = *presence == Presence::Required || members.iter().any(|(_, value)| is_reason(value));
+        let is_useful =
+            *presence == Presence::Required || members.iter().any(|(_, value)| is_reason(value));
         (inner.unfilled.is_empty() && is_useful).then_some(FaultSource::Object(members))
     }
 
-    /// Finds a value for a property that is not constant. `detail` is the property that takes a sentence.
+    /// Finds a value for a property that is not constant. `detail` is the property that takes a
+    /// sentence.
     fn member(&mut self, member: &Member, detail: Option<&str>) -> Option<FaultSource> {
         let wire = member.name.wire.as_str();
         let types = self.source.types;
@@ -133,7 +158,8 @@ impl<'s> Fill<'s> {
             (Type::Text(_) | Type::Json, _) if detail == Some(wire) => Some(FaultSource::Detail),
             (ty, _) => by_name::value(self, wire, ty, &member.presence),
         };
-        let may_violate = value.as_ref().is_some_and(|value| may_violate(value, types.target(&member.ty)));
+        let may_violate =
+            value.as_ref().is_some_and(|value| may_violate(value, types.target(&member.ty)));
         self.is_doubtful |= may_violate && member.presence == Presence::Required;
         let value = value.filter(|_| !may_violate || member.presence == Presence::Required);
         if value.is_none() && member.presence == Presence::Required {
@@ -150,7 +176,12 @@ impl<'s> Fill<'s> {
     }
 
     /// Finds values for headers. The server always knows the value of `Allow` for status 405.
-    fn headers(&mut self, fields: &[HeaderField], status: u16, after_ms: Option<u64>) -> Vec<(String, String)> {
+    fn headers(
+        &mut self,
+        fields: &[HeaderField],
+        status: u16,
+        after_ms: Option<u64>,
+    ) -> Vec<(String, String)> {
         let mut headers = Vec::new();
         for field in fields {
             let Name { wire, .. } = &field.name;
@@ -162,7 +193,9 @@ impl<'s> Fill<'s> {
                     headers.push((wire.clone(), after.div_ceil(1000).max(1).to_string()));
                 }
                 _ if is("Allow") && status == 405 => {}
-                _ if field.presence == Presence::Required => self.unfilled.push(format!("header `{wire}`")),
+                _ if field.presence == Presence::Required => {
+                    self.unfilled.push(format!("header `{wire}`"))
+                }
                 _ => {}
             }
         }
@@ -187,11 +220,12 @@ fn may_violate(value: &FaultSource, ty: &Type) -> bool {
     let fits_format = match text.format {
         None => true,
         Some(format) => {
-            *value == FaultSource::Instance && matches!(format, Format::UriReference | Format::IriReference)
+            *value == FaultSource::Instance
+                && matches!(format, Format::UriReference | Format::IriReference)
         }
     };
-    let fits_length =
-        text.min_length.is_none_or(|min| min <= 1) && text.max_length.is_none_or(|max| max >= USUAL_LENGTH);
+    let fits_length = text.min_length.is_none_or(|min| min <= 1)
+        && text.max_length.is_none_or(|max| max >= USUAL_LENGTH);
     let fits = fits_format && fits_length && text.patterns.is_empty();
     !fits && !matches!(value, FaultSource::Literal(_))
 }
@@ -219,7 +253,11 @@ pub(super) fn is_reason(value: &FaultSource) -> bool {
 
 /// The properties of an object that have a constant value and therefore no field.
 pub(super) fn constants(object: &Object) -> Vec<(String, FaultSource)> {
-    object.pins.iter().map(|pin| (pin.wire.clone(), FaultSource::Literal(pin.value.clone()))).collect()
+    object
+        .pins
+        .iter()
+        .map(|pin| (pin.wire.clone(), FaultSource::Literal(pin.value.clone())))
+        .collect()
 }
 
 pub(super) fn object<'t>(types: &'t Types, ty: &Type) -> Option<&'t Object> {
@@ -237,7 +275,9 @@ pub(super) fn constant<'t>(types: &'t Types, ty: &'t Type) -> Option<&'t Literal
     match types.target(ty) {
         Type::Literal(value) => Some(value),
         Type::Named(id) | Type::Boxed(id) => match &types.get(*id).shape {
-            Shape::Enum(values) if values.variants.len() == 1 => values.variants.first().map(|only| &only.value),
+            Shape::Enum(values) if values.variants.len() == 1 => {
+                values.variants.first().map(|only| &only.value)
+            }
             _ => None,
         },
         _ => None,

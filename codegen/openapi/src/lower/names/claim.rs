@@ -35,7 +35,8 @@ impl Claim {
         let is_exact = plain.strip_prefix("r#").unwrap_or(&plain) == name;
         let claim = Self { is_exact, spellings: vec![plain], order: lower_case_first(name) };
         // Most names have nothing to spell out, and making an identifier is the expensive part.
-        let spelled_out = [spell_signs(name), spell_symbols(name)].into_iter().filter(|spelled| spelled != name);
+        let spelled_out =
+            [spell_signs(name), spell_symbols(name)].into_iter().filter(|spelled| spelled != name);
         spelled_out.fold(claim, |claim, spelled| claim.or(identifier(&spelled)))
     }
 
@@ -55,7 +56,8 @@ impl Claim {
         self
     }
 
-    /// Sets the text that sorts names that need a number. It must not depend on the order of the document.
+    /// Sets the text that sorts names that need a number. It must not depend on the order of the
+    /// document.
     pub(crate) fn ordered_by(mut self, order: &str) -> Self {
         self.order = lower_case_first(order);
         self

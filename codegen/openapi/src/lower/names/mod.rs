@@ -2,9 +2,10 @@
 //!
 //! # One name
 //!
-//! A name is split into words at every character that is neither a letter nor a digit, before an upper-case letter that
-//! follows a lower-case letter or a digit, and before the last upper-case letter of an acronym. Types, traits and
-//! variants are written `LikeThis`, fields, methods and modules `like_this`.
+//! A name is split into words at every character that is neither a letter nor a digit, before an
+//! upper-case letter that follows a lower-case letter or a digit, and before the last upper-case
+//! letter of an acronym. Types, traits and variants are written `LikeThis`, fields, methods and
+//! modules `like_this`.
 //!
 //! | in the contract | type or variant | field or method | why |
 //! |---|---|---|---|
@@ -21,8 +22,8 @@
 //!
 //! # Several names in one place
 //!
-//! All names of a place (the properties of a type, the variants of an enum, the types of a contract) get their
-//! identifiers together. The order of the document makes no difference.
+//! All names of a place (the properties of a type, the variants of an enum, the types of a
+//! contract) get their identifiers together. The order of the document makes no difference.
 //!
 //! 1. An exact match always gets its identifier: of `_id` and `id` the field `id` belongs to `id`.
 //! 2. Names that would be equal spell out what distinguishes them.
@@ -38,12 +39,14 @@
 //!
 //! # Types without a name of their own
 //!
-//! An inline schema is named by its place: `OrderAddress` is the property `address` of the schema `Order`, `LoginOk` the
-//! body of the response 200 of the operation `login`, and `LoginBody` its request body. A schema in a component is named
-//! by that component, whoever refers to it: `UserResponse` for `components/responses/UserResponse`.
+//! An inline schema is named by its place: `OrderAddress` is the property `address` of the schema
+//! `Order`, `LoginOk` the body of the response 200 of the operation `login`, and `LoginBody` its
+//! request body. A schema in a component is named by that component, whoever refers to it:
+//! `UserResponse` for `components/responses/UserResponse`.
 //!
-//! Inline schemas with the same content are one type. It has a name for each of its places, the shortest one as its main
-//! name and the others as aliases, so that one more place with the same content renames nothing.
+//! Inline schemas with the same content are one type. It has a name for each of its places, the
+//! shortest one as its main name and the others as aliases, so that one more place with the same
+//! content renames nothing.
 //!
 //! # Names that are published
 //!
@@ -125,7 +128,8 @@ fn capitalize(out: &mut String, word: &str) {
 
 /// Adds an underscore if a digit would follow the digit of another word.
 fn separate_digits(out: &mut String, word: &str) {
-    let digit = |character: Option<char>| character.is_some_and(|character| character.is_ascii_digit());
+    let digit =
+        |character: Option<char>| character.is_some_and(|character| character.is_ascii_digit());
     if digit(out.chars().next_back()) && digit(word.chars().next()) {
         out.push('_');
     }

@@ -1,4 +1,5 @@
-//! Identifiers that names of a contract cannot have: keywords, and what generated files use themselves.
+//! Identifiers that names of a contract cannot have: keywords, and what generated files use
+//! themselves.
 
 /// Identifiers that generated code uses itself, and the suffix for names that would be equal.
 #[derive(Debug)]
@@ -22,10 +23,12 @@ impl Reserved {
 pub(crate) static TYPES: Reserved = Reserved { identifiers: &[PRELUDE, RUNTIME], suffix: "Schema" };
 
 /// For problems.
-pub(crate) static PROBLEMS: Reserved = Reserved { identifiers: &[PRELUDE, RUNTIME], suffix: "Problem" };
+pub(crate) static PROBLEMS: Reserved =
+    Reserved { identifiers: &[PRELUDE, RUNTIME], suffix: "Problem" };
 
 /// For the traits of a server.
-pub(crate) static TRAITS: Reserved = Reserved { identifiers: &[PRELUDE, RUNTIME, SERVER], suffix: "Service" };
+pub(crate) static TRAITS: Reserved =
+    Reserved { identifiers: &[PRELUDE, RUNTIME, SERVER], suffix: "Service" };
 
 /// For the modules of services.
 pub(crate) static MODULES: Reserved = Reserved { identifiers: &[FILES], suffix: "_" };
@@ -34,8 +37,17 @@ pub(crate) static MODULES: Reserved = Reserved { identifiers: &[FILES], suffix: 
 const SERVER: &[&str] = &["Router", "Authenticator", "Credentials", "Audit"];
 
 /// The modules of a generated crate.
-const FILES: &[&str] =
-    &["client", "counterpart", "gate", "operations", "problem", "server", "surface", "types", "version"];
+const FILES: &[&str] = &[
+    "client",
+    "counterpart",
+    "gate",
+    "operations",
+    "problem",
+    "server",
+    "surface",
+    "types",
+    "version",
+];
 
 /// Returns whether an identifier is a keyword of Rust 2024 that can be written raw (`r#type`).
 pub(super) fn keyword(identifier: &str) -> bool {

@@ -29,8 +29,9 @@ impl Scope {
 
     /// Gives each claim an identifier.
     ///
-    /// If several claims want the same identifier, an exact match gets it, and the others continue with their next
-    /// spelling. Claims without a spelling left get numbers. The order of the claims makes no difference.
+    /// If several claims want the same identifier, an exact match gets it, and the others continue
+    /// with their next spelling. Claims without a spelling left get numbers. The order of the
+    /// claims makes no difference.
     pub(crate) fn assign(&mut self, claims: &[Claim]) -> Vec<String> {
         let mut names: Vec<Option<String>> = vec![None; claims.len()];
         let rounds = claims.iter().map(|claim| claim.spellings().len()).max().unwrap_or_default();
@@ -62,24 +63,32 @@ impl Scope {
         let nameless = claims.iter().zip(names).enumerate().filter(|(_, (_, name))| name.is_none());
         for (index, (claim, _)) in nameless {
             let identifier = claim.spellings().get(round).map(|spelling| self.unreserved(spelling));
-            if let Some(identifier) = identifier.filter(|identifier| !self.taken.contains(identifier)) {
+            if let Some(identifier) =
+                identifier.filter(|identifier| !self.taken.contains(identifier))
+            {
                 rivals.entry(identifier).or_default().push((claim, index));
             }
         }
         rivals
     }
 
-    /// Gives numbers to the remaining claims: the plainest spelling first, then the same with 2, 3 and so on.
+    /// Gives numbers to the remaining claims: the plainest spelling first, then the same with 2, 3
+    /// and so on.
     fn number(&mut self, claims: &[Claim], names: &mut [Option<String>]) {
         let mut next: BTreeMap<String, usize> = BTreeMap::new();
         let mut nameless: Vec<(&Claim, &mut Option<String>)> =
             claims.iter().zip(names).filter(|(_, name)| name.is_none()).collect();
         nameless.sort_by_key(|(claim, _)| claim.order());
         for (claim, name) in nameless {
-            let plainest = claim.spellings().first().map(|spelling| self.unreserved(spelling)).unwrap_or_default();
+            let plainest = claim
+                .spellings()
+                .first()
+                .map(|spelling| self.unreserved(spelling))
+                .unwrap_or_default();
             let number = next.entry(plainest.clone()).or_insert(1);
             *name = Some(loop {
-                let candidate = if *number == 1 { plainest.clone() } else { numbered(&plainest, *number) };
+                let candidate =
+                    if *number == 1 { plainest.clone() } else { numbered(&plainest, *number) };
                 *number += 1;
                 if self.taken.insert(candidate.clone()) {
                     break candidate;
@@ -93,13 +102,19 @@ impl Scope {
     }
 }
 
-/// `Pet2`, `pet_2`, `V1_2`. A raw identifier need not be raw with a number, and `Self_` needs no underscore.
+/// `Pet2`, `pet_2`, `V1_2`. A raw identifier need not be raw with a number, and `Self_` needs no
+/// underscore.
 fn numbered(identifier: &str, number: usize) -> String {
     let plain = identifier.strip_prefix("r#").unwrap_or(identifier);
     let is_field = plain.starts_with(char::is_lowercase);
     let plain = if is_field { plain } else { plain.trim_end_matches('_') };
-    let separator =
-        if is_field && !plain.ends_with('_') || plain.ends_with(|last: char| last.is_ascii_digit()) { "_" } else { "" };
+    let separator = if is_field && !plain.ends_with('_')
+        || plain.ends_with(|last: char| last.is_ascii_digit())
+    {
+        "_"
+    } else {
+        ""
+    };
     format!("{plain}{separator}{number}")
 }
 
@@ -116,8 +131,11 @@ mod tests {
             for names in [names.clone(), names.iter().rev().copied().collect()] {
                 let claims: Vec<Claim> = names.iter().map(|name| claim(name)).collect();
                 let assigned = Scope::new().assign(&claims);
-                let mut shown: Vec<String> =
-                    names.iter().zip(assigned).map(|(name, identifier)| format!("{name}={identifier}")).collect();
+                let mut shown: Vec<String> = names
+                    .iter()
+                    .zip(assigned)
+                    .map(|(name, identifier)| format!("{name}={identifier}"))
+                    .collect();
                 shown.sort();
                 assert_eq!(shown.join(" "), expected);
             }
@@ -127,7 +145,11 @@ mod tests {
     #[test]
     fn an_exact_match_gets_the_identifier() {
         check(Claim::field, &["_id", "id"], "_id=underscore_id id=id");
-        check(Claim::field, &["user-id", "user_id", "userId"], "user-id=user_dash_id userId=user_id_2 user_id=user_id");
+        check(
+            Claim::field,
+            &["user-id", "user_id", "userId"],
+            "user-id=user_dash_id userId=user_id_2 user_id=user_id",
+        );
         check(Claim::field, &["type", "@type"], "@type=at_type type=r#type");
         check(Claim::variant, &["Active", "active"], "Active=Active active=Active2");
     }
@@ -152,7 +174,11 @@ mod tests {
 
     #[test]
     fn a_spelling_never_takes_the_name_of_an_exact_match() {
-        check(Claim::field, &["_id", "id", "underscore_id"], "_id=id_2 id=id underscore_id=underscore_id");
+        check(
+            Claim::field,
+            &["_id", "id", "underscore_id"],
+            "_id=id_2 id=id underscore_id=underscore_id",
+        );
     }
 
     #[test]

@@ -5,12 +5,14 @@ use super::words::{is_mark, is_word};
 /// The name with the sign of every number as a word: `GMT-1` becomes `GMT Minus 1`.
 pub(super) fn spell_signs(name: &str) -> String {
     replace(name, |_, symbol, after| {
-        let is_sign = matches!(symbol, '+' | '-') && after.is_some_and(|after| after.is_ascii_digit() || after == '.');
+        let is_sign = matches!(symbol, '+' | '-')
+            && after.is_some_and(|after| after.is_ascii_digit() || after == '.');
         is_sign.then(|| word(symbol))
     })
 }
 
-/// The name with every symbol as a word: `_id` becomes `Underscore id`. A single underscore between two words stays.
+/// The name with every symbol as a word: `_id` becomes `Underscore id`. A single underscore between
+/// two words stays.
 pub(super) fn spell_symbols(name: &str) -> String {
     replace(name, |before, symbol, after| {
         let is_inside = |neighbour: Option<char>| neighbour.is_some_and(is_word);
@@ -22,13 +24,21 @@ pub(super) fn spell_symbols(name: &str) -> String {
     })
 }
 
-/// Replaces symbols by words. The function gets each symbol with the characters before and after it.
-fn replace(name: &str, spell: impl Fn(Option<char>, char, Option<char>) -> Option<String>) -> String {
+/// Replaces symbols by words. The function gets each symbol with the characters before and after
+/// it.
+fn replace(
+    name: &str,
+    spell: impl Fn(Option<char>, char, Option<char>) -> Option<String>,
+) -> String {
     let mut out = String::with_capacity(name.len());
     let mut before = None;
     let mut characters = name.chars().filter(|character| !is_mark(*character)).peekable();
     while let Some(character) = characters.next() {
-        let spelled = if is_word(character) { None } else { spell(before, character, characters.peek().copied()) };
+        let spelled = if is_word(character) {
+            None
+        } else {
+            spell(before, character, characters.peek().copied())
+        };
         match spelled {
             Some(word) => out.extend([" ", &word, " "]),
             None => out.push(character),

@@ -45,10 +45,14 @@ pub(super) fn is_word(character: char) -> bool {
     }
     unicode_ident::is_xid_continue(character)
         && character.is_alphanumeric()
-        && character.to_lowercase().chain(character.to_uppercase()).all(unicode_ident::is_xid_continue)
+        && character
+            .to_lowercase()
+            .chain(character.to_uppercase())
+            .all(unicode_ident::is_xid_continue)
 }
 
-/// Returns whether a character is a combining mark: the same letter may be written with or without one.
+/// Returns whether a character is a combining mark: the same letter may be written with or without
+/// one.
 pub(super) fn is_mark(character: char) -> bool {
     matches!(character, '\u{300}'..='\u{36f}')
 }

@@ -14,14 +14,16 @@ use std::collections::BTreeMap;
 pub(super) enum Role {
     /// The server has it.
     Serves,
-    /// Only clients have it. The server treats its requests as requests of the operation at this index.
+    /// Only clients have it. The server treats its requests as requests of the operation at this
+    /// index.
     ForClients(usize),
     /// It is skipped in favour of the operation at this index.
     LeftOut(usize),
 }
 
 pub(super) fn roles(lowering: &Lowering<'_>, found: &[Found<'_>]) -> Vec<Role> {
-    let keys: Vec<(Method, String)> = found.iter().map(|one| (one.method, path::shape(&one.template))).collect();
+    let keys: Vec<(Method, String)> =
+        found.iter().map(|one| (one.method, path::shape(&one.template))).collect();
     let mut serving: BTreeMap<&(Method, String), usize> = BTreeMap::new();
     for (index, (key, one)) in keys.iter().zip(found).enumerate() {
         // A path without a fragment takes precedence over the same path with one.
@@ -33,7 +35,8 @@ pub(super) fn roles(lowering: &Lowering<'_>, found: &[Found<'_>]) -> Vec<Role> {
     let policed = is_policed(lowering, found);
     let role = |(index, (key, one)): (usize, (&(Method, String), &Found<'_>))| {
         let first = serving.get(key).copied().unwrap_or(index);
-        let same_path = found.get(first).is_some_and(|first| first.path.place() == one.path.place());
+        let same_path =
+            found.get(first).is_some_and(|first| first.path.place() == one.path.place());
         match first == index {
             true => Role::Serves,
             false if policed || same_path => Role::LeftOut(first),
@@ -43,14 +46,19 @@ pub(super) fn roles(lowering: &Lowering<'_>, found: &[Found<'_>]) -> Vec<Role> {
     keys.iter().zip(found).enumerate().map(role).collect()
 }
 
-/// Returns whether the document uses `x-counterpart`. Its rules, such as permissions, apply to operations of a server, so
-/// they would be lost for an operation that only clients have.
+/// Returns whether the document uses `x-counterpart`. Its rules, such as permissions, apply to
+/// operations of a server, so they would be lost for an operation that only clients have.
 fn is_policed(lowering: &Lowering<'_>, found: &[Found<'_>]) -> bool {
-    lowering.root.get(EXTENSION).is_some() || found.iter().any(|one| one.operation.get(EXTENSION).is_some())
+    lowering.root.get(EXTENSION).is_some()
+        || found.iter().any(|one| one.operation.get(EXTENSION).is_some())
 }
 
 pub(super) fn left_out(lowering: &mut Lowering<'_>, one: &Found<'_>, first: &Site<'_>) {
-    let text = format!("`{} {}` has the same path as another operation", one.method.as_str(), one.template.text);
+    let text = format!(
+        "`{} {}` has the same path as another operation",
+        one.method.as_str(),
+        one.template.text
+    );
     lowering.diagnostics.push(
         Diagnostic::skipped(codes::operation::PATH_CONFLICT, text)
             .at(one.path.place(), "skipped")
@@ -58,12 +66,19 @@ pub(super) fn left_out(lowering: &mut Lowering<'_>, one: &Found<'_>, first: &Sit
     );
 }
 
-pub(super) fn for_clients(lowering: &mut Lowering<'_>, site: &Site<'_>, first: &Site<'_>) -> Served {
+pub(super) fn for_clients(
+    lowering: &mut Lowering<'_>,
+    site: &Site<'_>,
+    first: &Site<'_>,
+) -> Served {
     let (own, serving) = (&site.names.wire, &first.names.wire);
     lowering.diagnostics.push(
         Diagnostic::unsupported(
             codes::operation::PATH_CONFLICT,
-            format!("`{own}` is generated for clients only: the server handles its requests as `{serving}`"),
+            format!(
+                "`{own}` is generated for clients only: the server handles its requests as \
+                 `{serving}`"
+            ),
         )
         .at(site.path_span, "same path as another operation")
         .at(first.path_span, "handles the requests"),

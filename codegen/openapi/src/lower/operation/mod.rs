@@ -33,8 +33,8 @@ const OPERATION: &[&str] = &[
     "servers",
 ];
 
-pub(super) const WEBHOOKS_HELP: &str =
-    "to generate a sender and a receiver, select the interface `v2`: `interface = \"v2\"` in `counterpart.toml`";
+pub(super) const WEBHOOKS_HELP: &str = "to generate a sender and a receiver, select the interface \
+                                        `v2`: `interface = \"v2\"` in `counterpart.toml`";
 
 /// An operation whose error responses are not complete yet.
 #[derive(Debug)]
@@ -50,7 +50,10 @@ pub(super) struct Draft<'a> {
 }
 
 /// Lowers one operation. It is skipped if a part of it is not supported, which has a diagnostic.
-pub(super) fn lower<'a>(lowering: &mut Lowering<'a>, site: &Site<'a>) -> Result<Draft<'a>, Reported> {
+pub(super) fn lower<'a>(
+    lowering: &mut Lowering<'a>,
+    site: &Site<'a>,
+) -> Result<Draft<'a>, Reported> {
     let node = site.operation;
     lowering.known(node, "an operation", OPERATION);
     lowering.known_aside(node);
@@ -79,7 +82,10 @@ pub(super) fn lower<'a>(lowering: &mut Lowering<'a>, site: &Site<'a>) -> Result<
     let tag = lowering.list(node, "tags").first().copied().and_then(Node::as_str);
     let mut operation = Operation {
         names: site.names.clone(),
-        docs: site.webhook.as_ref().map_or_else(|| docs(node), |webhook| webhook.describe(docs(node), site.path)),
+        docs: site
+            .webhook
+            .as_ref()
+            .map_or_else(|| docs(node), |webhook| webhook.describe(docs(node), site.path)),
         origin: site.origin(),
         deprecated: lowering.flag(node, "deprecated", false),
         method: site.method,
@@ -103,7 +109,11 @@ fn notation<'a>(lowering: &mut Lowering<'a>, site: &Site<'a>) -> Option<Operatio
     if site.webhook.is_none() {
         return x_counterpart::read_operation(lowering, site.operation);
     }
-    lowering.unused(site.operation, &[x_counterpart::EXTENSION], "webhooks and callbacks have no policies");
+    lowering.unused(
+        site.operation,
+        &[x_counterpart::EXTENSION],
+        "webhooks and callbacks have no policies",
+    );
     None
 }
 
@@ -116,9 +126,12 @@ fn callbacks<'a>(lowering: &mut Lowering<'a>, site: &Site<'a>) {
     };
     for (name, callback) in lowering.map(site.operation, "callbacks") {
         lowering.diagnostics.push(
-            Diagnostic::unsupported(codes::operation::CALLBACKS, format!("callback `{name}` is not generated"))
-                .at(callback.place(), "ignored")
-                .help(help),
+            Diagnostic::unsupported(
+                codes::operation::CALLBACKS,
+                format!("callback `{name}` is not generated"),
+            )
+            .at(callback.place(), "ignored")
+            .help(help),
         );
     }
 }

@@ -10,12 +10,16 @@ use counterpart_model::{Method, OperationNames};
 use std::collections::BTreeMap;
 
 /// The names of all operations, in the same order.
-pub(super) fn names<'a>(lowering: &mut Lowering<'a>, operations: &[&Found<'a>]) -> Vec<OperationNames> {
+pub(super) fn names<'a>(
+    lowering: &mut Lowering<'a>,
+    operations: &[&Found<'a>],
+) -> Vec<OperationNames> {
     let wires = wires(lowering, operations);
     identifiers(lowering, operations, &wires, Scope::new())
 }
 
-/// Derives the names in Rust from those on the wire. `stems` has the beginnings of type names that are taken.
+/// Derives the names in Rust from those on the wire. `stems` has the beginnings of type names that
+/// are taken.
 pub(super) fn identifiers(
     lowering: &Lowering<'_>,
     operations: &[&Found<'_>],
@@ -23,8 +27,13 @@ pub(super) fn identifiers(
     mut stems: Scope,
 ) -> Vec<OperationNames> {
     let options = &lowering.options;
-    let words = if options.knows_frameworks { shortened(wires, operations, options) } else { wires.to_vec() };
-    // Both identifiers of an operation come from the same claim, so that `GetPet2Request` belongs to `get_pet_2`.
+    let words = if options.knows_frameworks {
+        shortened(wires, operations, options)
+    } else {
+        wires.to_vec()
+    };
+    // Both identifiers of an operation come from the same claim, so that `GetPet2Request` belongs
+    // to `get_pet_2`.
     let is_exact = |wire: &String| Claim::field(wire).is_exact() || Claim::variant(wire).is_exact();
     let claims = |claim: fn(&str) -> Claim| -> Vec<Claim> {
         words.iter().map(|wire| claim(wire).exact(is_exact(wire))).collect()
@@ -45,27 +54,33 @@ pub(super) fn identifiers(
     wires.iter().zip(stems).zip(methods).map(names).collect()
 }
 
-/// FastAPI appends path and method to the name of a function: `read_item_items__item_id__get`. This returns `read_item`
-/// unless another operation would have that name too.
+/// FastAPI appends path and method to the name of a function: `read_item_items__item_id__get`. This
+/// returns `read_item` unless another operation would have that name too.
 fn shortened(wires: &[String], operations: &[&Found<'_>], options: &Options) -> Vec<String> {
     let short = |(wire, found): (&String, &&Found<'_>)| {
         let written = found.path.key().unwrap_or_default();
         // A query such as `?beta=true` is added to the document later, and is not in the name.
-        let without_query = written.split_once(['?', '#']).filter(|_| options.is_v3).map(|(path, _)| path);
+        let without_query =
+            written.split_once(['?', '#']).filter(|_| options.is_v3).map(|(path, _)| path);
         let method = found.method.as_str().to_ascii_lowercase();
-        let suffix = |path: &str| format!("{}_{method}", path.replace(|c: char| !c.is_alphanumeric(), "_"));
-        let name = std::iter::once(written).chain(without_query).find_map(|path| wire.strip_suffix(&suffix(path)));
+        let suffix =
+            |path: &str| format!("{}_{method}", path.replace(|c: char| !c.is_alphanumeric(), "_"));
+        let name = std::iter::once(written)
+            .chain(without_query)
+            .find_map(|path| wire.strip_suffix(&suffix(path)));
         name.filter(|name| name.contains(char::is_alphabetic)).unwrap_or(wire).to_owned()
     };
     let names: Vec<String> = wires.iter().zip(operations).map(short).collect();
     let mut counts: BTreeMap<String, usize> = BTreeMap::new();
     names.iter().for_each(|name| *counts.entry(pascal(name)).or_default() += 1);
-    let unique =
-        |(name, wire): (&String, &String)| if counts.get(&pascal(name)) == Some(&1) { name } else { wire }.clone();
+    let unique = |(name, wire): (&String, &String)| {
+        if counts.get(&pascal(name)) == Some(&1) { name } else { wire }.clone()
+    };
     names.iter().zip(wires).map(unique).collect()
 }
 
-/// A name for each operation that no other one has. Operations with the same `operationId` are named by method and path.
+/// A name for each operation that no other one has. Operations with the same `operationId` are
+/// named by method and path.
 fn wires<'a>(lowering: &mut Lowering<'a>, operations: &[&Found<'a>]) -> Vec<String> {
     let ids: Vec<Option<&'a str>> = operations
         .iter()
@@ -78,7 +93,8 @@ fn wires<'a>(lowering: &mut Lowering<'a>, operations: &[&Found<'a>]) -> Vec<Stri
         let claim = Claim::identifier(id.unwrap_or(&place)).or(place).or(full);
         claim.ordered_by(&format!("{} {}", found.template.text, found.method.as_str()))
     };
-    let wires = Scope::new().assign(&operations.iter().zip(ids.iter().copied()).map(claim).collect::<Vec<_>>());
+    let wires = Scope::new()
+        .assign(&operations.iter().zip(ids.iter().copied()).map(claim).collect::<Vec<_>>());
     report_duplicates(lowering, operations, &ids, &wires);
     wires
 }
@@ -98,10 +114,12 @@ fn report_duplicates<'a>(
     for (id, operations) in same.into_iter().filter(|(_, operations)| operations.len() > 1) {
         let message = format!("{} operations have the `operationId` `{id}`", operations.len());
         let diagnostic = Diagnostic::warning(codes::operation::OPERATION_ID, message);
-        let diagnostic = operations
-            .into_iter()
-            .fold(diagnostic, |diagnostic, (node, wire)| diagnostic.at(node.span(), format!("named `{wire}` instead")));
-        lowering.diagnostics.push(diagnostic.help("give each operation an `operationId` of its own"));
+        let diagnostic = operations.into_iter().fold(diagnostic, |diagnostic, (node, wire)| {
+            diagnostic.at(node.span(), format!("named `{wire}` instead"))
+        });
+        lowering
+            .diagnostics
+            .push(diagnostic.help("give each operation an `operationId` of its own"));
     }
 }
 

@@ -9,7 +9,8 @@ use super::site::Site;
 use counterpart_diagnostic::{Diagnostic, codes};
 use counterpart_document::load::Node;
 use counterpart_model::{
-    Content, Direction, Docs, ErrorCase, ErrorKind, HeaderField, Media, Method, Origin, Response, Status,
+    Content, Direction, Docs, ErrorCase, ErrorKind, HeaderField, Media, Method, Origin, Response,
+    Status,
 };
 
 const RESPONSE: &[&str] = &["description", "headers", "content", "links", "$ref", "summary"];
@@ -97,7 +98,8 @@ fn read<'a>(
     lowering.known(node, "a response", RESPONSE);
     if let Some(links) = node.get("links") {
         lowering.diagnostics.push(
-            Diagnostic::unsupported(codes::operation::LINKS, "`links` are not supported").at(links.place(), "ignored"),
+            Diagnostic::unsupported(codes::operation::LINKS, "`links` are not supported")
+                .at(links.place(), "ignored"),
         );
     }
     let component = Hint::referenced(lowering.resolver, &resolved, "Response");
@@ -106,7 +108,11 @@ fn read<'a>(
     Ok(Answer { status, node, docs: resolved_docs(&resolved), origin: origin(node), headers, hint })
 }
 
-fn success<'a>(lowering: &mut Lowering<'a>, site: &Site<'a>, answer: Answer<'a>) -> Result<Response, Reported> {
+fn success<'a>(
+    lowering: &mut Lowering<'a>,
+    site: &Site<'a>,
+    answer: Answer<'a>,
+) -> Result<Response, Reported> {
     let rust = status::variant(answer.status);
     let media = contents(lowering, site, &answer)?;
     let choice = choice(site, &rust, &media);
@@ -115,31 +121,45 @@ fn success<'a>(lowering: &mut Lowering<'a>, site: &Site<'a>, answer: Answer<'a>)
 }
 
 /// An error response without error codes.
-fn open<'a>(lowering: &mut Lowering<'a>, site: &Site<'a>, answer: Answer<'a>) -> Result<ErrorCase, Reported> {
+fn open<'a>(
+    lowering: &mut Lowering<'a>,
+    site: &Site<'a>,
+    answer: Answer<'a>,
+) -> Result<ErrorCase, Reported> {
     let rust = status::variant(answer.status);
     let media = contents(lowering, site, &answer)?;
     let choice = choice(site, &rust, &media);
     let Answer { status, docs, origin, headers, .. } = answer;
-    let kind =
-        if media.is_empty() { ErrorKind::Bare { headers } } else { ErrorKind::Codeless { headers, media, choice } };
+    let kind = if media.is_empty() {
+        ErrorKind::Bare { headers }
+    } else {
+        ErrorKind::Codeless { headers, media, choice }
+    };
     Ok(ErrorCase { rust, status, docs, origin, kind })
 }
 
-/// If `default` is the response for success, it also describes all errors that have no response of their own. Files and
-/// streams are left out: errors with such a body are reported as undocumented.
+/// If `default` is the response for success, it also describes all errors that have no response of
+/// their own. Files and streams are left out: errors with such a body are reported as undocumented.
 fn as_error(site: &Site<'_>, response: &Response) -> Option<ErrorCase> {
     let Response { rust, status, docs, origin, headers, media: all, choice: _ } = response.clone();
     let is_value = |media: &&Media| {
         !matches!(
             media.content,
-            Content::Bytes | Content::Multipart(_) | Content::EventStream(_) | Content::JsonLines(_)
+            Content::Bytes
+                | Content::Multipart(_)
+                | Content::EventStream(_)
+                | Content::JsonLines(_)
         )
     };
     let media: Vec<Media> = all.iter().filter(is_value).cloned().collect();
     let kind = match (all.is_empty(), media.is_empty()) {
         (true, _) => ErrorKind::Bare { headers },
         (false, true) => return None,
-        (false, false) => ErrorKind::Codeless { headers, choice: choice(site, &format!("{rust}Error"), &media), media },
+        (false, false) => ErrorKind::Codeless {
+            headers,
+            choice: choice(site, &format!("{rust}Error"), &media),
+            media,
+        },
     };
     Some(ErrorCase { rust, status, docs, origin, kind })
 }
@@ -149,15 +169,22 @@ fn choice(site: &Site<'_>, variant: &str, media: &[Media]) -> Option<String> {
 }
 
 /// The media types of a response, or none if HTTP allows no body for it.
-fn contents<'a>(lowering: &mut Lowering<'a>, site: &Site<'a>, answer: &Answer<'a>) -> Result<Vec<Media>, Reported> {
+fn contents<'a>(
+    lowering: &mut Lowering<'a>,
+    site: &Site<'a>,
+    answer: &Answer<'a>,
+) -> Result<Vec<Media>, Reported> {
     let Some(content) = answer.node.get("content") else { return Ok(Vec::new()) };
-    let bodyless =
-        site.method == Method::Head || matches!(answer.status, Status::Range(1) | Status::Exact(100..=199 | 204 | 304));
+    let bodyless = site.method == Method::Head
+        || matches!(answer.status, Status::Range(1) | Status::Exact(100..=199 | 204 | 304));
     if bodyless {
         if !content.is_empty() {
             lowering.diagnostics.push(
-                Diagnostic::unsupported(codes::operation::STATUS_BODY, "this response cannot have a body")
-                    .at(content.place(), "ignored"),
+                Diagnostic::unsupported(
+                    codes::operation::STATUS_BODY,
+                    "this response cannot have a body",
+                )
+                .at(content.place(), "ignored"),
             );
         }
         return Ok(Vec::new());

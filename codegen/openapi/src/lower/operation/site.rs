@@ -19,7 +19,8 @@ pub(in super::super) struct Site<'a> {
     /// The key in `paths` or `webhooks`, or the URL of a callback.
     pub(in super::super) path: &'a str,
     pub(in super::super) path_span: Span,
-    /// The path item and, if it is a reference, the objects that it leads to. Earlier ones take precedence.
+    /// The path item and, if it is a reference, the objects that it leads to. Earlier ones take
+    /// precedence.
     pub(in super::super) path_item: Vec<Node<'a>>,
     pub(in super::super) method: Method,
     pub(in super::super) operation: Node<'a>,
@@ -78,8 +79,12 @@ pub(in super::super) fn sites<'a>(lowering: &mut Lowering<'a>) -> Vec<Site<'a>> 
     let roles = alike::roles(lowering, &found);
     let mut sites: Vec<Option<Site<'a>>> = Vec::new();
     sites.resize_with(found.len(), || None);
-    let generated: Vec<&Found<'a>> =
-        found.iter().zip(&roles).filter(|(_, role)| !matches!(role, Role::LeftOut(_))).map(|(one, _)| one).collect();
+    let generated: Vec<&Found<'a>> = found
+        .iter()
+        .zip(&roles)
+        .filter(|(_, role)| !matches!(role, Role::LeftOut(_)))
+        .map(|(one, _)| one)
+        .collect();
     let mut names = naming::names(lowering, &generated).into_iter();
     for ((one, role), site) in found.iter().zip(&roles).zip(&mut sites) {
         if !matches!(role, Role::LeftOut(_)) {
@@ -165,15 +170,18 @@ fn template<'a>(lowering: &mut Lowering<'a>, text: &str, node: Node<'a>) -> Opti
         Err(path::Fault::Relative) => {
             (codes::operation::PATH_TEMPLATE, format!("path `{text}` does not begin with `/`"))
         }
-        Err(path::Fault::Brace) => (codes::operation::PATH_TEMPLATE, format!("invalid braces in path `{text}`")),
+        Err(path::Fault::Brace) => {
+            (codes::operation::PATH_TEMPLATE, format!("invalid braces in path `{text}`"))
+        }
         Err(path::Fault::Adjacent(first, second)) => (
             codes::operation::PATH_ADJACENT,
             format!("no separator between the path parameters `{first}` and `{second}`"),
         ),
     };
-    lowering
-        .diagnostics
-        .push(Diagnostic::skipped(code, message).at(node.place(), "the operations of this path are skipped"));
+    lowering.diagnostics.push(
+        Diagnostic::skipped(code, message)
+            .at(node.place(), "the operations of this path are skipped"),
+    );
     None
 }
 
@@ -193,7 +201,9 @@ pub(super) fn path_item<'a>(
     }
     let members = items.iter().flat_map(|item| item.members());
     for member in members {
-        let Some((_, method)) = METHODS.iter().find(|(name, _)| *name == member.name) else { continue };
+        let Some((_, method)) = METHODS.iter().find(|(name, _)| *name == member.name) else {
+            continue;
+        };
         let Some(operation) = lowering.object(member.value) else { continue };
         found.push(Found {
             template: parsed.template.clone(),
@@ -211,8 +221,11 @@ fn newer<'a>(lowering: &mut Lowering<'a>, item: Node<'a>) {
     for name in ["query", "additionalOperations"] {
         let Some(node) = item.get(name) else { continue };
         lowering.diagnostics.push(
-            Diagnostic::skipped(codes::operation::NEWER_CONSTRUCT, format!("`{name}` is a feature of OpenAPI 3.2"))
-                .at(node.place(), "skipped"),
+            Diagnostic::skipped(
+                codes::operation::NEWER_CONSTRUCT,
+                format!("`{name}` is a feature of OpenAPI 3.2"),
+            )
+            .at(node.place(), "skipped"),
         );
     }
 }
@@ -229,7 +242,10 @@ pub(super) fn servers<'a>(lowering: &mut Lowering<'a>, site: &Site<'a>) -> Vec<S
         holders.for_each(|holder| report_servers(lowering, holder));
         return Vec::new();
     }
-    holders.map(|holder| document::servers(lowering, holder)).find(|servers| !servers.is_empty()).unwrap_or_default()
+    holders
+        .map(|holder| document::servers(lowering, holder))
+        .find(|servers| !servers.is_empty())
+        .unwrap_or_default()
 }
 
 /// Reports `servers` of a single path or operation as ignored.

@@ -1,4 +1,5 @@
-//! Finds and names webhooks and callbacks: the requests that the owner of an API sends to its callers.
+//! Finds and names webhooks and callbacks: the requests that the owner of an API sends to its
+//! callers.
 
 use super::super::context::Lowering;
 use super::super::names::{Claim, Scope, pascal};
@@ -36,11 +37,16 @@ struct Unnamed<'a> {
     webhook: Webhook<'a>,
 }
 
-/// All webhooks, and then the callbacks of `operations`. Their names yield to those of the operations.
-pub(in super::super) fn webhooks<'a>(lowering: &mut Lowering<'a>, operations: &[Site<'a>]) -> Vec<Site<'a>> {
+/// All webhooks, and then the callbacks of `operations`. Their names yield to those of the
+/// operations.
+pub(in super::super) fn webhooks<'a>(
+    lowering: &mut Lowering<'a>,
+    operations: &[Site<'a>],
+) -> Vec<Site<'a>> {
     let root = lowering.root;
     let mut all = Vec::new();
-    // `x-webhooks` is Redocly's name for OpenAPI 3.0. Documents that are converted to 3.1 can have both.
+    // `x-webhooks` is Redocly's name for OpenAPI 3.0. Documents that are converted to 3.1 can have
+    // both.
     let section = if root.get("webhooks").is_some() { "webhooks" } else { "x-webhooks" };
     for (name, node) in lowering.map(root, section) {
         let unnamed = |found| Unnamed { found, webhook: Webhook { name, callers: Vec::new() } };
@@ -61,7 +67,9 @@ fn callbacks<'a>(lowering: &mut Lowering<'a>, caller: &Site<'a>, all: &mut Vec<U
             match all.iter_mut().find(|known| known.is_callback(name, &found)) {
                 Some(known) if known.webhook.callers.contains(&caller) => {}
                 Some(known) => known.webhook.callers.push(caller),
-                None => all.push(Unnamed { found, webhook: Webhook { name, callers: vec![caller] } }),
+                None => {
+                    all.push(Unnamed { found, webhook: Webhook { name, callers: vec![caller] } })
+                }
             }
         }
     }
@@ -71,25 +79,38 @@ fn callbacks<'a>(lowering: &mut Lowering<'a>, caller: &Site<'a>, all: &mut Vec<U
 fn methods<'a>(lowering: &mut Lowering<'a>, name: &str, node: Node<'a>) -> Vec<Found<'a>> {
     let mut found = Vec::new();
     if let Some(items) = site::path_items(lowering, node) {
-        site::path_item(lowering, &mut found, &Parsed { template: path_of(name), fragment: None }, node, &items);
+        site::path_item(
+            lowering,
+            &mut found,
+            &Parsed { template: path_of(name), fragment: None },
+            node,
+            &items,
+        );
     }
     found
 }
 
 impl Unnamed<'_> {
-    /// Returns true if another operation has the same callback: by a reference, or as a copy, which FastAPI writes.
+    /// Returns true if another operation has the same callback: by a reference, or as a copy, which
+    /// FastAPI writes.
     fn is_callback(&self, name: &str, other: &Found<'_>) -> bool {
         let (own, Webhook { name: own_name, callers }) = (&self.found, &self.webhook);
-        let content =
-            |found: &Found<'_>| -> Vec<_> { found.items.iter().map(|item| (item.source(), literal(*item))).collect() };
+        let content = |found: &Found<'_>| -> Vec<_> {
+            found.items.iter().map(|item| (item.source(), literal(*item))).collect()
+        };
         let is_same = || own.operation.identity() == other.operation.identity();
-        let is_copy = || *own_name == name && own.path.key() == other.path.key() && content(own) == content(other);
+        let is_copy = || {
+            *own_name == name
+                && own.path.key() == other.path.key()
+                && content(own) == content(other)
+        };
         !callers.is_empty() && own.method == other.method && (is_same() || is_copy())
     }
 
     /// `operationId`, or the name of the webhook.
     fn claim(&self, id: Option<&str>) -> Claim {
-        let (name, method) = (id.unwrap_or(self.webhook.name), self.found.method.as_str().to_ascii_lowercase());
+        let (name, method) =
+            (id.unwrap_or(self.webhook.name), self.found.method.as_str().to_ascii_lowercase());
         let qualified = match self.webhook.callers.iter().min() {
             Some(caller) => format!("{caller}{}", pascal(name)),
             None => format!("{name}Webhook"),
@@ -99,20 +120,27 @@ impl Unnamed<'_> {
     }
 }
 
-fn named<'a>(lowering: &mut Lowering<'a>, all: &[Unnamed<'a>], operations: &[Site<'a>]) -> Vec<Site<'a>> {
+fn named<'a>(
+    lowering: &mut Lowering<'a>,
+    all: &[Unnamed<'a>],
+    operations: &[Site<'a>],
+) -> Vec<Site<'a>> {
     let (mut wires, mut stems) = (Scope::new(), Scope::new());
     for operation in operations {
         wires.take(&operation.names.wire);
         // Inline schemas are named after the stem, and all of them are in one module.
         stems.take(&operation.stem);
     }
-    let claim =
-        |one: &Unnamed<'a>| one.claim(lowering.text(one.found.operation, "operationId").filter(|id| !id.is_empty()));
+    let claim = |one: &Unnamed<'a>| {
+        one.claim(lowering.text(one.found.operation, "operationId").filter(|id| !id.is_empty()))
+    };
     let wires = wires.assign(&all.iter().map(claim).collect::<Vec<_>>());
     let found: Vec<&Found<'a>> = all.iter().map(|one| &one.found).collect();
     let names = naming::identifiers(lowering, &found, &wires, stems);
-    let site =
-        |(one, names): (&Unnamed<'a>, _)| Site { webhook: Some(one.webhook.clone()), ..site::named(&one.found, names) };
+    let site = |(one, names): (&Unnamed<'a>, _)| Site {
+        webhook: Some(one.webhook.clone()),
+        ..site::named(&one.found, names)
+    };
     let mut sites: Vec<Site<'a>> = all.iter().zip(names).map(site).collect();
     separate_paths(&mut sites);
     sites
@@ -130,7 +158,10 @@ fn separate_paths(sites: &mut [Site<'_>]) {
             templates.push(&mut site.template);
         }
     }
-    templates.into_iter().zip(scope.assign(&claims)).for_each(|(template, name)| *template = path_of(&name));
+    templates
+        .into_iter()
+        .zip(scope.assign(&claims))
+        .for_each(|(template, name)| *template = path_of(&name));
 }
 
 /// A path with one segment. A name is any text, so it is percent-encoded.

@@ -1,6 +1,7 @@
 //! Recognizes pages by the names that APIs commonly use. The results are only ever suggested.
 //!
-//! Names are compared in lower case and without punctuation, so `nextcursor` stands for `next_cursor` and `NextCursor`.
+//! Names are compared in lower case and without punctuation, so `nextcursor` stands for
+//! `next_cursor` and `NextCursor`.
 
 use super::extensions::property;
 use super::fit::{json_request, query};
@@ -8,8 +9,17 @@ use super::rule::PageRule;
 use counterpart_model::{Format, Operation, Type, Types};
 
 /// Objects around the properties that describe a page.
-const ENVELOPES: &[&str] =
-    &["meta", "metadata", "responsemetadata", "pagination", "paging", "pageinfo", "links", "pages", "next"];
+const ENVELOPES: &[&str] = &[
+    "meta",
+    "metadata",
+    "responsemetadata",
+    "pagination",
+    "paging",
+    "pageinfo",
+    "links",
+    "pages",
+    "next",
+];
 /// The most envelopes around a property, as in `/links/pages/next`.
 const DEPTH: usize = 2;
 
@@ -69,23 +79,31 @@ struct Named<'t> {
 pub(super) fn candidates(operation: &Operation, types: &Types) -> Vec<PageRule> {
     let Some(body) = operation.page_body() else { return Vec::new() };
     let (inputs, outputs) = (inputs(operation, types), properties(types, body.ty, "", DEPTH));
-    let (input, output) = (|names: &[&str]| find(&inputs, names), |names: &[&str]| find(&outputs, names));
+    let (input, output) =
+        (|names: &[&str]| find(&inputs, names), |names: &[&str]| find(&outputs, names));
     let is_url = |named: &&Named<'_>| matches!(types.behind(named.ty), Type::Text(text) if matches!(text.format, Some(Format::Uri | Format::UriReference)));
     let url = output(URLS).or(output(&["next"]).filter(is_url));
     // Some APIs call their cursor `page`.
-    let textual_page = input(&["page"]).filter(|page| matches!(types.behind(page.ty), Type::Text(_)));
+    let textual_page =
+        input(&["page"]).filter(|page| matches!(types.behind(page.ty), Type::Text(_)));
     let cursor = input(CURSOR_PARAMETERS).or(textual_page).zip(output(CURSORS));
     let written = |names: &[&str]| output(names).map(|named| named.written.clone());
     let (more, done, page_count) = (written(MORE), written(DONE), written(PAGE_COUNTS));
 
     let mut rules = vec![PageRule::link()];
     rules.extend(url.map(|url| PageRule::next_url(&url.written)));
-    rules.extend(cursor.map(|(parameter, next)| PageRule::cursor(&parameter.written, &next.written)));
+    rules.extend(
+        cursor.map(|(parameter, next)| PageRule::cursor(&parameter.written, &next.written)),
+    );
     // Without the flag, `after` is as likely a time or a cursor from elsewhere.
     let last_item = input(LAST_ITEM_PARAMETERS).filter(|_| more.is_some());
     rules.extend(last_item.map(|parameter| PageRule::last_item(&parameter.written, "/id")));
-    // No rule gets a `total`. It only saves a request, and some count one page, such as that of Gitea's combined status.
-    rules.extend(input(PAGE_PARAMETERS).map(|page| PageRule { page_count, ..PageRule::page_number(&page.written) }));
+    // No rule gets a `total`. It only saves a request, and some count one page, such as that of
+    // Gitea's combined status.
+    rules.extend(
+        input(PAGE_PARAMETERS)
+            .map(|page| PageRule { page_count, ..PageRule::page_number(&page.written) }),
+    );
     rules.extend(input(OFFSET_PARAMETERS).map(|offset| PageRule::offset(&offset.written)));
 
     let with_items = |rule: PageRule| {
@@ -100,17 +118,26 @@ fn inputs<'t>(operation: &'t Operation, types: &'t Types) -> Vec<Named<'t>> {
         let name = &parameter.name.wire;
         Named { written: name.clone(), folded: folded(name), ty: &parameter.ty }
     });
-    parameters.chain(json_request(operation).into_iter().flat_map(|body| properties(types, body, "", 0))).collect()
+    parameters
+        .chain(json_request(operation).into_iter().flat_map(|body| properties(types, body, "", 0)))
+        .collect()
 }
 
 /// The properties of an object at a pointer, and those of its envelopes.
-fn properties<'t>(types: &'t Types, object: &'t Type, pointer: &str, depth: usize) -> Vec<Named<'t>> {
+fn properties<'t>(
+    types: &'t Types,
+    object: &'t Type,
+    pointer: &str,
+    depth: usize,
+) -> Vec<Named<'t>> {
     let mut found: Vec<Named<'t>> = Vec::new();
     let mut entered = Vec::new();
     for member in types.properties_of(object) {
-        let (written, folded) = (format!("{pointer}{}", property(&member.name.wire)), folded(&member.name.wire));
+        let (written, folded) =
+            (format!("{pointer}{}", property(&member.name.wire)), folded(&member.name.wire));
         // The variants of a large union can all have the same envelope.
-        let is_envelope = depth > 0 && ENVELOPES.contains(&folded.as_str()) && !entered.contains(&folded);
+        let is_envelope =
+            depth > 0 && ENVELOPES.contains(&folded.as_str()) && !entered.contains(&folded);
         if is_envelope {
             entered.push(folded.clone());
             found.extend(properties(types, &member.ty, &written, depth - 1));
@@ -125,10 +152,15 @@ fn find<'n, 't>(all: &'n [Named<'t>], names: &[&str]) -> Option<&'n Named<'t>> {
     let joined: Vec<String> = all.iter().map(|named| folded(&named.written)).collect();
     names.iter().find_map(|name| {
         let mut pairs = all.iter().zip(&joined);
-        pairs.find(|(named, joined)| named.folded == *name || joined.as_str() == *name).map(|(named, _)| named)
+        pairs
+            .find(|(named, joined)| named.folded == *name || joined.as_str() == *name)
+            .map(|(named, _)| named)
     })
 }
 
 pub(super) fn folded(name: &str) -> String {
-    name.chars().filter(char::is_ascii_alphanumeric).map(|letter| letter.to_ascii_lowercase()).collect()
+    name.chars()
+        .filter(char::is_ascii_alphanumeric)
+        .map(|letter| letter.to_ascii_lowercase())
+        .collect()
 }

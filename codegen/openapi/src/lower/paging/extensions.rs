@@ -28,7 +28,8 @@ fn azure(node: Node<'_>) -> Option<PageRule> {
 
 /// Dropshot has fixed names. Its earlier versions write `true`.
 fn dropshot(node: Node<'_>) -> Option<PageRule> {
-    (node.as_bool() != Some(false)).then(|| PageRule::cursor("page_token", "/next_page").items("/items"))
+    (node.as_bool() != Some(false))
+        .then(|| PageRule::cursor("page_token", "/next_page").items("/items"))
 }
 
 fn speakeasy(node: Node<'_>) -> Option<PageRule> {
@@ -44,7 +45,10 @@ fn speakeasy(node: Node<'_>) -> Option<PageRule> {
         "cursor" => speakeasy_cursor(input("cursor")?, output("nextCursor")?)?,
         "url" => PageRule::next_url(pointer(output("nextUrl")?)?),
         "offsetLimit" => match input("page") {
-            Some(page) => PageRule { page_count: output("numPages").and_then(pointer), ..PageRule::page_number(page) },
+            Some(page) => PageRule {
+                page_count: output("numPages").and_then(pointer),
+                ..PageRule::page_number(page)
+            },
             None => PageRule::offset(input("offset")?),
         },
         _ => return None,
@@ -55,8 +59,13 @@ fn speakeasy(node: Node<'_>) -> Option<PageRule> {
 
 /// The cursor can be a property of the last item: `$.data[-1].id`.
 fn speakeasy_cursor(parameter: String, next: &str) -> Option<PageRule> {
-    match ["[-1]", "[-1:]", "[(@.length-1)]", "[(@length-1)]"].into_iter().find_map(|last| next.split_once(last)) {
-        Some((items, id)) => Some(PageRule::last_item(parameter, pointer(&format!("${id}"))?).items(pointer(items)?)),
+    match ["[-1]", "[-1:]", "[(@.length-1)]", "[(@length-1)]"]
+        .into_iter()
+        .find_map(|last| next.split_once(last))
+    {
+        Some((items, id)) => {
+            Some(PageRule::last_item(parameter, pointer(&format!("${id}"))?).items(pointer(items)?))
+        }
         None => Some(PageRule::cursor(parameter, pointer(next)?)),
     }
 }

@@ -5,8 +5,8 @@ use super::rule::{PageRule, Style};
 use counterpart_diagnostic::nearest_name;
 use counterpart_formats::json_pointer::unescape;
 use counterpart_model::{
-    Content, Literal, Media, Method, Operation, PageInput, Paging, PagingStyle, Parameter, Place, Presence,
-    PropertyPath, Type, Types,
+    Content, Literal, Media, Method, Operation, PageInput, Paging, PagingStyle, Parameter, Place,
+    Presence, PropertyPath, Type, Types,
 };
 use std::collections::BTreeSet;
 
@@ -53,7 +53,9 @@ impl Expected {
     fn accepts(self, ty: &Type) -> bool {
         match ty {
             Type::Json => true,
-            Type::Text(_) | Type::Cursor(_) => matches!(self, Self::Any | Self::Scalar | Self::Count | Self::String),
+            Type::Text(_) | Type::Cursor(_) => {
+                matches!(self, Self::Any | Self::Scalar | Self::Count | Self::String)
+            }
             Type::Integer(_) | Type::Number(_) => {
                 matches!(self, Self::Any | Self::Scalar | Self::Count | Self::Integer)
             }
@@ -78,34 +80,45 @@ pub(super) struct Trial<'a> {
     pub(super) rule: &'a PageRule,
     pub(super) operation: &'a Operation,
     pub(super) types: &'a Types,
-    /// True if the rule names the operation. The user then vouches for what the document does not show.
+    /// True if the rule names the operation. The user then vouches for what the document does not
+    /// show.
     pub(super) is_named: bool,
 }
 
 impl Trial<'_> {
     pub(super) fn paging(&self) -> Result<Paging, Misfit> {
         let rule = self.rule;
-        let expected =
-            if matches!(rule.style, Style::PageNumber | Style::Offset) { Expected::Integer } else { Expected::Any };
+        let expected = if matches!(rule.style, Style::PageNumber | Style::Offset) {
+            Expected::Integer
+        } else {
+            Expected::Any
+        };
         let input = rule.parameter.as_deref().map(|name| self.input(name, expected)).transpose()?;
         self.check_request(input.as_ref())?;
-        let body =
-            self.operation.page_body().ok_or_else(|| Stage::Response.misfit("it has no successful JSON response"))?;
+        let body = self
+            .operation
+            .page_body()
+            .ok_or_else(|| Stage::Response.misfit("it has no successful JSON response"))?;
         let position = position_type(input.as_ref());
         let style = self.style(input, body.ty)?;
         let items = self.items(body.ty)?;
         let item = self.types.item_at(body.ty, &items).ok_or_else(|| {
             let place = rule.items.as_deref().unwrap_or_default();
-            Stage::Items.misfit(format!("its response has no array with one type of items at `{place}`"))
+            Stage::Items
+                .misfit(format!("its response has no array with one type of items at `{place}`"))
         })?;
         let id = rule.id.as_deref().map(|pointer| {
             let expected = if rule.style == Style::LastItem { position } else { Expected::Any };
-            self.find(item, pointer, expected).ok_or_else(|| lacks(Stage::Details, "its items have", pointer, expected))
+            self.find(item, pointer, expected)
+                .ok_or_else(|| lacks(Stage::Details, "its items have", pointer, expected))
         });
         let end = |pointer: Option<&str>, expected| {
-            pointer.map(|pointer| self.in_response(body.ty, pointer, expected, Stage::Details)).transpose()
+            pointer
+                .map(|pointer| self.in_response(body.ty, pointer, expected, Stage::Details))
+                .transpose()
         };
-        let limit = rule.limit.as_deref().map(|name| self.input(name, Expected::Integer)).transpose();
+        let limit =
+            rule.limit.as_deref().map(|name| self.input(name, Expected::Integer)).transpose();
         Ok(Paging {
             style,
             items,
@@ -118,29 +131,39 @@ impl Trial<'_> {
         })
     }
 
-    /// Finds a parameter. Only a body has types on the wire, so `expected` does not apply to the query.
+    /// Finds a parameter. Only a body has types on the wire, so `expected` does not apply to the
+    /// query.
     fn input(&self, name: &str, expected: Expected) -> Result<PageInput, Misfit> {
         if name.starts_with('/') {
-            let path = json_request(self.operation).and_then(|body| self.find(body, name, expected));
+            let path =
+                json_request(self.operation).and_then(|body| self.find(body, name, expected));
             let misfit = || lacks(Stage::Parameter, "its JSON request body has", name, expected);
             return path.map(PageInput::Body).ok_or_else(misfit);
         }
         let missing = format!("it has no query parameter `{name}`");
-        let Some(parameter) = query(self.operation).find(|parameter| parameter.name.wire == name) else {
+        let Some(parameter) = query(self.operation).find(|parameter| parameter.name.wire == name)
+        else {
             return Err(
-                match nearest_name(name, query(self.operation).map(|parameter| parameter.name.wire.as_str())) {
-                    Some(meant) => Stage::Spelling.misfit(format!("{missing}; did you mean `{meant}`?")),
+                match nearest_name(
+                    name,
+                    query(self.operation).map(|parameter| parameter.name.wire.as_str()),
+                ) {
+                    Some(meant) => {
+                        Stage::Spelling.misfit(format!("{missing}; did you mean `{meant}`?"))
+                    }
                     None => Stage::Parameter.misfit(missing),
                 },
             );
         };
         match self.find(&parameter.ty, "", Expected::Scalar) {
             Some(_) => Ok(PageInput::Query(name.to_owned())),
-            None => Err(Stage::Request.misfit(format!("its parameter `{name}` is neither a string nor a number"))),
+            None => Err(Stage::Request
+                .misfit(format!("its parameter `{name}` is neither a string nor a number"))),
         }
     }
 
-    /// A pager sends its request many times, so the request must not change anything, and its body cannot be a stream.
+    /// A pager sends its request many times, so the request must not change anything, and its body
+    /// cannot be a stream.
     fn check_request(&self, input: Option<&PageInput>) -> Result<(), Misfit> {
         let (operation, method) = (self.operation, self.operation.method);
         let follows_urls = matches!(self.rule.style, Style::Link | Style::NextUrl);
@@ -148,17 +171,24 @@ impl Trial<'_> {
         let is_whole = |media: &Media| {
             !matches!(
                 media.content,
-                Content::Bytes | Content::Multipart(_) | Content::EventStream(_) | Content::JsonLines(_)
+                Content::Bytes
+                    | Content::Multipart(_)
+                    | Content::EventStream(_)
+                    | Content::JsonLines(_)
             )
         };
         let reason = match method {
-            _ if operation.policy.pass_through.is_some() => "it is a pass-through operation".to_owned(),
+            _ if operation.policy.pass_through.is_some() => {
+                "it is a pass-through operation".to_owned()
+            }
             _ if !operation.body.iter().flat_map(|body| &body.media).all(is_whole) => {
                 "its request body can be a stream, which cannot be sent for each page".to_owned()
             }
             Method::Get => return Ok(()),
             Method::Post if !follows_urls && is_search => return Ok(()),
-            Method::Post if !follows_urls => "it is a `POST`; if it only reads, name it in `operation`".to_owned(),
+            Method::Post if !follows_urls => {
+                "it is a `POST`; if it only reads, name it in `operation`".to_owned()
+            }
             _ => format!("its method is `{}`", method.as_str()),
         };
         Err(Stage::Request.misfit(reason))
@@ -169,21 +199,29 @@ impl Trial<'_> {
         // Without this, a rule with URLs would fit every list and every response without a schema.
         let is_vouched_for = self.is_named || input.is_some();
         match (self.rule.style, input) {
-            (Style::Link, _) if is_vouched_for || documents_link(self.operation) => Ok(PagingStyle::Link),
+            (Style::Link, _) if is_vouched_for || documents_link(self.operation) => {
+                Ok(PagingStyle::Link)
+            }
             (Style::Link, _) => {
-                let reason = "it documents no header `Link`; name a `parameter` of the operations that send one";
+                let reason = "it documents no header `Link`; name a `parameter` of the operations \
+                              that send one";
                 Err(Stage::Position.misfit(reason))
             }
             (Style::NextUrl, _) => {
                 let path = self.in_response(body, next, Expected::String, Stage::Position)?;
-                if !is_vouched_for && self.types.values_at(body, &path).iter().all(|ty| **ty == Type::Json) {
-                    return Err(Stage::Position.misfit(format!("its response has no schema for `{next}`")));
+                if !is_vouched_for
+                    && self.types.values_at(body, &path).iter().all(|ty| **ty == Type::Json)
+                {
+                    return Err(
+                        Stage::Position.misfit(format!("its response has no schema for `{next}`"))
+                    );
                 }
                 Ok(PagingStyle::NextUrl { next: path })
             }
             (_, None) => Err(Stage::Parameter.misfit("the rule names no parameter")),
             (Style::Cursor, Some(input)) => {
-                let next = self.in_response(body, next, position_type(Some(&input)), Stage::Position)?;
+                let next =
+                    self.in_response(body, next, position_type(Some(&input)), Stage::Position)?;
                 self.check_cursors_are_sent()?;
                 Ok(PagingStyle::Cursor { input, next })
             }
@@ -196,13 +234,15 @@ impl Trial<'_> {
         }
     }
 
-    /// Box only sends `next_marker` with `usemarker=true`. Without it, the first page would look like the last one.
+    /// Box only sends `next_marker` with `usemarker=true`. Without it, the first page would look
+    /// like the last one.
     fn check_cursors_are_sent(&self) -> Result<(), Misfit> {
         let switch = format!("use{}", folded(self.rule.parameter.as_deref().unwrap_or_default()));
         let mut names = query(self.operation).map(|parameter| parameter.name.wire.as_str());
         match names.find(|name| folded(name) == switch) {
-            Some(name) if !self.is_named => Err(Stage::Details
-                .misfit(format!("its cursors depend on `{name}`; if your requests set that, name it in `operation`"))),
+            Some(name) if !self.is_named => Err(Stage::Details.misfit(format!(
+                "its cursors depend on `{name}`; if your requests set that, name it in `operation`"
+            ))),
             _ => Ok(()),
         }
     }
@@ -211,10 +251,15 @@ impl Trial<'_> {
     fn first_page(&self, input: &PageInput) -> Result<u64, Misfit> {
         let Some((ty, presence)) = self.declaration(input) else { return Ok(1) };
         match (presence, self.types.behind(ty)) {
-            (Presence::Defaulted(Literal::Integer(default)), _) => Ok(u64::try_from(*default).unwrap_or(1)),
+            (Presence::Defaulted(Literal::Integer(default)), _) => {
+                Ok(u64::try_from(*default).unwrap_or(1))
+            }
             (Presence::Defaulted(Literal::String(default)), _) => Ok(default.parse().unwrap_or(1)),
-            // The minimum may only mean an unsigned type. If pages then count from 1, their count is reached a page early.
-            (_, Type::Integer(integer)) if integer.minimum == 0 && self.rule.page_count.is_some() => {
+            // The minimum may only mean an unsigned type. If pages then count from 1, their count
+            // is reached a page early.
+            (_, Type::Integer(integer))
+                if integer.minimum == 0 && self.rule.page_count.is_some() =>
+            {
                 Err(Stage::Details.misfit("its pages may count from 0 or from 1; set `first`"))
             }
             (_, Type::Integer(integer)) if integer.minimum == 0 => Ok(0),
@@ -225,13 +270,15 @@ impl Trial<'_> {
     fn declaration(&self, input: &PageInput) -> Option<(&Type, &Presence)> {
         match input {
             PageInput::Query(name) => {
-                let parameter = query(self.operation).find(|parameter| parameter.name.wire == *name)?;
+                let parameter =
+                    query(self.operation).find(|parameter| parameter.name.wire == *name)?;
                 Some((&parameter.ty, &parameter.presence))
             }
             PageInput::Body(path) => {
                 let (name, outer) = path.split_last()?;
                 let objects = self.types.values_at(json_request(self.operation)?, outer);
-                let mut members = objects.into_iter().flat_map(|object| self.types.properties_of(object));
+                let mut members =
+                    objects.into_iter().flat_map(|object| self.types.properties_of(object));
                 let member = members.find(|member| member.name.wire == *name)?;
                 Some((&member.ty, &member.presence))
             }
@@ -245,12 +292,17 @@ impl Trial<'_> {
         if is_array(self.types, body) {
             return Ok(Vec::new());
         }
-        let arrays = self.types.properties_of(body).filter(|member| is_array(self.types, &member.ty));
+        let arrays =
+            self.types.properties_of(body).filter(|member| is_array(self.types, &member.ty));
         let arrays: BTreeSet<&String> = arrays.map(|member| &member.name.wire).collect();
         match arrays.first() {
             Some(only) if arrays.len() == 1 => Ok(vec![(*only).clone()]),
-            Some(_) => Err(Stage::Items.misfit("its response has several arrays; name one in `items`")),
-            None => Err(Stage::Items.misfit("its response has no array; name a nested one in `items`")),
+            Some(_) => {
+                Err(Stage::Items.misfit("its response has several arrays; name one in `items`"))
+            }
+            None => {
+                Err(Stage::Items.misfit("its response has no array; name a nested one in `items`"))
+            }
         }
     }
 
@@ -261,12 +313,17 @@ impl Trial<'_> {
         expected: Expected,
         stage: Stage,
     ) -> Result<PropertyPath, Misfit> {
-        self.find(body, pointer, expected).ok_or_else(|| lacks(stage, "its response has", pointer, expected))
+        self.find(body, pointer, expected)
+            .ok_or_else(|| lacks(stage, "its response has", pointer, expected))
     }
 
     fn find(&self, ty: &Type, pointer: &str, expected: Expected) -> Option<PropertyPath> {
         let path = path_of(pointer);
-        self.types.values_at(ty, &path).into_iter().any(|value| expected.accepts(value)).then_some(path)
+        self.types
+            .values_at(ty, &path)
+            .into_iter()
+            .any(|value| expected.accepts(value))
+            .then_some(path)
     }
 }
 

@@ -56,17 +56,30 @@ struct Sites<'s, 'w> {
     by_name: HashMap<&'s str, &'s Site<'w>>,
 }
 
-pub(super) fn apply(options: &PageOptions, sites: &[Site<'_>], contract: &mut Contract) -> PageReport {
-    let sites = Sites { all: sites, by_name: sites.iter().map(|site| (site.names.wire.as_str(), site)).collect() };
+pub(super) fn apply(
+    options: &PageOptions,
+    sites: &[Site<'_>],
+    contract: &mut Contract,
+) -> PageReport {
+    let sites = Sites {
+        all: sites,
+        by_name: sites.iter().map(|site| (site.names.wire.as_str(), site)).collect(),
+    };
     let mut report = PageReport::default();
     for (index, rule) in options.rules.iter().enumerate() {
         let errors = apply_rule(rule, &sites, contract).into_iter();
-        report.errors.extend(errors.map(|error| format!("rule {} of `[[pages]]`: {error}", index + 1)));
+        report
+            .errors
+            .extend(errors.map(|error| format!("rule {} of `[[pages]]`: {error}", index + 1)));
     }
     if options.suggestions != Suggestions::Skipped {
-        let unpaged = contract.operations.iter().filter(|operation| operation.policy.paging.is_none());
+        let unpaged =
+            contract.operations.iter().filter(|operation| operation.policy.paging.is_none());
         let unpaged = unpaged.filter_map(|operation| {
-            Some(Unpaged { operation, node: sites.by_name.get(operation.names.wire.as_str())?.operation })
+            Some(Unpaged {
+                operation,
+                node: sites.by_name.get(operation.names.wire.as_str())?.operation,
+            })
         });
         report.suggestions = suggest::suggestions(unpaged.collect(), &contract.types);
     }
@@ -78,7 +91,8 @@ pub(super) fn apply(options: &PageOptions, sites: &[Site<'_>], contract: &mut Co
     report
 }
 
-/// Gives a pager to each operation that fits the rule and has none. Returns the reasons why the rule is wrong.
+/// Gives a pager to each operation that fits the rule and has none. Returns the reasons why the
+/// rule is wrong.
 fn apply_rule(rule: &PageRule, sites: &Sites<'_, '_>, contract: &mut Contract) -> Vec<String> {
     let scope = Selection { tags: rule.tags.clone(), operations: rule.operations.clone() };
     let named = Selection { tags: Vec::new(), operations: rule.operations.clone() };
@@ -91,7 +105,8 @@ fn apply_rule(rule: &PageRule, sites: &Sites<'_, '_>, contract: &mut Contract) -
     for operation in &mut contract.operations {
         let site = sites.by_name.get(operation.names.wire.as_str());
         let Some(site) = site.filter(|site| scope.contains(site)) else { continue };
-        let (name, is_named) = (site.names.wire.as_str(), !named.is_empty() && named.contains(site));
+        let (name, is_named) =
+            (site.names.wire.as_str(), !named.is_empty() && named.contains(site));
         let outcome = Trial { rule, operation, types: &contract.types, is_named }.paging();
         match outcome {
             Ok(_) if operation.policy.paging.is_some() => shadowed += 1,
@@ -99,14 +114,20 @@ fn apply_rule(rule: &PageRule, sites: &Sites<'_, '_>, contract: &mut Contract) -
                 operation.policy.paging = Some(paging);
                 covered += 1;
             }
-            Err(misfit) if is_named => errors.push(format!("`{name}` does not fit: {}", misfit.reason)),
+            Err(misfit) if is_named => {
+                errors.push(format!("`{name}` does not fit: {}", misfit.reason))
+            }
             Err(misfit) => misfits.push((name, misfit)),
         }
     }
     if covered == 0 && errors.is_empty() {
         errors.push(match misfits.iter().min_by_key(|(_, misfit)| Reverse(misfit.stage)) {
-            _ if shadowed > 0 => "earlier rules cover every operation that fits; move it up or remove it".to_owned(),
-            Some((name, misfit)) => format!("no operation fits; the nearest is `{name}`, but {}", misfit.reason),
+            _ if shadowed > 0 => {
+                "earlier rules cover every operation that fits; move it up or remove it".to_owned()
+            }
+            Some((name, misfit)) => {
+                format!("no operation fits; the nearest is `{name}`, but {}", misfit.reason)
+            }
             None => "none of its operations is generated".to_owned(),
         });
     }

@@ -3,10 +3,12 @@
 use counterpart_formats::json_pointer::is_json_pointer;
 use serde::{Deserialize, Deserializer, Serialize};
 
-/// A rule that gives a pager to every operation that fits it: a table `[[pages]]` of `counterpart.toml`.
+/// A rule that gives a pager to every operation that fits it: a table `[[pages]]` of
+/// `counterpart.toml`.
 ///
-/// An operation fits if it has every parameter and property that the rule names. A *parameter* is the name of a query
-/// parameter, or a JSON pointer into the request body. All other places are JSON pointers into the response.
+/// An operation fits if it has every parameter and property that the rule names. A *parameter* is
+/// the name of a query parameter, or a JSON pointer into the request body. All other places are
+/// JSON pointers into the response.
 ///
 /// ```
 /// # use counterpart_openapi::PageRule;
@@ -28,13 +30,24 @@ pub struct PageRule {
     pub(super) total: Option<String>,
     pub(super) page_count: Option<String>,
     pub(super) limit: Option<String>,
-    #[serde(rename = "tag", default, deserialize_with = "names", skip_serializing_if = "Vec::is_empty")]
+    #[serde(
+        rename = "tag",
+        default,
+        deserialize_with = "names",
+        skip_serializing_if = "Vec::is_empty"
+    )]
     pub(super) tags: Vec<String>,
-    #[serde(rename = "operation", default, deserialize_with = "names", skip_serializing_if = "Vec::is_empty")]
+    #[serde(
+        rename = "operation",
+        default,
+        deserialize_with = "names",
+        skip_serializing_if = "Vec::is_empty"
+    )]
     pub(super) operations: Vec<String>,
 }
 
-/// The styles in the order of preference: a position from the server is safer than one that the client computes.
+/// The styles in the order of preference: a position from the server is safer than one that the
+/// client computes.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, PartialOrd, Ord, Serialize, Deserialize)]
 #[serde(rename_all = "kebab-case")]
 pub(super) enum Style {
@@ -98,8 +111,9 @@ impl PageRule {
         Self::new(Style::Offset).parameter(parameter)
     }
 
-    /// The header field `Link` has the URL of the next page. The operation has to document it, unless the rule has a
-    /// [`parameter`](Self::parameter) or names the [`operation`](Self::operation).
+    /// The header field `Link` has the URL of the next page. The operation has to document it,
+    /// unless the rule has a [`parameter`](Self::parameter) or names the
+    /// [`operation`](Self::operation).
     pub fn link() -> Self {
         Self::new(Style::Link)
     }
@@ -114,17 +128,20 @@ impl PageRule {
         Self { parameter: Some(parameter.into()), ..self }
     }
 
-    /// Sets the number of the first page. The default is that of the parameter, else 0 if that is its minimum, else 1.
+    /// Sets the number of the first page. The default is that of the parameter, else 0 if that is
+    /// its minimum, else 1.
     pub fn first(self, number: u64) -> Self {
         Self { first: Some(number), ..self }
     }
 
-    /// Sets the place of the items. The default is the response if it is an array, and else its only array.
+    /// Sets the place of the items. The default is the response if it is an array, and else its
+    /// only array.
     pub fn items(self, pointer: impl Into<String>) -> Self {
         Self { items: Some(pointer.into()), ..self }
     }
 
-    /// Recognizes a repeated page by this part of its items, so that the other parts can change between requests.
+    /// Recognizes a repeated page by this part of its items, so that the other parts can change
+    /// between requests.
     pub fn id(self, pointer: impl Into<String>) -> Self {
         Self { id: Some(pointer.into()), ..self }
     }
@@ -149,7 +166,8 @@ impl PageRule {
         Self { page_count: Some(pointer.into()), ..self }
     }
 
-    /// Ends the list at a page with fewer items than this parameter asks for. Items are lost if the server caps the size.
+    /// Ends the list at a page with fewer items than this parameter asks for. Items are lost if the
+    /// server caps the size.
     pub fn limit(self, parameter: impl Into<String>) -> Self {
         Self { limit: Some(parameter.into()), ..self }
     }
@@ -190,15 +208,20 @@ impl PageRule {
     pub(super) fn faults(&self) -> Vec<String> {
         let Keys { required, optional } = self.style.keys();
         let missing = required.iter().filter(|key| self.keys().all(|given| given != **key));
-        let mut faults: Vec<String> = missing.map(|key| format!("its style needs the key `{key}`")).collect();
-        let has_effect =
-            |key: &&str| [required, optional, &["items", "more", "done"]].iter().any(|keys| keys.contains(key));
+        let mut faults: Vec<String> =
+            missing.map(|key| format!("its style needs the key `{key}`")).collect();
+        let has_effect = |key: &&str| {
+            [required, optional, &["items", "more", "done"]].iter().any(|keys| keys.contains(key))
+        };
         let useless = self.keys().filter(|key| !has_effect(key));
         faults.extend(useless.map(|key| format!("`{key}` has no effect on its style; remove it")));
         for (key, text) in self.texts() {
-            let is_name = |text: &str| ["parameter", "limit"].contains(&key) && !text.starts_with('/');
+            let is_name =
+                |text: &str| ["parameter", "limit"].contains(&key) && !text.starts_with('/');
             if let Some(text) = text.filter(|text| !is_name(text) && !is_json_pointer(text)) {
-                faults.push(format!("`{text}` in `{key}` is not a JSON pointer, such as `/meta/next`"));
+                faults.push(format!(
+                    "`{text}` in `{key}` is not a JSON pointer, such as `/meta/next`"
+                ));
             }
         }
         faults
@@ -218,9 +241,10 @@ impl Style {
             Self::NextUrl => Keys { required: &["next"], optional: &["parameter"] },
             Self::Cursor => Keys { required: &["parameter", "next"], optional: &[] },
             Self::LastItem => Keys { required: &["parameter", "id"], optional: &["limit"] },
-            Self::PageNumber => {
-                Keys { required: &["parameter"], optional: &["first", "id", "total", "page-count", "limit"] }
-            }
+            Self::PageNumber => Keys {
+                required: &["parameter"],
+                optional: &["first", "id", "total", "page-count", "limit"],
+            },
             Self::Offset => Keys { required: &["parameter"], optional: &["id", "total", "limit"] },
         }
     }

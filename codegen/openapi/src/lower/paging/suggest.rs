@@ -46,7 +46,8 @@ pub(super) fn suggestions(mut unpaged: Vec<Unpaged<'_, '_>>, types: &Types) -> V
     }
     proposals.sort_by_key(|proposal| Reverse(proposal.votes));
     proposals.truncate(MOST_RULES);
-    // The first rule that fits an operation applies, so a rule has to precede those that are more general.
+    // The first rule that fits an operation applies, so a rule has to precede those that are more
+    // general.
     proposals.sort_by_key(|proposal| (proposal.rule.style, Reverse(proposal.rule.keys().count())));
     let mut suggestions = Vec::new();
     for Proposal { rule, extension, .. } in proposals {

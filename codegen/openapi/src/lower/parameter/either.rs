@@ -1,6 +1,7 @@
 //! Combines the kinds of several types, for parameters with a union type.
 //!
-//! A parameter is plain text, so `1` can be a string or a number. The combined kind decides which one it is.
+//! A parameter is plain text, so `1` can be a string or a number. The combined kind decides which
+//! one it is.
 
 use super::kind::{PINNED, Why, is_scalar, of_literal};
 use counterpart_model::{Kind, Literal};
@@ -36,7 +37,9 @@ pub(super) fn either(kinds: impl IntoIterator<Item = Kind>) -> Result<Kind, Why>
 impl Alternatives {
     pub(super) fn add(&mut self, kind: Kind) -> Result<(), Why> {
         match kind {
-            Kind::Text | Kind::Whole | Kind::Number | Kind::Boolean | Kind::Bare | Kind::Guess => self.plain.push(kind),
+            Kind::Text | Kind::Whole | Kind::Number | Kind::Boolean | Kind::Bare | Kind::Guess => {
+                self.plain.push(kind)
+            }
             Kind::Words(words) => self.words.extend(words),
             Kind::Array(items) => self.add_items(*items)?,
             Kind::Object(named, others) => {
@@ -51,8 +54,8 @@ impl Alternatives {
         Ok(())
     }
 
-    /// Combines lists if every text has the same meaning in both. Lists of plain items stay separate otherwise, and the
-    /// first one that fits the text is used.
+    /// Combines lists if every text has the same meaning in both. Lists of plain items stay
+    /// separate otherwise, and the first one that fits the text is used.
     fn add_items(&mut self, items: Kind) -> Result<(), Why> {
         let apart = self.items.is_empty() || is_scalar(&items) && self.items.iter().all(is_scalar);
         match self.items.iter_mut().find(|known| !conflict(known, &items)) {
@@ -76,12 +79,16 @@ impl Alternatives {
         self.add(kind.ok_or(PINNED)?)
     }
 
-    /// All kinds as one. Fixed words come before numbers, and strings come last, since a string accepts any text.
+    /// All kinds as one. Fixed words come before numbers, and strings come last, since a string
+    /// accepts any text.
     pub(super) fn kind(self) -> Kind {
         let mut kinds = self.plain();
-        let (any, some): (Vec<_>, Vec<_>) = self.items.into_iter().partition(|items| Reads::of(items).text);
+        let (any, some): (Vec<_>, Vec<_>) =
+            self.items.into_iter().partition(|items| Reads::of(items).text);
         kinds.extend(some.into_iter().chain(any).map(|items| Kind::Array(Box::new(items))));
-        kinds.extend(self.object.map(|members| Kind::Object(members.named, members.others.map(Box::new))));
+        kinds.extend(
+            self.object.map(|members| Kind::Object(members.named, members.others.map(Box::new))),
+        );
         match <[Kind; 1]>::try_from(kinds) {
             Ok([Kind::Words(_)]) => Kind::Text,
             Ok([Kind::Number | Kind::Boolean]) => Kind::Bare,
@@ -96,7 +103,8 @@ impl Alternatives {
         if has(Kind::Guess) {
             return vec![Kind::Guess];
         }
-        let (number, boolean) = (has(Kind::Number) || has(Kind::Bare), has(Kind::Boolean) || has(Kind::Bare));
+        let (number, boolean) =
+            (has(Kind::Number) || has(Kind::Bare), has(Kind::Boolean) || has(Kind::Bare));
         let bare: &[Kind] = match (number, has(Kind::Whole), boolean) {
             (true, _, true) => &[Kind::Bare],
             (true, _, false) => &[Kind::Number],
@@ -107,7 +115,8 @@ impl Alternatives {
         };
         let text = has(Kind::Text);
         let mut known = BTreeSet::new();
-        let words: Vec<String> = self.words.iter().filter(|word| known.insert(*word)).cloned().collect();
+        let words: Vec<String> =
+            self.words.iter().filter(|word| known.insert(*word)).cloned().collect();
         let words = (!words.is_empty() && !text).then_some(Kind::Words(words));
         words.into_iter().chain(bare.iter().cloned()).chain(text.then_some(Kind::Text)).collect()
     }
@@ -117,7 +126,9 @@ impl Members {
     /// The properties of both. A property that both have gets a kind for both types.
     fn and(self, more: Self) -> Result<Self, Why> {
         let mut names: Vec<&String> = self.named.iter().map(|(name, _)| name).collect();
-        names.extend(more.named.iter().map(|(name, _)| name).filter(|name| self.get(name).is_none()));
+        names.extend(
+            more.named.iter().map(|(name, _)| name).filter(|name| self.get(name).is_none()),
+        );
         let kind = |name: &str| {
             let of = |members: &Self| members.get(name).or(members.others.as_ref()).cloned();
             alike(of(&self), of(&more))
@@ -163,7 +174,9 @@ impl Reads {
             Kind::Guess => Self { number: true, boolean: true, text: true },
             // Words that look like a number or a boolean are strings here.
             Kind::Words(words) => {
-                let bare = |word: &String| word.parse::<f64>().is_ok() || word == "true" || word == "false";
+                let bare = |word: &String| {
+                    word.parse::<f64>().is_ok() || word == "true" || word == "false"
+                };
                 Self { text: words.iter().any(bare), ..none }
             }
             Kind::Array(_) | Kind::Object(..) => none,
@@ -189,9 +202,9 @@ fn conflict(left: &Kind, right: &Kind) -> bool {
     alternatives(left).iter().any(|left| {
         alternatives(right).iter().any(|right| match (left, right) {
             (Kind::Array(left), Kind::Array(right)) => conflict(left, right),
-            (Kind::Object(named, _), Kind::Object(..)) => {
-                named.iter().any(|(name, kind)| right.member(name).is_some_and(|other| conflict(kind, other)))
-            }
+            (Kind::Object(named, _), Kind::Object(..)) => named
+                .iter()
+                .any(|(name, kind)| right.member(name).is_some_and(|other| conflict(kind, other))),
             _ => false,
         })
     })

@@ -6,11 +6,14 @@ use counterpart_model::{Parameter, Place};
 /// The field that holds the request body.
 pub(in super::super) const BODY: &str = "body";
 
-/// Gives every parameter its field. Parameters with the same name have their place in front: `path_id` and `query_id`.
+/// Gives every parameter its field. Parameters with the same name have their place in front:
+/// `path_id` and `query_id`.
 pub(super) fn name(parameters: &mut [Parameter]) {
     let claim = |parameter: &Parameter| {
         let (wire, place) = (&parameter.name.wire, word(parameter.place));
-        Claim::field(wire).or(snake(&format!("{place} {wire}"))).ordered_by(&format!("{wire} {place}"))
+        Claim::field(wire)
+            .or(snake(&format!("{place} {wire}")))
+            .ordered_by(&format!("{wire} {place}"))
     };
     let claims: Vec<Claim> = parameters.iter().map(claim).collect();
     let mut scope = Scope::new();

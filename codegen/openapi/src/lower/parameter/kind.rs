@@ -1,4 +1,5 @@
-//! The kind of a parameter's type, which says how its text becomes JSON before the type validates it.
+//! The kind of a parameter's type, which says how its text becomes JSON before the type validates
+//! it.
 
 use super::super::schema::Schemas;
 use super::either::{Alternatives, either};
@@ -25,9 +26,9 @@ struct Left {
 
 /// The kind of a type.
 ///
-/// The text of a parameter with a union type can be one value, a list or an object, depending on how it is written. Of
-/// several plain variants the first one is used that accepts the text. Lists and objects are combined, and validation
-/// decides between them as it does for JSON.
+/// The text of a parameter with a union type can be one value, a list or an object, depending on
+/// how it is written. Of several plain variants the first one is used that accepts the text. Lists
+/// and objects are combined, and validation decides between them as it does for JSON.
 pub(in super::super) fn kind(schemas: &Schemas<'_>, ty: &Type) -> Result<Kind, Why> {
     of(schemas, ty, &mut Left { depth: DEPTH, size: SIZE })
 }
@@ -35,7 +36,13 @@ pub(in super::super) fn kind(schemas: &Schemas<'_>, ty: &Type) -> Result<Kind, W
 /// Returns whether it is a single value, not a list or object.
 pub(in super::super) fn is_scalar(kind: &Kind) -> bool {
     match kind {
-        Kind::Text | Kind::Bare | Kind::Whole | Kind::Guess | Kind::Boolean | Kind::Number | Kind::Words(_) => true,
+        Kind::Text
+        | Kind::Bare
+        | Kind::Whole
+        | Kind::Guess
+        | Kind::Boolean
+        | Kind::Number
+        | Kind::Words(_) => true,
         Kind::Either(kinds) => kinds.iter().all(is_scalar),
         Kind::Array(_) | Kind::Object(..) => false,
     }
@@ -89,7 +96,9 @@ pub(super) fn of_literal(literal: &Literal) -> Option<Kind> {
 fn of_shape(schemas: &Schemas<'_>, shape: &Shape, left: &mut Left) -> Result<Kind, Why> {
     match shape {
         Shape::Object(object) => of_object(schemas, object, left),
-        Shape::Enum(values) => joined(values.variants.iter().map(|variant| of_literal(&variant.value).ok_or(PINNED))),
+        Shape::Enum(values) => {
+            joined(values.variants.iter().map(|variant| of_literal(&variant.value).ok_or(PINNED)))
+        }
         Shape::Tagged(union) => of_variants(schemas, &union.variants, left),
         Shape::Untagged(union) => of_variants(schemas, &union.variants, left),
         Shape::Newtype(inner) | Shape::Alias(inner) => of(schemas, inner, left),
@@ -111,14 +120,25 @@ fn of_object(schemas: &Schemas<'_>, object: &Object, left: &mut Left) -> Result<
     Ok(Kind::Object(named, others))
 }
 
-fn of_variants(schemas: &Schemas<'_>, variants: &[UnionVariant], left: &mut Left) -> Result<Kind, Why> {
+fn of_variants(
+    schemas: &Schemas<'_>,
+    variants: &[UnionVariant],
+    left: &mut Left,
+) -> Result<Kind, Why> {
     let mut alternatives = Alternatives::default();
-    variants.iter().try_for_each(|variant| gather(schemas, &variant.ty, left, &mut alternatives))?;
+    variants
+        .iter()
+        .try_for_each(|variant| gather(schemas, &variant.ty, left, &mut alternatives))?;
     Ok(alternatives.kind())
 }
 
 /// Adds the variants of a type, each with as few accepted texts as possible.
-fn gather(schemas: &Schemas<'_>, ty: &Type, left: &mut Left, into: &mut Alternatives) -> Result<(), Why> {
+fn gather(
+    schemas: &Schemas<'_>,
+    ty: &Type,
+    left: &mut Left,
+    into: &mut Alternatives,
+) -> Result<(), Why> {
     left.within(|left| {
         match ty {
             // A `null` is sent by omitting the parameter.
@@ -128,9 +148,14 @@ fn gather(schemas: &Schemas<'_>, ty: &Type, left: &mut Left, into: &mut Alternat
             Type::Literal(literal) => return into.add_literal(literal),
             Type::Nullable(inner) => return gather(schemas, inner, left, into),
             Type::Named(id) | Type::Boxed(id) => match &schemas.get(*id).shape {
-                Shape::Newtype(inner) | Shape::Alias(inner) => return gather(schemas, inner, left, into),
+                Shape::Newtype(inner) | Shape::Alias(inner) => {
+                    return gather(schemas, inner, left, into);
+                }
                 Shape::Enum(values) => {
-                    return values.variants.iter().try_for_each(|variant| into.add_literal(&variant.value));
+                    return values
+                        .variants
+                        .iter()
+                        .try_for_each(|variant| into.add_literal(&variant.value));
                 }
                 Shape::Tagged(union) => return all(schemas, &union.variants, left, into),
                 Shape::Untagged(union) => return all(schemas, &union.variants, left, into),
@@ -142,7 +167,12 @@ fn gather(schemas: &Schemas<'_>, ty: &Type, left: &mut Left, into: &mut Alternat
     })
 }
 
-fn all(schemas: &Schemas<'_>, variants: &[UnionVariant], left: &mut Left, into: &mut Alternatives) -> Result<(), Why> {
+fn all(
+    schemas: &Schemas<'_>,
+    variants: &[UnionVariant],
+    left: &mut Left,
+    into: &mut Alternatives,
+) -> Result<(), Why> {
     variants.iter().try_for_each(|variant| gather(schemas, &variant.ty, left, into))
 }
 

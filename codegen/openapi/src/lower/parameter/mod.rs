@@ -14,7 +14,9 @@ use super::path;
 use super::schema::Hint;
 use counterpart_diagnostic::{Diagnostic, codes};
 use counterpart_document::load::Node;
-use counterpart_model::{Direction, Docs, Kind, Name, Origin, Parameter, ParameterStyle, Place, Presence, Text, Type};
+use counterpart_model::{
+    Direction, Docs, Kind, Name, Origin, Parameter, ParameterStyle, Place, Presence, Text, Type,
+};
 
 const PARAMETER: &[&str] = &[
     "name",
@@ -47,11 +49,16 @@ struct Written<'a> {
 }
 
 /// The parameters of an operation. Those of the path item come first.
-pub(super) fn lower<'a>(lowering: &mut Lowering<'a>, site: &Site<'a>) -> Result<Vec<Parameter>, Reported> {
+pub(super) fn lower<'a>(
+    lowering: &mut Lowering<'a>,
+    site: &Site<'a>,
+) -> Result<Vec<Parameter>, Reported> {
     let mut parameters = Vec::new();
     let (merged, mut failed) = merged(lowering, site);
     for written in merged {
-        if written.place == Place::Path && !path::parameters(&site.template).any(|name| name == written.name) {
+        if written.place == Place::Path
+            && !path::parameters(&site.template).any(|name| name == written.name)
+        {
             unused(lowering, site, &written);
             continue;
         }
@@ -65,8 +72,8 @@ pub(super) fn lower<'a>(lowering: &mut Lowering<'a>, site: &Site<'a>) -> Result<
     if failed { Err(Reported) } else { Ok(parameters) }
 }
 
-/// Combines the parameters of the path item with those of the operation, which take precedence. The `bool` is true if
-/// one of them has an error.
+/// Combines the parameters of the path item with those of the operation, which take precedence. The
+/// `bool` is true if one of them has an error.
 fn merged<'a>(lowering: &mut Lowering<'a>, site: &Site<'a>) -> (Vec<Written<'a>>, bool) {
     let mut all: Vec<Written<'a>> = Vec::new();
     let mut failed = false;
@@ -94,7 +101,8 @@ fn declared<'a>(lowering: &mut Lowering<'a>, of: Node<'a>, failed: &mut bool) ->
                 continue;
             }
         };
-        let known = all.iter().find(|known| known.place == written.place && known.name == written.name);
+        let known =
+            all.iter().find(|known| known.place == written.place && known.name == written.name);
         match known {
             Some(known) => lowering.diagnostics.push(
                 Diagnostic::warning(
@@ -111,7 +119,10 @@ fn declared<'a>(lowering: &mut Lowering<'a>, of: Node<'a>, failed: &mut bool) ->
 }
 
 /// A parameter, or `None` if OpenAPI ignores it.
-fn written<'a>(lowering: &mut Lowering<'a>, reference: Node<'a>) -> Result<Option<Written<'a>>, Reported> {
+fn written<'a>(
+    lowering: &mut Lowering<'a>,
+    reference: Node<'a>,
+) -> Result<Option<Written<'a>>, Reported> {
     let resolved = lowering.follow(reference).ok_or(Reported)?;
     let node = lowering.object(resolved.node).ok_or(Reported)?;
     let name = lowering.required_text(node, "name")?;
@@ -123,9 +134,12 @@ fn written<'a>(lowering: &mut Lowering<'a>, reference: Node<'a>) -> Result<Optio
         "querystring" => return Err(newer(lowering, node)),
         other => {
             return Err(lowering.report(
-                Diagnostic::skipped(codes::operation::WRONG_TYPE, format!("unknown location `{other}` of a parameter"))
-                    .at(node.place(), "operations with this parameter are skipped")
-                    .help("write `path`, `query`, `header` or `cookie`"),
+                Diagnostic::skipped(
+                    codes::operation::WRONG_TYPE,
+                    format!("unknown location `{other}` of a parameter"),
+                )
+                .at(node.place(), "operations with this parameter are skipped")
+                .help("write `path`, `query`, `header` or `cookie`"),
             ));
         }
     };
@@ -135,7 +149,10 @@ fn written<'a>(lowering: &mut Lowering<'a>, reference: Node<'a>) -> Result<Optio
         lowering.diagnostics.push(
             Diagnostic::unsupported(
                 codes::operation::PARAMETER_RESERVED,
-                format!("header parameter `{name}` is ignored: media types and security schemes describe it"),
+                format!(
+                    "header parameter `{name}` is ignored: media types and security schemes \
+                     describe it"
+                ),
             )
             .at(node.place(), "no effect"),
         );
@@ -147,17 +164,26 @@ fn written<'a>(lowering: &mut Lowering<'a>, reference: Node<'a>) -> Result<Optio
 }
 
 fn is_reserved(name: &str) -> bool {
-    ["accept", "content-type", "authorization"].iter().any(|reserved| name.eq_ignore_ascii_case(reserved))
+    ["accept", "content-type", "authorization"]
+        .iter()
+        .any(|reserved| name.eq_ignore_ascii_case(reserved))
 }
 
 fn newer<'a>(lowering: &mut Lowering<'a>, node: Node<'a>) -> Reported {
     lowering.report(
-        Diagnostic::skipped(codes::operation::NEWER_CONSTRUCT, "`in: querystring` is a feature of OpenAPI 3.2")
-            .at(node.place(), "operations with this parameter are skipped"),
+        Diagnostic::skipped(
+            codes::operation::NEWER_CONSTRUCT,
+            "`in: querystring` is a feature of OpenAPI 3.2",
+        )
+        .at(node.place(), "operations with this parameter are skipped"),
     )
 }
 
-fn parameter<'a>(lowering: &mut Lowering<'a>, site: &Site<'a>, written: &Written<'a>) -> Result<Parameter, Reported> {
+fn parameter<'a>(
+    lowering: &mut Lowering<'a>,
+    site: &Site<'a>,
+    written: &Written<'a>,
+) -> Result<Parameter, Reported> {
     let Written { name, place, node, .. } = *written;
     let hint = written.component.clone().unwrap_or_else(|| site.hint().then(name));
     let required = required(lowering, written);
@@ -184,7 +210,8 @@ fn parameter<'a>(lowering: &mut Lowering<'a>, site: &Site<'a>, written: &Written
         kind,
         ty,
         presence,
-        allow_reserved: node.get("content").is_none() && lowering.flag(node, "allowReserved", false),
+        allow_reserved: node.get("content").is_none()
+            && lowering.flag(node, "allowReserved", false),
         allow_empty: lowering.flag(node, "allowEmptyValue", false),
         deprecated: lowering.flag(node, "deprecated", false),
     })
@@ -209,7 +236,11 @@ fn required<'a>(lowering: &mut Lowering<'a>, written: &Written<'a>) -> bool {
 /// Style, kind and type of a parameter, and the schema that can have a default value.
 type Form<'a> = (ParameterStyle, Kind, Type, Option<Node<'a>>);
 
-fn schema_form<'a>(lowering: &mut Lowering<'a>, written: &Written<'a>, hint: &Hint) -> Result<Form<'a>, Reported> {
+fn schema_form<'a>(
+    lowering: &mut Lowering<'a>,
+    written: &Written<'a>,
+    hint: &Hint,
+) -> Result<Form<'a>, Reported> {
     let node = written.node;
     let schema = node.get("schema");
     let ty = if let Some(schema) = schema {
@@ -228,7 +259,11 @@ fn schema_form<'a>(lowering: &mut Lowering<'a>, written: &Written<'a>, hint: &Hi
     let explode = node.get("explode").and_then(Node::as_bool);
     let Some(style) = style::style(written.place, named, explode) else {
         let style = named.unwrap_or_default();
-        return Err(styleless(lowering, written, &format!("`style: {style}` is not allowed for its location")));
+        return Err(styleless(
+            lowering,
+            written,
+            &format!("`style: {style}` is not allowed for its location"),
+        ));
     };
     let kind = match kind::kind(&lowering.schemas, &ty) {
         Ok(kind) => kind,
@@ -237,12 +272,21 @@ fn schema_form<'a>(lowering: &mut Lowering<'a>, written: &Written<'a>, hint: &Hi
     if let Some(objection) = style::objection(&style, &kind, written.name) {
         return Err(styleless(lowering, written, objection));
     }
-    // An operation that appears would break the handlers that were written for an earlier interface.
-    if matches!(style, ParameterStyle::Cookie { .. }) && !lowering.options.is_v3 && !lowering.options.holds_all_values {
+    // An operation that appears would break the handlers that were written for an earlier
+    // interface.
+    if matches!(style, ParameterStyle::Cookie { .. })
+        && !lowering.options.is_v3
+        && !lowering.options.holds_all_values
+    {
         return Err(lowering.report(
-            Diagnostic::skipped(codes::operation::PARAMETER_STYLE, "`style: cookie` needs the interface `v3`")
-                .at(written.origin.span, "the operation is skipped")
-                .help("select the interface `v3`, or remove `style` if the value may be percent-encoded"),
+            Diagnostic::skipped(
+                codes::operation::PARAMETER_STYLE,
+                "`style: cookie` needs the interface `v3`",
+            )
+            .at(written.origin.span, "the operation is skipped")
+            .help(
+                "select the interface `v3`, or remove `style` if the value may be percent-encoded",
+            ),
         ));
     }
     Ok((style, kind, ty, schema))
@@ -288,8 +332,13 @@ fn contentless(lowering: &mut Lowering<'_>, written: &Written<'_>, why: &str) ->
 
 fn unused<'a>(lowering: &mut Lowering<'a>, site: &Site<'a>, written: &Written<'a>) {
     let message = match site.webhook {
-        Some(_) => format!("path parameter `{}` has no effect: the sender is given the whole URL", written.name),
-        None => format!("path parameter `{}` does not occur in `{}`", written.name, site.template.text),
+        Some(_) => format!(
+            "path parameter `{}` has no effect: the sender is given the whole URL",
+            written.name
+        ),
+        None => {
+            format!("path parameter `{}` does not occur in `{}`", written.name, site.template.text)
+        }
     };
     lowering.diagnostics.push(
         Diagnostic::warning(codes::operation::PATH_UNUSED, message)
@@ -306,9 +355,14 @@ fn undeclared<'a>(lowering: &mut Lowering<'a>, site: &Site<'a>, parameters: &mut
             continue;
         }
         lowering.diagnostics.push(
-            Diagnostic::warning(codes::operation::PATH_UNDECLARED, format!("undeclared path parameter `{name}`"))
-                .at(site.path_span, "treated as a required string")
-                .help(format!("add `{{ name: {name}, in: path, required: true, schema: {{ type: string }} }}`")),
+            Diagnostic::warning(
+                codes::operation::PATH_UNDECLARED,
+                format!("undeclared path parameter `{name}`"),
+            )
+            .at(site.path_span, "treated as a required string")
+            .help(format!(
+                "add `{{ name: {name}, in: path, required: true, schema: {{ type: string }} }}`"
+            )),
         );
         parameters.push(Parameter {
             name: Name::new(name, ""),

@@ -16,9 +16,13 @@ const NUMBERED: Why = "a number in brackets can be the index of an item or the n
 const BRACKETED: Why = "the name of a property is empty or contains a bracket";
 const DEEP: Why = "it is nested more than 16 levels deep";
 
-/// The style of the document, or the default for the place of the parameter. `None` if the place does not allow the
-/// style.
-pub(in super::super) fn style(place: Place, named: Option<&str>, explode: Option<bool>) -> Option<ParameterStyle> {
+/// The style of the document, or the default for the place of the parameter. `None` if the place
+/// does not allow the style.
+pub(in super::super) fn style(
+    place: Place,
+    named: Option<&str>,
+    explode: Option<bool>,
+) -> Option<ParameterStyle> {
     let default = match place {
         Place::Path | Place::Header => "simple",
         Place::Query | Place::Cookie => "form",
@@ -32,7 +36,9 @@ pub(in super::super) fn style(place: Place, named: Option<&str>, explode: Option
         (Place::Query | Place::Cookie, "form") => ParameterStyle::Form { explode },
         (Place::Cookie, "cookie") => ParameterStyle::Cookie { explode },
         // With `explode`, each item is a parameter of its own, so there is no delimiter.
-        (Place::Query, "spaceDelimited" | "pipeDelimited") if explode => ParameterStyle::Form { explode: true },
+        (Place::Query, "spaceDelimited" | "pipeDelimited") if explode => {
+            ParameterStyle::Form { explode: true }
+        }
         (Place::Query, "spaceDelimited") => ParameterStyle::SpaceDelimited,
         (Place::Query, "pipeDelimited") => ParameterStyle::PipeDelimited,
         (Place::Query, "deepObject") => ParameterStyle::DeepObject,
@@ -52,7 +58,11 @@ struct Shapes<'k> {
 
 impl<'k> Shapes<'k> {
     fn of(kind: &'k Kind) -> Self {
-        let kinds = if let Kind::Either(kinds) = kind { kinds.as_slice() } else { std::slice::from_ref(kind) };
+        let kinds = if let Kind::Either(kinds) = kind {
+            kinds.as_slice()
+        } else {
+            std::slice::from_ref(kind)
+        };
         let mut shapes = Self { plain: false, items: None, object: None };
         for kind in kinds {
             match kind {
@@ -68,7 +78,9 @@ impl<'k> Shapes<'k> {
         u8::from(self.plain) + u8::from(self.items.is_some()) + u8::from(self.object.is_some()) == 1
     }
     fn members(&self) -> impl Iterator<Item = &'k Kind> {
-        self.object.into_iter().flat_map(|(named, others)| named.iter().map(|(_, kind)| kind).chain(others))
+        self.object
+            .into_iter()
+            .flat_map(|(named, others)| named.iter().map(|(_, kind)| kind).chain(others))
     }
 }
 
@@ -83,7 +95,9 @@ pub(in super::super) fn objection(style: &ParameterStyle, kind: &Kind, name: &st
             ParameterStyle::SpaceDelimited | ParameterStyle::PipeDelimited => DELIMITED,
             _ => NESTED,
         }),
-        ParameterStyle::SpaceDelimited | ParameterStyle::PipeDelimited => shapes.object.map(|_| DELIMITED),
+        ParameterStyle::SpaceDelimited | ParameterStyle::PipeDelimited => {
+            shapes.object.map(|_| DELIMITED)
+        }
         ParameterStyle::Form { explode: true } | ParameterStyle::Cookie { explode: true } => {
             let nested = shapes.members().any(|kind| !is_flat(kind)).then_some(NESTED);
             nested.or_else(|| if shapes.is_one() { None } else { beside_members(&shapes, name) })
@@ -95,8 +109,8 @@ pub(in super::super) fn objection(style: &ParameterStyle, kind: &Kind, name: &st
     }
 }
 
-/// An exploded object uses a parameter for each property. That conflicts with a variant that uses the parameter's own
-/// name.
+/// An exploded object uses a parameter for each property. That conflicts with a variant that uses
+/// the parameter's own name.
 fn beside_members(shapes: &Shapes<'_>, name: &str) -> Option<Why> {
     let (named, others) = shapes.object?;
     if others.is_some() {
@@ -118,8 +132,11 @@ fn deep(kind: &Kind, left: usize) -> Option<Why> {
         return Some(DEEP);
     }
     if let Some((named, others)) = shapes.object {
-        let is_number = |name: &str| !name.is_empty() && name.bytes().all(|byte| byte.is_ascii_digit());
-        if shapes.items.is_some() && (others.is_some() || named.iter().any(|(name, _)| is_number(name))) {
+        let is_number =
+            |name: &str| !name.is_empty() && name.bytes().all(|byte| byte.is_ascii_digit());
+        if shapes.items.is_some()
+            && (others.is_some() || named.iter().any(|(name, _)| is_number(name)))
+        {
             return Some(NUMBERED);
         }
         if named.iter().any(|(name, _)| name.is_empty() || name.contains(['[', ']'])) {

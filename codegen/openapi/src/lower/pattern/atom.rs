@@ -44,7 +44,9 @@ pub(super) fn escape(cursor: &mut Cursor, in_class: bool) -> Result<Atom, Failur
         'x' => hexadecimal(cursor, start)?,
         'u' => unicode(cursor, start)?,
         'p' | 'P' => property(cursor, character == 'P', start)?,
-        'k' | '1'..='9' if !in_class => return Err(Failure::NotLinear { at: start, what: "a back-reference" }),
+        'k' | '1'..='9' if !in_class => {
+            return Err(Failure::NotLinear { at: start, what: "a back-reference" });
+        }
         letter if letter.is_ascii_alphanumeric() => {
             return Err(Failure::syntax(start, &format!("unknown escape sequence `\\{letter}`")));
         }
@@ -63,7 +65,9 @@ fn control(cursor: &mut Cursor, start: usize) -> Result<Atom, Failure> {
 }
 
 fn hexadecimal(cursor: &mut Cursor, start: usize) -> Result<Atom, Failure> {
-    let code = cursor.digits(16, 2, 2).ok_or_else(|| Failure::syntax(start, "`\\x` without two hexadecimal digits"))?;
+    let code = cursor
+        .digits(16, 2, 2)
+        .ok_or_else(|| Failure::syntax(start, "`\\x` without two hexadecimal digits"))?;
     Ok(char::from_u32(code).map_or(Atom::Nothing, Atom::One))
 }
 
@@ -72,11 +76,13 @@ fn unicode(cursor: &mut Cursor, start: usize) -> Result<Atom, Failure> {
     if cursor.take("{") {
         let code = cursor.digits(16, 1, 8).filter(|_| cursor.take("}"));
         let character = code.and_then(|code| (code <= 0x10_ffff).then(|| char::from_u32(code)));
-        let character = character.ok_or_else(|| Failure::syntax(start, "`\\u{…}` is not a code point"))?;
+        let character =
+            character.ok_or_else(|| Failure::syntax(start, "`\\u{…}` is not a code point"))?;
         return Ok(character.map_or(Atom::Nothing, Atom::One));
     }
-    let first =
-        cursor.digits(16, 4, 4).ok_or_else(|| Failure::syntax(start, "`\\u` without four hexadecimal digits"))?;
+    let first = cursor
+        .digits(16, 4, 4)
+        .ok_or_else(|| Failure::syntax(start, "`\\u` without four hexadecimal digits"))?;
     if (0xd800..0xdc00).contains(&first) {
         let after = cursor.at();
         let second = cursor.take("\\u").then(|| cursor.digits(16, 4, 4)).flatten();
@@ -92,9 +98,11 @@ fn unicode(cursor: &mut Cursor, start: usize) -> Result<Atom, Failure> {
 /// Reads `\p{L}` or `\p{Script=Greek}`.
 fn property(cursor: &mut Cursor, complement: bool, start: usize) -> Result<Atom, Failure> {
     let name = if cursor.take("{") { cursor.until('}') } else { None };
-    let proper = |character: char| character.is_ascii_alphanumeric() || character == '_' || character == '=';
+    let proper =
+        |character: char| character.is_ascii_alphanumeric() || character == '_' || character == '=';
     let name = name.filter(|name| !name.is_empty() && name.chars().all(proper));
-    let name = name.ok_or_else(|| Failure::syntax(start, "`\\p` without the name of a property"))?;
+    let name =
+        name.ok_or_else(|| Failure::syntax(start, "`\\p` without the name of a property"))?;
     let set = format!("\\p{{{name}}}");
     Ok(if complement { Atom::Complement(set) } else { Atom::Set(set) })
 }

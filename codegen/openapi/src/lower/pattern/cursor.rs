@@ -33,8 +33,10 @@ impl Cursor {
     /// Skips this text, if it comes next.
     pub(super) fn take(&mut self, text: &str) -> bool {
         let length = text.chars().count();
-        let here =
-            self.characters.get(self.at..self.at + length).is_some_and(|here| here.iter().copied().eq(text.chars()));
+        let here = self
+            .characters
+            .get(self.at..self.at + length)
+            .is_some_and(|here| here.iter().copied().eq(text.chars()));
         if here {
             self.at += length;
         }

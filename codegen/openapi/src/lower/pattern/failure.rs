@@ -31,7 +31,9 @@ impl Failure {
     pub(super) fn shifted(self, shift: isize) -> Self {
         match self {
             Self::Syntax { at, what } => Self::Syntax { at: at.saturating_add_signed(shift), what },
-            Self::NotLinear { at, what } => Self::NotLinear { at: at.saturating_add_signed(shift), what },
+            Self::NotLinear { at, what } => {
+                Self::NotLinear { at: at.saturating_add_signed(shift), what }
+            }
             Self::TooLarge | Self::NeedsV3 => self,
         }
     }
@@ -57,9 +59,14 @@ impl Failure {
             .help("use several patterns in `allOf`, or exclude values with `not`"),
             Self::NeedsV3 => Diagnostic::unsupported(
                 codes::PATTERN_TOO_LARGE,
-                format!("pattern `{shown}` is not enforced because it is too large for this interface"),
+                format!(
+                    "pattern `{shown}` is not enforced because it is too large for this interface"
+                ),
             )
-            .help("select the interface `v3`, or use fewer repetitions and limit the length with `maxLength`"),
+            .help(
+                "select the interface `v3`, or use fewer repetitions and limit the length with \
+                 `maxLength`",
+            ),
             Self::TooLarge => Diagnostic::unsupported(
                 codes::PATTERN_TOO_LARGE,
                 format!("pattern `{shown}` is not enforced because it is too large when compiled"),

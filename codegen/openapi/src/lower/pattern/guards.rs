@@ -22,8 +22,8 @@ pub(super) struct Piece {
     pub(super) shift: isize,
 }
 
-/// Returns `None` if the pattern does not begin with look-ahead, or if it has alternatives of which only the first one
-/// does.
+/// Returns `None` if the pattern does not begin with look-ahead, or if it has alternatives of which
+/// only the first one does.
 pub(super) fn split(ecma: &str) -> Option<Split> {
     let characters: Vec<char> = ecma.chars().collect();
     if characters.first() != Some(&'^') {
@@ -55,8 +55,8 @@ fn guard(characters: Option<&[char]>) -> Option<Guard> {
     }
 }
 
-/// Calls `visit` for each character that is neither escaped nor in a class, with the number of open groups, until it
-/// returns true.
+/// Calls `visit` for each character that is neither escaped nor in a class, with the number of open
+/// groups, until it returns true.
 fn walk(characters: &[char], mut visit: impl FnMut(usize, char, usize) -> bool) {
     let mut depth = 0_usize;
     let mut in_class = false;

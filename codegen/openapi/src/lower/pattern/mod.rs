@@ -1,11 +1,13 @@
-//! Translates regular expressions from ECMA-262 to the syntax of the `regex` crate, which matches in linear time.
+//! Translates regular expressions from ECMA-262 to the syntax of the `regex` crate, which matches
+//! in linear time.
 //!
-//! Patterns are read as with the flag `u`. Some old syntax is accepted, too: a `-` that does not form a range, and a
-//! `{` that is not a repetition, are normal characters. `\d`, `\w`, `\s`, `\b` and `.` keep their meaning from
-//! ECMA-262, which differs from that of `regex`.
+//! Patterns are read as with the flag `u`. Some old syntax is accepted, too: a `-` that does not
+//! form a range, and a `{` that is not a repetition, are normal characters. `\d`, `\w`, `\s`, `\b`
+//! and `.` keep their meaning from ECMA-262, which differs from that of `regex`.
 //!
-//! Look-ahead at the beginning becomes a separate pattern. Other look-around and back-references are not supported,
-//! since they can take exponential time. Such patterns are reported and not enforced.
+//! Look-ahead at the beginning becomes a separate pattern. Other look-around and back-references
+//! are not supported, since they can take exponential time. Such patterns are reported and not
+//! enforced.
 
 mod atom;
 mod class;
@@ -55,17 +57,19 @@ pub(crate) struct Patterns {
     known: HashMap<String, Result<Compiled, Failure>>,
 }
 
-/// The treatment of patterns that repeat a Unicode class so often that they exceed the default limit of `regex`.
+/// The treatment of patterns that repeat a Unicode class so often that they exceed the default
+/// limit of `regex`.
 #[derive(Debug, Clone, Copy, Default, PartialEq, Eq)]
 enum LargePatterns {
-    /// The interfaces before `v3` report them. To enforce one could turn an alias into a newtype, and make generated code
-    /// need the feature `pattern`.
+    /// The interfaces before `v3` report them. To enforce one could turn an alias into a newtype,
+    /// and make generated code need the feature `pattern`.
     #[default]
     Reported,
     Enforced,
 }
 
-/// Translates a pattern of another syntax than ECMA-262 for the crate `regex`, or tells why it is invalid.
+/// Translates a pattern of another syntax than ECMA-262 for the crate `regex`, or tells why it is
+/// invalid.
 pub type Dialect = fn(&str) -> Result<String, String>;
 
 impl Patterns {
@@ -117,7 +121,8 @@ fn compile(ecma: &str, large: LargePatterns) -> Result<Compiled, Failure> {
     };
     let pieces = guards.into_iter().chain([(Guard::Match, rest)]);
     for (guard, Piece { ecma, shift }) in pieces {
-        let (pattern, regex) = compile_one(&ecma, large).map_err(|failure| failure.shifted(shift))?;
+        let (pattern, regex) =
+            compile_one(&ecma, large).map_err(|failure| failure.shifted(shift))?;
         let (patterns, regexes) = match guard {
             Guard::Match => (&mut compiled.translated.matching, &mut compiled.matching),
             Guard::NoMatch => (&mut compiled.translated.excluded, &mut compiled.excluded),
@@ -129,7 +134,8 @@ fn compile(ecma: &str, large: LargePatterns) -> Result<Compiled, Failure> {
 }
 
 fn compile_dialect(written: &str, dialect: Dialect) -> Result<Compiled, Failure> {
-    let (pattern, regex) = build(written, dialect(written).map_err(|reason| Failure::syntax(0, &reason))?)?;
+    let (pattern, regex) =
+        build(written, dialect(written).map_err(|reason| Failure::syntax(0, &reason))?)?;
     let translated = Translated { matching: vec![pattern], excluded: Vec::new() };
     Ok(Compiled { translated, matching: vec![regex], excluded: Vec::new() })
 }
@@ -137,10 +143,13 @@ fn compile_dialect(written: &str, dialect: Dialect) -> Result<Compiled, Failure>
 fn compile_one(ecma: &str, large: LargePatterns) -> Result<(Pattern, Regex), Failure> {
     let rust = translate::translate(ecma)?;
     match build(ecma, rust.clone()) {
-        // Only Unicode classes make ordinary patterns this large, so others are spared a second, longer attempt.
+        // Only Unicode classes make ordinary patterns this large, so others are spared a second,
+        // longer attempt.
         Err(Failure::TooLarge) if rust.contains(r"\p{") => {
-            let regex =
-                RegexBuilder::new(&rust).size_limit(MAX_PATTERN_BYTES).build().map_err(|_| Failure::TooLarge)?;
+            let regex = RegexBuilder::new(&rust)
+                .size_limit(MAX_PATTERN_BYTES)
+                .build()
+                .map_err(|_| Failure::TooLarge)?;
             match large {
                 LargePatterns::Enforced => Ok((Pattern { ecma: ecma.to_owned(), rust }, regex)),
                 LargePatterns::Reported => Err(Failure::NeedsV3),

@@ -62,7 +62,9 @@ fn term(cursor: &mut Cursor, out: &mut String, depth: usize) -> Result<(), Failu
             Atom::Complement(set) => format!("[^{set}]"),
             Atom::Nothing => r"[^\s\S]".to_owned(),
         },
-        '{' if bounds(cursor, at)?.is_some() => return Err(Failure::syntax(at, "nothing to repeat")),
+        '{' if bounds(cursor, at)?.is_some() => {
+            return Err(Failure::syntax(at, "nothing to repeat"));
+        }
         other => literal(other),
     };
     out.push_str(&atom);
@@ -85,7 +87,8 @@ fn group(cursor: &mut Cursor, at: usize, depth: usize) -> Result<String, Failure
         let name = cursor.until('>').filter(|name| !name.is_empty());
         name.ok_or_else(|| Failure::syntax(at, "group without a name"))?;
     } else if cursor.take("?") {
-        let flags = cursor.until(':').filter(|flags| flags.chars().all(|flag| "ims-".contains(flag)));
+        let flags =
+            cursor.until(':').filter(|flags| flags.chars().all(|flag| "ims-".contains(flag)));
         let flags = flags.ok_or_else(|| Failure::syntax(at, "unknown kind of group"))?;
         out = format!("(?{flags}:");
     }

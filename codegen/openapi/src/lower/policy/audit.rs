@@ -7,7 +7,11 @@ use super::super::schema::Hint;
 use counterpart_document::load::Node;
 use counterpart_model::{Audit, AuditPlace, AuditWhen, Direction, Member, Name, Presence};
 
-pub(super) fn lower<'a>(lowering: &mut Lowering<'a>, site: &Site<'a>, node: Node<'a>) -> Option<Audit> {
+pub(super) fn lower<'a>(
+    lowering: &mut Lowering<'a>,
+    site: &Site<'a>,
+    node: Node<'a>,
+) -> Option<Audit> {
     let node = lowering.x_object(node, &["relation", "when", "in", "context"])?;
     let relation = lowering.x_text(node, "relation")?;
     lowering.x_member(node, "when")?;
@@ -21,7 +25,8 @@ pub(super) fn lower<'a>(lowering: &mut Lowering<'a>, site: &Site<'a>, node: Node
         "adapter" => AuditPlace::Adapter,
         _ => AuditPlace::Transaction,
     };
-    let context = node.get("context").map(|node| context(lowering, &site.hint().then("Audit"), node));
+    let context =
+        node.get("context").map(|node| context(lowering, &site.hint().then("Audit"), node));
     Some(Audit { relation: relation.to_owned(), when, place, context: context.unwrap_or_default() })
 }
 
@@ -30,7 +35,8 @@ fn context<'a>(lowering: &mut Lowering<'a>, hint: &Hint, node: Node<'a>) -> Vec<
     let Some(node) = lowering.x_map(node) else { return Vec::new() };
     let mut members = Vec::new();
     for member in node.members() {
-        let ty = lowering.schemas.lower(member.value, &hint.then(member.name), Direction::default());
+        let ty =
+            lowering.schemas.lower(member.value, &hint.then(member.name), Direction::default());
         members.push(Member {
             name: Name::new(member.name, ""),
             docs: lowering.schema_docs(member.value),

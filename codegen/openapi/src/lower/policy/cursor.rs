@@ -15,7 +15,8 @@ pub(in super::super) struct CursorMember<'a> {
     pub(super) at: Node<'a>,
 }
 
-/// Gives the properties their type. `main` changes references to aliases into references to the types behind them.
+/// Gives the properties their type. `main` changes references to aliases into references to the
+/// types behind them.
 pub(in super::super) fn apply(
     members: &[&CursorMember<'_>],
     types: &mut Types,
@@ -33,10 +34,18 @@ pub(in super::super) fn apply(
             unfit(diagnostics, cursor, "a schema with a cursor cannot be used in requests");
         }
         let Shape::Object(object) = &mut types.get_mut(id).shape else { continue };
-        let Some(member) = object.members.iter_mut().find(|member| member.name.wire == cursor.wire) else { continue };
-        let without_null = if let Type::Nullable(inner) = &member.ty { &**inner } else { &member.ty };
+        let Some(member) = object.members.iter_mut().find(|member| member.name.wire == cursor.wire)
+        else {
+            continue;
+        };
+        let without_null =
+            if let Type::Nullable(inner) = &member.ty { &**inner } else { &member.ty };
         if matches!(without_null, Type::Cursor(_)) && member.ty != ty {
-            unfit(diagnostics, cursor, "two operations use different positions for the same cursor");
+            unfit(
+                diagnostics,
+                cursor,
+                "two operations use different positions for the same cursor",
+            );
         }
         member.ty = ty;
     }

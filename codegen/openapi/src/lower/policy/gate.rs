@@ -6,7 +6,11 @@ use super::{parameter, pointer};
 use counterpart_document::load::Node;
 use counterpart_model::{Gate, GateId, Name, Operation, Place, Rows, Type};
 
-pub(super) fn gate<'a>(lowering: &mut Lowering<'a>, node: Node<'a>, operation: &Operation) -> Option<Gate> {
+pub(super) fn gate<'a>(
+    lowering: &mut Lowering<'a>,
+    node: Node<'a>,
+    operation: &Operation,
+) -> Option<Gate> {
     let node = lowering.x_object(node, &["object", "id", "permission"])?;
     let object = object(lowering, node);
     let permission = permission(lowering, node);
@@ -21,7 +25,8 @@ fn id<'a>(lowering: &mut Lowering<'a>, node: Node<'a>, operation: &Operation) ->
         return lowering.x_string(constant).map(|constant| GateId::Const(constant.to_owned()));
     }
     let named = lowering.x_member(node, "path")?;
-    let parameter = parameter(lowering, operation, named, |parameter| parameter.place == Place::Path)?;
+    let parameter =
+        parameter(lowering, operation, named, |parameter| parameter.place == Place::Path)?;
     Some(GateId::Path(parameter.name.wire.clone()))
 }
 
@@ -33,7 +38,11 @@ fn permission<'a>(lowering: &mut Lowering<'a>, node: Node<'a>) -> Option<Name> {
     lowering.x_text(node, "permission").map(|permission| Name::new(permission, pascal(permission)))
 }
 
-pub(super) fn rows<'a>(lowering: &mut Lowering<'a>, node: Node<'a>, operation: &Operation) -> Option<Rows> {
+pub(super) fn rows<'a>(
+    lowering: &mut Lowering<'a>,
+    node: Node<'a>,
+    operation: &Operation,
+) -> Option<Rows> {
     let node = lowering.x_object(node, &["items", "object", "id", "permission"])?;
     let object = object(lowering, node);
     let permission = permission(lowering, node);

@@ -48,8 +48,11 @@ pub(in super::super) fn finish<'a>(
     let wire = lowering.x_string(named)?;
     let Some(poll) = operations.iter().position(|operation| operation.names.wire == wire) else {
         let mut diagnostic =
-            Diagnostic::error(codes::policy::POLL, format!("unknown operation `{wire}`")).at(named.span(), "not found");
-        if let Some(meant) = nearest_name(wire, operations.iter().map(|operation| operation.names.wire.as_str())) {
+            Diagnostic::error(codes::policy::POLL, format!("unknown operation `{wire}`"))
+                .at(named.span(), "not found");
+        if let Some(meant) =
+            nearest_name(wire, operations.iter().map(|operation| operation.names.wire.as_str()))
+        {
             diagnostic = diagnostic.help(format!("did you mean `{meant}`?"));
         }
         lowering.diagnostics.push(diagnostic);

@@ -49,9 +49,12 @@ pub(super) fn lower<'a>(
             pending.cursor = Some(cursor);
         }
     }
-    pending.long_running = node.get("operation").and_then(|node| long_running::read(lowering, node, operation));
-    pending.rejects = node.get("reject").map(|node| reject::read(lowering, node, operation)).unwrap_or_default();
-    operation.policy.defer_constraints = node.get("defer").is_some_and(|node| defer(lowering, node, operation));
+    pending.long_running =
+        node.get("operation").and_then(|node| long_running::read(lowering, node, operation));
+    pending.rejects =
+        node.get("reject").map(|node| reject::read(lowering, node, operation)).unwrap_or_default();
+    operation.policy.defer_constraints =
+        node.get("defer").is_some_and(|node| defer(lowering, node, operation));
     operation.policy.body_limit = body_limit;
     operation.policy.gate = gate;
     operation.policy.rows = rows;
@@ -61,7 +64,11 @@ pub(super) fn lower<'a>(
     pending
 }
 
-fn body_limit<'a>(lowering: &mut Lowering<'a>, node: Node<'a>, operation: &Operation) -> Option<u64> {
+fn body_limit<'a>(
+    lowering: &mut Lowering<'a>,
+    node: Node<'a>,
+    operation: &Operation,
+) -> Option<u64> {
     let limit = lowering.x_number(node)?;
     if operation.body.is_none() {
         bodyless(lowering, node);
@@ -83,10 +90,14 @@ fn defer<'a>(lowering: &mut Lowering<'a>, node: Node<'a>, operation: &Operation)
 }
 
 fn bodyless(lowering: &mut Lowering<'_>, node: Node<'_>) {
-    let message = format!("`{}` needs a request body that the operation does not have", node.key().unwrap_or_default());
-    lowering
-        .diagnostics
-        .push(Diagnostic::error(codes::policy::BODY, message).at(node.place(), "no suitable request body"));
+    let message = format!(
+        "`{}` needs a request body that the operation does not have",
+        node.key().unwrap_or_default()
+    );
+    lowering.diagnostics.push(
+        Diagnostic::error(codes::policy::BODY, message)
+            .at(node.place(), "no suitable request body"),
+    );
 }
 
 /// The type of the request body, if JSON is its only media type.
@@ -108,12 +119,16 @@ fn parameter<'o, 'a>(
     fits: impl Fn(&Parameter) -> bool,
 ) -> Option<&'o Parameter> {
     let name = lowering.x_string(node)?;
-    let found = operation.parameters.iter().find(|parameter| parameter.name.wire == name && fits(parameter));
+    let found = operation
+        .parameters
+        .iter()
+        .find(|parameter| parameter.name.wire == name && fits(parameter));
     if found.is_none() {
         let known = operation.parameters.iter().filter(|parameter| fits(parameter));
         let known: Vec<&str> = known.map(|parameter| parameter.name.wire.as_str()).collect();
         let message = format!("`{}` has no suitable parameter `{name}`", operation.names.wire);
-        let mut diagnostic = Diagnostic::error(codes::policy::PARAMETER, message).at(node.span(), "unknown parameter");
+        let mut diagnostic = Diagnostic::error(codes::policy::PARAMETER, message)
+            .at(node.span(), "unknown parameter");
         if let Some(meant) = counterpart_diagnostic::nearest_name(name, known.iter().copied()) {
             diagnostic = diagnostic.help(format!("did you mean `{meant}`?"));
         }

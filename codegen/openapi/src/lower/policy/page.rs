@@ -11,8 +11,8 @@ use counterpart_model::{
     Bind, Cursor, CursorType, Direction, Kind, Member, Name, Operation, Page, Presence, Text, Type,
 };
 
-/// Reads the policy, and changes the type of the parameter to a cursor. The property with the next cursor follows
-/// later, in [`cursor`](super::cursor).
+/// Reads the policy, and changes the type of the parameter to a cursor. The property with the next
+/// cursor follows later, in [`cursor`](super::cursor).
 pub(super) fn lower<'a>(
     lowering: &mut Lowering<'a>,
     site: &Site<'a>,
@@ -39,7 +39,8 @@ pub(super) fn lower<'a>(
 fn limit<'a>(lowering: &mut Lowering<'a>, node: Node<'a>, operation: &Operation) -> Option<Name> {
     let node = lowering.x_object(node, &["parameter"])?;
     let named = lowering.x_member(node, "parameter")?;
-    let parameter = parameter(lowering, operation, named, |parameter| parameter.kind == Kind::Whole)?;
+    let parameter =
+        parameter(lowering, operation, named, |parameter| parameter.kind == Kind::Whole)?;
     Some(parameter.name.clone())
 }
 
@@ -56,20 +57,26 @@ fn cursor<'a>(
         unfit(lowering, named, "a cursor must be a string without `pattern` or `format`");
         return None;
     };
-    if let Some(why) = never_absent(&found.presence, "there is no cursor for the first page, so it cannot be required")
-    {
+    if let Some(why) = never_absent(
+        &found.presence,
+        "there is no cursor for the first page, so it cannot be required",
+    ) {
         unfit(lowering, named, why);
         return None;
     }
     let schema = lowering.x_member(node, "position")?;
-    let position = lowering.schemas.lower(schema, &site.hint().then("Position"), Direction::default());
+    let position =
+        lowering.schemas.lower(schema, &site.hint().then("Position"), Direction::default());
     let bind = match node.get("bind") {
         Some(node) => bind(lowering, node),
         None => vec![Bind::Caller, Bind::Operation, Bind::Path],
     };
     for parameter in &mut operation.parameters {
         if parameter.name == found.name {
-            parameter.ty = Type::Cursor(Box::new(CursorType { position: position.clone(), text: text.clone() }));
+            parameter.ty = Type::Cursor(Box::new(CursorType {
+                position: position.clone(),
+                text: text.clone(),
+            }));
         }
     }
     Some(Cursor { parameter: found.name, position, bind })
@@ -122,11 +129,15 @@ fn next_holds<'a>(lowering: &mut Lowering<'a>, next: &Member, at: Node<'a>) -> O
 fn never_absent(presence: &Presence, required: &'static str) -> Option<&'static str> {
     match presence {
         Presence::Required => Some(required),
-        Presence::Defaulted(_) => Some("only the server creates cursors, so there can be no default"),
+        Presence::Defaulted(_) => {
+            Some("only the server creates cursors, so there can be no default")
+        }
         Presence::Optional => None,
     }
 }
 
 fn unfit(lowering: &mut Lowering<'_>, at: Node<'_>, why: &str) {
-    lowering.diagnostics.push(Diagnostic::error(codes::policy::CURSOR, why).at(at.span(), "cannot contain a cursor"));
+    lowering.diagnostics.push(
+        Diagnostic::error(codes::policy::CURSOR, why).at(at.span(), "cannot contain a cursor"),
+    );
 }

@@ -1,4 +1,5 @@
-//! The policy `pass-through`: an operation whose handler receives the original request and returns any response.
+//! The policy `pass-through`: an operation whose handler receives the original request and returns
+//! any response.
 
 use super::super::context::Lowering;
 use super::parameter;
@@ -9,9 +10,15 @@ use counterpart_model::{
 };
 
 /// `notation` is the `x-counterpart` of the operation, whose other policies have been lowered.
-pub(super) fn lower<'a>(lowering: &mut Lowering<'a>, notation: Node<'a>, operation: &Operation) -> Option<PassThrough> {
+pub(super) fn lower<'a>(
+    lowering: &mut Lowering<'a>,
+    notation: Node<'a>,
+    operation: &Operation,
+) -> Option<PassThrough> {
     let node = lowering.x_object(notation.get("pass-through")?, &["rest", "methods"])?;
-    let methods = lowering.x_choice(node, "methods", &["any"]).map_or(PassedMethods::Own, |_| PassedMethods::Any);
+    let methods = lowering
+        .x_choice(node, "methods", &["any"])
+        .map_or(PassedMethods::Own, |_| PassedMethods::Any);
     check_messages(lowering, notation, operation);
     let named = lowering.x_member(node, "rest")?;
     let rest = parameter(lowering, operation, named, |parameter| parameter.place == Place::Path)?;
@@ -22,12 +29,19 @@ pub(super) fn lower<'a>(lowering: &mut Lowering<'a>, notation: Node<'a>, operati
 /// Reports what would need generated code to read the request body or the response.
 fn check_messages(lowering: &mut Lowering<'_>, notation: Node<'_>, operation: &Operation) {
     let mut refuse = |what: &str, span: Span, help: &str| {
-        let message = format!("pass-through operation `{}` cannot have {what}", operation.names.wire);
+        let message =
+            format!("pass-through operation `{}` cannot have {what}", operation.names.wire);
         let diagnostic = Diagnostic::error(codes::policy::PASS_THROUGH, message);
-        lowering.diagnostics.push(diagnostic.at(span, "not allowed with `pass-through`").help(help));
+        lowering
+            .diagnostics
+            .push(diagnostic.at(span, "not allowed with `pass-through`").help(help));
     };
     if let Some(body) = &operation.body {
-        refuse("a `requestBody`", body.origin.span, "remove it; the handler receives any body, unchecked");
+        refuse(
+            "a `requestBody`",
+            body.origin.span,
+            "remove it; the handler receives any body, unchecked",
+        );
     }
     for response in operation.responses.iter().filter(|response| !response.media.is_empty()) {
         let help = "remove `content`; the response of the handler is sent unchecked";
@@ -44,21 +58,36 @@ fn check_messages(lowering: &mut Lowering<'_>, notation: Node<'_>, operation: &O
     }
 }
 
-fn check_rest(lowering: &mut Lowering<'_>, named: Node<'_>, rest: &Parameter, operation: &Operation) {
+fn check_rest(
+    lowering: &mut Lowering<'_>,
+    named: Node<'_>,
+    rest: &Parameter,
+    operation: &Operation,
+) {
     let (name, path) = (&rest.name.wire, &operation.path);
-    let is_last = path.segments.last().is_some_and(|last| last.parts == [PathPart::Parameter(name.clone())]);
-    let is_string = matches!(lowering.schemas.target(&rest.ty), Type::Text(text) if text.is_string());
-    let is_object_id = operation.policy.gate.as_ref().is_some_and(|gate| gate.id == GateId::Path(name.clone()));
+    let is_last =
+        path.segments.last().is_some_and(|last| last.parts == [PathPart::Parameter(name.clone())]);
+    let is_string =
+        matches!(lowering.schemas.target(&rest.ty), Type::Text(text) if text.is_string());
+    let is_object_id =
+        operation.policy.gate.as_ref().is_some_and(|gate| gate.id == GateId::Path(name.clone()));
     let (reason, help) = if !is_last || !path.query.is_empty() {
         ("it is not the whole last segment", format!("end the path with `/{{{name}}}`"))
     } else if !is_string || !matches!(rest.style, ParameterStyle::Simple { .. }) {
-        ("it is not a plain string", "write `schema: { type: string }`, without `format`, `enum` or `style`".to_owned())
+        (
+            "it is not a plain string",
+            "write `schema: { type: string }`, without `format`, `enum` or `style`".to_owned(),
+        )
     } else if is_object_id {
-        ("`gate` uses it as an id", "use another parameter for `gate`; a path has many spellings".to_owned())
+        (
+            "`gate` uses it as an id",
+            "use another parameter for `gate`; a path has many spellings".to_owned(),
+        )
     } else {
         return;
     };
     let message = format!("parameter `{name}` cannot take the rest of the path, because {reason}");
-    let diagnostic = Diagnostic::error(codes::policy::PASS_THROUGH, message).at(named.span(), "unsuitable parameter");
+    let diagnostic = Diagnostic::error(codes::policy::PASS_THROUGH, message)
+        .at(named.span(), "unsuitable parameter");
     lowering.diagnostics.push(diagnostic.help(help));
 }

@@ -39,35 +39,52 @@ pub(super) fn answer<'a>(
     });
     if json.is_none() {
         let message = format!("`{}` has no suitable JSON response", operation.names.wire);
-        lowering
-            .diagnostics
-            .push(Diagnostic::error(codes::policy::RESPONSE, message).at(at.place(), "refers to the response"));
+        lowering.diagnostics.push(
+            Diagnostic::error(codes::policy::RESPONSE, message)
+                .at(at.place(), "refers to the response"),
+        );
     }
     json
 }
 
 /// The property for a JSON pointer with a single name, such as `/items`.
-pub(super) fn member<'a>(lowering: &mut Lowering<'a>, ty: &Type, pointer: Node<'a>) -> Option<(TypeId, Member)> {
+pub(super) fn member<'a>(
+    lowering: &mut Lowering<'a>,
+    ty: &Type,
+    pointer: Node<'a>,
+) -> Option<(TypeId, Member)> {
     let text = lowering.x_string(pointer)?;
     let name = text.strip_prefix('/').map(json_pointer::unescape);
     let Some(name) = name.filter(|_| text.matches('/').count() == 1) else {
-        nowhere(lowering, pointer, "expected a slash and the name of a property, such as `/items`", &[]);
+        nowhere(
+            lowering,
+            pointer,
+            "expected a slash and the name of a property, such as `/items`",
+            &[],
+        );
         return None;
     };
     let Some((id, object)) = object(&lowering.schemas, ty) else {
-        nowhere(lowering, pointer, &format!("`{text}` refers to a value that is not an object"), &[]);
+        nowhere(
+            lowering,
+            pointer,
+            &format!("`{text}` refers to a value that is not an object"),
+            &[],
+        );
         return None;
     };
     let found = object.members.iter().find(|member| member.name.wire == name).cloned();
     if found.is_none() {
-        let known: Vec<String> = object.members.iter().map(|member| member.name.wire.clone()).collect();
+        let known: Vec<String> =
+            object.members.iter().map(|member| member.name.wire.clone()).collect();
         nowhere(lowering, pointer, &format!("unknown property `{text}`"), &known);
     }
     found.map(|member| (id, member))
 }
 
 fn nowhere(lowering: &mut Lowering<'_>, pointer: Node<'_>, message: &str, known: &[String]) {
-    let mut diagnostic = Diagnostic::error(codes::policy::POINTER, message).at(pointer.span(), "not found");
+    let mut diagnostic =
+        Diagnostic::error(codes::policy::POINTER, message).at(pointer.span(), "not found");
     let wrong = pointer.as_str().unwrap_or_default().trim_start_matches('/');
     if let Some(meant) = nearest_name(wrong, known.iter().map(String::as_str)) {
         diagnostic = diagnostic.help(format!("did you mean `/{meant}`?"));

@@ -15,15 +15,19 @@ pub(in super::super) struct RejectDraft<'a> {
     pub(in super::super) node: Node<'a>,
 }
 
-pub(super) fn read<'a>(lowering: &mut Lowering<'a>, node: Node<'a>, operation: &Operation) -> Vec<RejectDraft<'a>> {
+pub(super) fn read<'a>(
+    lowering: &mut Lowering<'a>,
+    node: Node<'a>,
+    operation: &Operation,
+) -> Vec<RejectDraft<'a>> {
     lowering.x_expect(node, node.is_array(), "an array");
     let Some(body) = json_body(operation).cloned() else {
         bodyless(lowering, node);
         return Vec::new();
     };
-    let Some(members) = pointer::object(&lowering.schemas, &body)
-        .map(|(_, object)| object.members.iter().map(|member| member.name.wire.clone()).collect::<Vec<_>>())
-    else {
+    let Some(members) = pointer::object(&lowering.schemas, &body).map(|(_, object)| {
+        object.members.iter().map(|member| member.name.wire.clone()).collect::<Vec<_>>()
+    }) else {
         bodyless(lowering, node);
         return Vec::new();
     };
@@ -44,7 +48,10 @@ fn one<'a>(
     let at = lowering.x_member(node, "problem")?;
     let code = lowering.x_string(at)?;
     let problem = compact::find(lowering, code, at)?;
-    let documented = operation.errors.iter().any(|case| matches!(case.kind, ErrorKind::Coded(id) if id == problem));
+    let documented = operation
+        .errors
+        .iter()
+        .any(|case| matches!(case.kind, ErrorKind::Coded(id) if id == problem));
     if !documented {
         lowering.diagnostics.push(
             Diagnostic::error(
@@ -64,9 +71,12 @@ fn one<'a>(
     let member = lowering.x_string(named)?;
     if members.iter().any(|known| known == member) {
         lowering.diagnostics.push(
-            Diagnostic::error(codes::policy::REJECT, format!("`{member}` is a property of the request body"))
-                .at(named.span(), "rejected here")
-                .help("remove it from the schema, or from `reject`"),
+            Diagnostic::error(
+                codes::policy::REJECT,
+                format!("`{member}` is a property of the request body"),
+            )
+            .at(named.span(), "rejected here")
+            .help("remove it from the schema, or from `reject`"),
         );
         return None;
     }

@@ -10,8 +10,8 @@ use counterpart_diagnostic::nearest_name;
 use counterpart_diagnostic::{Diagnostic, Diagnostics, codes};
 use counterpart_document::load::Node;
 use counterpart_model::{
-    Additional, Direction, Docs, ErrorCase, ErrorKind, Member, MemberSource, Name, Operation, Presence, Problem,
-    ProblemId, ProblemMember, Status,
+    Additional, Direction, Docs, ErrorCase, ErrorKind, Member, MemberSource, Name, Operation,
+    Presence, Problem, ProblemId, ProblemMember, Status,
 };
 
 const DIRECTION: Direction = Direction { request: false, response: true };
@@ -28,7 +28,11 @@ pub(in super::super) fn register(lowering: &mut Lowering<'_>) {
     lowering.notation.registry = Some(registry);
 }
 
-fn problem<'a>(lowering: &mut Lowering<'a>, registry: &Registry<'a>, entry: &CodeEntry<'a>) -> Option<Problem> {
+fn problem<'a>(
+    lowering: &mut Lowering<'a>,
+    registry: &Registry<'a>,
+    entry: &CodeEntry<'a>,
+) -> Option<Problem> {
     let discriminator = lowering.notation.discriminator.unwrap_or("code");
     let type_uri = registry.type_base.map(|base| format!("{base}{}", kebab(entry.code)));
     // If the discriminator is `type`, its value is the URI.
@@ -39,21 +43,30 @@ fn problem<'a>(lowering: &mut Lowering<'a>, registry: &Registry<'a>, entry: &Cod
     let hint = Hint::new(entry.code, "Problem");
     let Some(schema) = entry.schema.or(registry.schema) else {
         lowering.diagnostics.push(
-            Diagnostic::error(codes::policy::NO_ENVELOPE, format!("problem `{}` has no schema", entry.code))
-                .at(entry.node.place(), "no `schema` here")
-                .at(registry.node.place(), "no default `schema` here"),
+            Diagnostic::error(
+                codes::policy::NO_ENVELOPE,
+                format!("problem `{}` has no schema", entry.code),
+            )
+            .at(entry.node.place(), "no `schema` here")
+            .at(registry.node.place(), "no default `schema` here"),
         );
         return None;
     };
     let Some((object, _)) = lowering.schemas.object(schema, &hint, DIRECTION) else {
         return envelope(lowering, entry, schema, "it is not an object");
     };
-    let order: Vec<&str> = lowering.properties(schema).iter().map(|property| property.name).collect();
+    let order: Vec<&str> =
+        lowering.properties(schema).iter().map(|property| property.name).collect();
     if !order.contains(&discriminator) {
         return envelope(lowering, entry, schema, &format!("it has no property `{discriminator}`"));
     }
     if object.additional == Additional::Closed && !entry.members.is_empty() {
-        return envelope(lowering, entry, schema, "it forbids the additional `members` of the code");
+        return envelope(
+            lowering,
+            entry,
+            schema,
+            "it forbids the additional `members` of the code",
+        );
     }
     let facts = Facts {
         discriminator,
@@ -97,29 +110,46 @@ fn pinned_code<'a>(
     code: &str,
 ) -> Option<()> {
     let pinned = super::pins::find(lowering, schema, discriminator);
-    if pinned.is_some_and(|variants| !variants.iter().any(|variant| variant.codes.contains(&code))) {
+    if pinned.is_some_and(|variants| !variants.iter().any(|variant| variant.codes.contains(&code)))
+    {
         envelope(lowering, entry, schema, &format!("its `{discriminator}` cannot be `{code}`"))?;
     }
     Some(())
 }
 
-fn envelope(lowering: &mut Lowering<'_>, entry: &CodeEntry<'_>, schema: Node<'_>, why: &str) -> Option<Problem> {
+fn envelope(
+    lowering: &mut Lowering<'_>,
+    entry: &CodeEntry<'_>,
+    schema: Node<'_>,
+    why: &str,
+) -> Option<Problem> {
     lowering.diagnostics.push(
-        Diagnostic::error(codes::policy::ENVELOPE, format!("schema does not fit the problem `{}`: {why}", entry.code))
-            .at(schema.place(), "this schema")
-            .at(entry.node.place(), "used by this code"),
+        Diagnostic::error(
+            codes::policy::ENVELOPE,
+            format!("schema does not fit the problem `{}`: {why}", entry.code),
+        )
+        .at(schema.place(), "this schema")
+        .at(entry.node.place(), "used by this code"),
     );
     None
 }
 
 /// Adds the properties that a code has in addition to those of the schema.
-fn extend<'a>(lowering: &mut Lowering<'a>, entry: &CodeEntry<'a>, hint: &Hint, members: &mut Vec<ProblemMember>) {
+fn extend<'a>(
+    lowering: &mut Lowering<'a>,
+    entry: &CodeEntry<'a>,
+    hint: &Hint,
+    members: &mut Vec<ProblemMember>,
+) {
     for member in &entry.members {
         if members.iter().any(|known| known.wire == member.name) {
             lowering.diagnostics.push(
                 Diagnostic::error(
                     codes::policy::MEMBER_CLASH,
-                    format!("schema of the problem `{}` already has the property `{}`", entry.code, member.name),
+                    format!(
+                        "schema of the problem `{}` already has the property `{}`",
+                        entry.code, member.name
+                    ),
                 )
                 .at(member.node.place(), "defined again here"),
             );
@@ -144,7 +174,10 @@ fn extend<'a>(lowering: &mut Lowering<'a>, entry: &CodeEntry<'a>, hint: &Hint, m
             secret: false,
             null_is_absent: false,
         };
-        members.push(ProblemMember { wire: member.name.to_owned(), source: MemberSource::Field(Box::new(field)) });
+        members.push(ProblemMember {
+            wire: member.name.to_owned(),
+            source: MemberSource::Field(Box::new(field)),
+        });
     }
 }
 
@@ -175,8 +208,12 @@ pub(in super::super) fn cases<'a>(
     notation: Option<&OperationNotation<'a>>,
     errors: &mut Vec<ErrorCase>,
 ) {
-    let everywhere =
-        lowering.notation.registry.as_ref().map(|registry| registry.everywhere.clone()).unwrap_or_default();
+    let everywhere = lowering
+        .notation
+        .registry
+        .as_ref()
+        .map(|registry| registry.everywhere.clone())
+        .unwrap_or_default();
     let own = notation.map(|notation| notation.problems.clone()).unwrap_or_default();
     for (code, at) in everywhere {
         if let Some(id) = find(lowering, code, at) {
@@ -201,8 +238,10 @@ pub(in super::super) fn unused(
     for entry in notation.registry.iter().flat_map(|registry| &registry.codes) {
         let Some(id) = registered(entry.code) else { continue };
         let mut cases = operations.iter().flat_map(|operation| &operation.errors);
-        let documented = cases.any(|case| matches!(case.kind, ErrorKind::Coded(known) if known == id));
-        let outside = notation.outside.iter().any(|(_, answer)| answer.kind == AnswerKind::Code(entry.code));
+        let documented =
+            cases.any(|case| matches!(case.kind, ErrorKind::Coded(known) if known == id));
+        let outside =
+            notation.outside.iter().any(|(_, answer)| answer.kind == AnswerKind::Code(entry.code));
         if !documented && !outside {
             diagnostics.push(
                 Diagnostic::warning(
@@ -216,15 +255,22 @@ pub(in super::super) fn unused(
 }
 
 /// The problem with this code. Reports unknown codes.
-pub(in super::super) fn find(lowering: &mut Lowering<'_>, code: &str, at: Node<'_>) -> Option<ProblemId> {
+pub(in super::super) fn find(
+    lowering: &mut Lowering<'_>,
+    code: &str,
+    at: Node<'_>,
+) -> Option<ProblemId> {
     let id = lowering.problems.registered(code);
     let registry = lowering.notation.registry.as_ref();
     // A listed code without a problem has an error of its own.
     let listed = registry.is_some_and(|registry| registry.listed().any(|known| known == code));
     if id.is_none() && !listed {
         let known = registry.map(|registry| registry.listed().collect::<Vec<_>>());
-        let mut diagnostic = Diagnostic::error(codes::policy::UNKNOWN_CODE, format!("undefined problem code `{code}`"))
-            .at(at.span(), "not in `problems.codes`");
+        let mut diagnostic = Diagnostic::error(
+            codes::policy::UNKNOWN_CODE,
+            format!("undefined problem code `{code}`"),
+        )
+        .at(at.span(), "not in `problems.codes`");
         if let Some(meant) = known.and_then(|known| nearest_name(code, known)) {
             diagnostic = diagnostic.help(format!("did you mean `{meant}`?"));
         }
@@ -235,11 +281,15 @@ pub(in super::super) fn find(lowering: &mut Lowering<'_>, code: &str, at: Node<'
 
 fn add<'a>(lowering: &mut Lowering<'a>, id: ProblemId, at: Node<'a>, errors: &mut Vec<ErrorCase>) {
     let Some(problem) = lowering.problems.get(id) else { return };
-    if let Some(known) = errors.iter().find(|case| matches!(case.kind, ErrorKind::Coded(known) if known == id)) {
-        let diagnostic =
-            Diagnostic::warning(codes::policy::CODE_TWICE, format!("duplicate problem code `{}`", problem.code))
-                .at(at.place(), "duplicate")
-                .at(known.origin.span, "first listed here");
+    if let Some(known) =
+        errors.iter().find(|case| matches!(case.kind, ErrorKind::Coded(known) if known == id))
+    {
+        let diagnostic = Diagnostic::warning(
+            codes::policy::CODE_TWICE,
+            format!("duplicate problem code `{}`", problem.code),
+        )
+        .at(at.place(), "duplicate")
+        .at(known.origin.span, "first listed here");
         lowering.diagnostics.push(diagnostic);
         return;
     }

@@ -20,7 +20,8 @@ pub(super) fn docs_of<'a>(
         }
         let said = docs(node);
         // A single line also serves as the summary.
-        let summary = said.summary.or_else(|| said.description.clone().filter(|text| !text.contains('\n')));
+        let summary =
+            said.summary.or_else(|| said.description.clone().filter(|text| !text.contains('\n')));
         let description = said.description.filter(|text| summary.as_ref() != Some(text));
         return Some(Docs { summary, description }).filter(|docs| *docs != Docs::default());
     }

@@ -39,9 +39,14 @@ pub(super) fn members(
         members.push(member(wire, source(field, facts, schemas)?));
     }
     if !members.iter().any(|member| member.wire == facts.discriminator) {
-        members.push(member(facts.discriminator, MemberSource::Pinned(Literal::String(facts.code.to_owned()))));
+        members.push(member(
+            facts.discriminator,
+            MemberSource::Pinned(Literal::String(facts.code.to_owned())),
+        ));
     }
-    let place = |member: &ProblemMember| order.iter().position(|name| *name == member.wire).unwrap_or(order.len());
+    let place = |member: &ProblemMember| {
+        order.iter().position(|name| *name == member.wire).unwrap_or(order.len())
+    };
     members.sort_by_key(place);
     Ok(members)
 }
@@ -52,13 +57,20 @@ fn member(wire: &str, source: MemberSource) -> ProblemMember {
 
 /// A property whose schema allows a single value.
 fn pinned(wire: &str, value: &Literal, facts: Facts<'_>) -> Result<MemberSource, OtherStatus> {
-    if wire == "status" && matches!(value, Literal::Integer(_)) && *value != Literal::Integer(facts.status.into()) {
+    if wire == "status"
+        && matches!(value, Literal::Integer(_))
+        && *value != Literal::Integer(facts.status.into())
+    {
         return Err(OtherStatus);
     }
     Ok(MemberSource::Pinned(value.clone()))
 }
 
-fn source(field: &Member, facts: Facts<'_>, schemas: &Schemas<'_>) -> Result<MemberSource, OtherStatus> {
+fn source(
+    field: &Member,
+    facts: Facts<'_>,
+    schemas: &Schemas<'_>,
+) -> Result<MemberSource, OtherStatus> {
     let wire = field.name.wire.as_str();
     if wire == facts.discriminator {
         return Ok(MemberSource::Pinned(Literal::String(facts.code.to_owned())));
@@ -78,7 +90,12 @@ fn source(field: &Member, facts: Facts<'_>, schemas: &Schemas<'_>) -> Result<Mem
 }
 
 /// The property `status`, which has the status of the response.
-fn status(field: &Member, ty: &Type, facts: Facts<'_>, schemas: &Schemas<'_>) -> Result<MemberSource, OtherStatus> {
+fn status(
+    field: &Member,
+    ty: &Type,
+    facts: Facts<'_>,
+    schemas: &Schemas<'_>,
+) -> Result<MemberSource, OtherStatus> {
     let value = Literal::Integer(facts.status.into());
     match ty {
         Type::Integer(limits) if facts.rfc9457 => {
@@ -90,7 +107,9 @@ fn status(field: &Member, ty: &Type, facts: Facts<'_>, schemas: &Schemas<'_>) ->
             Shape::Enum(values) if values.variants.iter().any(|variant| variant.value == value) => {
                 Ok(MemberSource::Pinned(value))
             }
-            Shape::Enum(values) if values.variants.iter().all(|one| matches!(one.value, Literal::Integer(_))) => {
+            Shape::Enum(values)
+                if values.variants.iter().all(|one| matches!(one.value, Literal::Integer(_))) =>
+            {
                 Err(OtherStatus)
             }
             _ => Ok(MemberSource::Field(Box::new(field.clone()))),
@@ -120,7 +139,9 @@ pub(super) fn detail(members: &[ProblemMember], schemas: &Schemas<'_>) -> Option
     const WORDS: &[&str] = &["detail", "message", "error_description", "description"];
     let sentence = |name: &&str| {
         members.iter().any(|member| match &member.source {
-            MemberSource::Field(field) => member.wire == **name && is_text(&behind(&field.ty, schemas)),
+            MemberSource::Field(field) => {
+                member.wire == **name && is_text(&behind(&field.ty, schemas))
+            }
             MemberSource::Pinned(_) | MemberSource::Instance => false,
         })
     };

@@ -1,7 +1,7 @@
 //! Error responses with an error code.
 //!
-//! A document defines the codes in the schemas of its error responses ([`plain`]), or under `x-counterpart`
-//! ([`compact`]).
+//! A document defines the codes in the schemas of its error responses ([`plain`]), or under
+//! `x-counterpart` ([`compact`]).
 
 pub(super) mod compact;
 mod examples;
@@ -22,8 +22,8 @@ pub(super) struct Problems {
     all: Vec<Problem>,
     /// Problems by code and status.
     alike: HashMap<(String, u16), Vec<ProblemId>>,
-    /// Problems by schema, response and status, so that shared responses are only read once. `None` if they have no
-    /// error code.
+    /// Problems by schema, response and status, so that shared responses are only read once. `None`
+    /// if they have no error code.
     seen: HashMap<(Identity, Identity, u16), Option<Vec<ProblemId>>>,
     /// Error schemas that are used with several statuses.
     pub(super) shared: BTreeSet<Identity>,
@@ -66,7 +66,8 @@ impl Problems {
     }
 }
 
-/// Returns whether two problems have the same code, status and properties. Optional header fields make no difference.
+/// Returns whether two problems have the same code, status and properties. Optional header fields
+/// make no difference.
 fn same_shape(schemas: &Schemas<'_>, left: &Problem, right: &Problem) -> bool {
     left.code == right.code
         && left.status == right.status
@@ -74,7 +75,11 @@ fn same_shape(schemas: &Schemas<'_>, left: &Problem, right: &Problem) -> bool {
         && left.media_type == right.media_type
         && left.closed == right.closed
         && left.members.len() == right.members.len()
-        && left.members.iter().zip(&right.members).all(|(left, right)| same_member(schemas, left, right))
+        && left
+            .members
+            .iter()
+            .zip(&right.members)
+            .all(|(left, right)| same_member(schemas, left, right))
         && same_headers(schemas, &left.headers, &right.headers)
         && same_headers(schemas, &right.headers, &left.headers)
 }
@@ -95,7 +100,8 @@ fn same_member(schemas: &Schemas<'_>, left: &ProblemMember, right: &ProblemMembe
 fn same_headers(schemas: &Schemas<'_>, left: &[HeaderField], right: &[HeaderField]) -> bool {
     left.iter().all(|field| match right.iter().find(|other| other.name.wire == field.name.wire) {
         Some(other) => {
-            schemas.comparable(&other.ty) == schemas.comparable(&field.ty) && other.presence == field.presence
+            schemas.comparable(&other.ty) == schemas.comparable(&field.ty)
+                && other.presence == field.presence
         }
         None => field.presence != Presence::Required,
     })

@@ -2,7 +2,9 @@
 
 use super::super::names::{Claim, PROBLEMS, Scope, pascal, snake};
 use super::super::status;
-use counterpart_model::{ErrorCase, ErrorKind, MemberSource, Name, Operation, OperationNames, Problem, Type};
+use counterpart_model::{
+    ErrorCase, ErrorKind, MemberSource, Name, Operation, OperationNames, Problem, Type,
+};
 
 /// Names the problems by their codes. If a code has several problems, the status follows.
 ///
@@ -10,7 +12,8 @@ use counterpart_model::{ErrorCase, ErrorKind, MemberSource, Name, Operation, Ope
 pub(in super::super) fn problems(problems: &mut [Problem], of_webhooks: usize) {
     let claim = |problem: &Problem| {
         let code = word(&problem.code);
-        let mut members: Vec<&str> = problem.members.iter().map(|member| member.wire.as_str()).collect();
+        let mut members: Vec<&str> =
+            problem.members.iter().map(|member| member.wire.as_str()).collect();
         members.sort_unstable();
         let order = format!("{} {} {}", problem.code, problem.status, members.join(" "));
         Claim::variant(code).or(format!("{}{}", pascal(code), problem.status)).ordered_by(&order)
@@ -34,7 +37,8 @@ fn fields(problem: &mut Problem) {
             names.push(&mut field.name);
         }
     }
-    for header in problem.headers.iter_mut().filter(|header| !matches!(header.ty, Type::Literal(_))) {
+    for header in problem.headers.iter_mut().filter(|header| !matches!(header.ty, Type::Literal(_)))
+    {
         let wire = &header.name.wire;
         claims.push(Claim::field(wire).exact(false).or(snake(&format!("{wire} header"))));
         names.push(&mut header.name);
@@ -46,7 +50,9 @@ fn fields(problem: &mut Problem) {
 /// Names the enums over media types, which are next to the other types of the operations.
 pub(in super::super) fn choices(operations: &mut [Operation]) {
     let mut scope = Scope::new();
-    for OperationNames { request, response, error, .. } in operations.iter().map(|operation| &operation.names) {
+    for OperationNames { request, response, error, .. } in
+        operations.iter().map(|operation| &operation.names)
+    {
         for taken in [request, response, error] {
             scope.take(taken);
         }
@@ -61,7 +67,9 @@ pub(in super::super) fn choices(operations: &mut [Operation]) {
         let body = operation.body.iter_mut().map(|body| &mut body.choice);
         choices.extend(body.chain(responses).chain(errors).flatten());
     }
-    let names = scope.assign(&choices.iter().map(|choice| Claim::identifier(choice.as_str())).collect::<Vec<_>>());
+    let names = scope.assign(
+        &choices.iter().map(|choice| Claim::identifier(choice.as_str())).collect::<Vec<_>>(),
+    );
     choices.into_iter().zip(names).for_each(|(choice, name)| *choice = name);
 }
 
@@ -70,17 +78,21 @@ fn word(code: &str) -> &str {
     if !code.contains(':') && !code.contains('/') {
         return code;
     }
-    let last = code.trim_end_matches(['/', '#', ':']).rsplit(['/', '#', ':']).next().unwrap_or_default();
+    let last =
+        code.trim_end_matches(['/', '#', ':']).rsplit(['/', '#', ':']).next().unwrap_or_default();
     if last.is_empty() { code } else { last }
 }
 
-/// Names the error variants of an operation: with a code like the problem, without one by the status.
+/// Names the error variants of an operation: with a code like the problem, without one by the
+/// status.
 pub(in super::super) fn variants(operation: &mut Operation, problems: &[Problem]) {
     let mut scope = Scope::new();
     let (coded, others): (Vec<&mut ErrorCase>, Vec<&mut ErrorCase>) =
         operation.errors.iter_mut().partition(|case| matches!(case.kind, ErrorKind::Coded(_)));
     let by_problem = |case: &ErrorCase| match case.kind {
-        ErrorKind::Coded(id) => Claim::identifier(problems.get(id.0 as usize).map_or("", |problem| &problem.rust)),
+        ErrorKind::Coded(id) => {
+            Claim::identifier(problems.get(id.0 as usize).map_or("", |problem| &problem.rust))
+        }
         ErrorKind::Codeless { .. } | ErrorKind::Bare { .. } => by_status(case),
     };
     name(&mut scope, coded, by_problem);

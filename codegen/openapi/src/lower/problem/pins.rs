@@ -1,5 +1,5 @@
-//! Finds the error codes that a schema fixes with `const` or `enum`: directly, in an `allOf`, or in every variant of a
-//! `oneOf` or `anyOf`.
+//! Finds the error codes that a schema fixes with `const` or `enum`: directly, in an `allOf`, or in
+//! every variant of a `oneOf` or `anyOf`.
 
 use super::super::context::Lowering;
 use counterpart_document::load::{Identity, Node};
@@ -17,13 +17,22 @@ pub(super) struct Pinned<'a> {
 const DEPTH: usize = 16;
 
 /// The error codes of a schema. `None` if the discriminator is optional or can have any value.
-pub(super) fn find<'a>(lowering: &mut Lowering<'a>, schema: Node<'a>, discriminator: &str) -> Option<Vec<Pinned<'a>>> {
+pub(super) fn find<'a>(
+    lowering: &mut Lowering<'a>,
+    schema: Node<'a>,
+    discriminator: &str,
+) -> Option<Vec<Pinned<'a>>> {
     let mut seen = HashMap::new();
-    of_schema(lowering, schema, Searched { discriminator, required: false, depth: DEPTH }, &mut seen)
+    of_schema(
+        lowering,
+        schema,
+        Searched { discriminator, required: false, depth: DEPTH },
+        &mut seen,
+    )
 }
 
-/// Results by schema, and by whether a surrounding schema requires the discriminator. A schema that is still being
-/// searched has `None`, which ends recursion.
+/// Results by schema, and by whether a surrounding schema requires the discriminator. A schema that
+/// is still being searched has `None`, which ends recursion.
 type Seen<'a> = HashMap<(Identity, bool), Option<Vec<Pinned<'a>>>>;
 
 /// Maximum number of variants.
@@ -39,7 +48,9 @@ struct Searched<'d> {
 
 /// Returns whether a schema requires a property.
 fn demands(schema: Node<'_>, member: &str) -> bool {
-    schema.get("required").is_some_and(|required| required.items().any(|name| name.as_str() == Some(member)))
+    schema
+        .get("required")
+        .is_some_and(|required| required.items().any(|name| name.as_str() == Some(member)))
 }
 
 fn of_schema<'a>(
@@ -70,17 +81,24 @@ fn of_conjuncts<'a>(
     let mut codes: Option<Vec<&'a str>> = None;
     let required = required || conjuncts.iter().any(|conjunct| demands(*conjunct, discriminator));
     for conjunct in &conjuncts {
-        let member = conjunct.get("properties").and_then(|properties| properties.get(discriminator));
+        let member =
+            conjunct.get("properties").and_then(|properties| properties.get(discriminator));
         let Some(found) = member.and_then(|member| values(lowering, member)) else { continue };
         codes = Some(intersect(codes, found));
     }
-    let unions: Vec<Node<'a>> =
-        conjuncts.iter().flat_map(|conjunct| [conjunct.get("oneOf"), conjunct.get("anyOf")]).flatten().collect();
+    let unions: Vec<Node<'a>> = conjuncts
+        .iter()
+        .flat_map(|conjunct| [conjunct.get("oneOf"), conjunct.get("anyOf")])
+        .flatten()
+        .collect();
     for union in unions {
-        let Some(variants) = of_union(lowering, union, Searched { discriminator, required, depth }, seen) else {
+        let Some(variants) =
+            of_union(lowering, union, Searched { discriminator, required, depth }, seen)
+        else {
             continue;
         };
-        let beside: Vec<Node<'a>> = conjuncts.iter().copied().filter(|conjunct| says_anything(*conjunct)).collect();
+        let beside: Vec<Node<'a>> =
+            conjuncts.iter().copied().filter(|conjunct| says_anything(*conjunct)).collect();
         return Some(narrowed(variants, codes.as_ref(), &beside));
     }
     codes.filter(|_| required).map(|codes| vec![Pinned { codes, schemas: vec![schema] }])
@@ -88,7 +106,9 @@ fn of_conjuncts<'a>(
 
 /// Returns whether a schema has more keywords than its union.
 fn says_anything(schema: Node<'_>) -> bool {
-    ["properties", "required", "additionalProperties"].iter().any(|keyword| schema.get(keyword).is_some())
+    ["properties", "required", "additionalProperties"]
+        .iter()
+        .any(|keyword| schema.get(keyword).is_some())
 }
 
 /// All variants need an error code.
@@ -108,8 +128,13 @@ fn of_union<'a>(
     (!variants.is_empty()).then_some(variants)
 }
 
-/// The variants, combined with the keywords next to the union. Codes that those keywords forbid are removed.
-fn narrowed<'a>(variants: Vec<Pinned<'a>>, codes: Option<&Vec<&'a str>>, beside: &[Node<'a>]) -> Vec<Pinned<'a>> {
+/// The variants, combined with the keywords next to the union. Codes that those keywords forbid are
+/// removed.
+fn narrowed<'a>(
+    variants: Vec<Pinned<'a>>,
+    codes: Option<&Vec<&'a str>>,
+    beside: &[Node<'a>],
+) -> Vec<Pinned<'a>> {
     let variants = variants.into_iter().map(|variant| Pinned {
         codes: intersect(codes.cloned(), variant.codes),
         schemas: beside.iter().copied().chain(variant.schemas).collect(),

@@ -12,7 +12,8 @@ use counterpart_diagnostic::{Diagnostic, codes};
 use counterpart_document::load::Node;
 use counterpart_document::resolve::Position;
 use counterpart_model::{
-    Additional, Assertion, Direction, Docs, ErrorCase, ErrorKind, Object, Problem, ProblemId, Status,
+    Additional, Assertion, Direction, Docs, ErrorCase, ErrorKind, Object, Problem, ProblemId,
+    Status,
 };
 
 /// An error for each code of the response; `None` if its schema has no codes.
@@ -45,7 +46,9 @@ struct Medium<'a> {
 
 fn medium<'a>(answer: &Answer<'a>) -> Option<Medium<'a>> {
     let content = answer.node.get("content")?;
-    let json = |name: &str| essence(name).is_some_and(|essence| matches!(family(&essence), Family::Json | Family::Any));
+    let json = |name: &str| {
+        essence(name).is_some_and(|essence| matches!(family(&essence), Family::Json | Family::Any))
+    };
     let member = content.members().find(|member| json(member.name))?;
     let schema = member.value.get("schema")?;
     Some(Medium { name: member.name, node: member.value, schema, others: content.len() > 1 })
@@ -86,7 +89,8 @@ fn pinned<'a>(
     let mut ids: Vec<ProblemId> = Vec::new();
     for variant in variants {
         let Some(body) = body(lowering, &variant, &answer.hint) else { return Ok(None) };
-        let docs = variant.schemas.last().map(|schema| lowering.schema_docs(*schema)).unwrap_or_default();
+        let docs =
+            variant.schemas.last().map(|schema| lowering.schema_docs(*schema)).unwrap_or_default();
         for code in &variant.codes {
             let facts = Facts {
                 discriminator,
@@ -96,7 +100,8 @@ fn pinned<'a>(
                 type_uri: None,
                 rfc9457: media_type.starts_with("application/problem+json"),
             };
-            let docs = examples::docs_of(lowering, node, discriminator, code).unwrap_or_else(|| docs.clone());
+            let docs = examples::docs_of(lowering, node, discriminator, code)
+                .unwrap_or_else(|| docs.clone());
             let problem = problem(lowering, answer, &body, facts, media_type, docs)?;
             let id = lowering.problems.intern(&lowering.schemas, problem);
             if !ids.contains(&id) {
@@ -107,9 +112,16 @@ fn pinned<'a>(
     Ok(Some(ids))
 }
 
-/// Returns whether the schema lists all codes of the API instead of those for one status. Reports it once.
-fn is_vocabulary<'a>(lowering: &mut Lowering<'a>, schema: Node<'a>, variants: &[Pinned<'a>]) -> bool {
-    let Some(target) = lowering.resolver.follow(schema, Position::Schema, &mut lowering.diagnostics) else {
+/// Returns whether the schema lists all codes of the API instead of those for one status. Reports
+/// it once.
+fn is_vocabulary<'a>(
+    lowering: &mut Lowering<'a>,
+    schema: Node<'a>,
+    variants: &[Pinned<'a>],
+) -> bool {
+    let Some(target) =
+        lowering.resolver.follow(schema, Position::Schema, &mut lowering.diagnostics)
+    else {
         return false;
     };
     let identity = target.node.identity();
@@ -142,7 +154,8 @@ fn body<'a>(lowering: &mut Lowering<'a>, variant: &Pinned<'a>, hint: &Hint) -> O
     let mut order = Vec::new();
     for schema in &variant.schemas {
         let (object, assertions) = lowering.schemas.object(*schema, hint, direction)?;
-        let is_union = |assertion: &Assertion| matches!(assertion, Assertion::OneOf(_) | Assertion::AnyOf(_));
+        let is_union =
+            |assertion: &Assertion| matches!(assertion, Assertion::OneOf(_) | Assertion::AnyOf(_));
         if assertions.iter().any(|assertion| !is_union(assertion)) || !object.patterns.is_empty() {
             lowering.diagnostics.push(
                 Diagnostic::unsupported(
@@ -193,7 +206,10 @@ fn problem<'a>(
         return Err(lowering.report(
             Diagnostic::skipped(
                 codes::policy::STATUS_PIN,
-                format!("schema of problem `{}` requires another status than {}", facts.code, facts.status),
+                format!(
+                    "schema of problem `{}` requires another status than {}",
+                    facts.code, facts.status
+                ),
             )
             .at(answer.origin.span, "the operation is skipped"),
         ));

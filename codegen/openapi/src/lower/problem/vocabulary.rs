@@ -1,7 +1,7 @@
 //! Finds error schemas that list every code of an API.
 //!
-//! Such a list does not say which codes a response has: taken literally, every operation would have every code with
-//! every status. It is recognised by its use with several statuses.
+//! Such a list does not say which codes a response has: taken literally, every operation would have
+//! every code with every status. It is recognised by its use with several statuses.
 
 use super::super::context::Lowering;
 use super::super::operation::Site;
@@ -12,23 +12,33 @@ use counterpart_model::Status;
 use std::collections::{BTreeMap, BTreeSet};
 
 /// Error schemas that are used with more than one status.
-pub(in super::super) fn scan<'a>(lowering: &mut Lowering<'a>, sites: &[Site<'a>]) -> BTreeSet<Identity> {
+pub(in super::super) fn scan<'a>(
+    lowering: &mut Lowering<'a>,
+    sites: &[Site<'a>],
+) -> BTreeSet<Identity> {
     let mut statuses: BTreeMap<Identity, BTreeSet<Status>> = BTreeMap::new();
     for site in sites {
         let responses = site.operation.get("responses").into_iter().flat_map(Node::members);
         for member in responses {
-            let Some(status) = status::parse(member.name).filter(|status| status::is_error(*status) == Some(true))
+            let Some(status) =
+                status::parse(member.name).filter(|status| status::is_error(*status) == Some(true))
             else {
                 continue;
             };
             let Some(answer) = lowering.follow(member.value) else { continue };
             for media in answer.node.get("content").into_iter().flat_map(Node::members) {
                 let Some(schema) = media.value.get("schema") else { continue };
-                if let Some(schema) = lowering.resolver.follow(schema, Position::Schema, &mut lowering.diagnostics) {
+                if let Some(schema) =
+                    lowering.resolver.follow(schema, Position::Schema, &mut lowering.diagnostics)
+                {
                     statuses.entry(schema.node.identity()).or_default().insert(status);
                 }
             }
         }
     }
-    statuses.into_iter().filter(|(_, statuses)| statuses.len() > 1).map(|(schema, _)| schema).collect()
+    statuses
+        .into_iter()
+        .filter(|(_, statuses)| statuses.len() > 1)
+        .map(|(schema, _)| schema)
+        .collect()
 }

@@ -1,7 +1,7 @@
 //! Checks values in the document, such as defaults, against their schema.
 //!
-//! The verdicts decide what the types are, so `counterpart-values`, which needs finished types, cannot give them. The
-//! module `agreement` of the toolkit's tests compares the two.
+//! The verdicts decide what the types are, so `counterpart-values`, which needs finished types,
+//! cannot give them. The module `agreement` of the toolkit's tests compares the two.
 
 use super::facts::{End, Facts, Unevaluated};
 use super::format::{self, Known};
@@ -22,19 +22,25 @@ const DEEPEST: usize = 48;
 const FUEL: usize = 50_000;
 
 impl<'a> SchemaReader<'a> {
-    /// Returns `true` if a value satisfies all schemas, and the Rust types that are generated for them can represent
-    /// it.
+    /// Returns `true` if a value satisfies all schemas, and the Rust types that are generated for
+    /// them can represent it.
     pub(super) fn all_hold(&mut self, all: &[Node<'a>], value: &Literal) -> bool {
         all.iter().all(|schema| ValueCheck::typed(self, FUEL).accepts(*schema, value))
     }
 
     /// Returns `true` if a value satisfies a schema, except for its `allOf` and `$ref`.
     pub(super) fn source_accepts(&mut self, source: &Facts<'a>, value: &Literal) -> bool {
-        source.nullable && *value == Literal::Null || ValueCheck::new(self).facts_accept(source, value)
+        source.nullable && *value == Literal::Null
+            || ValueCheck::new(self).facts_accept(source, value)
     }
 
     /// Returns `true` if a value satisfies `not` or `if`. Other keywords are not checked.
-    pub(super) fn keyword_accepts(&mut self, node: Node<'a>, keyword: Keyword, value: &Literal) -> bool {
+    pub(super) fn keyword_accepts(
+        &mut self,
+        node: Node<'a>,
+        keyword: Keyword,
+        value: &Literal,
+    ) -> bool {
         ValueCheck::new(self).keyword_accepts(node, keyword, value)
     }
 }
@@ -98,18 +104,26 @@ impl<'r, 'a> ValueCheck<'r, 'a> {
 
     pub(super) fn facts_accept(&mut self, facts: &Facts<'a>, value: &Literal) -> bool {
         facts.types.meets(TypeSet::of(value))
-            && facts.values.as_ref().is_none_or(|values| values.iter().any(|known| equal(&known.literal, value)))
+            && facts
+                .values
+                .as_ref()
+                .is_none_or(|values| values.iter().any(|known| equal(&known.literal, value)))
             && self.limits_accept(facts, value)
             && (!self.typed || formats_accept(facts, value))
             && facts.unions.iter().all(|union| {
-                let accepting = union.variants.items().filter(|variant| self.accepts(*variant, value)).count();
+                let accepting =
+                    union.variants.items().filter(|variant| self.accepts(*variant, value)).count();
                 match union.rule {
                     counterpart_model::UnionRule::OneOf => accepting == 1,
                     counterpart_model::UnionRule::AnyOf => accepting > 0,
                 }
             })
-            && facts.asserted.iter().all(|(node, keyword)| self.keyword_accepts(*node, *keyword, value))
-            && (!self.typed || facts.unevaluated.iter().all(|found| self.unevaluated_accept(found, value)))
+            && facts
+                .asserted
+                .iter()
+                .all(|(node, keyword)| self.keyword_accepts(*node, *keyword, value))
+            && (!self.typed
+                || facts.unevaluated.iter().all(|found| self.unevaluated_accept(found, value)))
     }
 
     fn keyword_accepts(&mut self, node: Node<'a>, keyword: Keyword, value: &Literal) -> bool {
@@ -120,15 +134,20 @@ impl<'r, 'a> ValueCheck<'r, 'a> {
                 let branch = if self.accepts(condition, value) { "then" } else { "else" };
                 node.get(branch).is_none_or(|branch| self.accepts(branch, value))
             }
-            // Enumerations keep the variants that only the other keywords exclude, since programs may name them.
+            // Enumerations keep the variants that only the other keywords exclude, since programs
+            // may name them.
             _ if !self.typed => true,
             Keyword::Contains => self.contains_accepts(node, value),
-            _ => node.get(keyword.name()).is_none_or(|dependencies| self.dependencies_accept(dependencies, value)),
+            _ => node
+                .get(keyword.name())
+                .is_none_or(|dependencies| self.dependencies_accept(dependencies, value)),
         }
     }
 
     fn contains_accepts(&mut self, node: Node<'a>, value: &Literal) -> bool {
-        let (Some(schema), Literal::Array(items)) = (node.get("contains"), value) else { return true };
+        let (Some(schema), Literal::Array(items)) = (node.get("contains"), value) else {
+            return true;
+        };
         let count = items.iter().filter(|item| self.accepts(schema, item)).count() as u64;
         let limit = |name| node.get(name).and_then(Node::as_u64);
         // Without fuel, every item counts.
@@ -151,7 +170,8 @@ impl<'r, 'a> ValueCheck<'r, 'a> {
 
     fn unevaluated_accept(&mut self, found: &Unevaluated<'a>, parent: &Literal) -> bool {
         let mut accepts = |key: Key<'_>, value: &Literal| {
-            self.evaluates(found.owner, found, Child { parent, key, value }) || self.accepts(found.schema, value)
+            self.evaluates(found.owner, found, Child { parent, key, value })
+                || self.accepts(found.schema, value)
         };
         match (found.keyword, parent) {
             (Keyword::UnevaluatedProperties, Literal::Object(members)) => {
@@ -164,7 +184,8 @@ impl<'r, 'a> ValueCheck<'r, 'a> {
         }
     }
 
-    /// Whether a keyword other than `asking` applies to a child, in a schema or in those of its branches that hold.
+    /// Whether a keyword other than `asking` applies to a child, in a schema or in those of its
+    /// branches that hold.
     fn evaluates(&mut self, schema: Node<'a>, asking: &Unevaluated<'a>, child: Child<'_>) -> bool {
         if !matches!(schema.kind(), Kind::Object) {
             return false;
@@ -175,9 +196,15 @@ impl<'r, 'a> ValueCheck<'r, 'a> {
         self.fuel -= 1;
         self.depth += 1;
         let facts = self.reader.facts(schema);
-        let evaluates = facts.unevaluated.iter().any(|other| other.keyword == asking.keyword && other != asking)
+        let evaluates = facts
+            .unevaluated
+            .iter()
+            .any(|other| other.keyword == asking.keyword && other != asking)
             || self.covers(&facts, child)
-            || self.branches(&facts, child.parent).into_iter().any(|branch| self.evaluates(branch, asking, child));
+            || self
+                .branches(&facts, child.parent)
+                .into_iter()
+                .any(|branch| self.evaluates(branch, asking, child));
         self.depth -= 1;
         evaluates
     }
@@ -188,12 +215,19 @@ impl<'r, 'a> ValueCheck<'r, 'a> {
                 part.additional.is_some()
                     || part.covers.iter().any(|cover| {
                         cover.get(name).is_some()
-                            || cover.patterned().any(|member| self.reader.patterns.is_match(member.name, name))
+                            || cover
+                                .patterned()
+                                .any(|member| self.reader.patterns.is_match(member.name, name))
                     })
             }),
             Key::Index(index) => {
-                let mut contained = facts.asserted.iter().filter_map(|(node, _)| node.get("contains"));
-                facts.array.parts.iter().any(|part| part.rest.is_some() || index < part.prefix.len())
+                let mut contained =
+                    facts.asserted.iter().filter_map(|(node, _)| node.get("contains"));
+                facts
+                    .array
+                    .parts
+                    .iter()
+                    .any(|part| part.rest.is_some() || index < part.prefix.len())
                     || contained.any(|schema| self.accepts(schema, child.value))
             }
         }
@@ -201,7 +235,8 @@ impl<'r, 'a> ValueCheck<'r, 'a> {
 
     /// The variants, conditions and dependent schemas that apply to a value.
     fn branches(&mut self, facts: &Facts<'a>, value: &Literal) -> Vec<Node<'a>> {
-        let mut branches: Vec<Node<'a>> = facts.unions.iter().flat_map(|union| union.variants.items()).collect();
+        let mut branches: Vec<Node<'a>> =
+            facts.unions.iter().flat_map(|union| union.variants.items()).collect();
         branches.retain(|variant| self.accepts(*variant, value));
         for (node, keyword) in &facts.asserted {
             let Some(argument) = node.get(keyword.name()) else { continue };
@@ -236,7 +271,8 @@ impl<'r, 'a> ValueCheck<'r, 'a> {
             && facts.text.max.is_none_or(|max| length <= max)
             && facts.text.patterns.iter().all(|node| {
                 let ecma = node.as_str().unwrap_or_default();
-                self.reader.patterns.translate(ecma).is_err() || self.reader.patterns.is_match(ecma, text)
+                self.reader.patterns.translate(ecma).is_err()
+                    || self.reader.patterns.is_match(ecma, text)
             })
     }
 
@@ -252,7 +288,11 @@ impl<'r, 'a> ValueCheck<'r, 'a> {
                 }))
             && array.parts.iter().all(|part| {
                 items.iter().enumerate().skip(part.skip).all(|(at, item)| {
-                    part.prefix.get(at).copied().or(part.rest).is_none_or(|schema| self.accepts(schema, item))
+                    part.prefix
+                        .get(at)
+                        .copied()
+                        .or(part.rest)
+                        .is_none_or(|schema| self.accepts(schema, item))
                 })
             })
     }
@@ -260,7 +300,8 @@ impl<'r, 'a> ValueCheck<'r, 'a> {
     fn members_accept(&mut self, facts: &Facts<'a>, members: &[(String, Literal)]) -> bool {
         let count = u64::try_from(members.len()).unwrap_or(u64::MAX);
         let object = &facts.object;
-        let has = |name: Option<&str>| members.iter().any(|(member, _)| Some(member.as_str()) == name);
+        let has =
+            |name: Option<&str>| members.iter().any(|(member, _)| Some(member.as_str()) == name);
         object.required.iter().all(|node| has(node.as_str()))
             && object.min.is_none_or(|min| count >= min)
             && object.max.is_none_or(|max| count <= max)
@@ -269,7 +310,11 @@ impl<'r, 'a> ValueCheck<'r, 'a> {
     }
 
     fn name_accepts(&mut self, facts: &Facts<'a>, name: &str) -> bool {
-        facts.object.names.iter().all(|schema| self.accepts(*schema, &Literal::String(name.to_owned())))
+        facts
+            .object
+            .names
+            .iter()
+            .all(|schema| self.accepts(*schema, &Literal::String(name.to_owned())))
     }
 
     fn member_accepts(&mut self, facts: &Facts<'a>, name: &str, value: &Literal) -> bool {
@@ -300,10 +345,12 @@ pub(super) fn formats_accept(facts: &Facts<'_>, value: &Literal) -> bool {
     let mut formats = facts.formats.iter().filter_map(|node| node.as_str());
     match value {
         _ if facts.values.is_some() => true,
-        Literal::String(text) if kind == TypeSet::STRING => formats.all(|name| match format::of_strings(name) {
-            Some(Known::Checked(format)) => format.is_match(text),
-            _ => true,
-        }),
+        Literal::String(text) if kind == TypeSet::STRING => {
+            formats.all(|name| match format::of_strings(name) {
+                Some(Known::Checked(format)) => format.is_match(text),
+                _ => true,
+            })
+        }
         Literal::Integer(value) if kind == TypeSet::INTEGER => {
             let (_, least, greatest) = representation(facts);
             (least..=greatest).contains(value)
@@ -326,7 +373,8 @@ fn numbers_accept(facts: &Facts<'_>, value: &Literal) -> bool {
         };
         order != outside && !(end.exclusive && order == Ordering::Equal)
     };
-    let is_multiple = |factor: &str| Decimal::parse(&value.to_json()).is_multiple(&Decimal::parse(factor));
+    let is_multiple =
+        |factor: &str| Decimal::parse(&value.to_json()).is_multiple(&Decimal::parse(factor));
     facts.number.minimum.as_ref().is_none_or(|end| within(end, Ordering::Less))
         && facts.number.maximum.as_ref().is_none_or(|end| within(end, Ordering::Greater))
         && facts.number.multiples.iter().filter_map(|node| node.as_number()).all(is_multiple)

@@ -16,13 +16,15 @@ impl<'a> Schemas<'a> {
             return LoweredSchema::never();
         }
         let length = array.parts.iter().map(|part| part.prefix.len()).max().unwrap_or_default();
-        let length = array.max.map_or(length, |max| length.min(usize::try_from(max).unwrap_or(usize::MAX)));
+        let length =
+            array.max.map_or(length, |max| length.min(usize::try_from(max).unwrap_or(usize::MAX)));
         if length == 0 {
             return self.list(facts, hint);
         }
         if length > LONGEST {
             let sources = facts.sources.clone();
-            let assertions = sources.into_iter().flat_map(|source| self.assert_own(source)).collect();
+            let assertions =
+                sources.into_iter().flat_map(|source| self.assert_own(source)).collect();
             let list = array_of(facts, Type::Json);
             return LoweredSchema { assertions, ..LoweredSchema::ty(list) };
         }
@@ -66,12 +68,17 @@ impl<'a> Schemas<'a> {
             assertions.push(Assertion::UniqueItems);
         }
         if !array.unique_by.is_empty() {
-            assertions.push(Assertion::UniqueBy(array.unique_by.iter().map(|name| (*name).to_owned()).collect()));
+            assertions.push(Assertion::UniqueBy(
+                array.unique_by.iter().map(|name| (*name).to_owned()).collect(),
+            ));
         }
         let required = min.min(prefix.len());
         let max_items = if closed { None } else { array.max };
         let tuple = Tuple { prefix, required, rest, max_items };
-        LoweredSchema { assertions, ..LoweredSchema::shape(Shape::Newtype(Type::Tuple(Box::new(tuple)))) }
+        LoweredSchema {
+            assertions,
+            ..LoweredSchema::shape(Shape::Newtype(Type::Tuple(Box::new(tuple))))
+        }
     }
 }
 

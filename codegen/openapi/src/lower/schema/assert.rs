@@ -45,7 +45,12 @@ impl<'a> Schemas<'a> {
         if facts.unions.is_empty() {
             for unevaluated in &facts.unevaluated {
                 let whole = self.assert_whole(unevaluated.owner);
-                all.extend(whole.into_iter().filter(|assertion| !all.contains(assertion)).collect::<Vec<_>>());
+                all.extend(
+                    whole
+                        .into_iter()
+                        .filter(|assertion| !all.contains(assertion))
+                        .collect::<Vec<_>>(),
+                );
             }
         }
         all
@@ -59,12 +64,18 @@ impl<'a> Schemas<'a> {
             _ => return Vec::new(),
         }
         if self.inlining.depth >= DEEPEST {
-            self.reader
-                .report_bound(node, "conditions are nested more than 64 levels deep; inner ones are not enforced");
+            self.reader.report_bound(
+                node,
+                "conditions are nested more than 64 levels deep; inner ones are not enforced",
+            );
             return Vec::new();
         }
         self.inlining.depth += 1;
-        let mut all = if self.inlining.whole > 0 { self.assert_target(node) } else { self.assert_reference(node) };
+        let mut all = if self.inlining.whole > 0 {
+            self.assert_target(node)
+        } else {
+            self.assert_reference(node)
+        };
         if !(self.reader.version == Version::V3_0 && node.get("$ref").is_some()) {
             all.extend(self.assert_own(node));
             self.assert_combined(node, &mut all);
@@ -77,16 +88,20 @@ impl<'a> Schemas<'a> {
         all
     }
 
-    /// Assertions for all keywords of a schema, with the targets of references inlined. `unevaluatedProperties` and
-    /// `unevaluatedItems` need this, since they depend on which properties and items the other keywords have evaluated.
+    /// Assertions for all keywords of a schema, with the targets of references inlined.
+    /// `unevaluatedProperties` and `unevaluatedItems` need this, since they depend on which
+    /// properties and items the other keywords have evaluated.
     pub(super) fn assert_whole(&mut self, node: Node<'a>) -> Vec<Assertion> {
         let mut all = Vec::new();
         self.inlining.room = self.inlining.room.saturating_sub(1);
         self.inlining.whole += 1;
-        // A recursion is cut at this schema. Cut at one of its parts, it would hide the properties that the part evaluates.
+        // A recursion is cut at this schema. Cut at one of its parts, it would hide the properties
+        // that the part evaluates.
         self.inlining.expanding.push(node.identity());
         self.inlining.depth += 1;
-        if let Some(target) = self.reader.target_of_reference(node).filter(|_| self.inlining.depth < DEEPEST) {
+        if let Some(target) =
+            self.reader.target_of_reference(node).filter(|_| self.inlining.depth < DEEPEST)
+        {
             all.extend(self.assert_whole(target));
         }
         all.extend(self.assert_own(node));
@@ -133,7 +148,11 @@ impl<'a> Schemas<'a> {
         let facts = self.reader.read(node);
         if facts.types != TypeSet::ALL {
             let types = if facts.nullable { facts.types.with(TypeSet::NULL) } else { facts.types };
-            all.push(if types.is_empty() { Assertion::Never } else { Assertion::Types(types.json_types()) });
+            all.push(if types.is_empty() {
+                Assertion::Never
+            } else {
+                Assertion::Types(types.json_types())
+            });
         }
         if let Some(values) = &facts.values {
             let mut literals: Vec<_> = values.iter().map(|value| value.literal.clone()).collect();
@@ -169,7 +188,8 @@ impl<'a> Schemas<'a> {
         }
     }
 
-    /// Formats of strings become an assertion, those of integers a range. Other formats are reported.
+    /// Formats of strings become an assertion, those of integers a range. Other formats are
+    /// reported.
     fn assert_formats(&mut self, facts: &Facts<'a>, all: &mut Vec<Assertion>) {
         let kind = facts.types.without(TypeSet::NULL);
         for node in &facts.formats {
@@ -181,10 +201,18 @@ impl<'a> Schemas<'a> {
                 (Some(Known::Secret | Known::Binary), _) => {}
                 (_, Some(range)) if facts.typed && kind == TypeSet::INTEGER => all.extend(range),
                 _ if kind == TypeSet::NUMBER && matches!(name, "float" | "double") => {}
-                _ if !facts.typed => self.reader.report_unknown_format(*node, name, "without a `type`"),
-                _ if kind == TypeSet::STRING => self.reader.report_unknown_format(*node, name, "for strings"),
-                _ if kind == TypeSet::INTEGER => self.reader.report_unknown_format(*node, name, "for integers"),
-                _ if kind == TypeSet::NUMBER => self.reader.report_unknown_format(*node, name, "for numbers"),
+                _ if !facts.typed => {
+                    self.reader.report_unknown_format(*node, name, "without a `type`")
+                }
+                _ if kind == TypeSet::STRING => {
+                    self.reader.report_unknown_format(*node, name, "for strings")
+                }
+                _ if kind == TypeSet::INTEGER => {
+                    self.reader.report_unknown_format(*node, name, "for integers")
+                }
+                _ if kind == TypeSet::NUMBER => {
+                    self.reader.report_unknown_format(*node, name, "for numbers")
+                }
                 _ => self.reader.report_unknown_format(*node, name, "for several types"),
             }
         }
@@ -213,7 +241,9 @@ impl<'a> Schemas<'a> {
         all.extend(facts.array.max.map(Assertion::MaxItems));
         all.extend(facts.array.unique.then_some(Assertion::UniqueItems));
         if !facts.array.unique_by.is_empty() {
-            all.push(Assertion::UniqueBy(facts.array.unique_by.iter().map(|name| (*name).to_owned()).collect()));
+            all.push(Assertion::UniqueBy(
+                facts.array.unique_by.iter().map(|name| (*name).to_owned()).collect(),
+            ));
         }
     }
 
@@ -228,7 +258,8 @@ impl<'a> Schemas<'a> {
             }
         }
         for member in node.members() {
-            if let Some(keyword) = Keyword::named(member.name).filter(|keyword| keyword.exists_in(self.reader.version))
+            if let Some(keyword) =
+                Keyword::named(member.name).filter(|keyword| keyword.exists_in(self.reader.version))
             {
                 self.assert_keyword(node, keyword, all);
             }
@@ -248,7 +279,9 @@ impl<'a> Schemas<'a> {
         match keyword {
             Keyword::Not => all.push(Assertion::Not(self.assertions(value))),
             Keyword::If => {
-                let mut branch = |name: &str| node.get(name).map(|node| self.assertions(node)).unwrap_or_default();
+                let mut branch = |name: &str| {
+                    node.get(name).map(|node| self.assertions(node)).unwrap_or_default()
+                };
                 let (then, otherwise) = (branch("then"), branch("else"));
                 // A condition without branches still matters for `unevaluated…` keywords.
                 if self.inlining.whole > 0 || !(then.is_empty() && otherwise.is_empty()) {
@@ -263,8 +296,12 @@ impl<'a> Schemas<'a> {
             Keyword::DependentRequired => assert_dependent_required(value, all),
             Keyword::DependentSchemas => self.assert_dependent_schemas(value, all),
             Keyword::Dependencies => self.assert_dependencies(value, all),
-            Keyword::UnevaluatedProperties => all.push(Assertion::UnevaluatedMembers(self.assertions(value))),
-            Keyword::UnevaluatedItems => all.push(Assertion::UnevaluatedItems(self.assertions(value))),
+            Keyword::UnevaluatedProperties => {
+                all.push(Assertion::UnevaluatedMembers(self.assertions(value)))
+            }
+            Keyword::UnevaluatedItems => {
+                all.push(Assertion::UnevaluatedItems(self.assertions(value)))
+            }
             _ => {}
         }
     }

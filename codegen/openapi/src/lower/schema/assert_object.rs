@@ -23,7 +23,8 @@ impl<'a> Schemas<'a> {
         }
     }
 
-    /// Assertions for the properties of one schema. For `unevaluatedProperties`, only those for further properties.
+    /// Assertions for the properties of one schema. For `unevaluatedProperties`, only those for
+    /// further properties.
     pub(super) fn assert_part(&mut self, part: &ObjectPart<'a>) -> Option<Assertion> {
         let mut named = Vec::new();
         let mut patterns = Vec::new();
@@ -41,7 +42,11 @@ impl<'a> Schemas<'a> {
                 }
             }
         }
-        let additional = part.additional.filter(|_| all_known).map(|node| self.assertions(node)).unwrap_or_default();
+        let additional = part
+            .additional
+            .filter(|_| all_known)
+            .map(|node| self.assertions(node))
+            .unwrap_or_default();
         let any = !named.is_empty() || !patterns.is_empty() || !additional.is_empty();
         any.then_some(Assertion::Members { named, patterns, additional })
     }
@@ -57,7 +62,8 @@ impl<'a> Schemas<'a> {
     pub(super) fn assert_dependencies(&mut self, value: Node<'a>, all: &mut Vec<Assertion>) {
         for member in value.members() {
             if member.value.is_array() {
-                let others = member.value.items().filter_map(Node::as_str).map(str::to_owned).collect();
+                let others =
+                    member.value.items().filter_map(Node::as_str).map(str::to_owned).collect();
                 all.push(Assertion::DependentRequired(member.name.to_owned(), others));
             } else {
                 let assertions = self.assertions(member.value);

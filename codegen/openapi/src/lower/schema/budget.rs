@@ -1,7 +1,9 @@
-//! Limits the number of inline schemas and properties, which `allOf` and unions can multiply without end.
+//! Limits the number of inline schemas and properties, which `allOf` and unions can multiply
+//! without end.
 //!
-//! A schema that reaches its limit must not take the types from others. So each component, parameter and body has an
-//! allowance of its own, and beyond that can use only half of what is left of a common reserve.
+//! A schema that reaches its limit must not take the types from others. So each component,
+//! parameter and body has an allowance of its own, and beyond that can use only half of what is
+//! left of a common reserve.
 
 /// The size of the reserve.
 pub(super) const MOST: usize = 200_000;
@@ -11,7 +13,8 @@ pub(super) struct Budget {
     /// The amount that each schema can always use.
     allowance: usize,
     reserve: usize,
-    /// The rest for the whole document. It bounds the work for documents with a great many large schemas.
+    /// The rest for the whole document. It bounds the work for documents with a great many large
+    /// schemas.
     total: usize,
     /// The amount that the current schema has used, and its limit.
     used: usize,

@@ -57,12 +57,18 @@ impl<'a> Facts<'a> {
     }
 
     fn allows_null(&self) -> bool {
-        self.types.meets(TypeSet::NULL) && self.values.is_none() && self.unions.is_empty() && self.asserted.is_empty()
+        self.types.meets(TypeSet::NULL)
+            && self.values.is_none()
+            && self.unions.is_empty()
+            && self.asserted.is_empty()
     }
 }
 
 /// Values that are in both lists.
-fn both_values<'a>(left: Option<Vec<Value<'a>>>, right: Option<&[Value<'a>]>) -> Option<Vec<Value<'a>>> {
+fn both_values<'a>(
+    left: Option<Vec<Value<'a>>>,
+    right: Option<&[Value<'a>]>,
+) -> Option<Vec<Value<'a>>> {
     match (left, right) {
         (None, right) => right.map(<[Value<'a>]>::to_vec),
         (left, None) => left,

@@ -5,10 +5,12 @@ use super::shape::LoweredSchema;
 use super::{Hint, Schemas, docs, origin};
 use counterpart_document::load::Node;
 use counterpart_formats::json_pointer;
-use counterpart_model::{Assertion, Choices, Definition, Direction, Docs, Name, Shape, Type, TypeId};
+use counterpart_model::{
+    Assertion, Choices, Definition, Direction, Docs, Name, Shape, Type, TypeId,
+};
 
-/// Maximum number of references to inline schemas that follow each other. The next schema gets a definition, which is
-/// lowered later and so ends the recursion.
+/// Maximum number of references to inline schemas that follow each other. The next schema gets a
+/// definition, which is lowered later and so ends the recursion.
 const MOST_UNNAMED: usize = 128;
 
 impl<'a> Schemas<'a> {
@@ -27,7 +29,11 @@ impl<'a> Schemas<'a> {
         }
         let id = self.slot(target);
         let facts = self.reader.facts(target);
-        if self.reader.admits_null(&facts) { Type::Nullable(Box::new(Type::Named(id))) } else { Type::Named(id) }
+        if self.reader.admits_null(&facts) {
+            Type::Nullable(Box::new(Type::Named(id)))
+        } else {
+            Type::Named(id)
+        }
     }
 
     /// The definition of a schema that is the target of a reference.
@@ -71,8 +77,12 @@ impl<'a> Schemas<'a> {
 
     fn shape_of_definition(&mut self, id: TypeId, node: Node<'a>) -> (Shape, Vec<Assertion>) {
         let hint = self.names.hint(id).cloned();
-        let hint = hint.unwrap_or_else(|| Hint::identifier(&self.types.get(id).name.rust, "Schema"));
-        if let Some(pointed) = self.reader.pointed(node).filter(|pointed| !self.reader.is_subtype(node, pointed.target))
+        let hint =
+            hint.unwrap_or_else(|| Hint::identifier(&self.types.get(id).name.rust, "Schema"));
+        if let Some(pointed) = self
+            .reader
+            .pointed(node)
+            .filter(|pointed| !self.reader.is_subtype(node, pointed.target))
         {
             let ty = match self.reference(pointed.target) {
                 Type::Nullable(inner) => *inner,
@@ -107,7 +117,13 @@ impl<'a> Schemas<'a> {
         ty
     }
 
-    pub(super) fn add(&mut self, shape: Shape, assertions: Vec<Assertion>, facts: &Facts<'a>, hint: &Hint) -> TypeId {
+    pub(super) fn add(
+        &mut self,
+        shape: Shape,
+        assertions: Vec<Assertion>,
+        facts: &Facts<'a>,
+        hint: &Hint,
+    ) -> TypeId {
         let place = facts.place();
         let wire = place.and_then(Node::key).unwrap_or_default();
         self.types.add(Definition {
@@ -121,34 +137,39 @@ impl<'a> Schemas<'a> {
         })
     }
 
-    /// The name of a schema outside of `components`: from the names in its pointer, or from its file. If another schema
-    /// has that name, the file or its folder is put in front.
+    /// The name of a schema outside of `components`: from the names in its pointer, or from its
+    /// file. If another schema has that name, the file or its folder is put in front.
     fn name_of(&self, target: Node<'a>) -> (String, Hint) {
         let pointer = target.pointer();
         let tokens: Vec<String> = pointer.split('/').skip(1).map(json_pointer::unescape).collect();
         let path = self.reader.resolver.workspace().path(target.source());
         let stem = path.and_then(|path| path.file_stem()?.to_str()).unwrap_or("schema");
         let Some(wire) = tokens.last() else {
-            let folder = path.and_then(|path| path.parent()?.file_name()?.to_str()).unwrap_or_default();
+            let folder =
+                path.and_then(|path| path.parent()?.file_name()?.to_str()).unwrap_or_default();
             return (stem.to_owned(), Hint::schema(stem, &format!("{folder} {stem}")));
         };
-        let start = match tokens.iter().position(|token| ["schemas", "$defs", "definitions"].contains(&token.as_str()))
+        let start = match tokens
+            .iter()
+            .position(|token| ["schemas", "$defs", "definitions"].contains(&token.as_str()))
         {
             Some(at) if at + 1 < tokens.len() => at + 1,
             _ => 0,
         };
-        let mut words = tokens.iter().skip(start).filter(|token| !STRUCTURE.contains(&token.as_str()));
+        let mut words =
+            tokens.iter().skip(start).filter(|token| !STRUCTURE.contains(&token.as_str()));
         let first = words.next().unwrap_or(wire);
         let first = Hint::schema(first, &format!("{stem} {first}"));
         (wire.clone(), words.fold(first, |hint, word| hint.then(word)))
     }
 }
 
-/// Returns whether a schema has a name: under `components`, in `$defs`, or as a file of its own. Other schemas are inline
-/// schemas, even if a reference leads to them.
+/// Returns whether a schema has a name: under `components`, in `$defs`, or as a file of its own.
+/// Other schemas are inline schemas, even if a reference leads to them.
 pub(super) fn is_named(node: Node<'_>) -> bool {
     let Some(parent) = node.parent() else { return true };
-    parent.parent().is_none() || parent.key().is_some_and(|name| ["schemas", "$defs", "definitions"].contains(&name))
+    parent.parent().is_none()
+        || parent.key().is_some_and(|name| ["schemas", "$defs", "definitions"].contains(&name))
 }
 
 /// Keywords in pointers, which are not part of a name.
@@ -167,14 +188,17 @@ const STRUCTURE: &[&str] = &[
     "anyOf",
 ];
 
-/// Returns whether a type has restrictions. As a definition, it becomes a type that is always valid.
+/// Returns whether a type has restrictions. As a definition, it becomes a type that is always
+/// valid.
 fn is_limited(ty: &Type) -> bool {
     match ty {
         Type::Integer(integer) => {
             let (least, greatest) = super::limits::range(integer.repr);
             integer.minimum != least || integer.maximum != greatest || integer.multiple_of.is_some()
         }
-        Type::Number(number) => number.minimum.is_some() || number.maximum.is_some() || number.multiple_of.is_some(),
+        Type::Number(number) => {
+            number.minimum.is_some() || number.maximum.is_some() || number.multiple_of.is_some()
+        }
         Type::Text(text) => {
             text.min_length.is_some()
                 || text.max_length.is_some()
@@ -190,7 +214,10 @@ fn is_limited(ty: &Type) -> bool {
                 || is_limited(&array.items)
         }
         Type::Map(map) => {
-            map.min_members.is_some() || map.max_members.is_some() || map.keys.is_some() || is_limited(&map.values)
+            map.min_members.is_some()
+                || map.max_members.is_some()
+                || map.keys.is_some()
+                || is_limited(&map.values)
         }
         Type::Nullable(inner) => is_limited(inner),
         _ => false,

@@ -12,18 +12,25 @@ use counterpart_model::{Assertion, Docs, Enum, Literal, Shape, Type, Variant};
 impl<'a> SchemaReader<'a> {
     pub(super) fn enumeration(&mut self, facts: &Facts<'a>) -> LoweredSchema {
         let values = self.fitting_values(facts);
-        let only_null = !values.is_empty() && values.iter().all(|value| value.literal == Literal::Null);
+        let only_null =
+            !values.is_empty() && values.iter().all(|value| value.literal == Literal::Null);
         if only_null {
             return LoweredSchema::ty(Type::Null);
         }
-        let values: Vec<Value<'a>> = values.into_iter().filter(|value| value.literal != Literal::Null).collect();
-        let structured = |value: &Value<'a>| matches!(value.literal, Literal::Array(_) | Literal::Object(_));
-        let booleans = values.iter().filter(|value| matches!(value.literal, Literal::Boolean(_))).count();
+        let values: Vec<Value<'a>> =
+            values.into_iter().filter(|value| value.literal != Literal::Null).collect();
+        let structured =
+            |value: &Value<'a>| matches!(value.literal, Literal::Array(_) | Literal::Object(_));
+        let booleans =
+            values.iter().filter(|value| matches!(value.literal, Literal::Boolean(_))).count();
         match values.as_slice() {
             [] => LoweredSchema::never(),
             _ if values.iter().any(structured) => {
                 let literals = values.into_iter().map(|value| value.literal).collect();
-                LoweredSchema { assertions: vec![Assertion::Enum(literals)], ..LoweredSchema::ty(Type::Json) }
+                LoweredSchema {
+                    assertions: vec![Assertion::Enum(literals)],
+                    ..LoweredSchema::ty(Type::Json)
+                }
             }
             [_, _] if booleans == 2 => LoweredSchema::ty(Type::Boolean),
             _ => LoweredSchema::shape(Shape::Enum(enum_of(&values))),
@@ -47,7 +54,8 @@ impl<'a> SchemaReader<'a> {
         let mut fitting = Vec::with_capacity(values.len());
         for value in values {
             let of_type = facts.types.meets(TypeSet::of(&value.literal));
-            let fits = of_type && limits.iter().all(|source| self.source_accepts(source, &value.literal));
+            let fits =
+                of_type && limits.iter().all(|source| self.source_accepts(source, &value.literal));
             if fits {
                 fitting.push(value);
             } else if !of_type && let Some(advice) = quoting_advice(value.node, facts.types) {
@@ -56,10 +64,14 @@ impl<'a> SchemaReader<'a> {
                     value.node.described(),
                     value.node.kind().noun()
                 );
-                let diagnostic = Diagnostic::warning(codes::ENUM_IMPOSSIBLE, message).at(value.node.place(), "ignored");
+                let diagnostic = Diagnostic::warning(codes::ENUM_IMPOSSIBLE, message)
+                    .at(value.node.place(), "ignored");
                 self.report.push_once(value.node, diagnostic.help(advice));
             } else if value.literal != Literal::Null {
-                self.report_impossible_value(&value, if of_type { "another keyword" } else { "`type`" });
+                self.report_impossible_value(
+                    &value,
+                    if of_type { "another keyword" } else { "`type`" },
+                );
             }
         }
         fitting
@@ -84,7 +96,10 @@ pub(super) fn enum_of(values: &[Value<'_>]) -> Enum {
         .map(|(value, rust)| Variant {
             rust,
             value: value.literal.clone(),
-            docs: Docs { summary: None, description: value.description.map(|text| text.trim().to_owned()) },
+            docs: Docs {
+                summary: None,
+                description: value.description.map(|text| text.trim().to_owned()),
+            },
         })
         .collect();
     Enum { variants }

@@ -28,12 +28,13 @@ pub(super) struct Facts<'a> {
     pub(super) object: ObjectFacts<'a>,
     /// The `oneOf` and `anyOf` keywords.
     pub(super) unions: Vec<Union<'a>>,
-    /// The arrays of the unions in which this schema is one variant. A variant can lead back to its union, which is then
-    /// satisfied already.
+    /// The arrays of the unions in which this schema is one variant. A variant can lead back to its
+    /// union, which is then satisfied already.
     pub(super) decided: Vec<Node<'a>>,
     /// Keywords that can only be lowered to assertions, with the schemas that contain them.
     pub(super) asserted: Vec<(Node<'a>, Keyword)>,
-    /// `unevaluatedProperties` and `unevaluatedItems` next to a union, which must be resolved in each variant.
+    /// `unevaluatedProperties` and `unevaluatedItems` next to a union, which must be resolved in
+    /// each variant.
     pub(super) unevaluated: Vec<Unevaluated<'a>>,
     /// The schema with a `discriminator` but without a union, which is the base of other schemas.
     pub(super) base: Option<Node<'a>>,
@@ -81,7 +82,8 @@ pub(super) struct TextFacts<'a> {
 pub(super) struct ArrayPart<'a> {
     /// False for `unevaluatedItems`, which depends on the parts of other schemas.
     pub(super) own: bool,
-    /// The number of first items to which this part does not apply. Only `unevaluatedItems` skips items.
+    /// The number of first items to which this part does not apply. Only `unevaluatedItems` skips
+    /// items.
     pub(super) skip: usize,
     /// The schemas of `prefixItems`.
     pub(super) prefix: Vec<Node<'a>>,
@@ -164,7 +166,10 @@ pub(super) struct Unevaluated<'a> {
 
 /// Keywords that do not restrict values.
 #[derive(Debug, Clone, Default)]
-#[expect(clippy::struct_excessive_bools, reason = "each is a keyword of its own, read and passed on as it is written")]
+#[expect(
+    clippy::struct_excessive_bools,
+    reason = "each is a keyword of its own, read and passed on as it is written"
+)]
 pub(super) struct Notes<'a> {
     pub(super) default: Option<Node<'a>>,
     pub(super) deprecated: bool,
@@ -202,13 +207,14 @@ impl<'a> Facts<'a> {
         Self { types: TypeSet::NONE, typed: true, ..Self::anything(Some(node)) }
     }
 
-    /// The allowed types. Without a `type`, a schema with keywords for objects only allows objects, and the same holds
-    /// for arrays.
+    /// The allowed types. Without a `type`, a schema with keywords for objects only allows objects,
+    /// and the same holds for arrays.
     pub(super) fn effective(&self) -> TypeSet {
         if self.typed || self.values.is_some() {
             return self.types;
         }
-        let object = self.object.parts.iter().any(|part| part.own) || !self.object.required.is_empty();
+        let object =
+            self.object.parts.iter().any(|part| part.own) || !self.object.required.is_empty();
         let array = self.array.parts.iter().any(|part| part.own);
         match (object, array) {
             (true, false) => self.types.both(TypeSet::OBJECT),
@@ -232,7 +238,13 @@ impl<'a> Facts<'a> {
 
     /// The restrictions for values of one type, without assertions.
     pub(super) fn of_kind(&self, kind: TypeSet) -> Self {
-        let mut narrowed = Self { types: kind, typed: true, nullable: false, asserted: Vec::new(), ..self.clone() };
+        let mut narrowed = Self {
+            types: kind,
+            typed: true,
+            nullable: false,
+            asserted: Vec::new(),
+            ..self.clone()
+        };
         if !kind.meets(TypeSet::NUMBER) {
             narrowed.number = Limits::default();
         }
@@ -254,9 +266,14 @@ impl<'a> Facts<'a> {
 
     /// The only allowed value, if there is a single one and it is a string, number or boolean.
     pub(super) fn pinned(&self) -> Option<&Value<'a>> {
-        let mut fitting = self.values.as_deref()?.iter().filter(|value| self.types.meets(TypeSet::of(&value.literal)));
+        let mut fitting = self
+            .values
+            .as_deref()?
+            .iter()
+            .filter(|value| self.types.meets(TypeSet::of(&value.literal)));
         let first = fitting.next()?;
-        let scalar = !matches!(first.literal, Literal::Null | Literal::Array(_) | Literal::Object(_));
+        let scalar =
+            !matches!(first.literal, Literal::Null | Literal::Array(_) | Literal::Object(_));
         let nullable = self.nullable && self.types.meets(TypeSet::NULL);
         (scalar && !nullable && fitting.next().is_none()).then_some(first)
     }
@@ -276,7 +293,11 @@ impl TextFacts<'_> {
 
 impl ArrayFacts<'_> {
     pub(super) fn is_restricted(&self) -> bool {
-        !self.parts.is_empty() || self.min.is_some() || self.max.is_some() || self.unique || !self.unique_by.is_empty()
+        !self.parts.is_empty()
+            || self.min.is_some()
+            || self.max.is_some()
+            || self.unique
+            || !self.unique_by.is_empty()
     }
 }
 

@@ -33,7 +33,8 @@ mod tests {
         let (_, known) = page.split_once("- of strings:").expect("formats of strings");
         let (strings, others) = known.split_once("- of integers:").expect("formats of integers");
         let (integers, _) = others.split_once("- of numbers:").expect("formats of numbers");
-        let names = |text: &'static str| -> Vec<&str> { text.split('`').skip(1).step_by(2).collect() };
+        let names =
+            |text: &'static str| -> Vec<&str> { text.split('`').skip(1).step_by(2).collect() };
         let mut listed = names(String::leak(strings.to_owned()));
         let mut known: Vec<&str> = Format::ALL.iter().map(|format| format.name()).collect();
         known.extend(["base64", "binary", "password"]);

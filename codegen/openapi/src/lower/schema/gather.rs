@@ -24,7 +24,10 @@ impl<'a> SchemaReader<'a> {
             if circle {
                 self.report_circle(node);
             } else {
-                self.report_bound(node, "more than 64 `$ref` and `allOf` follow each other; further ones are ignored");
+                self.report_bound(
+                    node,
+                    "more than 64 `$ref` and `allOf` follow each other; further ones are ignored",
+                );
             }
             return Rc::new(Facts::anything(Some(node)));
         }
@@ -68,7 +71,8 @@ impl<'a> SchemaReader<'a> {
 
     /// Whether to keep the result, because the schema is used often or slow to combine.
     fn is_worth_keeping(node: Node<'a>) -> bool {
-        is_named(node) || ["allOf", "oneOf", "anyOf", "enum"].iter().any(|name| node.get(name).is_some())
+        is_named(node)
+            || ["allOf", "oneOf", "anyOf", "enum"].iter().any(|name| node.get(name).is_some())
     }
 
     fn gathered(&mut self, node: Node<'a>) -> Rc<Facts<'a>> {
@@ -77,12 +81,17 @@ impl<'a> SchemaReader<'a> {
             return self.facts(target);
         }
         let mut facts = self.read(node);
-        let listed: Vec<Node<'a>> =
-            node.get("allOf").filter(|parts| parts.is_array()).into_iter().flat_map(Node::items).collect();
-        let nullable = std::mem::take(&mut facts.nullable) || listed.iter().any(|part| makes_list_nullable(*part));
+        let listed: Vec<Node<'a>> = node
+            .get("allOf")
+            .filter(|parts| parts.is_array())
+            .into_iter()
+            .flat_map(Node::items)
+            .collect();
+        let nullable = std::mem::take(&mut facts.nullable)
+            || listed.iter().any(|part| makes_list_nullable(*part));
         let parts: Vec<Node<'a>> = target.into_iter().chain(listed.iter().copied()).collect();
-        let own_members =
-            (begins_with_parts(node) && !parts.is_empty()).then(|| std::mem::take(&mut facts.object.parts));
+        let own_members = (begins_with_parts(node) && !parts.is_empty())
+            .then(|| std::mem::take(&mut facts.object.parts));
         for part in parts {
             let other = self.facts(part);
             let other = self.as_parent_of(node, other);
@@ -95,7 +104,10 @@ impl<'a> SchemaReader<'a> {
             facts.nullable = true;
         }
         if !facts.types.meets(TypeSet::NULL) {
-            listed.into_iter().filter(|part| is_nullable(*part)).for_each(|part| self.report_excluded_null(part));
+            listed
+                .into_iter()
+                .filter(|part| is_nullable(*part))
+                .for_each(|part| self.report_excluded_null(part));
         }
         Rc::new(facts)
     }
@@ -105,7 +117,9 @@ impl<'a> SchemaReader<'a> {
         if !node.is_object() || node.get("$ref").or_else(|| node.get("$dynamicRef")).is_none() {
             return None;
         }
-        let Some(resolved) = self.resolver.follow(node, Position::Schema, self.report.diagnostics()) else {
+        let Some(resolved) =
+            self.resolver.follow(node, Position::Schema, self.report.diagnostics())
+        else {
             self.report.untyped.insert(node.identity());
             return None;
         };
@@ -129,26 +143,33 @@ fn is_nullable(part: Node<'_>) -> bool {
     part.get("nullable").and_then(Node::as_bool).unwrap_or_default()
 }
 
-/// Returns `true` for `nullable: true` in a part of `allOf` without `type`. There is no type that it could extend, so it
-/// applies to the whole list.
+/// Returns `true` for `nullable: true` in a part of `allOf` without `type`. There is no type that
+/// it could extend, so it applies to the whole list.
 pub(super) fn makes_list_nullable(part: Node<'_>) -> bool {
     is_nullable(part) && part.get("type").is_none() && part.get("$ref").is_none()
 }
 
-/// Returns `true` if `allOf` or `$ref` comes before `properties`. The properties then follow in this order.
+/// Returns `true` if `allOf` or `$ref` comes before `properties`. The properties then follow in
+/// this order.
 fn begins_with_parts(node: Node<'_>) -> bool {
     let mut names = node.members().map(|member| member.name);
-    names.find(|name| ["allOf", "$ref", "properties"].contains(name)).is_some_and(|name| name != "properties")
+    names
+        .find(|name| ["allOf", "$ref", "properties"].contains(name))
+        .is_some_and(|name| name != "properties")
 }
 
 impl<'a> Facts<'a> {
-    /// Replaces `unevaluatedProperties` and `unevaluatedItems` with equivalent restrictions, unless a union or
-    /// condition decides which properties and items are evaluated.
+    /// Replaces `unevaluatedProperties` and `unevaluatedItems` with equivalent restrictions, unless
+    /// a union or condition decides which properties and items are evaluated.
     pub(super) fn settle_unevaluated(&mut self) {
         let conditional = |keyword: &Keyword| {
-            matches!(keyword, Keyword::If | Keyword::DependentSchemas | Keyword::Contains | Keyword::Dependencies)
+            matches!(
+                keyword,
+                Keyword::If | Keyword::DependentSchemas | Keyword::Contains | Keyword::Dependencies
+            )
         };
-        if !self.unions.is_empty() || self.asserted.iter().any(|(_, keyword)| conditional(keyword)) {
+        if !self.unions.is_empty() || self.asserted.iter().any(|(_, keyword)| conditional(keyword))
+        {
             return;
         }
         for found in std::mem::take(&mut self.unevaluated) {
@@ -164,7 +185,8 @@ impl<'a> Facts<'a> {
         if self.object.parts.iter().any(|part| part.additional.is_some()) {
             return;
         }
-        let covers = self.object.parts.iter().flat_map(|part| part.covers.iter().copied()).collect();
+        let covers =
+            self.object.parts.iter().flat_map(|part| part.covers.iter().copied()).collect();
         self.object.parts.push(ObjectPart { covers, own: false, additional: Some(schema) });
     }
 
@@ -172,7 +194,18 @@ impl<'a> Facts<'a> {
         if self.array.parts.iter().any(|part| part.rest.is_some()) {
             return;
         }
-        let skip = self.array.parts.iter().map(|part| part.skip.max(part.prefix.len())).max().unwrap_or_default();
-        self.array.parts.push(ArrayPart { own: false, skip, prefix: Vec::new(), rest: Some(schema) });
+        let skip = self
+            .array
+            .parts
+            .iter()
+            .map(|part| part.skip.max(part.prefix.len()))
+            .max()
+            .unwrap_or_default();
+        self.array.parts.push(ArrayPart {
+            own: false,
+            skip,
+            prefix: Vec::new(),
+            rest: Some(schema),
+        });
     }
 }

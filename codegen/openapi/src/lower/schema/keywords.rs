@@ -143,9 +143,11 @@ pub(super) mod extension {
     /// With the properties `trim`, `secret` and `unique-by`.
     pub(in crate::lower::schema) const COUNTERPART: &str = "x-counterpart";
     /// Names for the values of `enum`.
-    pub(in crate::lower::schema) const NAMES: &[&str] = &["x-enum-varnames", "x-enumNames", "x-enum-names"];
+    pub(in crate::lower::schema) const NAMES: &[&str] =
+        &["x-enum-varnames", "x-enumNames", "x-enum-names"];
     /// Descriptions for the values of `enum`.
-    pub(in crate::lower::schema) const DESCRIPTIONS: &[&str] = &["x-enum-descriptions", "x-enumDescriptions"];
+    pub(in crate::lower::schema) const DESCRIPTIONS: &[&str] =
+        &["x-enum-descriptions", "x-enumDescriptions"];
 }
 
 impl Keyword {
@@ -159,13 +161,19 @@ impl Keyword {
     /// The types whose values the keyword restricts; `None` if it applies to all types.
     pub(super) fn restricts(self) -> Option<TypeSet> {
         match self {
-            Self::Minimum | Self::Maximum | Self::ExclusiveMinimum | Self::ExclusiveMaximum | Self::MultipleOf => {
-                Some(TypeSet::NUMBER)
+            Self::Minimum
+            | Self::Maximum
+            | Self::ExclusiveMinimum
+            | Self::ExclusiveMaximum
+            | Self::MultipleOf => Some(TypeSet::NUMBER),
+            Self::MinLength | Self::MaxLength | Self::Pattern | Self::ContentEncoding => {
+                Some(TypeSet::STRING)
             }
-            Self::MinLength | Self::MaxLength | Self::Pattern | Self::ContentEncoding => Some(TypeSet::STRING),
-            Self::Items | Self::PrefixItems | Self::MinItems | Self::MaxItems | Self::UniqueItems => {
-                Some(TypeSet::ARRAY)
-            }
+            Self::Items
+            | Self::PrefixItems
+            | Self::MinItems
+            | Self::MaxItems
+            | Self::UniqueItems => Some(TypeSet::ARRAY),
             Self::Properties
             | Self::PatternProperties
             | Self::AdditionalProperties

@@ -42,7 +42,14 @@ impl<'a> SchemaReader<'a> {
         }
         self.report_beyond(facts, stated_least < least, stated_greatest > greatest);
         let multiple_of = self.integer_multiple(facts);
-        LoweredSchema::ty(Type::Integer(Integer { repr, minimum, maximum, multiple_of, quoted: false, own }))
+        LoweredSchema::ty(Type::Integer(Integer {
+            repr,
+            minimum,
+            maximum,
+            multiple_of,
+            quoted: false,
+            own,
+        }))
     }
 
     /// Combines several `multipleOf` to their least common multiple.
@@ -78,7 +85,10 @@ impl<'a> SchemaReader<'a> {
         if let (Some(minimum), Some(maximum)) = (&minimum, &maximum) {
             let touching = minimum.value.total_cmp(&maximum.value);
             if touching.is_gt() || touching.is_eq() && (minimum.exclusive || maximum.exclusive) {
-                self.report_empty_range(facts, "`minimum` excludes all values that `maximum` allows");
+                self.report_empty_range(
+                    facts,
+                    "`minimum` excludes all values that `maximum` allows",
+                );
                 return LoweredSchema::never();
             }
         }
@@ -91,14 +101,25 @@ impl<'a> SchemaReader<'a> {
 
     /// Reports a format such as `decimal`, whose values can have more digits than the Rust type.
     fn report_rounding(&mut self, node: Node<'a>, format: &str) {
-        self.report.push_grouped(node, &format!("{format} for numbers"), codes::UNKNOWN_FORMAT, || {
-            let message = format!("`format: {format}` is not enforced for numbers, which are rounded to `f64`");
-            let help = format!(
-                "to keep all digits, choose a type such as `rust_decimal::Decimal` for `{format}` in the table \
-                 `[formats]` of `counterpart.toml`, or with `Build::format_type`"
-            );
-            (Diagnostic::unsupported(codes::UNKNOWN_FORMAT, message).help(help), "only 15 digits are sure to be kept")
-        });
+        self.report.push_grouped(
+            node,
+            &format!("{format} for numbers"),
+            codes::UNKNOWN_FORMAT,
+            || {
+                let message = format!(
+                    "`format: {format}` is not enforced for numbers, which are rounded to `f64`"
+                );
+                let help = format!(
+                    "to keep all digits, choose a type such as `rust_decimal::Decimal` for \
+                     `{format}` in the table `[formats]` of `counterpart.toml`, or with \
+                     `Build::format_type`"
+                );
+                (
+                    Diagnostic::unsupported(codes::UNKNOWN_FORMAT, message).help(help),
+                    "only 15 digits are sure to be kept",
+                )
+            },
+        );
     }
 
     pub(super) fn report_empty_range(&mut self, facts: &Facts<'a>, reason: &str) {
@@ -115,7 +136,10 @@ impl<'a> SchemaReader<'a> {
         let ends = [(below, facts.number.minimum), (above, facts.number.maximum)];
         for end in ends.into_iter().filter_map(|(beyond, end)| end.filter(|_| beyond)) {
             let keyword = end.node.key().unwrap_or_default();
-            let message = format!("`{keyword}: {}` is outside the range of this integer type", end.node.written());
+            let message = format!(
+                "`{keyword}: {}` is outside the range of this integer type",
+                end.node.written()
+            );
             self.report.push_once(
                 end.node,
                 Diagnostic::warning(codes::LIMIT_BEYOND, message)
@@ -126,12 +150,17 @@ impl<'a> SchemaReader<'a> {
     }
 
     fn report_odd_multiple(&mut self, node: Node<'a>) {
-        let message = format!("`multipleOf: {}` is not enforced because it exceeds 64 bits", node.written());
-        self.report.push_once(node, Diagnostic::unsupported(codes::MULTIPLE, message).at(node.place(), "ignored"));
+        let message =
+            format!("`multipleOf: {}` is not enforced because it exceeds 64 bits", node.written());
+        self.report.push_once(
+            node,
+            Diagnostic::unsupported(codes::MULTIPLE, message).at(node.place(), "ignored"),
+        );
     }
 }
 
-/// The Rust type and range of an integer. With several formats, the one with the smallest range is used.
+/// The Rust type and range of an integer. With several formats, the one with the smallest range is
+/// used.
 pub(super) fn representation(facts: &Facts<'_>) -> (IntegerRepr, i128, i128) {
     let unsigned = facts.number.minimum.is_some_and(|end| least(end) >= 0);
     let known = facts.formats.iter().filter_map(|node| by_format(node.as_str()?, unsigned));
@@ -165,7 +194,10 @@ fn by_format(name: &str, unsigned: bool) -> Option<(IntegerRepr, i128, i128)> {
 /// The range of an integer format, as assertions.
 pub(super) fn range_of(format: &str) -> Option<[Assertion; 2]> {
     let (_, least, greatest) = by_format(format, false)?;
-    #[expect(clippy::cast_precision_loss, reason = "zero, a power of two, or the number below one that is a double")]
+    #[expect(
+        clippy::cast_precision_loss,
+        reason = "zero, a power of two, or the number below one that is a double"
+    )]
     let bound = |value: i128, exclusive| Bound { value: value as f64, exclusive };
     // `f64` cannot represent the greatest 64-bit integer, but the next one.
     let upper = if greatest < 1 << 53 { bound(greatest, false) } else { bound(greatest + 1, true) };

@@ -12,32 +12,36 @@ pub fn literal(node: Node<'_>) -> Literal {
         Kind::Number(text) => number(node, text),
         Kind::String(text) => Literal::String(text.to_owned()),
         Kind::Array => Literal::Array(node.items().map(literal).collect()),
-        Kind::Object => {
-            Literal::Object(node.members().map(|member| (member.name.to_owned(), literal(member.value))).collect())
-        }
+        Kind::Object => Literal::Object(
+            node.members().map(|member| (member.name.to_owned(), literal(member.value))).collect(),
+        ),
     }
 }
 
 fn number(node: Node<'_>, text: &str) -> Literal {
     match node.as_i128() {
-        Some(value) if (i128::from(i64::MIN)..=i128::from(u64::MAX)).contains(&value) => Literal::Integer(value),
+        Some(value) if (i128::from(i64::MIN)..=i128::from(u64::MAX)).contains(&value) => {
+            Literal::Integer(value)
+        }
         _ => Literal::Number(text.to_owned()),
     }
 }
 
-/// Returns `true` if two values are equal according to JSON Schema: `1.0` equals `1`, and the order of properties does
-/// not matter.
+/// Returns `true` if two values are equal according to JSON Schema: `1.0` equals `1`, and the order
+/// of properties does not matter.
 pub(super) fn equal(left: &Literal, right: &Literal) -> bool {
     match (left, right) {
         (Literal::Number(left), Literal::Number(right)) => {
             left == right
                 || matches!((left.parse::<f64>(), right.parse::<f64>()), (Ok(left), Ok(right)) if left.total_cmp(&right).is_eq())
         }
-        (Literal::Integer(integer), Literal::Number(text)) | (Literal::Number(text), Literal::Integer(integer)) => {
+        (Literal::Integer(integer), Literal::Number(text))
+        | (Literal::Number(text), Literal::Integer(integer)) => {
             Decimal::try_parse(text) == Some(Decimal::from(*integer))
         }
         (Literal::Array(left), Literal::Array(right)) => {
-            left.len() == right.len() && left.iter().zip(right).all(|(left, right)| equal(left, right))
+            left.len() == right.len()
+                && left.iter().zip(right).all(|(left, right)| equal(left, right))
         }
         (Literal::Object(left), Literal::Object(right)) => {
             left.len() == right.len()
@@ -52,7 +56,9 @@ pub(super) fn equal(left: &Literal, right: &Literal) -> bool {
 /// A text that is identical for equal scalars.
 pub(super) fn key(value: &Literal) -> String {
     match value {
-        Literal::Number(text) => text.parse::<f64>().map_or_else(|_| text.clone(), |value| format!("{value:e}")),
+        Literal::Number(text) => {
+            text.parse::<f64>().map_or_else(|_| text.clone(), |value| format!("{value:e}"))
+        }
         other => other.to_json(),
     }
 }

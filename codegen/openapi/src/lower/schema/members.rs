@@ -8,7 +8,9 @@ use super::{Hint, SchemaReader, Schemas, docs, origin};
 use crate::lower::names::{Claim, Scope};
 use counterpart_diagnostic::{Diagnostic, codes::lower as codes};
 use counterpart_document::load::Node;
-use counterpart_model::{Additional, Docs, Literal, Member, Name, Object, OneWay, Pin, Presence, Type};
+use counterpart_model::{
+    Additional, Docs, Literal, Member, Name, Object, OneWay, Pin, Presence, Type,
+};
 use std::collections::HashSet;
 
 /// A property and all schemas that apply to it.
@@ -46,7 +48,8 @@ impl<'a> Schemas<'a> {
             && one_way.is_none()
             && let Some(value) = facts.pinned()
         {
-            let pin = Pin { wire: found.name.to_owned(), value: value.literal.clone(), required: true };
+            let pin =
+                Pin { wire: found.name.to_owned(), value: value.literal.clone(), required: true };
             return LoweredProperty::Pin(pin);
         }
         let hint = self.declaring(found).unwrap_or(hint).then(found.name);
@@ -54,7 +57,9 @@ impl<'a> Schemas<'a> {
         let presence = if found.required {
             Presence::Required
         } else {
-            self.reader.checked_default(&found.all, &facts).map_or(Presence::Optional, Presence::Defaulted)
+            self.reader
+                .checked_default(&found.all, &facts)
+                .map_or(Presence::Optional, Presence::Defaulted)
         };
         let secret = facts.notes.secret || matches!(&ty, Type::Text(text) if text.secret);
         let member = Member {
@@ -71,8 +76,8 @@ impl<'a> Schemas<'a> {
         LoweredProperty::Member(Box::new(member))
     }
 
-    /// The hint of the schema that declares a property. Others may include that schema by `allOf`, and the type of the
-    /// property has the same name in all of them.
+    /// The hint of the schema that declares a property. Others may include that schema by `allOf`,
+    /// and the type of the property has the same name in all of them.
     fn declaring(&self, found: &FoundProperty<'a>) -> Option<&Hint> {
         let [property] = found.all.as_slice() else { return None };
         let mut schema = property.parent()?.parent()?;
@@ -86,7 +91,8 @@ impl<'a> Schemas<'a> {
 impl<'a> SchemaReader<'a> {
     /// All properties in `properties` and `required`, in document order.
     pub(super) fn members(&mut self, facts: &Facts<'a>) -> Vec<FoundProperty<'a>> {
-        let required: HashSet<&str> = facts.object.required.iter().filter_map(|node| node.as_str()).collect();
+        let required: HashSet<&str> =
+            facts.object.required.iter().filter_map(|node| node.as_str()).collect();
         let mut found: Vec<FoundProperty<'a>> = Vec::new();
         let mut names: HashSet<&'a str> = HashSet::new();
         for member in facts.object.own().flat_map(Cover::named) {
@@ -115,11 +121,15 @@ impl<'a> SchemaReader<'a> {
         let mut all = All::new();
         let mut forbidden_by = None;
         let mut named = false;
-        let is_closed = |part: &ObjectPart<'a>| part.own && part.additional.and_then(Node::as_bool) == Some(false);
-        let declares = |part: &ObjectPart<'a>| part.covers.iter().any(|cover| cover.get(name).is_some());
-        // NSwag closes a base class and the classes that extend it, and means that they are closed together.
-        let is_inherited =
-            self.knows_frameworks && facts.object.parts.iter().any(|part| is_closed(part) && declares(part));
+        let is_closed = |part: &ObjectPart<'a>| {
+            part.own && part.additional.and_then(Node::as_bool) == Some(false)
+        };
+        let declares =
+            |part: &ObjectPart<'a>| part.covers.iter().any(|cover| cover.get(name).is_some());
+        // NSwag closes a base class and the classes that extend it, and means that they are closed
+        // together.
+        let is_inherited = self.knows_frameworks
+            && facts.object.parts.iter().any(|part| is_closed(part) && declares(part));
         for part in &facts.object.parts {
             let (own, covered) = self.of_part(part, name);
             let covered = covered || is_inherited && is_closed(part);
@@ -136,7 +146,13 @@ impl<'a> SchemaReader<'a> {
                 }
             }
         }
-        FoundProperty { name, node, all, required, forbidden_by: forbidden_by.filter(|_| named || required) }
+        FoundProperty {
+            name,
+            node,
+            all,
+            required,
+            forbidden_by: forbidden_by.filter(|_| named || required),
+        }
     }
 
     /// The schemas of one part that apply to a property, and whether there are any.
@@ -167,8 +183,8 @@ impl<'a> SchemaReader<'a> {
         let value = quoted(&value);
         self.report.push_grouped(node, &value, codes::DEFAULT, || {
             let message = format!("default {value} does not satisfy its own schema");
-            let help =
-                quoting_advice(node, facts.types).unwrap_or_else(|| "correct the default, or the schema".to_owned());
+            let help = quoting_advice(node, facts.types)
+                .unwrap_or_else(|| "correct the default, or the schema".to_owned());
             (Diagnostic::warning(codes::DEFAULT, message).help(help), "ignored")
         });
         None
@@ -177,7 +193,8 @@ impl<'a> SchemaReader<'a> {
 
 /// Names the fields of a struct: all properties together, and the map that keeps the others.
 pub(crate) fn name_fields(object: &mut Object) {
-    let mut claims: Vec<Claim> = object.members.iter().map(|member| Claim::field(&member.name.wire)).collect();
+    let mut claims: Vec<Claim> =
+        object.members.iter().map(|member| Claim::field(&member.name.wire)).collect();
     claims.push(Claim::identifier("additional").or("additional_properties"));
     let mut names = Scope::new().assign(&claims);
     if let (Some(name), Additional::Kept { field, .. }) = (names.pop(), &mut object.additional) {

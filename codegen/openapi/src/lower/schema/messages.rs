@@ -21,7 +21,9 @@ impl<'a> SchemaReader<'a> {
             node,
             Diagnostic::unsupported(codes::NOT_A_SCHEMA, message)
                 .at(node.place(), "not a schema")
-                .help("write an object with keywords, such as `type: string`; `{}` accepts any value"),
+                .help(
+                    "write an object with keywords, such as `type: string`; `{}` accepts any value",
+                ),
         );
     }
 
@@ -29,7 +31,10 @@ impl<'a> SchemaReader<'a> {
         self.report.push_grouped(properties, "$ref", codes::PROPERTIES, || {
             let message = "`properties` is a reference; the properties that it names are used";
             let help = "refer to a schema with these properties in `allOf`";
-            (Diagnostic::warning(codes::PROPERTIES, message).help(help), "OpenAPI does not allow a reference here")
+            (
+                Diagnostic::warning(codes::PROPERTIES, message).help(help),
+                "OpenAPI does not allow a reference here",
+            )
         });
     }
 
@@ -39,13 +44,16 @@ impl<'a> SchemaReader<'a> {
     }
 
     pub(super) fn report_schemas_reference(&mut self, reference: Node<'a>) {
-        let message = "`components.schemas` is a reference, which OpenAPI only allows for each schema in it";
+        let message =
+            "`components.schemas` is a reference, which OpenAPI only allows for each schema in it";
         let target = reference.as_str().unwrap_or_default();
         self.report.push_once(
             reference,
             Diagnostic::warning(codes::SCHEMAS_REFERENCE, message)
                 .at(reference.place(), "ignored")
-                .help(format!("copy the entries of `{target}` here, as in `Pet: {{ $ref: pet.yaml }}`")),
+                .help(format!(
+                    "copy the entries of `{target}` here, as in `Pet: {{ $ref: pet.yaml }}`"
+                )),
         );
     }
 
@@ -74,11 +82,17 @@ impl<'a> SchemaReader<'a> {
                 let message = "`defaultMapping` of OpenAPI 3.2 is not supported";
                 return (Diagnostic::unsupported(codes::UNKNOWN_KEYWORD, message), "ignored");
             }
-            let diagnostic =
-                Diagnostic::unsupported(codes::UNKNOWN_KEYWORD, format!("`{name}` is not a keyword of {of}"));
+            let diagnostic = Diagnostic::unsupported(
+                codes::UNKNOWN_KEYWORD,
+                format!("`{name}` is not a keyword of {of}"),
+            );
             let help = match nearest_name(name, Keyword::ALL.iter().map(|keyword| keyword.name())) {
-                _ if Keyword::named(name).is_some() => "use OpenAPI 3.1, or remove the keyword".to_owned(),
-                Some(meant) => format!("did you mean `{meant}`? If not, remove it, or rename it to `x-{name}`"),
+                _ if Keyword::named(name).is_some() => {
+                    "use OpenAPI 3.1, or remove the keyword".to_owned()
+                }
+                Some(meant) => {
+                    format!("did you mean `{meant}`? If not, remove it, or rename it to `x-{name}`")
+                }
                 None => format!("remove it, or rename it to `x-{name}` if another tool needs it"),
             };
             (diagnostic.help(help).unless_invisible(name), "ignored")
@@ -89,7 +103,9 @@ impl<'a> SchemaReader<'a> {
         let text = name.scalar_text();
         let is_unquoted_null = name.is_null() && self.version != Version::V3_0;
         let message = match text {
-            Some(_) if is_unquoted_null => "`type` expects the string `'null'`, found the value null".to_owned(),
+            Some(_) if is_unquoted_null => {
+                "`type` expects the string `'null'`, found the value null".to_owned()
+            }
             Some(text) => format!("unknown type `{text}`"),
             None => format!("`type` expects a string, found {}", name.described()),
         };
@@ -115,9 +131,11 @@ impl<'a> SchemaReader<'a> {
 
     pub(super) fn report_nullable(&mut self, value: Node<'a>) {
         self.report.push_grouped(value, "nullable", codes::NULLABLE, || {
-            let diagnostic = Diagnostic::warning(codes::NULLABLE, "`nullable` does not exist in OpenAPI 3.1");
+            let diagnostic =
+                Diagnostic::warning(codes::NULLABLE, "`nullable` does not exist in OpenAPI 3.1");
             (
-                diagnostic.help("write `type: [string, 'null']`, or add `type: 'null'` to the union"),
+                diagnostic
+                    .help("write `type: [string, 'null']`, or add `type: 'null'` to the union"),
                 "read as in OpenAPI 3.0",
             )
         });
@@ -136,7 +154,11 @@ impl<'a> SchemaReader<'a> {
     /// Reports formats of types that have none.
     pub(super) fn report_formats(&mut self, facts: &Facts<'a>, kind: TypeSet) {
         for node in &facts.formats {
-            self.report_unknown_format(*node, node.as_str().unwrap_or_default(), &format!("for {}s", kind.name()));
+            self.report_unknown_format(
+                *node,
+                node.as_str().unwrap_or_default(),
+                &format!("for {}s", kind.name()),
+            );
         }
     }
 
@@ -202,15 +224,20 @@ impl<'a> SchemaReader<'a> {
     }
 
     pub(super) fn report_conflict(&mut self, node: Node<'a>, other: Option<Node<'a>>) {
-        let mut diagnostic =
-            Diagnostic::warning(codes::CONFLICT, "schemas contradict each other, so no value is valid")
-                .at(node.place(), "this schema");
+        let mut diagnostic = Diagnostic::warning(
+            codes::CONFLICT,
+            "schemas contradict each other, so no value is valid",
+        )
+        .at(node.place(), "this schema");
         if let Some(other) = other {
             diagnostic = diagnostic.at(other.place(), "contradicts this one");
         }
         self.report.push_once(
             node,
-            diagnostic.help("make one of them less strict; if a value may satisfy only one of them, use `anyOf`"),
+            diagnostic.help(
+                "make one of them less strict; if a value may satisfy only one of them, use \
+                 `anyOf`",
+            ),
         );
     }
 
@@ -218,8 +245,11 @@ impl<'a> SchemaReader<'a> {
     pub(super) fn report_lost_value(&mut self, place: Node<'a>, value: &Literal) {
         let value = quoted(value);
         self.report.push_grouped(place, &value, codes::LOST_VALUE, || {
-            let message = format!("{value} is valid, but generated code rejects it because the Rust type lacks it");
-            let help = "select the interface `v3`, or list the value in exactly one schema of the union";
+            let message = format!(
+                "{value} is valid, but generated code rejects it because the Rust type lacks it"
+            );
+            let help =
+                "select the interface `v3`, or list the value in exactly one schema of the union";
             (Diagnostic::warning(codes::LOST_VALUE, message).help(help), "allows this value")
         });
     }
@@ -227,9 +257,12 @@ impl<'a> SchemaReader<'a> {
     pub(super) fn report_empty_union(&mut self, variants: Node<'a>, keyword: Keyword) {
         self.report.push_once(
             variants,
-            Diagnostic::warning(codes::EMPTY_UNION, format!("`{}` is empty, so no value is valid", keyword.name()))
-                .at(variants.place(), "no schemas")
-                .help("add schemas, or remove the keyword"),
+            Diagnostic::warning(
+                codes::EMPTY_UNION,
+                format!("`{}` is empty, so no value is valid", keyword.name()),
+            )
+            .at(variants.place(), "no schemas")
+            .help("add schemas, or remove the keyword"),
         );
     }
 }

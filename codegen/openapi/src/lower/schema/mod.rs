@@ -2,33 +2,44 @@
 //!
 //! A schema is lowered in these steps:
 //!
-//! 1. The [`reader`] reads the keywords of one schema ([`read`]), and combines them with `$ref` and `allOf` ([`gather`]). The result
-//!    is called [`facts`]. Properties and items stay lists of schemas that must all be satisfied.
+//! 1. The [`reader`] reads the keywords of one schema ([`read`]), and combines them with `$ref` and
+//!    `allOf` ([`gather`]). The result is called [`facts`]. Properties and items stay lists of
+//!    schemas that must all be satisfied.
 //! 2. If a schema only refers to another one ([`pointed`]), the type of the other schema is used.
-//! 3. Otherwise, [`shape`] creates a type. Structs, enums and other types with a name get a definition. Components keep their
-//!    name, and inline schemas get one from their position. Identical inline schemas use the same definition ([`share`]).
+//! 3. Otherwise, [`shape`] creates a type. Structs, enums and other types with a name get a
+//!    definition. Components keep their name, and inline schemas get one from their position.
+//!    Identical inline schemas use the same definition ([`share`]).
 //! 4. Keywords for which there is no type become assertions ([`assert`]).
-//! 5. [`finish`] inserts boxes into recursive types, and determines which types are used in requests and responses.
+//! 5. [`finish`] inserts boxes into recursive types, and determines which types are used in
+//!    requests and responses.
 //!
 //! These rules are visible in generated code:
 //!
-//! - A schema without `type` is an object if it has keywords for objects, and an array if it has keywords for arrays.
-//! - If a component allows `null`, its type does not include it. Instead, every reference to it is an `Option`.
-//! - A required property with a single allowed value is sent and checked, but not part of the struct. An optional one is.
-//! - A required `readOnly` property is optional if requests use its type, and a required `writeOnly` property if responses do.
-//!   The emitter makes two types where this makes a difference.
-//! - If the schemas of `oneOf` differ in their JSON type, or in the value of a property, the first match is used. Otherwise, all
-//!   schemas are checked, since exactly one must match. It is reported if a value can match two of them ([`sample`]).
-//! - The schemas of `anyOf` are tried in the order that preserves most of a value: constants before strings, integers before other
-//!   numbers, and objects with more required properties before those with fewer.
+//! - A schema without `type` is an object if it has keywords for objects, and an array if it has
+//!   keywords for arrays.
+//! - If a component allows `null`, its type does not include it. Instead, every reference to it is
+//!   an `Option`.
+//! - A required property with a single allowed value is sent and checked, but not part of the
+//!   struct. An optional one is.
+//! - A required `readOnly` property is optional if requests use its type, and a required
+//!   `writeOnly` property if responses do. The emitter makes two types where this makes a
+//!   difference.
+//! - If the schemas of `oneOf` differ in their JSON type, or in the value of a property, the first
+//!   match is used. Otherwise, all schemas are checked, since exactly one must match. It is
+//!   reported if a value can match two of them ([`sample`]).
+//! - The schemas of `anyOf` are tried in the order that preserves most of a value: constants before
+//!   strings, integers before other numbers, and objects with more required properties before those
+//!   with fewer.
 //! - Keywords next to `oneOf` or `anyOf` apply to each variant.
-//! - A schema with a discriminator but without a union is a base schema. Its type is an enum of all schemas that extend it with
-//!   `allOf` or that its `mapping` names. Inside `allOf`, it is the object that it describes.
-//! - A schema that lists others in a union, and that they name in `allOf`, is an object without that union there.
-//! - A discriminator that the variants of a union only inherit, or whose values are no strings, selects the variant and
-//!   stays a field of it.
-//! - The discriminator is a property of a variant, unless the schema of the variant has a constant value for it. The emitter
-//!   removes the field where the union decides its value.
+//! - A schema with a discriminator but without a union is a base schema. Its type is an enum of all
+//!   schemas that extend it with `allOf` or that its `mapping` names. Inside `allOf`, it is the
+//!   object that it describes.
+//! - A schema that lists others in a union, and that they name in `allOf`, is an object without
+//!   that union there.
+//! - A discriminator that the variants of a union only inherit, or whose values are no strings,
+//!   selects the variant and stays a field of it.
+//! - The discriminator is a property of a variant, unless the schema of the variant has a constant
+//!   value for it. The emitter removes the field where the union decides its value.
 //! - A format applies only if the schema also has the matching `type`.
 //! - Recursive types are boxed, and so are types with more than 32 values inside other types.
 
@@ -81,7 +92,8 @@ use counterpart_diagnostic::Diagnostics;
 use counterpart_document::load::{Identity, Node, Version};
 use counterpart_document::resolve::Resolver;
 use counterpart_model::{
-    Assertion, Definition, Direction, Docs, Literal, Object, Origin, Presence, Shape, Type, TypeId, Types,
+    Assertion, Definition, Direction, Docs, Literal, Object, Origin, Presence, Shape, Type, TypeId,
+    Types,
 };
 use facts::All;
 use naming::TypeNames;
@@ -116,7 +128,8 @@ pub(crate) struct Schemas<'a> {
 }
 
 impl<'a> Schemas<'a> {
-    /// Lowers all schemas in `components`. With a selection of operations, each one is lowered when it is first used.
+    /// Lowers all schemas in `components`. With a selection of operations, each one is lowered when
+    /// it is first used.
     pub(crate) fn with_patterns(
         resolver: &'a Resolver<'a>,
         root: Node<'a>,
@@ -124,7 +137,8 @@ impl<'a> Schemas<'a> {
         patterns: Patterns,
         options: &Options,
     ) -> Self {
-        let reader = SchemaReader { patterns, ..SchemaReader::new(resolver, root, version, options) };
+        let reader =
+            SchemaReader { patterns, ..SchemaReader::new(resolver, root, version, options) };
         let mut schemas = Self::with_reader(reader, MOST);
         if !options.selection.is_empty() {
             schemas.unused = schemas.waiting.drain(..).collect();
@@ -168,13 +182,16 @@ impl<'a> Schemas<'a> {
         };
         if let Some(reference) = schemas.reader.schemas_reference() {
             schemas.reader.report_schemas_reference(reference);
-            // Earlier interfaces keep the type `Ref`. Without it, a type `Ref2` would change its name.
+            // Earlier interfaces keep the type `Ref`. Without it, a type `Ref2` would change its
+            // name.
             if schemas.reader.is_v3 {
                 components.retain(|(name, _)| *name != "$ref");
             }
         }
         let names: Vec<&str> = components.iter().map(|(name, _)| *name).collect();
-        for ((name, component), hint) in components.into_iter().zip(schemas.names.components(&names)) {
+        for ((name, component), hint) in
+            components.into_iter().zip(schemas.names.components(&names))
+        {
             let id = schemas.reserve(component, name, &hint);
             schemas.names.add_component(id, hint);
         }
@@ -190,7 +207,8 @@ impl<'a> Schemas<'a> {
         ty
     }
 
-    /// Returns the object of a schema, without creating a definition. `None` if the schema is not an object.
+    /// Returns the object of a schema, without creating a definition. `None` if the schema is not
+    /// an object.
     pub(crate) fn object(
         &mut self,
         schema: Node<'a>,
@@ -200,7 +218,9 @@ impl<'a> Schemas<'a> {
         self.budget.begin_schema();
         let object = self.lower_object(schema, hint)?;
         self.settle();
-        self.roots.extend(finish::children(&Shape::Object(object.0.clone())).map(|ty| (ty.clone(), direction)));
+        self.roots.extend(
+            finish::children(&Shape::Object(object.0.clone())).map(|ty| (ty.clone(), direction)),
+        );
         Some(object)
     }
 

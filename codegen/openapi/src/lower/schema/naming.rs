@@ -1,6 +1,7 @@
 //! Assigns the names of types when all schemas are lowered.
 //!
-//! Schemas under `components` get their names first, then other schemas with a name, then inline schemas.
+//! Schemas under `components` get their names first, then other schemas with a name, then inline
+//! schemas.
 
 use super::Hint;
 use crate::lower::names::{Claim, Scope, TYPES};
@@ -62,7 +63,11 @@ impl<'a> TypeNames<'a> {
         let claim = |place: &Place<'a>| {
             let claim = Claim::identifier(place.hint.as_str()).or(place.hint.full());
             let is_contested = count.get(place.hint.as_str()).is_some_and(|count| *count > 1);
-            if is_contested { claim.ordered_by(&place.schema.map(order).unwrap_or_default()) } else { claim }
+            if is_contested {
+                claim.ordered_by(&place.schema.map(order).unwrap_or_default())
+            } else {
+                claim
+            }
         };
         let (named, inline): (Vec<&Place<'a>>, Vec<&Place<'a>>) =
             places.iter().partition(|place| place.hint.is_whole());
@@ -75,7 +80,8 @@ impl<'a> TypeNames<'a> {
     }
 }
 
-/// The place of a schema and its content, without anything that depends on the order of the document.
+/// The place of a schema and its content, without anything that depends on the order of the
+/// document.
 fn order(schema: Node<'_>) -> String {
     let pointer = schema.pointer();
     let names = pointer.split('/').filter(|token| token.parse::<usize>().is_err());
@@ -85,7 +91,8 @@ fn order(schema: Node<'_>) -> String {
 /// Longer texts are cut: they only decide which of two types gets the lower number.
 const MAX_CONTENT: usize = 4_000;
 
-/// The content of a schema as text that does not depend on the order of its members and items, or on documentation.
+/// The content of a schema as text that does not depend on the order of its members and items, or
+/// on documentation.
 pub(super) fn content(schema: Node<'_>) -> String {
     let mut parts: Vec<String> = match schema.kind() {
         Kind::Object => {
@@ -101,4 +108,5 @@ pub(super) fn content(schema: Node<'_>) -> String {
     format!("{{{text}}}")
 }
 
-const DOCUMENTATION: &[&str] = &["title", "description", "example", "examples", "externalDocs", "$comment"];
+const DOCUMENTATION: &[&str] =
+    &["title", "description", "example", "examples", "externalDocs", "$comment"];

@@ -6,8 +6,8 @@ use super::type_set::TypeSet;
 use counterpart_model::{Literal, UnionRule};
 
 impl<'a> SchemaReader<'a> {
-    /// Returns `true` if the type needs an `Option` for `null`. Schemas that accept any JSON value do not, since `null`
-    /// is one.
+    /// Returns `true` if the type needs an `Option` for `null`. Schemas that accept any JSON value
+    /// do not, since `null` is one.
     pub(super) fn admits_null(&mut self, facts: &Facts<'a>) -> bool {
         if !facts.types.meets(TypeSet::NULL) {
             return false;
@@ -20,18 +20,26 @@ impl<'a> SchemaReader<'a> {
         if !specified || !facts.effective().meets(TypeSet::NULL) {
             return false;
         }
-        facts.values.as_ref().is_none_or(|values| values.iter().any(|value| value.literal == Literal::Null))
-            && facts.asserted.iter().all(|(node, keyword)| self.keyword_accepts(*node, *keyword, &Literal::Null))
+        facts
+            .values
+            .as_ref()
+            .is_none_or(|values| values.iter().any(|value| value.literal == Literal::Null))
+            && facts
+                .asserted
+                .iter()
+                .all(|(node, keyword)| self.keyword_accepts(*node, *keyword, &Literal::Null))
             && self.unions_admit_null(facts)
     }
 
-    /// If `type` or `enum` names `null`, the unions next to them need not. `{ minLength: 3 }` only restricts strings, and
-    /// lets `null` pass.
+    /// If `type` or `enum` names `null`, the unions next to them need not. `{ minLength: 3 }` only
+    /// restricts strings, and lets `null` pass.
     fn unions_admit_null(&mut self, facts: &Facts<'a>) -> bool {
-        let silent: Vec<&Union<'a>> = facts.unions.iter().filter(|union| !self.union_admits_null(union)).collect();
+        let silent: Vec<&Union<'a>> =
+            facts.unions.iter().filter(|union| !self.union_admits_null(union)).collect();
         let Some(first) = silent.first() else { return true };
         // The types for all values and for nothing but `null` hold it without an `Option`.
-        let needs_option = facts.values.is_some() || ![TypeSet::ALL, TypeSet::NULL].contains(&facts.types);
+        let needs_option =
+            facts.values.is_some() || ![TypeSet::ALL, TypeSet::NULL].contains(&facts.types);
         // The `null` of a variant is a matter of its union.
         let is_variant = !facts.decided.is_empty();
         if !needs_option || is_variant || !silent.iter().all(|union| self.lets_null_pass(union)) {
@@ -48,7 +56,10 @@ impl<'a> SchemaReader<'a> {
         if let Some(known) = self.passing_null.get(&identity) {
             return *known;
         }
-        let passes = self.source_accepts(&Facts { unions: vec![*union], ..Facts::anything(None) }, &Literal::Null);
+        let passes = self.source_accepts(
+            &Facts { unions: vec![*union], ..Facts::anything(None) },
+            &Literal::Null,
+        );
         self.passing_null.insert(identity, passes);
         passes
     }

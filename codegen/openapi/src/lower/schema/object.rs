@@ -22,7 +22,11 @@ enum Others<'a> {
 
 impl<'a> Schemas<'a> {
     /// Lowers a schema to an object without creating a definition.
-    pub(super) fn lower_object(&mut self, schema: Node<'a>, hint: &Hint) -> Option<(Object, Vec<Assertion>)> {
+    pub(super) fn lower_object(
+        &mut self,
+        schema: Node<'a>,
+        hint: &Hint,
+    ) -> Option<(Object, Vec<Assertion>)> {
         let facts = self.reader.facts(schema);
         let types = facts.effective().without(TypeSet::NULL);
         if types != TypeSet::OBJECT || facts.values.is_some() {
@@ -75,7 +79,8 @@ impl<'a> Schemas<'a> {
             }
         }
         if object.min.zip(object.max).is_some_and(|(min, max)| min > max) {
-            self.reader.report_empty_range(facts, "`minProperties` is greater than `maxProperties`");
+            self.reader
+                .report_empty_range(facts, "`minProperties` is greater than `maxProperties`");
             return Some(LoweredSchema::never());
         }
         let values = self.lower_all(&values, &hint.then("Value"));
@@ -125,12 +130,17 @@ impl<'a> Schemas<'a> {
     }
 
     /// Handles further properties.
-    fn other_members(&mut self, facts: &Facts<'a>, object: &mut Object, hint: &Hint) -> Vec<Assertion> {
+    fn other_members(
+        &mut self,
+        facts: &Facts<'a>,
+        object: &mut Object,
+        hint: &Hint,
+    ) -> Vec<Assertion> {
         let patterned = pattern_members(facts);
         let mixed = !patterned.is_empty() && facts.object.parts.len() > 1;
         if mixed {
-            // `additionalProperties` of one schema ignores `patternProperties` of another, which only assertions can
-            // represent.
+            // `additionalProperties` of one schema ignores `patternProperties` of another, which
+            // only assertions can represent.
             let sources = facts.sources.clone();
             object.additional = kept(Type::Json);
             let mut assertions: Vec<Assertion> =
@@ -152,7 +162,8 @@ impl<'a> Schemas<'a> {
         self.patterned_members(facts, &patterned, object, hint)
     }
 
-    /// Handles `patternProperties`. Matching properties are kept as JSON values, and validated with assertions.
+    /// Handles `patternProperties`. Matching properties are kept as JSON values, and validated with
+    /// assertions.
     fn patterned_members(
         &mut self,
         facts: &Facts<'a>,
@@ -179,14 +190,18 @@ impl<'a> Schemas<'a> {
         if additional.is_empty() || !all_known {
             return Vec::new();
         }
-        let patterns = object.patterns.iter().map(|members| (members.pattern.clone(), Vec::new())).collect();
+        let patterns =
+            object.patterns.iter().map(|members| (members.pattern.clone(), Vec::new())).collect();
         let named = named_members(object).map(|name| (name, Vec::new())).collect();
         vec![Assertion::Members { named, patterns, additional }]
     }
 }
 
 impl<'a> SchemaReader<'a> {
-    pub(super) fn pattern_of_name(&mut self, value: Node<'a>) -> Option<counterpart_model::Pattern> {
+    pub(super) fn pattern_of_name(
+        &mut self,
+        value: Node<'a>,
+    ) -> Option<counterpart_model::Pattern> {
         let ecma = value.key()?;
         match self.patterns.translate_one(ecma) {
             Ok(pattern) => Some(pattern),
@@ -197,10 +212,12 @@ impl<'a> SchemaReader<'a> {
         }
     }
 
-    /// Converts `propertyNames` to restrictions of the keys, if they are as simple as those of a string.
+    /// Converts `propertyNames` to restrictions of the keys, if they are as simple as those of a
+    /// string.
     fn plain_keys(&mut self, names: Node<'a>) -> Option<Text> {
         let facts = self.facts(names);
-        let only_text = facts.values.is_none() && facts.unions.is_empty() && facts.asserted.is_empty();
+        let only_text =
+            facts.values.is_none() && facts.unions.is_empty() && facts.asserted.is_empty();
         if !only_text || !facts.types.meets(TypeSet::STRING) {
             return None;
         }
@@ -219,11 +236,12 @@ impl<'a> SchemaReader<'a> {
             .at(found.node.place(), "this property")
             .at(closed.place(), "forbids all properties that are not listed next to it")
             .help("write `unevaluatedProperties: false` next to `allOf` instead"),
-            None if found.required => {
-                Diagnostic::warning(codes::CONFLICT, format!("no value is valid for the property `{}`", found.name))
-                    .at(found.node.place(), "this property")
-                    .help("correct the schema of the property, or make it optional")
-            }
+            None if found.required => Diagnostic::warning(
+                codes::CONFLICT,
+                format!("no value is valid for the property `{}`", found.name),
+            )
+            .at(found.node.place(), "this property")
+            .help("correct the schema of the property, or make it optional"),
             None => return,
         };
         if found.required {

@@ -64,7 +64,11 @@ impl<'a> SchemaReader<'a> {
                 Some(Keyword::Type) => types = Some(member.value),
                 Some(Keyword::Enum) if self.is_v3 => values = Some(member.value),
                 Some(
-                    keyword @ (Keyword::Ref | Keyword::DynamicRef | Keyword::AllOf | Keyword::OneOf | Keyword::AnyOf),
+                    keyword @ (Keyword::Ref
+                    | Keyword::DynamicRef
+                    | Keyword::AllOf
+                    | Keyword::OneOf
+                    | Keyword::AnyOf),
                 ) if way.is_none() => way = Some(keyword),
                 Some(keyword) if keyword.is_annotation() => {}
                 Some(_) => return None,
@@ -92,7 +96,8 @@ impl<'a> SchemaReader<'a> {
         let all = parts.len();
         if way == Keyword::AllOf {
             parts.retain(|part| {
-                !(makes_list_nullable(*part) && self.is_unrestricted_except(*part, Some(Keyword::Nullable)))
+                !(makes_list_nullable(*part)
+                    && self.is_unrestricted_except(*part, Some(Keyword::Nullable)))
             });
         }
         let pointed = match parts.as_slice() {
@@ -114,7 +119,9 @@ impl<'a> SchemaReader<'a> {
             Kind::Bool(value) => value,
             Kind::Object => node.members().all(|member| match Keyword::named(member.name) {
                 Some(keyword) => {
-                    keyword.is_annotation() || !keyword.exists_in(self.version) || Some(keyword) == ignored
+                    keyword.is_annotation()
+                        || !keyword.exists_in(self.version)
+                        || Some(keyword) == ignored
                 }
                 None => member.name != extension::COUNTERPART,
             }),
@@ -122,18 +129,25 @@ impl<'a> SchemaReader<'a> {
         }
     }
 
-    /// Returns `true` if the `enum` next to a reference is redundant, because it has all values of the target.
+    /// Returns `true` if the `enum` next to a reference is redundant, because it has all values of
+    /// the target.
     fn repeats_values(&mut self, list: Node<'a>, pointed: Pointed<'a>) -> bool {
         let listed: HashSet<String> = list.items().map(|value| key(&literal(value))).collect();
-        let is_listed = |value: &Literal| listed.contains(&key(value)) || pointed.nullable && *value == Literal::Null;
+        let is_listed = |value: &Literal| {
+            listed.contains(&key(value)) || pointed.nullable && *value == Literal::Null
+        };
         let facts = self.facts(pointed.target);
-        facts.values.as_ref().is_some_and(|values| values.iter().all(|value| is_listed(&value.literal)))
+        facts
+            .values
+            .as_ref()
+            .is_some_and(|values| values.iter().all(|value| is_listed(&value.literal)))
             && (!facts.nullable || is_listed(&Literal::Null))
     }
 
     /// Returns `true` if the `type` next to a reference is redundant.
     fn is_implied(&mut self, types: Node<'a>, target: Node<'a>) -> bool {
-        let names: Vec<Node<'a>> = if types.is_array() { types.items().collect() } else { vec![types] };
+        let names: Vec<Node<'a>> =
+            if types.is_array() { types.items().collect() } else { vec![types] };
         let sets = names.iter().filter_map(|name| TypeSet::named(name.as_str()?));
         let allowed = sets.fold(TypeSet::NONE, TypeSet::with);
         let facts = self.facts(target);

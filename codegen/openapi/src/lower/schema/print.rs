@@ -1,8 +1,8 @@
 //! Prints types for snapshot tests.
 
 use counterpart_model::{
-    Additional, Assertion, Bound, Definition, Direction, Docs, Integer, Member, Number, Object, Presence, Shape, Text,
-    Type, TypeId, Types, UnionRule, UnionVariant,
+    Additional, Assertion, Bound, Definition, Direction, Docs, Integer, Member, Number, Object,
+    Presence, Shape, Text, Type, TypeId, Types, UnionRule, UnionVariant,
 };
 use std::fmt::Write;
 
@@ -32,12 +32,21 @@ fn print_definition(types: &Types, definition: &Definition, out: &mut String) {
         Shape::Object(object) => format!("struct{docs}{}", print_object(types, object)),
         Shape::Enum(values) => {
             let values = values.variants.iter().map(|variant| {
-                format!("\n  {} = {}{}", variant.rust, variant.value.to_json(), self::docs(&variant.docs))
+                format!(
+                    "\n  {} = {}{}",
+                    variant.rust,
+                    variant.value.to_json(),
+                    self::docs(&variant.docs)
+                )
             });
             format!("enum{docs}{}", values.collect::<String>())
         }
         Shape::Tagged(union) => {
-            format!("tagged by {:?}{docs}{}", union.tag, print_variants(types, &union.variants, true))
+            format!(
+                "tagged by {:?}{docs}{}",
+                union.tag,
+                print_variants(types, &union.variants, true)
+            )
         }
         Shape::Untagged(union) => {
             let rule = match union.rule {
@@ -45,7 +54,11 @@ fn print_definition(types: &Types, definition: &Definition, out: &mut String) {
                 UnionRule::AnyOf => "first of",
             };
             let by = union.selector.as_ref().map(|selector| {
-                format!(" by {:?}{}", selector.property, if selector.is_closed { "" } else { " or content" })
+                format!(
+                    " by {:?}{}",
+                    selector.property,
+                    if selector.is_closed { "" } else { " or content" }
+                )
             });
             format!(
                 "{rule}{}{docs}{}",
@@ -93,7 +106,11 @@ fn print_object(types: &Types, object: &Object) -> String {
 }
 
 fn print_member(types: &Types, member: &Member) -> String {
-    let wire = if member.name.wire == member.name.rust { String::new() } else { format!(" {:?}", member.name.wire) };
+    let wire = if member.name.wire == member.name.rust {
+        String::new()
+    } else {
+        format!(" {:?}", member.name.wire)
+    };
     let presence = match &member.presence {
         Presence::Required => String::new(),
         Presence::Optional => "?".to_owned(),
@@ -106,7 +123,12 @@ fn print_member(types: &Types, member: &Member) -> String {
     if member.secret {
         marks.push_str(" secret");
     }
-    format!("{}{wire}{presence}: {}{marks}{}", member.name.rust, ty(types, &member.ty), docs(&member.docs))
+    format!(
+        "{}{wire}{presence}: {}{marks}{}",
+        member.name.rust,
+        ty(types, &member.ty),
+        docs(&member.docs)
+    )
 }
 
 fn print_variants(types: &Types, variants: &[UnionVariant], tagged: bool) -> String {
@@ -146,13 +168,20 @@ pub(crate) fn ty(types: &Types, of: &Type) -> String {
         }
         Type::Tuple(tuple) => {
             let items: Vec<String> = tuple.prefix.iter().map(|item| ty(types, item)).collect();
-            let rest = tuple.rest.as_ref().map_or_else(String::new, |rest| format!(", ..{}", ty(types, rest)));
+            let rest = tuple
+                .rest
+                .as_ref()
+                .map_or_else(String::new, |rest| format!(", ..{}", ty(types, rest)));
             let max = tuple.max_items.map_or_else(String::new, |max| format!(" at most {max}"));
             format!("({}{rest}) from {}{max}", items.join(", "), tuple.required)
         }
         Type::Map(map) => {
             let keys = map.keys.as_ref().map_or_else(|| "string".to_owned(), print_text);
-            format!("{{{keys}: {}}}{}", ty(types, &map.values), counts(map.min_members, map.max_members))
+            format!(
+                "{{{keys}: {}}}{}",
+                ty(types, &map.values),
+                counts(map.min_members, map.max_members)
+            )
         }
         Type::Named(id) => name(id),
         Type::Boxed(id) => format!("box {}", name(id)),
@@ -165,7 +194,8 @@ fn counts(min: Option<u64>, max: Option<u64>) -> String {
     match (min, max) {
         (None, None) => String::new(),
         (min, max) => {
-            let end = |count: Option<u64>| count.map_or_else(String::new, |count| count.to_string());
+            let end =
+                |count: Option<u64>| count.map_or_else(String::new, |count| count.to_string());
             format!(" {}..{}", end(min), end(max))
         }
     }
@@ -175,8 +205,10 @@ fn print_integer(integer: &Integer) -> String {
     let (least, greatest) = super::limits::range(integer.repr);
     let mut text = format!("{:?}", integer.repr).to_lowercase();
     if integer.minimum != least || integer.maximum != greatest {
-        let end = |value: i128, edge: i128| if value == edge { String::new() } else { value.to_string() };
-        let _ = write!(text, " {}..{}", end(integer.minimum, least), end(integer.maximum, greatest));
+        let end =
+            |value: i128, edge: i128| if value == edge { String::new() } else { value.to_string() };
+        let _ =
+            write!(text, " {}..{}", end(integer.minimum, least), end(integer.maximum, greatest));
     }
     if let Some(factor) = integer.multiple_of {
         let _ = write!(text, " of {factor}");
@@ -229,7 +261,14 @@ fn print_assertion(types: &Types, assertion: &Assertion) -> String {
         Assertion::Named(id) => types.get(*id).name.rust.clone(),
         Assertion::Const(value) => format!("= {}", value.to_json()),
         Assertion::Enum(values) => {
-            format!("in {}", values.iter().map(counterpart_model::Literal::to_json).collect::<Vec<_>>().join("|"))
+            format!(
+                "in {}",
+                values
+                    .iter()
+                    .map(counterpart_model::Literal::to_json)
+                    .collect::<Vec<_>>()
+                    .join("|")
+            )
         }
         Assertion::Pattern(pattern) => format!("/{}/", pattern.rust),
         Assertion::Required(names) => format!("has {}", names.join(", ")),
@@ -241,11 +280,16 @@ fn print_assertion(types: &Types, assertion: &Assertion) -> String {
         Assertion::If { condition, then, otherwise } => {
             format!("if {} then {} else {}", all(condition), all(then), all(otherwise))
         }
-        Assertion::Items { prefix, rest } => format!("items {} then {}", print_lists(types, prefix), all(rest)),
-        Assertion::Contains { items, min, max } => format!("contains {}{}", all(items), counts(Some(*min), *max)),
+        Assertion::Items { prefix, rest } => {
+            format!("items {} then {}", print_lists(types, prefix), all(rest))
+        }
+        Assertion::Contains { items, min, max } => {
+            format!("contains {}{}", all(items), counts(Some(*min), *max))
+        }
         Assertion::Members { named, patterns, additional } => {
             let named = named.iter().map(|(name, list)| format!("{name} {}", all(list)));
-            let patterns = patterns.iter().map(|(pattern, list)| format!("/{}/ {}", pattern.rust, all(list)));
+            let patterns =
+                patterns.iter().map(|(pattern, list)| format!("/{}/ {}", pattern.rust, all(list)));
             let parts: Vec<String> = named.chain(patterns).collect();
             format!("members {} others {}", parts.join(", "), all(additional))
         }

@@ -35,17 +35,31 @@ impl<'a> SchemaReader<'a> {
         facts
     }
 
-    fn read_keyword(&mut self, node: Node<'a>, keyword: Keyword, value: Node<'a>, facts: &mut Facts<'a>) {
+    fn read_keyword(
+        &mut self,
+        node: Node<'a>,
+        keyword: Keyword,
+        value: Node<'a>,
+        facts: &mut Facts<'a>,
+    ) {
         match keyword {
             Keyword::Type => self.read_type(value, facts),
             Keyword::Nullable => self.read_nullable(value, facts),
             Keyword::Enum | Keyword::Const => self.read_values(node, keyword, value, facts),
-            Keyword::Minimum | Keyword::Maximum | Keyword::ExclusiveMinimum | Keyword::ExclusiveMaximum => {
+            Keyword::Minimum
+            | Keyword::Maximum
+            | Keyword::ExclusiveMinimum
+            | Keyword::ExclusiveMaximum => {
                 self.read_limit(node, keyword, value, facts);
             }
             Keyword::MultipleOf => {
                 let positive = value.as_f64().is_some_and(|factor| factor > 0.0);
-                facts.number.multiples.extend(self.expect(value, keyword, positive, "a number greater than zero"));
+                facts.number.multiples.extend(self.expect(
+                    value,
+                    keyword,
+                    positive,
+                    "a number greater than zero",
+                ));
             }
             Keyword::Format => facts.formats.extend(self.expect_text(value, keyword)),
             Keyword::MinLength => facts.text.min = self.count(value, keyword),
@@ -64,7 +78,9 @@ impl<'a> SchemaReader<'a> {
             Keyword::Discriminator => {
                 let is_base = node.get("oneOf").is_none() && node.get("anyOf").is_none();
                 facts.base = is_base.then_some(node);
-                for member in value.members().filter(|one| !matches!(one.name, "propertyName" | "mapping")) {
+                for member in
+                    value.members().filter(|one| !matches!(one.name, "propertyName" | "mapping"))
+                {
                     self.report_unknown_keyword(member.name, member.value);
                 }
             }
@@ -90,8 +106,11 @@ impl<'a> SchemaReader<'a> {
     }
 
     fn read_type(&mut self, value: Node<'a>, facts: &mut Facts<'a>) {
-        let names: Vec<Node<'a>> =
-            if value.is_array() && self.version != Version::V3_0 { value.items().collect() } else { vec![value] };
+        let names: Vec<Node<'a>> = if value.is_array() && self.version != Version::V3_0 {
+            value.items().collect()
+        } else {
+            vec![value]
+        };
         let mut types = TypeSet::NONE;
         for name in names {
             match name.as_str().and_then(TypeSet::named) {
@@ -107,8 +126,11 @@ impl<'a> SchemaReader<'a> {
             facts.types = types;
             facts.typed = true;
         } else if let Some(schema) = value.parent() {
-            let has_structure = ["properties", "items", "enum", "const"].iter().any(|name| schema.get(name).is_some());
-            let lost = if has_structure { &mut self.report.unchecked } else { &mut self.report.untyped };
+            let has_structure = ["properties", "items", "enum", "const"]
+                .iter()
+                .any(|name| schema.get(name).is_some());
+            let lost =
+                if has_structure { &mut self.report.unchecked } else { &mut self.report.untyped };
             lost.insert(schema.identity());
         }
     }
@@ -120,18 +142,28 @@ impl<'a> SchemaReader<'a> {
         }
     }
 
-    fn read_limit(&mut self, node: Node<'a>, keyword: Keyword, value: Node<'a>, facts: &mut Facts<'a>) {
+    fn read_limit(
+        &mut self,
+        node: Node<'a>,
+        keyword: Keyword,
+        value: Node<'a>,
+        facts: &mut Facts<'a>,
+    ) {
         let lower = matches!(keyword, Keyword::Minimum | Keyword::ExclusiveMinimum);
         let exclusive = matches!(keyword, Keyword::ExclusiveMinimum | Keyword::ExclusiveMaximum);
         if exclusive && self.version == Version::V3_0 {
-            // In OpenAPI 3.0, `true` makes `minimum` or `maximum` exclusive. It is read together with the limit.
+            // In OpenAPI 3.0, `true` makes `minimum` or `maximum` exclusive. It is read together
+            // with the limit.
             self.expect(value, keyword, value.as_bool().is_some(), "`true` or `false`");
             return;
         }
-        let Some(value) = self.expect(value, keyword, value.as_f64().is_some(), "a number") else { return };
+        let Some(value) = self.expect(value, keyword, value.as_f64().is_some(), "a number") else {
+            return;
+        };
         let sharpened = if lower { "exclusiveMinimum" } else { "exclusiveMaximum" };
         let exclusive = exclusive
-            || self.version == Version::V3_0 && node.get(sharpened).and_then(Node::as_bool).unwrap_or_default();
+            || self.version == Version::V3_0
+                && node.get(sharpened).and_then(Node::as_bool).unwrap_or_default();
         let end = End { node: value, exclusive };
         if lower {
             facts.number.raise_minimum(end);
@@ -150,7 +182,10 @@ impl<'a> SchemaReader<'a> {
     }
 
     fn read_required(&mut self, value: Node<'a>, facts: &mut Facts<'a>) {
-        if self.expect(value, Keyword::Required, value.is_array(), "an array of property names").is_none() {
+        if self
+            .expect(value, Keyword::Required, value.is_array(), "an array of property names")
+            .is_none()
+        {
             return;
         }
         for name in value.items() {
@@ -158,9 +193,16 @@ impl<'a> SchemaReader<'a> {
         }
     }
 
-    fn read_union(&mut self, node: Node<'a>, rule: UnionRule, value: Node<'a>, facts: &mut Facts<'a>) {
+    fn read_union(
+        &mut self,
+        node: Node<'a>,
+        rule: UnionRule,
+        value: Node<'a>,
+        facts: &mut Facts<'a>,
+    ) {
         let keyword = if rule == UnionRule::OneOf { Keyword::OneOf } else { Keyword::AnyOf };
-        if let Some(variants) = self.expect(value, keyword, value.is_array(), "an array of schemas") {
+        if let Some(variants) = self.expect(value, keyword, value.is_array(), "an array of schemas")
+        {
             if variants.is_empty() {
                 self.report_empty_union(variants, keyword);
                 facts.types = TypeSet::NONE;
@@ -177,17 +219,24 @@ impl<'a> SchemaReader<'a> {
         let newer = self.version != Version::V3_0;
         let properties = self.properties(node);
         let patterns = node.get("patternProperties").filter(|_| newer).and_then(|value| {
-            self.expect(value, Keyword::PatternProperties, value.is_object(), "an object of schemas")
+            self.expect(
+                value,
+                Keyword::PatternProperties,
+                value.is_object(),
+                "an object of schemas",
+            )
         });
-        let additional =
-            node.get("additionalProperties").and_then(|value| self.expect_schema(value, Keyword::AdditionalProperties));
+        let additional = node
+            .get("additionalProperties")
+            .and_then(|value| self.expect_schema(value, Keyword::AdditionalProperties));
         if properties.is_some() || patterns.is_some() || additional.is_some() {
             let cover = Cover { properties, patterns };
             facts.object.parts.push(ObjectPart { covers: vec![cover], own: true, additional });
         }
         let prefix = node.get("prefixItems").filter(|_| newer);
-        let prefix =
-            prefix.and_then(|value| self.expect(value, Keyword::PrefixItems, value.is_array(), "an array of schemas"));
+        let prefix = prefix.and_then(|value| {
+            self.expect(value, Keyword::PrefixItems, value.is_array(), "an array of schemas")
+        });
         let rest = node.get("items").and_then(|value| self.expect_schema(value, Keyword::Items));
         if prefix.is_some() || rest.is_some() {
             let prefix = prefix.map(|prefix| prefix.items().collect()).unwrap_or_default();
@@ -195,16 +244,18 @@ impl<'a> SchemaReader<'a> {
         }
     }
 
-    /// Returns `properties`. Some documents have a reference in its place, which is followed although OpenAPI does not
-    /// allow it.
+    /// Returns `properties`. Some documents have a reference in its place, which is followed
+    /// although OpenAPI does not allow it.
     fn properties(&mut self, node: Node<'a>) -> Option<Node<'a>> {
         let value = node.get("properties")?;
-        let properties = self.expect(value, Keyword::Properties, value.is_object(), "an object of schemas")?;
+        let properties =
+            self.expect(value, Keyword::Properties, value.is_object(), "an object of schemas")?;
         if properties.get("$ref").is_none_or(|reference| reference.as_str().is_none()) {
             return Some(properties);
         }
         self.report_reference_for_properties(properties);
-        let resolved = self.resolver.follow(properties, Position::Object, self.report.diagnostics())?;
+        let resolved =
+            self.resolver.follow(properties, Position::Object, self.report.diagnostics())?;
         resolved.node.is_object().then_some(resolved.node)
     }
 
@@ -244,7 +295,9 @@ impl<'a> SchemaReader<'a> {
 
 /// Reads `x-counterpart` of a schema.
 fn read_notation<'a>(node: Node<'a>, facts: &mut Facts<'a>) {
-    let Some(notation) = node.get(extension::COUNTERPART).filter(|found| found.is_object()) else { return };
+    let Some(notation) = node.get(extension::COUNTERPART).filter(|found| found.is_object()) else {
+        return;
+    };
     let flag = |name: &str| notation.get(name).and_then(Node::as_bool).unwrap_or_default();
     facts.text.trim = flag("trim");
     facts.notes.secret = flag("secret");

@@ -13,7 +13,8 @@ use counterpart_model::OwnType;
 use std::collections::{BTreeMap, HashMap, HashSet};
 use std::rc::Rc;
 
-/// Reads schemas and combines them with `$ref` and `allOf`. Does not know which types are generated.
+/// Reads schemas and combines them with `$ref` and `allOf`. Does not know which types are
+/// generated.
 pub(super) struct SchemaReader<'a> {
     pub(super) resolver: &'a Resolver<'a>,
     pub(super) version: Version,
@@ -45,14 +46,20 @@ pub(super) struct SchemaReader<'a> {
     /// Unions that are being checked for `null`, to detect cycles.
     pub(super) checking_null: Vec<Identity>,
     pub(super) subtypes: Option<Rc<Subtypes<'a>>>,
-    /// The schemas that a union or a `mapping` lists, by the array of the union or by the discriminator.
+    /// The schemas that a union or a `mapping` lists, by the array of the union or by the
+    /// discriminator.
     pub(super) listed: HashMap<Identity, HashSet<Identity>>,
     /// Remaining number of schemas to check for samples.
     pub(super) checks_left: usize,
 }
 
 impl<'a> SchemaReader<'a> {
-    pub(super) fn new(resolver: &'a Resolver<'a>, root: Node<'a>, version: Version, options: &Options) -> Self {
+    pub(super) fn new(
+        resolver: &'a Resolver<'a>,
+        root: Node<'a>,
+        version: Version,
+        options: &Options,
+    ) -> Self {
         let components = if options.only_schemas {
             listed_schemas(root)
         } else {

@@ -1,4 +1,5 @@
-//! Collects diagnostics about schemas. Schemas are read several times, but each problem is reported once.
+//! Collects diagnostics about schemas. Schemas are read several times, but each problem is reported
+//! once.
 
 use counterpart_diagnostic::{Code, Diagnostic, Diagnostics, codes::lower as codes};
 use counterpart_document::load::{Identity, Node};
@@ -49,7 +50,8 @@ impl Report {
         }
     }
 
-    /// Adds a position to the diagnostic with this code and subject, and creates it at the first use.
+    /// Adds a position to the diagnostic with this code and subject, and creates it at the first
+    /// use.
     pub(super) fn push_grouped(
         &mut self,
         node: Node<'_>,
@@ -73,9 +75,11 @@ impl Report {
         self.groups.push(Group { diagnostic: diagnostic.at(node.place(), label), places: 1 });
     }
 
-    /// The values of all keywords that are not enforced. A grouped diagnostic only has the first few.
+    /// The values of all keywords that are not enforced. A grouped diagnostic only has the first
+    /// few.
     pub(super) fn unenforced(&self) -> HashSet<Identity> {
-        let found = self.reported.iter().filter(|(id, _)| UNENFORCED.iter().any(|code| code.id == *id));
+        let found =
+            self.reported.iter().filter(|(id, _)| UNENFORCED.iter().any(|code| code.id == *id));
         found.map(|(_, value)| *value).collect()
     }
 

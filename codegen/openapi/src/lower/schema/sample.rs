@@ -41,15 +41,19 @@ enum Extent {
 }
 
 impl<'a> SchemaReader<'a> {
-    /// Up to two values that the schema accepts: with the required properties only, and with all properties.
+    /// Up to two values that the schema accepts: with the required properties only, and with all
+    /// properties.
     pub(super) fn samples(&mut self, facts: &Facts<'a>) -> Vec<Literal> {
-        let mut samples: Vec<Literal> =
-            [Extent::Required, Extent::All].into_iter().filter_map(|extent| self.sample(facts, extent, 0)).collect();
+        let mut samples: Vec<Literal> = [Extent::Required, Extent::All]
+            .into_iter()
+            .filter_map(|extent| self.sample(facts, extent, 0))
+            .collect();
         samples.dedup();
         samples
     }
 
-    /// Returns `true` if a value satisfies a schema. Schemas that are too large to be checked accept nothing.
+    /// Returns `true` if a value satisfies a schema. Schemas that are too large to be checked
+    /// accept nothing.
     pub(super) fn surely_accepts(&mut self, facts: &Facts<'a>, value: &Literal) -> bool {
         let fuel = self.checks_left.min(FUEL);
         let mut check = ValueCheck::typed(self, fuel);
@@ -64,7 +68,10 @@ impl<'a> SchemaReader<'a> {
             return None;
         }
         if let Some(values) = &facts.values {
-            return values.iter().map(|value| value.literal.clone()).find(|value| self.surely_accepts(facts, value));
+            return values
+                .iter()
+                .map(|value| value.literal.clone())
+                .find(|value| self.surely_accepts(facts, value));
         }
         let types = facts.effective();
         let mut candidates = if types.meets(TypeSet::OBJECT) && types != TypeSet::ALL {
@@ -72,11 +79,17 @@ impl<'a> SchemaReader<'a> {
         } else {
             Vec::new()
         };
-        candidates.extend(scalars(facts).into_iter().filter(|value| types.meets(TypeSet::of(value))));
+        candidates
+            .extend(scalars(facts).into_iter().filter(|value| types.meets(TypeSet::of(value))));
         candidates.into_iter().find(|value| self.surely_accepts(facts, value))
     }
 
-    fn sample_object(&mut self, facts: &Facts<'a>, extent: Extent, depth: usize) -> Option<Literal> {
+    fn sample_object(
+        &mut self,
+        facts: &Facts<'a>,
+        extent: Extent,
+        depth: usize,
+    ) -> Option<Literal> {
         let mut members = Vec::new();
         for found in self.members(facts).into_iter().take(MAX_MEMBERS) {
             if !found.required && extent == Extent::Required {
@@ -95,9 +108,14 @@ impl<'a> SchemaReader<'a> {
 
 /// Values among which there is one for most schemas.
 fn scalars(facts: &Facts<'_>) -> Vec<Literal> {
-    let mut values: Vec<Literal> = STRINGS.iter().map(|text| Literal::String((*text).to_owned())).collect();
+    let mut values: Vec<Literal> =
+        STRINGS.iter().map(|text| Literal::String((*text).to_owned())).collect();
     let shortest = usize::try_from(facts.text.min.unwrap_or_default().min(100)).unwrap_or_default();
-    values.extend([Literal::String("a".repeat(shortest)), Literal::Integer(1), Literal::Integer(0)]);
+    values.extend([
+        Literal::String("a".repeat(shortest)),
+        Literal::Integer(1),
+        Literal::Integer(0),
+    ]);
     let limit = |end: Option<End<'_>>| end.map(|end| super::literal(end.node));
     values.extend(limit(facts.number.minimum).into_iter().chain(limit(facts.number.maximum)));
     values.extend([Literal::Boolean(true), Literal::Array(Vec::new())]);

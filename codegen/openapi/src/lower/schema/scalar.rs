@@ -56,7 +56,12 @@ impl<'a> SchemaReader<'a> {
 
     /// The type that the user chose for the format of a schema.
     pub(super) fn own_type(&self, facts: &Facts<'a>) -> Option<Box<OwnType>> {
-        facts.formats.iter().find_map(|node| self.format_types.get(node.as_str()?)).cloned().map(Box::new)
+        facts
+            .formats
+            .iter()
+            .find_map(|node| self.format_types.get(node.as_str()?))
+            .cloned()
+            .map(Box::new)
     }
 
     /// Translates a pattern. Reports it and returns `None` if it is not supported.

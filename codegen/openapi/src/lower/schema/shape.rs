@@ -7,7 +7,9 @@ use super::type_set::TypeSet;
 use super::{Hint, SchemaReader, Schemas};
 use counterpart_diagnostic::{Diagnostic, codes::lower as codes};
 use counterpart_document::load::Node;
-use counterpart_model::{Assertion, Docs, Integer, Number, Shape, Type, UnionRule, UnionVariant, UntaggedUnion};
+use counterpart_model::{
+    Assertion, Docs, Integer, Number, Shape, Type, UnionRule, UnionVariant, UntaggedUnion,
+};
 
 /// Maximum depth of inline schemas.
 const DEEPEST: usize = 100;
@@ -64,19 +66,23 @@ impl<'a> Schemas<'a> {
         ty
     }
 
-    /// Of several references, the one whose target extends the others, if their combination would contain itself without
-    /// end: `Node` has a `next: Node`, which `Leaf` narrows to `next: Leaf`.
+    /// Of several references, the one whose target extends the others, if their combination would
+    /// contain itself without end: `Node` has a `next: Node`, which `Leaf` narrows to `next: Leaf`.
     fn recursive_narrowing(&mut self, all: &All<'a>) -> Option<Node<'a>> {
         if all.len() < 2 {
             return None;
         }
-        let restricting: All<'a> = all.iter().copied().filter(|node| !self.reader.is_unrestricted(*node)).collect();
-        let pointed: Vec<_> = restricting.iter().map(|node| self.reader.pointed(*node)).collect::<Option<_>>()?;
+        let restricting: All<'a> =
+            all.iter().copied().filter(|node| !self.reader.is_unrestricted(*node)).collect();
+        let pointed: Vec<_> =
+            restricting.iter().map(|node| self.reader.pointed(*node)).collect::<Option<_>>()?;
         restricting.into_iter().zip(&pointed).find_map(|(node, own)| {
-            let is_inside = std::iter::successors(Some(node), |node| node.parent()).any(|outer| outer == own.target);
+            let is_inside = std::iter::successors(Some(node), |node| node.parent())
+                .any(|outer| outer == own.target);
             let facts = self.reader.facts(own.target);
-            let extends =
-                pointed.iter().all(|other| facts.sources.contains(&other.target) && (other.nullable || !own.nullable));
+            let extends = pointed.iter().all(|other| {
+                facts.sources.contains(&other.target) && (other.nullable || !own.nullable)
+            });
             (extends && (is_inside || self.combining.contains(all))).then_some(node)
         })
     }
@@ -96,9 +102,14 @@ impl<'a> Schemas<'a> {
     /// Returns `true` if inline schemas are too deep or too many. Reports it if so.
     pub(super) fn is_beyond_bounds(&mut self, facts: &Facts<'a>) -> bool {
         let message = if self.depth >= DEEPEST {
-            format!("schemas are nested more than {DEEPEST} levels deep; inner ones accept any JSON value")
+            format!(
+                "schemas are nested more than {DEEPEST} levels deep; inner ones accept any JSON \
+                 value"
+            )
         } else if self.budget.is_spent() {
-            "a schema expands to too many inline schemas and properties; further ones accept any JSON value".to_owned()
+            "a schema expands to too many inline schemas and properties; further ones accept any \
+             JSON value"
+                .to_owned()
         } else {
             return false;
         };
@@ -128,7 +139,13 @@ impl<'a> Schemas<'a> {
     }
 
     /// Lowers a schema without `enum`, `const` and unions.
-    pub(super) fn by_type(&mut self, facts: &Facts<'a>, types: TypeSet, nullable: bool, hint: &Hint) -> LoweredSchema {
+    pub(super) fn by_type(
+        &mut self,
+        facts: &Facts<'a>,
+        types: TypeSet,
+        nullable: bool,
+        hint: &Hint,
+    ) -> LoweredSchema {
         if types == TypeSet::ALL {
             return self.open(facts);
         }
@@ -138,15 +155,22 @@ impl<'a> Schemas<'a> {
             (None, _) => LoweredSchema::never(),
             (Some(kind), None) => self.one_kind(facts, kind, hint),
             _ if inner == TypeSet::ALL.without(TypeSet::NULL) && !facts.typed => self.open(facts),
-            _ => self.quoted_number(facts, inner).unwrap_or_else(|| self.several_kinds(facts, inner, hint)),
+            _ => self
+                .quoted_number(facts, inner)
+                .unwrap_or_else(|| self.several_kinds(facts, inner, hint)),
         }
     }
 
-    /// ASP.NET also reads numbers in strings, and describes that as `type: [integer, string]` with a pattern.
+    /// ASP.NET also reads numbers in strings, and describes that as `type: [integer, string]` with
+    /// a pattern.
     fn quoted_number(&mut self, facts: &Facts<'a>, types: TypeSet) -> Option<LoweredSchema> {
         let [pattern] = facts.text.patterns.as_slice() else { return None };
-        let after_digits = pattern.as_str()?.trim_start_matches(['^', '-', '?']).strip_prefix(r"(?:0|[1-9]\d*)")?;
-        let is_number = ["$", r"(?:\.\d+)?$", r"(?:\.\d+)?(?:[eE][+-]?\d+)?$"].contains(&after_digits);
+        let after_digits = pattern
+            .as_str()?
+            .trim_start_matches(['^', '-', '?'])
+            .strip_prefix(r"(?:0|[1-9]\d*)")?;
+        let is_number =
+            ["$", r"(?:\.\d+)?$", r"(?:\.\d+)?(?:[eE][+-]?\d+)?$"].contains(&after_digits);
         let kind = types.without(TypeSet::STRING);
         let mut lowered = match kind {
             _ if !self.reader.knows_frameworks || !is_number || kind == types => return None,
@@ -154,7 +178,9 @@ impl<'a> Schemas<'a> {
             TypeSet::NUMBER => self.reader.number(&facts.of_kind(kind)),
             _ => return None,
         };
-        if let Ok(Type::Integer(Integer { quoted, .. }) | Type::Number(Number { quoted, .. })) = &mut lowered.shape {
+        if let Ok(Type::Integer(Integer { quoted, .. }) | Type::Number(Number { quoted, .. })) =
+            &mut lowered.shape
+        {
             *quoted = true;
         }
         Some(lowered)
@@ -212,21 +238,26 @@ impl<'a> Schemas<'a> {
                 requires_tag: false,
             });
         }
-        LoweredSchema::shape(Shape::Untagged(UntaggedUnion { rule: UnionRule::AnyOf, variants, selector: None }))
+        LoweredSchema::shape(Shape::Untagged(UntaggedUnion {
+            rule: UnionRule::AnyOf,
+            variants,
+            selector: None,
+        }))
     }
 }
 
 impl<'a> SchemaReader<'a> {
-    /// Reports keywords that only restrict values of another type, such as `maxLength` of an integer.
+    /// Reports keywords that only restrict values of another type, such as `maxLength` of an
+    /// integer.
     fn report_ineffective(&mut self, facts: &Facts<'a>, kind: TypeSet) {
         if !facts.typed || facts.effective().kinds().count() != 1 {
             return;
         }
         // With a list of types, the keywords may be meant for another one.
         let sources = facts.sources.iter().filter(|source| {
-            source
-                .get("type")
-                .is_none_or(|types| types.items().filter(|name| name.as_str() != Some("null")).count() < 2)
+            source.get("type").is_none_or(|types| {
+                types.items().filter(|name| name.as_str() != Some("null")).count() < 2
+            })
         });
         for member in sources.flat_map(|source| source.members()) {
             let restricted = Keyword::named(member.name).and_then(Keyword::restricts);

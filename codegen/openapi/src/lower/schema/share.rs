@@ -3,7 +3,9 @@
 use super::facts::Facts;
 use super::{Hint, Schemas};
 use counterpart_model::references::{in_assertions, in_shape, in_type};
-use counterpart_model::{Additional, Assertion, Member, Object, Shape, Type, TypeId, UnionRule, UnionVariant};
+use counterpart_model::{
+    Additional, Assertion, Member, Object, Shape, Type, TypeId, UnionRule, UnionVariant,
+};
 use std::collections::{BTreeMap, HashMap, HashSet};
 use std::fmt::Debug;
 use std::hash::{DefaultHasher, Hash, Hasher};
@@ -11,8 +13,8 @@ use std::mem::{Discriminant, discriminant};
 
 /// Inline schemas, grouped by their content.
 ///
-/// While schemas are lowered, each place has a definition of its own. At the end one definition of each content stays, and
-/// the others become aliases of it.
+/// While schemas are lowered, each place has a definition of its own. At the end one definition of
+/// each content stays, and the others become aliases of it.
 #[derive(Debug, Default)]
 pub(super) struct Sharing {
     /// The first definition of each content, by a hash of the content.
@@ -23,8 +25,8 @@ pub(super) struct Sharing {
     places: HashMap<(TypeId, String), TypeId>,
 }
 
-/// The content of a definition, as it is compared: references lead to first definitions, and lists whose order has no
-/// meaning are sorted.
+/// The content of a definition, as it is compared: references lead to first definitions, and lists
+/// whose order has no meaning are sorted.
 #[derive(Debug)]
 struct Content {
     id: TypeId,
@@ -40,7 +42,13 @@ impl Sharing {
 
 impl<'a> Schemas<'a> {
     /// The definition of an inline schema. A place that is lowered again has the same one.
-    pub(super) fn share(&mut self, shape: Shape, assertions: Vec<Assertion>, facts: &Facts<'a>, hint: &Hint) -> Type {
+    pub(super) fn share(
+        &mut self,
+        shape: Shape,
+        assertions: Vec<Assertion>,
+        facts: &Facts<'a>,
+        hint: &Hint,
+    ) -> Type {
         let content = Content::new(&shape, &assertions, &self.sharing);
         let hash = hash_of(&content);
         let known = self.sharing.first.get(&hash).into_iter().flatten();
@@ -59,7 +67,8 @@ impl<'a> Schemas<'a> {
         Type::Named(id)
     }
 
-    /// The type with references to first definitions, so that types with the same content are equal.
+    /// The type with references to first definitions, so that types with the same content are
+    /// equal.
     pub(crate) fn comparable(&self, ty: &Type) -> Type {
         let mut ty = ty.clone();
         in_type(&mut ty, &mut self.sharing.use_first());
@@ -74,7 +83,9 @@ impl<'a> Schemas<'a> {
         }
         let mut aliases = Vec::new();
         for group in groups.into_values() {
-            let Some(main) = group.iter().min_by_key(|id| self.names.hint(**id).map(Hint::rank)).copied() else {
+            let Some(main) =
+                group.iter().min_by_key(|id| self.names.hint(**id).map(Hint::rank)).copied()
+            else {
                 continue;
             };
             for alias in group.into_iter().filter(|id| *id != main) {
@@ -107,7 +118,9 @@ fn sort(shape: &mut Shape) {
         }
         Shape::Enum(values) => values.variants.sort_by(|left, right| left.rust.cmp(&right.rust)),
         Shape::Tagged(union) => union.variants.sort_by(|left, right| left.rust.cmp(&right.rust)),
-        Shape::Untagged(union) if union.rule == UnionRule::OneOf || are_of_different_kinds(&union.variants) => {
+        Shape::Untagged(union)
+            if union.rule == UnionRule::OneOf || are_of_different_kinds(&union.variants) =>
+        {
             union.variants.sort_by(|left, right| left.rust.cmp(&right.rust));
         }
         // Of several variants that accept a value, `anyOf` uses the first.
@@ -117,7 +130,8 @@ fn sort(shape: &mut Shape) {
 
 /// Returns whether every variant holds another kind of type, such as a string and a list.
 fn are_of_different_kinds(variants: &[UnionVariant]) -> bool {
-    let kinds: HashSet<Discriminant<Type>> = variants.iter().map(|variant| discriminant(&variant.ty)).collect();
+    let kinds: HashSet<Discriminant<Type>> =
+        variants.iter().map(|variant| discriminant(&variant.ty)).collect();
     kinds.len() == variants.len()
 }
 
@@ -132,9 +146,15 @@ fn hash_of(content: &Content) -> u64 {
             }
             text_of(&object.pins).hash(&mut hasher);
         }
-        Shape::Enum(values) => values.variants.iter().for_each(|variant| text_of(&variant.value).hash(&mut hasher)),
-        Shape::Tagged(union) => union.variants.iter().for_each(|variant| text_of(&variant.ty).hash(&mut hasher)),
-        Shape::Untagged(union) => union.variants.iter().for_each(|variant| text_of(&variant.ty).hash(&mut hasher)),
+        Shape::Enum(values) => {
+            values.variants.iter().for_each(|variant| text_of(&variant.value).hash(&mut hasher))
+        }
+        Shape::Tagged(union) => {
+            union.variants.iter().for_each(|variant| text_of(&variant.ty).hash(&mut hasher))
+        }
+        Shape::Untagged(union) => {
+            union.variants.iter().for_each(|variant| text_of(&variant.ty).hash(&mut hasher))
+        }
         Shape::Newtype(ty) | Shape::Alias(ty) => text_of(ty).hash(&mut hasher),
     }
     content.assertions.len().hash(&mut hasher);
@@ -149,7 +169,8 @@ fn is_same(left: &Content, right: &Content) -> bool {
     left.assertions == right.assertions && same_shape(&left.shape, &right.shape)
 }
 
-/// Returns whether two types are equal. Documentation of the types themselves, and their places, make no difference.
+/// Returns whether two types are equal. Documentation of the types themselves, and their places,
+/// make no difference.
 fn same_shape(left: &Shape, right: &Shape) -> bool {
     match (left, right) {
         (Shape::Object(left), Shape::Object(right)) => same_object(left, right),
@@ -159,7 +180,9 @@ fn same_shape(left: &Shape, right: &Shape) -> bool {
 
 fn same_object(left: &Object, right: &Object) -> bool {
     let additional = match (&left.additional, &right.additional) {
-        (Additional::Kept { values: left, .. }, Additional::Kept { values: right, .. }) => left == right,
+        (Additional::Kept { values: left, .. }, Additional::Kept { values: right, .. }) => {
+            left == right
+        }
         (left, right) => left == right,
     };
     additional

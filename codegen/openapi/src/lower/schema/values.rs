@@ -12,9 +12,20 @@ use std::collections::HashMap;
 
 impl<'a> SchemaReader<'a> {
     /// Reads `enum` or `const`. If a schema has both, only common values remain.
-    pub(super) fn read_values(&mut self, node: Node<'a>, keyword: Keyword, value: Node<'a>, facts: &mut Facts<'a>) {
+    pub(super) fn read_values(
+        &mut self,
+        node: Node<'a>,
+        keyword: Keyword,
+        value: Node<'a>,
+        facts: &mut Facts<'a>,
+    ) {
         let values = if keyword == Keyword::Const {
-            vec![Value { literal: literal(value), node: value, name: None, description: text(node, "title") }]
+            vec![Value {
+                literal: literal(value),
+                node: value,
+                name: None,
+                description: text(node, "title"),
+            }]
         } else {
             if self.expect(value, keyword, value.is_array(), "an array of values").is_none() {
                 return;
@@ -24,9 +35,13 @@ impl<'a> SchemaReader<'a> {
         facts.narrow(values);
     }
 
-    /// Some generators repeat the `enum` of the items next to `type: array`, where no array would satisfy it.
+    /// Some generators repeat the `enum` of the items next to `type: array`, where no array would
+    /// satisfy it.
     pub(super) fn ignore_values_of_items(&mut self, node: Node<'a>, facts: &mut Facts<'a>) {
-        if !self.is_v3 || facts.types.without(TypeSet::NULL) != TypeSet::ARRAY || node.get("const").is_some() {
+        if !self.is_v3
+            || facts.types.without(TypeSet::NULL) != TypeSet::ARRAY
+            || node.get("const").is_some()
+        {
             return;
         }
         let Some(list) = node.get("enum") else { return };
@@ -64,7 +79,12 @@ impl<'a> SchemaReader<'a> {
     }
 
     /// Reads an extension with one text per value, which is a list or an object.
-    fn texts_beside(&mut self, node: Node<'a>, list: Node<'a>, names: &[&str]) -> Vec<Option<&'a str>> {
+    fn texts_beside(
+        &mut self,
+        node: Node<'a>,
+        list: Node<'a>,
+        names: &[&str],
+    ) -> Vec<Option<&'a str>> {
         let Some(found) = names.iter().find_map(|name| node.get(name)) else { return Vec::new() };
         if found.is_object() {
             let by_value = |item: Node<'a>| found.get(item.scalar_text()?)?.as_str();
@@ -123,8 +143,8 @@ pub(super) fn quoted(value: &Literal) -> String {
     format!("`{text}`")
 }
 
-/// The help for a value that only has the wrong type because of its quotes: YAML reads `01` and `true` without them as a
-/// number and a boolean.
+/// The help for a value that only has the wrong type because of its quotes: YAML reads `01` and
+/// `true` without them as a number and a boolean.
 pub(super) fn quoting_advice(value: Node<'_>, types: TypeSet) -> Option<String> {
     let text = value.scalar_text()?;
     match value.kind() {

@@ -90,7 +90,11 @@ fn parameters<'a>(lowering: &mut Lowering<'a>, node: Node<'a>) -> Vec<FaultEntry
     for member in node.members() {
         let parameter = (member.name != "*").then_some(member.name);
         let answer = answer(lowering, member.value);
-        entries.extend(answer.map(|answer| FaultEntry { fault: Fault::Parameter, parameter, answer }));
+        entries.extend(answer.map(|answer| FaultEntry {
+            fault: Fault::Parameter,
+            parameter,
+            answer,
+        }));
     }
     entries
 }
@@ -111,12 +115,18 @@ fn answer<'a>(lowering: &mut Lowering<'a>, node: Node<'a>) -> Option<Answer<'a>>
 }
 
 pub(super) fn error_status<'a>(lowering: &mut Lowering<'a>, node: Node<'a>) -> Option<u16> {
-    let status = node.as_u64().and_then(|status| u16::try_from(status).ok()).filter(|s| (400..600).contains(s));
+    let status = node
+        .as_u64()
+        .and_then(|status| u16::try_from(status).ok())
+        .filter(|s| (400..600).contains(s));
     lowering.x_expect(node, status.is_some(), "a status from 400 to 599");
     status
 }
 
-pub(super) fn outside<'a>(lowering: &mut Lowering<'a>, node: Node<'a>) -> Vec<(Outside, Answer<'a>)> {
+pub(super) fn outside<'a>(
+    lowering: &mut Lowering<'a>,
+    node: Node<'a>,
+) -> Vec<(Outside, Answer<'a>)> {
     let Some(node) = lowering.x_object(node, &names(OUTSIDE)) else { return Vec::new() };
     let mut answers = Vec::new();
     for member in node.members() {

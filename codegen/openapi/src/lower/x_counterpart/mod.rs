@@ -51,7 +51,10 @@ pub(super) fn read<'a>(lowering: &mut Lowering<'a>) -> Notation<'a> {
     Notation {
         registry,
         discriminator,
-        outside: node.get("outside").map(|node| faults::outside(lowering, node)).unwrap_or_default(),
+        outside: node
+            .get("outside")
+            .map(|node| faults::outside(lowering, node))
+            .unwrap_or_default(),
         faults: node.get("faults").map(|node| faults::read(lowering, node)),
         order: node.get("order").map(|node| phase_order::order(lowering, node)),
         violations: node.get("violations").and_then(|node| violations(lowering, node)),
@@ -65,8 +68,10 @@ fn version(lowering: &mut Lowering<'_>, node: Node<'_>) {
         return;
     }
     let diagnostic = match written {
-        Some(written) => Diagnostic::error(codes::policy::NOTATION, "unsupported version of `x-counterpart`")
-            .at(written.span(), "expected `1`"),
+        Some(written) => {
+            Diagnostic::error(codes::policy::NOTATION, "unsupported version of `x-counterpart`")
+                .at(written.span(), "expected `1`")
+        }
         None => Diagnostic::error(codes::policy::NOTATION, "missing version of `x-counterpart`")
             .at(node.place(), "no `notation` here"),
     };
@@ -108,7 +113,10 @@ const OPERATION: &[&str] = &[
     "pass-through",
 ];
 
-pub(super) fn read_operation<'a>(lowering: &mut Lowering<'a>, operation: Node<'a>) -> Option<OperationNotation<'a>> {
+pub(super) fn read_operation<'a>(
+    lowering: &mut Lowering<'a>,
+    operation: Node<'a>,
+) -> Option<OperationNotation<'a>> {
     let node = lowering.x_object(operation.get(EXTENSION)?, OPERATION)?;
     let problems = node.get("problems").map(|node| lowering.x_texts(node)).unwrap_or_default();
     let faults = node.get("faults").map(|node| faults::read(lowering, node)).unwrap_or_default();

@@ -32,13 +32,15 @@ pub(in super::super) fn default_order() -> Vec<Phase> {
     order
 }
 
-/// Rejected shapes are checked directly after the shape, so that a body of the wrong type is not reported as empty.
+/// Rejected shapes are checked directly after the shape, so that a body of the wrong type is not
+/// reported as empty.
 fn insert_reject_shape(order: &mut Vec<Phase>) {
     let at = order.iter().position(|phase| *phase == Phase::Shape).map_or(order.len(), |at| at + 1);
     order.insert(at, Phase::RejectShape);
 }
 
-/// Reads `order`. Missing phases are added before the first phase that depends on them, or at the end.
+/// Reads `order`. Missing phases are added before the first phase that depends on them, or at the
+/// end.
 pub(super) fn order<'a>(lowering: &mut Lowering<'a>, node: Node<'a>) -> Vec<Phase> {
     let mut order: Vec<Phase> = Vec::new();
     for (name, at) in lowering.x_texts(node) {
@@ -81,24 +83,33 @@ const BEFORE: &[(Phase, Phase)] = &[
 
 /// Returns `true` if one phase must come before another, directly or through other phases.
 fn is_before(first: Phase, second: Phase) -> bool {
-    BEFORE.iter().any(|(before, behind)| *before == first && (*behind == second || is_before(*behind, second)))
+    BEFORE.iter().any(|(before, behind)| {
+        *before == first && (*behind == second || is_before(*behind, second))
+    })
 }
 
 /// Reports pairs in the wrong order, without those that follow from other pairs.
 fn dependencies<'a>(lowering: &mut Lowering<'a>, node: Node<'a>, order: &[Phase]) {
     let is_next = |first, second| {
-        is_before(first, second) && !order.iter().any(|other| is_before(first, *other) && is_before(*other, second))
+        is_before(first, second)
+            && !order.iter().any(|other| is_before(first, *other) && is_before(*other, second))
     };
     for (at, second) in order.iter().enumerate() {
         for first in order.iter().skip(at + 1).filter(|first| is_next(**first, *second)) {
-            let message = format!("phase `{}` must come before `{}`", phase_name(*first), phase_name(*second));
+            let message = format!(
+                "phase `{}` must come before `{}`",
+                phase_name(*first),
+                phase_name(*second)
+            );
             misplaced(lowering, node, message);
         }
     }
 }
 
 fn misplaced(lowering: &mut Lowering<'_>, node: Node<'_>, message: String) {
-    lowering.diagnostics.push(Diagnostic::error(codes::policy::ORDER, message).at(node.place(), "in this order"));
+    lowering
+        .diagnostics
+        .push(Diagnostic::error(codes::policy::ORDER, message).at(node.place(), "in this order"));
 }
 
 #[cfg(test)]

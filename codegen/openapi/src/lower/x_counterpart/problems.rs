@@ -56,11 +56,16 @@ pub(crate) struct ExtensionMember<'a> {
     pub(crate) node: Node<'a>,
 }
 
-const PROBLEMS: &[&str] = &["discriminator", "type-base", "media-type", "schema", "everywhere", "codes"];
-const CODE: &[&str] = &["status", "title", "means", "schema", "members", "headers", "retry", "effect"];
+const PROBLEMS: &[&str] =
+    &["discriminator", "type-base", "media-type", "schema", "everywhere", "codes"];
+const CODE: &[&str] =
+    &["status", "title", "means", "schema", "members", "headers", "retry", "effect"];
 
 /// Reads the codes, if there are any, and the name of the property that contains them.
-pub(super) fn read<'a>(lowering: &mut Lowering<'a>, node: Node<'a>) -> Option<(Option<Registry<'a>>, Option<&'a str>)> {
+pub(super) fn read<'a>(
+    lowering: &mut Lowering<'a>,
+    node: Node<'a>,
+) -> Option<(Option<Registry<'a>>, Option<&'a str>)> {
     let node = lowering.x_object(node, PROBLEMS)?;
     let discriminator = lowering.x_choice(node, "discriminator", &["code", "type"]);
     let mut text = |member| node.get(member).and_then(|value| lowering.x_string(value));
@@ -78,7 +83,8 @@ pub(super) fn read<'a>(lowering: &mut Lowering<'a>, node: Node<'a>) -> Option<(O
         }
     }
     let schema = node.get("schema");
-    let registry = Registry { node, media_type, schema, type_base, everywhere, codes: entries, unread };
+    let registry =
+        Registry { node, media_type, schema, type_base, everywhere, codes: entries, unread };
     Some((Some(registry), discriminator))
 }
 
@@ -98,11 +104,13 @@ fn code<'a>(lowering: &mut Lowering<'a>, code: &'a str, node: Node<'a>) -> Optio
         members: object.get("members").map(|node| members(lowering, node)).unwrap_or_default(),
         headers: object.get("headers").map(|node| headers(lowering, node)).unwrap_or_default(),
         retry: object.get("retry").and_then(|node| retry(lowering, node)),
-        effect: lowering.x_choice(object, "effect", &["none", "partial", "unknown"]).map(|effect| match effect {
-            "none" => Effect::None,
-            "partial" => Effect::Partial,
-            _ => Effect::Unknown,
-        }),
+        effect: lowering.x_choice(object, "effect", &["none", "partial", "unknown"]).map(
+            |effect| match effect {
+                "none" => Effect::None,
+                "partial" => Effect::Partial,
+                _ => Effect::Unknown,
+            },
+        ),
     })
 }
 
@@ -110,11 +118,19 @@ fn members<'a>(lowering: &mut Lowering<'a>, node: Node<'a>) -> Vec<ExtensionMemb
     let Some(node) = lowering.x_map(node) else { return Vec::new() };
     let mut members = Vec::new();
     for member in node.members() {
-        let Some(object) = lowering.x_object(member.value, &["schema", "required", "means"]) else { continue };
+        let Some(object) = lowering.x_object(member.value, &["schema", "required", "means"]) else {
+            continue;
+        };
         let Some(schema) = lowering.x_member(object, "schema") else { continue };
         let required = lowering.x_flag(object, "required", false);
         let means = object.get("means").and_then(|value| lowering.x_string(value));
-        members.push(ExtensionMember { name: member.name, schema, required, means, node: member.value });
+        members.push(ExtensionMember {
+            name: member.name,
+            schema,
+            required,
+            means,
+            node: member.value,
+        });
     }
     members
 }

@@ -1,5 +1,5 @@
-//! Functions that read values in `x-counterpart`. Every mistake is an error, since a misspelt policy would not be
-//! enforced.
+//! Functions that read values in `x-counterpart`. Every mistake is an error, since a misspelt
+//! policy would not be enforced.
 
 use super::super::context::{Lowering, expectation};
 use counterpart_diagnostic::nearest_name;
@@ -8,12 +8,19 @@ use counterpart_document::load::Node;
 
 impl<'a> Lowering<'a> {
     /// Reads an object with these properties. Names that begin with `x-` are ignored.
-    pub(in super::super) fn x_object(&mut self, node: Node<'a>, known: &[&str]) -> Option<Node<'a>> {
+    pub(in super::super) fn x_object(
+        &mut self,
+        node: Node<'a>,
+        known: &[&str],
+    ) -> Option<Node<'a>> {
         let node = self.x_map(node)?;
-        let strange = node.members().filter(|member| !member.name.starts_with("x-") && !known.contains(&member.name));
+        let strange = node
+            .members()
+            .filter(|member| !member.name.starts_with("x-") && !known.contains(&member.name));
         for member in strange {
             let message = format!("unknown property `{}` in `x-counterpart`", member.name);
-            let diagnostic = Diagnostic::error(codes::policy::UNKNOWN_MEMBER, message).at(member.name_span, "unknown");
+            let diagnostic = Diagnostic::error(codes::policy::UNKNOWN_MEMBER, message)
+                .at(member.name_span, "unknown");
             let help = match nearest_name(member.name, known.iter().copied()) {
                 Some(meant) => format!("did you mean `{meant}`?"),
                 None => expected(known),
@@ -57,7 +64,12 @@ impl<'a> Lowering<'a> {
     }
 
     /// Reads an optional string, which must be one of the `known` ones.
-    pub(in super::super) fn x_choice(&mut self, node: Node<'a>, member: &str, known: &[&str]) -> Option<&'a str> {
+    pub(in super::super) fn x_choice(
+        &mut self,
+        node: Node<'a>,
+        member: &str,
+        known: &[&str],
+    ) -> Option<&'a str> {
         let value = node.get(member)?;
         let text = self.x_string(value)?;
         self.x_known(value, text, known).then_some(text)
@@ -95,7 +107,12 @@ impl<'a> Lowering<'a> {
         number
     }
 
-    pub(in super::super) fn x_flag(&mut self, node: Node<'a>, member: &str, otherwise: bool) -> bool {
+    pub(in super::super) fn x_flag(
+        &mut self,
+        node: Node<'a>,
+        member: &str,
+        otherwise: bool,
+    ) -> bool {
         let Some(value) = node.get(member) else { return otherwise };
         let truth = value.as_bool();
         self.x_expect(value, truth.is_some(), "`true` or `false`");
@@ -105,7 +122,11 @@ impl<'a> Lowering<'a> {
     /// Reads an ISO 8601 duration, in milliseconds.
     pub(in super::super) fn x_duration(&mut self, node: Node<'a>) -> Option<u64> {
         let milliseconds = node.as_str().and_then(milliseconds);
-        self.x_expect(node, milliseconds.is_some(), "a duration of days, hours, minutes and seconds, such as `PT30S`");
+        self.x_expect(
+            node,
+            milliseconds.is_some(),
+            "a duration of days, hours, minutes and seconds, such as `PT30S`",
+        );
         milliseconds
     }
 
@@ -157,9 +178,14 @@ fn sum(text: &str, units: &[(char, u64)]) -> Option<u64> {
 fn scaled(amount: &str, factor: u64) -> Option<u64> {
     let (whole, fraction) = amount.split_once('.').unwrap_or((amount, ""));
     let digits = |text: &str| text.bytes().all(|byte| byte.is_ascii_digit());
-    let fits = digits(whole) && digits(fraction) && fraction.len() <= 3 && (fraction.is_empty() || factor == 1000);
-    let thousandths = if fraction.is_empty() { 0 } else { format!("{fraction:0<3}").parse().ok()? };
-    fits.then_some(whole.parse::<u64>().ok()?.checked_mul(factor)?.checked_add(thousandths)).flatten()
+    let fits = digits(whole)
+        && digits(fraction)
+        && fraction.len() <= 3
+        && (fraction.is_empty() || factor == 1000);
+    let thousandths =
+        if fraction.is_empty() { 0 } else { format!("{fraction:0<3}").parse().ok()? };
+    fits.then_some(whole.parse::<u64>().ok()?.checked_mul(factor)?.checked_add(thousandths))
+        .flatten()
 }
 
 #[cfg(test)]
@@ -173,7 +199,9 @@ mod tests {
         assert_eq!(milliseconds("PT1.5S"), Some(1500));
         assert_eq!(milliseconds("P1DT1H"), Some(90_000_000));
         assert_eq!(milliseconds("P2W"), Some(1_209_600_000));
-        for broken in ["", "P", "PT", "1S", "PT1", "PT1X", "P1M", "P1Y", "PT1S1M", "PT-1S", "PT1.5M", "P1DT"] {
+        for broken in
+            ["", "P", "PT", "1S", "PT1", "PT1X", "P1M", "P1Y", "PT1S1M", "PT-1S", "PT1.5M", "P1DT"]
+        {
             assert_eq!(milliseconds(broken), None, "{broken}");
         }
     }

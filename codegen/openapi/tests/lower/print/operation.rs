@@ -2,13 +2,16 @@
 
 use super::types::{self, presence, ty};
 use counterpart_model::{
-    Content, Contract, ErrorKind, HeaderField, Kind, Media, Operation, Parameter, ParameterStyle, PathPart, Policy,
-    Served, Status, Xml, XmlForm, XmlMember, XmlName,
+    Content, Contract, ErrorKind, HeaderField, Kind, Media, Operation, Parameter, ParameterStyle,
+    PathPart, Policy, Served, Status, Xml, XmlForm, XmlMember, XmlName,
 };
 use std::fmt::Write;
 
 pub(crate) fn operation(contract: &Contract, operation: &Operation, out: &mut String) {
-    let service = contract.services.get(operation.service.0 as usize).map_or("?", |service| service.rust.as_str());
+    let service = contract
+        .services
+        .get(operation.service.0 as usize)
+        .map_or("?", |service| service.rust.as_str());
     let names = &operation.names;
     let deprecated = if operation.deprecated { " deprecated" } else { "" };
     let _ = writeln!(
@@ -28,8 +31,12 @@ pub(crate) fn operation(contract: &Contract, operation: &Operation, out: &mut St
     }
     if let Some(body) = &operation.body {
         let required = if body.required { "" } else { " optional" };
-        let _ =
-            writeln!(out, "  body {}{required}{}", body.field, several(contract, &body.media, body.choice.as_deref()));
+        let _ = writeln!(
+            out,
+            "  body {}{required}{}",
+            body.field,
+            several(contract, &body.media, body.choice.as_deref())
+        );
     }
     for response in &operation.responses {
         let media = several(contract, &response.media, response.choice.as_deref());
@@ -42,8 +49,15 @@ pub(crate) fn operation(contract: &Contract, operation: &Operation, out: &mut St
             .schemes
             .iter()
             .map(|(id, scopes)| {
-                let scheme = contract.schemes.get(id.0 as usize).map_or("?", |scheme| scheme.name.wire.as_str());
-                if scopes.is_empty() { scheme.to_owned() } else { format!("{scheme}({})", scopes.join(" ")) }
+                let scheme = contract
+                    .schemes
+                    .get(id.0 as usize)
+                    .map_or("?", |scheme| scheme.name.wire.as_str());
+                if scopes.is_empty() {
+                    scheme.to_owned()
+                } else {
+                    format!("{scheme}({})", scopes.join(" "))
+                }
             })
             .collect();
         let _ = writeln!(
@@ -61,7 +75,10 @@ fn errors(contract: &Contract, operation: &Operation, out: &mut String) {
         let _ = write!(out, "  error {} {}", status(case.status), case.rust);
         let fields: &[HeaderField] = match &case.kind {
             ErrorKind::Coded(id) => {
-                let code = contract.problems.get(id.0 as usize).map_or("?", |problem| problem.code.as_str());
+                let code = contract
+                    .problems
+                    .get(id.0 as usize)
+                    .map_or("?", |problem| problem.code.as_str());
                 let _ = writeln!(out, " = {code:?}");
                 &[]
             }
@@ -77,7 +94,8 @@ fn errors(contract: &Contract, operation: &Operation, out: &mut String) {
         headers(contract, fields, out);
     }
     for fault in &operation.faults {
-        let parameter = fault.parameter.as_deref().map(|name| format!(" {name}")).unwrap_or_default();
+        let parameter =
+            fault.parameter.as_deref().map(|name| format!(" {name}")).unwrap_or_default();
         let _ = writeln!(out, "  fault {:?}{parameter} -> #{}", fault.fault, fault.answer.0);
     }
 }
@@ -109,9 +127,11 @@ fn parameter(contract: &Contract, parameter: &Parameter) -> String {
     }
     let _ = write!(text, ": {}{}", ty(contract, &parameter.ty), presence(&parameter.presence));
     let _ = write!(text, " as {} {}", style(contract, &parameter.style), kind(&parameter.kind));
-    for (flag, word) in
-        [(parameter.allow_reserved, "reserved"), (parameter.allow_empty, "empty"), (parameter.deprecated, "deprecated")]
-    {
+    for (flag, word) in [
+        (parameter.allow_reserved, "reserved"),
+        (parameter.allow_empty, "empty"),
+        (parameter.deprecated, "deprecated"),
+    ] {
         if flag {
             let _ = write!(text, " {word}");
         }
@@ -138,8 +158,10 @@ pub(crate) fn kind(kind: &Kind) -> String {
     match kind {
         Kind::Array(items) => format!("[{}]", self::kind(items)),
         Kind::Object(members, others) => {
-            let mut all: Vec<String> =
-                members.iter().map(|(name, kind)| format!("{name}: {}", self::kind(kind))).collect();
+            let mut all: Vec<String> = members
+                .iter()
+                .map(|(name, kind)| format!("{name}: {}", self::kind(kind)))
+                .collect();
             all.extend(others.iter().map(|others| format!("*: {}", self::kind(others))));
             format!("{{{}}}", all.join(", "))
         }
@@ -168,9 +190,17 @@ fn media(contract: &Contract, media: &Media) -> String {
         Content::Form { ty: inner, fields, others } => {
             let fields: Vec<String> = fields
                 .iter()
-                .map(|field| format!("{}: {} {}", field.wire, style(contract, &field.style), kind(&field.kind)))
+                .map(|field| {
+                    format!(
+                        "{}: {} {}",
+                        field.wire,
+                        style(contract, &field.style),
+                        kind(&field.kind)
+                    )
+                })
                 .collect();
-            let others = others.as_ref().map(|others| format!(" *: {}", kind(others))).unwrap_or_default();
+            let others =
+                others.as_ref().map(|others| format!(" *: {}", kind(others))).unwrap_or_default();
             format!("form {} {{{}{others}}}", ty(contract, inner), fields.join(", "))
         }
         Content::Xml { ty: inner, xml } => format!("xml {} {}", ty(contract, inner), elements(xml)),
@@ -185,8 +215,11 @@ fn media(contract: &Contract, media: &Media) -> String {
                         ends_with_done: false,
                     };
                     let repeated = if part.repeated { " repeated" } else { "" };
-                    let headers: Vec<String> =
-                        part.headers.iter().map(|field| format!(" +{}", header(contract, field))).collect();
+                    let headers: Vec<String> = part
+                        .headers
+                        .iter()
+                        .map(|field| format!(" +{}", header(contract, field)))
+                        .collect();
                     let headers = headers.concat();
                     format!(
                         "{}: {}{}{repeated}{headers}",
@@ -214,7 +247,8 @@ fn elements(xml: &Xml) -> String {
 }
 
 fn xml_name(name: &XmlName) -> String {
-    let namespace = name.namespace.as_ref().map(|(namespace, prefix)| format!(" of {namespace} as {prefix:?}"));
+    let namespace =
+        name.namespace.as_ref().map(|(namespace, prefix)| format!(" of {namespace} as {prefix:?}"));
     format!("{}{}", name.local, namespace.unwrap_or_default())
 }
 
@@ -266,19 +300,34 @@ fn policy(contract: &Contract, policy: &Policy, out: &mut String) {
         let _ = writeln!(out, "  body-limit {limit}");
     }
     if let Some(gate) = &policy.gate {
-        let _ = writeln!(out, "  gate {} {} at {:?}", gate.object.wire, gate.permission.rust, gate.id);
+        let _ =
+            writeln!(out, "  gate {} {} at {:?}", gate.object.wire, gate.permission.rust, gate.id);
     }
     if let Some(rows) = &policy.rows {
         let (object, permission) = (&rows.object.wire, &rows.permission.rust);
-        let _ = writeln!(out, "  rows {} by {} {object} {permission}", rows.items.rust, rows.id.rust);
+        let _ =
+            writeln!(out, "  rows {} by {} {object} {permission}", rows.items.rust, rows.id.rust);
     }
     if let Some(audit) = &policy.audit {
-        let context: Vec<String> = audit.context.iter().map(|member| types::member(contract, member)).collect();
-        let _ =
-            writeln!(out, "  audit {} {:?} {:?} {{{}}}", audit.relation, audit.when, audit.place, context.join(", "));
+        let context: Vec<String> =
+            audit.context.iter().map(|member| types::member(contract, member)).collect();
+        let _ = writeln!(
+            out,
+            "  audit {} {:?} {:?} {{{}}}",
+            audit.relation,
+            audit.when,
+            audit.place,
+            context.join(", ")
+        );
     }
     if let Some(event) = &policy.event {
-        let _ = writeln!(out, "  event {} {} at {:?}", event.name.rust, ty(contract, &event.ty), event.aggregate);
+        let _ = writeln!(
+            out,
+            "  event {} {} at {:?}",
+            event.name.rust,
+            ty(contract, &event.ty),
+            event.aggregate
+        );
     }
     if let Some(page) = &policy.page {
         let limit = page.limit.as_ref().map_or("-", |limit| limit.rust.as_str());
@@ -295,7 +344,10 @@ fn policy(contract: &Contract, policy: &Policy, out: &mut String) {
         );
     }
     if let Some(work) = &policy.long_running {
-        let poll = contract.operations.get(work.poll).map_or("?", |operation| operation.names.wire.as_str());
+        let poll = contract
+            .operations
+            .get(work.poll)
+            .map_or("?", |operation| operation.names.wire.as_str());
         let _ = writeln!(
             out,
             "  work {} {} poll {poll}({}) every {} at most {} while {} is {}",

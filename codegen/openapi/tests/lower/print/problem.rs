@@ -6,7 +6,11 @@ use counterpart_model::{Contract, FaultSource, MemberSource, PreparedAnswer, Pro
 use std::fmt::Write;
 
 pub(crate) fn problem(contract: &Contract, problem: &Problem, out: &mut String) {
-    let _ = write!(out, "problem {}: {} {:?} {}", problem.rust, problem.status, problem.code, problem.media_type);
+    let _ = write!(
+        out,
+        "problem {}: {} {:?} {}",
+        problem.rust, problem.status, problem.code, problem.media_type
+    );
     if let Some(detail) = &problem.detail {
         let _ = write!(out, " says {detail}");
     }

@@ -10,13 +10,16 @@ pub(crate) fn ty(contract: &Contract, ty: &Type) -> String {
         Type::Null => "null".to_owned(),
         Type::Boolean => "bool".to_owned(),
         Type::Integer(integer) => {
-            let end = |end: i128| if end.abs() > 2_000_000_000 { String::new() } else { end.to_string() };
+            let end =
+                |end: i128| if end.abs() > 2_000_000_000 { String::new() } else { end.to_string() };
             let (minimum, maximum) = (end(integer.minimum), end(integer.maximum));
             format!("{:?}({minimum}..{maximum})", integer.repr).to_lowercase().replace("(..)", "")
         }
         Type::Number(_) => "number".to_owned(),
         Type::Text(text) => {
-            let mut out = text.format.map_or_else(|| "text".to_owned(), |format| format!("{format:?}").to_lowercase());
+            let mut out = text
+                .format
+                .map_or_else(|| "text".to_owned(), |format| format!("{format:?}").to_lowercase());
             if text.min_length.is_some() || text.max_length.is_some() {
                 let end = |end: Option<u64>| end.map(|end| end.to_string()).unwrap_or_default();
                 let _ = write!(out, "({}..{})", end(text.min_length), end(text.max_length));
@@ -26,7 +29,9 @@ pub(crate) fn ty(contract: &Contract, ty: &Type) -> String {
         }
         Type::Literal(literal) => literal.to_json(),
         Type::Array(array) => format!("[{}]", of(&array.items)),
-        Type::Tuple(tuple) => format!("({})", tuple.prefix.iter().map(of).collect::<Vec<_>>().join(", ")),
+        Type::Tuple(tuple) => {
+            format!("({})", tuple.prefix.iter().map(of).collect::<Vec<_>>().join(", "))
+        }
         Type::Map(map) => format!("map of {}", of(&map.values)),
         Type::Named(id) => contract.types.get(*id).name.rust.clone(),
         Type::Boxed(id) => format!("box {}", contract.types.get(*id).name.rust),
@@ -64,21 +69,27 @@ pub(crate) fn definition(contract: &Contract, definition: &Definition, out: &mut
     match &definition.shape {
         Shape::Object(object) => {
             let closed = if object.additional == Additional::Closed { "closed " } else { "" };
-            let mut members: Vec<String> =
-                object.pins.iter().map(|pin| format!("{} = {}", pin.wire, pin.value.to_json())).collect();
+            let mut members: Vec<String> = object
+                .pins
+                .iter()
+                .map(|pin| format!("{} = {}", pin.wire, pin.value.to_json()))
+                .collect();
             members.extend(object.members.iter().map(|member| self::member(contract, member)));
             let _ = write!(out, "{closed}{{ {} }}", members.join(", "));
         }
         Shape::Enum(values) => {
-            let values: Vec<String> = values.variants.iter().map(|variant| variant.value.to_json()).collect();
+            let values: Vec<String> =
+                values.variants.iter().map(|variant| variant.value.to_json()).collect();
             let _ = write!(out, "enum {}", values.join(" | "));
         }
         Shape::Tagged(union) => {
-            let variants: Vec<String> = union.variants.iter().map(|variant| ty(contract, &variant.ty)).collect();
+            let variants: Vec<String> =
+                union.variants.iter().map(|variant| ty(contract, &variant.ty)).collect();
             let _ = write!(out, "union by {} of {}", union.tag, variants.join(" | "));
         }
         Shape::Untagged(union) => {
-            let variants: Vec<String> = union.variants.iter().map(|variant| ty(contract, &variant.ty)).collect();
+            let variants: Vec<String> =
+                union.variants.iter().map(|variant| ty(contract, &variant.ty)).collect();
             let _ = write!(out, "union of {}", variants.join(" | "));
         }
         Shape::Newtype(inner) => {

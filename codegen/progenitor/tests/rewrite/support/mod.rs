@@ -6,11 +6,12 @@ pub(crate) mod samples;
 
 use counterpart_diagnostic::{Diagnostics, Sources, Span};
 use counterpart_model::{
-    Additional, Content, Contract, ContractName, Definition, Direction, Docs, Enum, ErrorCase, ErrorKind, HeaderField,
-    Integer, IntegerRepr, Kind, Literal, Media, Member, MemberSource, Method, Name, Object, Operation, OperationNames,
-    Origin, Parameter, ParameterStyle, PathPart, PathSegment, PathTemplate, Pin, Place, Policy, Presence, Problem,
-    ProblemId, ProblemMember, RequestBody, Response, Security, Served, Service, ServiceId, Shape, Status, Text, Type,
-    TypeId, Types, Variant, Version,
+    Additional, Content, Contract, ContractName, Definition, Direction, Docs, Enum, ErrorCase,
+    ErrorKind, HeaderField, Integer, IntegerRepr, Kind, Literal, Media, Member, MemberSource,
+    Method, Name, Object, Operation, OperationNames, Origin, Parameter, ParameterStyle, PathPart,
+    PathSegment, PathTemplate, Pin, Place, Policy, Presence, Problem, ProblemId, ProblemMember,
+    RequestBody, Response, Security, Served, Service, ServiceId, Shape, Status, Text, Type, TypeId,
+    Types, Variant, Version,
 };
 
 /// A distinct position, so that tests can check the order of diagnostics.
@@ -26,7 +27,11 @@ pub(crate) fn docs(text: &str) -> Docs {
 
 pub(crate) fn contract(operations: Vec<Operation>) -> Contract {
     Contract {
-        name: ContractName { wire: "things".to_owned(), snake: "things".to_owned(), pascal: "Things".to_owned() },
+        name: ContractName {
+            wire: "things".to_owned(),
+            snake: "things".to_owned(),
+            pascal: "Things".to_owned(),
+        },
         title: "Things".to_owned(),
         docs: Docs::default(),
         origin: origin(0),
@@ -83,9 +88,15 @@ pub(crate) fn operation(method: Method, path: &str, wire: &str) -> Operation {
 fn template(path: &str) -> PathTemplate {
     let segment = |text: &str| {
         let mut parts = Vec::new();
-        for (index, piece) in text.split(['{', '}']).enumerate().filter(|(_, piece)| !piece.is_empty()) {
+        for (index, piece) in
+            text.split(['{', '}']).enumerate().filter(|(_, piece)| !piece.is_empty())
+        {
             let piece = piece.to_owned();
-            parts.push(if index % 2 == 0 { PathPart::Literal(piece) } else { PathPart::Parameter(piece) });
+            parts.push(if index % 2 == 0 {
+                PathPart::Literal(piece)
+            } else {
+                PathPart::Parameter(piece)
+            });
         }
         PathSegment { parts }
     };
@@ -125,7 +136,12 @@ pub(crate) fn response(status: u16, media: Vec<Media>) -> Response {
 }
 
 pub(crate) fn media(media_type: &str, content: Content) -> Media {
-    Media { media_type: media_type.to_owned(), rust: "Body".to_owned(), content, ends_with_done: false }
+    Media {
+        media_type: media_type.to_owned(),
+        rust: "Body".to_owned(),
+        content,
+        ends_with_done: false,
+    }
 }
 
 pub(crate) fn json(ty: Type) -> Vec<Media> {
@@ -134,7 +150,14 @@ pub(crate) fn json(ty: Type) -> Vec<Media> {
 
 pub(crate) fn body(media: Vec<Media>) -> RequestBody {
     let field = "body".to_owned();
-    RequestBody { field, choice: None, docs: Docs::default(), origin: origin(400), required: true, media }
+    RequestBody {
+        field,
+        choice: None,
+        docs: Docs::default(),
+        origin: origin(400),
+        required: true,
+        media,
+    }
 }
 
 pub(crate) fn header(wire: &str) -> HeaderField {
@@ -229,7 +252,12 @@ pub(crate) fn define_id(contract: &mut Contract, wire: &str, shape: Shape) -> Ty
 }
 
 /// Adds a problem with `code`, `detail`, and further properties.
-pub(crate) fn problem(contract: &mut Contract, code: &str, status: u16, further: Vec<Member>) -> ErrorCase {
+pub(crate) fn problem(
+    contract: &mut Contract,
+    code: &str,
+    status: u16,
+    further: Vec<Member>,
+) -> ErrorCase {
     let literal = |text: &str| MemberSource::Pinned(Literal::String(text.to_owned()));
     let pinned = |wire: &str, source: MemberSource| ProblemMember { wire: wire.to_owned(), source };
     let mut members = vec![

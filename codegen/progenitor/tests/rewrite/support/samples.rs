@@ -1,14 +1,14 @@
 //! Contracts that progenitor supports completely, one for each subject.
 
 use counterpart_model::{
-    Additional, Array, Content, Contract, CursorType, Docs, ErrorKind, Field, Format, IntegerRepr, Kind, Literal, Map,
-    Method, Object, ParameterStyle, Pattern, Place, Presence, Shape, TaggedUnion, Text, Tuple, Type, UnionRule,
-    UnionVariant, UntaggedUnion,
+    Additional, Array, Content, Contract, CursorType, Docs, ErrorKind, Field, Format, IntegerRepr,
+    Kind, Literal, Map, Method, Object, ParameterStyle, Pattern, Place, Presence, Shape,
+    TaggedUnion, Text, Tuple, Type, UnionRule, UnionVariant, UntaggedUnion,
 };
 
 use super::{
-    body, case, codeless, contract, define, define_id, int64, integer, json, limited, media, member, object, operation,
-    optional, parameter, pin, problem, required, response, set, text,
+    body, case, codeless, contract, define, define_id, int64, integer, json, limited, media,
+    member, object, operation, optional, parameter, pin, problem, required, response, set, text,
 };
 
 pub(crate) fn all() -> Vec<Contract> {
@@ -54,7 +54,12 @@ pub(crate) fn operations() -> Contract {
 pub(crate) fn problems() -> Contract {
     let mut contract = named("problems");
     let stale = problem(&mut contract, "stale", 409, Vec::new());
-    let in_use = problem(&mut contract, "in_use", 409, vec![optional("by", int64()), required("since", text())]);
+    let in_use = problem(
+        &mut contract,
+        "in_use",
+        409,
+        vec![optional("by", int64()), required("since", text())],
+    );
     let gone = problem(&mut contract, "gone", 404, vec![required("since", int64())]);
     let mut delete = operation(Method::Delete, "/things", "DeleteThings");
     delete.errors = vec![gone.clone(), stale.clone(), in_use];
@@ -67,9 +72,16 @@ pub(crate) fn problems() -> Contract {
 /// Errors without a body, alone and next to errors with one.
 pub(crate) fn bare() -> Contract {
     let mut contract = named("bare");
-    let violations = define(&mut contract, "Violations", Shape::Object(object(vec![required("violations", text())])));
+    let violations = define(
+        &mut contract,
+        "Violations",
+        Shape::Object(object(vec![required("violations", text())])),
+    );
     let mut get = operation(Method::Get, "/things", "GetThings");
-    get.errors = vec![case(400, codeless(json(violations))), case(404, ErrorKind::Bare { headers: Vec::new() })];
+    get.errors = vec![
+        case(400, codeless(json(violations))),
+        case(404, ErrorKind::Bare { headers: Vec::new() }),
+    ];
     let mut delete = operation(Method::Delete, "/things", "DeleteThings");
     delete.errors = vec![case(404, ErrorKind::Bare { headers: Vec::new() })];
     contract.operations = vec![get, delete];
@@ -85,12 +97,26 @@ fn sent(contract: &mut Contract, ty: Type) {
 
 pub(crate) fn objects() -> Contract {
     let mut contract = named("objects");
-    let map = Type::Map(Box::new(Map { values: int64(), keys: None, min_members: None, max_members: None }));
+    let map = Type::Map(Box::new(Map {
+        values: int64(),
+        keys: None,
+        min_members: None,
+        max_members: None,
+    }));
     let pattern = |text: &str| Pattern { ecma: text.to_owned(), rust: text.to_owned() };
     let slug = Text { patterns: vec![pattern("^[a-z]+$"), pattern("a")], ..Text::default() };
-    let tags = Array { items: limited(1, 8), min_items: None, max_items: None, unique: true, unique_by: Vec::new() };
-    let inner =
-        define(&mut contract, "inner", Shape::Object(Object { additional: Additional::Closed, ..object(Vec::new()) }));
+    let tags = Array {
+        items: limited(1, 8),
+        min_items: None,
+        max_items: None,
+        unique: true,
+        unique_by: Vec::new(),
+    };
+    let inner = define(
+        &mut contract,
+        "inner",
+        Shape::Object(Object { additional: Additional::Closed, ..object(Vec::new()) }),
+    );
     let mut described = required("described", inner.clone());
     described.docs = super::docs("What it holds.");
     let ty = Object {
@@ -115,13 +141,21 @@ pub(crate) fn objects() -> Contract {
 
 fn variant(rust: &str, ty: Type, tags: &[&str], carries_tag: bool) -> UnionVariant {
     let tags = tags.iter().map(|tag| (*tag).to_owned()).collect();
-    UnionVariant { rust: rust.to_owned(), docs: Docs::default(), ty, tags, carries_tag, requires_tag: false }
+    UnionVariant {
+        rust: rust.to_owned(),
+        docs: Docs::default(),
+        ty,
+        tags,
+        carries_tag,
+        requires_tag: false,
+    }
 }
 
 /// Unions, and types that contain themselves.
 pub(crate) fn unions() -> Contract {
     let mut contract = named("unions");
-    let leaf = define(&mut contract, "Leaf", Shape::Object(object(vec![required("value", int64())])));
+    let leaf =
+        define(&mut contract, "Leaf", Shape::Object(object(vec![required("value", int64())])));
     let pinned = Object { pins: vec![pin("kind", "stone")], ..object(Vec::new()) };
     let stone = define(&mut contract, "Stone", Shape::Object(pinned));
     let node = define_id(&mut contract, "Node", Shape::Alias(Type::Json));
@@ -139,7 +173,11 @@ pub(crate) fn unions() -> Contract {
         variant("Number", int64(), &[], false),
         variant("Leaf", leaf, &[], false),
     ];
-    let untagged = define(&mut contract, "Untagged", Shape::Untagged(UntaggedUnion { rule, variants, selector: None }));
+    let untagged = define(
+        &mut contract,
+        "Untagged",
+        Shape::Untagged(UntaggedUnion { rule, variants, selector: None }),
+    );
     contract.types.get_mut(node).shape = Shape::Object(object(vec![
         required("tagged", tagged),
         required("untagged", untagged),
@@ -156,11 +194,15 @@ fn named(name: &str) -> Contract {
     contract
 }
 
-/// Request bodies of every media type that progenitor supports, and responses that are streams of bytes.
+/// Request bodies of every media type that progenitor supports, and responses that are streams of
+/// bytes.
 pub(crate) fn bodies() -> Contract {
     let mut contract = named("bodies");
-    let form =
-        define(&mut contract, "Form", Shape::Object(object(vec![required("name", text()), optional("size", int64())])));
+    let form = define(
+        &mut contract,
+        "Form",
+        Shape::Object(object(vec![required("name", text()), optional("size", int64())])),
+    );
     let style = ParameterStyle::Form { explode: true };
     let fields = vec![Field { wire: "name".to_owned(), style, kind: Kind::Text }];
     let form = Content::Form { ty: form, fields, others: None };
@@ -177,7 +219,11 @@ pub(crate) fn bodies() -> Contract {
         sent("SendForm", "application/x-www-form-urlencoded", form),
         sent("SendText", "text/plain; charset=utf-8", Content::Text(text())),
         sent("SendBytes", "application/octet-stream", Content::Bytes),
-        sent("SendList", "application/json", Content::Json(Type::Array(Box::new(list(limited(1, 2)))))),
+        sent(
+            "SendList",
+            "application/json",
+            Content::Json(Type::Array(Box::new(list(limited(1, 2))))),
+        ),
         download,
         head,
     ];
@@ -214,22 +260,29 @@ const FORMATS: [Format; 19] = [
 pub(crate) fn values() -> Contract {
     let mut contract = named("values");
     let format = |format: Format| Type::Text(Text { format: Some(format), ..Text::default() });
-    let mut members: Vec<_> =
-        FORMATS.iter().map(|each| required(&format!("{each:?}").to_lowercase(), format(*each))).collect();
+    let mut members: Vec<_> = FORMATS
+        .iter()
+        .map(|each| required(&format!("{each:?}").to_lowercase(), format(*each)))
+        .collect();
     let number = |value: i128| counterpart_model::Variant {
         rust: format!("N{value}"),
         value: Literal::Integer(value),
         docs: Docs::default(),
     };
     let variants = vec![number(1), number(2)];
-    let numbers = define(&mut contract, "Numbers", Shape::Enum(counterpart_model::Enum { variants: variants.clone() }));
+    let numbers = define(
+        &mut contract,
+        "Numbers",
+        Shape::Enum(counterpart_model::Enum { variants: variants.clone() }),
+    );
     let word = counterpart_model::Variant {
         rust: "Word".to_owned(),
         value: Literal::String("word".to_owned()),
         docs: Docs::default(),
     };
     let mixed = [variants, vec![word]].concat();
-    let mixed = define(&mut contract, "Mixed", Shape::Enum(counterpart_model::Enum { variants: mixed }));
+    let mixed =
+        define(&mut contract, "Mixed", Shape::Enum(counterpart_model::Enum { variants: mixed }));
     let pair = Tuple { prefix: vec![text(), int64()], required: 2, rest: None, max_items: None };
     let long = Array { min_items: Some(40), max_items: Some(40), ..list(int64()) };
     let short = Array { min_items: Some(3), max_items: Some(3), ..list(limited(1, 2)) };
@@ -245,10 +298,14 @@ pub(crate) fn values() -> Contract {
         required("short", Type::Array(Box::new(short))),
         required("small", integer(IntegerRepr::U32, 0, u32::MAX.into())),
         required("large", integer(IntegerRepr::U64, 0, u64::MAX.into())),
-        required("cursor", Type::Cursor(Box::new(CursorType { position: int64(), text: Text::default() }))),
+        required(
+            "cursor",
+            Type::Cursor(Box::new(CursorType { position: int64(), text: Text::default() })),
+        ),
         required("number", Type::Number(counterpart_model::Number::default())),
     ]);
-    let alias = define(&mut contract, "Alias", Shape::Alias(Type::Nullable(Box::new(limited(1, 2)))));
+    let alias =
+        define(&mut contract, "Alias", Shape::Alias(Type::Nullable(Box::new(limited(1, 2)))));
     members.push(required("alias", alias));
     let ty = define(&mut contract, "Values", Shape::Object(object(members)));
     sent(&mut contract, ty);

@@ -1,8 +1,11 @@
 //! `google.api.field_behavior = REQUIRED`, as AIP-203 defines it.
 //!
-//! The option is documentation in most APIs, so it is enforced only where that cannot reject a legitimate request.
+//! The option is documentation in most APIs, so it is enforced only where that cannot reject a
+//! legitimate request.
 
-use counterpart_model::rpc::{Cardinality, Field, FieldKind, Message, MessageRules, Nested, Requirement, Scalar};
+use counterpart_model::rpc::{
+    Cardinality, Field, FieldKind, Message, MessageRules, Nested, Requirement, Scalar,
+};
 use prost_reflect::{FieldDescriptor, MessageDescriptor, Value};
 
 use super::findings::{Findings, Gap};
@@ -26,7 +29,9 @@ impl Behavior<'_> {
             let own = rules.fields.entry(index).or_default();
             // A server ignores what a request has in such a field.
             if is_update || self.has(field, OUTPUT_ONLY) {
-                for nested in [&mut own.value.nested, &mut own.elements.nested].into_iter().flatten() {
+                for nested in
+                    [&mut own.value.nested, &mut own.elements.nested].into_iter().flatten()
+                {
                     *nested = Nested::Partial;
                 }
             }
@@ -35,7 +40,9 @@ impl Behavior<'_> {
             }
             match (self.gap(field), field.oneof) {
                 (Some(gap), _) => findings.gap(gap, field.origin.span),
-                (None, Some(oneof)) => _ = rules.required_oneofs.entry(oneof).or_insert(Requirement::UnlessPartial),
+                (None, Some(oneof)) => {
+                    _ = rules.required_oneofs.entry(oneof).or_insert(Requirement::UnlessPartial)
+                }
                 (None, None) => own.required = Some(Requirement::UnlessPartial),
             }
         }
@@ -43,7 +50,9 @@ impl Behavior<'_> {
 
     fn is_required(&self, field: &Field) -> bool {
         let can_be_unset = field.cardinality != Cardinality::Required;
-        (field.required || self.has(field, REQUIRED)) && !self.has(field, OUTPUT_ONLY) && can_be_unset
+        (field.required || self.has(field, REQUIRED))
+            && !self.has(field, OUTPUT_ONLY)
+            && can_be_unset
     }
 
     /// The reason why a required field may be unset.
@@ -55,7 +64,8 @@ impl Behavior<'_> {
             let mut members = self.message.fields.iter().filter(|other| other.oneof == field.oneof);
             return (!members.all(|member| self.is_required(member))).then_some(Gap::Alternative);
         }
-        (field.cardinality == Cardinality::Implicit && self.zero_is_a_value(field)).then_some(Gap::Zero)
+        (field.cardinality == Cardinality::Implicit && self.zero_is_a_value(field))
+            .then_some(Gap::Zero)
     }
 
     fn zero_is_a_value(&self, field: &Field) -> bool {
@@ -81,14 +91,19 @@ pub(super) fn has_behavior(field: &FieldDescriptor, behavior: i32) -> bool {
     all.is_some_and(|all| all.contains(&Value::EnumNumber(behavior)))
 }
 
-/// AIP-134 names it `update_mask`, but other names are common. AIP-157's `read_mask` concerns the response.
+/// AIP-134 names it `update_mask`, but other names are common. AIP-157's `read_mask` concerns the
+/// response.
 fn is_update_mask(field: &Field) -> bool {
     matches!(&field.kind, FieldKind::Message(name) if name.wire == "google.protobuf.FieldMask")
         && !field.name.wire.split('_').any(|word| word == "read")
 }
 
-/// Pub/Sub's `StreamingPull` requires `subscription` in the first request and forbids it later. Only its comment says so.
+/// Pub/Sub's `StreamingPull` requires `subscription` in the first request and forbids it later.
+/// Only its comment says so.
 fn mentions_first_message(field: &Field) -> bool {
-    let comment = field.docs.description.as_deref().unwrap_or_default().to_lowercase().replace('\n', " ");
-    ["first request", "first message", "initial request"].iter().any(|words| comment.contains(words))
+    let comment =
+        field.docs.description.as_deref().unwrap_or_default().to_lowercase().replace('\n', " ");
+    ["first request", "first message", "initial request"]
+        .iter()
+        .any(|words| comment.contains(words))
 }

@@ -1,4 +1,5 @@
-//! Rules of messages whose types are in other crates. prost makes their fields public, so generated code can check them.
+//! Rules of messages whose types are in other crates. prost makes their fields public, so generated
+//! code can check them.
 
 use counterpart_model::rpc::{Message, MessageRules, Rules};
 use prost_reflect::ServiceDescriptor;
@@ -9,7 +10,8 @@ use super::nesting::{leads_to_rules, message_type, nested_fields};
 use crate::lower::selection::Entries;
 use crate::lower::types::lower_message;
 
-/// Adds the rules of the extern messages that are requests or inside the `own` ones, and returns these messages.
+/// Adds the rules of the extern messages that are requests or inside the `own` ones, and returns
+/// these messages.
 pub(super) fn lower(
     reader: &RuleReader<'_>,
     entries: &Entries,
@@ -18,14 +20,19 @@ pub(super) fn lower(
     findings: &mut Findings,
 ) -> Vec<Message> {
     let lowering = reader.lowering;
-    let methods = entries.strict.iter().chain(&entries.standard).flat_map(ServiceDescriptor::methods);
-    let mut waiting: Vec<String> = methods.map(|method| method.input().full_name().to_owned()).collect();
+    let methods =
+        entries.strict.iter().chain(&entries.standard).flat_map(ServiceDescriptor::methods);
+    let mut waiting: Vec<String> =
+        methods.map(|method| method.input().full_name().to_owned()).collect();
     waiting.extend(own.iter().flat_map(|message| inner_messages(message, rules)));
 
     let mut externs = Vec::new();
     while let Some(name) = waiting.pop() {
         let is_new = lowering.paths.is_extern(&name) && !rules.messages.contains_key(&name);
-        let Some(descriptor) = lowering.compiled.pool.get_message_by_name(&name).filter(|_| is_new) else { continue };
+        let Some(descriptor) = lowering.compiled.pool.get_message_by_name(&name).filter(|_| is_new)
+        else {
+            continue;
+        };
         let message = lower_message(lowering, &descriptor);
         let mut lowered = read_if_valid(reader, &message, findings);
         skip_unknown_types(reader, &message, &mut lowered, findings);
@@ -42,7 +49,11 @@ fn inner_messages(message: &Message, rules: &Rules) -> Vec<String> {
 }
 
 /// A wrong rule in the proto of another crate is not the user's to fix, so it is no error.
-fn read_if_valid(reader: &RuleReader<'_>, message: &Message, findings: &mut Findings) -> MessageRules {
+fn read_if_valid(
+    reader: &RuleReader<'_>,
+    message: &Message,
+    findings: &mut Findings,
+) -> MessageRules {
     let mut trial = Findings::default();
     let rules = reader.read(message, &mut trial);
     if trial.has_errors() {
@@ -53,14 +64,26 @@ fn read_if_valid(reader: &RuleReader<'_>, message: &Message, findings: &mut Find
     rules
 }
 
-/// For a package that is not extern, the other crate has types of its own, and nothing tells their paths.
-fn skip_unknown_types(reader: &RuleReader<'_>, message: &Message, rules: &mut MessageRules, findings: &mut Findings) {
+/// For a package that is not extern, the other crate has types of its own, and nothing tells their
+/// paths.
+fn skip_unknown_types(
+    reader: &RuleReader<'_>,
+    message: &Message,
+    rules: &mut MessageRules,
+    findings: &mut Findings,
+) {
     let lowering = reader.lowering;
     for (index, field_rules) in &mut rules.fields {
         let Some(field) = message.fields.get(*index) else { continue };
-        let Some(inner) = message_type(field).filter(|inner| !lowering.paths.is_extern(inner)) else { continue };
-        let was_checked = field_rules.value.nested.take().or(field_rules.elements.nested.take()).is_some();
-        if was_checked && lowering.compiled.pool.get_message_by_name(inner).is_some_and(leads_to_rules) {
+        let Some(inner) = message_type(field).filter(|inner| !lowering.paths.is_extern(inner))
+        else {
+            continue;
+        };
+        let was_checked =
+            field_rules.value.nested.take().or(field_rules.elements.nested.take()).is_some();
+        if was_checked
+            && lowering.compiled.pool.get_message_by_name(inner).is_some_and(leads_to_rules)
+        {
             findings.gap(Gap::UnknownType, field.origin.span);
         }
     }

@@ -50,7 +50,8 @@ impl FieldReader<'_> {
         let kind = &self.field.kind;
         match self.field.cardinality {
             Cardinality::Repeated => {
-                rules.value = self.value(&options, Some(RuleGroup::Repeated), &self.field.written());
+                rules.value =
+                    self.value(&options, Some(RuleGroup::Repeated), &self.field.written());
                 rules.elements = self.element(inner(&options, "items"), kind);
             }
             Cardinality::Map(key) => {
@@ -60,7 +61,8 @@ impl FieldReader<'_> {
             }
             Cardinality::Implicit | Cardinality::Optional | Cardinality::Required => {
                 rules.value = self.single(&options, kind);
-                rules.value.skip_zero &= !self.descriptor.supports_presence() || options.ignore == Ignore::IfZero;
+                rules.value.skip_zero &=
+                    !self.descriptor.supports_presence() || options.ignore == Ignore::IfZero;
             }
         }
         rules
@@ -69,7 +71,11 @@ impl FieldReader<'_> {
     /// An element is never absent, so `required` has no effect on it.
     fn element(&mut self, given: Option<&DynamicMessage>, kind: &FieldKind) -> ValueRules {
         let options = self.options(given, Ignore::Never);
-        if options.ignore == Ignore::Always { ValueRules::default() } else { self.single(&options, kind) }
+        if options.ignore == Ignore::Always {
+            ValueRules::default()
+        } else {
+            self.single(&options, kind)
+        }
     }
 
     fn single(&mut self, options: &Options<'_>, kind: &FieldKind) -> ValueRules {
@@ -78,13 +84,20 @@ impl FieldReader<'_> {
     }
 
     /// `written` is the type of the value, for messages.
-    fn value(&mut self, options: &Options<'_>, group: Option<RuleGroup>, written: &str) -> ValueRules {
-        let mut value = ValueRules { skip_zero: options.ignore != Ignore::Never, ..ValueRules::default() };
+    fn value(
+        &mut self,
+        options: &Options<'_>,
+        group: Option<RuleGroup>,
+        written: &str,
+    ) -> ValueRules {
+        let mut value =
+            ValueRules { skip_zero: options.ignore != Ignore::Never, ..ValueRules::default() };
         let Some((name, given)) = &options.typed else { return value };
         match group.filter(|group| group.word() == name) {
             Some(group) => {
                 let (field, descriptor) = (self.field, self.descriptor);
-                value.rules = GroupReader { group, given, field, descriptor, findings: self.findings }.read();
+                value.rules =
+                    GroupReader { group, given, field, descriptor, findings: self.findings }.read();
             }
             None => self.misfit(name, group, written),
         }
@@ -92,14 +105,17 @@ impl FieldReader<'_> {
     }
 
     fn misfit(&mut self, given: &str, expected: Option<RuleGroup>, written: &str) {
-        let message =
-            format!("`{given}` rules do not apply to `{written}`, in the field `{}`", self.field.origin.pointer);
+        let message = format!(
+            "`{given}` rules do not apply to `{written}`, in the field `{}`",
+            self.field.origin.pointer
+        );
         let help = match expected {
             Some(RuleGroup::Repeated) => {
                 "write `repeated` rules, and those for each item in `repeated.items`".to_owned()
             }
             Some(RuleGroup::Map) => {
-                "write `map` rules, and those for each entry in `map.keys` and `map.values`".to_owned()
+                "write `map` rules, and those for each entry in `map.keys` and `map.values`"
+                    .to_owned()
             }
             Some(group) => format!("write `{}` rules", group.word()),
             None => "put the rules on the fields of that message".to_owned(),
@@ -114,15 +130,21 @@ impl FieldReader<'_> {
         for (field, value) in given.into_iter().flat_map(DynamicMessage::fields) {
             match (field.name(), value) {
                 ("required", Value::Bool(required)) => options.required = *required,
-                ("ignore", _) => options.ignore = self.ignore(&choice(&field.kind(), value).unwrap_or_default()),
+                ("ignore", _) => {
+                    options.ignore = self.ignore(&choice(&field.kind(), value).unwrap_or_default())
+                }
                 // The predecessors of `ignore`.
                 ("skipped", Value::Bool(true)) => options.ignore = Ignore::Always,
                 ("ignore_empty", Value::Bool(true)) if options.ignore != Ignore::Always => {
                     options.ignore = Ignore::IfUnset;
                 }
                 ("skipped" | "ignore_empty", _) => {}
-                ("cel" | "cel_expression", _) => self.findings.expressions(&self.field.origin.pointer, value, span),
-                (name, Value::Message(typed)) if is_group(name) => options.typed = Some((name.to_owned(), typed)),
+                ("cel" | "cel_expression", _) => {
+                    self.findings.expressions(&self.field.origin.pointer, value, span)
+                }
+                (name, Value::Message(typed)) if is_group(name) => {
+                    options.typed = Some((name.to_owned(), typed))
+                }
                 (name, _) => self.findings.gap(Gap::Unknown(name.to_owned()), span),
             }
         }
@@ -151,8 +173,8 @@ fn inner<'o>(options: &Options<'o>, name: &str) -> Option<&'o DynamicMessage> {
 }
 
 fn is_group(name: &str) -> bool {
-    let groups = "float double int32 int64 uint32 uint64 sint32 sint64 fixed32 fixed64 sfixed32 sfixed64 bool string bytes \
-                  enum repeated map any duration timestamp field_mask";
+    let groups = "float double int32 int64 uint32 uint64 sint32 sint64 fixed32 fixed64 sfixed32 \
+                  sfixed64 bool string bytes enum repeated map any duration timestamp field_mask";
     groups.split(' ').any(|group| group == name)
 }
 

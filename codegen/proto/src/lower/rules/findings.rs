@@ -1,4 +1,5 @@
-//! Collects errors in rules, and counts the rules that are not enforced, so that each kind is reported once.
+//! Collects errors in rules, and counts the rules that are not enforced, so that each kind is
+//! reported once.
 
 use std::collections::BTreeMap;
 
@@ -57,7 +58,8 @@ impl Findings {
         }
     }
 
-    /// Records the value of `cel` or `cel_expression`. `owner` is the full name of the message or field.
+    /// Records the value of `cel` or `cel_expression`. `owner` is the full name of the message or
+    /// field.
     pub(super) fn expressions(&mut self, owner: &str, rules: &Value, span: Span) {
         for rule in rules.as_list().unwrap_or_default() {
             let inner = rule.as_message().and_then(|rule| rule.get_field_by_name("expression"));
@@ -69,7 +71,9 @@ impl Findings {
 
     /// Records options of protoc-gen-validate on a field or `oneof`.
     pub(super) fn legacy(&mut self, options: &DynamicMessage, span: Span) {
-        if options.extensions().any(|(option, _)| matches!(option.full_name(), "validate.rules" | "validate.required"))
+        if options
+            .extensions()
+            .any(|(option, _)| matches!(option.full_name(), "validate.rules" | "validate.required"))
         {
             self.gap(Gap::Legacy, span);
         }
@@ -80,7 +84,11 @@ impl Findings {
         diagnostics.extend(self.errors);
         for (gap, spans) in self.gaps {
             let Some(first) = spans.iter().min() else { continue };
-            let label = if spans.len() == 1 { "here".to_owned() } else { format!("the first of {} uses", spans.len()) };
+            let label = if spans.len() == 1 {
+                "here".to_owned()
+            } else {
+                format!("the first of {} uses", spans.len())
+            };
             diagnostics.push(gap.diagnostic().at(*first, label));
         }
         self.expressions
@@ -89,8 +97,9 @@ impl Findings {
 
 impl Gap {
     fn diagnostic(&self) -> Diagnostic {
-        let rule =
-            |what: &str| Diagnostic::unsupported(codes::proto::RULE_NOT_ENFORCED, format!("{what} not enforced"));
+        let rule = |what: &str| {
+            Diagnostic::unsupported(codes::proto::RULE_NOT_ENFORCED, format!("{what} not enforced"))
+        };
         let required = |place: &str| {
             Diagnostic::unsupported(
                 codes::proto::REQUIRED_NOT_ENFORCED,
@@ -100,23 +109,41 @@ impl Gap {
         let in_handler = "check the condition in the handler";
         match self {
             Self::Cel => rule("rules in CEL are").help(in_handler),
-            Self::Predefined => rule("predefined rules are").note("they are written in CEL").help(in_handler),
+            Self::Predefined => {
+                rule("predefined rules are").note("they are written in CEL").help(in_handler)
+            }
             Self::Legacy => rule("rules of protoc-gen-validate are")
                 .note("`buf.validate` rules on the same fields are enforced")
                 .help("convert them to protovalidate: https://protovalidate.com/migration-guides/"),
             Self::Unknown(name) => rule(&format!("the unknown rule `{name}` is")).help(in_handler),
             Self::InvalidExtern => rule("the rules of an extern message with an invalid rule are")
-                .help("run `counterpart check` on its file to see the error, or check the message in the handler"),
+                .help(
+                    "run `counterpart check` on its file to see the error, or check the message \
+                     in the handler",
+                ),
             Self::UnknownType => rule("rules behind a field of an extern message are")
-                .note("the package of the field's message is not extern, so its type in the other crate is unknown")
+                .note(
+                    "the package of the field's message is not extern, so its type in the other \
+                     crate is unknown",
+                )
                 .help("name that package in `extern-package` too"),
             Self::Zero => required("numbers, booleans and enums whose zero is a value")
-                .note("a field without presence is not sent if it is zero, and zero can be what the caller means")
-                .help("make the field `optional`, or reject zero with `(buf.validate.field).required`"),
-            Self::Alternative => required("fields of a `oneof` that also has other fields")
-                .help("to demand one of its fields, mark them all, or use `(buf.validate.oneof).required`"),
-            Self::FirstMessage => required("fields whose comment limits them to the first message of a stream")
-                .help("check the first message in the handler"),
+                .note(
+                    "a field without presence is not sent if it is zero, and zero can be what the \
+                     caller means",
+                )
+                .help(
+                    "make the field `optional`, or reject zero with \
+                     `(buf.validate.field).required`",
+                ),
+            Self::Alternative => required("fields of a `oneof` that also has other fields").help(
+                "to demand one of its fields, mark them all, or use \
+                 `(buf.validate.oneof).required`",
+            ),
+            Self::FirstMessage => {
+                required("fields whose comment limits them to the first message of a stream")
+                    .help("check the first message in the handler")
+            }
         }
     }
 }

@@ -1,7 +1,8 @@
-//! Validation rules: the options of `buf/validate/validate.proto` and `google/api/field_behavior.proto`.
+//! Validation rules: the options of `buf/validate/validate.proto` and
+//! `google/api/field_behavior.proto`.
 //!
-//! Both files come from the user, in any version. Options are therefore read by name, and one that is set but not known here
-//! is reported.
+//! Both files come from the user, in any version. Options are therefore read by name, and one that
+//! is set but not known here is reported.
 
 mod behavior;
 mod extern_messages;
@@ -13,7 +14,9 @@ mod standard;
 use std::collections::BTreeSet;
 
 use counterpart_diagnostic::{Diagnostic, Diagnostics, Span, codes};
-use counterpart_model::rpc::{ExclusiveFields, FieldRules, Message, MessageRules, Requirement, Rules};
+use counterpart_model::rpc::{
+    ExclusiveFields, FieldRules, Message, MessageRules, Requirement, Rules,
+};
 use prost_reflect::{DynamicMessage, MessageDescriptor, Value};
 
 use self::behavior::Behavior;
@@ -22,7 +25,8 @@ use self::findings::{Findings, Gap};
 use super::Lowering;
 use super::selection::Entries;
 
-/// Lowers the rules of the contract's own messages, and of those in other crates that these or the requests contain.
+/// Lowers the rules of the contract's own messages, and of those in other crates that these or the
+/// requests contain.
 pub(super) fn lower(
     lowering: &Lowering<'_>,
     entries: &Entries,
@@ -32,8 +36,10 @@ pub(super) fn lower(
     let pool = &lowering.compiled.pool;
     let methods = pool.services().flat_map(|service| service.methods().collect::<Vec<_>>());
     let streamed = methods.filter(prost_reflect::MethodDescriptor::is_client_streaming);
-    let reader =
-        RuleReader { lowering, streamed: streamed.map(|method| method.input().full_name().to_owned()).collect() };
+    let reader = RuleReader {
+        lowering,
+        streamed: streamed.map(|method| method.input().full_name().to_owned()).collect(),
+    };
 
     let (mut rules, mut findings) = (Rules::default(), Findings::default());
     for message in messages {
@@ -55,11 +61,13 @@ struct RuleReader<'a> {
 
 impl RuleReader<'_> {
     fn read(&self, message: &Message, findings: &mut Findings) -> MessageRules {
-        let Some(descriptor) = self.lowering.compiled.pool.get_message_by_name(&message.name.wire) else {
+        let Some(descriptor) = self.lowering.compiled.pool.get_message_by_name(&message.name.wire)
+        else {
             return MessageRules::default();
         };
         let mut rules =
-            MessageReader { lowering: self.lowering, message, descriptor: &descriptor, findings }.protovalidate();
+            MessageReader { lowering: self.lowering, message, descriptor: &descriptor, findings }
+                .protovalidate();
         let is_streamed = self.streamed.contains(&message.name.wire);
         Behavior { message, descriptor: &descriptor, is_streamed }.add_to(&mut rules, findings);
         rules
@@ -87,7 +95,9 @@ impl MessageReader<'_> {
                     let all = all.iter().filter_map(Value::as_message);
                     rules.exclusive = all.filter_map(|rule| self.exclusive(rule, span)).collect();
                 }
-                ("cel" | "cel_expression", _) => self.findings.expressions(&self.message.name.wire, value, span),
+                ("cel" | "cel_expression", _) => {
+                    self.findings.expressions(&self.message.name.wire, value, span)
+                }
                 (name, _) => self.findings.gap(Gap::Unknown(name.to_owned()), span),
             }
         }
@@ -106,14 +116,20 @@ impl MessageReader<'_> {
 
     fn oneofs(&mut self, rules: &mut MessageRules) {
         for oneof in self.descriptor.oneofs() {
-            let Some(index) = self.message.oneofs.iter().position(|own| own.name.wire == oneof.name()) else {
+            let Some(index) =
+                self.message.oneofs.iter().position(|own| own.name.wire == oneof.name())
+            else {
                 continue;
             };
             let (options, span) = (oneof.options(), self.span(oneof.path(), oneof.name()));
             self.findings.legacy(&options, span);
-            for (field, value) in option(&options, "buf.validate.oneof").iter().flat_map(DynamicMessage::fields) {
+            for (field, value) in
+                option(&options, "buf.validate.oneof").iter().flat_map(DynamicMessage::fields)
+            {
                 match (field.name(), value) {
-                    ("required", Value::Bool(true)) => _ = rules.required_oneofs.insert(index, Requirement::Always),
+                    ("required", Value::Bool(true)) => {
+                        _ = rules.required_oneofs.insert(index, Requirement::Always)
+                    }
                     ("required", Value::Bool(false)) => {}
                     (name, _) => self.findings.gap(Gap::Unknown(name.to_owned()), span),
                 }
@@ -122,15 +138,18 @@ impl MessageReader<'_> {
     }
 
     fn exclusive(&mut self, rule: &DynamicMessage, span: Span) -> Option<ExclusiveFields> {
-        let required = rule.get_field_by_name("required").is_some_and(|value| value.as_bool() == Some(true));
+        let required =
+            rule.get_field_by_name("required").is_some_and(|value| value.as_bool() == Some(true));
         let names = rule.get_field_by_name("fields");
         let names = names.as_deref().and_then(Value::as_list).unwrap_or_default();
         self.positions(names.iter().filter_map(Value::as_str))
             .map(|fields| ExclusiveFields { fields, required })
             .map_err(|fault| {
                 let message = format!("the `oneof` rule of `{}` {fault}", self.message.name.wire);
-                let diagnostic = Diagnostic::error(codes::proto::ONEOF_RULE, message).at(span, "this rule");
-                self.findings.error(diagnostic.help("list fields of this message in `fields`, each once"));
+                let diagnostic =
+                    Diagnostic::error(codes::proto::ONEOF_RULE, message).at(span, "this rule");
+                self.findings
+                    .error(diagnostic.help("list fields of this message in `fields`, each once"));
             })
             .ok()
     }
@@ -155,7 +174,10 @@ impl MessageReader<'_> {
 
 /// The value of a custom option, if it is set.
 pub(crate) fn option_value<'o>(options: &'o DynamicMessage, full_name: &str) -> Option<&'o Value> {
-    options.extensions().find(|(extension, _)| extension.full_name() == full_name).map(|(_, value)| value)
+    options
+        .extensions()
+        .find(|(extension, _)| extension.full_name() == full_name)
+        .map(|(_, value)| value)
 }
 
 /// The value of a custom option that is a message.

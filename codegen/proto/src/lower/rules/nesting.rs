@@ -8,7 +8,8 @@ use prost_reflect::MessageDescriptor;
 use super::behavior::{REQUIRED, has_behavior};
 use super::option_value;
 
-/// At first every message is listed, and every field of a message type is nested. Keeps only what leads to a rule.
+/// At first every message is listed, and every field of a message type is nested. Keeps only what
+/// leads to a rule.
 pub(super) fn prune(messages: &[&Message], rules: &mut Rules) {
     let mut holders: BTreeMap<&str, Vec<&str>> = BTreeMap::new();
     for message in messages {
@@ -36,12 +37,18 @@ pub(super) fn nested_fields<'m>(message: &'m Message, rules: &Rules) -> Vec<(&'m
     fields.filter_map(|field| Some((field, message_type(field)?))).collect()
 }
 
-/// Keeps the nested messages that are in `checked`, and removes fields and messages that then have nothing to check.
+/// Keeps the nested messages that are in `checked`, and removes fields and messages that then have
+/// nothing to check.
 fn retain_nested(messages: &[&Message], rules: &mut Rules, checked: &BTreeSet<&str>) {
     for message in messages {
         let Some(own) = rules.messages.get_mut(&message.name.wire) else { continue };
         own.fields.retain(|index, field: &mut FieldRules| {
-            if !message.fields.get(*index).and_then(message_type).is_some_and(|inner| checked.contains(inner)) {
+            if !message
+                .fields
+                .get(*index)
+                .and_then(message_type)
+                .is_some_and(|inner| checked.contains(inner))
+            {
                 (field.value.nested, field.elements.nested) = (None, None);
             }
             !field.is_empty()
@@ -73,7 +80,11 @@ pub(super) fn leads_to_rules(start: MessageDescriptor) -> bool {
 
 fn has_options(message: &MessageDescriptor) -> bool {
     option_value(&message.options(), "buf.validate.message").is_some()
-        || message.oneofs().any(|oneof| option_value(&oneof.options(), "buf.validate.oneof").is_some())
-        || message.fields().any(|field| option_value(&field.options(), "buf.validate.field").is_some())
+        || message
+            .oneofs()
+            .any(|oneof| option_value(&oneof.options(), "buf.validate.oneof").is_some())
+        || message
+            .fields()
+            .any(|field| option_value(&field.options(), "buf.validate.field").is_some())
         || message.fields().any(|field| has_behavior(&field, REQUIRED))
 }

@@ -25,8 +25,10 @@ enum Argument {
 /// Names of rules, separated by spaces.
 type Names = &'static str;
 
-const STRING_FORMATS: Names = "email hostname ip ipv4 ipv6 uri uri_ref address uuid tuuid ip_with_prefixlen \
-    ipv4_with_prefixlen ipv6_with_prefixlen ip_prefix ipv4_prefix ipv6_prefix host_and_port ulid protobuf_fqn protobuf_dot_fqn";
+const STRING_FORMATS: Names = "email hostname ip ipv4 ipv6 uri uri_ref address uuid tuuid \
+                               ip_with_prefixlen ipv4_with_prefixlen ipv6_with_prefixlen \
+                               ip_prefix ipv4_prefix ipv6_prefix host_and_port ulid protobuf_fqn \
+                               protobuf_dot_fqn";
 const ORDER: (Argument, Names) = (Argument::One, "const lt lte gt gte");
 const LISTS: (Argument, Names) = (Argument::Several, "in not_in");
 
@@ -48,11 +50,17 @@ fn known_rules(group: RuleGroup) -> &'static [(Argument, Names)] {
             LISTS,
         ],
         RuleGroup::Scalar(Scalar::Bool) => &[(Argument::One, "const")],
-        RuleGroup::Scalar(Scalar::Float | Scalar::Double) => &[ORDER, LISTS, (Argument::Flag, "finite")],
+        RuleGroup::Scalar(Scalar::Float | Scalar::Double) => {
+            &[ORDER, LISTS, (Argument::Flag, "finite")]
+        }
         RuleGroup::Scalar(_) | RuleGroup::Duration => &[ORDER, LISTS],
-        RuleGroup::Timestamp => &[ORDER, (Argument::Flag, "lt_now gt_now"), (Argument::Duration, "within")],
+        RuleGroup::Timestamp => {
+            &[ORDER, (Argument::Flag, "lt_now gt_now"), (Argument::Duration, "within")]
+        }
         RuleGroup::Enum => &[(Argument::One, "const"), (Argument::Flag, "defined_only"), LISTS],
-        RuleGroup::Repeated => &[(Argument::Size, "min_items max_items"), (Argument::Flag, "unique")],
+        RuleGroup::Repeated => {
+            &[(Argument::Size, "min_items max_items"), (Argument::Flag, "unique")]
+        }
         RuleGroup::Map => &[(Argument::Size, "min_pairs max_pairs")],
         RuleGroup::Any => &[LISTS],
         RuleGroup::FieldMask => &[(Argument::One, "const"), LISTS],
@@ -76,14 +84,21 @@ impl GroupReader<'_> {
             let rule = match option.name() {
                 // These check nothing, or are read with other rules.
                 "example" | "strict" | "items" | "keys" | "values" => continue,
-                "well_known_regex" => self.header(&choice(&option.kind(), value).unwrap_or_default()),
+                "well_known_regex" => {
+                    self.header(&choice(&option.kind(), value).unwrap_or_default())
+                }
                 name => self.rule(name, value),
             };
             match rule {
-                Outcome::Rule(name, arguments) => rules.push(Rule { group: self.group, name, arguments }),
+                Outcome::Rule(name, arguments) => {
+                    rules.push(Rule { group: self.group, name, arguments })
+                }
                 Outcome::Nothing => {}
                 Outcome::Unknown => {
-                    self.findings.gap(Gap::Unknown(format!("{}.{}", self.group.word(), option.name())), span);
+                    self.findings.gap(
+                        Gap::Unknown(format!("{}.{}", self.group.word(), option.name())),
+                        span,
+                    );
                 }
             }
         }
@@ -92,9 +107,12 @@ impl GroupReader<'_> {
     }
 
     fn rule(&mut self, name: &str, value: &Value) -> Outcome {
-        let mut known =
-            known_rules(self.group).iter().flat_map(|(kind, names)| names.split(' ').map(|name| (*kind, name)));
-        let Some((argument, name)) = known.find(|(_, known)| *known == name) else { return Outcome::Unknown };
+        let mut known = known_rules(self.group)
+            .iter()
+            .flat_map(|(kind, names)| names.split(' ').map(|name| (*kind, name)));
+        let Some((argument, name)) = known.find(|(_, known)| *known == name) else {
+            return Outcome::Unknown;
+        };
         let literal = match (argument, value) {
             (Argument::Flag, Value::Bool(false)) => return Outcome::Nothing,
             (Argument::Flag, Value::Bool(true)) => return self.flag(name),
@@ -114,11 +132,20 @@ impl GroupReader<'_> {
     fn flag(&mut self, name: &'static str) -> Outcome {
         match name {
             "defined_only" => Outcome::Rule(name, vec![defined_numbers(self.descriptor)]),
-            "unique" if !matches!(group_of(&self.field.kind), Some(RuleGroup::Scalar(_) | RuleGroup::Enum)) => {
-                let message =
-                    format!("`unique` does not apply to messages, in the field `{}`", self.field.origin.pointer);
+            "unique"
+                if !matches!(
+                    group_of(&self.field.kind),
+                    Some(RuleGroup::Scalar(_) | RuleGroup::Enum)
+                ) =>
+            {
+                let message = format!(
+                    "`unique` does not apply to messages, in the field `{}`",
+                    self.field.origin.pointer
+                );
                 let diagnostic = Diagnostic::error(codes::proto::RULE_TYPE, message);
-                self.findings.error(diagnostic.at(self.field.origin.span, "this field").help("remove the rule"));
+                self.findings.error(
+                    diagnostic.at(self.field.origin.span, "this field").help("remove the rule"),
+                );
                 Outcome::Nothing
             }
             _ => Outcome::Rule(name, Vec::new()),
@@ -127,23 +154,29 @@ impl GroupReader<'_> {
 
     fn pattern(&mut self, original: &str) -> Outcome {
         match translate(original) {
-            Ok(translated) => {
-                Outcome::Rule("pattern", vec![Literal::Pattern { original: original.to_owned(), translated }])
-            }
+            Ok(translated) => Outcome::Rule(
+                "pattern",
+                vec![Literal::Pattern { original: original.to_owned(), translated }],
+            ),
             Err(reason) => {
-                let message = format!("the pattern of `{}` is invalid: {reason}", self.field.origin.pointer);
-                let diagnostic =
-                    Diagnostic::error(codes::proto::RULE_PATTERN, message).at(self.field.origin.span, "this field");
-                self.findings
-                    .error(diagnostic.help("use the syntax of RE2: https://github.com/google/re2/wiki/Syntax"));
+                let message =
+                    format!("the pattern of `{}` is invalid: {reason}", self.field.origin.pointer);
+                let diagnostic = Diagnostic::error(codes::proto::RULE_PATTERN, message)
+                    .at(self.field.origin.span, "this field");
+                self.findings.error(
+                    diagnostic
+                        .help("use the syntax of RE2: https://github.com/google/re2/wiki/Syntax"),
+                );
                 Outcome::Nothing
             }
         }
     }
 
     fn header(&self, choice: &str) -> Outcome {
-        let is_loose =
-            self.given.fields().any(|(option, value)| option.name() == "strict" && value.as_bool() == Some(false));
+        let is_loose = self
+            .given
+            .fields()
+            .any(|(option, value)| option.name() == "strict" && value.as_bool() == Some(false));
         let name = match (choice, is_loose) {
             _ if self.group != RuleGroup::Scalar(Scalar::String) => return Outcome::Unknown,
             ("KNOWN_REGEX_UNSPECIFIED", _) => return Outcome::Nothing,
@@ -202,7 +235,12 @@ fn defined_numbers(field: &FieldDescriptor) -> Literal {
 }
 
 fn list(group: RuleGroup, value: &Value) -> Option<Literal> {
-    value.as_list()?.iter().map(|item| literal(group, item)).collect::<Option<_>>().map(Literal::List)
+    value
+        .as_list()?
+        .iter()
+        .map(|item| literal(group, item))
+        .collect::<Option<_>>()
+        .map(Literal::List)
 }
 
 /// Returns `None` if `validate.proto` declares another type than the runtime expects.
@@ -213,15 +251,23 @@ fn literal(group: RuleGroup, value: &Value) -> Option<Literal> {
         RuleGroup::Scalar(scalar) => scalar,
         RuleGroup::Enum => Scalar::Int32,
         RuleGroup::Any | RuleGroup::FieldMask => Scalar::String,
-        RuleGroup::Duration => return Some(Literal::Duration { seconds: seconds()?, nanos: nanos()? }),
-        RuleGroup::Timestamp => return Some(Literal::Timestamp { seconds: seconds()?, nanos: nanos()? }),
+        RuleGroup::Duration => {
+            return Some(Literal::Duration { seconds: seconds()?, nanos: nanos()? });
+        }
+        RuleGroup::Timestamp => {
+            return Some(Literal::Timestamp { seconds: seconds()?, nanos: nanos()? });
+        }
         RuleGroup::Repeated | RuleGroup::Map => return None,
     };
     Some(match scalar {
         Scalar::Double => Literal::Double(value.as_f64()?),
         Scalar::Float => Literal::Float(value.as_f32()?),
-        Scalar::Int32 | Scalar::Sint32 | Scalar::Sfixed32 => Literal::Integer(value.as_i32()?.into()),
-        Scalar::Int64 | Scalar::Sint64 | Scalar::Sfixed64 => Literal::Integer(value.as_i64()?.into()),
+        Scalar::Int32 | Scalar::Sint32 | Scalar::Sfixed32 => {
+            Literal::Integer(value.as_i32()?.into())
+        }
+        Scalar::Int64 | Scalar::Sint64 | Scalar::Sfixed64 => {
+            Literal::Integer(value.as_i64()?.into())
+        }
         Scalar::Uint32 | Scalar::Fixed32 => Literal::Integer(value.as_u32()?.into()),
         Scalar::Uint64 | Scalar::Fixed64 => Literal::Integer(value.as_u64()?.into()),
         Scalar::Bool => Literal::Bool(value.as_bool()?),

@@ -26,7 +26,10 @@ const FIELDS: Group = Group {
     name: "fields",
     base: SHOP,
     edits: &[
-        &[("string name = 1; string note = 2;", "string note = 2; /* Comment. */ string name = 1;")],
+        &[(
+            "string name = 1; string note = 2;",
+            "string note = 2; /* Comment. */ string name = 1;",
+        )],
         &[("string note = 2;", "string note = 2; string more = 20;")],
         &[("string note = 2;", "")],
         &[("string note = 2;", "reserved 2;")],
@@ -36,7 +39,10 @@ const FIELDS: Group = Group {
         &[("string note = 2;", "string note = 20;")],
         &[("string name = 1; string note = 2;", "string name = 2; string note = 1;")],
         &[("string note = 2;", "string note = 2 [json_name = 'remark'];")],
-        &[("string note = 2;", "string note = 2 [json_name = 'note', deprecated = true, debug_redact = true];")],
+        &[(
+            "string note = 2;",
+            "string note = 2 [json_name = 'note', deprecated = true, debug_redact = true];",
+        )],
         &[("string note = 2;", "optional string note = 2;")],
         &[("Part part = 8;", "optional Part part = 8;")],
         &[("string text = 2;", "repeated string text = 2;")],
@@ -74,7 +80,10 @@ const TYPES: Group = Group {
             "map<string, int32> stock = 5;",
             "message Pair { string key = 1; int32 value = 2; } repeated Pair stock = 5;",
         )],
-        &[("google.protobuf.StringValue code = 2; }", "Code code = 2; } message Code { string value = 1; }")],
+        &[(
+            "google.protobuf.StringValue code = 2; }",
+            "Code code = 2; } message Code { string value = 1; }",
+        )],
         &[("Part part", "Sold part")],
         &[("Part part = 8;", "message Twin { Part.Inner inner = 1; } Twin part = 8;")],
         &[("Part", "Piece")],
@@ -113,7 +122,10 @@ const SERVICES: Group = Group {
                 "reserved 9; }\n=== sold.proto\nsyntax = 'proto3'; package shop; message Sold { int64 at = 1; }",
             ),
         ],
-        &[("reserved 9; }", "reserved 9; }\n=== other.proto\nsyntax = 'proto3'; package other; service Stock {}")],
+        &[(
+            "reserved 9; }",
+            "reserved 9; }\n=== other.proto\nsyntax = 'proto3'; package other; service Stock {}",
+        )],
         &[("service Stock", "service Store")],
         &[("rpc Get(google.protobuf.Empty) returns (Receipt);", "")],
         &[("rpc Put(", "rpc Set(")],
@@ -162,7 +174,10 @@ syntax = 'proto2'; package plain; message Plain { optional int32 one = 1; repeat
         &[("int32 weight = 100;", "string weight = 100; optional bool more = 101;")],
         &[("extend Item { optional int32 weight = 100; }", "")],
         &[("extend google.protobuf.FieldOptions { optional bool hidden = 7000; }", "")],
-        &[("'proto2'; package plain; message Plain { optional", "'proto3'; package plain; message Plain {")],
+        &[(
+            "'proto2'; package plain; message Plain { optional",
+            "'proto3'; package plain; message Plain {",
+        )],
     ],
 };
 
@@ -242,15 +257,20 @@ message Item { string note = 1 [$.string.min_len = 1]; }
         &[("(google.api.field_behavior) = REQUIRED", "$.required = true")],
         &[(" [(google.api.field_behavior) = REQUIRED]", "")],
         &[("oneof by {", "oneof by { option (buf.validate.oneof).required = true;")],
-        &[("message Query {", "message Query { option (buf.validate.message).oneof = { fields: ['tags', 'page'] };")],
+        &[(
+            "message Query {",
+            "message Query { option (buf.validate.message).oneof = { fields: ['tags', 'page'] };",
+        )],
         &[("page = 4;", "page = 4; string more = 7 [(google.api.field_behavior) = REQUIRED];")],
         &[("page = 4;", "page = 4; string more = 7 [$.string.min_len = 1];")],
         &[(
             "page = 4;",
-            "page = 4; optional string more = 7 [$.string.min_len = 1]; int32 few = 8 [$.int32 = { gte: 0, lt: 5 }];",
+            "page = 4; optional string more = 7 [$.string.min_len = 1]; int32 few = 8 [$.int32 = \
+             { gte: 0, lt: 5 }];",
         )],
         &[("tags = 3", "tags = 3 [(validate.rules) = 1]")],
     ],
 };
 
-pub(super) const GROUPS: &[Group] = &[FIELDS, TYPES, SERVICES, PROTO2, DECLARATIONS, STRICT, VALIDATION];
+pub(super) const GROUPS: &[Group] =
+    &[FIELDS, TYPES, SERVICES, PROTO2, DECLARATIONS, STRICT, VALIDATION];

@@ -37,14 +37,18 @@ const LIBRARIES: [(&str, &str); 3] = [
     ),
 ];
 
-/// Loads `shop.proto`. A line `=== NAME` begins another entry file or the declarations, and `$` is `(buf.validate.field)`.
+/// Loads `shop.proto`. A line `=== NAME` begins another entry file or the declarations, and `$` is
+/// `(buf.validate.field)`.
 fn load(contract: &str, sources: &mut Sources) -> Model {
     let contract = format!("shop.proto\n{}", contract.replace('$', "(buf.validate.field)"));
     let files = contract.split("\n=== ").filter_map(|file| file.split_once('\n'));
-    let (protos, declarations): (Vec<_>, Vec<_>) = files.partition(|(name, _)| name.contains(".proto"));
+    let (protos, declarations): (Vec<_>, Vec<_>) =
+        files.partition(|(name, _)| name.contains(".proto"));
     let roots: Vec<String> = protos.iter().map(|(name, _)| (*name).to_owned()).collect();
     let documents = Documents::texts(protos.into_iter().chain(LIBRARIES));
-    let documents = declarations.into_iter().fold(documents, |all, (name, text)| all.with_declarations(name, text));
+    let documents = declarations
+        .into_iter()
+        .fold(documents, |all, (name, text)| all.with_declarations(name, text));
     let mut diagnostics = Diagnostics::default();
     let request = Request { name: "shop", version: "1.0.0", roots: &roots, documents };
     let model = Model::load(&request, Purpose::Comparison, sources, &mut diagnostics);
@@ -86,7 +90,9 @@ fn each_rule_has_a_case() {
             let report = compare(base, &edited(base, edits));
             output.extend(edits.iter().map(|(from, to)| format!("{from:?} -> {to:?}\n")));
             output.extend(report.changes.iter().map(line));
-            output.extend(report.not_compared.iter().map(|gap| format!("  not compared: {}\n", gap.sentence)));
+            output.extend(
+                report.not_compared.iter().map(|gap| format!("  not compared: {}\n", gap.sentence)),
+            );
             output.push('\n');
             unused.retain(|id| report.changes.iter().all(|change| change.rule.id != *id));
         }
@@ -111,11 +117,17 @@ fn a_change_has_its_methods_its_position_and_an_id_that_survives_other_edits() {
     assert_eq!(
         places.collect::<Vec<_>>(),
         [
-            ("shop.Item.note", Side::New, "bool note = 2;", "shop.Shop/Get shop.Shop/Put".to_owned()),
+            (
+                "shop.Item.note",
+                Side::New,
+                "bool note = 2;",
+                "shop.Shop/Get shop.Shop/Put".to_owned()
+            ),
             ("shop.Query.size", Side::Old, "int32 size = 1;", "shop.Shop/Get".to_owned()),
         ]
     );
-    let moved = compare(base, &edited(base, &[edit, ("package shop;", "package shop;\n\n// Comment.\n")]));
+    let moved =
+        compare(base, &edited(base, &[edit, ("package shop;", "package shop;\n\n// Comment.\n")]));
     assert_eq!(moved.changes[0].id(), report.changes[0].id());
     let other = compare(base, &edited(base, &[("string note = 2;", "float note = 2;")]));
     assert_ne!(other.changes[0].id(), report.changes[0].id());
@@ -131,8 +143,12 @@ fn unchanged_validation_rules_can_refuse_old_requests() {
           optional string name = 5 [$.required = true, $.string.min_len = 1];
         }
         message Item {} enum Color { NONE = 0; RED = 1; }";
-    let breaks_callers =
-        |edit: Edit| compare(base, &edited(base, &[edit])).changes.iter().any(|change| change.breaks.hurts_callers());
+    let breaks_callers = |edit: Edit| {
+        compare(base, &edited(base, &[edit]))
+            .changes
+            .iter()
+            .any(|change| change.breaks.hurts_callers())
+    };
     assert!(breaks_callers(("optional string text", "string text")));
     assert!(breaks_callers(("optional int32 size", "int32 size")));
     assert!(!breaks_callers(("optional string note", "string note")));
@@ -145,7 +161,9 @@ fn unchanged_validation_rules_can_refuse_old_requests() {
 #[test]
 fn protos_without_rust_code_are_compared() {
     let old = "syntax = 'proto3'; message Stack { int32 a = 1; } message Stack_ {}";
-    let rules = |new: &str| compare(old, new).changes.iter().map(|change| change.rule.id).collect::<Vec<_>>();
+    let rules = |new: &str| {
+        compare(old, new).changes.iter().map(|change| change.rule.id).collect::<Vec<_>>()
+    };
     assert_eq!(rules(&old.replace("int32", "string")), ["field-type-changed"]);
     assert_eq!(rules("syntax = 'proto3';"), ["payload-removed"; 2]);
 }
@@ -153,11 +171,19 @@ fn protos_without_rust_code_are_compared() {
 #[test]
 fn long_and_cyclic_chains_of_replaced_messages_end() {
     let chain = |prefix: &str, last: &str| {
-        let links = (0..100).map(|at| format!("message {prefix}{at} {{ repeated {prefix}{} next = 1; }}\n", at + 1));
-        format!("{}message {prefix}100 {{ repeated {prefix}0 first = 1; {last} last = 2; }}", links.collect::<String>())
+        let links = (0..100).map(|at| {
+            format!("message {prefix}{at} {{ repeated {prefix}{} next = 1; }}\n", at + 1)
+        });
+        format!(
+            "{}message {prefix}100 {{ repeated {prefix}0 first = 1; {last} last = 2; }}",
+            links.collect::<String>()
+        )
     };
-    let old =
-        format!("syntax = 'proto3'; message Top {{ A0 start = 1; }} {} {}", chain("A", "bool"), chain("B", "string"));
+    let old = format!(
+        "syntax = 'proto3'; message Top {{ A0 start = 1; }} {} {}",
+        chain("A", "bool"),
+        chain("B", "string")
+    );
     let report = compare(&old, &old.replace("A0 start", "B0 start"));
     insta::assert_snapshot!(report.changes.iter().map(line).collect::<String>(), @"  field-type-replaced [callers, binary, json, source] major: field `Top.start`: type changed from `A0` to `B0`; for example, field `B100.last`: type changed from `bool` to `string`");
 }
@@ -167,11 +193,15 @@ fn validation_in_the_handler_is_a_change_of_the_method_only() {
     let by_server = "syntax = 'proto3'; import 'buf/validate/validate.proto';
         service Shop { rpc Put(Item) returns (Item); rpc Ping(Pong) returns (Pong); }
         message Item { string name = 1 [$.string.min_len = 1]; } message Pong {}";
-    let declarations = "[methods]\n'Shop/Put'.validation = 'handler'\n'Shop/Ping'.validation = 'handler'";
+    let declarations =
+        "[methods]\n'Shop/Put'.validation = 'handler'\n'Shop/Ping'.validation = 'handler'";
     let by_handler = format!("{by_server}\n=== shop.counterpart.toml\n{declarations}");
     let verdicts = |old: &str, new: &str| {
         let changes = compare(old, new).changes;
-        changes.iter().map(|change| (change.rule.id, change.breaks.hurts_callers())).collect::<Vec<_>>()
+        changes
+            .iter()
+            .map(|change| (change.rule.id, change.breaks.hurts_callers()))
+            .collect::<Vec<_>>()
     };
     assert_eq!(verdicts(by_server, &by_handler), [("validation-widened", false)]);
     assert_eq!(verdicts(&by_handler, by_server), [("validation-narrowed", true)]);

@@ -16,8 +16,9 @@ use crate::standard::{MethodError, Problem};
 pub enum CallError<E> {
     /// The server reported one of the method's errors.
     Problem(E),
-    /// Any other status, unchanged: of a proxy, of the validation of the request, or of a newer server. The client's own
-    /// status for a message that is too large or does not decode is one too.
+    /// Any other status, unchanged: of a proxy, of the validation of the request, or of a newer
+    /// server. The client's own status for a message that is too large or does not decode is one
+    /// too.
     Status(Status),
     /// The connection failed, or the deadline passed while the client was waiting.
     Transport(Status),
@@ -44,13 +45,17 @@ impl<E: MethodError> CallError<E> {
     pub fn find_detail<D: crate::standard::details::Detail>(&self) -> Option<D> {
         match self {
             Self::Problem(error) => error.problem().find_detail(),
-            Self::Status(status) | Self::Transport(status) => Problem::from_status(status)?.find_detail(),
+            Self::Status(status) | Self::Transport(status) => {
+                Problem::from_status(status)?.find_detail()
+            }
         }
     }
 
     pub(super) fn from_status(mut status: Status) -> Self {
         // The channel of tonic has a timer of its own, which it reports as `CANCELLED`.
-        if std::iter::successors(status.source(), |error| (*error).source()).any(<dyn Error>::is::<TimeoutExpired>) {
+        if std::iter::successors(status.source(), |error| (*error).source())
+            .any(<dyn Error>::is::<TimeoutExpired>)
+        {
             return Self::timeout();
         }
         let is_from_server = take_server_mark(&mut status);
@@ -62,9 +67,11 @@ impl<E: MethodError> CallError<E> {
         problem.map_or(Self::Status(status), Self::Problem)
     }
 
-    /// At the deadline, grpc-go resets the stream, which reads as `CANCELLED` and can arrive before our timer fires.
+    /// At the deadline, grpc-go resets the stream, which reads as `CANCELLED` and can arrive before
+    /// our timer fires.
     pub(super) fn from_status_with_deadline(status: Status, deadline: Option<Instant>) -> Self {
-        let is_late = status.code() == Code::Cancelled && deadline.is_some_and(|deadline| deadline <= Instant::now());
+        let is_late = status.code() == Code::Cancelled
+            && deadline.is_some_and(|deadline| deadline <= Instant::now());
         if is_late { Self::timeout() } else { Self::from_status(status) }
     }
 
@@ -78,7 +85,9 @@ impl<E: fmt::Debug> fmt::Debug for CallError<E> {
         match self {
             Self::Problem(error) => f.debug_tuple("Problem").field(error).finish(),
             Self::Status(status) => f.debug_tuple("Status").field(&ShownStatus(status)).finish(),
-            Self::Transport(status) => f.debug_tuple("Transport").field(&ShownStatus(status)).finish(),
+            Self::Transport(status) => {
+                f.debug_tuple("Transport").field(&ShownStatus(status)).finish()
+            }
         }
     }
 }
@@ -87,7 +96,9 @@ impl<E: MethodError> fmt::Display for CallError<E> {
     fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
         match self {
             Self::Problem(error) => write!(f, "the call failed with {error}"),
-            Self::Status(status) => write!(f, "the call failed with {:?}: {}", status.code(), status.message()),
+            Self::Status(status) => {
+                write!(f, "the call failed with {:?}: {}", status.code(), status.message())
+            }
             Self::Transport(status) => write!(f, "the call got no response: {}", status.message()),
         }
     }
@@ -118,7 +129,10 @@ mod tests {
             (Code::Cancelled, None, Code::Cancelled),
             (Code::NotFound, Some(passed), Code::NotFound),
         ] {
-            let error = CallError::<StatusError>::from_status_with_deadline(Status::new(sent, ""), deadline);
+            let error = CallError::<StatusError>::from_status_with_deadline(
+                Status::new(sent, ""),
+                deadline,
+            );
             assert_eq!(error.code(), expected);
         }
     }

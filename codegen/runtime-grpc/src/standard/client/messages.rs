@@ -31,12 +31,20 @@ struct Open<R> {
 }
 
 impl<R, E: MethodError> Messages<R, E> {
-    pub(super) fn new(messages: Streaming<R>, limits: Limits, requests: Option<CancelOnDrop>) -> Self {
+    pub(super) fn new(
+        messages: Streaming<R>,
+        limits: Limits,
+        requests: Option<CancelOnDrop>,
+    ) -> Self {
         let timer = limits.deadline.map(|deadline| Box::pin(tokio::time::sleep_until(deadline)));
-        Self { open: Some(Open { messages, timer, limits, _requests: requests }), error: PhantomData }
+        Self {
+            open: Some(Open { messages, timer, limits, _requests: requests }),
+            error: PhantomData,
+        }
     }
 
-    /// Waits for the next message. Returns `None` after the last one, and after an error. It is safe to cancel.
+    /// Waits for the next message. Returns `None` after the last one, and after an error. It is
+    /// safe to cancel.
     pub async fn message(&mut self) -> Result<Option<R>, CallError<E>> {
         std::future::poll_fn(|context| Pin::new(&mut *self).poll_next(context)).await.transpose()
     }
@@ -55,19 +63,20 @@ impl<R, E: MethodError> Stream for Messages<R, E> {
     fn poll_next(mut self: Pin<&mut Self>, context: &mut Context<'_>) -> Poll<Option<Self::Item>> {
         let Some(open) = &mut self.open else { return Poll::Ready(None) };
         // The timer comes first, since messages can keep arriving.
-        let error = if open.timer.as_mut().is_some_and(|timer| timer.as_mut().poll(context).is_ready()) {
-            open.limits.timeout()
-        } else {
-            match ready!(Pin::new(&mut open.messages).poll_next(context)) {
-                Some(Ok(message)) => return Poll::Ready(Some(Ok(message))),
-                Some(Err(status)) => open.limits.explain(status),
-                None => {
-                    open.timer = None;
-                    open.limits.span.end(Code::Ok);
-                    return Poll::Ready(None);
+        let error =
+            if open.timer.as_mut().is_some_and(|timer| timer.as_mut().poll(context).is_ready()) {
+                open.limits.timeout()
+            } else {
+                match ready!(Pin::new(&mut open.messages).poll_next(context)) {
+                    Some(Ok(message)) => return Poll::Ready(Some(Ok(message))),
+                    Some(Err(status)) => open.limits.explain(status),
+                    None => {
+                        open.timer = None;
+                        open.limits.span.end(Code::Ok);
+                        return Poll::Ready(None);
+                    }
                 }
-            }
-        };
+            };
         self.open = None;
         Poll::Ready(Some(Err(error)))
     }

@@ -29,7 +29,8 @@ use crate::interruption::CancelOnDrop;
 use crate::span::RpcSpan;
 use crate::timeout::{MAX_TIMEOUT, requested_timeout};
 
-/// What a client sends its requests to: a `Channel`, a [`Server`](super::Server), or either behind layers and interceptors.
+/// What a client sends its requests to: a `Channel`, a [`Server`](super::Server), or either behind
+/// layers and interceptors.
 pub trait Transport:
     GrpcService<
         Body,
@@ -86,18 +87,27 @@ impl<T: Transport> Client<T> {
     /// # Panics
     ///
     /// If `key` is not a valid name for text metadata.
-    pub fn set_metadata(&mut self, key: &'static str, value: &str) -> Result<(), InvalidMetadataValue> {
+    pub fn set_metadata(
+        &mut self,
+        key: &'static str,
+        value: &str,
+    ) -> Result<(), InvalidMetadataValue> {
         let mut value = AsciiMetadataValue::try_from(value)?;
         // Most such values are credentials.
         value.set_sensitive(true);
-        let key = AsciiMetadataKey::from_bytes(key.as_bytes()).expect("the key is a valid name for text metadata");
+        let key = AsciiMetadataKey::from_bytes(key.as_bytes())
+            .expect("the key is a valid name for text metadata");
         self.metadata.retain(|(other, _)| *other != key);
         self.metadata.push((key, value));
         Ok(())
     }
 
     /// One request message, one response message.
-    pub async fn unary<Q, R, E>(&self, method: Method, mut request: Request<Q>) -> Result<Response<R>, CallError<E>>
+    pub async fn unary<Q, R, E>(
+        &self,
+        method: Method,
+        mut request: Request<Q>,
+    ) -> Result<Response<R>, CallError<E>>
     where
         Q: Message + 'static,
         R: Message + Default + 'static,
@@ -125,7 +135,9 @@ impl<T: Transport> Client<T> {
         let mut limits = self.prepare(method, &mut request);
         let _requests = CancelOnDrop::new(&mut request);
         let codec = Shape::CLIENT_STREAM.client_codec();
-        let call = pin!(async { self.ready().await?.client_streaming(request, method.path(), codec).await });
+        let call = pin!(async {
+            self.ready().await?.client_streaming(request, method.path(), codec).await
+        });
         let response = limits.apply::<_, E>(call).await?;
         limits.span.end(Code::Ok);
         Ok(response)
@@ -144,7 +156,9 @@ impl<T: Transport> Client<T> {
     {
         let mut limits = self.prepare(method, &mut request);
         let codec = Shape::SERVER_STREAM.client_codec();
-        let call = pin!(async { self.ready().await?.server_streaming(request, method.path(), codec).await });
+        let call = pin!(async {
+            self.ready().await?.server_streaming(request, method.path(), codec).await
+        });
         let response = limits.apply::<_, E>(call).await?;
         Ok(response.map(|messages| Messages::new(messages, limits, None)))
     }
@@ -163,12 +177,14 @@ impl<T: Transport> Client<T> {
         let mut limits = self.prepare(method, &mut request);
         let requests = CancelOnDrop::new(&mut request);
         let codec = Shape::DUPLEX.client_codec();
-        let call = pin!(async { self.ready().await?.streaming(request, method.path(), codec).await });
+        let call =
+            pin!(async { self.ready().await?.streaming(request, method.path(), codec).await });
         let response = limits.apply::<_, E>(call).await?;
         Ok(response.map(|messages| Messages::new(messages, limits, Some(requests))))
     }
 
-    /// Adds the client's metadata, the trace and the timeout to a request, and returns what is needed to follow the call.
+    /// Adds the client's metadata, the trace and the timeout to a request, and returns what is
+    /// needed to follow the call.
     fn prepare<Q>(&self, method: Method, request: &mut Request<Q>) -> Limits {
         for (key, value) in &self.metadata {
             if !request.metadata().contains_key(key) {
@@ -181,7 +197,8 @@ impl<T: Transport> Client<T> {
         let (service, name) = full_name.split_once('/').unwrap_or_default();
         request.extensions_mut().insert(GrpcMethod::new(service, name));
         let timeout = requested_timeout(request.metadata()).or_else(|| {
-            let timeout = self.timeout.or(method.timeout).filter(|timeout| *timeout < MAX_TIMEOUT)?;
+            let timeout =
+                self.timeout.or(method.timeout).filter(|timeout| *timeout < MAX_TIMEOUT)?;
             request.set_timeout(timeout);
             Some(timeout)
         });
@@ -211,7 +228,8 @@ impl Method {
     }
 }
 
-/// The limits of one call, which can be the real cause of its failure, and the span that records it.
+/// The limits of one call, which can be the real cause of its failure, and the span that records
+/// it.
 #[derive(Debug)]
 struct Limits {
     deadline: Option<Instant>,
@@ -226,7 +244,9 @@ impl Limits {
         call: Pin<&mut impl Future<Output = Result<T, Status>>>,
     ) -> Result<T, CallError<E>> {
         let result = match self.deadline {
-            Some(deadline) => tokio::time::timeout_at(deadline, call).await.map_err(|_| self.timeout::<E>())?,
+            Some(deadline) => {
+                tokio::time::timeout_at(deadline, call).await.map_err(|_| self.timeout::<E>())?
+            }
             None => call.await,
         };
         result.map_err(|status| self.explain(status))

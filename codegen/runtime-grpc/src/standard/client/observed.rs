@@ -1,7 +1,8 @@
 //! Watches the requests and responses of a client, to learn what tonic does not report.
 //!
-//! tonic has one type for the status of the server and for its own failures, such as a response that is too large. It
-//! also panics on details that are not base64, and reports a request that it could not encode as a broken connection.
+//! tonic has one type for the status of the server and for its own failures, such as a response
+//! that is too large. It also panics on details that are not base64, and reports a request that it
+//! could not encode as a broken connection.
 
 use std::pin::Pin;
 use std::sync::{Arc, OnceLock};
@@ -104,7 +105,8 @@ fn inspect_trailers(mut frame: Frame<Bytes>) -> Frame<Bytes> {
     frame
 }
 
-/// An error with unreadable details gets no mark, because the details could have identified another error.
+/// An error with unreadable details gets no mark, because the details could have identified another
+/// error.
 fn inspect_status(headers: &mut HeaderMap) {
     let Some(code) = headers.get(Status::GRPC_STATUS) else { return };
     let is_error = Code::from_bytes(code.as_bytes()) != Code::Ok;
@@ -123,5 +125,7 @@ fn inspect_status(headers: &mut HeaderMap) {
 fn is_base64(value: &HeaderValue) -> bool {
     let mut headers = HeaderMap::new();
     headers.insert("value-bin", value.clone());
-    MetadataMap::from_headers(headers).get_bin("value-bin").is_some_and(|value| value.to_bytes().is_ok())
+    MetadataMap::from_headers(headers)
+        .get_bin("value-bin")
+        .is_some_and(|value| value.to_bytes().is_ok())
 }

@@ -1,4 +1,5 @@
-//! Errors that are declared next to a proto: how a server marks them, and how a client recognizes them.
+//! Errors that are declared next to a proto: how a server marks them, and how a client recognizes
+//! them.
 
 use prost::Message;
 use tonic::{Code, Status};
@@ -17,14 +18,19 @@ pub trait Declared: Sized {
     /// The problem, with the declared detail.
     fn into_problem(self) -> Problem;
 
-    /// The error as it is sent. Without a declared domain, the server fills in the name of its service.
+    /// The error as it is sent. Without a declared domain, the server fills in the name of its
+    /// service.
     fn into_status_error(self) -> StatusError {
         let mut problem = self.into_problem();
         if let Some(reason) = Self::IDENTITY.reason {
             // A handler can add an `ErrorInfo` for the sake of its metadata.
-            let metadata = problem.find_detail::<ErrorInfo>().map(|info| info.metadata).unwrap_or_default();
+            let metadata =
+                problem.find_detail::<ErrorInfo>().map(|info| info.metadata).unwrap_or_default();
             let domain = Self::IDENTITY.domain.unwrap_or_default().to_owned();
-            problem = problem.led_by(ErrorInfo::NAME, &ErrorInfo { reason: reason.to_owned(), domain, metadata });
+            problem = problem.led_by(
+                ErrorInfo::NAME,
+                &ErrorInfo { reason: reason.to_owned(), domain, metadata },
+            );
         }
         StatusError::new(Self::IDENTITY.status, problem)
     }
@@ -49,7 +55,9 @@ impl Identity {
 
     fn fits(&self, code: Code, problem: &Problem) -> bool {
         let has_reason = |reason: &str| {
-            let infos = problem.details_named(ErrorInfo::NAME).flat_map(|any| ErrorInfo::decode(any.value.as_slice()));
+            let infos = problem
+                .details_named(ErrorInfo::NAME)
+                .flat_map(|any| ErrorInfo::decode(any.value.as_slice()));
             let mut with_reason = infos.filter(|info| info.reason == reason);
             with_reason.any(|info| self.domain.is_none_or(|domain| info.domain == domain))
         };
@@ -59,7 +67,8 @@ impl Identity {
             && self.message.is_none_or(|message| problem.message() == message)
     }
 
-    /// Compares from left to right: a reason is made for recognizing errors, while a message is made for people.
+    /// Compares from left to right: a reason is made for recognizing errors, while a message is
+    /// made for people.
     fn specificity(&self) -> [bool; 4] {
         [self.reason, self.detail, self.message, self.domain].map(|key| key.is_some())
     }
@@ -77,7 +86,8 @@ pub struct Candidate<E> {
 /// The most specific of the candidates that a status fits.
 pub fn recognize<E>(status: &Status, candidates: &[Candidate<E>]) -> Option<E> {
     let problem = Problem::from_status(status)?;
-    let mut fitting: Vec<_> = candidates.iter().filter(|one| one.identity.fits(status.code(), &problem)).collect();
+    let mut fitting: Vec<_> =
+        candidates.iter().filter(|one| one.identity.fits(status.code(), &problem)).collect();
     fitting.sort_by_key(|candidate| std::cmp::Reverse(candidate.identity.specificity()));
     fitting.into_iter().find_map(|candidate| (candidate.build)(problem.clone()))
 }

@@ -17,7 +17,8 @@ pub use self::status_error::StatusError;
 
 /// The errors of a method: a generated enum, or [`StatusError`].
 ///
-/// These types do not implement `std::error::Error`, so that `?` in a handler can tell them from internal failures.
+/// These types do not implement `std::error::Error`, so that `?` in a handler can tell them from
+/// internal failures.
 pub trait MethodError: Debug + Display + Sized + Send + 'static {
     /// The status code.
     fn code(&self) -> Code;
@@ -28,10 +29,12 @@ pub trait MethodError: Debug + Display + Sized + Send + 'static {
     /// The most specific error that a status fits. Further details, and their order, do not matter.
     fn from_status(status: &Status) -> Option<Self>;
 
-    /// The status that a server sends. `service` is the domain of a `reason` that is declared without one.
+    /// The status that a server sends. `service` is the domain of a `reason` that is declared
+    /// without one.
     fn into_status(self, service: &str) -> Status;
 
-    /// The name of a declared error. It takes no `self`, so that it cannot collide with a method of the user.
+    /// The name of a declared error. It takes no `self`, so that it cannot collide with a method of
+    /// the user.
     #[doc(hidden)]
     fn variant_name(_error: &Self) -> Option<&'static str> {
         None

@@ -10,8 +10,9 @@ use tonic::{Code, Status};
 use super::details::Detail;
 use crate::redacted::MetadataKeys;
 
-// A status travels in headers, of which peers accept 16 KiB or less. The message is sent twice: percent-encoded, which
-// can triple its size, and with the details, which base64 enlarges by a third.
+// A status travels in headers, of which peers accept 16 KiB or less. The message is sent twice:
+// percent-encoded, which can triple its size, and with the details, which base64 enlarges by a
+// third.
 const MAX_MESSAGE_SIZE: usize = 1024;
 pub(super) const MAX_DETAILS_SIZE: usize = 6 << 10;
 
@@ -26,7 +27,8 @@ pub(super) const MAX_DETAILS_SIZE: usize = 6 << 10;
 /// assert_eq!(error.find_detail::<RetryInfo>(), Some(retry));
 /// ```
 ///
-/// A server sends the first 1 KiB of the message. If the details exceed 6 KiB, it drops the last ones and logs that.
+/// A server sends the first 1 KiB of the message. If the details exceed 6 KiB, it drops the last
+/// ones and logs that.
 #[derive(Clone, Default)]
 pub struct Problem(Box<Content>);
 
@@ -60,7 +62,8 @@ impl Problem {
         self
     }
 
-    /// Sets the metadata that is sent with the status. That of a response to another call is not sent.
+    /// Sets the metadata that is sent with the status. That of a response to another call is not
+    /// sent.
     #[must_use]
     pub fn with_metadata(mut self, metadata: MetadataMap) -> Self {
         self.0.metadata = metadata;
@@ -92,7 +95,8 @@ impl Problem {
         self.details_named(name).find_map(|detail| M::decode(detail.value.as_slice()).ok())
     }
 
-    /// Puts a detail that identifies the error first, so that it is the last to be dropped. It replaces others of its type.
+    /// Puts a detail that identifies the error first, so that it is the last to be dropped. It
+    /// replaces others of its type.
     #[doc(hidden)]
     #[must_use]
     pub fn led_by<M: Message>(mut self, name: &str, detail: &M) -> Self {
@@ -128,7 +132,8 @@ impl Problem {
 /// Details can have secret fields, so only their types are shown.
 impl fmt::Debug for Problem {
     fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
-        let detail_types: Vec<&str> = self.details().iter().map(|detail| detail.type_url.as_str()).collect();
+        let detail_types: Vec<&str> =
+            self.details().iter().map(|detail| detail.type_url.as_str()).collect();
         f.debug_struct("Problem")
             .field("message", &self.message())
             .field("details", &detail_types)

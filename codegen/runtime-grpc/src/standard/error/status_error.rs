@@ -103,8 +103,10 @@ impl MethodError for StatusError {
     fn into_status(self, service: &str) -> Status {
         let code = self.code();
         let mut problem = self.into_problem();
-        if let Some(info) = problem.find_detail::<ErrorInfo>().filter(|info| info.domain.is_empty()) {
-            problem = problem.led_by(ErrorInfo::NAME, &ErrorInfo { domain: service.to_owned(), ..info });
+        if let Some(info) = problem.find_detail::<ErrorInfo>().filter(|info| info.domain.is_empty())
+        {
+            problem =
+                problem.led_by(ErrorInfo::NAME, &ErrorInfo { domain: service.to_owned(), ..info });
         }
         problem.into_status(code)
     }

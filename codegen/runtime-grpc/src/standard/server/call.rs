@@ -15,13 +15,15 @@ use super::failure::BackendStatuses;
 use crate::coverage::record_standard;
 use crate::timeout::requested_timeout;
 
-/// tonic's server has a timer for the deadline too, and reports `CANCELLED` when it fires. Ours has to be earlier.
+/// tonic's server has a timer for the deadline too, and reports `CANCELLED` when it fires. Ours has
+/// to be earlier.
 const HEAD_START: Duration = Duration::from_millis(2);
 
 /// The call that a handler serves.
 ///
-/// It dereferences to tonic's request without the message, which has `metadata()`, `extensions()`, `remote_addr()`
-/// and, with TLS, `peer_certs()`. Cloning is cheap, and every clone refers to the same call.
+/// It dereferences to tonic's request without the message, which has `metadata()`, `extensions()`,
+/// `remote_addr()` and, with TLS, `peer_certs()`. Cloning is cheap, and every clone refers to the
+/// same call.
 #[derive(Clone)]
 pub struct Call(Arc<Shared>);
 
@@ -40,13 +42,15 @@ struct Reply {
     headers: MetadataMap,
     trailers: MetadataMap,
     delays_headers: bool,
-    /// Set if a message of a request stream was refused. It ends the call, whatever the handler returns.
+    /// Set if a message of a request stream was refused. It ends the call, whatever the handler
+    /// returns.
     rejection: Option<Status>,
 }
 
 impl Call {
     pub(super) fn new(uri: Uri, request: Request<()>, backend_statuses: BackendStatuses) -> Self {
-        let deadline = requested_timeout(request.metadata()).map(|timeout| Instant::now() + timeout);
+        let deadline =
+            requested_timeout(request.metadata()).map(|timeout| Instant::now() + timeout);
         let (caller, reply) = (OnceLock::new(), Mutex::default());
         Self(Arc::new(Shared { request, uri, deadline, backend_statuses, caller, reply }))
     }
@@ -61,20 +65,22 @@ impl Call {
         split_path(self.0.uri.path()).1
     }
 
-    /// The instant at which the caller stops waiting, if it has set one. The handler is dropped then.
+    /// The instant at which the caller stops waiting, if it has set one. The handler is dropped
+    /// then.
     pub fn deadline(&self) -> Option<Instant> {
         self.0.deadline
     }
 
-    /// The value that the [authenticator](super::Server::authenticate) returned. `None` if it has another type.
+    /// The value that the [authenticator](super::Server::authenticate) returned. `None` if it has
+    /// another type.
     pub fn caller<C: Any>(&self) -> Option<&C> {
         self.0.caller.get()?.downcast_ref()
     }
 
     /// Changes the metadata that is sent before the response.
     ///
-    /// A response stream begins as soon as its handler waits for the first time, unless [`Self::delay_headers`] was
-    /// called. Headers that are set later are sent with the trailers.
+    /// A response stream begins as soon as its handler waits for the first time, unless
+    /// [`Self::delay_headers`] was called. Headers that are set later are sent with the trailers.
     pub fn edit_headers<T>(&self, edit: impl FnOnce(&mut MetadataMap) -> T) -> T {
         edit(&mut self.reply().headers)
     }
@@ -84,10 +90,11 @@ impl Call {
         edit(&mut self.reply().trailers)
     }
 
-    /// Sends the headers of a response stream only with its first message. Call it before the first `.await`.
+    /// Sends the headers of a response stream only with its first message. Call it before the first
+    /// `.await`.
     ///
-    /// The caller's function returns when the headers arrive, so the caller must not wait for it before it sends a
-    /// message that the handler needs.
+    /// The caller's function returns when the headers arrive, so the caller must not wait for it
+    /// before it sends a message that the handler needs.
     pub fn delay_headers(&self) {
         self.reply().delays_headers = true;
     }
@@ -121,7 +128,8 @@ impl Call {
         std::mem::take(&mut self.reply().headers)
     }
 
-    /// The status that ends the response, with all metadata that has not been sent. `None` stands for a plain `OK`.
+    /// The status that ends the response, with all metadata that has not been sent. `None` stands
+    /// for a plain `OK`.
     pub(super) fn final_status(&self, error: Option<Status>) -> Option<Status> {
         if let Some(status) = &error {
             record_standard(self, status);

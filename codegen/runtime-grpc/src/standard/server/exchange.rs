@@ -31,7 +31,8 @@ use crate::standard::codec::Shape;
 const BUFFERED_MESSAGES: usize = 16;
 
 /// The response of a [`Server`](super::Server).
-pub type ResponseFuture = Pin<Box<dyn Future<Output = Result<http::Response<Body>, Infallible>> + Send>>;
+pub type ResponseFuture =
+    Pin<Box<dyn Future<Output = Result<http::Response<Body>, Infallible>> + Send>>;
 
 /// Validates a message of a request.
 pub(super) type Check<Q> = fn(&Q) -> Result<(), Status>;
@@ -93,11 +94,14 @@ impl Exchange {
     where
         F: Future<Output = Result<R, Failure<E>>> + Send,
     {
-        self.marked::<E>().noticing_cancellation().respond(Shape::CLIENT_STREAM, move |call, messages| async move {
-            let requests = Receiver::new(messages, check, call.clone());
-            let handling = async { conclude(&call, handler(call.clone(), requests).await) };
-            Single::respond(&call, guarded(&call, pin!(handling)).await)
-        })
+        self.marked::<E>().noticing_cancellation().respond(
+            Shape::CLIENT_STREAM,
+            move |call, messages| async move {
+                let requests = Receiver::new(messages, check, call.clone());
+                let handling = async { conclude(&call, handler(call.clone(), requests).await) };
+                Single::respond(&call, guarded(&call, pin!(handling)).await)
+            },
+        )
     }
 
     /// One request message, a response stream.
@@ -145,8 +149,8 @@ impl Exchange {
         Self { request: noticing_cancellation(self.request).map(Body::new), ..self }
     }
 
-    /// Every kind of call is a stream in both directions for tonic, which reads nothing of the request then. So no message
-    /// of an unknown caller is decoded.
+    /// Every kind of call is a stream in both directions for tonic, which reads nothing of the
+    /// request then. So no message of an unknown caller is decoded.
     fn respond<Q: Wire, R: Wire, S, F>(
         self,
         shape: Shape,
@@ -162,9 +166,14 @@ impl Exchange {
         let span = RpcSpan::server(Some(&uri.path().trim_start_matches('/')), request.headers());
         let admit = move |request: Request<Streaming<Q>>| async move {
             let (metadata, extensions, messages) = request.into_parts();
-            let call = Call::new(uri, Request::from_parts(metadata, extensions, ()), settings.backend_statuses);
+            let call = Call::new(
+                uri,
+                Request::from_parts(metadata, extensions, ()),
+                settings.backend_statuses,
+            );
             if let Some(authenticator) = &settings.authenticator {
-                let caller = guarded(&call, pin!(async { authenticator(call.clone()).await })).await;
+                let caller =
+                    guarded(&call, pin!(async { authenticator(call.clone()).await })).await;
                 call.set_caller(caller.map_err(|status| refusal(&call, status))?);
             }
             serve(call, messages).await
@@ -197,22 +206,37 @@ fn conclude<R, E: MethodError>(call: &Call, result: Result<R, Failure<E>>) -> Re
 }
 
 /// Ends `work` at the deadline, and turns a panic into `INTERNAL`.
-async fn guarded<T>(call: &Call, mut work: Pin<&mut impl Future<Output = Result<T, Status>>>) -> Result<T, Status> {
+async fn guarded<T>(
+    call: &Call,
+    mut work: Pin<&mut impl Future<Output = Result<T, Status>>>,
+) -> Result<T, Status> {
     let mut timer = pin!(call.respond_by().map(tokio::time::sleep_until));
-    std::future::poll_fn(|context| match catch_unwind(AssertUnwindSafe(|| work.as_mut().poll(context))) {
-        Ok(Poll::Pending) => match timer.as_mut().as_pin_mut() {
-            Some(timer) => timer.poll(context).map(|()| Err(Status::deadline_exceeded("the deadline has passed"))),
-            None => Poll::Pending,
-        },
-        Ok(done) => done,
-        Err(payload) => Poll::Ready(Err(log_panic(call, &*payload))),
+    std::future::poll_fn(|context| {
+        match catch_unwind(AssertUnwindSafe(|| work.as_mut().poll(context))) {
+            Ok(Poll::Pending) => match timer.as_mut().as_pin_mut() {
+                Some(timer) => timer
+                    .poll(context)
+                    .map(|()| Err(Status::deadline_exceeded("the deadline has passed"))),
+                None => Poll::Pending,
+            },
+            Ok(done) => done,
+            Err(payload) => Poll::Ready(Err(log_panic(call, &*payload))),
+        }
     })
     .await
 }
 
 fn log_panic(call: &Call, payload: &(dyn Any + Send)) -> Status {
-    let text = payload.downcast_ref::<&str>().copied().or_else(|| payload.downcast_ref::<String>().map(String::as_str));
-    tracing::error!(service = call.service(), method = call.method(), panic = text, "the handler panicked");
+    let text = payload
+        .downcast_ref::<&str>()
+        .copied()
+        .or_else(|| payload.downcast_ref::<String>().map(String::as_str));
+    tracing::error!(
+        service = call.service(),
+        method = call.method(),
+        panic = text,
+        "the handler panicked"
+    );
     internal_error()
 }
 

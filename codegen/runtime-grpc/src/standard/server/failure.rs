@@ -17,12 +17,14 @@ type Cause = Box<dyn Error + Send + Sync>;
 
 /// The reason why a handler did not succeed. `E` is the error type of the method.
 ///
-/// `?` and `.into()` create it from an error of the method, and from any other error, such as one of a database.
-/// The latter is logged with its location, and the caller receives `INTERNAL` without the cause.
+/// `?` and `.into()` create it from an error of the method, and from any other error, such as one
+/// of a database. The latter is logged with its location, and the caller receives `INTERNAL`
+/// without the cause.
 /// A `tonic::Status` is sent, with details of any form, if it is one of the method's errors.
 /// Otherwise it is an internal failure.
 /// An error that comes from another call is sent without its metadata, and
-/// [`Server::mask_backend_statuses`](super::Server::mask_backend_statuses) hides such a `tonic::Status` altogether.
+/// [`Server::mask_backend_statuses`](super::Server::mask_backend_statuses) hides such a
+/// `tonic::Status` altogether.
 ///
 /// ```
 /// use counterpart_grpc::standard::{Failure, StatusError};
@@ -43,8 +45,8 @@ pub enum Failure<E> {
     Unimplemented,
     /// Any other failure.
     Internal(Internal),
-    /// The request violates its rules. The caller receives the same `INVALID_ARGUMENT` as from the server's own check,
-    /// even if the method does not declare it.
+    /// The request violates its rules. The caller receives the same `INVALID_ARGUMENT` as from the
+    /// server's own check, even if the method does not declare it.
     Invalid(Violations),
 }
 
@@ -67,13 +69,18 @@ impl<E: MethodError> Failure<E> {
             Self::Problem(error) => error.into_status(call.service()),
             Self::Unimplemented => not_implemented(),
             Self::Invalid(violations) => violations.into_status(),
-            Self::Internal(failure) if failure.cause.is::<Interrupted>() => Status::cancelled(failure.to_string()),
+            Self::Internal(failure) if failure.cause.is::<Interrupted>() => {
+                Status::cancelled(failure.to_string())
+            }
             Self::Internal(failure) => {
-                let sent = failure.status_to_send(call).and_then(|status| sendable::<E>(status, call.service()));
+                let sent = failure
+                    .status_to_send(call)
+                    .and_then(|status| sendable::<E>(status, call.service()));
                 sent.unwrap_or_else(|| failure.log(call))
             }
         };
-        // The headers and trailers of a backend are meant for this service, and can contain its session.
+        // The headers and trailers of a backend are meant for this service, and can contain its
+        // session.
         if has_received_metadata(&status) {
             status.metadata_mut().clear();
         }
@@ -103,7 +110,8 @@ impl Internal {
 
     fn status_to_send(&self, call: &Call) -> Option<&Status> {
         let status = self.cause.downcast_ref::<Status>()?;
-        let is_masked = call.backend_statuses() == BackendStatuses::Masked && may_be_received(status);
+        let is_masked =
+            call.backend_statuses() == BackendStatuses::Masked && may_be_received(status);
         (!is_masked).then_some(status)
     }
 

@@ -40,15 +40,18 @@ pub trait Routes: Send + Sync + 'static {
     fn route(self: Arc<Self>, exchange: Exchange) -> ResponseFuture;
 }
 
-/// A service with its handlers. It is a service of tower, so layers and tonic's interceptors can wrap it.
+/// A service with its handlers. It is a service of tower, so layers and tonic's interceptors can
+/// wrap it.
 ///
-/// A handler is dropped when its caller leaves or the deadline passes. Spawn a task for work that has to be completed.
+/// A handler is dropped when its caller leaves or the deadline passes. Spawn a task for work that
+/// has to be completed.
 pub struct Server<R> {
     routes: Arc<R>,
     settings: Arc<Settings>,
 }
 
-type Authentication = Pin<Box<dyn Future<Output = Result<Box<dyn Any + Send + Sync>, Status>> + Send>>;
+type Authentication =
+    Pin<Box<dyn Future<Output = Result<Box<dyn Any + Send + Sync>, Status>> + Send>>;
 
 #[derive(Clone, Default)]
 struct Settings {
@@ -69,10 +72,13 @@ impl<R: Routes> Server<R> {
         Self { routes: Arc::new(routes), settings: Arc::new(settings) }
     }
 
-    /// Runs a function before the request is decoded. Handlers get its value from [`Call::caller`], and its error ends the
-    /// call, also for methods that do not declare that error.
+    /// Runs a function before the request is decoded. Handlers get its value from [`Call::caller`],
+    /// and its error ends the call, also for methods that do not declare that error.
     #[must_use]
-    pub fn authenticate<C, F>(self, authenticator: impl Fn(Call) -> F + Send + Sync + 'static) -> Self
+    pub fn authenticate<C, F>(
+        self,
+        authenticator: impl Fn(Call) -> F + Send + Sync + 'static,
+    ) -> Self
     where
         C: Any + Send + Sync,
         F: Future<Output = Result<C, Failure<StatusError>>> + Send + 'static,
@@ -87,11 +93,13 @@ impl<R: Routes> Server<R> {
         self.with(|settings| settings.authenticator = Some(Arc::new(erased)))
     }
 
-    /// Treats a `tonic::Status` from another call as an internal failure: it is logged, and the caller receives `INTERNAL`.
+    /// Treats a `tonic::Status` from another call as an internal failure: it is logged, and the
+    /// caller receives `INTERNAL`.
     ///
-    /// Otherwise `?` passes on the code and message of a backend, whose `UNAUTHENTICATED` is not about this caller.
-    /// Every `Status` with metadata or a source counts as received, because tonic does not mark them. To send metadata of
-    /// your own, use [`Call::edit_trailers`] or [`Problem::with_metadata`](super::Problem::with_metadata).
+    /// Otherwise `?` passes on the code and message of a backend, whose `UNAUTHENTICATED` is not
+    /// about this caller. Every `Status` with metadata or a source counts as received, because
+    /// tonic does not mark them. To send metadata of your own, use [`Call::edit_trailers`] or
+    /// [`Problem::with_metadata`](super::Problem::with_metadata).
     #[must_use]
     pub fn mask_backend_statuses(self) -> Self {
         self.with(|settings| settings.backend_statuses = BackendStatuses::Masked)
@@ -157,7 +165,8 @@ where
             body_limit.set(limit);
         }
         let is_ours = call::split_path(request.uri().path()).0 == R::SERVICE;
-        let exchange = Exchange { request: request.map(Body::new), settings: Arc::clone(&self.settings) };
+        let exchange =
+            Exchange { request: request.map(Body::new), settings: Arc::clone(&self.settings) };
         if is_ours { Arc::clone(&self.routes).route(exchange) } else { exchange.unknown() }
     }
 }
@@ -174,12 +183,17 @@ impl<R> Clone for Server<R> {
 
 impl<R: Routes> fmt::Debug for Server<R> {
     fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
-        f.debug_struct("Server").field("service", &R::SERVICE).field("settings", &self.settings).finish_non_exhaustive()
+        f.debug_struct("Server")
+            .field("service", &R::SERVICE)
+            .field("settings", &self.settings)
+            .finish_non_exhaustive()
     }
 }
 
 impl fmt::Debug for Settings {
     fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
-        f.debug_struct("Settings").field("authenticates", &self.authenticator.is_some()).finish_non_exhaustive()
+        f.debug_struct("Settings")
+            .field("authenticates", &self.authenticator.is_some())
+            .finish_non_exhaustive()
     }
 }

@@ -19,7 +19,10 @@ pub(super) struct Single<R> {
 }
 
 impl<R> Single<R> {
-    pub(super) fn respond(call: &Call, result: Result<R, Status>) -> Result<Response<Self>, Status> {
+    pub(super) fn respond(
+        call: &Call,
+        result: Result<R, Status>,
+    ) -> Result<Response<Self>, Status> {
         let message = result.map_err(|status| refusal(call, status))?;
         let headers = call.take_headers();
         let body = Self { message: Some(message), trailers: call.final_status(None) };
@@ -45,22 +48,28 @@ pub(super) struct Streamed<R> {
 }
 
 enum Handler {
-    /// In a task of its own, because tonic does not poll a response while the caller is not reading. A handler that
-    /// stood still with it could hold a lock or a database connection for as long as the caller likes.
+    /// In a task of its own, because tonic does not poll a response while the caller is not
+    /// reading. A handler that stood still with it could hold a lock or a database connection for
+    /// as long as the caller likes.
     Running(JoinHandle<Result<(), Status>>),
     /// With its error, until that is sent.
     Returned(Option<Status>),
 }
 
 impl<R: Unpin> Streamed<R> {
-    /// Runs the handler until it waits, so that its headers, or an immediate error, begin the response.
+    /// Runs the handler until it waits, so that its headers, or an immediate error, begin the
+    /// response.
     pub(super) async fn respond(
         call: Call,
         messages: mpsc::Receiver<R>,
         handling: impl Future<Output = Result<(), Status>> + Send + 'static,
     ) -> Result<Response<Self>, Status> {
         let mut handling = Box::pin(handling);
-        let handler = match std::future::poll_fn(|context| Poll::Ready(handling.as_mut().poll(context))).await {
+        let handler = match std::future::poll_fn(|context| {
+            Poll::Ready(handling.as_mut().poll(context))
+        })
+        .await
+        {
             Poll::Ready(Err(status)) if messages.is_empty() => return Err(refusal(&call, status)),
             Poll::Ready(result) => Handler::Returned(result.err()),
             Poll::Pending => Handler::Running(tokio::spawn(handling.in_current_span())),
@@ -83,7 +92,8 @@ impl<R: Unpin> Streamed<R> {
             if let Poll::Ready(Some(message)) = self.messages.poll_recv(context) {
                 return Poll::Ready(Some(message));
             }
-            let result = ready!(Pin::new(task).poll(context)).unwrap_or_else(|_| Err(internal_error()));
+            let result =
+                ready!(Pin::new(task).poll(context)).unwrap_or_else(|_| Err(internal_error()));
             self.handler = Handler::Returned(result.err());
         }
         // The handler may have passed clones of its sender to other tasks.

@@ -2,9 +2,11 @@
 
 use std::sync::Arc;
 
-/// Handlers that the rest of the program uses too: `service(SharedHandlers(Arc::clone(&handlers)))`.
+/// Handlers that the rest of the program uses too:
+/// `service(SharedHandlers(Arc::clone(&handlers)))`.
 ///
-/// It takes the place of tonic's `from_arc`. With the interface `v3`, `service` also takes the `Arc` itself.
+/// It takes the place of tonic's `from_arc`. With the interface `v3`, `service` also takes the
+/// `Arc` itself.
 #[derive(Debug)]
 pub struct SharedHandlers<H>(pub Arc<H>);
 

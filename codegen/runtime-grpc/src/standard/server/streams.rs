@@ -17,7 +17,8 @@ use super::exchange::Check;
 pub enum Interrupted {
     /// The caller has left, or the call has ended.
     Cancelled,
-    /// A message of the caller is invalid, or the stream broke. The call ends with the reason, whatever the handler returns.
+    /// A message of the caller is invalid, or the stream broke. The call ends with the reason,
+    /// whatever the handler returns.
     Rejected(String),
 }
 
@@ -48,7 +49,8 @@ impl<Q> Receiver<Q> {
         Self { messages, check, call, interrupted: None }
     }
 
-    /// Waits for the next message. After an error, it returns that error again. It is safe to cancel.
+    /// Waits for the next message. After an error, it returns that error again. It is safe to
+    /// cancel.
     pub async fn message(&mut self) -> Result<Option<Q>, Interrupted> {
         if let Some(interrupted) = &self.interrupted {
             return Err(interrupted.clone());
@@ -77,8 +79,14 @@ impl<Q> Receiver<Q> {
     }
 
     /// The only message of a method without a request stream.
-    pub(super) async fn only_message(mut messages: Streaming<Q>, check: Check<Q>) -> Result<Q, Status> {
-        let message = messages.message().await?.ok_or_else(|| Status::internal("the request has no message"))?;
+    pub(super) async fn only_message(
+        mut messages: Streaming<Q>,
+        check: Check<Q>,
+    ) -> Result<Q, Status> {
+        let message = messages
+            .message()
+            .await?
+            .ok_or_else(|| Status::internal("the request has no message"))?;
         if messages.message().await?.is_some() {
             return Err(Status::internal("the request has more than one message"));
         }
@@ -113,7 +121,8 @@ impl<R> Sender<R> {
         self.0.send(message).await.map_err(|_| Interrupted::Cancelled)
     }
 
-    /// Waits until the call has ended. Only other tasks need this: the handler itself is dropped when the caller leaves.
+    /// Waits until the call has ended. Only other tasks need this: the handler itself is dropped
+    /// when the caller leaves.
     pub async fn closed(&self) {
         self.0.closed().await;
     }

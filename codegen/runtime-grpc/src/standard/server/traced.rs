@@ -11,7 +11,8 @@ use tracing::Instrument;
 use super::ResponseFuture;
 use crate::span::RpcSpan;
 
-/// Reads the status from the response, because tonic creates some itself, such as that for a message that is too large.
+/// Reads the status from the response, because tonic creates some itself, such as that for a
+/// message that is too large.
 pub(super) fn traced(mut span: RpcSpan, responding: ResponseFuture) -> ResponseFuture {
     if !span.is_open() {
         return responding;

@@ -8,7 +8,10 @@ macro_rules! serve {
     ($kind:ident $adapter:ident, $handler:path, $request:ident) => {{
         let handlers = ::std::sync::Arc::clone(&$adapter.handlers);
         let $request = $crate::__private::served_by(&handlers, $request);
-        $crate::server::$kind($request, |call, request| async move { $handler(&*handlers, call, request).await }).await
+        $crate::server::$kind($request, |call, request| async move {
+            $handler(&*handlers, call, request).await
+        })
+        .await
     }};
     ($kind:ident $adapter:ident, $handler:path, $request:ident, sender) => {{
         let handlers = ::std::sync::Arc::clone(&$adapter.handlers);
@@ -21,12 +24,18 @@ macro_rules! serve {
     (unary $adapter:ident.$method:ident, $request:ident) => {{
         let handlers = ::std::sync::Arc::clone(&$adapter.handlers);
         let $request = $crate::__private::served_by(&handlers, $request);
-        $crate::server::unary($request, |call, request| async move { handlers.$method(call, request).await }).await
+        $crate::server::unary($request, |call, request| async move {
+            handlers.$method(call, request).await
+        })
+        .await
     }};
     (gather $adapter:ident.$method:ident, $request:ident) => {{
         let handlers = ::std::sync::Arc::clone(&$adapter.handlers);
         let $request = $crate::__private::served_by(&handlers, $request);
-        $crate::server::gather($request, |call, messages| async move { handlers.$method(call, messages).await }).await
+        $crate::server::gather($request, |call, messages| async move {
+            handlers.$method(call, messages).await
+        })
+        .await
     }};
     ($kind:ident $adapter:ident.$method:ident, $request:ident) => {{
         let handlers = ::std::sync::Arc::clone(&$adapter.handlers);
@@ -43,17 +52,17 @@ macro_rules! serve {
 macro_rules! call {
     ($kind:ident $client:ident, $method:path, $request:ident) => {{
         let mut transport = ::core::clone::Clone::clone(&$client.transport);
-        $crate::client::$kind(
-            $client.timeout,
-            $request,
-            |request| async move { $method(&mut transport, request).await },
-        )
+        $crate::client::$kind($client.timeout, $request, |request| async move {
+            $method(&mut transport, request).await
+        })
         .await
     }};
     // The form in the generated code of earlier releases.
     ($kind:ident $client:ident.$method:ident, $request:ident) => {{
         let mut transport = $client.transport.clone();
-        $crate::client::$kind($client.timeout, $request, |request| async move { transport.$method(request).await })
-            .await
+        $crate::client::$kind($client.timeout, $request, |request| async move {
+            transport.$method(request).await
+        })
+        .await
     }};
 }

@@ -17,11 +17,16 @@ macro_rules! event {
 
             fn assemble(head: $crate::EventHead, kind: Self::Kind) -> Self {
                 type Wire = $head_type;
-                Self { $head: Some(Wire { $sequence: head.sequence, $at: head.at }), $member: Some(kind) }
+                Self {
+                    $head: Some(Wire { $sequence: head.sequence, $at: head.at }),
+                    $member: Some(kind),
+                }
             }
 
             fn into_parts(self) -> (Option<$crate::EventHead>, Option<Self::Kind>) {
-                let head = self.$head.map(|head| $crate::EventHead { sequence: head.$sequence, at: head.$at });
+                let head = self
+                    .$head
+                    .map(|head| $crate::EventHead { sequence: head.$sequence, at: head.$at });
                 (head, self.$member)
             }
 
@@ -46,7 +51,8 @@ macro_rules! event {
     };
 }
 
-/// Declares a sender with one function per event, except for the last one, which is the result of the handler.
+/// Declares a sender with one function per event, except for the last one, which is the result of
+/// the handler.
 #[doc(hidden)]
 #[macro_export]
 macro_rules! event_sender {

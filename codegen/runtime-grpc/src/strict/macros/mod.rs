@@ -1,4 +1,5 @@
-//! Macros that generated code consists of. The generator passes data; the code is here, where it can be read and tested.
+//! Macros that generated code consists of. The generator passes data; the code is here, where it
+//! can be read and tested.
 
 mod call;
 mod contract;

@@ -60,7 +60,8 @@ macro_rules! detail {
     };
 }
 
-/// Declares the struct of one error code. With `retryable`, the contract leaves it to each error whether it may be retried.
+/// Declares the struct of one error code. With `retryable`, the contract leaves it to each error
+/// whether it may be retried.
 #[doc(hidden)]
 #[macro_export]
 macro_rules! problem {

@@ -10,7 +10,8 @@ use std::sync::Arc;
 /// Anything longer is a sentence, which can quote the request.
 const LONGEST_CODE: usize = 64;
 
-/// The reason why [`OAuth2`](super::OAuth2) has no token. Neither `Display` nor `Debug` shows secrets or tokens.
+/// The reason why [`OAuth2`](super::OAuth2) has no token. Neither `Display` nor `Debug` shows
+/// secrets or tokens.
 ///
 /// ```
 /// use counterpart::client::{CallError, OAuth2Error, TransportError};
@@ -46,16 +47,20 @@ impl OAuth2Error {
     pub fn code(&self) -> Option<&str> {
         if let Cause::Refused { code, .. } = &self.0 { code.as_deref() } else { None }
     }
-    /// The property `error_description` of the response. Some servers quote the secret or the token in it.
+    /// The property `error_description` of the response. Some servers quote the secret or the token
+    /// in it.
     pub fn description(&self) -> Option<&str> {
         if let Cause::Refused { description, .. } = &self.0 { description.as_deref() } else { None }
     }
 
-    /// Returns true if the settings or the credentials are wrong, so that another request would fail too.
+    /// Returns true if the settings or the credentials are wrong, so that another request would
+    /// fail too.
     pub(in crate::client) fn is_lasting(&self) -> bool {
         match &self.0 {
             Cause::Settings(_) => true,
-            Cause::Refused { status, .. } => !status.is_server_error() && !matches!(status.as_u16(), 408 | 429),
+            Cause::Refused { status, .. } => {
+                !status.is_server_error() && !matches!(status.as_u16(), 408 | 429)
+            }
             Cause::NoResponse(_) | Cause::NotStored(_) | Cause::Interrupted => false,
         }
     }
@@ -66,8 +71,11 @@ impl OAuth2Error {
         mut secrets: impl Iterator<Item = &'s str>,
     ) -> Self {
         let code = response.map(|response| response.error().to_string()).filter(|code| {
-            let is_word = code.bytes().all(|byte| byte.is_ascii_alphanumeric() || b"_-.".contains(&byte));
-            is_word && code.len() <= LONGEST_CODE && !secrets.any(|secret| !secret.is_empty() && code.contains(secret))
+            let is_word =
+                code.bytes().all(|byte| byte.is_ascii_alphanumeric() || b"_-.".contains(&byte));
+            is_word
+                && code.len() <= LONGEST_CODE
+                && !secrets.any(|secret| !secret.is_empty() && code.contains(secret))
         });
         let description = response.and_then(BasicErrorResponse::error_description).cloned();
         Self(Cause::Refused { status, code, description })
@@ -88,7 +96,9 @@ impl fmt::Display for OAuth2Error {
             Cause::Refused { status, code: Some(code), .. } => {
                 write!(f, "the token endpoint responded with {status} and the error `{code}`")
             }
-            Cause::Refused { status, .. } => write!(f, "the token endpoint responded with {status} and no token"),
+            Cause::Refused { status, .. } => {
+                write!(f, "the token endpoint responded with {status} and no token")
+            }
             Cause::NotStored(_) => f.write_str("the new refresh token could not be stored"),
             Cause::Interrupted => f.write_str("the request for a token was interrupted"),
         }
@@ -97,7 +107,10 @@ impl fmt::Display for OAuth2Error {
 
 impl fmt::Debug for OAuth2Error {
     fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
-        f.debug_struct("OAuth2Error").field("message", &self.to_string()).field("source", &self.source()).finish()
+        f.debug_struct("OAuth2Error")
+            .field("message", &self.to_string())
+            .field("source", &self.source())
+            .finish()
     }
 }
 

@@ -19,8 +19,9 @@ type Storing = Pin<Box<dyn Future<Output = Result<(), BoxError>> + Send>>;
 
 /// Requests access tokens with client credentials or with a refresh token.
 ///
-/// Pass it wherever a client accepts a token. For a security scheme with OAuth flows, a generated client supplies the URL
-/// and the scopes from its document, so `client.with_login(OAuth2::client_credentials(id, secret))` is enough.
+/// Pass it wherever a client accepts a token. For a security scheme with OAuth flows, a generated
+/// client supplies the URL and the scopes from its document, so
+/// `client.with_login(OAuth2::client_credentials(id, secret))` is enough.
 ///
 /// ```
 /// use counterpart::client::{Client, Credential, OAuth2, ReqwestTransport};
@@ -35,8 +36,8 @@ type Storing = Pin<Box<dyn Future<Output = Result<(), BoxError>> + Send>>;
 /// Tokens are renewed as by [`TokenSource::renewable`]. If that fails, the call fails with a
 /// [`TransportError::Token`](super::TransportError::Token) that contains an [`OAuth2Error`].
 ///
-/// To share the tokens among several clients, convert this into a [`TokenSource`] and clone that. The first client then
-/// supplies the URL, the scopes and the transport.
+/// To share the tokens among several clients, convert this into a [`TokenSource`] and clone that.
+/// The first client then supplies the URL, the scopes and the transport.
 pub struct OAuth2 {
     client_id: String,
     client_secret: Option<String>,
@@ -53,16 +54,19 @@ pub struct OAuth2 {
 impl OAuth2 {
     /// Requests tokens for the program itself.
     ///
-    /// The defaults come from the flow `clientCredentials` of the document: its `tokenUrl`, and those of its scopes that
-    /// the generated operations require.
-    pub fn client_credentials(client_id: impl Into<String>, client_secret: impl Into<String>) -> Self {
+    /// The defaults come from the flow `clientCredentials` of the document: its `tokenUrl`, and
+    /// those of its scopes that the generated operations require.
+    pub fn client_credentials(
+        client_id: impl Into<String>,
+        client_secret: impl Into<String>,
+    ) -> Self {
         Self::new(client_id.into()).with_client_secret(client_secret)
     }
     /// Requests tokens for a user who has signed in before.
     ///
-    /// The default URL is the `refreshUrl` of the document, or else its `tokenUrl`. By default, the tokens have the scopes
-    /// that the user has granted. If the server replaces the refresh token, the new one is used from then on, and passed
-    /// to [`on_rotation`](Self::on_rotation).
+    /// The default URL is the `refreshUrl` of the document, or else its `tokenUrl`. By default, the
+    /// tokens have the scopes that the user has granted. If the server replaces the refresh token,
+    /// the new one is used from then on, and passed to [`on_rotation`](Self::on_rotation).
     pub fn refresh_token(client_id: impl Into<String>, refresh_token: impl Into<String>) -> Self {
         Self { refresh_token: Some(refresh_token.into()), ..Self::new(client_id.into()) }
     }
@@ -80,7 +84,8 @@ impl OAuth2 {
         }
     }
 
-    /// Sets the secret of a confidential client. It is sent with Basic authentication (`client_secret_basic`).
+    /// Sets the secret of a confidential client. It is sent with Basic authentication
+    /// (`client_secret_basic`).
     #[must_use]
     pub fn with_client_secret(self, client_secret: impl Into<String>) -> Self {
         Self { client_secret: Some(client_secret.into()), ..self }
@@ -92,8 +97,9 @@ impl OAuth2 {
     }
     /// Replaces the URL of the document.
     ///
-    /// Like that one, it can be relative to the base URL of the client: for `https://api.example/v1`, `token` is
-    /// `https://api.example/v1/token`, and `/token` is `https://api.example/token`.
+    /// Like that one, it can be relative to the base URL of the client: for
+    /// `https://api.example/v1`, `token` is `https://api.example/v1/token`, and `/token` is
+    /// `https://api.example/token`.
     #[must_use]
     pub fn with_token_url(self, url: impl Into<String>) -> Self {
         Self { token_url: Some(url.into()), ..self }
@@ -111,17 +117,19 @@ impl OAuth2 {
     }
     /// Requests tokens over this transport, which gets the path and the query of the URL.
     ///
-    /// By default, they are requested with the settings of the client's transport, but without its middleware. That
-    /// requires a transport over reqwest from `new` or `with_builder`. Any other has no connection to the authorization
-    /// server, or might follow a redirect with the secret.
+    /// By default, they are requested with the settings of the client's transport, but without its
+    /// middleware. That requires a transport over reqwest from `new` or `with_builder`. Any other
+    /// has no connection to the authorization server, or might follow a redirect with the secret.
     #[must_use]
     pub fn with_transport(self, transport: impl Transport + 'static) -> Self {
         Self { transport: Some(Arc::new(transport)), ..self }
     }
-    /// Calls `store` with each refresh token that replaces the previous one, before the new access token is used.
+    /// Calls `store` with each refresh token that replaces the previous one, before the new access
+    /// token is used.
     ///
-    /// It is also called if the call that needed the token has been cancelled. If it fails, the renewal fails; the new
-    /// refresh token is kept in memory, and the next renewal calls `store` again.
+    /// It is also called if the call that needed the token has been cancelled. If it fails, the
+    /// renewal fails; the new refresh token is kept in memory, and the next renewal calls `store`
+    /// again.
     #[must_use]
     pub fn on_rotation<F, E>(self, store: impl Fn(String) -> F + Send + Sync + 'static) -> Self
     where

@@ -10,7 +10,8 @@ use std::sync::{Arc, OnceLock};
 use std::time::Duration;
 use tokio::sync::{Mutex, oneshot};
 
-/// It is shorter than the default timeout of a call, so that the call can still use its old token or name the cause.
+/// It is shorter than the default timeout of a call, so that the call can still use its old token
+/// or name the cause.
 const TIMEOUT: Duration = Duration::from_secs(20);
 
 #[derive(Clone)]
@@ -20,7 +21,8 @@ struct Shared {
     settings: OAuth2,
     /// It is set when the first client gets the credential.
     endpoint: OnceLock<Result<TokenEndpoint, OAuth2Error>>,
-    /// It is locked during a renewal, because a server may revoke the grant if a refresh token is used twice.
+    /// It is locked during a renewal, because a server may revoke the grant if a refresh token is
+    /// used twice.
     refresh_token: Mutex<Option<RefreshToken>>,
     /// The renewal whose outcome no call has received yet.
     unclaimed: Mutex<Option<oneshot::Receiver<Finished>>>,
@@ -39,13 +41,16 @@ struct RefreshToken {
 
 impl Session {
     pub(super) fn new(settings: OAuth2) -> Self {
-        let first = settings.refresh_token.clone().map(|token| RefreshToken { current: token.clone(), stored: token });
+        let first = settings
+            .refresh_token
+            .clone()
+            .map(|token| RefreshToken { current: token.clone(), stored: token });
         let (refresh_token, unclaimed) = (Mutex::new(first), Mutex::new(None));
         Self(Arc::new(Shared { settings, endpoint: OnceLock::new(), refresh_token, unclaimed }))
     }
 
-    /// Takes over the renewal of a cancelled call, or starts one. Otherwise, calls that give up sooner than the server
-    /// responds would queue up requests and never get a token.
+    /// Takes over the renewal of a cancelled call, or starts one. Otherwise, calls that give up
+    /// sooner than the server responds would queue up requests and never get a token.
     async fn next_token(self) -> Result<AccessToken, OAuth2Error> {
         let mut unclaimed = self.0.unclaimed.lock().await;
         let start = Instant::now();
@@ -66,7 +71,8 @@ impl Session {
         }
     }
 
-    /// The renewal is a task of its own. If it ended with a cancelled call, the only valid refresh token could be lost.
+    /// The renewal is a task of its own. If it ended with a cancelled call, the only valid refresh
+    /// token could be lost.
     fn start_renewal(&self) -> oneshot::Receiver<Finished> {
         let (session, (sender, receiver)) = (self.clone(), oneshot::channel());
         spawn(async move {
@@ -77,12 +83,14 @@ impl Session {
     }
 
     async fn request_token(self) -> Result<AccessToken, OAuth2Error> {
-        let endpoint = self.0.endpoint.get().ok_or(Cause::Settings("the credential belongs to no client"))?;
+        let endpoint =
+            self.0.endpoint.get().ok_or(Cause::Settings("the credential belongs to no client"))?;
         let endpoint = endpoint.as_ref().map_err(OAuth2Error::clone)?;
         let mut refresh_token = self.0.refresh_token.lock().await;
         let current = refresh_token.as_ref().map(|token| token.current.as_str());
         let issued = timeout(TIMEOUT, endpoint.request(&self.0.settings, current)).await;
-        let issued = issued.map_err(|_| Cause::NoResponse(Arc::new(TransportError::TimedOut)))??;
+        let issued =
+            issued.map_err(|_| Cause::NoResponse(Arc::new(TransportError::TimedOut)))??;
         if let Some(refresh_token) = refresh_token.as_mut() {
             if let Some(replacement) = issued.refresh_token {
                 refresh_token.current = replacement;
@@ -93,10 +101,13 @@ impl Session {
     }
 
     async fn store(&self, token: &mut RefreshToken) -> Result<(), BoxError> {
-        let Some(store) = self.0.settings.store.as_ref().filter(|_| token.current != token.stored) else {
+        let Some(store) = self.0.settings.store.as_ref().filter(|_| token.current != token.stored)
+        else {
             return Ok(());
         };
-        timeout(TIMEOUT, store(token.current.clone())).await.map_err(|_| "`on_rotation` did not finish in time")??;
+        timeout(TIMEOUT, store(token.current.clone()))
+            .await
+            .map_err(|_| "`on_rotation` did not finish in time")??;
         token.stored.clone_from(&token.current);
         Ok(())
     }

@@ -8,8 +8,9 @@ use crate::client::{AccessToken, OAuth2Flows, Transport, TransportError};
 use ::oauth2::basic::{BasicErrorResponse, BasicTokenIntrospectionResponse, BasicTokenType};
 use ::oauth2::url::{Position, Url};
 use ::oauth2::{
-    AsyncHttpClient, AuthType, ClientId, ClientSecret, EndpointNotSet, EndpointSet, HttpRequest, HttpResponse,
-    RefreshToken, RequestTokenError, Scope, StandardRevocableToken, TokenResponse, TokenUrl,
+    AsyncHttpClient, AuthType, ClientId, ClientSecret, EndpointNotSet, EndpointSet, HttpRequest,
+    HttpResponse, RefreshToken, RequestTokenError, Scope, StandardRevocableToken, TokenResponse,
+    TokenUrl,
 };
 use http::StatusCode;
 use serde::{Deserialize, Serialize};
@@ -20,11 +21,14 @@ use std::time::Duration;
 
 /// The maximum size of a response, in bytes.
 const BODY_LIMIT: u64 = 1 << 20;
-/// The crate `oauth2` needs an absolute URL. Nothing is sent to this host, because the transport knows its server.
+/// The crate `oauth2` needs an absolute URL. Nothing is sent to this host, because the transport
+/// knows its server.
 const PLACEHOLDER: &str = "http://token.invalid/";
 
-const NO_URL: &str = "the document has no URL for this flow, so set one with `OAuth2::with_token_url`";
-const INVALID_URL: &str = "the token URL is invalid: it must be relative, or begin with `http://` or `https://`";
+const NO_URL: &str =
+    "the document has no URL for this flow, so set one with `OAuth2::with_token_url`";
+const INVALID_URL: &str =
+    "the token URL is invalid: it must be relative, or begin with `http://` or `https://`";
 const NO_TRANSPORT: &str =
     "the transport of the client cannot request tokens, so set one with `OAuth2::with_transport`";
 
@@ -54,14 +58,21 @@ pub(super) struct Issued {
 
 impl TokenEndpoint {
     /// Completes the settings with the transport and the document of a client.
-    pub(super) fn new(settings: &OAuth2, transport: &dyn Transport, flows: OAuth2Flows) -> Result<Self, OAuth2Error> {
+    pub(super) fn new(
+        settings: &OAuth2,
+        transport: &dyn Transport,
+        flows: OAuth2Flows,
+    ) -> Result<Self, OAuth2Error> {
         let (documented_url, documented_scopes) = match settings.refresh_token {
             Some(_) => (flows.refresh_url, &[][..]),
             None => (flows.token_url, flows.scopes),
         };
-        let reference = settings.token_url.as_deref().or(documented_url).ok_or(Cause::Settings(NO_URL))?;
+        let reference =
+            settings.token_url.as_deref().or(documented_url).ok_or(Cause::Settings(NO_URL))?;
         let url = Url::parse(PLACEHOLDER).and_then(|base| base.join(reference)).ok();
-        let url = url.filter(|url| matches!(url.scheme(), "http" | "https")).ok_or(Cause::Settings(INVALID_URL))?;
+        let url = url
+            .filter(|url| matches!(url.scheme(), "http" | "https"))
+            .ok_or(Cause::Settings(INVALID_URL))?;
         let destination = match &settings.transport {
             Some(own) => {
                 let target = url[Position::BeforePath..Position::AfterQuery].to_owned();
@@ -74,7 +85,11 @@ impl TokenEndpoint {
             None => documented_scopes.iter().map(|&scope| Scope::new(scope.to_owned())).collect(),
         };
         let mut client = Client::<EndpointNotSet>::new(ClientId::new(settings.client_id.clone()))
-            .set_auth_type(if settings.sends_secret_in_body { AuthType::RequestBody } else { AuthType::BasicAuth })
+            .set_auth_type(if settings.sends_secret_in_body {
+                AuthType::RequestBody
+            } else {
+                AuthType::BasicAuth
+            })
             .set_token_uri(TokenUrl::from_url(url));
         if let Some(secret) = &settings.client_secret {
             client = client.set_client_secret(ClientSecret::new(secret.clone()));
@@ -82,27 +97,37 @@ impl TokenEndpoint {
         Ok(Self { client, destination, scopes })
     }
 
-    /// Requests a token with the refresh token if there is one, and otherwise with the client's credentials.
-    pub(super) async fn request(&self, settings: &OAuth2, refresh_token: Option<&str>) -> Result<Issued, OAuth2Error> {
+    /// Requests a token with the refresh token if there is one, and otherwise with the client's
+    /// credentials.
+    pub(super) async fn request(
+        &self,
+        settings: &OAuth2,
+        refresh_token: Option<&str>,
+    ) -> Result<Issued, OAuth2Error> {
         let sender = Sender { destination: self.destination.clone(), status: OnceLock::new() };
         let outcome = if let Some(token) = refresh_token {
             let token = RefreshToken::new(token.to_owned());
-            let mut request = self.client.exchange_refresh_token(&token).add_scopes(self.scopes.clone());
+            let mut request =
+                self.client.exchange_refresh_token(&token).add_scopes(self.scopes.clone());
             for (name, value) in &settings.parameters {
                 request = request.add_extra_param(name, value);
             }
             request.request_async(&sender).await
         } else {
-            let mut request = self.client.exchange_client_credentials().add_scopes(self.scopes.clone());
+            let mut request =
+                self.client.exchange_client_credentials().add_scopes(self.scopes.clone());
             for (name, value) in &settings.parameters {
                 request = request.add_extra_param(name, value);
             }
             request.request_async(&sender).await
         };
-        // The other errors of the crate can quote the response with its tokens, so they are not passed on.
+        // The other errors of the crate can quote the response with its tokens, so they are not
+        // passed on.
         let refusal = match outcome {
             Ok(tokens) if !tokens.access_token.secret().is_empty() => return Ok(tokens.issued()),
-            Err(RequestTokenError::Request(error)) => return Err(Cause::NoResponse(Arc::new(error)).into()),
+            Err(RequestTokenError::Request(error)) => {
+                return Err(Cause::NoResponse(Arc::new(error)).into());
+            }
             Err(RequestTokenError::ServerResponse(refusal)) => Some(refusal),
             // Some servers send an error with the status 200.
             Err(RequestTokenError::Parse(_, body)) => serde_json::from_slice(&body).ok(),
@@ -114,7 +139,8 @@ impl TokenEndpoint {
     }
 }
 
-/// Sends one request, and notes the status of its response, which the errors of the crate `oauth2` lack.
+/// Sends one request, and notes the status of its response, which the errors of the crate `oauth2`
+/// lack.
 struct Sender {
     destination: Destination,
     status: OnceLock<StatusCode>,
@@ -126,9 +152,11 @@ impl<'c> AsyncHttpClient<'c> for Sender {
 
     fn call(&'c self, mut request: HttpRequest) -> Self::Future {
         Box::pin(async move {
-            *request.uri_mut() = self.destination.target.parse().map_err(TransportError::not_sent)?;
+            *request.uri_mut() =
+                self.destination.target.parse().map_err(TransportError::not_sent)?;
             request.headers_mut().values_mut().for_each(|value| value.set_sensitive(true));
-            let (parts, body) = self.destination.transport.send(request.map(Body::from)).await?.into_parts();
+            let (parts, body) =
+                self.destination.transport.send(request.map(Body::from)).await?.into_parts();
             self.status.get_or_init(|| parts.status);
             let body = body.bytes(BODY_LIMIT).await.map_err(TransportError::Body)?;
             Ok(HttpResponse::from_parts(parts, body.to_vec()))
@@ -136,8 +164,8 @@ impl<'c> AsyncHttpClient<'c> for Sender {
     }
 }
 
-/// The response with tokens. The crate's own type rejects what real servers send: no `token_type`, `scope` as an array,
-/// and `expires_in` as a string.
+/// The response with tokens. The crate's own type rejects what real servers send: no `token_type`,
+/// `scope` as an array, and `expires_in` as a string.
 #[derive(Debug, Deserialize, Serialize)]
 struct Tokens {
     access_token: ::oauth2::AccessToken,
@@ -148,7 +176,8 @@ struct Tokens {
 
 impl Tokens {
     fn issued(&self) -> Issued {
-        let access_token = AccessToken { text: self.access_token.secret().clone(), lifetime: self.expires_in() };
+        let access_token =
+            AccessToken { text: self.access_token.secret().clone(), lifetime: self.expires_in() };
         let refresh_token = self.refresh_token.as_ref().map(|token| token.secret().clone());
         Issued { access_token, refresh_token: refresh_token.filter(|token| !token.is_empty()) }
     }
@@ -165,7 +194,8 @@ impl TokenResponse for Tokens {
     }
     /// Servers send 0 or -1 for a token that does not expire.
     fn expires_in(&self) -> Option<Duration> {
-        let seconds = self.expires_in.as_f64().or_else(|| self.expires_in.as_str()?.parse().ok())?;
+        let seconds =
+            self.expires_in.as_f64().or_else(|| self.expires_in.as_str()?.parse().ok())?;
         Duration::try_from_secs_f64(seconds).ok().filter(|lifetime| !lifetime.is_zero())
     }
     fn refresh_token(&self) -> Option<&RefreshToken> {

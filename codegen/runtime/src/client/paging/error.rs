@@ -5,7 +5,8 @@ use crate::message::RequestSpec;
 use std::error::Error;
 use std::fmt;
 
-/// The reason why a pager stopped before the end of the list. `E` is the error enum of the operation.
+/// The reason why a pager stopped before the end of the list. `E` is the error enum of the
+/// operation.
 #[derive(Debug)]
 #[non_exhaustive]
 pub enum PagingError<E> {
@@ -28,7 +29,8 @@ pub struct PageError {
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
 #[non_exhaustive]
 pub enum PageErrorKind {
-    /// The server sent a cursor, a URL or a whole page for the second time, so the list would never end.
+    /// The server sent a cursor, a URL or a whole page for the second time, so the list would never
+    /// end.
     Repeated,
     /// The URL of the next page is invalid, or is not below the base URL. It was not requested.
     ForeignUrl,
@@ -50,7 +52,11 @@ impl PageError {
 
 impl fmt::Display for PageError {
     fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
-        write!(f, "the pages of `{} {}` cannot be followed: {}", self.method, self.path, self.reason)
+        write!(
+            f,
+            "the pages of `{} {}` cannot be followed: {}",
+            self.method, self.path, self.reason
+        )
     }
 }
 impl Error for PageError {}

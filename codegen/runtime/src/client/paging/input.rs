@@ -21,7 +21,8 @@ impl PageInput {
     pub(super) fn get(self, draft: &Draft) -> Option<String> {
         match self {
             Self::Query(name) => {
-                let (_, value) = pairs(&draft.query).find(|pair| name_of(pair) == name)?.split_once('=')?;
+                let (_, value) =
+                    pairs(&draft.query).find(|pair| name_of(pair) == name)?.split_once('=')?;
                 decode(value, Plus::Space).map(Cow::into_owned)
             }
             Self::Body(path) => {
@@ -34,7 +35,8 @@ impl PageInput {
     pub(super) fn set(self, draft: &mut Draft, spec: &RequestSpec, value: &Json) {
         match self {
             Self::Query(name) => {
-                let others: Vec<&str> = pairs(&draft.query).filter(|pair| name_of(pair) != name).collect();
+                let others: Vec<&str> =
+                    pairs(&draft.query).filter(|pair| name_of(pair) != name).collect();
                 draft.query = others.join("&");
                 add(&mut draft.query, "&", &encoded(name), &encoded(&text(value)));
             }

@@ -68,7 +68,8 @@ mod tests {
 
     #[test]
     fn links_can_be_in_several_fields() {
-        let fields = ["</1>; rel=prev", "</3>; rel=next"].map(|field| (LINK, http::HeaderValue::from_static(field)));
+        let fields = ["</1>; rel=prev", "</3>; rel=next"]
+            .map(|field| (LINK, http::HeaderValue::from_static(field)));
         assert_eq!(next_link(&fields.into_iter().collect()).as_deref(), Some("/3"));
     }
 }

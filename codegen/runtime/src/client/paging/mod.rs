@@ -1,7 +1,7 @@
 //! Requesting one page of a list after the other, by a rule in `counterpart.toml`.
 //!
-//! A pager changes the encoded request and reads the received JSON, so it does not depend on the Rust types of either.
-//! Generated code only describes the rule and names the type of the items:
+//! A pager changes the encoded request and reads the received JSON, so it does not depend on the
+//! Rust types of either. Generated code only describes the rule and names the type of the items:
 //!
 //! ```text
 //! let paging = Paging::cursor(PageInput::Query("after"), &["meta", "next"]).items(&["data"]);
@@ -29,7 +29,12 @@ use crate::value::Value;
 impl Client {
     /// Creates a pager that starts with the page that `request` asks for. `read` decodes one item.
     #[doc(hidden)]
-    pub fn pager<Q, R, E, I>(&self, request: &Q, paging: Paging, read: fn(Value<'_>) -> Option<I>) -> Pager<'_, R, E, I>
+    pub fn pager<Q, R, E, I>(
+        &self,
+        request: &Q,
+        paging: Paging,
+        read: fn(Value<'_>) -> Option<I>,
+    ) -> Pager<'_, R, E, I>
     where
         Q: Request + Write,
         R: Response + Read,

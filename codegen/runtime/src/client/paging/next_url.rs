@@ -1,7 +1,8 @@
 //! Turning the URL of the next page into a request target below the base URL.
 //!
-//! A target has no host, so a request can only go to the transport's own server. The checks here report a URL that
-//! means another server, and keep the credentials from other applications on the same one.
+//! A target has no host, so a request can only go to the transport's own server. The checks here
+//! report a URL that means another server, and keep the credentials from other applications on the
+//! same one.
 
 use super::input::{name_of, pairs};
 use crate::message::percent::{Keep, Plus, decode, push};
@@ -16,7 +17,8 @@ pub(super) struct Surroundings<'a> {
     pub(super) path: &'a str,
     /// The query of the first page as it is sent.
     pub(super) sent_query: &'a str,
-    /// The part of that query that has the caller's parameters. The rest is credentials and constants of the contract.
+    /// The part of that query that has the caller's parameters. The rest is credentials and
+    /// constants of the contract.
     pub(super) parameters: &'a str,
 }
 
@@ -26,7 +28,8 @@ impl Surroundings<'_> {
         let url = escaped(url.split_once('#').map_or(url, |(url, _)| url).trim());
         let (location, query) = url.split_once('?').unwrap_or((url.as_str(), ""));
         let path = self.path_of(location)?;
-        let is_dots = |segment| matches!(decode(segment, Plus::Itself).as_deref(), Some("." | ".."));
+        let is_dots =
+            |segment| matches!(decode(segment, Plus::Itself).as_deref(), Some("." | ".."));
         // A transport that joins URLs would take the text after `//` for a host.
         if path.starts_with("//") || path.split('/').any(is_dots) {
             return Err(OUTSIDE.to_owned());
@@ -67,19 +70,22 @@ impl Surroundings<'_> {
         self.below_base(url.path()).ok_or_else(|| OUTSIDE.to_owned())
     }
 
-    /// Removes the path of the base URL. Behind a gateway a server knows another one, but the operation's path is the same.
+    /// Removes the path of the base URL. Behind a gateway a server knows another one, but the
+    /// operation's path is the same.
     fn below_base(&self, path: &str) -> Option<String> {
         let below = self.base.and_then(|base| path.strip_prefix(base.path().trim_end_matches('/')));
         let same = path.ends_with(self.path).then_some(self.path);
         below.filter(|below| below.starts_with('/')).or(same).map(str::to_owned)
     }
 
-    /// Adds credentials and constants to the query of a URL, in place of those that the server has repeated in it.
+    /// Adds credentials and constants to the query of a URL, in place of those that the server has
+    /// repeated in it.
     fn completed(&self, query: &str) -> String {
         let is_parameter = |pair: &str| pairs(self.parameters).any(|parameter| parameter == pair);
         let added: Vec<&str> = pairs(self.sent_query).filter(|pair| !is_parameter(pair)).collect();
         let is_added = |pair: &str| added.iter().any(|own| name_of(own) == name_of(pair));
-        let all: Vec<&str> = pairs(query).filter(|pair| !is_added(pair)).chain(added.iter().copied()).collect();
+        let all: Vec<&str> =
+            pairs(query).filter(|pair| !is_added(pair)).chain(added.iter().copied()).collect();
         all.join("&")
     }
 }
@@ -113,7 +119,8 @@ mod tests {
 
     fn target(base: Option<&'static str>, url: &str) -> String {
         let base = base.map(Uri::from_static);
-        let surroundings = Surroundings { base: base.as_ref(), path: "/a/pets", sent_query: "", parameters: "" };
+        let surroundings =
+            Surroundings { base: base.as_ref(), path: "/a/pets", sent_query: "", parameters: "" };
         surroundings.target(url).map_or_else(|reason| reason, |target| target.to_string())
     }
 
@@ -134,7 +141,9 @@ mod tests {
 
     #[test]
     fn other_urls_are_refused() {
-        let on = |origin: &str| format!("is on `{origin}`, but the base URL is on `https://api.example:443`");
+        let on = |origin: &str| {
+            format!("is on `{origin}`, but the base URL is on `https://api.example:443`")
+        };
         for (url, expected) in [
             ("https://other.example/v1/a/pets", on("https://other.example:443")),
             ("http://api.example/v1/a/pets", on("http://api.example:80")),
@@ -160,8 +169,12 @@ mod tests {
 
     #[test]
     fn credentials_are_sent_once_and_parameters_come_from_the_url() {
-        let surroundings =
-            Surroundings { base: None, path: "/pets", sent_query: "beta=true&page=1&key=k", parameters: "page=1" };
+        let surroundings = Surroundings {
+            base: None,
+            path: "/pets",
+            sent_query: "beta=true&page=1&key=k",
+            parameters: "page=1",
+        };
         let target = surroundings.target("?key=hidden&after=7").unwrap();
         assert_eq!(target.to_string(), "/pets?after=7&beta=true&key=k");
     }

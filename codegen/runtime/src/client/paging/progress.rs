@@ -66,7 +66,9 @@ impl Progress {
             Style::Cursor { input, .. } => {
                 seen.is_new(&input.get(&draft).unwrap_or_default());
             }
-            Style::PageNumber { input, first } => pages = number(input).unwrap_or(first).saturating_sub(first),
+            Style::PageNumber { input, first } => {
+                pages = number(input).unwrap_or(first).saturating_sub(first)
+            }
             Style::Offset { input } => items = number(input).unwrap_or(0),
             Style::LastItem { .. } | Style::Link | Style::NextUrl { .. } => {}
         }
@@ -91,7 +93,9 @@ impl Progress {
         match &source.payload {
             Payload::None => {}
             Payload::Whole(bytes) => copy.payload = Payload::Whole(bytes.clone()),
-            Payload::Stream(_) => copy.faults.push("a stream cannot be sent once for each page".to_owned()),
+            Payload::Stream(_) => {
+                copy.faults.push("a stream cannot be sent once for each page".to_owned())
+            }
         }
         copy
     }
@@ -103,14 +107,19 @@ impl Progress {
         let (base, target) = (call.client.0.transport.base_url(), &mut outgoing.uri);
         let path = self.path.as_deref().unwrap_or(target.path());
         let sent_query = target.query().unwrap_or_default();
-        let next = Surroundings { base: base.as_ref(), path, sent_query, parameters: &self.draft.query }.target(url);
-        let refused = |reason| self.error(PageErrorKind::ForeignUrl, format!("the URL of the next page {reason}"));
+        let next =
+            Surroundings { base: base.as_ref(), path, sent_query, parameters: &self.draft.query }
+                .target(url);
+        let refused = |reason| {
+            self.error(PageErrorKind::ForeignUrl, format!("the URL of the next page {reason}"))
+        };
         *target = next.map_err(refused)?;
         self.path = Some(target.path().to_owned());
         Ok(())
     }
 
-    /// Passes the array of items to `read`, and decides on the next step. After an error, the items must be dropped.
+    /// Passes the array of items to `read`, and decides on the next step. After an error, the items
+    /// must be dropped.
     pub(super) fn receive(
         &mut self,
         page: &RawPage<'_>,
@@ -121,11 +130,20 @@ impl Progress {
             return Ok(());
         }
         let (spec, status) = (self.spec, page.status);
-        let no_page =
-            |reason: &str| PageError::new(spec, PageErrorKind::NotAPage, format!("the response {status} {reason}"));
+        let no_page = |reason: &str| {
+            PageError::new(spec, PageErrorKind::NotAPage, format!("the response {status} {reason}"))
+        };
         // This converts JSON in another charset, as the call itself has done.
-        let media_type = page.headers.get(CONTENT_TYPE).and_then(|value| value.to_str().ok()).unwrap_or_default();
-        let received = Received::whole(page.body.clone(), &Media::new("application/json", Format::Json), media_type);
+        let media_type = page
+            .headers
+            .get(CONTENT_TYPE)
+            .and_then(|value| value.to_str().ok())
+            .unwrap_or_default();
+        let received = Received::whole(
+            page.body.clone(),
+            &Media::new("application/json", Format::Json),
+            media_type,
+        );
         let json = received.as_ref().ok().and_then(Received::json).unwrap_or_default();
         let repaired = mode.repaired(json);
         let json = repaired.as_deref().unwrap_or(json);
@@ -133,7 +151,8 @@ impl Progress {
         let root = Value::root(&tape);
         let items: Vec<Value<'_>> = match at(root, self.paging.items) {
             Some(array) if status.is_success() && array.kind() == Kind::Array => {
-                tape.finish(read(array)).map_err(|invalid| no_page(&format!("has invalid items: {invalid}")))?;
+                tape.finish(read(array))
+                    .map_err(|invalid| no_page(&format!("has invalid items: {invalid}")))?;
                 tape.elements(array.node).map(|node| array.at(node)).collect()
             }
             // Many servers omit an empty array, or write `null`.
@@ -149,10 +168,13 @@ impl Progress {
         Ok(())
     }
 
-    /// A server that ignores the position responds with the same items again, though not always in the same order.
+    /// A server that ignores the position responds with the same items again, though not always in
+    /// the same order.
     fn refuse_repeated_page(&mut self, items: &[Value<'_>]) -> Result<(), PageError> {
-        let is_computed =
-            matches!(self.paging.style, Style::LastItem { .. } | Style::PageNumber { .. } | Style::Offset { .. });
+        let is_computed = matches!(
+            self.paging.style,
+            Style::LastItem { .. } | Style::PageNumber { .. } | Style::Offset { .. }
+        );
         if !is_computed || items.is_empty() {
             return Ok(());
         }
@@ -161,7 +183,8 @@ impl Progress {
         if self.seen.is_new(&page) {
             return Ok(());
         }
-        let reason = "the server sent the same page for the second time, so it may ignore the position in the request";
+        let reason = "the server sent the same page for the second time, so it may ignore the \
+                      position in the request";
         Err(self.error(PageErrorKind::Repeated, reason))
     }
 
@@ -180,17 +203,22 @@ impl Progress {
 
     fn flag(&self, root: Value<'_>) -> Option<Flag> {
         let boolean = |path: Option<Path>| Json::decode(at(root, path?)?)?.as_bool();
-        let has_more = boolean(self.paging.more).or_else(|| boolean(self.paging.done).map(|done| !done))?;
+        let has_more =
+            boolean(self.paging.more).or_else(|| boolean(self.paging.done).map(|done| !done))?;
         Some(if has_more { Flag::More } else { Flag::Last })
     }
 
     /// Finds the position after a page that nothing marks as the last one.
     fn turn(&mut self, root: Value<'_>, last: Option<Value<'_>>, headers: &HeaderMap) -> Next {
         let next = match self.paging.style {
-            Style::Cursor { input, next } => position(root, next).map(|cursor| self.turn_to_cursor(input, &cursor)),
+            Style::Cursor { input, next } => {
+                position(root, next).map(|cursor| self.turn_to_cursor(input, &cursor))
+            }
             Style::LastItem { input } => last.map(|last| match position(last, self.paging.id) {
                 Some(id) => self.turn_to(input, &id),
-                None => Next::Error(self.error(PageErrorKind::NoPosition, "the last item of a page has no id")),
+                None => Next::Error(
+                    self.error(PageErrorKind::NoPosition, "the last item of a page has no id"),
+                ),
             }),
             Style::PageNumber { input, first } => {
                 // A server that filters its pages can have an empty one in the middle.
@@ -209,7 +237,8 @@ impl Progress {
             if self.flag(root) != Some(Flag::More) {
                 return Next::End;
             }
-            let reason = "the response announces more items, but has nothing that selects the next page";
+            let reason =
+                "the response announces more items, but has nothing that selects the next page";
             Next::Error(self.error(PageErrorKind::NoPosition, reason))
         })
     }
@@ -230,7 +259,9 @@ impl Progress {
         if self.seen.is_new(&url) {
             return Next::Url(url);
         }
-        Next::Error(self.error(PageErrorKind::Repeated, "the server sent the same URL for the second time"))
+        Next::Error(
+            self.error(PageErrorKind::Repeated, "the server sent the same URL for the second time"),
+        )
     }
 
     fn error(&self, kind: PageErrorKind, reason: impl Into<String>) -> PageError {

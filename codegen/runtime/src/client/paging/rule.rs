@@ -16,7 +16,8 @@ pub(super) enum Style {
     NextUrl { next: Path },
 }
 
-/// A rule for pages, as generated code states it. The methods correspond to the keys of `[[pages]]`.
+/// A rule for pages, as generated code states it. The methods correspond to the keys of
+/// `[[pages]]`.
 #[doc(hidden)]
 #[derive(Debug, Clone)]
 #[must_use]

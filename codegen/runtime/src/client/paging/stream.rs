@@ -15,11 +15,12 @@ use std::task::{Context, Poll, ready};
 type Call<'c, R, E> = fn(&'c Client, Draft) -> CallFuture<'c, R, E>;
 type Adjustment<'c, R, E> = Box<dyn Fn(CallFuture<'c, R, E>) -> CallFuture<'c, R, E> + Send + 'c>;
 
-/// A stream over the items of all pages of a list. It requests a page when the items of the previous one are used up, and
-/// ends after the last page or the first error.
+/// A stream over the items of all pages of a list. It requests a page when the items of the
+/// previous one are used up, and ends after the last page or the first error.
 ///
-/// A generated client has a method such as `list_orders_pager` for each operation that a rule in `[[pages]]` of
-/// `counterpart.toml` covers. `R` and `E` are the response and the error of the operation, and `I` is an item.
+/// A generated client has a method such as `list_orders_pager` for each operation that a rule in
+/// `[[pages]]` of `counterpart.toml` covers. `R` and `E` are the response and the error of the
+/// operation, and `I` is an item.
 ///
 /// ```text
 /// let mut orders = client.list_orders_pager(&request);
@@ -33,8 +34,8 @@ pub struct Pager<'c, R, E, I> {
     items: std::vec::IntoIter<I>,
 }
 
-/// A stream over the pages of a list, from [`Pager::pages`]. It ends after the last page, which can be empty, or the first
-/// error.
+/// A stream over the pages of a list, from [`Pager::pages`]. It ends after the last page, which can
+/// be empty, or the first error.
 #[must_use = "a stream does nothing unless it is polled"]
 pub struct PageStream<'c, R, E, I> {
     client: &'c Client,
@@ -58,17 +59,23 @@ impl<'c, R, E, I> Pager<'c, R, E, I> {
         call: Call<'c, R, E>,
         read: fn(Value<'_>) -> Option<I>,
     ) -> Self {
-        let pages = PageStream { client, progress, call, adjustments: Vec::new(), read, pending: None };
+        let pages =
+            PageStream { client, progress, call, adjustments: Vec::new(), read, pending: None };
         Self { pages, items: Vec::new().into_iter() }
     }
 
-    /// Changes the call for each page: `with_each_call(|call| call.with_header("x-tenant", "acme"))`.
-    pub fn with_each_call(mut self, adjust: impl Fn(CallFuture<'c, R, E>) -> CallFuture<'c, R, E> + Send + 'c) -> Self {
+    /// Changes the call for each page:
+    /// `with_each_call(|call| call.with_header("x-tenant", "acme"))`.
+    pub fn with_each_call(
+        mut self,
+        adjust: impl Fn(CallFuture<'c, R, E>) -> CallFuture<'c, R, E> + Send + 'c,
+    ) -> Self {
         self.pages.adjustments.push(Box::new(adjust));
         self
     }
 
-    /// Streams whole pages instead of items. The rest of a page whose first items were taken already is dropped.
+    /// Streams whole pages instead of items. The rest of a page whose first items were taken
+    /// already is dropped.
     pub fn pages(self) -> PageStream<'c, R, E, I> {
         self.pages
     }
@@ -184,7 +191,8 @@ impl<R, I> Page<R, I> {
     pub fn headers(&self) -> &HeaderMap {
         self.reply.headers()
     }
-    /// The whole response, with the properties next to the items, such as a total or a cursor to resume from.
+    /// The whole response, with the properties next to the items, such as a total or a cursor to
+    /// resume from.
     pub fn reply(&self) -> &Reply<R> {
         &self.reply
     }
@@ -205,6 +213,9 @@ impl<R, E, I> fmt::Debug for PageStream<'_, R, E, I> {
 }
 impl<R, I: fmt::Debug> fmt::Debug for Page<R, I> {
     fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
-        f.debug_struct("Page").field("status", &self.status()).field("items", &self.items).finish_non_exhaustive()
+        f.debug_struct("Page")
+            .field("status", &self.status())
+            .field("items", &self.items)
+            .finish_non_exhaustive()
     }
 }

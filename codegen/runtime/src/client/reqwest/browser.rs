@@ -1,4 +1,5 @@
-//! reqwest in a browser, where it calls `fetch`. The browser decides about connections, redirects and compression.
+//! reqwest in a browser, where it calls `fetch`. The browser decides about connections, redirects
+//! and compression.
 
 use super::with_body;
 use crate::body::Body;
@@ -9,7 +10,8 @@ use http::request::Parts;
 use js_sys::Reflect;
 use send_wrapper::SendWrapper;
 
-/// The URL of the page or the worker, without the credentials, the query and the fragment, which are not meant for the API.
+/// The URL of the page or the worker, without the credentials, the query and the fragment, which
+/// are not meant for the API.
 pub(super) fn page_url() -> Option<Url> {
     let location = Reflect::get(&js_sys::global(), &"location".into()).ok()?;
     let part = |name: &str| Reflect::get(&location, &name.into()).ok()?.as_string();
@@ -41,13 +43,16 @@ where
     F: Future<Output = Result<::reqwest::Response, E>> + 't,
     E: 'static,
 {
-    // Values of JavaScript are not `Send`. The wrappers would panic on another thread, which a page does not have.
+    // Values of JavaScript are not `Send`. The wrappers would panic on another thread, which a page
+    // does not have.
     Box::pin(SendWrapper::new(async move {
         let (parts, body) = request.into_parts();
         // reqwest cannot pass a stream to `fetch`.
         let bytes = body.bytes(u64::MAX).await.map_err(TransportError::not_sent)?;
         let response = execute(parts, Some(bytes.into())).await.map_err(failure)?;
-        let mut response = with_body(response, |response| Body::from_stream(SendWrapper::new(response.bytes_stream())));
+        let mut response = with_body(response, |response| {
+            Body::from_stream(SendWrapper::new(response.bytes_stream()))
+        });
         // The browser has decompressed the body, but these still describe the compressed one.
         if response.headers_mut().remove(CONTENT_ENCODING).is_some() {
             response.headers_mut().remove(CONTENT_LENGTH);

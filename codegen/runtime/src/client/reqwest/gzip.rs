@@ -1,6 +1,7 @@
 //! Responses with `Content-Encoding: gzip`.
 //!
-//! The feature `gzip` of reqwest would also change every other client of the program, such as that of a proxy.
+//! The feature `gzip` of reqwest would also change every other client of the program, such as that
+//! of a proxy.
 
 use crate::body::{Body, BodyError};
 use bytes::{Buf, Bytes};
@@ -11,18 +12,24 @@ use std::io::Write;
 use std::pin::Pin;
 use std::task::{Context, Poll, ready};
 
-/// Input for one step. It yields at most a thousand times as much, so limits of bodies apply in time.
+/// Input for one step. It yields at most a thousand times as much, so limits of bodies apply in
+/// time.
 const STEP: usize = 1024;
 const INVALID: BodyError = BodyError::Malformed("the body is not valid gzip");
 
 pub(super) fn decompressed(mut response: http::Response<Body>) -> http::Response<Body> {
-    let coding = response.headers().get(CONTENT_ENCODING).and_then(|coding| coding.to_str().ok()).unwrap_or_default();
+    let coding = response
+        .headers()
+        .get(CONTENT_ENCODING)
+        .and_then(|coding| coding.to_str().ok())
+        .unwrap_or_default();
     if !coding.eq_ignore_ascii_case("gzip") && !coding.eq_ignore_ascii_case("x-gzip") {
         return response;
     }
     response.headers_mut().remove(CONTENT_ENCODING);
     response.headers_mut().remove(CONTENT_LENGTH);
-    response.map(|body| Body::of(Box::pin(Decompressing { body, input: Bytes::new(), decoder: None })))
+    response
+        .map(|body| Body::of(Box::pin(Decompressing { body, input: Bytes::new(), decoder: None })))
 }
 
 struct Decompressing {
@@ -75,8 +82,14 @@ mod tests {
     use super::*;
 
     async fn read(bytes: &[u8], limit: u64) -> Result<Bytes, String> {
-        let response = http::Response::builder().header("content-encoding", "GZIP").body(Body::from(bytes.to_vec()));
-        decompressed(response.unwrap()).into_body().bytes(limit).await.map_err(|error| error.to_string())
+        let response = http::Response::builder()
+            .header("content-encoding", "GZIP")
+            .body(Body::from(bytes.to_vec()));
+        decompressed(response.unwrap())
+            .into_body()
+            .bytes(limit)
+            .await
+            .map_err(|error| error.to_string())
     }
 
     #[tokio::test]
@@ -89,8 +102,12 @@ mod tests {
         assert_eq!(read(&packed.repeat(2), 1 << 20).await.unwrap(), text.repeat(2));
         assert_eq!(read(b"", 0).await.unwrap(), "");
         assert_eq!(read(&packed, 10_000).await.unwrap_err(), "the body exceeds 10000 bytes");
-        for broken in [&packed[..5], &packed[..packed.len() / 2], &packed[..packed.len() - 1], b"plain text, not gzip"]
-        {
+        for broken in [
+            &packed[..5],
+            &packed[..packed.len() / 2],
+            &packed[..packed.len() - 1],
+            b"plain text, not gzip",
+        ] {
             assert_eq!(read(broken, 1 << 20).await.unwrap_err(), "the body is not valid gzip");
         }
     }

@@ -7,11 +7,14 @@ use crate::client::{Transport, TransportError, TransportFuture};
 use reqwest_middleware::{ClientBuilder, ClientWithMiddleware, RequestBuilder};
 use std::fmt;
 
-/// Like [`ReqwestTransport`], but each request passes through the middleware of [`reqwest_middleware`].
+/// Like [`ReqwestTransport`], but each request passes through the middleware of
+/// [`reqwest_middleware`].
 ///
-/// Middleware can send a request several times, so a failure never counts as [not sent](TransportError::is_not_sent),
-/// and a [`Verdict`](crate::client::Verdict) never rules out an effect.
-/// Middleware also sees the credentials, and its own errors are passed on as they are, even if they contain a URL.
+/// Middleware can send a request several times, so a failure never counts as [not
+/// sent](TransportError::is_not_sent), and a [`Verdict`](crate::client::Verdict) never rules out an
+/// effect.
+/// Middleware also sees the credentials, and its own errors are passed on as they are, even if they
+/// contain a URL.
 #[derive(Clone)]
 pub struct MiddlewareTransport {
     client: ClientWithMiddleware,
@@ -20,7 +23,8 @@ pub struct MiddlewareTransport {
 }
 
 impl MiddlewareTransport {
-    /// Builds the client like [`ReqwestTransport::with_builder`], so it follows no redirects. `add_middleware` completes it:
+    /// Builds the client like [`ReqwestTransport::with_builder`], so it follows no redirects.
+    /// `add_middleware` completes it:
     ///
     /// ```no_run
     /// # use counterpart::client::MiddlewareTransport;
@@ -36,13 +40,15 @@ impl MiddlewareTransport {
         add_middleware: impl FnOnce(ClientBuilder) -> ClientBuilder,
     ) -> ::reqwest::Result<Self> {
         let client = build_client(builder)?;
-        let plain = ReqwestTransport::with_settings(client.clone(), &base.into(), super::Settings::Builder);
+        let plain =
+            ReqwestTransport::with_settings(client.clone(), &base.into(), super::Settings::Builder);
         Ok(Self { client: add_middleware(ClientBuilder::new(client)).build(), plain })
     }
     /// Uses a client as it is.
     ///
-    /// **By default, the reqwest client inside follows redirects**, and sends API keys and signatures on to the other
-    /// server. Middleware does not see these requests. Prefer [`with_builder`](Self::with_builder).
+    /// **By default, the reqwest client inside follows redirects**, and sends API keys and
+    /// signatures on to the other server. Middleware does not see these requests. Prefer
+    /// [`with_builder`](Self::with_builder).
     pub fn with_client(client: ClientWithMiddleware, base: impl Into<String>) -> Self {
         Self { plain: ReqwestTransport::with_client(client.as_ref().clone(), base), client }
     }
@@ -69,9 +75,11 @@ impl Transport for MiddlewareTransport {
 
     fn send(&self, request: http::Request<Body>) -> TransportFuture<'_> {
         match &self.plain.server {
-            Ok(server) => {
-                platform::exchange(request, |parts, body| self.initialised(server.request(parts, body)).send(), failure)
-            }
+            Ok(server) => platform::exchange(
+                request,
+                |parts, body| self.initialised(server.request(parts, body)).send(),
+                failure,
+            ),
             Err(sentence) => invalid_base(sentence),
         }
     }
@@ -88,6 +96,8 @@ fn failure(error: reqwest_middleware::Error) -> TransportError {
 /// The client would show its default header fields and its proxies.
 impl fmt::Debug for MiddlewareTransport {
     fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
-        f.debug_struct("MiddlewareTransport").field("server", &self.plain.server).finish_non_exhaustive()
+        f.debug_struct("MiddlewareTransport")
+            .field("server", &self.plain.server)
+            .finish_non_exhaustive()
     }
 }

@@ -33,8 +33,9 @@ use std::sync::Arc;
 
 /// Sends requests to a server with [reqwest](::reqwest).
 ///
-/// In a browser (`wasm32-unknown-unknown`), the base URL can be relative to the page, and a streamed upload is collected
-/// in memory first. **The browser follows redirects**, and an error never tells whether the request was sent.
+/// In a browser (`wasm32-unknown-unknown`), the base URL can be relative to the page, and a
+/// streamed upload is collected in memory first. **The browser follows redirects**, and an error
+/// never tells whether the request was sent.
 #[derive(Debug, Clone)]
 pub struct ReqwestTransport {
     /// An invalid base URL is reported when a request is sent.
@@ -45,10 +46,12 @@ pub struct ReqwestTransport {
 struct Server {
     client: ::reqwest::Client,
     settings: Settings,
-    /// The base URL without credentials and query. It is parsed once, because parsing a host is expensive. Its path is
-    /// a long placeholder, so that a clone has room for the path and query of most requests.
+    /// The base URL without credentials and query. It is parsed once, because parsing a host is
+    /// expensive. Its path is a long placeholder, so that a clone has room for the path and query
+    /// of most requests.
     blank: Url,
-    /// The path of the base URL without its trailing `/`, which precedes the path of every operation.
+    /// The path of the base URL without its trailing `/`, which precedes the path of every
+    /// operation.
     prefix: String,
     /// The query of the base URL.
     query: String,
@@ -69,28 +72,35 @@ enum Settings {
 /// Some APIs have their key in the path, so only scheme, host and port are shown.
 impl fmt::Debug for Server {
     fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
-        f.debug_struct("Server").field("origin", &self.blank.origin().ascii_serialization()).finish_non_exhaustive()
+        f.debug_struct("Server")
+            .field("origin", &self.blank.origin().ascii_serialization())
+            .finish_non_exhaustive()
     }
 }
 
 impl ReqwestTransport {
-    /// Creates a transport for the server at this base URL. A path in the URL precedes the path of every operation.
-    /// Its query parameters and credentials are added to each request, unless the request sets them.
+    /// Creates a transport for the server at this base URL. A path in the URL precedes the path of
+    /// every operation. Its query parameters and credentials are added to each request, unless the
+    /// request sets them.
     ///
-    /// Unless a request has `Accept-Encoding` or `Range`, the transport asks for gzip and decompresses the response.
+    /// Unless a request has `Accept-Encoding` or `Range`, the transport asks for gzip and
+    /// decompresses the response.
     ///
-    /// `https` works with rustls, and trusts the certificates that the operating system trusts. To use another TLS
-    /// library, replace the feature `reqwest` by `reqwest-no-tls`, and enable a TLS feature of the crate `reqwest`.
+    /// `https` works with rustls, and trusts the certificates that the operating system trusts. To
+    /// use another TLS library, replace the feature `reqwest` by `reqwest-no-tls`, and enable a TLS
+    /// feature of the crate `reqwest`.
     ///
-    /// Redirects are not followed, because the credentials are meant for this server only; they reach the caller like
-    /// any other response. reqwest's own retries are disabled, because the contract decides which calls may be retried.
+    /// Redirects are not followed, because the credentials are meant for this server only; they
+    /// reach the caller like any other response. reqwest's own retries are disabled, because the
+    /// contract decides which calls may be retried.
     pub fn new(base: impl Into<String>) -> Self {
         Self {
             server: base_url(&base.into())
                 .and_then(|base| Ok(Server::new(client_for(&base)?, Settings::Default, base))),
         }
     }
-    /// Like [`new`](Self::new), with your settings of reqwest, such as a proxy or another certificate authority:
+    /// Like [`new`](Self::new), with your settings of reqwest, such as a proxy or another
+    /// certificate authority:
     ///
     /// ```no_run
     /// # use counterpart::client::ReqwestTransport;
@@ -102,15 +112,20 @@ impl ReqwestTransport {
     /// # }
     /// ```
     ///
-    /// Redirects and reqwest's own retries are disabled, whatever the builder specifies. All its other settings apply,
-    /// so `User-Agent` and the timeout for connecting are those of the builder. The error is that of building the client.
-    pub fn with_builder(builder: ::reqwest::ClientBuilder, base: impl Into<String>) -> ::reqwest::Result<Self> {
+    /// Redirects and reqwest's own retries are disabled, whatever the builder specifies. All its
+    /// other settings apply, so `User-Agent` and the timeout for connecting are those of the
+    /// builder. The error is that of building the client.
+    pub fn with_builder(
+        builder: ::reqwest::ClientBuilder,
+        base: impl Into<String>,
+    ) -> ::reqwest::Result<Self> {
         Ok(Self::with_settings(build_client(builder)?, &base.into(), Settings::Builder))
     }
     /// Like [`new`](Self::new), with a reqwest client that is used as it is.
     ///
-    /// **By default, such a client follows redirects**, and sends API keys and signatures on to the other server. A
-    /// [`Verdict`](super::Verdict) then never rules out an effect. Prefer [`with_builder`](Self::with_builder).
+    /// **By default, such a client follows redirects**, and sends API keys and signatures on to the
+    /// other server. A [`Verdict`](super::Verdict) then never rules out an effect. Prefer
+    /// [`with_builder`](Self::with_builder).
     pub fn with_client(client: ::reqwest::Client, base: impl Into<String>) -> Self {
         Self::with_settings(client, &base.into(), Settings::Unknown)
     }
@@ -122,13 +137,16 @@ impl ReqwestTransport {
 fn base_url(base: &str) -> Result<Url, String> {
     // Everything but the scheme, the host and the port can contain a password or a key.
     let after_scheme = base.split_once("://").map_or(base, |(_, rest)| rest);
-    let has_more = base.contains(['@', '?', '#']) || after_scheme.trim_end_matches('/').contains('/');
+    let has_more =
+        base.contains(['@', '?', '#']) || after_scheme.trim_end_matches('/').contains('/');
     let shown = if has_more { "the text".to_owned() } else { format!("`{base}`") };
     let url = Url::options().base_url(platform::page_url().as_ref()).parse(base);
     let url = url.map_err(|error| format!("{shown} is not a valid base URL: {error}"))?;
     match url.scheme() {
         "http" | "https" => Ok(url),
-        _ => Err(format!("{shown} is not a valid base URL: it must begin with `http://` or `https://`")),
+        _ => Err(format!(
+            "{shown} is not a valid base URL: it must begin with `http://` or `https://`"
+        )),
     }
 }
 
@@ -138,8 +156,11 @@ fn login(base: &Url) -> Option<HeaderValue> {
     }
     let plain = |text| decode(text, Plus::Itself).unwrap_or(text.into());
     let pair = format!("{}:{}", plain(base.username()), plain(base.password().unwrap_or_default()));
-    let mut value =
-        HeaderValue::try_from(format!("Basic {}", base64::engine::general_purpose::STANDARD.encode(pair))).ok()?;
+    let mut value = HeaderValue::try_from(format!(
+        "Basic {}",
+        base64::engine::general_purpose::STANDARD.encode(pair)
+    ))
+    .ok()?;
     value.set_sensitive(true);
     Some(value)
 }
@@ -172,7 +193,8 @@ impl Server {
             url.set_query(Some(own).filter(|own| !own.is_empty()));
             return url;
         }
-        let is_replaced = |pair: &str| own.split('&').any(|own| own.split('=').next() == pair.split('=').next());
+        let is_replaced =
+            |pair: &str| own.split('&').any(|own| own.split('=').next() == pair.split('=').next());
         let pairs = self.query.split('&').filter(|pair| !is_replaced(pair)).chain([own]);
         let query = pairs.filter(|pair| !pair.is_empty()).collect::<Vec<_>>().join("&");
         url.set_query(Some(query.as_str()).filter(|query| !query.is_empty()));
@@ -221,9 +243,11 @@ impl Transport for ReqwestTransport {
 
     fn send(&self, request: http::Request<Body>) -> TransportFuture<'_> {
         match &self.server {
-            Ok(server) => {
-                platform::exchange(request, |parts, body| server.client.execute(server.request(parts, body)), failure)
-            }
+            Ok(server) => platform::exchange(
+                request,
+                |parts, body| server.client.execute(server.request(parts, body)),
+                failure,
+            ),
             Err(sentence) => invalid_base(sentence),
         }
     }
@@ -242,7 +266,9 @@ impl Transport for ReqwestTransport {
             Settings::Default if url.scheme() != server.blank.scheme() => Self::new(origin),
             settings => Self::with_settings(server.client.clone(), &origin, settings),
         };
-        let target = url.query().map_or_else(|| url.path().to_owned(), |query| format!("{}?{query}", url.path()));
+        let target = url
+            .query()
+            .map_or_else(|| url.path().to_owned(), |query| format!("{}?{query}", url.path()));
         Some(Destination { transport: Arc::new(transport), target })
     }
 }
@@ -259,7 +285,11 @@ mod tests {
     #[test]
     fn the_path_of_the_base_goes_in_front() {
         check("http://localhost:80", "/plan", "http://localhost/plan");
-        check("http://localhost:8080/", "/a/%2Fb%20c?d=%26&e='", "http://localhost:8080/a/%2Fb%20c?d=%26&e=%27");
+        check(
+            "http://localhost:8080/",
+            "/a/%2Fb%20c?d=%26&e='",
+            "http://localhost:8080/a/%2Fb%20c?d=%26&e=%27",
+        );
         check("https://api.example/v1//", "/a:b", "https://api.example/v1/a:b");
         check("https://api.example/v1?old=1", "/a", "https://api.example/v1/a?old=1");
         check("https://ada:pw@api.example?v=1&k=2", "/a?k=3&b", "https://api.example/a?v=1&k=3&b");
@@ -269,7 +299,12 @@ mod tests {
     fn invalid_base_urls_are_reported_when_sending() {
         let sentence = ReqwestTransport::new("localhost").server.expect_err("there is no scheme");
         assert_eq!(sentence, "`localhost` is not a valid base URL: relative URL without a base");
-        let sentence = ReqwestTransport::new("ada:secret@localhost:8080").server.expect_err("there is no scheme");
-        assert_eq!(sentence, "the text is not a valid base URL: it must begin with `http://` or `https://`");
+        let sentence = ReqwestTransport::new("ada:secret@localhost:8080")
+            .server
+            .expect_err("there is no scheme");
+        assert_eq!(
+            sentence,
+            "the text is not a valid base URL: it must begin with `http://` or `https://`"
+        );
     }
 }

@@ -14,8 +14,9 @@ use std::time::Duration;
 /// After this time it is certain that nothing was sent, which the timeout of a call cannot tell.
 const CONNECT_TIMEOUT: Duration = Duration::from_secs(10);
 
-/// The messages of the crate `h2` for `REFUSED_STREAM`, and for a stream beyond the last one of a graceful `GOAWAY`.
-/// Downcasting would make every program compile that crate, although most do not use HTTP/2.
+/// The messages of the crate `h2` for `REFUSED_STREAM`, and for a stream beyond the last one of a
+/// graceful `GOAWAY`. Downcasting would make every program compile that crate, although most do not
+/// use HTTP/2.
 const REFUSALS: [&str; 2] = [
     "stream error received: refused stream before processing any application logic",
     "connection error received: not a result of an error",
@@ -29,7 +30,8 @@ pub(super) fn page_url() -> Option<Url> {
 pub(super) fn default_builder(base: &Url) -> ClientBuilder {
     let agent = concat!("counterpart/", env!("CARGO_PKG_VERSION"));
     let builder = ::reqwest::Client::builder().user_agent(agent).connect_timeout(CONNECT_TIMEOUT);
-    // Only `https` needs certificates. Reading those of the operating system takes time, and many containers have none.
+    // Only `https` needs certificates. Reading those of the operating system takes time, and many
+    // containers have none.
     #[cfg(feature = "reqwest")]
     let builder = if base.scheme() == "https" { builder } else { builder.tls_certs_only([]) };
     #[cfg(not(feature = "reqwest"))]
@@ -48,10 +50,13 @@ pub(crate) fn is_not_sent(error: &::reqwest::Error) -> bool {
     error.is_connect() || error.source().is_some_and(is_refusal)
 }
 
-/// Returns true if an error of hyper's client is one for which HTTP/2 guarantees that the request had no effect (RFC 9113,
-/// section 8.7). A deeper cause does not count: it belongs to the source of an upload, which can be another connection.
+/// Returns true if an error of hyper's client is one for which HTTP/2 guarantees that the request
+/// had no effect (RFC 9113, section 8.7). A deeper cause does not count: it belongs to the source
+/// of an upload, which can be another connection.
 fn is_refusal(error: &(dyn Error + 'static)) -> bool {
-    let Some(message) = error.source().and_then(Error::source).map(ToString::to_string) else { return false };
+    let Some(message) = error.source().and_then(Error::source).map(ToString::to_string) else {
+        return false;
+    };
     REFUSALS.iter().any(|refusal| message.starts_with(refusal))
 }
 
@@ -99,7 +104,8 @@ mod tests {
     const GOAWAY: u8 = 7;
 
     fn frame(kind: u8, stream: u8, payload: &[u8]) -> Vec<u8> {
-        [&[0, 0, u8::try_from(payload.len()).unwrap(), kind, 0, 0, 0, 0, stream][..], payload].concat()
+        [&[0, 0, u8::try_from(payload.len()).unwrap(), kind, 0, 0, 0, 0, stream][..], payload]
+            .concat()
     }
 
     /// Waits for the request on stream 1, sends a frame, and closes the connection.
@@ -125,10 +131,13 @@ mod tests {
         let url = format!("https://{}/", listener.local_addr().unwrap());
         let client = Client::builder(TokioExecutor::new()).build_http::<Body>();
         let error = TransportError::new(client.get(url.parse().unwrap()).await.unwrap_err());
-        assert!(error.misconfiguration().unwrap().starts_with("`https` needs the feature `reqwest`"));
+        assert!(
+            error.misconfiguration().unwrap().starts_with("`https` needs the feature `reqwest`")
+        );
     }
 
-    /// reqwest wraps the error of this client. Its own feature `http2` would change every other test of the workspace.
+    /// reqwest wraps the error of this client. Its own feature `http2` would change every other
+    /// test of the workspace.
     #[tokio::test]
     async fn only_refused_streams_had_no_effect() {
         for (case, reply, expected) in [
@@ -140,10 +149,14 @@ mod tests {
             let listener = TcpListener::bind("127.0.0.1:0").await.unwrap();
             let url = format!("http://{}/", listener.local_addr().unwrap());
             tokio::spawn(respond(listener, reply));
-            let client = Client::builder(TokioExecutor::new()).http2_only(true).build_http::<Body>();
+            let client =
+                Client::builder(TokioExecutor::new()).http2_only(true).build_http::<Body>();
             let error = client.get(url.parse().unwrap()).await.unwrap_err();
             assert_eq!(is_refusal(&error), expected, "{case}: {error:?}");
-            assert!(!is_refusal(&TransportError::new(error)), "{case}, as the cause of another error");
+            assert!(
+                !is_refusal(&TransportError::new(error)),
+                "{case}, as the cause of another error"
+            );
         }
     }
 }

@@ -32,7 +32,8 @@ impl Draft {
         let (unsealed, json) = (w.unsealed, w.into_bytes());
         // without the parameter, the request would ask for the first page
         if unsealed && json == b"null" {
-            return self.fault(parameter, "contains a position instead of a cursor from the server");
+            return self
+                .fault(parameter, "contains a position instead of a cursor from the server");
         }
         self.field(parameter, &json);
         self.buffer = json;
@@ -47,13 +48,15 @@ impl Draft {
         self.field(field, &json);
         self.buffer = json;
     }
-    /// Writes a field from its JSON. Most are scalars in the default style, which need no tape: that takes a quarter of
-    /// the instructions.
+    /// Writes a field from its JSON. Most are scalars in the default style, which need no tape:
+    /// that takes a quarter of the instructions.
     fn field(&mut self, parameter: &'static Parameter, json: &[u8]) {
         let text = unquoted(json).filter(|_| parameter.kind.is_scalar() && !parameter.is_passed);
         let plain = || str::from_utf8(text.filter(|text| is_plain(text))?).ok();
         match (parameter.place, parameter.style) {
-            (Place::Path, Style::Simple) if let Some(text) = plain() => self.path(parameter, Some(text.to_owned())),
+            (Place::Path, Style::Simple) if let Some(text) = plain() => {
+                self.path(parameter, Some(text.to_owned()))
+            }
             (Place::Query, Style::Form) if let Some(text) = plain() => {
                 if self.query.is_empty() {
                     self.query = String::with_capacity(USUAL_QUERY);
@@ -64,7 +67,9 @@ impl Draft {
                 self.query.push('=');
                 self.query.push_str(text);
             }
-            (Place::Header, Style::Simple) if text.is_some_and(|text| text.iter().all(|byte| *byte != b'\\')) => {
+            (Place::Header, Style::Simple)
+                if text.is_some_and(|text| text.iter().all(|byte| *byte != b'\\')) =>
+            {
                 self.header(parameter, text);
             }
             _ => self.styled_field(parameter, json),
@@ -79,16 +84,22 @@ impl Draft {
             return;
         }
         if parameter.is_set_cookie() && value.kind() == Kind::Array {
-            let cookies = value.tape.elements(value.node).map(|item| text(parameter, value.at(item)));
-            return cookies.for_each(|cookie| self.header(parameter, cookie.as_deref().map(str::as_bytes)));
+            let cookies =
+                value.tape.elements(value.node).map(|item| text(parameter, value.at(item)));
+            return cookies
+                .for_each(|cookie| self.header(parameter, cookie.as_deref().map(str::as_bytes)));
         }
         if let Some(objection) = objection(parameter, value) {
             return self.fault(parameter, objection);
         }
         match parameter.place {
-            Place::Path if parameter.is_passed => self.rest(parameter, &scalar(value).unwrap_or_default()),
+            Place::Path if parameter.is_passed => {
+                self.rest(parameter, &scalar(value).unwrap_or_default())
+            }
             Place::Path => self.path(parameter, text(parameter, value)),
-            Place::Header => self.header(parameter, text(parameter, value).as_deref().map(str::as_bytes)),
+            Place::Header => {
+                self.header(parameter, text(parameter, value).as_deref().map(str::as_bytes))
+            }
             Place::Cookie => {
                 for (name, text) in pairs(parameter, value) {
                     let is_decoded = self.keeps_percent_signs && !parameter.is_verbatim;
@@ -116,9 +127,11 @@ impl Draft {
             _ => self.path.push((parameter.name, text)),
         }
     }
-    /// The rest of a path is written as it is. It must not end the path, or leave it when a URL parser normalizes it.
+    /// The rest of a path is written as it is. It must not end the path, or leave it when a URL
+    /// parser normalizes it.
     fn rest(&mut self, parameter: &'static Parameter, text: &str) {
-        let is_dots = |segment| matches!(decode(segment, Plus::Itself).as_deref(), Some("." | ".."));
+        let is_dots =
+            |segment| matches!(decode(segment, Plus::Itself).as_deref(), Some("." | ".."));
         if !text.bytes().all(|byte| byte.is_ascii_graphic() && !b"?#\\".contains(&byte)) {
             self.fault(parameter, "contains characters that must be percent-encoded");
         } else if text.split('/').any(is_dots) {
@@ -139,7 +152,9 @@ impl Draft {
     }
     /// Writes a header field with a constant value.
     pub fn pinned_header(&mut self, name: &'static str, value: &'static str) {
-        if let (Ok(name), Ok(value)) = (HeaderName::from_bytes(name.as_bytes()), HeaderValue::from_str(value)) {
+        if let (Ok(name), Ok(value)) =
+            (HeaderName::from_bytes(name.as_bytes()), HeaderValue::from_str(value))
+        {
             self.headers.append(name, value);
         }
     }
@@ -173,9 +188,19 @@ mod tests {
             Parameter::header("X-A").array(&ParameterKind::Text),
             Parameter::cookie("a"),
         ];
-        let strings = [r#""""#, r#""a""#, r#""..""#, r#""1.0""#, r#""a b,c/ü%&=""#, r#""a\nb""#, "\"\u{7f}\""];
+        let strings = [
+            r#""""#,
+            r#""a""#,
+            r#""..""#,
+            r#""1.0""#,
+            r#""a b,c/ü%&=""#,
+            r#""a\nb""#,
+            "\"\u{7f}\"",
+        ];
         for parameter in PARAMETERS {
-            for json in strings.into_iter().chain(["true", "false", "null", "-7", "1.0", "1e+30", "[1]"]) {
+            for json in
+                strings.into_iter().chain(["true", "false", "null", "-7", "1.0", "1e+30", "[1]"])
+            {
                 let (mut quick, mut general) = (Draft::default(), Draft::default());
                 for _ in 0..2 {
                     quick.field(parameter, json.as_bytes());

@@ -105,7 +105,9 @@ impl Draft {
     /// Starts a request with these fields.
     #[cfg(feature = "client")]
     pub(crate) fn request(unwritten: &'static [Parameter]) -> Self {
-        let path = Vec::with_capacity(unwritten.iter().filter(|field| field.place == super::Place::Path).count());
+        let path = Vec::with_capacity(
+            unwritten.iter().filter(|field| field.place == super::Place::Path).count(),
+        );
         Self { direction: Direction::Request, path, unwritten, ..Self::default() }
     }
     /// Starts a part of a multipart body.
@@ -116,8 +118,8 @@ impl Draft {
     pub fn status(&mut self, status: u16) {
         self.status = status;
     }
-    /// Sets the status from the form that generated code uses, such as `"4XX"`. A status in the message itself replaces
-    /// it.
+    /// Sets the status from the form that generated code uses, such as `"4XX"`. A status in the
+    /// message itself replaces it.
     pub fn under(&mut self, statuses: &str) {
         self.status = Statuses::of(statuses).typical();
     }
@@ -143,8 +145,14 @@ impl Draft {
         }
         self.whole(media_type, Format::Json, w.into_bytes());
     }
-    /// Writes a problem with its code. `members` writes the properties and receives the path of the request.
-    pub fn problem(&mut self, media_type: &'static str, code: &'static str, members: &dyn Fn(&mut Writer, &str)) {
+    /// Writes a problem with its code. `members` writes the properties and receives the path of the
+    /// request.
+    pub fn problem(
+        &mut self,
+        media_type: &'static str,
+        code: &'static str,
+        members: &dyn Fn(&mut Writer, &str),
+    ) {
         self.code = Some(code);
         let mut w = Writer::default();
         members(&mut w, &self.instance);
@@ -158,18 +166,24 @@ impl Draft {
     /// Writes text content.
     pub fn text(&mut self, media_type: &'static str, value: &(impl Encode + ?Sized)) {
         let json = self.written(value).into_bytes();
-        let text = Tape::new(&json).ok().and_then(|tape| scalar(Value::root(&tape)).map(Cow::into_owned));
+        let text =
+            Tape::new(&json).ok().and_then(|tape| scalar(Value::root(&tape)).map(Cow::into_owned));
         let text = text.unwrap_or_default();
         let media_type = Media::new(media_type, Format::text()).written();
-        // Without the parameter, many recipients assume ISO-8859-1. ASCII is the same in both, and some servers accept
-        // only the media type of their contract, to the letter.
+        // Without the parameter, many recipients assume ISO-8859-1. ASCII is the same in both, and
+        // some servers accept only the media type of their contract, to the letter.
         let needs_charset = !text.is_ascii() && parameter(media_type, "charset").is_none();
         let bytes = charset::encode(text, media_type).unwrap_or_else(|| {
-            self.faults.push(format!("the body contains a character that `{media_type}` cannot represent"));
+            self.faults.push(format!(
+                "the body contains a character that `{media_type}` cannot represent"
+            ));
             Vec::new()
         });
-        let media_type =
-            if needs_charset { Cow::Owned(format!("{media_type}; charset=utf-8")) } else { Cow::Borrowed(media_type) };
+        let media_type = if needs_charset {
+            Cow::Owned(format!("{media_type}; charset=utf-8"))
+        } else {
+            Cow::Borrowed(media_type)
+        };
         self.set(media_type, Payload::Whole(bytes.into()));
     }
     /// Writes XML content.
@@ -192,12 +206,18 @@ impl Draft {
         self.whole(media_type, Format::Xml(document), text.into_bytes());
     }
     /// Writes `application/x-www-form-urlencoded` content.
-    pub fn form(&mut self, media_type: &'static str, fields: &'static [Parameter], value: &(impl Encode + ?Sized)) {
+    pub fn form(
+        &mut self,
+        media_type: &'static str,
+        fields: &'static [Parameter],
+        value: &(impl Encode + ?Sized),
+    ) {
         let json = self.written(value).into_bytes();
         let form = self.pairs(fields, &json);
         self.whole(media_type, Format::Form(fields), form.into_bytes());
     }
-    /// The properties of an object as form pairs. Properties without a field description are written as text.
+    /// The properties of an object as form pairs. Properties without a field description are
+    /// written as text.
     fn pairs(&mut self, fields: &'static [Parameter], json: &[u8]) -> String {
         let mut form = String::new();
         let Ok(tape) = Tape::new(json) else {
@@ -215,9 +235,13 @@ impl Draft {
                 if let Some(objection) = objection(field, value) {
                     self.fault(field, objection);
                 }
-                pairs(field, value).iter().for_each(|(name, value)| add(&mut form, "&", name, value));
+                pairs(field, value)
+                    .iter()
+                    .for_each(|(name, value)| add(&mut form, "&", name, value));
             } else {
-                exploded(others, &member, value).iter().for_each(|(name, value)| add(&mut form, "&", name, value));
+                exploded(others, &member, value)
+                    .iter()
+                    .for_each(|(name, value)| add(&mut form, "&", name, value));
             }
         }
         form
@@ -228,19 +252,34 @@ impl Draft {
         // a multipart body that is passed on already has a boundary
         let parts = essence(media_type).starts_with("multipart/");
         let bounded = |own: &str| {
-            parts && essence(own).eq_ignore_ascii_case(essence(media_type)) && parameter(own, "boundary").is_some()
+            parts
+                && essence(own).eq_ignore_ascii_case(essence(media_type))
+                && parameter(own, "boundary").is_some()
         };
-        let own = body.media_type().filter(|own| wild || bounded(own)).map(|own| Cow::Owned(own.to_owned()));
+        let own = body
+            .media_type()
+            .filter(|own| wild || bounded(own))
+            .map(|own| Cow::Owned(own.to_owned()));
         if parts && own.is_none() {
             self.faults.push("the media type of the multipart body has no boundary".to_owned());
         }
-        let media_type = own.unwrap_or(Cow::Borrowed(Media::new(media_type, Format::Bytes).written()));
+        let media_type =
+            own.unwrap_or(Cow::Borrowed(Media::new(media_type, Format::Bytes).written()));
         let payload = body.whole().map_or_else(|| Payload::Stream(body.take()), Payload::Whole);
         self.set(media_type, payload);
     }
     /// Sends server-sent events.
-    pub fn events<T: Encode + 'static>(&mut self, media_type: &'static str, plain: bool, events: &Events<T>) {
-        self.framed_events(media_type, if plain { Framing::json().plain() } else { Framing::json() }, events);
+    pub fn events<T: Encode + 'static>(
+        &mut self,
+        media_type: &'static str,
+        plain: bool,
+        events: &Events<T>,
+    ) {
+        self.framed_events(
+            media_type,
+            if plain { Framing::json().plain() } else { Framing::json() },
+            events,
+        );
     }
     /// Sends server-sent events with any framing.
     pub fn framed_events<T: Encode + 'static>(
@@ -264,7 +303,11 @@ impl Draft {
         self.whole(media_type, Format::Empty, Vec::new());
     }
     /// Sends a multipart body.
-    pub fn multipart(&mut self, media_type: &'static str, write: impl FnOnce(&mut super::parts_draft::PartsDraft)) {
+    pub fn multipart(
+        &mut self,
+        media_type: &'static str,
+        write: impl FnOnce(&mut super::parts_draft::PartsDraft),
+    ) {
         let mut parts = super::parts_draft::PartsDraft::default();
         parts.direction = self.direction;
         write(&mut parts);
@@ -285,8 +328,9 @@ impl Draft {
         if let Some(media_type) = media_type {
             headers.insert(CONTENT_TYPE, media_type);
         }
-        if let Some(cookies) =
-            (!self.cookies.is_empty()).then(|| HeaderValue::from_str(&self.cookies)).and_then(Result::ok)
+        if let Some(cookies) = (!self.cookies.is_empty())
+            .then(|| HeaderValue::from_str(&self.cookies))
+            .and_then(Result::ok)
         {
             headers.insert(COOKIE, cookies);
         }
@@ -294,8 +338,8 @@ impl Draft {
     }
 }
 
-/// Replaces the length of the body that a header field declares by its actual length, if that is known. After a wrong
-/// one, the recipient looks for the next message at the wrong place.
+/// Replaces the length of the body that a header field declares by its actual length, if that is
+/// known. After a wrong one, the recipient looks for the next message at the wrong place.
 pub(crate) fn correct_length(headers: &mut HeaderMap, length: Option<u64>) {
     if !has_any(headers, [&TRANSFER_ENCODING, &CONTENT_LENGTH]) {
         return;
@@ -306,7 +350,8 @@ pub(crate) fn correct_length(headers: &mut HeaderMap, length: Option<u64>) {
     }
 }
 
-/// Returns true if one of these fields is set. Among the few fields of a message, comparing is quicker than hashing.
+/// Returns true if one of these fields is set. Among the few fields of a message, comparing is
+/// quicker than hashing.
 pub(crate) fn has_any(headers: &HeaderMap, names: [&HeaderName; 2]) -> bool {
     headers.keys().any(|name| names.contains(&name))
 }

@@ -8,7 +8,8 @@ use quick_xml::Reader;
 use quick_xml::events::Event;
 use std::borrow::Cow;
 
-/// The text of a document. A byte order mark takes precedence over `charset`, and that over the XML declaration.
+/// The text of a document. A byte order mark takes precedence over `charset`, and that over the XML
+/// declaration.
 pub(crate) fn decode<'b>(bytes: &'b [u8], media_type: &str) -> Result<Cow<'b, str>, String> {
     if let Some((encoding, start)) = Encoding::for_bom(bytes) {
         return decode_as(bytes.get(start..).unwrap_or_default(), encoding);
@@ -17,9 +18,11 @@ pub(crate) fn decode<'b>(bytes: &'b [u8], media_type: &str) -> Result<Cow<'b, st
     let encoding = match (bytes, charset, declared(bytes)) {
         ([0, _, ..], ..) => UTF_16BE,
         ([_, 0, ..], ..) => UTF_16LE,
-        // Some senders, generated ones included, write UTF-8 under any `charset` that the contract names.
+        // Some senders, generated ones included, write UTF-8 under any `charset` that the contract
+        // names.
         (_, _, Some(declared)) if declared == UTF_8 && std::str::from_utf8(bytes).is_ok() => UTF_8,
-        // Without a zero in its first character, the text is not UTF-16. .NET writes that name above UTF-8.
+        // Without a zero in its first character, the text is not UTF-16. .NET writes that name
+        // above UTF-8.
         (_, Some(encoding), _) | (_, None, Some(encoding)) => encoding.output_encoding(),
         (_, None, None) => return Err(error_text::invalid(error_text::ENCODING, 0)),
     };
@@ -58,7 +61,8 @@ mod tests {
     #[test]
     fn nothing_is_guessed() {
         assert_eq!(decode(b"<a>\xf6", "text/xml").unwrap_err(), "is not valid UTF-8 at byte 3");
-        let unknown = decode(b"<?xml version='1.0' encoding='cp437'?><a/>", "text/xml").unwrap_err();
+        let unknown =
+            decode(b"<?xml version='1.0' encoding='cp437'?><a/>", "text/xml").unwrap_err();
         assert_eq!(unknown, "is not valid XML: its encoding is not supported, at byte 0");
     }
 }

@@ -76,20 +76,30 @@ impl<'x> Events<'x> {
             let event = self.reader.read_event().map_err(|_| self.fault(error_text::MALFORMED))?;
             let first = !std::mem::replace(&mut self.begun, true);
             let piece = match &event {
-                Event::Start(start) | Event::Empty(start) => return self.start(start).map(Step::Start),
+                Event::Start(start) | Event::Empty(start) => {
+                    return self.start(start).map(Step::Start);
+                }
                 Event::End(_) => return self.end(),
                 Event::Eof if self.depth > 0 => return Err(self.fault(error_text::UNCLOSED)),
                 Event::Eof => return Ok(Step::Over),
                 Event::Decl(_) if first => continue,
-                Event::PI(instruction) if !instruction.target().eq_ignore_ascii_case("xml") => continue,
+                Event::PI(instruction) if !instruction.target().eq_ignore_ascii_case("xml") => {
+                    continue;
+                }
                 Event::Comment(_) => continue,
                 Event::DocType(_) => return Err(self.fault(error_text::DOCTYPE)),
                 Event::Text(text) if !text.contains("]]>") => text.xml10_content().into_owned(),
-                Event::Decl(_) | Event::PI(_) | Event::Text(_) => return Err(self.fault(error_text::MALFORMED)),
+                Event::Decl(_) | Event::PI(_) | Event::Text(_) => {
+                    return Err(self.fault(error_text::MALFORMED));
+                }
                 Event::CData(text) => text.xml10_content().into_owned(),
                 Event::GeneralRef(reference) => self.reference(reference)?,
             };
-            return if is_held(&piece) { Ok(Step::Text(piece)) } else { Err(self.fault(error_text::MALFORMED)) };
+            return if is_held(&piece) {
+                Ok(Step::Text(piece))
+            } else {
+                Err(self.fault(error_text::MALFORMED))
+            };
         }
     }
     /// Resolves a character reference, or one of the five predefined entities.
@@ -107,7 +117,11 @@ impl<'x> Events<'x> {
     }
     fn end(&mut self) -> Result<Step, Why> {
         self.depth = self.depth.checked_sub(1).ok_or_else(|| self.fault(error_text::MALFORMED))?;
-        let kept = self.bindings.iter().rposition(|binding| binding.depth <= self.depth).map_or(0, |last| last + 1);
+        let kept = self
+            .bindings
+            .iter()
+            .rposition(|binding| binding.depth <= self.depth)
+            .map_or(0, |last| last + 1);
         self.bindings.truncate(kept);
         Ok(Step::End)
     }
@@ -120,9 +134,11 @@ impl<'x> Events<'x> {
         for (index, attribute) in start.attributes().enumerate() {
             let attribute = attribute.ok().filter(|attribute| !attribute.value.contains('<'));
             let attribute = attribute.ok_or_else(|| self.fault(error_text::MALFORMED))?;
-            let value =
-                attribute.normalized_value(XmlVersion::Explicit1_0).map_err(|_| self.fault(error_text::MALFORMED))?;
-            let (prefix, local) = split(attribute.key.0).ok_or_else(|| self.fault(error_text::MALFORMED))?;
+            let value = attribute
+                .normalized_value(XmlVersion::Explicit1_0)
+                .map_err(|_| self.fault(error_text::MALFORMED))?;
+            let (prefix, local) =
+                split(attribute.key.0).ok_or_else(|| self.fault(error_text::MALFORMED))?;
             if index >= MAX_ATTRIBUTES || !is_held(&value) {
                 return Err(self.fault(error_text::ATTRIBUTE));
             }
@@ -136,9 +152,13 @@ impl<'x> Events<'x> {
                 }),
             }
         }
-        let (prefix, local) = split(start.name().0).ok_or_else(|| self.fault(error_text::MALFORMED))?;
+        let (prefix, local) =
+            split(start.name().0).ok_or_else(|| self.fault(error_text::MALFORMED))?;
         let prefixes = attributes.iter().map(|attribute| &*attribute.prefix).chain([prefix]);
-        if prefixes.into_iter().any(|prefix| !matches!(prefix, "" | "xml") && self.namespace(prefix).is_none()) {
+        if prefixes
+            .into_iter()
+            .any(|prefix| !matches!(prefix, "" | "xml") && self.namespace(prefix).is_none())
+        {
             return Err(self.fault(error_text::PREFIX));
         }
         Ok(Tag { prefix: prefix.to_owned(), local: local.to_owned(), attributes })
@@ -153,9 +173,14 @@ impl<'x> Events<'x> {
     }
     /// The namespace of a prefix.
     pub(super) fn namespace(&self, prefix: &str) -> Option<&str> {
-        self.bindings.iter().rev().find(|binding| binding.prefix == prefix).map(|binding| &*binding.namespace)
+        self.bindings
+            .iter()
+            .rev()
+            .find(|binding| binding.prefix == prefix)
+            .map(|binding| &*binding.namespace)
     }
-    /// Whether an element has this name. If the name has no namespace, the element must not have a prefix.
+    /// Whether an element has this name. If the name has no namespace, the element must not have a
+    /// prefix.
     pub(super) fn is_element(&self, name: &Name, prefix: &str, local: &str) -> bool {
         let namespaced = || match name.namespace {
             "" => prefix.is_empty(),
@@ -178,7 +203,9 @@ impl<'x> Events<'x> {
     /// Whether an element has `xsi:nil="true"`.
     pub(super) fn is_nil(&self, tag: &Tag) -> bool {
         let nil = |attribute: &Attribute| {
-            attribute.local == "nil" && matches!(attribute.value.trim(), "true" | "1") && self.is_instance(attribute)
+            attribute.local == "nil"
+                && matches!(attribute.value.trim(), "true" | "1")
+                && self.is_instance(attribute)
         };
         tag.attributes.iter().any(nil)
     }

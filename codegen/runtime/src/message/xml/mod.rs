@@ -1,7 +1,8 @@
-//! XML content. A table that is derived from the contract's `xml` objects maps elements and attributes to JSON.
+//! XML content. A table that is derived from the contract's `xml` objects maps elements and
+//! attributes to JSON.
 //!
-//! Received XML is converted to JSON text and then decoded like any other content; sent content is encoded as JSON
-//! first.
+//! Received XML is converted to JSON text and then decoded like any other content; sent content is
+//! encoded as JSON first.
 
 mod encoding;
 mod events;
@@ -42,8 +43,8 @@ impl Name {
     }
 }
 
-/// The content of an element or attribute. Nested content refers to other forms by index, so that types can be
-/// recursive.
+/// The content of an element or attribute. Nested content refers to other forms by index, so that
+/// types can be recursive.
 #[derive(Debug, Clone, Copy)]
 pub enum Form {
     /// Text, with the way to interpret it.

@@ -26,8 +26,7 @@ pub(super) fn split(name: &str) -> Option<(&str, &str)> {
 
 /// Whether XML can represent every character of the text.
 pub(super) fn is_held(text: &str) -> bool {
-    let forbidden =
-        |c: char| matches!(c, '\0'..='\u{8}' | '\u{b}' | '\u{c}' | '\u{e}'..='\u{1f}' | '\u{fffe}' | '\u{ffff}');
+    let forbidden = |c: char| matches!(c, '\0'..='\u{8}' | '\u{b}' | '\u{c}' | '\u{e}'..='\u{1f}' | '\u{fffe}' | '\u{ffff}');
     !text.contains(forbidden)
 }
 

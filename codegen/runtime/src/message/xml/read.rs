@@ -22,7 +22,9 @@ pub(crate) fn read(text: &str, document: &Document) -> Result<String, Why> {
             Step::Text(text) if is_blank(&text) => {}
             Step::Over if !out.is_empty() => return Ok(out),
             Step::Over => return Err(source.events.fault(error_text::NO_ROOT)),
-            Step::Start(_) | Step::Text(_) | Step::End => return Err(source.events.fault(error_text::SEVERAL_ROOTS)),
+            Step::Start(_) | Step::Text(_) | Step::End => {
+                return Err(source.events.fault(error_text::SEVERAL_ROOTS));
+            }
         }
     }
 }
@@ -174,7 +176,8 @@ impl Members {
         }
         Ok(())
     }
-    /// The property name of an undeclared element or attribute, with its namespace if it has a prefix.
+    /// The property name of an undeclared element or attribute, with its namespace if it has a
+    /// prefix.
     fn unnamed(&self, source: &Source<'_, '_>, prefix: &str, local: &str) -> String {
         let taken = self.named.iter().any(|member| member.wire == local);
         match source.events.namespace(prefix).filter(|_| !prefix.is_empty()) {
@@ -183,10 +186,16 @@ impl Members {
             None => local.to_owned(),
         }
     }
-    fn attribute(&mut self, source: &Source<'_, '_>, given: &Attribute, out: &mut String) -> Result<(), Why> {
+    fn attribute(
+        &mut self,
+        source: &Source<'_, '_>,
+        given: &Attribute,
+        out: &mut String,
+    ) -> Result<(), Why> {
         let named = self.named;
-        let found =
-            named.iter().position(|member| member.is_attribute() && source.events.is_attribute(&member.name, given));
+        let found = named.iter().position(|member| {
+            member.is_attribute() && source.events.is_attribute(&member.name, given)
+        });
         let Some((index, member)) = found.and_then(|index| Some((index, named.get(index)?))) else {
             if !source.events.is_aside(given) {
                 let name = self.unnamed(source, &given.prefix, &given.local);
@@ -196,14 +205,25 @@ impl Members {
         };
         self.once(source, index, member.name.local)?;
         self.key(member.wire, out);
-        let kind = if let Form::Text(kind) = source.document.form(member.form) { kind } else { Kind::Text };
+        let kind = if let Form::Text(kind) = source.document.form(member.form) {
+            kind
+        } else {
+            Kind::Text
+        };
         push_scalar(out, kind, &given.value);
         Ok(())
     }
-    fn element(&mut self, source: &mut Source<'_, '_>, tag: &Tag, out: &mut String) -> Result<(), Why> {
+    fn element(
+        &mut self,
+        source: &mut Source<'_, '_>,
+        tag: &Tag,
+        out: &mut String,
+    ) -> Result<(), Why> {
         let named = self.named;
-        let is_meant =
-            |member: &Member| !member.is_attribute() && source.events.is_element(&member.name, &tag.prefix, &tag.local);
+        let is_meant = |member: &Member| {
+            !member.is_attribute()
+                && source.events.is_element(&member.name, &tag.prefix, &tag.local)
+        };
         let found = named.iter().position(is_meant);
         let Some((index, member)) = found.and_then(|index| Some((index, named.get(index)?))) else {
             return self.other(source, tag, out);
@@ -216,7 +236,12 @@ impl Members {
         self.key(member.wire, out);
         source.value(tag, member.form, out)
     }
-    fn other(&mut self, source: &mut Source<'_, '_>, tag: &Tag, out: &mut String) -> Result<(), Why> {
+    fn other(
+        &mut self,
+        source: &mut Source<'_, '_>,
+        tag: &Tag,
+        out: &mut String,
+    ) -> Result<(), Why> {
         let name = self.unnamed(source, &tag.prefix, &tag.local);
         let Others::Kept(form) = self.others else {
             self.unknown(&name, out);

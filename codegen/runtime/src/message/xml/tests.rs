@@ -29,8 +29,10 @@ static PET: Document = Document(
     ],
 );
 
-static OPEN: Document =
-    Document(Name::new("a"), &[Form::Object(&[Member::new("b", 1)], Others::Ignored), Form::Text(Kind::Text)]);
+static OPEN: Document = Document(
+    Name::new("a"),
+    &[Form::Object(&[Member::new("b", 1)], Others::Ignored), Form::Text(Kind::Text)],
+);
 
 #[track_caller]
 fn reads(xml: &str, json: &str) {
@@ -55,11 +57,15 @@ fn round_trip() {
     round(r#"{"photos":[]}"#, "<Pet/>");
     round(
         r#"{"id":7,"lang":"en","name":"Rex & <Co>","good":true,"tags":["a"," b "],"notes":{"x":1,"y":2},"photos":["p","q"]}"#,
-        "<Pet id=\"7\" xmlns:s=\"urn:sample\" s:l=\"en\"><s:n>Rex &amp; &lt;Co&gt;</s:n><good>true</good>\
-         <Tags><tag>a</tag><tag> b </tag></Tags><notes><x>1</x><y>2</y></notes><photo>p</photo><photo>q</photo></Pet>",
+        "<Pet id=\"7\" xmlns:s=\"urn:sample\" s:l=\"en\"><s:n>Rex &amp; \
+         &lt;Co&gt;</s:n><good>true</good><Tags><tag>a</tag><tag> b \
+         </tag></Tags><notes><x>1</x><y>2</y></notes><photo>p</photo><photo>q</photo></Pet>",
     );
     round(r#"{"tags":[],"notes":{},"photos":[""]}"#, "<Pet><Tags/><notes/><photo/></Pet>");
-    round(r#"{"young":{"young":{"photos":[]},"photos":[]},"photos":[]}"#, "<Pet><young><young/></young></Pet>");
+    round(
+        r#"{"young":{"young":{"photos":[]},"photos":[]},"photos":[]}"#,
+        "<Pet><young><young/></young></Pet>",
+    );
     round(
         r#"{"lang":"a\"\u000a\u0009b\u000d","photos":["\u000d\u000a\u0009\""]}"#,
         "<Pet xmlns:s=\"urn:sample\" s:l=\"a&quot;&#10;&#9;b&#13;\"><photo>&#13;\n\t\"</photo></Pet>",
@@ -83,8 +89,14 @@ fn equal_values() {
         r#"{"name":"a","good":1.5,"photos":[]}"#,
     );
     reads("<Pet><n xmlns='urn:sample'>a</n></Pet>", r#"{"name":"a","photos":[]}"#);
-    reads("<Pet><photo>a</photo><extra>b</extra><photo>c</photo></Pet>", r#"{"photos":["a","c"],"extra":["b"]}"#);
-    reads("<Pet xml:lang='en' xmlns:i='http://www.w3.org/2001/XMLSchema-instance' i:type='x'/>", r#"{"photos":[]}"#);
+    reads(
+        "<Pet><photo>a</photo><extra>b</extra><photo>c</photo></Pet>",
+        r#"{"photos":["a","c"],"extra":["b"]}"#,
+    );
+    reads(
+        "<Pet xml:lang='en' xmlns:i='http://www.w3.org/2001/XMLSchema-instance' i:type='x'/>",
+        r#"{"photos":[]}"#,
+    );
     reads("<Pet><photo>a\r\nb</photo></Pet>", r#"{"photos":["a\u000ab"]}"#);
 }
 
@@ -132,14 +144,18 @@ fn malformed_documents() {
     refuses("<Cat/>", "must have the root element `Pet`");
     refuses("<Pet><good>1</good><good>2</good></Pet>", "`good` appears more than once");
     refuses("<Pet><notes><x>1</x><x>2</x></notes></Pet>", "`x` appears more than once");
-    refuses("<Pet xmlns:a='urn:sample' xmlns:b='urn:sample' a:l='1' b:l='2'/>", "`l` appears more than once");
+    refuses(
+        "<Pet xmlns:a='urn:sample' xmlns:b='urn:sample' a:l='1' b:l='2'/>",
+        "`l` appears more than once",
+    );
     refuses("<Pet><Tags><name/></Tags></Pet>", "only elements `tag` are allowed");
     refuses("<p:Pet/>", "undeclared namespace prefix");
 }
 
 #[test]
 fn hostile_documents() {
-    let laughs = "<!DOCTYPE Pet [<!ENTITY a 'ha'><!ENTITY b '&a;&a;&a;'>]><Pet><good>&b;</good></Pet>";
+    let laughs =
+        "<!DOCTYPE Pet [<!ENTITY a 'ha'><!ENTITY b '&a;&a;&a;'>]><Pet><good>&b;</good></Pet>";
     refuses(laughs, "document type declaration");
     refuses("<!DOCTYPE Pet SYSTEM 'file:///etc/passwd'><Pet/>", "document type declaration");
     refuses("<Pet><good>&b;</good></Pet>", "unknown entity");
@@ -148,19 +164,23 @@ fn hostile_documents() {
         refuses(&format!("<Pet>{}", format!("<{name}>").repeat(100_000)), "nested too deeply");
     }
     let many = |before: &str, count: usize| {
-        (0..count).fold(String::new(), |all, number| all + " " + before + &number.to_string() + "='u'")
+        (0..count)
+            .fold(String::new(), |all, number| all + " " + before + &number.to_string() + "='u'")
     };
     refuses(&format!("<Pet{}/>", many("a", 100_000)), "invalid attribute");
     refuses(&format!("<Pet{}/>", many("xmlns:a", 100_000)), "invalid attribute");
-    refuses(&format!("<Pet>{}", format!("<x{}>", many("xmlns:a", 100)).repeat(50)), "invalid namespace declaration");
+    refuses(
+        &format!("<Pet>{}", format!("<x{}>", many("xmlns:a", 100)).repeat(50)),
+        "invalid namespace declaration",
+    );
     let wide = format!("<Pet>{}</Pet>", "<x/>".repeat(100_000));
     reads(&wide, r#"{"x":null,"photos":[]}"#);
 }
 
 #[test]
 fn every_prefix_of_a_document() {
-    let xml =
-        "\u{feff}<?xml version='1.0'?><Pet id='1' xmlns:s='urn:sample'><s:n>ü&amp;<![CDATA[x]]></s:n><!-- c --></Pet>";
+    let xml = "\u{feff}<?xml version='1.0'?><Pet id='1' \
+               xmlns:s='urn:sample'><s:n>ü&amp;<![CDATA[x]]></s:n><!-- c --></Pet>";
     for end in (0..xml.len()).filter(|end| xml.is_char_boundary(*end)) {
         assert!(read(&xml[..end], &PET).is_err(), "{}", &xml[..end]);
     }

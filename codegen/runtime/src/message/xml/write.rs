@@ -33,7 +33,13 @@ struct Sink<'d> {
 
 impl Sink<'_> {
     /// Writes an element with its content. `local` is the name of an undeclared property.
-    fn element(&mut self, name: &Name, local: &str, value: Value<'_>, form: usize) -> Result<(), Why> {
+    fn element(
+        &mut self,
+        name: &Name,
+        local: &str,
+        value: Value<'_>,
+        form: usize,
+    ) -> Result<(), Why> {
         // readers have the same limit
         if self.depth >= super::MAX_DEPTH {
             return Err(error_text::TOO_DEEP);
@@ -75,7 +81,9 @@ impl Sink<'_> {
     /// Declares the namespace of a name unless it is in scope.
     fn declare(&mut self, name: &Name) {
         let known = self.bindings.iter().rev().find(|(prefix, _)| *prefix == name.prefix);
-        if name.namespace.is_empty() || known.is_some_and(|(_, namespace)| *namespace == name.namespace) {
+        if name.namespace.is_empty()
+            || known.is_some_and(|(_, namespace)| *namespace == name.namespace)
+        {
             return;
         }
         self.out.push_str(" xmlns");
@@ -106,37 +114,60 @@ impl Sink<'_> {
     fn content(&mut self, value: Value<'_>, form: usize) -> Result<(), Why> {
         match (self.document.form(form), value.kind()) {
             (Form::Text(_), JsonKind::Boolean | JsonKind::Number | JsonKind::String) => {
-                push_text(&mut self.out, &scalar(value).unwrap_or_default(), Within::Element).ok_or(HELD)
+                push_text(&mut self.out, &scalar(value).unwrap_or_default(), Within::Element)
+                    .ok_or(HELD)
             }
             (Form::Items(name, form), JsonKind::Array) => self.items(&name, value, form),
-            (Form::Object(members, others), JsonKind::Object) => self.members(value, members, others),
+            (Form::Object(members, others), JsonKind::Object) => {
+                self.members(value, members, others)
+            }
             _ => Err(FORM),
         }
     }
     fn items(&mut self, name: &Name, value: Value<'_>, form: usize) -> Result<(), Why> {
-        value.tape.elements(value.node).try_for_each(|item| self.element(name, name.local, value.at(item), form))
+        value
+            .tape
+            .elements(value.node)
+            .try_for_each(|item| self.element(name, name.local, value.at(item), form))
     }
-    fn members(&mut self, value: Value<'_>, members: &'static [Member], others: Others) -> Result<(), Why> {
+    fn members(
+        &mut self,
+        value: Value<'_>,
+        members: &'static [Member],
+        others: Others,
+    ) -> Result<(), Why> {
         for key in value.tape.keys(value.node) {
             let held = value.at(key + 1);
-            let Some(member) = members.iter().find(|member| value.tape.key_is(key, member.wire)) else {
+            let Some(member) = members.iter().find(|member| value.tape.key_is(key, member.wire))
+            else {
                 self.other(&value.tape.str(key), held, members, others)?;
                 continue;
             };
             match (member.place, held.kind()) {
                 // attributes are written elsewhere, and a null list is omitted
                 (Place::Attribute, _) | (Place::Repeated { .. }, JsonKind::Null) => {}
-                (Place::Repeated { .. }, JsonKind::Array) => self.items(&member.name, held, member.form)?,
+                (Place::Repeated { .. }, JsonKind::Array) => {
+                    self.items(&member.name, held, member.form)?
+                }
                 (Place::Repeated { .. }, _) => return Err(FORM),
-                (Place::Element, _) => self.element(&member.name, member.name.local, held, member.form)?,
+                (Place::Element, _) => {
+                    self.element(&member.name, member.name.local, held, member.form)?
+                }
             }
         }
         Ok(())
     }
     /// Writes an undeclared property.
-    fn other(&mut self, name: &str, value: Value<'_>, members: &[Member], others: Others) -> Result<(), Why> {
+    fn other(
+        &mut self,
+        name: &str,
+        value: Value<'_>,
+        members: &[Member],
+        others: Others,
+    ) -> Result<(), Why> {
         let Others::Kept(form) = others else { return Err(FORM) };
-        let taken = members.iter().any(|member| member.name.local == name && !member.is_attribute());
+        let taken =
+            members.iter().any(|member| member.name.local == name && !member.is_attribute());
         if !is_name(name) || taken {
             return Err(NAME);
         }

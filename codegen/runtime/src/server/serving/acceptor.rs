@@ -30,11 +30,13 @@ pub struct Overloaded;
 
 /// Only the loop of [`serve`](super::serve), for programs with their own signals, log and pages.
 ///
-/// `respond` has to refuse requests with the extension [`Overloaded`]. If there is no room for its response to a `GET`, it
-/// is called again with that extension, for the same target, and with the `X-Request-Id` of that response. The limits are
-/// not fitted to the limit on open files, and a header section beyond them gets a 431 without a body.
+/// `respond` has to refuse requests with the extension [`Overloaded`]. If there is no room for its
+/// response to a `GET`, it is called again with that extension, for the same target, and with the
+/// `X-Request-Id` of that response. The limits are not fitted to the limit on open files, and a
+/// header section beyond them gets a 431 without a body.
 ///
-/// The future completes after `shutdown`, when all requests have ended. If it is dropped, they end at once.
+/// The future completes after `shutdown`, when all requests have ended. If it is dropped, they end
+/// at once.
 pub async fn serve_connections<R, F>(
     listener: TcpListener,
     limits: ConnectionLimits,
@@ -91,7 +93,8 @@ pub(super) async fn accept_until<R, F>(
             accepted = seats.accept(&listener) => accepted,
         };
         if let Some(Accepted { stream, peer, seat }) = accepted {
-            let connection = Connection::new(server.clone(), peer, seat, Shutdown(phase.subscribe()));
+            let connection =
+                Connection::new(server.clone(), peer, seat, Shutdown(phase.subscribe()));
             tokio::spawn(connection.serve(stream, respond.clone()));
         }
     }
@@ -119,8 +122,8 @@ pub(super) struct Shared {
 }
 
 impl Shared {
-    /// Returns true from the start of the `shutdown_delay`. Closing a connection with a response loses nothing, while
-    /// closing an idle one later can cross a request on its way.
+    /// Returns true from the start of the `shutdown_delay`. Closing a connection with a response
+    /// loses nothing, while closing an idle one later can cross a request on its way.
     pub(super) fn is_leaving(&self) -> bool {
         self.is_leaving.load(Ordering::Relaxed)
     }
@@ -169,14 +172,15 @@ impl Seats {
         Self { served: permits(limits.connections), overload: permits(limits.overload_connections) }
     }
 
-    /// Waits until another connection is allowed, and then for the connection. Until then, new connections stay in the
-    /// listen queue of the operating system.
+    /// Waits until another connection is allowed, and then for the connection. Until then, new
+    /// connections stay in the listen queue of the operating system.
     async fn accept(&self, listener: &TcpListener) -> Option<Accepted> {
         let free = tokio::select! {
             free = self.served.acquire() => free,
             free = self.overload.acquire() => free,
         };
-        // Only this task takes permits, so one is still free when the connection arrives. Its kind is decided then.
+        // Only this task takes permits, so one is still free when the connection arrives. Its kind
+        // is decided then.
         drop(free.ok()?);
         match listener.accept().await {
             Ok((stream, peer)) => Some(Accepted { stream, peer, seat: self.take()? }),
@@ -191,6 +195,8 @@ impl Seats {
     fn take(&self) -> Option<Seat> {
         let take = |permits: &Arc<Semaphore>| permits.clone().try_acquire_owned().ok();
         let served = take(&self.served).map(|permit| Seat { is_overload: false, _permit: permit });
-        served.or_else(|| take(&self.overload).map(|permit| Seat { is_overload: true, _permit: permit }))
+        served.or_else(|| {
+            take(&self.overload).map(|permit| Seat { is_overload: true, _permit: permit })
+        })
     }
 }

@@ -1,6 +1,7 @@
 //! One connection: HTTP/1.1 or HTTP/2, and the time for which it may make no progress.
 //!
-//! Requests only increase counters. A watch looks at them at intervals, so a request needs no clock, timer or lock.
+//! Requests only increase counters. A watch looks at them at intervals, so a request needs no
+//! clock, timer or lock.
 
 use super::Boxed;
 use super::acceptor::{Phase, Seat, Shared, Shutdown};
@@ -35,10 +36,11 @@ use tokio::time::Instant;
 
 /// Concurrent requests on a connection with HTTP/2.
 const MAX_STREAMS: u32 = 200;
-/// Handlers outlive streams that the caller resets, so the limit of streams alone would not limit them.
+/// Handlers outlive streams that the caller resets, so the limit of streams alone would not limit
+/// them.
 const MAX_REQUESTS: usize = 2 * MAX_STREAMS as usize;
-/// Bytes that a caller with HTTP/2 may send before a handler reads them. The budget cannot see them, but an upload
-/// advances by at most this much in each round trip.
+/// Bytes that a caller with HTTP/2 may send before a handler reads them. The budget cannot see
+/// them, but an upload advances by at most this much in each round trip.
 const WINDOW: u32 = 1 << 20;
 /// Bytes that wait for the socket in each stream of HTTP/2.
 const STREAM_BUFFER: usize = 64 << 10;
@@ -48,7 +50,8 @@ const STREAM_BYTES: usize = 4 << 10;
 const PING_INTERVAL: Duration = Duration::from_mins(1);
 /// Time for the header section on a connection beyond the limit.
 const OVERLOAD_TIMEOUT: Duration = Duration::from_secs(2);
-/// Time for a connection without requests to end in order. hyper would wait forever for the rest of a header section.
+/// Time for a connection without requests to end in order. hyper would wait forever for the rest of
+/// a header section.
 const GRACE: Duration = Duration::from_secs(1);
 /// The watch looks this often within its shortest timeout.
 const LOOKS: u32 = 8;
@@ -81,7 +84,12 @@ struct Patience {
 }
 
 impl Connection {
-    pub(super) fn new(server: Arc<Shared>, peer: SocketAddr, seat: Seat, shutdown: Shutdown) -> Arc<Self> {
+    pub(super) fn new(
+        server: Arc<Shared>,
+        peer: SocketAddr,
+        seat: Seat,
+        shutdown: Shutdown,
+    ) -> Arc<Self> {
         Arc::new(Self {
             account: Arc::new(Account::new(server.budget.clone())),
             server,
@@ -100,7 +108,8 @@ impl Connection {
         R: Fn(Request<Body>, SocketAddr) -> F + Send + 'static,
         F: Future<Output = Reply> + Send + 'static,
     {
-        let socket = TokioIo::new(Socket::new(stream, self.socket.clone(), self.server.limits.send_timeout));
+        let socket =
+            TokioIo::new(Socket::new(stream, self.socket.clone(), self.server.limits.send_timeout));
         let this = self.clone();
         let service = service_fn(move |request| this.start(request, &respond));
         let protocols = protocols(self.server.header_limit);
@@ -151,15 +160,20 @@ impl Connection {
         let mut has_room = true;
         if summary.is_multiplexed() {
             head::restore_header_fields(&mut request);
-            has_room = summary.head.insert(Share::empty(self.account.clone())).resize(STREAM_BYTES + head.bytes);
+            has_room = summary
+                .head
+                .insert(Share::empty(self.account.clone()))
+                .resize(STREAM_BYTES + head.bytes);
         }
         if !has_room || self.is_overloaded(request.method()) {
             refusal::mark_overloaded(&mut request);
         } else if head.is_too_large {
             request.extensions_mut().insert(Refused(ServiceError::HeadersTooLarge));
         }
-        // With one request at a time, a small body is always within the allowance of its connection.
-        let is_small = || request.body().size_hint().upper().is_some_and(|length| length <= ALLOWANCE as u64);
+        // With one request at a time, a small body is always within the allowance of its
+        // connection.
+        let is_small =
+            || request.body().size_hint().upper().is_some_and(|length| length <= ALLOWANCE as u64);
         if summary.has_body && (summary.is_multiplexed() || !is_small()) {
             request.extensions_mut().insert(Arc::new(Share::empty(self.account.clone())));
         }
@@ -169,7 +183,8 @@ impl Connection {
     fn is_overloaded(&self, method: &Method) -> bool {
         self.seat.is_overload
             || self.open_requests() > MAX_REQUESTS
-            || (self.server.budget.is_reserve_spent() && !matches!(*method, Method::GET | Method::HEAD))
+            || (self.server.budget.is_reserve_spent()
+                && !matches!(*method, Method::GET | Method::HEAD))
     }
 
     /// Asks the application how it refuses a `GET` during overload.
@@ -193,12 +208,15 @@ impl Connection {
         self.open_requests() > 0 || self.socket.is_blocked()
     }
 
-    /// The watch has its own task, or each request would poll its timer and take the lock of the shutdown signal.
+    /// The watch has its own task, or each request would poll its timer and take the lock of the
+    /// shutdown signal.
     fn spawn_watch(self: Arc<Self>) -> oneshot::Receiver<Ending> {
         let longest = if self.seat.is_overload { OVERLOAD_TIMEOUT } else { Duration::MAX };
         let limits = &self.server.limits;
-        let patience =
-            Patience { first: limits.header_timeout.min(longest), further: limits.idle_timeout.min(longest) };
+        let patience = Patience {
+            first: limits.header_timeout.min(longest),
+            further: limits.idle_timeout.min(longest),
+        };
         let (mut sender, alarm) = oneshot::channel();
         tokio::spawn(async move {
             let ending = tokio::select! {
@@ -211,7 +229,8 @@ impl Connection {
         alarm
     }
 
-    /// Completes when no request has arrived in time, or when only the end of the connection can free a response.
+    /// Completes when no request has arrived in time, or when only the end of the connection can
+    /// free a response.
     async fn watch(&self, patience: Patience) -> Ending {
         let send_timeout = self.server.limits.send_timeout;
         let mut silence = Standstill::default();
@@ -229,7 +248,10 @@ impl Connection {
                 return Ending::Orderly;
             }
             let interval = timeout.min(patience.further).min(send_timeout) / LOOKS;
-            self.server.ticker.pause(interval.clamp(Duration::from_millis(1), LONGEST_INTERVAL)).await;
+            self.server
+                .ticker
+                .pause(interval.clamp(Duration::from_millis(1), LONGEST_INTERVAL))
+                .await;
         }
     }
 }
@@ -266,7 +288,10 @@ fn protocols(header: HeaderLimit) -> Builder<StreamExecutor> {
     }
     let mut http2 = protocols.http2();
     http2.timer(TokioTimer::new()).keep_alive_interval(PING_INTERVAL);
-    http2.max_concurrent_streams(MAX_STREAMS).max_header_list_size(header.bytes).max_send_buf_size(STREAM_BUFFER);
+    http2
+        .max_concurrent_streams(MAX_STREAMS)
+        .max_header_list_size(header.bytes)
+        .max_send_buf_size(STREAM_BUFFER);
     http2.initial_connection_window_size(WINDOW).initial_stream_window_size(WINDOW);
     protocols
 }

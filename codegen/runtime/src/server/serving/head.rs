@@ -15,23 +15,28 @@ pub(super) struct HeaderLimit {
 }
 
 impl HeaderLimit {
-    /// hyper's default, for which it uses the stack. With any other limit, it fills 64 bytes for each field that it could
-    /// read, in each request: about 10 instructions a field.
+    /// hyper's default, for which it uses the stack. With any other limit, it fills 64 bytes for
+    /// each field that it could read, in each request: about 10 instructions a field.
     pub(super) const FIELDS_ON_STACK: usize = 100;
     const BYTES: u32 = 64 << 10;
     /// The shortest field, `a:` and a line break, has four bytes.
     const MOST_FIELDS: usize = Self::BYTES as usize / 4;
-    /// Every request pays for the margin too. A margin of 100 would add 1 to 2 % to the CPU time of a small request.
+    /// Every request pays for the margin too. A margin of 100 would add 1 to 2 % to the CPU time of
+    /// a small request.
     const FIELD_MARGIN: usize = 10;
 
     pub(super) fn accepted(limits: &ConnectionLimits) -> Self {
         Self { bytes: Self::BYTES, fields: limits.header_fields.min(Self::MOST_FIELDS) }
     }
 
-    /// hyper's own 431 has no body. It has to read a header section for that to get the response of the contract.
+    /// hyper's own 431 has no body. It has to read a header section for that to get the response of
+    /// the contract.
     pub(super) fn with_margin(self) -> Self {
-        let fields =
-            if self.fields <= Self::FIELDS_ON_STACK { Self::FIELDS_ON_STACK } else { self.fields + Self::FIELD_MARGIN };
+        let fields = if self.fields <= Self::FIELDS_ON_STACK {
+            Self::FIELDS_ON_STACK
+        } else {
+            self.fields + Self::FIELD_MARGIN
+        };
         Self { bytes: 2 * self.bytes, fields }
     }
 }
@@ -54,10 +59,13 @@ pub(super) enum HeadFault {
 impl HeadFault {
     pub(super) fn response(self) -> Response<Body> {
         match self {
-            Self::Host => plain_problem(StatusCode::BAD_REQUEST, "the request must have exactly one `Host`"),
-            Self::TransferCoding => {
-                plain_problem(StatusCode::NOT_IMPLEMENTED, "`chunked` is the only supported `Transfer-Encoding`")
+            Self::Host => {
+                plain_problem(StatusCode::BAD_REQUEST, "the request must have exactly one `Host`")
             }
+            Self::TransferCoding => plain_problem(
+                StatusCode::NOT_IMPLEMENTED,
+                "`chunked` is the only supported `Transfer-Encoding`",
+            ),
         }
     }
 }
@@ -82,16 +90,21 @@ pub(super) fn inspect(request: &Request<Body>, limit: HeaderLimit) -> Result<Hea
     if codings > 1 {
         return Err(HeadFault::TransferCoding);
     }
-    let has_too_many = request.version() < Version::HTTP_2 && request.headers().len() > limit.fields;
+    let has_too_many =
+        request.version() < Version::HTTP_2 && request.headers().len() > limit.fields;
     Ok(Head { bytes, is_too_large: has_too_many || bytes > limit.bytes as usize })
 }
 
-/// Gives a request of HTTP/2 the `Host` and the single `Cookie` that applications expect (RFC 9113, 8.2.3 and 8.3.1).
+/// Gives a request of HTTP/2 the `Host` and the single `Cookie` that applications expect (RFC 9113,
+/// 8.2.3 and 8.3.1).
 pub(super) fn restore_header_fields(request: &mut Request<Body>) {
-    if let Some(host) = request.uri().authority().and_then(|host| HeaderValue::from_str(host.as_str()).ok()) {
+    if let Some(host) =
+        request.uri().authority().and_then(|host| HeaderValue::from_str(host.as_str()).ok())
+    {
         request.headers_mut().insert(HOST, host);
     }
-    let cookies: Vec<&[u8]> = request.headers().get_all(COOKIE).iter().map(HeaderValue::as_bytes).collect();
+    let cookies: Vec<&[u8]> =
+        request.headers().get_all(COOKIE).iter().map(HeaderValue::as_bytes).collect();
     if cookies.len() > 1
         && let Ok(joined) = HeaderValue::from_bytes(&cookies.join(&b"; "[..]))
     {

@@ -18,12 +18,21 @@ pub struct LoggedResponse {
 
 impl LoggedResponse {
     pub(super) fn of<B>(response: &Response<B>, known: Option<&'static Operation>) -> Self {
-        Self { operation: operation(response, known), status: response.status().as_u16(), code: code(response) }
+        Self {
+            operation: operation(response, known),
+            status: response.status().as_u16(),
+            code: code(response),
+        }
     }
 }
 
-/// Writes the line that [`serve`](super::serve) logs for a request. `duration` is the time until the response began.
-pub fn log_response<B>(method: &Method, response: &Response<B>, duration: Duration) -> LoggedResponse {
+/// Writes the line that [`serve`](super::serve) logs for a request. `duration` is the time until
+/// the response began.
+pub fn log_response<B>(
+    method: &Method,
+    response: &Response<B>,
+    duration: Duration,
+) -> LoggedResponse {
     log_lazily(method, response, None, || duration);
     LoggedResponse::of(response, None)
 }
@@ -57,6 +66,14 @@ fn code<B>(response: &Response<B>) -> &'static str {
 
 /// Replaces methods that the caller invented.
 pub(super) fn loggable_method(method: &Method) -> &str {
-    let known = [Method::GET, Method::HEAD, Method::POST, Method::PATCH, Method::PUT, Method::DELETE, Method::OPTIONS];
+    let known = [
+        Method::GET,
+        Method::HEAD,
+        Method::POST,
+        Method::PATCH,
+        Method::PUT,
+        Method::DELETE,
+        Method::OPTIONS,
+    ];
     if known.contains(method) { method.as_str() } else { "other" }
 }

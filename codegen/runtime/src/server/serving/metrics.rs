@@ -1,7 +1,8 @@
 //! Metrics of requests in the OpenMetrics text format.
 //!
-//! The families and histograms of `prometheus_client` would take three locks for each request, which all threads share.
-//! Requests are therefore counted in atomics, and the library only writes the text.
+//! The families and histograms of `prometheus_client` would take three locks for each request,
+//! which all threads share. Requests are therefore counted in atomics, and the library only writes
+//! the text.
 
 use super::log::LoggedResponse;
 use super::viewer::uncached;
@@ -19,7 +20,8 @@ use std::time::Duration;
 
 const MEDIA_TYPE: &str = "application/openmetrics-text; version=1.0.0; charset=utf-8";
 /// The upper bounds of the buckets in seconds, as Prometheus' own libraries have them.
-const BOUNDS: [f64; 12] = [0.005, 0.01, 0.025, 0.05, 0.1, 0.25, 0.5, 1.0, 2.5, 5.0, 10.0, f64::INFINITY];
+const BOUNDS: [f64; 12] =
+    [0.005, 0.01, 0.025, 0.05, 0.1, 0.25, 0.5, 1.0, 2.5, 5.0, 10.0, f64::INFINITY];
 /// A prime, which spreads addresses evenly.
 const SLOTS: usize = 509;
 
@@ -43,13 +45,18 @@ impl RequestMetrics {
         let LoggedResponse { operation, status, code } = response;
         let series = self.0.series(Labels { operation, status, code });
         let seconds = duration.as_secs_f64();
-        if let Some((_, bucket)) = BOUNDS.iter().zip(&series.buckets).find(|(bound, _)| seconds <= **bound) {
+        if let Some((_, bucket)) =
+            BOUNDS.iter().zip(&series.buckets).find(|(bound, _)| seconds <= **bound)
+        {
             bucket.fetch_add(1, Ordering::Relaxed);
         }
-        series.micros.fetch_add(u64::try_from(duration.as_micros()).unwrap_or(0), Ordering::Relaxed);
+        series
+            .micros
+            .fetch_add(u64::try_from(duration.as_micros()).unwrap_or(0), Ordering::Relaxed);
     }
 
-    /// The text of `/metrics`. `others` has further metrics in the same format, without the line `# EOF`.
+    /// The text of `/metrics`. `others` has further metrics in the same format, without the line
+    /// `# EOF`.
     pub fn render(&self, others: &str) -> String {
         let (mut registry, mut out) = (Registry::default(), String::new());
         registry.register_collector(Box::new(Arc::clone(&self.0)));
@@ -73,7 +80,8 @@ struct Labels {
     code: &'static str,
 }
 
-/// A hash table that only grows, with a linked list in each slot. The contract limits the number of labels.
+/// A hash table that only grows, with a linked list in each slot. The contract limits the number of
+/// labels.
 struct Table([Link; SLOTS]);
 
 type Link = OnceLock<Box<Series>>;
@@ -96,10 +104,17 @@ struct Histogram {
 
 impl Table {
     fn series(&self, labels: Labels) -> &Series {
-        // Equal names can have different addresses, so labels can have several series. `encode` adds them up.
+        // Equal names can have different addresses, so labels can have several series. `encode`
+        // adds them up.
         let hash = labels.operation.as_ptr().addr().wrapping_add(labels.status.into());
-        let new =
-            || Box::new(Series { labels, buckets: Default::default(), micros: AtomicU64::new(0), next: Link::new() });
+        let new = || {
+            Box::new(Series {
+                labels,
+                buckets: Default::default(),
+                micros: AtomicU64::new(0),
+                next: Link::new(),
+            })
+        };
         let mut series = self.0[hash % SLOTS].get_or_init(new);
         while series.labels != labels {
             series = series.next.get_or_init(new);
@@ -108,8 +123,13 @@ impl Table {
     }
 
     fn totals(&self) -> (BTreeMap<Labels, u64>, BTreeMap<&'static str, Histogram>) {
-        let (mut counts, mut histograms) = (BTreeMap::<Labels, u64>::new(), BTreeMap::<&str, Histogram>::new());
-        for series in self.0.iter().flat_map(|first| std::iter::successors(first.get(), |series| series.next.get())) {
+        let (mut counts, mut histograms) =
+            (BTreeMap::<Labels, u64>::new(), BTreeMap::<&str, Histogram>::new());
+        for series in self
+            .0
+            .iter()
+            .flat_map(|first| std::iter::successors(first.get(), |series| series.next.get()))
+        {
             let count = counts.entry(series.labels).or_default();
             let histogram = histograms.entry(series.labels.operation).or_default();
             for (total, bucket) in histogram.buckets.iter_mut().zip(&series.buckets) {
@@ -126,17 +146,29 @@ impl Table {
 impl Collector for Table {
     fn encode(&self, mut encoder: DescriptorEncoder<'_>) -> fmt::Result {
         let (counts, histograms) = self.totals();
-        let help = "HTTP responses by operation, status and problem code; `none` means no operation or no problem.";
-        let mut family = encoder.encode_descriptor("counterpart_http_requests", help, None, MetricType::Counter)?;
+        let help = "HTTP responses by operation, status and problem code; `none` means no \
+                    operation or no problem.";
+        let mut family = encoder.encode_descriptor(
+            "counterpart_http_requests",
+            help,
+            None,
+            MetricType::Counter,
+        )?;
         for (labels, count) in &counts {
             family.encode_family(labels)?.encode_counter::<NoLabelSet, u64, u64>(count, None)?;
         }
-        let (name, help) = ("counterpart_http_request_duration_seconds", "Time until a response began.");
+        let (name, help) =
+            ("counterpart_http_request_duration_seconds", "Time until a response began.");
         let mut family = encoder.encode_descriptor(name, help, None, MetricType::Histogram)?;
         for (operation, Histogram { buckets, sum }) in histograms {
             let (labels, count) = ([("operation", operation)], buckets.iter().sum::<u64>());
             let buckets: Vec<(f64, u64)> = BOUNDS.into_iter().zip(buckets).collect();
-            family.encode_family(&labels)?.encode_histogram::<NoLabelSet>(sum.as_secs_f64(), count, &buckets, None)?;
+            family.encode_family(&labels)?.encode_histogram::<NoLabelSet>(
+                sum.as_secs_f64(),
+                count,
+                &buckets,
+                None,
+            )?;
         }
         Ok(())
     }
@@ -165,7 +197,10 @@ mod tests {
         for (operation, code, millis) in
             [("GetCloud", "gone", 5), (elsewhere, "gone", 495), ("GetCloud", "hidden", 11_000)]
         {
-            metrics.count(LoggedResponse { operation, status: 404, code }, Duration::from_millis(millis));
+            metrics.count(
+                LoggedResponse { operation, status: 404, code },
+                Duration::from_millis(millis),
+            );
         }
         let text = metrics.render("own 1\n");
         for line in [
@@ -176,7 +211,10 @@ mod tests {
         ] {
             assert!(text.lines().any(|own| own == line), "{line}\n{text}");
         }
-        let buckets = text.lines().filter(|line| line.contains("_bucket{")).filter_map(|line| line.rsplit(' ').next());
+        let buckets = text
+            .lines()
+            .filter(|line| line.contains("_bucket{"))
+            .filter_map(|line| line.rsplit(' ').next());
         assert_eq!(buckets.collect::<String>(), "111111222223");
         assert!(text.ends_with("\nown 1\n# EOF\n"), "{text}");
     }

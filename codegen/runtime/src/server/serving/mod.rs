@@ -1,7 +1,7 @@
 //! An HTTP server for production.
 //!
-//! `acceptor.rs` and `connection.rs` are the loop, which knows nothing about contracts. [`serve`] adds signals, a log line
-//! for each request, and optional pages.
+//! `acceptor.rs` and `connection.rs` are the loop, which knows nothing about contracts. [`serve`]
+//! adds signals, a log line for each request, and optional pages.
 
 mod acceptor;
 mod connection;
@@ -52,12 +52,14 @@ type Boxed<T> = Pin<Box<dyn Future<Output = T> + Send>>;
 /// ```
 ///
 /// - It speaks HTTP/1.1, and HTTP/2 with clients that begin with it. It does not terminate TLS.
-/// - Connections that are slow or idle are closed, and buffers are limited, according to the [`ConnectionLimits`].
-/// - If a caller disconnects, the handler of a safe method such as `GET` is dropped. All others run to their end.
+/// - Connections that are slow or idle are closed, and buffers are limited, according to the
+///   [`ConnectionLimits`].
+/// - If a caller disconnects, the handler of a safe method such as `GET` is dropped. All others run
+///   to their end.
 /// - Each request is logged with its id, operation, status and duration, at the level `INFO`.
 /// - At shutdown, the event streams of safe methods are cut at once, and other requests get
-///   [`shutdown_timeout`](ConnectionLimits::shutdown_timeout). A second signal cuts them too. The caller of a response
-///   that is cut sees an error.
+///   [`shutdown_timeout`](ConnectionLimits::shutdown_timeout). A second signal cuts them too. The
+///   caller of a response that is cut sees an error.
 /// - Requests have the extension [`ConnectInfo<SocketAddr>`](axum::extract::ConnectInfo).
 ///
 /// It fails only if it cannot listen for signals.
@@ -69,8 +71,8 @@ pub fn serve(listener: TcpListener, app: impl Into<axum::Router>) -> Serve {
 
 /// A server that runs when it is awaited. [`serve`] creates it.
 ///
-/// Its pages are public. They take the place of responses with the status 404, so routes of the application have
-/// precedence.
+/// Its pages are public. They take the place of responses with the status 404, so routes of the
+/// application have precedence.
 #[must_use = "a server runs when it is awaited"]
 pub struct Serve {
     listener: TcpListener,
@@ -84,14 +86,15 @@ impl Serve {
     pub fn with_limits(self, limits: ConnectionLimits) -> Self {
         Self { limits, ..self }
     }
-    /// Refuses requests during overload, and those with too large header sections, with the responses of this service's
-    /// contract. A service that is passed to [`serve`] needs no such call, but one within a router does.
+    /// Refuses requests during overload, and those with too large header sections, with the
+    /// responses of this service's contract. A service that is passed to [`serve`] needs no such
+    /// call, but one within a router does.
     pub fn with_refusals_of(mut self, service: Service) -> Self {
         self.site.contract = Some(service);
         self
     }
-    /// Serves an OpenAPI document at `/openapi.json`, and a viewer for it at `/docs`. Generated crates contain the
-    /// document: `include_str!("../api/openapi.json")`.
+    /// Serves an OpenAPI document at `/openapi.json`, and a viewer for it at `/docs`. Generated
+    /// crates contain the document: `include_str!("../api/openapi.json")`.
     ///
     /// The viewer loads nothing from other hosts, and adds 2 MB to the program.
     pub fn with_docs(mut self, document: &'static str) -> Self {
@@ -142,6 +145,9 @@ impl IntoFuture for Serve {
 
 impl fmt::Debug for Serve {
     fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
-        f.debug_struct("Serve").field("listener", &self.listener).field("limits", &self.limits).finish_non_exhaustive()
+        f.debug_struct("Serve")
+            .field("listener", &self.listener)
+            .field("limits", &self.limits)
+            .finish_non_exhaustive()
     }
 }

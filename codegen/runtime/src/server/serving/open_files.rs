@@ -1,7 +1,7 @@
 //! Fits the number of connections to the files that the process may open.
 //!
-//! At that limit `accept` fails, so callers would wait instead of getting the status 503, and handlers could open neither
-//! files nor connections of their own.
+//! At that limit `accept` fails, so callers would wait instead of getting the status 503, and
+//! handlers could open neither files nor connections of their own.
 
 use super::limits::ConnectionLimits;
 
@@ -15,19 +15,25 @@ pub(super) fn fit(mut limits: ConnectionLimits) -> ConnectionLimits {
     if affordable < wanted {
         limits.overload_connections = limits.overload_connections.min(affordable / 2);
         limits.connections = limits.connections.min(affordable - limits.overload_connections);
-        tracing::info!(files, connections = limits.connections, "the limit on open files allows fewer connections");
+        tracing::info!(
+            files,
+            connections = limits.connections,
+            "the limit on open files allows fewer connections"
+        );
     }
     limits
 }
 
-/// Raises the soft limit to `wanted`, or as far as the hard limit allows. Returns the limit that is in force.
+/// Raises the soft limit to `wanted`, or as far as the hard limit allows. Returns the limit that is
+/// in force.
 #[cfg(unix)]
 fn allow(wanted: usize) -> usize {
     use rustix::process::{Resource, Rlimit, getrlimit, setrlimit};
     let Rlimit { current, maximum } = getrlimit(Resource::Nofile);
-    let (present, allowed) = (current.unwrap_or(u64::MAX), maximum.unwrap_or(u64::MAX).min(wanted as u64));
-    let is_raised =
-        present < allowed && setrlimit(Resource::Nofile, Rlimit { current: Some(allowed), maximum }).is_ok();
+    let (present, allowed) =
+        (current.unwrap_or(u64::MAX), maximum.unwrap_or(u64::MAX).min(wanted as u64));
+    let is_raised = present < allowed
+        && setrlimit(Resource::Nofile, Rlimit { current: Some(allowed), maximum }).is_ok();
     usize::try_from(if is_raised { allowed } else { present }).unwrap_or(usize::MAX)
 }
 

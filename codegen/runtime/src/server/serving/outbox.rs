@@ -1,7 +1,8 @@
 //! The bytes of responses that hyper has taken but not yet written.
 //!
-//! hyper drops a body as soon as it has the last frame, and does not poll a body while the window of its stream is
-//! closed. So a body can measure neither its memory nor its progress. The [`Chunk`]s that it hands out do both.
+//! hyper drops a body as soon as it has the last frame, and does not poll a body while the window
+//! of its stream is closed. So a body can measure neither its memory nor its progress. The
+//! [`Chunk`]s that it hands out do both.
 
 use super::standstill::Standstill;
 use crate::server::budget::Share;
@@ -50,7 +51,8 @@ impl Progress {
     fn reset_stream(&self) -> bool {
         let Some(task) = self.task.get().filter(|task| !task.is_finished()) else { return false };
         task.abort();
-        // Restarts the time, since the frames are only freed when the connection has sent the reset.
+        // Restarts the time, since the frames are only freed when the connection has sent the
+        // reset.
         self.written.fetch_add(1, Relaxed);
         true
     }
@@ -103,7 +105,8 @@ pub(super) enum Sending {
 
 impl Outbox {
     pub(super) fn add(&self, parcel: Parcel) -> Arc<Parcel> {
-        let (parcel, mut entries) = (Arc::new(parcel), self.0.lock().unwrap_or_else(PoisonError::into_inner));
+        let (parcel, mut entries) =
+            (Arc::new(parcel), self.0.lock().unwrap_or_else(PoisonError::into_inner));
         if entries.len() == entries.capacity() {
             entries.retain(|entry| entry.parcel.strong_count() > 0);
         }
@@ -117,7 +120,11 @@ impl Outbox {
         for entry in &mut *self.0.lock().unwrap_or_else(PoisonError::into_inner) {
             let Some(parcel) = entry.parcel.upgrade() else { continue };
             sending = Sending::Waiting;
-            let timeout = if parcel.share.is_overdraft() { send_timeout.min(OVERDRAFT_TIMEOUT) } else { send_timeout };
+            let timeout = if parcel.share.is_overdraft() {
+                send_timeout.min(OVERDRAFT_TIMEOUT)
+            } else {
+                send_timeout
+            };
             if entry.stall.observe(parcel.progress.written.load(Relaxed), now) > timeout {
                 tracing::debug!("a caller does not read its response");
                 if !parcel.progress.reset_stream() {

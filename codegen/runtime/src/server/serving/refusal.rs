@@ -20,7 +20,10 @@ pub(super) fn mark_overloaded(request: &mut Request<Body>) {
 }
 
 /// The response to a request with the extension [`Refused`].
-pub(super) fn refuse(request: &Request<Body>, contract: Option<&Service>) -> Option<Response<Body>> {
+pub(super) fn refuse(
+    request: &Request<Body>,
+    contract: Option<&Service>,
+) -> Option<Response<Body>> {
     let Refused(error) = *request.extensions().get::<Refused>()?;
     let is_overload = error == ServiceError::Overloaded;
     let (status, detail) = if is_overload {
@@ -59,7 +62,9 @@ impl Service {
     /// Like [`error_response`](Self::error_response), with the id of the request.
     fn refuse(&self, error: ServiceError, request: &Request<Body>, detail: &str) -> Response<Body> {
         let known = request.extensions().get::<RequestId>().cloned();
-        let id = known.unwrap_or_else(|| request_id::of(request.headers(), self.options().accepts_request_ids));
+        let id = known.unwrap_or_else(|| {
+            request_id::of(request.headers(), self.options().accepts_request_ids)
+        });
         let context = self.inner.error_context(None, request.uri().path(), id.as_str());
         let mut response = context.response(Rejection::service(error, detail));
         response.headers_mut().entry(request_id::NAME).or_insert_with(|| id.to_header());

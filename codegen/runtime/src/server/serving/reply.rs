@@ -1,7 +1,7 @@
 //! A response of the application, before the budget has admitted it.
 //!
-//! Only the connection knows whether a response is sent or replaced with a refusal, so it decides when a request is
-//! logged and counted.
+//! Only the connection knows whether a response is sent or replaced with a refusal, so it decides
+//! when a request is logged and counted.
 
 use super::log::{LoggedResponse, log_lazily};
 use super::site::Site;
@@ -53,7 +53,8 @@ impl Report {
 }
 
 pin_project! {
-    /// The future of an application that has its own log. An `async` block would have room for that future twice.
+    /// The future of an application that has its own log. An `async` block would have room for that
+    /// future twice.
     pub(super) struct Unreported<F> {
         #[pin]
         response: F,

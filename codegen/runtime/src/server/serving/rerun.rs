@@ -1,7 +1,8 @@
 //! Polls a connection again at once if it has woken itself.
 //!
-//! hyper wakes its own task whenever a handler takes a piece of the request body. tokio treats that as a yield: it puts
-//! the task at the end of its queue, and wakes a sleeping thread to steal it. That costs system calls for each request.
+//! hyper wakes its own task whenever a handler takes a piece of the request body. tokio treats that
+//! as a yield: it puts the task at the end of its queue, and wakes a sleeping thread to steal it.
+//! That costs system calls for each request.
 
 use std::future::poll_fn;
 use std::pin::Pin;
@@ -81,7 +82,9 @@ mod tests {
             }));
             let counter = Arc::new(Counter::default());
             let waker = Waker::from(counter.clone());
-            assert!(pin!(rerun_when_woken(future)).poll(&mut Context::from_waker(&waker)).is_pending());
+            assert!(
+                pin!(rerun_when_woken(future)).poll(&mut Context::from_waker(&waker)).is_pending()
+            );
             assert_eq!((polls.get(), counter.0.load(Relaxed)), (expected_polls, expected_wakes));
             kept.take().unwrap().wake();
             assert_eq!(counter.0.load(Relaxed), expected_wakes + 1);

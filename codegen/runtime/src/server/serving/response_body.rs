@@ -1,7 +1,7 @@
 //! The body of a response while it is being sent.
 //!
-//! A body that is cut always ends with an error. hyper then omits the last chunk of HTTP/1.1, or resets the stream of
-//! HTTP/2, so the caller cannot take a part for the whole.
+//! A body that is cut always ends with an error. hyper then omits the last chunk of HTTP/1.1, or
+//! resets the stream of HTTP/2, so the caller cannot take a part for the whole.
 
 use super::Boxed;
 use super::acceptor::Phase;
@@ -25,7 +25,8 @@ use tokio::sync::oneshot;
 
 /// A stream of HTTP/2 can only be reset until hyper has its last chunk, so chunks are small.
 const MAX_CHUNK: usize = 64 << 10;
-/// The default window for a stream of HTTP/2 (RFC 9113, 6.9.2). A shorter response needs no reading to be sent.
+/// The default window for a stream of HTTP/2 (RFC 9113, 6.9.2). A shorter response needs no reading
+/// to be sent.
 const DEFAULT_WINDOW: usize = 65_535;
 
 pub(super) struct ResponseBody {
@@ -50,9 +51,16 @@ impl ResponseBody {
         length == Some(0) || request.account.has_room(length.unwrap_or(usize::MAX))
     }
 
-    pub(super) fn wrap(response: Response<Body>, request: OpenRequest, summary: &Summary) -> Response<Self> {
-        let is_cut = summary.method.is_safe() && response.body().size_hint().exact().is_none() && has_events(&response);
-        let closing = is_cut.then(|| Box::pin(request.shutdown.reached(Phase::Closing)) as Boxed<()>);
+    pub(super) fn wrap(
+        response: Response<Body>,
+        request: OpenRequest,
+        summary: &Summary,
+    ) -> Response<Self> {
+        let is_cut = summary.method.is_safe()
+            && response.body().size_hint().exact().is_none()
+            && has_events(&response);
+        let closing =
+            is_cut.then(|| Box::pin(request.shutdown.reached(Phase::Closing)) as Boxed<()>);
         response.map(|body| Self {
             body,
             rest: Bytes::new(),
@@ -72,7 +80,8 @@ impl ResponseBody {
             return Poll::Ready(Some(Err(io::Error::other("the server is shutting down"))));
         }
         match catch_unwind(AssertUnwindSafe(|| Pin::new(&mut self.body).poll_frame(context))) {
-            // hyper would copy the code of a reset among the causes, and `NO_ERROR` means that a response is complete.
+            // hyper would copy the code of a reset among the causes, and `NO_ERROR` means that a
+            // response is complete.
             Ok(polled) => polled.map_err(|error| io::Error::other(error.to_string())),
             Err(payload) => {
                 log_panic(&*payload);
@@ -88,16 +97,19 @@ impl ResponseBody {
         if data.len() > uncounted {
             let share = Share::take(self.request.account.clone(), data.len());
             let progress = self.progress.get_or_insert_with(Progress::of_this_task).clone();
-            let (sender, written) =
-                (self.is_multiplexed && self.length > DEFAULT_WINDOW).then(oneshot::channel).unzip();
+            let (sender, written) = (self.is_multiplexed && self.length > DEFAULT_WINDOW)
+                .then(oneshot::channel)
+                .unzip();
             self.written = written;
-            self.parcel = Some(self.request.outbox.add(Parcel { share, progress, _on_drop: sender }));
+            self.parcel =
+                Some(self.request.outbox.add(Parcel { share, progress, _on_drop: sender }));
         }
         self.rest = data;
     }
 
-    /// Withholds the end of a long response of HTTP/2 until its bytes are written, so that its stream can still be reset.
-    /// Otherwise one caller that stops reading would end a connection that a proxy shares with others.
+    /// Withholds the end of a long response of HTTP/2 until its bytes are written, so that its
+    /// stream can still be reset. Otherwise one caller that stops reading would end a connection
+    /// that a proxy shares with others.
     fn poll_end(&mut self, context: &mut Context<'_>) -> Poll<()> {
         let Some(written) = &mut self.written else { return Poll::Ready(()) };
         // A body must not be polled after its end.
@@ -120,12 +132,21 @@ impl http_body::Body for ResponseBody {
     type Data = Chunk;
     type Error = io::Error;
 
-    fn poll_frame(mut self: Pin<&mut Self>, context: &mut Context<'_>) -> Poll<Option<io::Result<Frame<Chunk>>>> {
+    fn poll_frame(
+        mut self: Pin<&mut Self>,
+        context: &mut Context<'_>,
+    ) -> Poll<Option<io::Result<Frame<Chunk>>>> {
         if self.rest.is_empty() {
-            let Some(frame) = ready!(self.poll_source(context)) else { return self.poll_end(context).map(|()| None) };
+            let Some(frame) = ready!(self.poll_source(context)) else {
+                return self.poll_end(context).map(|()| None);
+            };
             match frame?.into_data() {
                 Ok(data) => self.begin_frame(data),
-                Err(other) => return Poll::Ready(other.into_trailers().ok().map(|fields| Ok(Frame::trailers(fields)))),
+                Err(other) => {
+                    return Poll::Ready(
+                        other.into_trailers().ok().map(|fields| Ok(Frame::trailers(fields))),
+                    );
+                }
             }
         }
         Poll::Ready(Some(Ok(Frame::data(self.next_chunk()))))
@@ -135,11 +156,14 @@ impl http_body::Body for ResponseBody {
     }
     fn size_hint(&self) -> SizeHint {
         let exact = self.body.size_hint().exact();
-        exact.map_or_else(SizeHint::default, |length| SizeHint::with_exact(length + self.rest.len() as u64))
+        exact.map_or_else(SizeHint::default, |length| {
+            SizeHint::with_exact(length + self.rest.len() as u64)
+        })
     }
 }
 
 fn has_events(response: &Response<Body>) -> bool {
     let media_type = response.headers().get(CONTENT_TYPE).and_then(|value| value.to_str().ok());
-    media_type.is_some_and(|media_type| essence(media_type).eq_ignore_ascii_case("text/event-stream"))
+    media_type
+        .is_some_and(|media_type| essence(media_type).eq_ignore_ascii_case("text/event-stream"))
 }

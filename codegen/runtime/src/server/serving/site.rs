@@ -28,7 +28,11 @@ pub(super) struct Docs {
 
 impl Site {
     // An `async fn` would keep the request in its future, which is copied to the heap.
-    pub(super) fn respond(self: Arc<Self>, request: Request<Body>, peer: SocketAddr) -> impl Future<Output = Reply> {
+    pub(super) fn respond(
+        self: Arc<Self>,
+        request: Request<Body>,
+        peer: SocketAddr,
+    ) -> impl Future<Output = Reply> {
         let since = Instant::now();
         let (page, pending) = match refuse(&request, self.contract.as_ref()) {
             Some(refusal) => (None, AppFuture::ready(refusal)),
@@ -47,7 +51,9 @@ impl Site {
 
     /// The response of a page, unless the application knows its path.
     fn replace_unknown(&self, response: &Response<Body>, page: Page) -> Option<Response<Body>> {
-        if response.status() != StatusCode::NOT_FOUND || response.extensions().get::<&Operation>().is_some() {
+        if response.status() != StatusCode::NOT_FOUND
+            || response.extensions().get::<&Operation>().is_some()
+        {
             return None;
         }
         match page {
@@ -56,7 +62,8 @@ impl Site {
         }
     }
 
-    /// The page that replaces a 404. It is found before the request is routed, so that no request needs a copy of its path.
+    /// The page that replaces a 404. It is found before the request is routed, so that no request
+    /// needs a copy of its path.
     fn find_page(&self, request: &Request<Body>) -> Option<Page> {
         if !matches!(*request.method(), Method::GET | Method::HEAD) {
             return None;

@@ -10,10 +10,12 @@ use tokio::io::{AsyncRead, AsyncWrite, ReadBuf};
 use tokio::net::TcpStream;
 use tokio::time::{Instant, Sleep, sleep};
 
-/// The pause after which a caller has sent all of its body. The `idle_timeout` ends one that never pauses.
+/// The pause after which a caller has sent all of its body. The `idle_timeout` ends one that never
+/// pauses.
 const LINGER: Duration = Duration::from_secs(2);
-/// Up to this length, the head and the body of a response are copied into one buffer. In Linux, `send` has a shorter
-/// path than `writev`, which saves 3 to 4 % of the CPU time for a small request.
+/// Up to this length, the head and the body of a response are copied into one buffer. In Linux,
+/// `send` has a shorter path than `writev`, which saves 3 to 4 % of the CPU time for a small
+/// request.
 const SHORT_WRITE: usize = 1 << 10;
 
 /// State that a socket shares with its connection.
@@ -29,13 +31,14 @@ impl SocketState {
     pub(super) fn is_blocked(&self) -> bool {
         self.is_blocked.load(Ordering::Relaxed)
     }
-    /// Set while the caller may still be sending a body. Closing the socket then would reset the connection, and
-    /// destroy the response before it is read (RFC 9112, 9.6).
+    /// Set while the caller may still be sending a body. Closing the socket then would reset the
+    /// connection, and destroy the response before it is read (RFC 9112, 9.6).
     pub(super) fn set_lingering(&self, is_lingering: bool) {
         self.is_lingering.store(is_lingering, Ordering::Relaxed);
     }
-    /// HTTP/1.0, which nginx speaks by default, has no chunks: a response of unknown length ends with its connection. So
-    /// the connection has to be reset if the response is cut, even by the end of the process.
+    /// HTTP/1.0, which nginx speaks by default, has no chunks: a response of unknown length ends
+    /// with its connection. So the connection has to be reset if the response is cut, even by the
+    /// end of the process.
     pub(super) fn mark_end_as_delimiter(&self) {
         self.end_is_delimiter.store(true, Ordering::Relaxed);
     }
@@ -54,19 +57,33 @@ pub(super) struct Socket {
 
 impl Socket {
     pub(super) fn new(stream: TcpStream, state: Arc<SocketState>, send_timeout: Duration) -> Self {
-        // Nagle's algorithm would delay small responses and events. The server also works if it cannot be disabled.
+        // Nagle's algorithm would delay small responses and events. The server also works if it
+        // cannot be disabled.
         let _ = stream.set_nodelay(true);
-        Self { stream, state, send_timeout, stall: None, linger: None, resets_on_close: false, joined: Vec::new() }
+        Self {
+            stream,
+            state,
+            send_timeout,
+            stall: None,
+            linger: None,
+            resets_on_close: false,
+            joined: Vec::new(),
+        }
     }
 
-    /// With a time of zero, closing the socket resets the connection. `None` restores the orderly end.
+    /// With a time of zero, closing the socket resets the connection. `None` restores the orderly
+    /// end.
     #[allow(deprecated, reason = "only other times than zero block the thread")]
     fn set_close_timeout(&mut self, timeout: Option<Duration>) -> io::Result<()> {
         self.resets_on_close = timeout.is_some();
         self.stream.set_linger(timeout)
     }
 
-    fn limit(&mut self, written: Poll<io::Result<usize>>, context: &mut Context<'_>) -> Poll<io::Result<usize>> {
+    fn limit(
+        &mut self,
+        written: Poll<io::Result<usize>>,
+        context: &mut Context<'_>,
+    ) -> Poll<io::Result<usize>> {
         if self.state.end_is_delimiter.load(Ordering::Relaxed) && !self.resets_on_close {
             self.set_close_timeout(Some(Duration::ZERO))?;
         }
@@ -91,7 +108,11 @@ impl AsyncRead for Socket {
 }
 
 impl AsyncWrite for Socket {
-    fn poll_write(mut self: Pin<&mut Self>, context: &mut Context<'_>, bytes: &[u8]) -> Poll<io::Result<usize>> {
+    fn poll_write(
+        mut self: Pin<&mut Self>,
+        context: &mut Context<'_>,
+        bytes: &[u8],
+    ) -> Poll<io::Result<usize>> {
         let written = Pin::new(&mut self.stream).poll_write(context, bytes);
         self.limit(written, context)
     }
@@ -134,7 +155,8 @@ impl AsyncWrite for Socket {
         let mut discarded = [0; 8 << 10];
         while linger.as_mut().poll(context).is_pending() {
             let mut buffer = ReadBuf::new(&mut discarded);
-            if ready!(Pin::new(&mut this.stream).poll_read(context, &mut buffer)).is_err() || buffer.filled().is_empty()
+            if ready!(Pin::new(&mut this.stream).poll_read(context, &mut buffer)).is_err()
+                || buffer.filled().is_empty()
             {
                 break;
             }

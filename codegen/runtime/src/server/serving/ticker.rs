@@ -1,8 +1,8 @@
 //! Lets the watches of a few connections pause without a timer of tokio.
 //!
-//! While any timer is pending, a worker reads the clock and sets a timer in the kernel each time it goes to sleep. That
-//! is 4 % of the CPU time of a small request on a quiet server. Nothing is saved if the program has other timers, as
-//! it does with HTTP/2 or most database pools.
+//! While any timer is pending, a worker reads the clock and sets a timer in the kernel each time it
+//! goes to sleep. That is 4 % of the CPU time of a small request on a quiet server. Nothing is
+//! saved if the program has other timers, as it does with HTTP/2 or most database pools.
 
 use std::sync::{Arc, Weak};
 use std::thread;
@@ -11,7 +11,8 @@ use tokio::runtime::{Handle, RuntimeFlavor};
 use tokio::sync::{Notify, Semaphore};
 
 const TICK: Duration = Duration::from_secs(1);
-/// A tick wakes all of its waiters at once, and new connections queue behind them. Further pauses therefore use timers.
+/// A tick wakes all of its waiters at once, and new connections queue behind them. Further pauses
+/// therefore use timers.
 const MOST_WAITERS: usize = 64;
 
 pub(super) struct Ticker {
@@ -23,13 +24,15 @@ pub(super) struct Ticker {
 impl Ticker {
     /// The thread ends at the first tick after the ticker is dropped.
     pub(super) fn start() -> Self {
-        // Tests can pause and advance the clock of a current-thread runtime, which a thread would not notice.
+        // Tests can pause and advance the clock of a current-thread runtime, which a thread would
+        // not notice.
         if Handle::current().runtime_flavor() == RuntimeFlavor::CurrentThread {
             return Self::new(None);
         }
         let ticks = Arc::new(Notify::new());
         let weak = Arc::downgrade(&ticks);
-        let started = thread::Builder::new().name("serve-ticker".to_owned()).spawn(move || tick(&weak));
+        let started =
+            thread::Builder::new().name("serve-ticker".to_owned()).spawn(move || tick(&weak));
         Self::new(started.is_ok().then_some(ticks))
     }
 
@@ -37,7 +40,8 @@ impl Ticker {
         Self { ticks, waiters: Semaphore::new(MOST_WAITERS) }
     }
 
-    /// Waits for at most this long. With ticks, the time is rounded down, and the first one may come at once.
+    /// Waits for at most this long. With ticks, the time is rounded down, and the first one may
+    /// come at once.
     pub(super) async fn pause(&self, longest: Duration) {
         if let Some(ticks) = &self.ticks
             && longest >= TICK
@@ -80,7 +84,9 @@ mod tests {
         let lengths = [TICK / 2].into_iter().chain([TICK * 5 / 2; MOST_WAITERS + 1]);
         let mut pauses: Vec<_> = lengths.map(|length| Box::pin(ticker.pause(length))).collect();
         for expected in [MOST_WAITERS + 2, MOST_WAITERS + 2, 2] {
-            pauses.retain_mut(|pause| pause.as_mut().poll(&mut Context::from_waker(Waker::noop())).is_pending());
+            pauses.retain_mut(|pause| {
+                pause.as_mut().poll(&mut Context::from_waker(Waker::noop())).is_pending()
+            });
             assert_eq!(pauses.len(), expected);
             ticks.notify_waiters();
         }

@@ -7,11 +7,12 @@ use http::{HeaderValue, Response};
 
 /// Lets the viewer load its own files and the document, and nothing from other hosts.
 const POLICY: HeaderValue = HeaderValue::from_static(
-    "default-src 'none'; script-src 'self'; style-src 'self'; img-src 'self' data:; connect-src 'self'; \
-     base-uri 'none'; form-action 'none'; frame-ancestors 'none'",
+    "default-src 'none'; script-src 'self'; style-src 'self'; img-src 'self' data:; connect-src \
+     'self'; base-uri 'none'; form-action 'none'; frame-ancestors 'none'",
 );
 
-/// A page of the documentation, for a server that is built on [`serve_connections`](super::serve_connections).
+/// A page of the documentation, for a server that is built on
+/// [`serve_connections`](super::serve_connections).
 ///
 /// ```
 /// let page = counterpart::server::DocsPage::find("/openapi.json").unwrap();
@@ -62,7 +63,11 @@ pub struct ViewerFile {
 
 macro_rules! file {
     ($path:literal, $media_type:literal, $file:literal) => {
-        ViewerFile { path: $path, media_type: $media_type, content: include_bytes!(concat!("../../../assets/", $file)) }
+        ViewerFile {
+            path: $path,
+            media_type: $media_type,
+            content: include_bytes!(concat!("../../../assets/", $file)),
+        }
     };
 }
 
@@ -70,7 +75,11 @@ static FILES: [ViewerFile; 6] = [
     file!("/docs", "text/html; charset=utf-8", "docs.html"),
     file!("/docs/start.js", "text/javascript; charset=utf-8", "start.js"),
     file!("/docs/page.css", "text/css; charset=utf-8", "page.css"),
-    file!("/docs/swagger-ui-bundle.js", "text/javascript; charset=utf-8", "swagger-ui/swagger-ui-bundle.js"),
+    file!(
+        "/docs/swagger-ui-bundle.js",
+        "text/javascript; charset=utf-8",
+        "swagger-ui/swagger-ui-bundle.js"
+    ),
     file!("/docs/swagger-ui.css", "text/css; charset=utf-8", "swagger-ui/swagger-ui.css"),
     file!("/docs/LICENSE", "text/plain; charset=utf-8", "swagger-ui/LICENSE"),
 ];

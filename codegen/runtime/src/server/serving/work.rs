@@ -24,7 +24,8 @@ pub(super) struct Summary {
     pub(super) has_body: bool,
     /// The memory of the header section, if the connection can have many.
     pub(super) head: Option<Share>,
-    /// Set for `GET`, which has no effect, so that it can still be refused when its response turns out to be too large.
+    /// Set for `GET`, which has no effect, so that it can still be refused when its response turns
+    /// out to be too large.
     refusable_target: Option<Uri>,
 }
 
@@ -40,8 +41,9 @@ impl Summary {
     }
 }
 
-/// hyper drops this future when the caller disconnects. Unless the method is safe, the rest of it then gets a task of its
-/// own, so that a change is not left half done. Requests whose callers stay need no task.
+/// hyper drops this future when the caller disconnects. Unless the method is safe, the rest of it
+/// then gets a task of its own, so that a change is not left half done. Requests whose callers stay
+/// need no task.
 pub(super) struct Work {
     running: Option<Running>,
     summary: Summary,
@@ -53,7 +55,8 @@ struct Running {
 }
 
 impl Running {
-    /// Replaces a response for which there is no room. The request keeps its id, its operation and its start.
+    /// Replaces a response for which there is no room. The request keeps its id, its operation and
+    /// its start.
     #[cold]
     fn refusal(replaced: Reply, target: Uri, request: OpenRequest) -> Self {
         let Reply { response, report } = replaced;
@@ -64,7 +67,10 @@ impl Running {
         );
         let report = report.map(|report| report.with_operation_of(&response));
         let refusal = request.refuse(target, id);
-        Self { reply: Box::pin(async move { Reply { response: refusal.await.response, report } }), request }
+        Self {
+            reply: Box::pin(async move { Reply { response: refusal.await.response, report } }),
+            request,
+        }
     }
 }
 
@@ -73,7 +79,11 @@ impl Work {
         Self { running: Some(Running { reply, request }), summary }
     }
 
-    fn prepare(&self, mut response: Response<Body>, request: OpenRequest) -> Response<ResponseBody> {
+    fn prepare(
+        &self,
+        mut response: Response<Body>,
+        request: OpenRequest,
+    ) -> Response<ResponseBody> {
         let summary = &self.summary;
         if summary.is_multiplexed() {
             // hyper would send the body.

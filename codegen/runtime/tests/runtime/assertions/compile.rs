@@ -17,11 +17,21 @@ fn text(text: &str) -> &'static str {
     text.to_owned().leak()
 }
 fn texts(list: &Tree) -> &'static [&'static str] {
-    leak(list.as_array().expect("a list").iter().map(|name| text(name.as_str().expect("a name"))).collect())
+    leak(
+        list.as_array()
+            .expect("a list")
+            .iter()
+            .map(|name| text(name.as_str().expect("a name")))
+            .collect(),
+    )
 }
 fn count(number: &Tree) -> usize {
     // counts may be written with a fraction of zero
-    number.as_f64().map(|count| count.to_string()).and_then(|count| count.parse().ok()).expect("a count")
+    number
+        .as_f64()
+        .map(|count| count.to_string())
+        .and_then(|count| count.parse().ok())
+        .expect("a count")
 }
 fn pattern(source: &str) -> &'static Pattern {
     let rewritten = source.replace("\\d", "[0-9]").replace("\\w", "[A-Za-z0-9_]");
@@ -39,7 +49,11 @@ impl<'s> Compiler<'s> {
         let tape = counterpart::__private::Tape::new(json.as_bytes()).expect(json);
         let value = counterpart::Value::root(&tape);
         let holds = value.assert(rules);
-        assert_eq!(tape.finish(Some(())).is_ok(), holds, "{json}: what does not hold is noted, and nothing else");
+        assert_eq!(
+            tape.finish(Some(())).is_ok(),
+            holds,
+            "{json}: what does not hold is noted, and nothing else"
+        );
         holds
     }
 
@@ -50,25 +64,44 @@ impl<'s> Compiler<'s> {
             _ => {
                 let members = schema.as_object().expect("a schema");
                 leak(
-                    members.iter().filter_map(|(keyword, value)| self.keyword(schema, keyword, value, depth)).collect(),
+                    members
+                        .iter()
+                        .filter_map(|(keyword, value)| self.keyword(schema, keyword, value, depth))
+                        .collect(),
                 )
             }
         }
     }
     fn schemas(&self, list: &Tree, depth: usize) -> &'static [Rules] {
-        leak(list.as_array().expect("a list").iter().map(|schema| self.schema(schema, depth)).collect())
+        leak(
+            list.as_array()
+                .expect("a list")
+                .iter()
+                .map(|schema| self.schema(schema, depth))
+                .collect(),
+        )
     }
     fn named(&self, map: &Tree, depth: usize) -> &'static [(&'static str, Rules)] {
         let map = map.as_object().expect("a map");
         leak(map.iter().map(|(name, schema)| (text(name), self.schema(schema, depth))).collect())
     }
 
-    fn keyword(&self, schema: &Tree, keyword: &str, value: &Tree, depth: usize) -> Option<Assertion> {
+    fn keyword(
+        &self,
+        schema: &Tree,
+        keyword: &str,
+        value: &Tree,
+        depth: usize,
+    ) -> Option<Assertion> {
         Some(match keyword {
             "$ref" => {
-                let pointer = value.as_str().and_then(|pointer| pointer.strip_prefix('#')).expect("a local reference");
+                let pointer = value
+                    .as_str()
+                    .and_then(|pointer| pointer.strip_prefix('#'))
+                    .expect("a local reference");
                 let target = self.root.pointer(pointer).expect("a target");
-                let rules = if depth < MAX_REFERENCES { self.schema(target, depth + 1) } else { &[] };
+                let rules =
+                    if depth < MAX_REFERENCES { self.schema(target, depth + 1) } else { &[] };
                 Assertion::All(leak(vec![rules]))
             }
             "const" => Assertion::Const(text(&value.to_string())),
@@ -84,7 +117,9 @@ impl<'s> Compiler<'s> {
             "if" => Assertion::If {
                 condition: self.schema(value, depth),
                 then: schema.get("then").map_or(&[], |then| self.schema(then, depth)),
-                otherwise: schema.get("else").map_or(&[], |otherwise| self.schema(otherwise, depth)),
+                otherwise: schema
+                    .get("else")
+                    .map_or(&[], |otherwise| self.schema(otherwise, depth)),
             },
             "minimum" => Assertion::Minimum(text(&value.to_string())),
             "maximum" => Assertion::Maximum(text(&value.to_string())),
@@ -99,7 +134,13 @@ impl<'s> Compiler<'s> {
         })
     }
 
-    fn structure(&self, schema: &Tree, keyword: &str, value: &Tree, depth: usize) -> Option<Assertion> {
+    fn structure(
+        &self,
+        schema: &Tree,
+        keyword: &str,
+        value: &Tree,
+        depth: usize,
+    ) -> Option<Assertion> {
         let beside = |keyword: &str| schema.get(keyword);
         Some(match keyword {
             "minItems" => Assertion::MinItems(count(value)),
@@ -122,7 +163,9 @@ impl<'s> Compiler<'s> {
             "properties" => Assertion::Properties(self.named(value, depth)),
             "patternProperties" => {
                 let patterns = self.named(value, depth).iter();
-                Assertion::PatternProperties(leak(patterns.map(|(source, rules)| (pattern(source), *rules)).collect()))
+                Assertion::PatternProperties(leak(
+                    patterns.map(|(source, rules)| (pattern(source), *rules)).collect(),
+                ))
             }
             "additionalProperties" => {
                 let names = |keyword| {
@@ -138,7 +181,9 @@ impl<'s> Compiler<'s> {
             "propertyNames" => Assertion::PropertyNames(self.schema(value, depth)),
             "dependentRequired" => {
                 let map = value.as_object().expect("a map").iter();
-                Assertion::DependentRequired(leak(map.map(|(name, names)| (text(name), texts(names))).collect()))
+                Assertion::DependentRequired(leak(
+                    map.map(|(name, names)| (text(name), texts(names))).collect(),
+                ))
             }
             "dependentSchemas" => Assertion::DependentSchemas(self.named(value, depth)),
             "unevaluatedProperties" => Assertion::UnevaluatedProperties(self.schema(value, depth)),

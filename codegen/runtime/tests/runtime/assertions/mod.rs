@@ -11,7 +11,8 @@ use serde_json::Value as Tree;
 use std::path::Path;
 
 const OWN: &str = include_str!("cases.json");
-/// Test files that need other documents or vocabularies. References are resolved before assertions are generated.
+/// Test files that need other documents or vocabularies. References are resolved before assertions
+/// are generated.
 const RESOLVED_EARLIER: &[&str] = &[
     "anchor.json",
     "defs.json",
@@ -33,7 +34,9 @@ fn is_resolved(schema: &Tree) -> bool {
     match schema {
         Tree::Array(items) => items.iter().all(is_resolved),
         Tree::Object(members) => members.iter().all(|(name, value)| match (&**name, value) {
-            ("$id" | "$dynamicRef" | "$schema", Tree::String(text)) => text.contains("json-schema.org"),
+            ("$id" | "$dynamicRef" | "$schema", Tree::String(text)) => {
+                text.contains("json-schema.org")
+            }
             ("$ref", Tree::String(text)) => text == "#" || text.starts_with("#/"),
             _ => is_resolved(value),
         }),
@@ -55,7 +58,10 @@ fn run(groups: &str, name: &str) -> (usize, Vec<String>) {
             if Some(valid) == case["valid"].as_bool() {
                 passed += 1;
             } else {
-                failed.push(format!("{name}: {} / {}: {text}", group["description"], case["description"]));
+                failed.push(format!(
+                    "{name}: {} / {}: {text}",
+                    group["description"], case["description"]
+                ));
             }
         }
     }
@@ -78,7 +84,9 @@ fn official_test_suite() {
         for entry in std::fs::read_dir(folder).expect("a folder") {
             let path = entry.expect("an entry").path();
             let name = path.file_name().and_then(|name| name.to_str()).expect("a name").to_owned();
-            if RESOLVED_EARLIER.contains(&&*name) || path.extension().is_none_or(|extension| extension != "json") {
+            if RESOLVED_EARLIER.contains(&&*name)
+                || path.extension().is_none_or(|extension| extension != "json")
+            {
                 continue;
             }
             let (more, wrong) = run(&std::fs::read_to_string(&path).expect(&name), &name);
@@ -86,7 +94,8 @@ fn official_test_suite() {
             failed.extend(wrong);
         }
     }
-    let (known, failed): (Vec<_>, Vec<_>) = failed.into_iter().partition(|case| case.contains(ENCODED_LABELS));
+    let (known, failed): (Vec<_>, Vec<_>) =
+        failed.into_iter().partition(|case| case.contains(ENCODED_LABELS));
     assert!(failed.is_empty(), "{} of {}: {failed:#?}", failed.len(), passed + failed.len());
     assert_eq!((passed, known.len()), (1619, 23));
 }

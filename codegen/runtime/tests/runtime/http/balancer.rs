@@ -32,8 +32,12 @@ impl Nginx {
         let (folder, address) = (tempfile::tempdir().unwrap(), reserve_address());
         let (mut upstreams, mut choice) = (String::new(), String::new());
         for (index, Running { address, .. }) in servers.iter().enumerate() {
-            upstreams.push_str(&format!("upstream server{index} {{ server {address}; keepalive {CALLERS}; }}\n"));
-            choice.push_str(&format!("if (-f $document_root/{index}) {{ set $chosen server{index}; }}\n"));
+            upstreams.push_str(&format!(
+                "upstream server{index} {{ server {address}; keepalive {CALLERS}; }}\n"
+            ));
+            choice.push_str(&format!(
+                "if (-f $document_root/{index}) {{ set $chosen server{index}; }}\n"
+            ));
         }
         let settings = format!(
             "daemon off; master_process off; pid nginx.pid; error_log stderr; events {{}}
@@ -52,8 +56,11 @@ impl Nginx {
             }}"
         );
         std::fs::write(folder.path().join("nginx.conf"), settings).unwrap();
-        let process =
-            Program::start(Command::new(program).args(["-e", "stderr", "-c", "nginx.conf", "-p"]).arg(folder.path()));
+        let process = Program::start(
+            Command::new(program)
+                .args(["-e", "stderr", "-c", "nginx.conf", "-p"])
+                .arg(folder.path()),
+        );
         // It writes this file when it has its port.
         eventually_blocking("nginx listens", || folder.path().join("nginx.pid").exists());
         Self { _process: process, folder, address }
@@ -66,19 +73,25 @@ impl Nginx {
 
 async fn call(address: SocketAddr) -> std::io::Result<String> {
     let (mut stream, mut response) = (TcpStream::connect(address).await?, String::new());
-    stream.write_all(b"POST / HTTP/1.1\r\nhost: a\r\nconnection: close\r\ncontent-length: 2\r\n\r\nhi").await?;
+    stream
+        .write_all(
+            b"POST / HTTP/1.1\r\nhost: a\r\nconnection: close\r\ncontent-length: 2\r\n\r\nhi",
+        )
+        .await?;
     stream.read_to_string(&mut response).await?;
     Ok(response)
 }
 
-/// As in Kubernetes, the balancer learns of the new server only after the old one has received its signal.
+/// As in Kubernetes, the balancer learns of the new server only after the old one has received its
+/// signal.
 #[tokio::test(start_paused = true)]
 async fn a_restart_loses_no_request() {
     let Some(program) = component("COUNTERPART_NGINX") else { return };
     let (_hold, restarts) = (hold_clock(), sample_or_all(2, 20));
     let mut servers = Vec::new();
     for index in 0..=restarts {
-        let app = Router::new().route("/", post(move |body: String| async move { format!("{body} from {index}") }));
+        let app = Router::new()
+            .route("/", post(move |body: String| async move { format!("{body} from {index}") }));
         servers.push(Running::new(app, |limits| limits.shutdown_delay = DELAY).await);
     }
     let nginx = Nginx::start(&program, &servers);

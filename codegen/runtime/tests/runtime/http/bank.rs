@@ -1,7 +1,10 @@
-//! A contract whose problems have every kind of `retry` and `effect`, and a server that follows a script.
+//! A contract whose problems have every kind of `retry` and `effect`, and a server that follows a
+//! script.
 
 use super::ping::PingResponse;
-use counterpart::client::{CallFuture, Client, ClientOptions, Repetition, Transport, TransportError, TransportFuture};
+use counterpart::client::{
+    CallFuture, Client, ClientOptions, Repetition, Transport, TransportError, TransportFuture,
+};
 use counterpart::message::{Request, Write};
 use counterpart::{Body, problem, problems, request};
 use http::{HeaderMap, Response};
@@ -47,12 +50,15 @@ request! {
     }
 }
 
-pub fn call<'c>(client: &'c Client, request: &(impl Request + Write)) -> CallFuture<'c, PingResponse, BankError> {
+pub fn call<'c>(
+    client: &'c Client,
+    request: &(impl Request + Write),
+) -> CallFuture<'c, PingResponse, BankError> {
     client.call(request)
 }
 
-/// Ends an attempt as a step says: `refused`, `broken`, `silent`, a status such as `404`, a problem such as `409 stale`, or
-/// a status with `Retry-After` such as `429 4`.
+/// Ends an attempt as a step says: `refused`, `broken`, `silent`, a status such as `404`, a problem
+/// such as `409 stale`, or a status with `Retry-After` such as `429 4`.
 pub async fn perform(step: &str) -> Result<Response<Body>, TransportError> {
     let (status, rest) = match step {
         "refused" => return Err(TransportError::not_sent("the connection was refused")),
@@ -63,7 +69,9 @@ pub async fn perform(step: &str) -> Result<Response<Body>, TransportError> {
     let response = Response::builder().status(status);
     let response = match rest {
         "" => response.body(Body::empty()),
-        seconds if seconds.parse::<u32>().is_ok() => response.header("retry-after", seconds).body(Body::empty()),
+        seconds if seconds.parse::<u32>().is_ok() => {
+            response.header("retry-after", seconds).body(Body::empty())
+        }
         code => response.body(Body::from(format!(r#"{{"code": "{code}", "detail": "Sorry."}}"#))),
     };
     Ok(response.unwrap())
@@ -85,7 +93,9 @@ impl Script {
     }
     /// The values of a header field in the requests so far.
     pub fn sent(&self, name: &str) -> Vec<String> {
-        let value = |headers: &HeaderMap| headers.get(name).map_or("", |value| value.to_str().unwrap()).to_owned();
+        let value = |headers: &HeaderMap| {
+            headers.get(name).map_or("", |value| value.to_str().unwrap()).to_owned()
+        };
         self.requests.lock().unwrap().iter().map(value).collect()
     }
     pub fn attempts(&self) -> usize {

@@ -6,8 +6,8 @@ use super::operations::*;
 use super::types;
 use counterpart::Body;
 use counterpart::client::{
-    AccessToken, CallError, ClientOptions, Credential, RetryPolicy, TestDouble, TokenSource, Transport, TransportError,
-    TransportFuture,
+    AccessToken, CallError, ClientOptions, Credential, RetryPolicy, TestDouble, TokenSource,
+    Transport, TransportError, TransportFuture,
 };
 use http::{HeaderMap, Request, Response};
 use std::collections::VecDeque;
@@ -15,7 +15,8 @@ use std::io::Error;
 use std::sync::{Arc, Mutex};
 use std::time::Duration;
 
-/// Responds with these status codes, one after the other; 0 is a broken connection. Afterwards it never responds.
+/// Responds with these status codes, one after the other; 0 is a broken connection. Afterwards it
+/// never responds.
 #[derive(Clone, Default)]
 struct Script {
     statuses: Arc<Mutex<VecDeque<u16>>>,
@@ -24,14 +25,19 @@ struct Script {
 
 impl Script {
     fn new(statuses: &[u16]) -> Self {
-        Self { statuses: Arc::new(Mutex::new(statuses.iter().copied().collect())), ..Self::default() }
+        Self {
+            statuses: Arc::new(Mutex::new(statuses.iter().copied().collect())),
+            ..Self::default()
+        }
     }
     fn client(&self) -> Client {
         Client::new(self.clone())
     }
     /// The values of a header field in the requests so far.
     fn sent(&self, name: &str) -> Vec<String> {
-        let value = |headers: &HeaderMap| headers.get(name).map_or("", |value| value.to_str().unwrap()).to_owned();
+        let value = |headers: &HeaderMap| {
+            headers.get(name).map_or("", |value| value.to_str().unwrap()).to_owned()
+        };
         self.requests.lock().unwrap().iter().map(value).collect()
     }
     fn attempts(&self) -> usize {
@@ -59,9 +65,10 @@ const DELETE: DeletePetRequest = DeletePetRequest { id: 1 };
 async fn a_timeout_for_one_call() {
     let client = Script::default().client();
     let start = tokio::time::Instant::now();
-    for (call, seconds) in
-        [(client.delete_pet(&DELETE).with_timeout(Duration::from_secs(5)), 5), (client.delete_pet(&DELETE), 5 + 30)]
-    {
+    for (call, seconds) in [
+        (client.delete_pet(&DELETE).with_timeout(Duration::from_secs(5)), 5),
+        (client.delete_pet(&DELETE), 5 + 30),
+    ] {
         let error = call.await.unwrap_err();
         assert!(matches!(error, CallError::Transport(TransportError::TimedOut)), "{error:?}");
         assert_eq!(start.elapsed().as_secs(), seconds);
@@ -72,15 +79,23 @@ async fn a_timeout_for_one_call() {
 async fn header_fields_for_one_call() {
     let script = Script::new(&[204, 204]);
     let client = script.client();
-    client.delete_pet(&DELETE).with_header("accept", "text/x").with_header("x-tenant", "acme").await.unwrap();
+    client
+        .delete_pet(&DELETE)
+        .with_header("accept", "text/x")
+        .with_header("x-tenant", "acme")
+        .await
+        .unwrap();
     client.delete_pet(&DELETE).await.unwrap();
     assert_eq!(script.sent("x-tenant"), ["acme", ""]);
     assert_eq!(script.sent("accept")[0], "text/x");
 
-    let invalid = client.delete_pet(&DELETE).with_header("x-tenant", "a\nb").with_header("a b", "c").await;
+    let invalid =
+        client.delete_pet(&DELETE).with_header("x-tenant", "a\nb").with_header("a b", "c").await;
     let CallError::InvalidRequest(sentences) = invalid.unwrap_err() else { panic!("it was sent") };
-    let expected =
-        ["header `x-tenant` contains characters that are not allowed in headers", "a header has an invalid name"];
+    let expected = [
+        "header `x-tenant` contains characters that are not allowed in headers",
+        "a header has an invalid name",
+    ];
     assert_eq!(sentences, expected);
     assert_eq!(script.attempts(), 2);
 }
@@ -90,7 +105,8 @@ fn tokens() -> TokenSource {
     let count = Arc::new(Mutex::new(0));
     TokenSource::renewable(move || {
         *count.lock().unwrap() += 1;
-        let token = AccessToken::new(format!("t{}", count.lock().unwrap())).valid_for(Duration::from_secs(100));
+        let token = AccessToken::new(format!("t{}", count.lock().unwrap()))
+            .valid_for(Duration::from_secs(100));
         async { Ok::<_, Error>(token) }
     })
 }
@@ -99,7 +115,9 @@ fn tokens() -> TokenSource {
 async fn tokens_are_renewed_when_they_expire_or_are_rejected() {
     let script = Script::new(&[500, 500, 500, 401, 500, 401, 401]);
     let client = Client(script.client().0.with_credential("bearer", Credential::bearer(tokens())));
-    let call = async || client.list_pets(&ListPetsRequest { cursor: None, limit: None }).await.unwrap_err();
+    let call = async || {
+        client.list_pets(&ListPetsRequest { cursor: None, limit: None }).await.unwrap_err()
+    };
     call().await;
     tokio::time::advance(Duration::from_secs(80)).await;
     call().await;
@@ -109,13 +127,17 @@ async fn tokens_are_renewed_when_they_expire_or_are_rejected() {
     // the token is replaced once for each call
     call().await;
     assert!(matches!(call().await, CallError::Undocumented(response) if response.status == 401));
-    assert_eq!(script.sent("authorization")[3..], ["Bearer t2", "Bearer t3", "Bearer t3", "Bearer t4"]);
+    assert_eq!(
+        script.sent("authorization")[3..],
+        ["Bearer t2", "Bearer t3", "Bearer t3", "Bearer t4"]
+    );
 }
 
 #[tokio::test]
 async fn a_failed_renewal() {
     let script = Script::default();
-    let source = TokenSource::renewable(|| async { Err::<AccessToken, _>(Error::other("no network")) });
+    let source =
+        TokenSource::renewable(|| async { Err::<AccessToken, _>(Error::other("no network")) });
     let client = Client(script.client().0.with_credential("bearer", Credential::bearer(source)));
     let error = client.list_pets(&ListPetsRequest { cursor: None, limit: None }).await.unwrap_err();
     assert!(matches!(&error, CallError::Transport(TransportError::Token(_))), "{error:?}");

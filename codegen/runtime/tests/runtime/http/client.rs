@@ -2,7 +2,9 @@
 
 use super::operations::*;
 use super::types;
-use counterpart::client::{CallFuture, ClientOptions, Credential, Pages, Polling, Transport, WaitFuture};
+use counterpart::client::{
+    CallFuture, ClientOptions, Credential, Pages, Polling, Transport, WaitFuture,
+};
 
 #[derive(Debug, Clone)]
 pub struct Client(pub counterpart::client::Client);
@@ -57,7 +59,8 @@ impl Client {
     pub fn start_job_wait<'c>(
         &'c self,
         request: &StartJobRequest,
-    ) -> WaitFuture<'c, StartJobResponse, StartJobError, GetJobRequest, GetJobResponse, GetJobError> {
+    ) -> WaitFuture<'c, StartJobResponse, StartJobError, GetJobRequest, GetJobResponse, GetJobError>
+    {
         self.0.wait(
             request,
             Polling { interval_ms: 5, wait_ms: 200 },

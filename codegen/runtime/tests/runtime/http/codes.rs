@@ -8,7 +8,10 @@ use http::{Request, Response};
 
 fn carried(response: &Response<Body>) -> (Option<&str>, Option<&str>) {
     let carried = response.extensions();
-    (carried.get::<&'static Operation>().map(|own| own.id), carried.get::<ProblemCode>().map(|own| own.0))
+    (
+        carried.get::<&'static Operation>().map(|own| own.id),
+        carried.get::<ProblemCode>().map(|own| own.0),
+    )
 }
 
 #[test]
@@ -17,7 +20,8 @@ fn response_carries_its_code() {
         let service = Shop::default().service();
         for (method, target, caller, expected) in [
             ("GET", "/v1/pets/7", "Bearer ada", (Some("GetPet"), None)),
-            // given by the body, by a gate, by a phase, to one who wants no content, and outside any operation
+            // given by the body, by a gate, by a phase, to one who wants no content, and outside
+            // any operation
             ("GET", "/v1/pets/101", "Bearer ada", (Some("GetPet"), Some("pet_not_found"))),
             ("GET", "/v1/pets/7", "Bearer eve", (Some("GetPet"), Some("permission_denied"))),
             ("GET", "/v1/pets/7", "", (Some("GetPet"), Some("unauthenticated"))),
@@ -26,9 +30,15 @@ fn response_carries_its_code() {
             // the contract has no answer for it, and thus no code
             ("TRACE", "/v1/pets", "", (None, None)),
         ] {
-            let request = Request::builder().method(method).uri(target).header("authorization", caller);
+            let request =
+                Request::builder().method(method).uri(target).header("authorization", caller);
             let response = service.handle(request.body(Body::empty()).unwrap()).await.unwrap();
-            assert_eq!(carried(&response), expected, "{method} {target} by {caller}: {}", response.status());
+            assert_eq!(
+                carried(&response),
+                expected,
+                "{method} {target} by {caller}: {}",
+                response.status()
+            );
         }
         let outside = service.error_response(ServiceError::PathNotFound, "/", "nothing is here");
         assert_eq!(carried(&outside), (None, Some("route_not_found")));

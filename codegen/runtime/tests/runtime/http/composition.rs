@@ -11,7 +11,8 @@ use std::sync::atomic::{AtomicUsize, Ordering};
 use tower_service::Service as _;
 
 async fn status(router: &Router, method: &str, path: &str) -> u16 {
-    let request = Request::builder().method(method).uri(path).body(axum::body::Body::empty()).unwrap();
+    let request =
+        Request::builder().method(method).uri(path).body(axum::body::Body::empty()).unwrap();
     router.clone().call(request).await.unwrap().status().as_u16()
 }
 
@@ -57,8 +58,10 @@ fn marked(router: Router, name: &'static str) -> Router {
 #[test]
 fn layers_of_operations() {
     let service = Shop::default().service();
-    let service = service.with_layers(|operation| operation.service == "pets", |router| marked(router, "pets"));
-    let service = service.with_layers(|operation| operation.id == "DeletePet", |router| marked(router, "delete"));
+    let service = service
+        .with_layers(|operation| operation.service == "pets", |router| marked(router, "pets"));
+    let service = service
+        .with_layers(|operation| operation.id == "DeletePet", |router| marked(router, "delete"));
     // options that are set later apply too
     let service = service.without("more");
     run(async {

@@ -11,10 +11,17 @@ use http::HeaderMap;
 use http::header::ACCEPT;
 
 fn pet() -> Pet {
-    Pet { name: PetName::new("Rex").unwrap(), age: Some(3), tags: Some(vec!["a b".to_owned(), "&".to_owned()]) }
+    Pet {
+        name: PetName::new("Rex").unwrap(),
+        age: Some(3),
+        tags: Some(vec!["a b".to_owned(), "&".to_owned()]),
+    }
 }
 
-async fn upload(client: &Client, body: impl Into<Option<UploadBody>>) -> Result<String, CallError<UploadError>> {
+async fn upload(
+    client: &Client,
+    body: impl Into<Option<UploadBody>>,
+) -> Result<String, CallError<UploadError>> {
     let request = UploadRequest { accept: None, body: body.into() };
     client.upload(&request).await.map(|UploadResponse::Ok(answer)| match answer {
         UploadOk::Json(echo) => echo.text,
@@ -41,7 +48,10 @@ fn every_content() {
         let pieces = Iter(["GIF", "89a"].into_iter().map(|piece| Ok::<_, String>(piece.into())));
         let image = Body::from_stream(pieces).with_media_type("image/png");
         assert_eq!(upload(UploadBody::Image(image)).await, "image/png 6");
-        assert_eq!(upload(UploadBody::Events(Events::new(Iter(ticks().0.map(Into::into))))).await, "1,2,3");
+        assert_eq!(
+            upload(UploadBody::Events(Events::new(Iter(ticks().0.map(Into::into))))).await,
+            "1,2,3"
+        );
         assert_eq!(upload(UploadBody::Lines(Lines::new(ticks()))).await, "6");
         assert_eq!(upload(UploadBody::Empty).await, "empty");
     }));
@@ -58,7 +68,8 @@ fn no_content() {
 fn parts_without_a_boundary() {
     run(everywhere(async |client, _| {
         let error = upload(&client, UploadBody::Mixed(Body::from("--b--"))).await.unwrap_err();
-        let sentence = "the request cannot be sent: the media type of the multipart body has no boundary";
+        let sentence =
+            "the request cannot be sent: the media type of the multipart body has no boundary";
         assert_eq!(error.to_string(), sentence);
     }));
 }
@@ -74,15 +85,22 @@ fn parts() {
             more: vec![Body::from("1"), Body::from("2")],
         };
         let file = Body::from("\r\n--").with_media_type("image/gif").with_file_name("a \"b\".gif");
-        let shown = format!(r#"{:?} Some(7) ["x", "y\"z"] Some("a \"b\".gif") Some("image/gif") 4 2"#, pet());
+        let shown = format!(
+            r#"{:?} Some(7) ["x", "y\"z"] Some("a \"b\".gif") Some("image/gif") 4 2"#,
+            pet()
+        );
         assert_eq!(upload(&client, UploadBody::Multipart(parts(file))).await.unwrap(), shown);
         for (sent, read) in [("../a\r\n\\", "a__"), ("", "file")] {
             let shown =
-                upload(&client, UploadBody::Multipart(parts(Body::empty().with_file_name(sent)))).await.unwrap();
+                upload(&client, UploadBody::Multipart(parts(Body::empty().with_file_name(sent))))
+                    .await
+                    .unwrap();
             assert!(shown.contains(&format!("Some({read:?})")), "{shown}");
         }
-        let stream = Body::from_stream(Iter([Ok::<_, String>("12".into()), Ok("3".into())].into_iter()));
-        let shown = format!(r#"{:?} Some(7) ["x", "y\"z"] Some("file") Some("image/png") 3 2"#, pet());
+        let stream =
+            Body::from_stream(Iter([Ok::<_, String>("12".into()), Ok("3".into())].into_iter()));
+        let shown =
+            format!(r#"{:?} Some(7) ["x", "y\"z"] Some("file") Some("image/png") 3 2"#, pet());
         assert_eq!(upload(&client, UploadBody::Multipart(parts(stream))).await.unwrap(), shown);
     }));
 }
@@ -92,24 +110,33 @@ fn response_uses_the_preferred_media_type() {
     run(everywhere(async |client, _| {
         let accepting = |accept: &'static str| {
             let mut options = ClientOptions::default();
-            options.headers = HeaderMap::from_iter([(ACCEPT, http::HeaderValue::from_static(accept))]);
+            options.headers =
+                HeaderMap::from_iter([(ACCEPT, http::HeaderValue::from_static(accept))]);
             client.clone().with_options(options)
         };
-        assert_eq!(upload(&accepting("text/*;q=0.9, */*;q=0.1"), None).await.unwrap(), "text: none");
+        assert_eq!(
+            upload(&accepting("text/*;q=0.9, */*;q=0.1"), None).await.unwrap(),
+            "text: none"
+        );
         assert_eq!(upload(&accepting("application/json"), None).await.unwrap(), "none");
         let refused = upload(&accepting("image/png"), None).await;
-        assert!(matches!(refused, Err(CallError::Problem(UploadError::NotAcceptable))), "{refused:?}");
+        assert!(
+            matches!(refused, Err(CallError::Problem(UploadError::NotAcceptable))),
+            "{refused:?}"
+        );
     }));
 }
 
 #[test]
 fn streams_can_only_be_sent_once() {
     run(everywhere(async |client, _| {
-        let image = Body::from_stream(Iter([Ok::<_, String>("12".into())].into_iter())).with_media_type("image/png");
+        let image = Body::from_stream(Iter([Ok::<_, String>("12".into())].into_iter()))
+            .with_media_type("image/png");
         let request = UploadRequest { accept: None, body: Some(UploadBody::Image(image)) };
         client.upload(&request).await.unwrap();
         let again = client.upload(&request).await;
-        let cut = |text: &str| text == "the body has already been sent" || text.contains("incomplete");
+        let cut =
+            |text: &str| text == "the body has already been sent" || text.contains("incomplete");
         assert!(
             match &again {
                 Err(CallError::Transport(_)) => true,
@@ -128,7 +155,11 @@ fn too_much_is_refused() {
         let refused = upload(&client, UploadBody::Image(image)).await;
         assert!(matches!(refused, Err(CallError::Problem(UploadError::TooLarge))), "{refused:?}");
         let pieces = Iter((0..300).map(|_| Ok::<_, String>(vec![b'x'; 10].into())));
-        let refused = upload(&client, UploadBody::Image(Body::from_stream(pieces).with_media_type("image/png"))).await;
+        let refused = upload(
+            &client,
+            UploadBody::Image(Body::from_stream(pieces).with_media_type("image/png")),
+        )
+        .await;
         assert_eq!(refused.unwrap(), "the body exceeds 1000 bytes");
     }));
 }

@@ -5,8 +5,9 @@ use super::ping::{PingError, PingResponse};
 use super::wire::exchange;
 use counterpart::client::{AccessToken, Client, Credential, TestDouble, TokenSource};
 use counterpart::server::{
-    ApiKeyPlace, AuthenticationFuture, Call, Caller, Exchange, Failure, Fault, Handler, HandlerFuture, Operation,
-    Options, Phase, PreparedResponse, PresentedCredentials, Scheme, SchemeKind, Service, Surface, Unauthenticated,
+    ApiKeyPlace, AuthenticationFuture, Call, Caller, Exchange, Failure, Fault, Handler,
+    HandlerFuture, Operation, Options, Phase, PreparedResponse, PresentedCredentials, Scheme,
+    SchemeKind, Service, Surface, Unauthenticated,
 };
 use counterpart::{problems, request};
 use fastrand::Rng;
@@ -54,7 +55,11 @@ static SURFACE: Surface = Surface {
         },
         Operation { security: &[&[]], ..Operation::of::<Health, PingResponse>() },
         Operation { id: "expired", ..Operation::of::<Expired, PingResponse>() },
-        Operation { id: "session", security: &[&[(2, &[])]], ..Operation::of::<Session, PingResponse>() },
+        Operation {
+            id: "session",
+            security: &[&[(2, &[])]],
+            ..Operation::of::<Session, PingResponse>()
+        },
     ],
 };
 
@@ -65,23 +70,35 @@ struct Club;
 
 impl Handler for Club {
     fn call<'a>(&'a self, exchange: Exchange<'a>) -> HandlerFuture<'a> {
-        let refuse =
-            async |_: Call, _: Health| Err::<PingResponse, Failure<ExpiredError>>(ExpiredError::Unauthorized.into());
+        let refuse = async |_: Call, _: Health| {
+            Err::<PingResponse, Failure<ExpiredError>>(ExpiredError::Unauthorized.into())
+        };
         match exchange.operation() {
             "expired" => exchange.respond(refuse),
             "session" => exchange.respond(async |call: Call, request: Session| {
                 assert_eq!(request.note.as_deref(), Some(call.caller().subject()));
                 Ok::<_, Failure<PingError>>(PingResponse::NoContent)
             }),
-            _ => exchange.respond(async |_: Call, _: Health| Ok::<_, Failure<PingError>>(PingResponse::NoContent)),
+            _ => exchange.respond(async |_: Call, _: Health| {
+                Ok::<_, Failure<PingError>>(PingResponse::NoContent)
+            }),
         }
     }
-    fn authenticate<'a>(&'a self, credentials: PresentedCredentials<'a>) -> AuthenticationFuture<'a> {
+    fn authenticate<'a>(
+        &'a self,
+        credentials: PresentedCredentials<'a>,
+    ) -> AuthenticationFuture<'a> {
         Box::pin(async move {
-            if let Some(key) = credentials.token("session").filter(|key| KEYS.contains(&key.reveal())) {
+            if let Some(key) =
+                credentials.token("session").filter(|key| KEYS.contains(&key.reveal()))
+            {
                 return Ok(Caller::new("key", key.reveal()));
             }
-            match credentials.token("oauth").ok_or_else(|| Unauthenticated::new("unknown"))?.reveal() {
+            match credentials
+                .token("oauth")
+                .ok_or_else(|| Unauthenticated::new("unknown"))?
+                .reveal()
+            {
                 "broken" => Err("the database is down")?,
                 "slow" => std::future::pending().await,
                 "unstated" => Ok(Caller::new("user", "ada")),
@@ -107,7 +124,9 @@ async fn a_missing_scope_gets_the_documented_403() {
     let forbidden = r#"403 | Bearer error="insufficient_scope", scope="admin read""#;
     assert_eq!(get(&service(), "/admin", "read,admin").await, "204");
     assert_eq!(get(&service(), "/admin", "read,Admin").await, forbidden);
-    assert!(exchange(&service(), "GET /admin\nauthorization: Bearer read").await.contains("x-own: 1"));
+    assert!(
+        exchange(&service(), "GET /admin\nauthorization: Bearer read").await.contains("x-own: 1")
+    );
     assert_eq!(get(&service(), "/either", "b").await, "204");
     assert_eq!(get(&service(), "/admin", "unstated").await, "204");
     assert_eq!(get(&service().require_scopes(), "/admin", "unstated").await, forbidden);
@@ -130,10 +149,12 @@ async fn the_first_403_for_a_caller_without_reported_scopes_is_explained() {
 #[tokio::test]
 async fn a_caller_passes_exactly_if_it_has_all_scopes_of_an_alternative() {
     let mut random = Rng::with_seed(3);
-    let some =
-        |random: &mut Rng| -> Vec<&'static str> { ["a", "b", "ab"].into_iter().filter(|_| random.bool()).collect() };
+    let some = |random: &mut Rng| -> Vec<&'static str> {
+        ["a", "b", "ab"].into_iter().filter(|_| random.bool()).collect()
+    };
     for _ in 0..300 {
-        let alternative = |_| &*vec![(0, &*some(&mut random).leak()), (0, &*some(&mut random).leak())].leak();
+        let alternative =
+            |_| &*vec![(0, &*some(&mut random).leak()), (0, &*some(&mut random).leak())].leak();
         let security = &*(0..2).map(alternative).collect::<Vec<_>>().leak();
         let operations = vec![Operation { security, ..ADMIN }].leak();
         let service = Service::new(Box::leak(Box::new(Surface { operations, ..SURFACE })), Club);
@@ -147,7 +168,10 @@ async fn a_caller_passes_exactly_if_it_has_all_scopes_of_an_alternative() {
 
 #[tokio::test]
 async fn every_401_has_challenges() {
-    assert_eq!(get(&service(), "/either", "").await, r#"401 | Basic realm="the club", charset="UTF-8" | Bearer"#);
+    assert_eq!(
+        get(&service(), "/either", "").await,
+        r#"401 | Basic realm="the club", charset="UTF-8" | Bearer"#
+    );
     assert_eq!(get(&service(), "/expired", "a").await, "401 | Bearer");
 }
 
@@ -195,7 +219,9 @@ async fn other_cookies_do_not_log_a_user_out() {
         (b"sid=100%; sid=other; note=100%", 401),
         (b"sid=100%; note=100%; note=other", 400),
     ] {
-        let request = http::Request::get("/session").header("cookie", cookies).body(axum::body::Body::empty());
+        let request = http::Request::get("/session")
+            .header("cookie", cookies)
+            .body(axum::body::Body::empty());
         let response = service().handle(request.unwrap()).await.unwrap();
         assert_eq!(response.status(), status, "{}", cookies.escape_ascii());
     }

@@ -9,7 +9,9 @@ use axum::body::{Body, Bytes};
 use axum::middleware::map_response;
 use axum::response::Response;
 use axum::routing::{any, get};
-use counterpart::server::{ConnectionLimits, Operation, Options, PreparedResponse, Service, ServiceError, Surface};
+use counterpart::server::{
+    ConnectionLimits, Operation, Options, PreparedResponse, Service, ServiceError, Surface,
+};
 use counterpart_test_support::programs::Program;
 use counterpart_test_support::random::sample_or_all;
 use counterpart_test_support::wait::eventually;
@@ -37,8 +39,12 @@ fn app() -> Router {
     let mut options = Options::default();
     options.body_timeout = NEVER;
     // The shop limits uploads to 1,000 bytes, which would never fill the budget.
-    let operations = SURFACE.operations.iter().map(|operation| Operation { body_limit: None, ..*operation });
-    let surface = Box::leak(Box::new(Surface { operations: operations.collect::<Vec<_>>().leak(), ..SURFACE }));
+    let operations =
+        SURFACE.operations.iter().map(|operation| Operation { body_limit: None, ..*operation });
+    let surface = Box::leak(Box::new(Surface {
+        operations: operations.collect::<Vec<_>>().leak(),
+        ..SURFACE
+    }));
     let shop = Router::from(Service::new(surface, Shop::default().router()).with_options(options));
     shop.route("/large", any(async || "x".repeat(DOWNLOAD))).route("/small", any(async || "x"))
 }
@@ -68,24 +74,34 @@ struct Server {
 impl Server {
     fn start(files: u64) -> Self {
         let mut command = Command::new(std::env::current_exe().unwrap());
-        command.args(["--exact", "http::crowds::connections_fit_the_limit_on_open_files", "--nocapture"]);
-        let mut process = Program::start(command.env(CHILD, files.to_string()).stdout(Stdio::piped()));
-        let mut lines = BufReader::new(process.stdout.as_mut().unwrap()).lines().map(Result::unwrap);
-        let address = lines.find_map(|line| line.split_once("listening on ")?.1.parse().ok()).unwrap();
+        command.args([
+            "--exact",
+            "http::crowds::connections_fit_the_limit_on_open_files",
+            "--nocapture",
+        ]);
+        let mut process =
+            Program::start(command.env(CHILD, files.to_string()).stdout(Stdio::piped()));
+        let mut lines =
+            BufReader::new(process.stdout.as_mut().unwrap()).lines().map(Result::unwrap);
+        let address =
+            lines.find_map(|line| line.split_once("listening on ")?.1.parse().ok()).unwrap();
         Self { process, address }
     }
 
     async fn run(files: u64) {
         setrlimit(Resource::Nofile, Rlimit { current: Some(64), maximum: Some(files) }).unwrap();
-        let running =
-            Running::new(app(), |limits| (limits.buffered_bytes, limits.send_timeout) = (BUDGET, NEVER)).await;
+        let running = Running::new(app(), |limits| {
+            (limits.buffered_bytes, limits.send_timeout) = (BUDGET, NEVER)
+        })
+        .await;
         println!("listening on {}", running.address);
         tokio::time::sleep(NEVER).await;
     }
 
     /// A size in bytes, such as `VmRSS:`.
     fn memory(&self, name: &str) -> usize {
-        let status = std::fs::read_to_string(format!("/proc/{}/status", self.process.id())).unwrap();
+        let status =
+            std::fs::read_to_string(format!("/proc/{}/status", self.process.id())).unwrap();
         let size = status.lines().find_map(|line| line.strip_prefix(name)).unwrap();
         size.trim_end_matches("kB").trim().parse::<usize>().unwrap() << 10
     }
@@ -96,7 +112,8 @@ async fn connections_fit_the_limit_on_open_files() {
     if let Ok(files) = std::env::var(CHILD) {
         return Server::run(files.parse().unwrap()).await;
     }
-    // The server raises its limit to 128, and keeps 32 files for the application and 48 for refusals.
+    // The server raises its limit to 128, and keeps 32 files for the application and 48 for
+    // refusals.
     let server = Server::start(128);
     let (mut streams, mut statuses) = (Vec::new(), Vec::new());
     for _ in 0..49 {
@@ -166,7 +183,8 @@ async fn stalled_uploads_of_http_2_stay_within_the_budget() {
         let (mut client, mut uploads) = (http_2(address).await, Vec::new());
         for _ in 0..STREAMS {
             let (source, body) = feed();
-            let request = http::Request::post("http://a/v1/upload").header("content-type", "text/plain");
+            let request =
+                http::Request::post("http://a/v1/upload").header("content-type", "text/plain");
             let response = client.send_request(request.body(body).unwrap());
             for _ in 0..PIECES {
                 let _ = source.send(Ok(Bytes::from_static(&PIECE))).await;
@@ -196,13 +214,19 @@ async fn callers_of_http_2_that_do_not_read_stay_within_the_budget() {
 #[tokio::test(start_paused = true)]
 async fn a_change_is_refused_before_it_begins_or_not_at_all() {
     let _hold = hold_clock();
-    let running = Running::new(app(), |limits| (limits.buffered_bytes, limits.send_timeout) = (1 << 20, NEVER)).await;
+    let running = Running::new(app(), |limits| {
+        (limits.buffered_bytes, limits.send_timeout) = (1 << 20, NEVER)
+    })
+    .await;
     let mut first = running.send("GET /large HTTP/1.1\r\nhost: a\r\n\r\n").await;
     assert_eq!(status(&mut first).await, 200, "a single response may exceed the budget");
     let mut upload = running.send(&upload_head("text/plain", 2 * PIECE.len())).await;
     upload.write_all(&PIECE.repeat(2)).await.unwrap();
     let refusal = rest(upload).await;
-    assert!(refusal.starts_with("HTTP/1.1 503 ") && refusal.contains("retry-after: 1\r\n"), "{refusal}");
+    assert!(
+        refusal.starts_with("HTTP/1.1 503 ") && refusal.contains("retry-after: 1\r\n"),
+        "{refusal}"
+    );
 
     let mut change = running.send("POST /large HTTP/1.1\r\nhost: a\r\n\r\n").await;
     assert_eq!(status(&mut change).await, 200);
@@ -230,13 +254,20 @@ async fn a_refused_response_is_reported_once_with_its_operation_and_id() {
         let running = Running::with(app, |server| server.with_limits(limits).with_metrics()).await;
         let mut unread = running.send("GET /large HTTP/1.1\r\nhost: a\r\n\r\n").await;
         assert_eq!(status(&mut unread).await, 200);
-        let fields = "host: a\r\nconnection: close\r\nauthorization: Bearer ada\r\nx-request-id: mine";
-        let refusal = rest(running.send(&format!("GET /v1/pets HTTP/1.1\r\n{fields}\r\n\r\n")).await).await;
-        assert!(refusal.starts_with("HTTP/1.1 503 ") && refusal.contains("x-request-id: mine\r\n"), "{refusal}");
+        let fields =
+            "host: a\r\nconnection: close\r\nauthorization: Bearer ada\r\nx-request-id: mine";
+        let refusal =
+            rest(running.send(&format!("GET /v1/pets HTTP/1.1\r\n{fields}\r\n\r\n")).await).await;
+        assert!(
+            refusal.starts_with("HTTP/1.1 503 ") && refusal.contains("x-request-id: mine\r\n"),
+            "{refusal}"
+        );
 
         let metrics = running.get("/metrics").await;
-        let counts: Vec<_> =
-            metrics.lines().filter_map(|line| line.strip_prefix("counterpart_http_requests_total")).collect();
+        let counts: Vec<_> = metrics
+            .lines()
+            .filter_map(|line| line.strip_prefix("counterpart_http_requests_total"))
+            .collect();
         let expected = [
             r#"{operation="ListPets",status="503",code="none"} 1"#,
             r#"{operation="none",status="200",code="none"} 1"#,
@@ -244,13 +275,19 @@ async fn a_refused_response_is_reported_once_with_its_operation_and_id() {
         assert_eq!(counts, expected);
     });
     let log = log.await;
-    assert!(log.contains(r#"request completed request_id="mine" operation="ListPets" status=503"#), "{log}");
+    assert!(
+        log.contains(r#"request completed request_id="mine" operation="ListPets" status=503"#),
+        "{log}"
+    );
     assert_eq!(log.matches("request completed").count(), 3, "{log}");
 }
 
 #[tokio::test]
 async fn refusals_are_those_of_the_contract() {
-    const fn response(status: u16, headers: &'static [(&'static str, &'static str)]) -> PreparedResponse {
+    const fn response(
+        status: u16,
+        headers: &'static [(&'static str, &'static str)],
+    ) -> PreparedResponse {
         PreparedResponse { status, code: None, media_type: None, members: &[], headers }
     }
     static RESPONSES: [PreparedResponse; 2] =
@@ -261,16 +298,24 @@ async fn refusals_are_those_of_the_contract() {
 
     let full = Running::new(service.clone(), |limits| limits.connections = 0).await;
     let refusal = full.get("/").await;
-    assert!(refusal.starts_with("HTTP/1.1 429 ") && refusal.contains("retry-after: 7\r\n"), "{refusal}");
+    assert!(
+        refusal.starts_with("HTTP/1.1 429 ") && refusal.contains("retry-after: 7\r\n"),
+        "{refusal}"
+    );
 
     let app = Router::new().nest_service("/api", service.clone()).route("/", get(async || "x"));
     let nested = Running::with(app, |server| server.with_refusals_of(service)).await;
     let long = |length| format!("x: {}\r\n", "x".repeat(length));
     let many = |count| "x: x\r\n".repeat(count);
-    for (fields, is_refused) in [(long(60_000), false), (long(70_000), true), (many(398), false), (many(399), true)] {
+    for (fields, is_refused) in
+        [(long(60_000), false), (long(70_000), true), (many(398), false), (many(399), true)]
+    {
         let request = format!("GET / HTTP/1.1\r\nhost: a\r\nconnection: close\r\n{fields}\r\n");
         let response = rest(nested.send(&request).await).await;
-        assert!(response.contains(if is_refused { "x-fault: large\r\n" } else { " 200 OK" }), "{response}");
+        assert!(
+            response.contains(if is_refused { "x-fault: large\r\n" } else { " 200 OK" }),
+            "{response}"
+        );
     }
 }
 
@@ -294,6 +339,10 @@ async fn the_number_of_header_fields_is_a_setting() {
         let request = format!("GET / HTTP/1.1\r\nhost: a\r\nconnection: close\r\n{further}\r\n");
         let response = rest(running.send(&request).await).await;
         assert!(response.contains(expected), "{sent} of {limit}: {response}");
-        assert_eq!(response.ends_with("\r\n\r\n"), expected == WITHOUT_BODY, "{sent} of {limit}: {response}");
+        assert_eq!(
+            response.ends_with("\r\n\r\n"),
+            expected == WITHOUT_BODY,
+            "{sent} of {limit}: {response}"
+        );
     }
 }

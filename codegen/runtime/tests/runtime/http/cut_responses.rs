@@ -1,4 +1,5 @@
-//! A response that is cut never looks complete, and a caller that does not read loses its response in time.
+//! A response that is cut never looks complete, and a caller that does not read loses its response
+//! in time.
 
 use super::serving::{Running, SHORT, feed, http_2, http_2_with_window, rest, soon};
 use axum::Router;
@@ -17,8 +18,9 @@ const LAST_CHUNK: &str = "\r\n0\r\n\r\n";
 /// Responds once, with this event stream.
 fn events(body: Body) -> Router {
     let body = Arc::new(Mutex::new(Some(body)));
-    let respond =
-        move || async move { ([("content-type", "text/event-stream")], body.lock().unwrap().take().unwrap()) };
+    let respond = move || async move {
+        ([("content-type", "text/event-stream")], body.lock().unwrap().take().unwrap())
+    };
     Router::new().route("/", any(respond))
 }
 
@@ -55,12 +57,17 @@ enum Caller {
 impl Caller {
     async fn call(running: &Running, method: &str, version: &str) -> Self {
         if version == "2" {
-            let request = http::Request::builder().method(method).uri("http://a/").body(Body::empty()).unwrap();
+            let request = http::Request::builder()
+                .method(method)
+                .uri("http://a/")
+                .body(Body::empty())
+                .unwrap();
             let response = http_2(running.address).await.send_request(request).await.unwrap();
             return Self::Http2(Body::new(response.into_body()));
         }
-        let mut stream =
-            running.send(&format!("{method} / HTTP/{version}\r\nhost: a\r\nconnection: close\r\n\r\n")).await;
+        let mut stream = running
+            .send(&format!("{method} / HTTP/{version}\r\nhost: a\r\nconnection: close\r\n\r\n"))
+            .await;
         stream.read_u8().await.unwrap();
         if version == "1.0" { Self::Http10(stream) } else { Self::Http11(stream) }
     }
@@ -69,7 +76,8 @@ impl Caller {
         match self {
             Self::Http10(mut stream) => {
                 let read = soon(stream.read_to_end(&mut Vec::new())).await;
-                read.inspect_err(|error| assert_eq!(error.kind(), ErrorKind::ConnectionReset)).is_ok()
+                read.inspect_err(|error| assert_eq!(error.kind(), ErrorKind::ConnectionReset))
+                    .is_ok()
             }
             Self::Http11(stream) => rest(stream).await.ends_with(LAST_CHUNK),
             Self::Http2(body) => soon(to_bytes(body, usize::MAX)).await.is_ok(),
@@ -103,7 +111,11 @@ async fn check(method: &str, version: &str, end: End) {
             None
         }
     };
-    assert_eq!(caller.sees_a_complete_response().await, end == End::Complete, "{method} HTTP/{version} {end:?}");
+    assert_eq!(
+        caller.sees_a_complete_response().await,
+        end == End::Complete,
+        "{method} HTTP/{version} {end:?}"
+    );
 }
 
 #[tokio::test]
@@ -155,9 +167,13 @@ async fn a_response_of_http_2_whose_window_stays_closed_is_freed() {
     {
         let (report, mut freed) = mpsc::unbounded_channel();
         let respond = move || async move { Bytes::from_owner(Traced(vec![0; length], report)) };
-        let running = Running::new(Router::new().route("/", get(respond)), |limits| limits.send_timeout = SHORT).await;
+        let running = Running::new(Router::new().route("/", get(respond)), |limits| {
+            limits.send_timeout = SHORT
+        })
+        .await;
         let mut client = http_2_with_window(running.address, window).await;
-        let request = |path| http::Request::get(format!("http://a{path}")).body(Body::empty()).unwrap();
+        let request =
+            |path| http::Request::get(format!("http://a{path}")).body(Body::empty()).unwrap();
         let response = client.send_request(request("/")).await.unwrap();
         soon(freed.recv()).await.unwrap();
         assert_eq!(client.send_request(request("/other")).await.is_ok(), keeps_connection);
@@ -167,7 +183,8 @@ async fn a_response_of_http_2_whose_window_stays_closed_is_freed() {
 
 #[tokio::test]
 async fn a_long_response_of_http_2_ends_when_it_is_read() {
-    let running = Running::new(Router::new().route("/", get(async || "x".repeat(400_000))), |_| ()).await;
+    let running =
+        Running::new(Router::new().route("/", get(async || "x".repeat(400_000))), |_| ()).await;
     let mut client = http_2(running.address).await;
     let request = http::Request::get("http://a/").body(Body::empty()).unwrap();
     let body = Body::new(client.send_request(request).await.unwrap().into_body());

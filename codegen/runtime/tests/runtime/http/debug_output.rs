@@ -2,10 +2,12 @@
 
 use super::ping::{PingError, PingResponse};
 use super::wire::exchange;
-use counterpart::client::{Client, ClientOptions, DecodeFailure, ReqwestTransport, UndocumentedResponse};
+use counterpart::client::{
+    Client, ClientOptions, DecodeFailure, ReqwestTransport, UndocumentedResponse,
+};
 use counterpart::server::{
-    AuthenticationFuture, Call, Caller, Exchange, Failure, Handler, HandlerFuture, Operation, Phase,
-    PresentedCredentials, Scheme, SchemeKind, Service, Surface,
+    AuthenticationFuture, Call, Caller, Exchange, Failure, Handler, HandlerFuture, Operation,
+    Phase, PresentedCredentials, Scheme, SchemeKind, Service, Surface,
 };
 use counterpart::webhooks::{Subscriber, SubscriberPool};
 use counterpart::{Body, passed_response, problems, request, responses};
@@ -30,12 +32,20 @@ fn clients_show_neither_header_values_nor_more_of_a_url_than_its_origin() {
     let mut options = ClientOptions::default();
     options.headers = headers();
     check(&options, r#"headers: ["x-session"]"#);
-    check(&Client::new(ReqwestTransport::new("http://shop.example")).with_options(options), "x-session");
+    check(
+        &Client::new(ReqwestTransport::new("http://shop.example")).with_options(options),
+        "x-session",
+    );
 
     let builder = || reqwest::Client::builder().tls_certs_only([]).default_headers(headers());
     check(&SubscriberPool::new(builder()).unwrap(), "SubscriberPool");
-    for rest in ["ada:s3cret@a.example", "s3cret@a.example", "a.example/s3cret", "a.example?s3cret", "a.example#s3cret"]
-    {
+    for rest in [
+        "ada:s3cret@a.example",
+        "s3cret@a.example",
+        "a.example/s3cret",
+        "a.example?s3cret",
+        "a.example#s3cret",
+    ] {
         let url = format!("http://{rest}");
         check(&ReqwestTransport::with_builder(builder(), &url).unwrap(), r#""http://a.example""#);
         check(&Subscriber::new(&url), "Subscriber");
@@ -50,7 +60,10 @@ fn responses_that_the_contract_does_not_describe_show_names_and_lengths() {
     let undocumented = UndocumentedResponse { status, headers: headers(), body: SECRET.into() };
     check(&undocumented, r#"{ status: 200, headers: ["x-session"], body: 6 bytes }"#);
     let sentences = vec!["`id` is required".to_owned()];
-    check(&DecodeFailure { status, headers: headers(), sentences, error: None, body: SECRET.into() }, "is required");
+    check(
+        &DecodeFailure { status, headers: headers(), sentences, error: None, body: SECRET.into() },
+        "is required",
+    );
 
     let mut passed = http::Response::new(Body::from(SECRET.as_bytes().to_vec()));
     *passed.headers_mut() = headers();
@@ -86,11 +99,17 @@ problems! {
 fn declared_parameters_and_header_fields_are_shown_unless_they_are_credentials() {
     let secret = || SECRET.to_owned();
     let request = SignIn { sid: secret(), key: secret(), token: secret(), page: "2".to_owned() };
-    check(&request, r#"{ sid: [redacted], X-Api-Key: [redacted], access_token: [redacted], pageToken: "2" }"#);
+    check(
+        &request,
+        r#"{ sid: [redacted], X-Api-Key: [redacted], access_token: [redacted], pageToken: "2" }"#,
+    );
     let created = SignedIn::Created { r#type: "new".to_owned(), set_cookie: secret() };
     check(&created, r#"Created { type: "new", set_cookie: [redacted] }"#);
     check(&Refused::Unauthorized { nonce: secret() }, "Unauthorized { nonce: [redacted] }");
-    assert_eq!(format!("{:?} {:?}", SignedIn::Ok("a".to_owned()), SignedIn::NoContent), r#"Ok("a") NoContent"#);
+    assert_eq!(
+        format!("{:?} {:?}", SignedIn::Ok("a".to_owned()), SignedIn::NoContent),
+        r#"Ok("a") NoContent"#
+    );
 }
 
 request! { pub struct Visit: GET "/visit" {} }
@@ -122,7 +141,10 @@ impl Handler for Recorder {
             Ok::<_, Failure<PingError>>(PingResponse::NoContent)
         })
     }
-    fn authenticate<'a>(&'a self, credentials: PresentedCredentials<'a>) -> AuthenticationFuture<'a> {
+    fn authenticate<'a>(
+        &'a self,
+        credentials: PresentedCredentials<'a>,
+    ) -> AuthenticationFuture<'a> {
         self.record(&credentials);
         self.record(&credentials.basic("login").unwrap());
         Box::pin(async { Ok(Caller::new("user", "ada")) })
@@ -132,7 +154,8 @@ impl Handler for Recorder {
 #[tokio::test]
 async fn servers_show_no_credentials_of_callers() {
     let (recorder, login) = (Recorder::default(), "czNjcmV0OnMzY3JldA==");
-    let request = format!("GET /visit?key={SECRET}\nauthorization: Basic {login}\ncookie: sid={SECRET}");
+    let request =
+        format!("GET /visit?key={SECRET}\nauthorization: Basic {login}\ncookie: sid={SECRET}");
     assert!(exchange(&Service::new(&SURFACE, recorder.clone()), &request).await.starts_with("204"));
     let text = recorder.0.lock().unwrap().clone();
     assert!(text.contains(r#""authorization", "cookie"]"#), "{text}");

@@ -1,11 +1,16 @@
 //! Detailed calls: whole responses, the text of errors, and verdicts.
 
-use super::bank::{BalanceRequest, BankError, CancelRequest, ChargeRequest, Script, TransferRequest, call, repeating};
+use super::bank::{
+    BalanceRequest, BankError, CancelRequest, ChargeRequest, Script, TransferRequest, call,
+    repeating,
+};
 use super::client::Client;
 use super::operations::*;
 use super::{problem, types};
 use counterpart::client::Verdict::{Final, OutcomeUnknown, ReadFirst, Repeat};
-use counterpart::client::{CallError, ClientOptions, DetailedError, Repetition, RetryPolicy, TestDouble, Verdict};
+use counterpart::client::{
+    CallError, ClientOptions, DetailedError, Repetition, RetryPolicy, TestDouble, Verdict,
+};
 use counterpart::message::{Request, Write};
 use counterpart::server::Failure;
 use http::Response;
@@ -27,7 +32,8 @@ async fn failed_deletion(status: u16, body: &'static str) -> DetailedError<Delet
 
 #[tokio::test]
 async fn a_reply_has_the_whole_response() {
-    let (double, body) = (TestDouble::default(), r#"{"id": 7, "running": true, "token": "s3cret"}"#);
+    let (double, body) =
+        (TestDouble::default(), r#"{"id": 7, "running": true, "token": "s3cret"}"#);
     double.respond_with_http::<GetJobRequest>(response(200, body));
     let reply = Client::new(double).get_job(&GetJobRequest { id: 7 }).detailed().await.unwrap();
     assert_eq!(reply.headers()["x-session"], "s3cret");
@@ -45,10 +51,16 @@ async fn an_error_keeps_a_response_that_is_documented_without_content() {
     let error = failed_deletion(410, body).await;
     assert!(matches!(error.problem(), Some(DeletePetError::Gone)));
     assert_eq!(error.headers().unwrap()["x-session"], "s3cret");
-    assert_eq!((error.status().unwrap().as_u16(), &error.body().unwrap()[..]), (410, body.as_bytes()));
+    assert_eq!(
+        (error.status().unwrap().as_u16(), &error.body().unwrap()[..]),
+        (410, body.as_bytes())
+    );
     assert_eq!(error.server_message().unwrap(), "It was sold.");
     let debug = format!("{error:?}");
-    assert!(debug.contains("x-session") && debug.contains("Final") && !debug.contains("s3cret"), "{debug}");
+    assert!(
+        debug.contains("x-session") && debug.contains("Final") && !debug.contains("s3cret"),
+        "{debug}"
+    );
     assert!(matches!(error.into_error(), CallError::Problem(DeletePetError::Gone)));
 }
 
@@ -64,28 +76,34 @@ async fn the_text_names_the_call_and_quotes_the_server() {
         (
             402,
             r#"{"message": "Pay."}"#,
-            ": the server responded with 402 Payment Required: Pay. (the contract does not document the response 402 \
-             Payment Required with the media type `application/json`)",
+            ": the server responded with 402 Payment Required: Pay. (the contract does not \
+             document the response 402 Payment Required with the media type `application/json`)",
         ),
         (
             201,
             r#"{"message": "s3cret"}"#,
-            " with an unknown outcome: the contract does not document the response 201 Created with the media type \
-             `application/json`",
+            " with an unknown outcome: the contract does not document the response 201 Created \
+             with the media type `application/json`",
         ),
     ] {
         let error = failed_deletion(status, body).await;
-        assert_eq!(error.to_string(), format!("pets: DeletePet (DELETE /v1/pets/{{id}}) failed{expected}"));
+        assert_eq!(
+            error.to_string(),
+            format!("pets: DeletePet (DELETE /v1/pets/{{id}}) failed{expected}")
+        );
     }
     let text = failed_deletion(400, r#"{"detail": "No."}"#).await.to_string();
-    assert!(text.contains("400 Bad Request violates the contract") && text.ends_with(": No."), "{text}");
+    assert!(
+        text.contains("400 Bad Request violates the contract") && text.ends_with(": No."),
+        "{text}"
+    );
 }
 
 #[tokio::test(start_paused = true)]
 async fn the_question_mark_keeps_the_text_and_the_cause() {
     let client = Script::new(&["broken"]).client(repeating(Repetition::default()));
-    let expected = "bank: Cancel (DELETE /charges) failed after 3 attempts: no response arrived, but the server may have \
-                    received the request";
+    let expected = "bank: Cancel (DELETE /charges) failed after 3 attempts: no response arrived, \
+                    but the server may have received the request";
     let function = async || -> Result<(), Box<dyn Error + Send + Sync>> {
         call(&client, &CancelRequest {}).detailed().await?;
         Ok(())
@@ -97,13 +115,19 @@ async fn the_question_mark_keeps_the_text_and_the_cause() {
         call(&client, &CancelRequest {}).detailed().await?;
         Ok(())
     };
-    assert!(matches!(handler().await, Err(Failure::Internal(failure)) if failure.to_string() == expected));
+    assert!(
+        matches!(handler().await, Err(Failure::Internal(failure)) if failure.to_string() == expected)
+    );
 }
 
 const NOT_DONE: bool = true;
 const MAYBE_DONE: bool = false;
 
-async fn check(request: &(impl Request + Write), options: &ClientOptions, cases: &[(&[&'static str], Verdict, bool)]) {
+async fn check(
+    request: &(impl Request + Write),
+    options: &ClientOptions,
+    cases: &[(&[&'static str], Verdict, bool)],
+) {
     for (steps, verdict, is_not_done) in cases {
         let client = Script::new(steps).client(options.clone());
         let error = call(&client, request).detailed().await.unwrap_err();
@@ -138,7 +162,8 @@ async fn verdicts_follow_the_contract_and_the_status() {
         (&["503 interrupted", "404"], OutcomeUnknown, MAYBE_DONE),
     ];
     check(&ChargeRequest {}, &ClientOptions::default(), cases).await;
-    let reading: &[(&[&str], Verdict, bool)] = &[(&["broken"], Repeat, MAYBE_DONE), (&["500"], Final, MAYBE_DONE)];
+    let reading: &[(&[&str], Verdict, bool)] =
+        &[(&["broken"], Repeat, MAYBE_DONE), (&["500"], Final, MAYBE_DONE)];
     check(&BalanceRequest {}, &ClientOptions::default(), reading).await;
 }
 
@@ -172,7 +197,9 @@ async fn a_generated_key_does_not_protect_the_next_call() {
 async fn a_call_that_has_started_can_still_become_detailed() {
     let client = Script::new(&["silent", "404"]).client(repeating(Repetition::default()));
     let mut started = call(&client, &CancelRequest {});
-    assert!(std::pin::Pin::new(&mut started).poll(&mut Context::from_waker(Waker::noop())).is_pending());
+    assert!(
+        std::pin::Pin::new(&mut started).poll(&mut Context::from_waker(Waker::noop())).is_pending()
+    );
     assert_eq!(started.detailed().await.unwrap_err().verdict(), OutcomeUnknown);
 }
 
@@ -188,10 +215,16 @@ async fn a_test_double_sends_typed_responses_with_their_header_fields() {
     let double = TestDouble::default();
     let client = Client::new(double.clone());
     let body = types::StoredPet { id: 7, name: "Rex".to_owned() };
-    double.respond_with::<GetPetRequest>(&GetPetResponse::Ok { etag: Some("v1".to_owned()), counts: None, body });
+    double.respond_with::<GetPetRequest>(&GetPetResponse::Ok {
+        etag: Some("v1".to_owned()),
+        counts: None,
+        body,
+    });
     for _ in 0..2 {
         let response = client.get_pet(&GetPetRequest { id: 7, if_none_match: None }).await.unwrap();
-        assert!(matches!(response, GetPetResponse::Ok { etag: Some(etag), body, .. } if etag == "v1" && body.id == 7));
+        assert!(
+            matches!(response, GetPetResponse::Ok { etag: Some(etag), body, .. } if etag == "v1" && body.id == 7)
+        );
     }
 
     let overloaded = problem::Overloaded { detail: "Later.".to_owned(), retry_after: Some(7) };

@@ -2,7 +2,9 @@
 
 use super::ping::{PingError, PingResponse};
 use counterpart::request;
-use counterpart::server::{Call, Exchange, Failure, Handler, HandlerFuture, Operation, Service, Surface};
+use counterpart::server::{
+    Call, Exchange, Failure, Handler, HandlerFuture, Operation, Service, Surface,
+};
 use tower_service::Service as _;
 
 request! {
@@ -35,7 +37,9 @@ impl Handler for Handlers {
 async fn encoded_text_reaches_its_operation() {
     let service = Service::new(&SURFACE, Handlers);
     let mut router = axum::Router::from(service.clone());
-    for (path, status) in [("/caf%C3%A9/%3Ca%20b%3E", 204), ("/caf%c3%a9/%3ca%20b%3e", 204), ("/caf%C3%A9/a", 404)] {
+    for (path, status) in
+        [("/caf%C3%A9/%3Ca%20b%3E", 204), ("/caf%c3%a9/%3ca%20b%3e", 204), ("/caf%C3%A9/a", 404)]
+    {
         let request = || http::Request::get(path).body(axum::body::Body::empty()).unwrap();
         assert_eq!(service.handle(request()).await.unwrap().status(), status, "{path}");
         assert_eq!(router.call(request()).await.unwrap().status(), status, "{path}");
@@ -45,6 +49,7 @@ async fn encoded_text_reaches_its_operation() {
 #[tokio::test]
 async fn clients_encode_the_text() {
     let client = counterpart::client::Client::new(Service::new(&SURFACE, Handlers));
-    let response: Result<PingResponse, counterpart::client::CallError<PingError>> = client.call(&MenuRequest {}).await;
+    let response: Result<PingResponse, counterpart::client::CallError<PingError>> =
+        client.call(&MenuRequest {}).await;
     assert!(response.is_ok(), "{response:?}");
 }

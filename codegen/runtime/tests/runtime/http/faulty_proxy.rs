@@ -1,12 +1,15 @@
-//! Seeded calls through a faulty proxy, to a server that counts its work. No error may deny work that was done.
+//! Seeded calls through a faulty proxy, to a server that counts its work. No error may deny work
+//! that was done.
 
-use super::bank::{CancelRequest, ChargeRequest, HalfDone, TransferRequest, call, perform, repeating};
+use super::bank::{
+    CancelRequest, ChargeRequest, HalfDone, TransferRequest, call, perform, repeating,
+};
 use super::ping::PingResponse;
 use super::shop::Iter;
 use axum::body::Bytes;
 use counterpart::client::{
-    AccessToken, CallFuture, Client, ClientOptions, Credential, IdempotencyKeys, Repetition, RetryPolicy, TokenSource,
-    Transport, TransportFuture, Verdict,
+    AccessToken, CallFuture, Client, ClientOptions, Credential, IdempotencyKeys, Repetition,
+    RetryPolicy, TokenSource, Transport, TransportFuture, Verdict,
 };
 use counterpart::message::{Read, Response};
 use counterpart::{Body, problems};
@@ -64,7 +67,8 @@ impl World {
 impl Transport for Proxy {
     fn send(&self, request: http::Request<Body>) -> TransportFuture<'_> {
         let mut world = self.0.lock().unwrap();
-        let fault = world.choose(["before", "before", "after", "cut body", "other body", "none", "none"]);
+        let fault =
+            world.choose(["before", "before", "after", "cut body", "other body", "none", "none"]);
         let step = if fault == "before" {
             world.choose(FAULTS_BEFORE_FORWARDING)
         } else {
@@ -89,12 +93,21 @@ impl Proxy {
         let source = TokenSource::renewable(move || {
             // A token with a line break cannot be sent.
             let token = proxy.0.lock().unwrap().choose(["a", "b", "c", "d\n", ""]);
-            std::future::ready(if token.is_empty() { Err("no network") } else { Ok(AccessToken::new(token)) })
+            std::future::ready(if token.is_empty() {
+                Err("no network")
+            } else {
+                Ok(AccessToken::new(token))
+            })
         });
-        if has_tokens { client.with_credential("login", Credential::bearer(source)) } else { client }
+        if has_tokens {
+            client.with_credential("login", Credential::bearer(source))
+        } else {
+            client
+        }
     }
 
-    /// Makes a call and checks its claims. `is_idempotent` is true if the server may do its work twice.
+    /// Makes a call and checks its claims. `is_idempotent` is true if the server may do its work
+    /// twice.
     async fn check<E: Response + Read>(
         &self,
         call: CallFuture<'_, PingResponse, E>,
@@ -119,7 +132,9 @@ fn all_options() -> [ClientOptions; 5] {
     disabled.retries = false;
     with_policy.retry_policy = Some(RetryPolicy::default());
     let eager = Repetition::default().attempts(6).statuses([404, 408, 429, 500, 502, 503, 504]);
-    let with_keys = Repetition::default().idempotency_keys(IdempotencyKeys::Always).deadline(Duration::from_secs(45));
+    let with_keys = Repetition::default()
+        .idempotency_keys(IdempotencyKeys::Always)
+        .deadline(Duration::from_secs(45));
     [disabled, ClientOptions::default(), with_policy, repeating(eager), repeating(with_keys)]
 }
 
@@ -129,7 +144,8 @@ async fn no_error_denies_work_that_was_done() {
     for options in all_options() {
         let mut verdicts = HashSet::new();
         for _ in 0..sample_or_all(1000, 50_000) {
-            let world = World { random: random.fork(), work: 0, keys: HashSet::new(), story: Vec::new() };
+            let world =
+                World { random: random.fork(), work: 0, keys: HashSet::new(), story: Vec::new() };
             let proxy = Proxy(Arc::new(Mutex::new(world)));
             let client = proxy.client(options.clone(), random.bool());
             verdicts.extend(match random.u8(..4) {

@@ -5,7 +5,9 @@ use super::ping::PingError;
 use super::shop::{Channel, Iter, next};
 use super::types::Tick;
 use bytes::Bytes;
-use counterpart::client::{CallError, Client, ReqwestTransport, Transport, TransportError, TransportFuture};
+use counterpart::client::{
+    CallError, Client, ReqwestTransport, Transport, TransportError, TransportFuture,
+};
 use counterpart::server::{
     Call, Exchange, Failure, Handler, HandlerFuture, Operation, Options, Phase, Service, Surface,
 };
@@ -37,12 +39,16 @@ static SURFACE: Surface = Surface {
     schemes: &[],
     responses: &[],
     service_errors: &[],
-    operations: &[Operation { id: "put", ..Operation::of::<Put, Stored>() }, Operation::of::<Get, Stored>()],
+    operations: &[
+        Operation { id: "put", ..Operation::of::<Put, Stored>() },
+        Operation::of::<Get, Stored>(),
+    ],
 };
 
 const HANDLER_LIMIT: u64 = 4 << 20;
 
-/// Responds with all that it has read. Of an album, that is its title and `[kind:content]` for each file, last first.
+/// Responds with all that it has read. Of an album, that is its title and `[kind:content]` for each
+/// file, last first.
 async fn put(_: Call, request: Put) -> Result<Stored, Failure<PingError>> {
     let mut read = Vec::new();
     match request.body {
@@ -54,7 +60,11 @@ async fn put(_: Call, request: Put) -> Result<Stored, Failure<PingError>> {
         Upload::Album(Album { title, files }) => {
             read.extend(title.unwrap_or_default().bytes());
             for file in files.into_iter().rev() {
-                read.extend_from_slice(if format!("{file:?}") == "Body(stream)" { b"[disk:" } else { b"[memory:" });
+                read.extend_from_slice(if format!("{file:?}") == "Body(stream)" {
+                    b"[disk:"
+                } else {
+                    b"[memory:"
+                });
                 read.extend_from_slice(&file.bytes(HANDLER_LIMIT).await?);
                 read.push(b']');
             }
@@ -84,13 +94,15 @@ fn service() -> Service {
 const PARTS: &str = "multipart/form-data; boundary=b";
 
 async fn send(media_type: &str, body: Body) -> (u16, Bytes) {
-    let request = http::Request::put("/files").header("content-type", media_type).body(body).unwrap();
+    let request =
+        http::Request::put("/files").header("content-type", media_type).body(body).unwrap();
     let response = service().send(request).await.unwrap();
     (response.status().as_u16(), response.into_body().bytes(u64::MAX).await.unwrap())
 }
 
 fn chunked(bytes: &[u8], size: usize) -> Body {
-    let chunks: Vec<_> = bytes.chunks(size).map(|chunk| Ok::<_, BodyError>(Bytes::copy_from_slice(chunk))).collect();
+    let chunks: Vec<_> =
+        bytes.chunks(size).map(|chunk| Ok::<_, BodyError>(Bytes::copy_from_slice(chunk))).collect();
     Body::from_stream(Iter(chunks.into_iter()))
 }
 
@@ -108,8 +120,10 @@ fn slowly(chunks: &'static [&'static str], seconds: u64) -> Body {
 
 fn album(parts: &[(&str, &[u8])]) -> Vec<u8> {
     let head = |name| format!("--b\r\nContent-Disposition: form-data; name={name}\r\n\r\n");
-    let parts: Vec<_> =
-        parts.iter().map(|(name, content)| [head(name).as_bytes(), content, b"\r\n"].concat()).collect();
+    let parts: Vec<_> = parts
+        .iter()
+        .map(|(name, content)| [head(name).as_bytes(), content, b"\r\n"].concat())
+        .collect();
     [&parts.concat(), &b"--b--"[..]].concat()
 }
 
@@ -148,7 +162,9 @@ async fn large_files_wait_on_disk() {
     let body = album(&[("file", &small), ("file", &large), ("title", b"Sea"), ("file", &late)]);
     let (status, read) = send(PARTS, chunked(&body, 100_000)).await;
     assert_eq!(status, 200);
-    assert!(read == [b"Sea[disk:", &*late, b"][disk:", &large, b"][memory:", &small, b"]"].concat());
+    assert!(
+        read == [b"Sea[disk:", &*late, b"][disk:", &large, b"][memory:", &small, b"]"].concat()
+    );
 }
 
 #[tokio::test]
@@ -162,8 +178,12 @@ async fn parts_do_not_depend_on_how_they_are_cut() {
             text
         };
         let [title, first, second] = [content(), content(), content()];
-        let parts =
-            [("file", first.as_bytes()), ("other", b"x"), ("title", title.as_bytes()), ("file", second.as_bytes())];
+        let parts = [
+            ("file", first.as_bytes()),
+            ("other", b"x"),
+            ("title", title.as_bytes()),
+            ("file", second.as_bytes()),
+        ];
         let (before, after) = random.choice([("", ""), ("pre\r\n", "\r\npost")]).unwrap();
         let body = [before.as_bytes(), &album(&parts), after.as_bytes()].concat();
         let size = random.usize(1..40);
@@ -177,7 +197,10 @@ async fn parts_do_not_depend_on_how_they_are_cut() {
     let bare = "--b \r\nContent-Disposition: form-data; name=file\r\n\r\n--b--";
     assert_eq!(send(PARTS, chunked(bare.as_bytes(), 1)).await, (200, "[memory:]".into()));
     let (status, problem) = send(PARTS, format!("--b\r\n{}", "x".repeat(17 << 10)).into()).await;
-    assert!(status == 400 && String::from_utf8_lossy(&problem).contains("exceed 16 KiB"), "{problem:?}");
+    assert!(
+        status == 400 && String::from_utf8_lossy(&problem).contains("exceed 16 KiB"),
+        "{problem:?}"
+    );
 }
 
 /// Takes 20 seconds for each chunk of a request.
@@ -194,13 +217,17 @@ impl Transport for SlowNetwork {
     }
 }
 
-async fn upload(transport: impl Transport + 'static, file: Body) -> Result<Stored, CallError<PingError>> {
+async fn upload(
+    transport: impl Transport + 'static,
+    file: Body,
+) -> Result<Stored, CallError<PingError>> {
     Client::new(transport).call(&Put { body: Upload::File(file) }).await
 }
 
 #[tokio::test(start_paused = true)]
 async fn timeouts_limit_the_pauses_of_uploads_and_not_their_length() {
-    let chunks = &["--b\r\nContent-Disposition: form-data; name=title\r\n\r\n", "S", "e", "a", "\r\n--b--"];
+    let chunks =
+        &["--b\r\nContent-Disposition: form-data; name=title\r\n\r\n", "S", "e", "a", "\r\n--b--"];
     assert_eq!(send(PARTS, slowly(chunks, 20)).await, (200, "Sea".into()));
     upload(service(), slowly(chunks, 20)).await.unwrap();
     upload(SlowNetwork, vec![0; 2 << 20].into()).await.unwrap();
@@ -231,7 +258,8 @@ async fn head_of_a_stream_has_no_length() {
 #[tokio::test]
 async fn the_failure_of_a_download_is_logged() {
     let log = logged(async {
-        let request = http::Request::get("/files").header("x-request-id", "t-1").body(Body::empty()).unwrap();
+        let request =
+            http::Request::get("/files").header("x-request-id", "t-1").body(Body::empty()).unwrap();
         service().send(request).await.unwrap().into_body().bytes(100).await.unwrap_err()
     });
     let log = log.await;

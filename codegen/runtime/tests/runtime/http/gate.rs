@@ -20,7 +20,11 @@ problems! {
 }
 
 pub trait Gate: Send + Sync + 'static {
-    fn check(&self, caller: &Caller, check: Check<'_>) -> impl Future<Output = Result<(), Refusal>> + Send;
+    fn check(
+        &self,
+        caller: &Caller,
+        check: Check<'_>,
+    ) -> impl Future<Output = Result<(), Refusal>> + Send;
     fn check_rows(
         &self,
         caller: &Caller,

@@ -9,8 +9,8 @@ use axum::middleware::{Next, from_fn, map_request};
 use axum::response::Response;
 use counterpart::request;
 use counterpart::server::{
-    ApiKeyPlace, AuthenticationFuture, Call, Caller, Exchange, Failure, Handler, HandlerFuture, Operation, Phase,
-    PresentedCredentials, Scheme, SchemeKind, Service, Surface,
+    ApiKeyPlace, AuthenticationFuture, Call, Caller, Exchange, Failure, Handler, HandlerFuture,
+    Operation, Phase, PresentedCredentials, Scheme, SchemeKind, Service, Surface,
 };
 use fastrand::Rng;
 use http::StatusCode;
@@ -59,7 +59,10 @@ impl Handler for Open {
     fn call<'a>(&'a self, exchange: Exchange<'a>) -> HandlerFuture<'a> {
         exchange.respond(pong)
     }
-    fn authenticate<'a>(&'a self, credentials: PresentedCredentials<'a>) -> AuthenticationFuture<'a> {
+    fn authenticate<'a>(
+        &'a self,
+        credentials: PresentedCredentials<'a>,
+    ) -> AuthenticationFuture<'a> {
         self.0.lock().unwrap().extend(credentials.requirement().scopes);
         Box::pin(async { Ok(Caller::new("user", "ada")) })
     }
@@ -70,7 +73,11 @@ fn service() -> Service {
 }
 
 async fn send(router: &Router, method: &str, path: &str) -> Response {
-    router.clone().call(Request::builder().method(method).uri(path).body(Body::empty()).unwrap()).await.unwrap()
+    router
+        .clone()
+        .call(Request::builder().method(method).uri(path).body(Body::empty()).unwrap())
+        .await
+        .unwrap()
 }
 
 fn operation(response: &Response) -> Option<&'static str> {
@@ -79,18 +86,24 @@ fn operation(response: &Response) -> Option<&'static str> {
 
 /// A router whose responses contain the route that its `route_layer` has seen.
 fn watched() -> Router {
-    Router::from(service()).route_layer(from_fn(async |route: MatchedPath, request: Request, next: Next| {
-        let mut response = next.run(request).await;
-        response.extensions_mut().insert(route);
-        response
-    }))
+    Router::from(service()).route_layer(from_fn(
+        async |route: MatchedPath, request: Request, next: Next| {
+            let mut response = next.run(request).await;
+            response.extensions_mut().insert(route);
+            response
+        },
+    ))
 }
 
 fn respell(path: &str, random: &mut Rng) -> String {
     let rest = path.bytes().skip(1).map(|byte| match random.u8(..20) {
         0 => format!("%{byte:02x}"),
         1 => format!("%{byte:02X}"),
-        2 => format!("{}{}", char::from(byte), random.choice(["/", "/.", "/../", ";", "%", "%25", "?"]).unwrap()),
+        2 => format!(
+            "{}{}",
+            char::from(byte),
+            random.choice(["/", "/.", "/../", ";", "%", "%25", "?"]).unwrap()
+        ),
         _ => char::from(byte).to_string(),
     });
     format!("/{}", rest.collect::<String>())
@@ -136,7 +149,10 @@ fn however_a_path_is_spelled_it_passes_the_layers_of_its_route() {
             let route = response.extensions().get::<MatchedPath>();
             assert!(route.is_some(), "{method} {path} has bypassed the layer");
             if ["ping", "mine", "search"].contains(&operation) {
-                assert!(route.unwrap().as_str().ends_with(operation), "{method} {path} took {route:?}");
+                assert!(
+                    route.unwrap().as_str().ends_with(operation),
+                    "{method} {path} took {route:?}"
+                );
             }
             reached.insert(operation);
         }
@@ -161,7 +177,8 @@ fn a_rewritten_path_passes_the_layers_of_its_new_operation() {
 async fn seen_scopes(schemes: &'static [(usize, &'static [&'static str])]) -> Vec<&'static str> {
     let operations = vec![Operation { security: vec![schemes].leak(), ..PING }].leak();
     let handler = Open::default();
-    let service = Service::new(Box::leak(Box::new(Surface { operations, ..SURFACE })), handler.clone());
+    let service =
+        Service::new(Box::leak(Box::new(Surface { operations, ..SURFACE })), handler.clone());
     assert_eq!(send(&service.into(), "GET", "/ping?a=1&b=1&c=1").await.status(), 204);
     let mut seen = handler.0.lock().unwrap().clone();
     seen.sort_unstable();
@@ -175,9 +192,11 @@ fn the_authenticator_sees_the_scopes_of_all_schemes() {
     run(async {
         assert_eq!(seen_scopes(&[(0, &[]), (1, &["admin"])]).await, ["admin"]);
         for _ in 0..200 {
-            let schemes = (0..random.usize(1..=3)).map(|index| (index, random.choice(SCOPES).unwrap()));
+            let schemes =
+                (0..random.usize(1..=3)).map(|index| (index, random.choice(SCOPES).unwrap()));
             let schemes = &*schemes.collect::<Vec<_>>().leak();
-            let required: BTreeSet<&str> = schemes.iter().flat_map(|(_, scopes)| *scopes).copied().collect();
+            let required: BTreeSet<&str> =
+                schemes.iter().flat_map(|(_, scopes)| *scopes).copied().collect();
             assert_eq!(seen_scopes(schemes).await, Vec::from_iter(required), "{schemes:?}");
         }
     });

@@ -30,7 +30,12 @@ pub async fn everywhere(test: impl AsyncFn(Client, Shop)) {
 }
 
 pub fn run(test: impl Future<Output = ()>) {
-    tokio::runtime::Builder::new_multi_thread().worker_threads(1).enable_all().build().unwrap().block_on(test);
+    tokio::runtime::Builder::new_multi_thread()
+        .worker_threads(1)
+        .enable_all()
+        .build()
+        .unwrap()
+        .block_on(test);
 }
 
 /// A log in memory.
@@ -48,13 +53,20 @@ impl Write for Log {
 
 /// Everything that is logged on this thread during the work, with a line at the end of each span.
 pub async fn logged<T>(work: impl Future<Output = T>) -> String {
-    // While there is only one subscriber, tracing disables a callsite that a thread without it reaches first.
+    // While there is only one subscriber, tracing disables a callsite that a thread without it
+    // reaches first.
     static SECOND: OnceLock<Dispatch> = OnceLock::new();
-    SECOND.get_or_init(|| Dispatch::new(tracing_subscriber::fmt().with_max_level(LevelFilter::OFF).finish()));
+    SECOND.get_or_init(|| {
+        Dispatch::new(tracing_subscriber::fmt().with_max_level(LevelFilter::OFF).finish())
+    });
     let log = Log::default();
     let writer = log.clone();
-    let subscriber = tracing_subscriber::fmt().with_writer(move || writer.clone()).without_time().with_ansi(false);
-    let guard = tracing::subscriber::set_default(subscriber.with_span_events(FmtSpan::CLOSE).finish());
+    let subscriber = tracing_subscriber::fmt()
+        .with_writer(move || writer.clone())
+        .without_time()
+        .with_ansi(false);
+    let guard =
+        tracing::subscriber::set_default(subscriber.with_span_events(FmtSpan::CLOSE).finish());
     work.await;
     drop(guard);
     String::from_utf8(log.0.lock().unwrap().clone()).unwrap()

@@ -8,7 +8,8 @@ use std::time::Duration;
 use tokio::io::{AsyncReadExt, AsyncWriteExt};
 use tokio::net::TcpStream;
 
-/// Sends chunks of bytes and returns the first line of the response; empty if the connection was closed.
+/// Sends chunks of bytes and returns the first line of the response; empty if the connection was
+/// closed.
 async fn raw(address: std::net::SocketAddr, pieces: &[&[u8]]) -> String {
     let mut stream = TcpStream::connect(address).await.unwrap();
     for piece in pieces {
@@ -19,7 +20,8 @@ async fn raw(address: std::net::SocketAddr, pieces: &[&[u8]]) -> String {
     }
     let mut answer = Vec::new();
     let mut buffer = [0; 4096];
-    while let Ok(Ok(length @ 1..)) = tokio::time::timeout(PATIENCE, stream.read(&mut buffer)).await {
+    while let Ok(Ok(length @ 1..)) = tokio::time::timeout(PATIENCE, stream.read(&mut buffer)).await
+    {
         answer.extend_from_slice(&buffer[..length]);
         if answer.windows(2).any(|end| end == b"\r\n") {
             break;
@@ -30,11 +32,17 @@ async fn raw(address: std::net::SocketAddr, pieces: &[&[u8]]) -> String {
 }
 
 fn get(target: &str) -> Vec<u8> {
-    format!("GET {target} HTTP/1.1\r\nhost: a\r\nauthorization: Bearer ada\r\nconnection: close\r\n\r\n").into_bytes()
+    format!(
+        "GET {target} HTTP/1.1\r\nhost: a\r\nauthorization: Bearer ada\r\nconnection: close\r\n\r\n"
+    )
+    .into_bytes()
 }
 
 fn post(headers: &str, body: &str) -> Vec<u8> {
-    format!("POST /v1/pets HTTP/1.1\r\nhost: a\r\nauthorization: Bearer ada\r\ncontent-type: application/json\r\n{headers}\r\n\r\n{body}").into_bytes()
+    format!(
+        "POST /v1/pets HTTP/1.1\r\nhost: a\r\nauthorization: Bearer ada\r\ncontent-type: application/json\r\n{headers}\r\n\r\n{body}"
+    )
+    .into_bytes()
 }
 
 #[test]
@@ -81,7 +89,8 @@ fn hostile_requests_are_rejected() {
             (post(&format!("content-length: {}", deep.len()), &deep), &["400"]),
             (b"GARBAGE\r\n\r\n".to_vec(), &["400"]),
             (
-                format!("GET /v1/pets HTTP/1.1\r\nhost: a\r\nx: {}\r\n\r\n", "y".repeat(1 << 20)).into_bytes(),
+                format!("GET /v1/pets HTTP/1.1\r\nhost: a\r\nx: {}\r\n\r\n", "y".repeat(1 << 20))
+                    .into_bytes(),
                 &["431", ""],
             ),
         ] {
@@ -93,7 +102,10 @@ fn hostile_requests_are_rejected() {
         let chunk = format!("64\r\n{}\r\n", "x".repeat(100));
         let head = post("transfer-encoding: chunked", "");
         let patient = serve(Shop::default().service()).await;
-        assert_eq!(raw(patient, &[&head, chunk.as_bytes(), chunk.as_bytes(), chunk.as_bytes()]).await, "413");
+        assert_eq!(
+            raw(patient, &[&head, chunk.as_bytes(), chunk.as_bytes(), chunk.as_bytes()]).await,
+            "413"
+        );
         // a body that trickles in
         assert_eq!(raw(address, &[&post("content-length: 100", "{")]).await, "408");
         assert_eq!(raw(address, &[&get("/v1/pets")]).await, "200");
@@ -105,11 +117,13 @@ fn rejected_body_closes_the_connection() {
     run(async {
         let address = serve(Shop::default().service()).await;
         let mut stream = TcpStream::connect(address).await.unwrap();
-        let request =
-            "PATCH /v1/pets/1 HTTP/1.1\r\nhost: a\r\nauthorization: Bearer eve\r\ncontent-length: 100\r\n\r\n";
+        let request = "PATCH /v1/pets/1 HTTP/1.1\r\nhost: a\r\nauthorization: Bearer eve\r\ncontent-length: 100\r\n\r\n";
         stream.write_all(request.as_bytes()).await.unwrap();
         let mut answer = String::new();
         stream.read_to_string(&mut answer).await.unwrap();
-        assert!(answer.starts_with("HTTP/1.1 403") && answer.contains("connection: close"), "{answer}");
+        assert!(
+            answer.starts_with("HTTP/1.1 403") && answer.contains("connection: close"),
+            "{answer}"
+        );
     });
 }

@@ -38,8 +38,13 @@ async fn serve() -> (String, reqwest::Certificate) {
     let own = rcgen::generate_simple_self_signed(["localhost".to_owned()]).unwrap();
     let certificate = reqwest::Certificate::from_der(own.cert.der()).unwrap();
     let provider = Arc::new(tokio_rustls::rustls::crypto::aws_lc_rs::default_provider());
-    let config = ServerConfig::builder_with_provider(provider).with_safe_default_protocol_versions().unwrap();
-    let config = config.with_no_client_auth().with_single_cert(vec![own.cert.into()], own.signing_key.into()).unwrap();
+    let config = ServerConfig::builder_with_provider(provider)
+        .with_safe_default_protocol_versions()
+        .unwrap();
+    let config = config
+        .with_no_client_auth()
+        .with_single_cert(vec![own.cert.into()], own.signing_key.into())
+        .unwrap();
     let listener = TcpListener::bind("127.0.0.1:0").await.unwrap();
     let base = format!("https://localhost:{}", listener.local_addr().unwrap().port());
     let listener = TlsListener(listener, TlsAcceptor::from(Arc::new(config)));
@@ -57,7 +62,8 @@ fn trusted_certificates() {
     run(async {
         let (base, certificate) = serve().await;
         let trusting = reqwest::Client::builder().tls_certs_only([certificate]);
-        let client = Client::new(ReqwestTransport::with_builder(trusting, base).unwrap()).with_bearer("ada");
+        let client =
+            Client::new(ReqwestTransport::with_builder(trusting, base).unwrap()).with_bearer("ada");
         assert!(call(&client).await.is_ok());
     });
 }

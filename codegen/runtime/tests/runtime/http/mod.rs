@@ -1,5 +1,5 @@
-//! Server and client of a contract that uses every construct. The contract is written by hand in the macros of
-//! generated code.
+//! Server and client of a contract that uses every construct. The contract is written by hand in
+//! the macros of generated code.
 #![allow(missing_docs, unreachable_pub, reason = "what a generator documents")]
 #![allow(clippy::unwrap_used, clippy::panic, reason = "a test that cannot go on fails")]
 

@@ -5,8 +5,8 @@ use super::ping::{PingError, PingRequest, PingResponse};
 use axum::response::{IntoResponse, Redirect};
 use counterpart::Body;
 use counterpart::client::{
-    CallError, Client, ClientOptions, Credential, MiddlewareTransport, OAuth2, OAuth2Error, Repetition,
-    ReqwestTransport, TokenSource, Transport, TransportError, TransportFuture, Verdict,
+    CallError, Client, ClientOptions, Credential, MiddlewareTransport, OAuth2, OAuth2Error,
+    Repetition, ReqwestTransport, TokenSource, Transport, TransportError, TransportFuture, Verdict,
 };
 use http::{Request, Response, StatusCode};
 use std::collections::VecDeque;
@@ -16,7 +16,8 @@ use tokio::time::{advance, sleep};
 
 const SECRET: &str = "top-secret";
 
-/// Keeps a line for each request, and sends the prepared responses after a second each. Afterwards it sends 204.
+/// Keeps a line for each request, and sends the prepared responses after a second each. Afterwards
+/// it sends 204.
 #[derive(Clone, Default)]
 struct Script {
     responses: Arc<Mutex<VecDeque<(u16, &'static str)>>>,
@@ -25,13 +26,17 @@ struct Script {
 
 impl Script {
     fn new(responses: &[(u16, &'static str)]) -> Self {
-        Self { responses: Arc::new(Mutex::new(responses.iter().copied().collect())), ..Self::default() }
+        Self {
+            responses: Arc::new(Mutex::new(responses.iter().copied().collect())),
+            ..Self::default()
+        }
     }
     fn take(&self) -> Vec<String> {
         std::mem::take(&mut *self.requests.lock().unwrap())
     }
     fn note<B>(&self, request: &Request<B>, body: &[u8]) {
-        let login = request.headers().get("authorization").map_or("-", |value| value.to_str().unwrap());
+        let login =
+            request.headers().get("authorization").map_or("-", |value| value.to_str().unwrap());
         let line = format!("{} {login} {}", request.uri(), String::from_utf8_lossy(body));
         self.requests.lock().unwrap().push(line.trim_end().to_owned());
     }
@@ -72,12 +77,18 @@ async fn both_ways_to_authenticate_the_client() {
     let login = || OAuth2::client_credentials("a b", "c:d");
     for (login, expected) in [
         (login(), "Basic YStiOmMlM0Fk grant_type=client_credentials"),
-        (login().with_secret_in_body(), "- grant_type=client_credentials&client_id=a+b&client_secret=c%3Ad"),
+        (
+            login().with_secret_in_body(),
+            "- grant_type=client_credentials&client_id=a+b&client_secret=c%3Ad",
+        ),
         (
             login().with_scopes(["x", "y"]).with_parameter("audience", "a&b"),
             "Basic YStiOmMlM0Fk grant_type=client_credentials&scope=x+y&audience=a%26b",
         ),
-        (OAuth2::refresh_token("app", "r1"), "- grant_type=refresh_token&refresh_token=r1&client_id=app"),
+        (
+            OAuth2::refresh_token("app", "r1"),
+            "- grant_type=refresh_token&refresh_token=r1&client_id=app",
+        ),
         (
             OAuth2::refresh_token("a b", "r1").with_client_secret("c:d"),
             "Basic YStiOmMlM0Fk grant_type=refresh_token&refresh_token=r1",
@@ -100,20 +111,29 @@ async fn tokens_are_kept_for_their_lifetime() {
         (r#"{"access_token":"t1","expires_in":1e300}"#, "t1"),
         (r#"{"access_token":"t1"}"#, "t1"),
     ] {
-        let (issuer, api) = (Script::new(&[(200, response), (200, r#"{"access_token":"t2"}"#)]), Script::default());
+        let (issuer, api) =
+            (Script::new(&[(200, response), (200, r#"{"access_token":"t2"}"#)]), Script::default());
         let client = api.client(issuer.issuing(OAuth2::client_credentials("app", SECRET)));
         for _ in 0..3 {
             ping(&client).await.unwrap();
             advance(Duration::from_secs(50)).await;
         }
-        assert_eq!(api.take(), ["t1", "t1", last].map(|token| format!("/ping Bearer {token}")), "{response}");
+        assert_eq!(
+            api.take(),
+            ["t1", "t1", last].map(|token| format!("/ping Bearer {token}")),
+            "{response}"
+        );
     }
 }
 
 #[tokio::test(start_paused = true)]
 async fn errors_name_the_code_and_no_secret() {
     for (status, body, expected) in [
-        (401, r#"{"error":"invalid_client","error_description":"top-secret"}"#, "and the error `invalid_client`"),
+        (
+            401,
+            r#"{"error":"invalid_client","error_description":"top-secret"}"#,
+            "and the error `invalid_client`",
+        ),
         (200, r#"{"error":"bad_refresh_token"}"#, "and the error `bad_refresh_token`"),
         (400, r#"{"error":"top-secret"}"#, "and no token"),
         (400, r#"{"error":"a\nb"}"#, "and no token"),
@@ -123,11 +143,15 @@ async fn errors_name_the_code_and_no_secret() {
         (503, "", "and no token"),
     ] {
         let issuer = Script::new(&[(status, body)]);
-        let client = Script::default().client(issuer.issuing(OAuth2::client_credentials("app", SECRET)));
+        let client =
+            Script::default().client(issuer.issuing(OAuth2::client_credentials("app", SECRET)));
         let status = StatusCode::from_u16(status).unwrap();
         let errors: [OAuth2Error; 2] = tokio::join!(failure(&client), failure(&client)).into();
         for error in errors {
-            assert_eq!(error.to_string(), format!("the token endpoint responded with {status} {expected}"));
+            assert_eq!(
+                error.to_string(),
+                format!("the token endpoint responded with {status} {expected}")
+            );
             assert_eq!(error.status(), Some(status));
             assert_eq!(error.code(), expected.split('`').nth(1));
             assert_eq!(error.description(), (status == 401).then_some(SECRET));
@@ -138,12 +162,19 @@ async fn errors_name_the_code_and_no_secret() {
 
 #[tokio::test(start_paused = true)]
 async fn refused_credentials_are_not_sent_again() {
-    for (status, requests, verdict) in [(401, 1, Verdict::Final), (429, 3, Verdict::Repeat), (500, 3, Verdict::Repeat)]
+    for (status, requests, verdict) in
+        [(401, 1, Verdict::Final), (429, 3, Verdict::Repeat), (500, 3, Verdict::Repeat)]
     {
         let issuer = Script::new(&[(status, ""); 3]);
-        let client = Script::default().client(issuer.issuing(OAuth2::client_credentials("app", SECRET)));
-        let client = client.with_options(ClientOptions::default().with_repetition(Repetition::default()));
-        let error = client.call::<_, PingResponse, PingError>(&PingRequest {}).detailed().await.unwrap_err();
+        let client =
+            Script::default().client(issuer.issuing(OAuth2::client_credentials("app", SECRET)));
+        let client =
+            client.with_options(ClientOptions::default().with_repetition(Repetition::default()));
+        let error = client
+            .call::<_, PingResponse, PingError>(&PingRequest {})
+            .detailed()
+            .await
+            .unwrap_err();
         assert_eq!((issuer.take().len(), error.verdict()), (requests, verdict), "{status}");
     }
 }
@@ -162,7 +193,8 @@ async fn incomplete_settings_are_explained() {
     }
 }
 
-/// A client with the refresh token `r1`, and the tokens that it has tried to store. Storing `unstorable` fails once.
+/// A client with the refresh token `r1`, and the tokens that it has tried to store. Storing
+/// `unstorable` fails once.
 fn rotating(issuer: &Script, api: &Script) -> (Client, Arc<Mutex<Vec<String>>>) {
     let stored = Arc::new(Mutex::new(Vec::new()));
     let store = Arc::clone(&stored);
@@ -213,8 +245,10 @@ async fn neither_a_cancelled_call_nor_a_failure_to_store_loses_the_refresh_token
 #[tokio::test(start_paused = true)]
 async fn the_token_of_a_cancelled_call_is_used_while_it_is_fresh() {
     for (pause, expected) in [(0, "t1"), (10, "t1"), (200, "t2")] {
-        let issuer =
-            Script::new(&[(200, r#"{"access_token":"t1","expires_in":100}"#), (200, r#"{"access_token":"t2"}"#)]);
+        let issuer = Script::new(&[
+            (200, r#"{"access_token":"t1","expires_in":100}"#),
+            (200, r#"{"access_token":"t2"}"#),
+        ]);
         let api = Script::default();
         let client = api.client(issuer.issuing(OAuth2::client_credentials("app", SECRET)));
         for _ in 0..3 {
@@ -231,7 +265,9 @@ async fn serve(log: Script) -> String {
     let router = axum::Router::new().fallback(move |request: axum::extract::Request| {
         log.note(&request, b"");
         std::future::ready(match request.uri().path().rsplit('/').next() {
-            Some("token") => ([("content-type", "application/json")], r#"{"access_token":"t1"}"#).into_response(),
+            Some("token") => {
+                ([("content-type", "application/json")], r#"{"access_token":"t1"}"#).into_response()
+            }
             Some("moved") => Redirect::temporary("/token").into_response(),
             _ => StatusCode::NO_CONTENT.into_response(),
         })
@@ -252,7 +288,9 @@ async fn token_urls_are_resolved_against_the_base_url_without_its_credentials() 
     let (api, issuer) = (Script::default(), Script::default());
     let base = format!("http://ada:pw@{}/api/v1?key=1", serve(api.clone()).await);
     let call = "/api/v1/ping?key=1 Bearer t1";
-    for (url, target) in [("token", "/api/v1/token"), ("../token?a=b", "/api/token?a=b"), ("/token", "/token")] {
+    for (url, target) in
+        [("token", "/api/v1/token"), ("../token?a=b", "/api/token?a=b"), ("/token", "/token")]
+    {
         ping(&signed_in(ReqwestTransport::new(&base), url)).await.unwrap();
         assert_eq!(api.take(), [format!("{target} -"), call.to_owned()]);
     }
@@ -270,12 +308,16 @@ async fn the_secret_follows_no_redirect() {
     for client in [
         signed_in(ReqwestTransport::new(&base), "moved"),
         signed_in(ReqwestTransport::with_builder(builder(), &base).unwrap(), "moved"),
-        signed_in(MiddlewareTransport::with_builder(builder(), &base, |client| client).unwrap(), "moved"),
+        signed_in(
+            MiddlewareTransport::with_builder(builder(), &base, |client| client).unwrap(),
+            "moved",
+        ),
     ] {
         assert_eq!(failure(&client).await.status(), Some(StatusCode::TEMPORARY_REDIRECT));
         assert_eq!(log.take(), ["/moved -"]);
     }
-    let following = signed_in(ReqwestTransport::with_client(builder().build().unwrap(), &base), "moved");
+    let following =
+        signed_in(ReqwestTransport::with_client(builder().build().unwrap(), &base), "moved");
     assert!(failure(&following).await.to_string().contains("`OAuth2::with_transport`"));
     assert!(log.take().is_empty());
 }
@@ -292,5 +334,8 @@ async fn the_credential_of_the_options_is_sent_where_no_other_one_applies() {
     let client = client.with_credential("session", Credential::cookie("sid", "1"));
     client.call::<_, PingResponse, PingError>(&session).await.unwrap();
     ping(&client.with_options(ClientOptions::default())).await.unwrap();
-    assert_eq!(api.take(), ["/ping Basic YWRhOnB3", "/health -", "/session Basic YWRhOnB3", "/session -", "/ping -"]);
+    assert_eq!(
+        api.take(),
+        ["/ping Basic YWRhOnB3", "/health -", "/session Basic YWRhOnB3", "/session -", "/ping -"]
+    );
 }

@@ -2,7 +2,9 @@
 
 use super::{problem, types};
 use counterpart::message::{Kind, Parameter};
-use counterpart::{Body, Cursor, Events, Lines, Text, Unchecked, bodies, multipart, problems, request, responses};
+use counterpart::{
+    Body, Cursor, Events, Lines, Text, Unchecked, bodies, multipart, problems, request, responses,
+};
 
 request! {
     pub struct ListPetsRequest: GET "/v1/pets" [["bearer"]] {

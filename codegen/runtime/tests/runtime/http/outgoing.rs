@@ -42,7 +42,10 @@ async fn send<Q: Request + Write>(
 ) -> Result<http::Request<bytes::Bytes>, CallError<PingError>> {
     let double = TestDouble::default();
     double.respond::<Q>(204, &());
-    Client::new(double.clone()).with_options(options.clone()).call::<_, PingResponse, _>(request).await?;
+    Client::new(double.clone())
+        .with_options(options.clone())
+        .call::<_, PingResponse, _>(request)
+        .await?;
     Ok(double.requests::<Q>().remove(0))
 }
 
@@ -58,12 +61,25 @@ async fn numbers_that_json_lacks_are_never_sent() {
     let options = ClientOptions::default();
     for ratio in [f64::NAN, f64::INFINITY] {
         let map = || BTreeMap::from([("a".to_owned(), ratio)]);
-        for body in [Ratios::Json(map()), Ratios::Form(map()), Ratios::Text(ratio), Ratios::Parts(Parts { ratio })] {
-            assert_eq!(refusal(&measure(body), &options).await, ["the body contains NaN or an infinite number"]);
+        for body in [
+            Ratios::Json(map()),
+            Ratios::Form(map()),
+            Ratios::Text(ratio),
+            Ratios::Parts(Parts { ratio }),
+        ] {
+            assert_eq!(
+                refusal(&measure(body), &options).await,
+                ["the body contains NaN or an infinite number"]
+            );
         }
         let request = Measure { ratio: Some(ratio), ..measure(Ratios::Text(0.5)) };
-        assert_eq!(refusal(&request, &options).await, ["query parameter `ratio` contains NaN or an infinite number"]);
-        let error = send(&measure(Ratios::Lines(Lines::new(Iter([ratio].into_iter())))), &options).await.unwrap_err();
+        assert_eq!(
+            refusal(&request, &options).await,
+            ["query parameter `ratio` contains NaN or an infinite number"]
+        );
+        let error = send(&measure(Ratios::Lines(Lines::new(Iter([ratio].into_iter())))), &options)
+            .await
+            .unwrap_err();
         let cause = std::error::Error::source(&error).unwrap().to_string();
         assert_eq!(cause, "an item of the stream contains NaN or an infinite number");
     }
@@ -76,15 +92,21 @@ async fn limits_are_checked_on_request() {
     assert_eq!(send(&beyond, &options).await.unwrap().uri(), "/measure/10?ratio=2");
     options.validates_requests = true;
     let sentences = refusal(&beyond, &options).await;
-    let places: Vec<_> = sentences.iter().map(|sentence| sentence.split(" must").next().unwrap()).collect();
+    let places: Vec<_> =
+        sentences.iter().map(|sentence| sentence.split(" must").next().unwrap()).collect();
     assert_eq!(places, ["path parameter `id`", "query parameter `ratio`", "cookie `note`"]);
     let pet = || Pet { name: PetName::new("Rex").unwrap(), age: Some(31), tags: None };
     for body in [UploadBody::Json(pet()), UploadBody::Form(pet())] {
         let request = UploadRequest { accept: None, body: Some(body) };
         assert_eq!(refusal(&request, &options).await, ["/age must be an integer from 0 to 30"]);
     }
-    assert!(refusal(&measure(Ratios::Parts(Parts { ratio: 2.0 })), &options).await[0].starts_with("/ratio must"));
-    for valid in [Ratios::Parts(Parts { ratio: 0.5 }), Ratios::Lines(Lines::new(Iter([0.5].into_iter())))] {
+    assert!(
+        refusal(&measure(Ratios::Parts(Parts { ratio: 2.0 })), &options).await[0]
+            .starts_with("/ratio must")
+    );
+    for valid in
+        [Ratios::Parts(Parts { ratio: 0.5 }), Ratios::Lines(Lines::new(Iter([0.5].into_iter())))]
+    {
         send(&measure(valid), &options).await.unwrap();
     }
 }
@@ -93,7 +115,10 @@ async fn limits_are_checked_on_request() {
 async fn text_beyond_ascii_names_its_charset() {
     for (text, media_type) in [("u", "text/plain"), ("ü", "text/plain; charset=utf-8")] {
         let request = UploadRequest { accept: None, body: Some(UploadBody::Text(text.to_owned())) };
-        assert_eq!(send(&request, &ClientOptions::default()).await.unwrap().headers()["content-type"], media_type);
+        assert_eq!(
+            send(&request, &ClientOptions::default()).await.unwrap().headers()["content-type"],
+            media_type
+        );
     }
 }
 
@@ -116,7 +141,8 @@ fn problems_show_their_explanation() {
     assert_eq!(Gone::new("sold").to_string(), "gone (410): sold");
     assert_eq!(Gone { detail: None }.to_string(), "gone (410)");
     assert_eq!(Gone { detail: None }.detail(), "for good");
-    let problem = OutOfStock { detail: Some("2 are left".to_owned()), ..OutOfStock::new("Out of stock") };
+    let problem =
+        OutOfStock { detail: Some("2 are left".to_owned()), ..OutOfStock::new("Out of stock") };
     assert_eq!(problem.to_string(), "out_of_stock (409): Out of stock: 2 are left");
 }
 
@@ -124,13 +150,28 @@ fn problems_show_their_explanation() {
 fn undocumented_responses_name_their_code_or_media_type() {
     for (status, media_type, body, rest) in [
         (200, "text/html", "<p>", "200 OK with the media type `text/html`"),
-        (200, "application/json", r#"{"type":"a"}"#, "200 OK with the media type `application/json`"),
+        (
+            200,
+            "application/json",
+            r#"{"type":"a"}"#,
+            "200 OK with the media type `application/json`",
+        ),
         (409, "application/json", r#"{"code":"new\n"}"#, r"409 Conflict with the code `new\n`"),
-        (409, "application/json", r#"["code","a"]"#, "409 Conflict with the media type `application/json`"),
+        (
+            409,
+            "application/json",
+            r#"["code","a"]"#,
+            "409 Conflict with the media type `application/json`",
+        ),
         (500, "application/problem+json", r#"{"type":"about:blank"}"#, "500 Internal Server Error"),
     ] {
-        let headers = [(http::header::CONTENT_TYPE, media_type.parse().unwrap())].into_iter().collect();
-        let response = UndocumentedResponse { status: status.try_into().unwrap(), headers, body: body.into() };
-        assert_eq!(response.to_string(), format!("the contract does not document the response {rest}"));
+        let headers =
+            [(http::header::CONTENT_TYPE, media_type.parse().unwrap())].into_iter().collect();
+        let response =
+            UndocumentedResponse { status: status.try_into().unwrap(), headers, body: body.into() };
+        assert_eq!(
+            response.to_string(),
+            format!("the contract does not document the response {rest}")
+        );
     }
 }

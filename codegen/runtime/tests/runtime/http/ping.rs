@@ -1,6 +1,8 @@
 //! A second, tiny contract.
 
-use counterpart::server::{self, Call, Exchange, Failure, HandlerFuture, Operation, Service, Surface};
+use counterpart::server::{
+    self, Call, Exchange, Failure, HandlerFuture, Operation, Service, Surface,
+};
 use counterpart::{problems, request, responses};
 
 request! {
@@ -30,7 +32,11 @@ static SURFACE: Surface = Surface {
     service_errors: &[],
     operations: &[
         Operation { id: "Ping", service: "ping", ..Operation::of::<PingRequest, PingResponse>() },
-        Operation { id: "CopyPet", service: "ping", ..Operation::of::<CopyPetRequest, PingResponse>() },
+        Operation {
+            id: "CopyPet",
+            service: "ping",
+            ..Operation::of::<CopyPetRequest, PingResponse>()
+        },
     ],
 };
 

@@ -1,4 +1,5 @@
-//! Problems, authorization, row filters, cursors, audit, events, retries, pages and long-running work.
+//! Problems, authorization, row filters, cursors, audit, events, retries, pages and long-running
+//! work.
 
 use super::client::Client;
 use super::harness::{everywhere, logged, run};
@@ -23,11 +24,17 @@ fn list(cursor: Option<Cursor<u32>>, limit: Option<i32>) -> ListPetsRequest {
 #[test]
 fn authentication_is_required() {
     run(everywhere(async |client, _| {
-        for client in
-            [client.clone(), client.clone().with_bearer("mallory"), client.with_key_and_login("k", "ada", "wrong")]
-        {
-            let error = client.get_pet(&GetPetRequest { id: 1, if_none_match: None }).await.unwrap_err();
-            assert!(matches!(error, CallError::Problem(GetPetError::Unauthenticated(_))), "{error:?}");
+        for client in [
+            client.clone(),
+            client.clone().with_bearer("mallory"),
+            client.with_key_and_login("k", "ada", "wrong"),
+        ] {
+            let error =
+                client.get_pet(&GetPetRequest { id: 1, if_none_match: None }).await.unwrap_err();
+            assert!(
+                matches!(error, CallError::Problem(GetPetError::Unauthenticated(_))),
+                "{error:?}"
+            );
         }
     }));
 }
@@ -48,20 +55,24 @@ fn authentication_can_be_optional() {
         let both = client.clone().with_key_and_login("k", "ada", "s:3");
         let mallory = client.clone().with_bearer("mallory");
         let check = async |client: &Client, expected: [&str; 3]| {
-            // without `security`, with an optional scheme, and with a response to invalid credentials as well
+            // without `security`, with an optional scheme, and with a response to invalid
+            // credentials as well
             let _ = client.fail(&FailRequest { how: "not".to_owned() }).await.unwrap();
             let _ = client.get_job(&GetJobRequest { id: 1 }).await.unwrap();
             let started = client.start_job(&StartJobRequest { body: "now".to_owned() }).await;
-            let rejected = matches!(started, Err(CallError::Undocumented(response)) if response.status == 401);
+            let rejected =
+                matches!(started, Err(CallError::Undocumented(response)) if response.status == 401);
             let log = log(&shop) + if rejected { "\n401" } else { "" };
             assert_eq!(log.lines().collect::<Vec<_>>(), expected);
         };
-        let anonymous = ["Fail by anonymous None", "GetJob by anonymous None", "StartJob by anonymous None"];
+        let anonymous =
+            ["Fail by anonymous None", "GetJob by anonymous None", "StartJob by anonymous None"];
         check(&client, anonymous).await;
         check(&mallory, [anonymous[0], anonymous[1], "401"]).await;
         check(&both, ["Fail by user:ada Some([])", anonymous[1], anonymous[2]]).await;
         let jobs = r#"GetJob by user:ada Some(["jobs"])"#;
-        check(&ada, ["Fail by user:ada Some([])", jobs, r#"StartJob by user:ada Some(["jobs"])"#]).await;
+        check(&ada, ["Fail by user:ada Some([])", jobs, r#"StartJob by user:ada Some(["jobs"])"#])
+            .await;
     }));
 }
 
@@ -73,10 +84,18 @@ fn authorization_decides() {
             client.clone().with_bearer(who).get_pet(&request).await
         };
         let response = get("ada", 7).await.unwrap();
-        assert!(matches!(response, GetPetResponse::Ok { etag: Some(_), counts: Some(counts), .. } if counts == [1, 2]));
+        assert!(
+            matches!(response, GetPetResponse::Ok { etag: Some(_), counts: Some(counts), .. } if counts == [1, 2])
+        );
         assert!(matches!(get("eve", 7).await, Err(CallError::Problem(GetPetError::Permission(_)))));
-        assert!(matches!(get("bob", 500).await, Err(CallError::Problem(GetPetError::AuthzUnavailable(_)))));
-        assert!(matches!(get("bob", 501).await, Err(CallError::Problem(GetPetError::PetNotFound(_)))));
+        assert!(matches!(
+            get("bob", 500).await,
+            Err(CallError::Problem(GetPetError::AuthzUnavailable(_)))
+        ));
+        assert!(matches!(
+            get("bob", 501).await,
+            Err(CallError::Problem(GetPetError::PetNotFound(_)))
+        ));
         assert!(log(&shop).contains("user:eve observe pet:7"));
         let request = GetPetRequest { id: 7, if_none_match: Some("v1".to_owned()) };
         let response = client.clone().with_bearer("ada").get_pet(&request).await.unwrap();
@@ -104,9 +123,11 @@ fn pages_follow_one_another() {
             ids.push(item.unwrap().id);
         }
         assert_eq!(ids, [0, 1, 3, 4, 5, 6]);
-        let counts = ["2", "3", "1"].map(|count| format!("pet.list user:bob {{\"item_count\":{count}}}"));
+        let counts =
+            ["2", "3", "1"].map(|count| format!("pet.list user:bob {{\"item_count\":{count}}}"));
         assert_eq!(log(&shop), counts.join("\n"));
-        let error = client.clone().with_bearer("eve").list_pets(&list(None, None)).await.unwrap_err();
+        let error =
+            client.clone().with_bearer("eve").list_pets(&list(None, None)).await.unwrap_err();
         assert!(matches!(error, CallError::Problem(ListPetsError::AuthzUnavailable(_))));
     }));
 }
@@ -114,7 +135,8 @@ fn pages_follow_one_another() {
 #[test]
 fn cursors_are_bound_to_their_caller() {
     run(everywhere(async |client, _| {
-        let first = client.clone().with_bearer("ada").list_pets(&list(None, Some(1))).await.unwrap();
+        let first =
+            client.clone().with_bearer("ada").list_pets(&list(None, Some(1))).await.unwrap();
         let ListPetsResponse::Ok(page) = first;
         let cursor = page.next_cursor.unwrap();
         let turn = async |who: &str, cursor: Cursor<u32>| {
@@ -122,12 +144,19 @@ fn cursors_are_bound_to_their_caller() {
         };
         let ListPetsResponse::Ok(page) = turn("ada", cursor.clone()).await.unwrap();
         assert_eq!(page.items.iter().map(|pet| pet.id).collect::<Vec<_>>(), [1, 2]);
-        assert!(matches!(turn("bob", cursor.clone()).await, Err(CallError::Problem(ListPetsError::ForeignCursor(_)))));
+        assert!(matches!(
+            turn("bob", cursor.clone()).await,
+            Err(CallError::Problem(ListPetsError::ForeignCursor(_)))
+        ));
         let text = cursor.as_str().unwrap();
-        let tampered = [&text[1..], &text[..text.len() - 1], "", "7", "{\"at\":3}", &"x".repeat(600), "%00"];
+        let tampered =
+            [&text[1..], &text[..text.len() - 1], "", "7", "{\"at\":3}", &"x".repeat(600), "%00"];
         for text in tampered {
             let outcome = turn("ada", Cursor::from_text(text)).await;
-            assert!(matches!(outcome, Err(CallError::Problem(ListPetsError::InvalidCursor(_)))), "{text} {outcome:?}");
+            assert!(
+                matches!(outcome, Err(CallError::Problem(ListPetsError::InvalidCursor(_)))),
+                "{text} {outcome:?}"
+            );
         }
     }));
 }
@@ -135,9 +164,16 @@ fn cursors_are_bound_to_their_caller() {
 #[test]
 fn clients_cannot_send_positions() {
     run(everywhere(async |client, shop| {
-        let error = client.with_bearer("ada").list_pets(&list(Some(Cursor::at(3)), None)).await.unwrap_err();
+        let error = client
+            .with_bearer("ada")
+            .list_pets(&list(Some(Cursor::at(3)), None))
+            .await
+            .unwrap_err();
         let CallError::InvalidRequest(faults) = error else { panic!("{error}") };
-        assert_eq!(faults, ["query parameter `cursor` contains a position instead of a cursor from the server"]);
+        assert_eq!(
+            faults,
+            ["query parameter `cursor` contains a position instead of a cursor from the server"]
+        );
         assert_eq!(log(&shop), "", "nothing was sent");
     }));
 }
@@ -146,7 +182,12 @@ fn clients_cannot_send_positions() {
 fn invented_cursors_are_not_sent() {
     run(everywhere(async |client, _| {
         let limit = i32::try_from(UNSEALED).unwrap();
-        let error = client.clone().with_bearer("ada").list_pets(&list(None, Some(limit))).await.unwrap_err();
+        let error = client
+            .clone()
+            .with_bearer("ada")
+            .list_pets(&list(None, Some(limit)))
+            .await
+            .unwrap_err();
         assert!(matches!(error, CallError::Problem(ListPetsError::Internal(_))), "{error:?}");
     }));
 }
@@ -183,7 +224,9 @@ fn problems_are_distinguished_by_code() {
         let delete = async |id: u32| client.delete_pet(&DeletePetRequest { id }).await;
         assert!(matches!(delete(1).await, Ok(DeletePetResponse::NoContent)));
         let busy = delete(2).await;
-        assert!(matches!(busy, Err(CallError::Problem(DeletePetError::PetBusy(problem))) if problem.jobs == Some(3)));
+        assert!(
+            matches!(busy, Err(CallError::Problem(DeletePetError::PetBusy(problem))) if problem.jobs == Some(3))
+        );
         assert!(matches!(delete(3).await, Err(CallError::Problem(DeletePetError::Gone))));
     }));
 }
@@ -194,7 +237,10 @@ fn retries_only_as_often_as_the_contract_says() {
         // refused eight times, of which each call sees three
         for tries in [3, 6] {
             let outcome = client.delete_pet(&DeletePetRequest { id: 8 }).await;
-            assert!(matches!(outcome, Err(CallError::Problem(DeletePetError::Overloaded(_)))), "{outcome:?}");
+            assert!(
+                matches!(outcome, Err(CallError::Problem(DeletePetError::Overloaded(_)))),
+                "{outcome:?}"
+            );
             assert_eq!(shop.overloads.load(std::sync::atomic::Ordering::SeqCst), tries);
         }
         client.delete_pet(&DeletePetRequest { id: 8 }).await.unwrap();
@@ -204,11 +250,16 @@ fn retries_only_as_often_as_the_contract_says() {
 #[test]
 fn long_running_work() {
     run(everywhere(async |client, _| {
-        let start = async |body: &str| client.start_job_wait(&StartJobRequest { body: body.to_owned() }).await;
+        let start = async |body: &str| {
+            client.start_job_wait(&StartJobRequest { body: body.to_owned() }).await
+        };
         assert!(matches!(start("now").await, Ok(WaitOutcome::Immediate(_))));
         let finished = start("later").await.unwrap();
         assert!(matches!(finished, WaitOutcome::Finished(GetJobResponse::Ok(job)) if !job.running));
-        assert!(matches!(start("lost").await, Err(WaitError::Poll(CallError::Problem(GetJobError::NotFound)))));
+        assert!(matches!(
+            start("lost").await,
+            Err(WaitError::Poll(CallError::Problem(GetJobError::NotFound)))
+        ));
         assert!(matches!(start("never").await, Err(WaitError::TimedOut)));
     }));
 }
@@ -216,17 +267,25 @@ fn long_running_work() {
 #[test]
 fn statuses_by_range_and_default() {
     run(everywhere(async |client, _| {
-        let odd = async |base: u32| client.odd(&OddRequest { base, head: "a.b...c".to_owned() }).await;
+        let odd =
+            async |base: u32| client.odd(&OddRequest { base, head: "a.b...c".to_owned() }).await;
         let text = |body: &super::types::BasicError| body.message == "a.b...c";
         assert!(matches!(odd(207).await, Ok(OddResponse::Success { status: 207, .. })));
-        assert!(matches!(odd(404).await, Err(CallError::Problem(OddError::NotFound(body))) if text(&body)));
+        assert!(
+            matches!(odd(404).await, Err(CallError::Problem(OddError::NotFound(body))) if text(&body))
+        );
         let conflict = odd(409).await;
         assert!(
             matches!(conflict, Err(CallError::Problem(OddError::Conflict { retry_after: Some(7), body })) if text(&body))
         );
         assert!(matches!(odd(410).await, Err(CallError::Problem(OddError::Gone))));
-        assert!(matches!(odd(418).await, Err(CallError::Problem(OddError::ClientError { status: 418, .. }))));
-        let Err(CallError::Problem(OddError::Other { status: 502, body })) = odd(502).await else { panic!("other") };
+        assert!(matches!(
+            odd(418).await,
+            Err(CallError::Problem(OddError::ClientError { status: 418, .. }))
+        ));
+        let Err(CallError::Problem(OddError::Other { status: 502, body })) = odd(502).await else {
+            panic!("other")
+        };
         assert_eq!(body.bytes(100).await.unwrap(), "a.b...c");
     }));
 }
@@ -238,9 +297,13 @@ fn internal_failures_get_a_response() {
         fail("not").await.unwrap();
         for how in ["panic", "internal", "answer"] {
             let outcome = fail(how).await;
-            assert!(matches!(outcome, Err(CallError::Problem(FailError::Internal(_)))), "{how} {outcome:?}");
+            assert!(
+                matches!(outcome, Err(CallError::Problem(FailError::Internal(_)))),
+                "{how} {outcome:?}"
+            );
         }
-        let error = client.clone().with_bearer("panic").list_pets(&list(None, None)).await.unwrap_err();
+        let error =
+            client.clone().with_bearer("panic").list_pets(&list(None, None)).await.unwrap_err();
         assert!(matches!(error, CallError::Problem(ListPetsError::Internal(_))));
     }));
 }

@@ -1,10 +1,13 @@
-//! A service that postpones the check of parameters responds like one that checks them in their phase.
+//! A service that postpones the check of parameters responds like one that checks them in their
+//! phase.
 
 use super::ping::{PingError, PingResponse};
 use super::types;
 use axum::body::{Body, Bytes, HttpBody};
 use counterpart::request;
-use counterpart::server::{Call, Exchange, Failure, Handler, HandlerFuture, Operation, Phase, Service, Surface};
+use counterpart::server::{
+    Call, Exchange, Failure, Handler, HandlerFuture, Operation, Phase, Service, Surface,
+};
 use counterpart_test_support::random::{Random, sample_or_all, seed};
 use http::Request;
 use hyper::body::{Frame, SizeHint};
@@ -47,7 +50,11 @@ static EAGER: Surface = Surface {
     responses: &[],
     service_errors: &[],
     operations: &[
-        Operation { id: "Put", body_limit: Some(40), ..Operation::of::<PutRequest, PingResponse>() },
+        Operation {
+            id: "Put",
+            body_limit: Some(40),
+            ..Operation::of::<PutRequest, PingResponse>()
+        },
         Operation { id: "Get", ..Operation::of::<GetRequest, PingResponse>() },
         Operation { id: "Post", ..Operation::of::<PostRequest, PingResponse>() },
     ],
@@ -120,16 +127,33 @@ fn random_request(random: &mut Random) -> Request<Script> {
     let method = random.one_of(&["PUT", "PUT", "PUT", "GET", "POST"]);
     let id = random.one_of(&["1", "1", "1", "%31", "0", "x", "%ff"]);
     let query = random.one_of(&["", "", "?limit=2", "?limit=2", "?limit=10", "?limit=1&limit=2"]);
-    let mut request = Request::builder().method(method).uri(format!("/pets/{id}{query}")).header("x-request-id", "1");
+    let mut request = Request::builder()
+        .method(method)
+        .uri(format!("/pets/{id}{query}"))
+        .header("x-request-id", "1");
     if random.percent(90) {
-        request = request.header("content-type", if random.percent(90) { "application/json" } else { "text/plain" });
+        request = request.header(
+            "content-type",
+            if random.percent(90) { "application/json" } else { "text/plain" },
+        );
     }
     let too_large = r#"{"name":"Rex"}                                 "#;
-    let text = random.one_of(&[r#"{"name":"Rex"}"#, r#"{"name":"Rex"}"#, r#"{"name":1}"#, "{", "", too_large]);
+    let text = random.one_of(&[
+        r#"{"name":"Rex"}"#,
+        r#"{"name":"Rex"}"#,
+        r#"{"name":1}"#,
+        "{",
+        "",
+        too_large,
+    ]);
     let (start, end) = text.split_at(random.below(text.len()));
-    let mut steps: VecDeque<_> = [start, end].into_iter().filter(|text| !text.is_empty()).map(Step::Chunk).collect();
+    let mut steps: VecDeque<_> =
+        [start, end].into_iter().filter(|text| !text.is_empty()).map(Step::Chunk).collect();
     if random.percent(40) {
-        steps.insert(random.below(steps.len() + 1), *random.one(&[Step::Pause, Step::Fail, Step::Stall]));
+        steps.insert(
+            random.below(steps.len() + 1),
+            *random.one(&[Step::Pause, Step::Fail, Step::Stall]),
+        );
     }
     request.body(Script { steps, ..Script::default() }).unwrap()
 }
@@ -144,9 +168,15 @@ struct Seen {
 
 async fn send(surface: &'static Surface, request: Request<Script>) -> Seen {
     let start = tokio::time::Instant::now();
-    let (parts, body) = Service::new(surface, Handlers).handle(request.map(Body::new)).await.unwrap().into_parts();
+    let (parts, body) =
+        Service::new(surface, Handlers).handle(request.map(Body::new)).await.unwrap().into_parts();
     let body = axum::body::to_bytes(body, usize::MAX).await.unwrap();
-    Seen { status: parts.status.as_u16(), headers: parts.headers, body, has_waited: !start.elapsed().is_zero() }
+    Seen {
+        status: parts.status.as_u16(),
+        headers: parts.headers,
+        body,
+        has_waited: !start.elapsed().is_zero(),
+    }
 }
 
 #[tokio::test(start_paused = true)]
@@ -166,7 +196,9 @@ async fn responses_are_the_same() {
 async fn a_client_with_invalid_parameters_is_not_asked_for_its_body() {
     for (expect, is_read) in [("x-nothing", true), ("expect", false)] {
         let body = Script { steps: [Step::Chunk("{}")].into(), ..Script::default() };
-        let request = Request::put("/pets/0").header("content-type", "application/json").header(expect, "100-continue");
+        let request = Request::put("/pets/0")
+            .header("content-type", "application/json")
+            .header(expect, "100-continue");
         assert_eq!(send(&POSTPONING, request.body(body.clone()).unwrap()).await.status, 400);
         assert_eq!(body.was_polled.load(Ordering::SeqCst), is_read, "{expect}");
     }

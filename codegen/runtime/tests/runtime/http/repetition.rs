@@ -6,8 +6,8 @@ use super::shop::Iter;
 use super::types::Job;
 use axum::body::Bytes;
 use counterpart::client::{
-    AccessToken, CallError, Client, ClientOptions, Credential, IdempotencyKeys, Repetition, RetryPolicy, TestDouble,
-    TokenSource, TransportError, Verdict, WaitError, WaitOutcome,
+    AccessToken, CallError, Client, ClientOptions, Credential, IdempotencyKeys, Repetition,
+    RetryPolicy, TestDouble, TokenSource, TransportError, Verdict, WaitError, WaitOutcome,
 };
 use counterpart::message::{Request, Write};
 use counterpart::{Body, Uuid, request};
@@ -23,10 +23,16 @@ request! {
 }
 
 fn upload() -> StoreRequest {
-    StoreRequest { body: Body::from_stream(Iter([Ok::<_, Error>(Bytes::from_static(b"text"))].into_iter())) }
+    StoreRequest {
+        body: Body::from_stream(Iter([Ok::<_, Error>(Bytes::from_static(b"text"))].into_iter())),
+    }
 }
 
-async fn attempts(request: &(impl Request + Write), options: ClientOptions, steps: &[&'static str]) -> usize {
+async fn attempts(
+    request: &(impl Request + Write),
+    options: ClientOptions,
+    steps: &[&'static str],
+) -> usize {
     let script = Script::new(steps);
     drop(call(&script.client(options), request).await);
     script.attempts()
@@ -36,19 +42,37 @@ async fn attempts(request: &(impl Request + Write), options: ClientOptions, step
 async fn a_post_is_only_repeated_if_it_had_no_effect() {
     let mut released = ClientOptions::default();
     released.retry_policy = Some(RetryPolicy::default());
-    for (step, expected) in [("refused", 3), ("429", 3), ("broken", 1), ("408", 1), ("503", 1), ("404", 1), ("204", 1)]
+    for (step, expected) in
+        [("refused", 3), ("429", 3), ("broken", 1), ("408", 1), ("503", 1), ("404", 1), ("204", 1)]
     {
-        assert_eq!(attempts(&ChargeRequest {}, repeating(Repetition::default()), &[step]).await, expected, "{step}");
-        assert_eq!(attempts(&TransferRequest { key: None }, released.clone(), &[step]).await, 1, "{step}");
+        assert_eq!(
+            attempts(&ChargeRequest {}, repeating(Repetition::default()), &[step]).await,
+            expected,
+            "{step}"
+        );
+        assert_eq!(
+            attempts(&TransferRequest { key: None }, released.clone(), &[step]).await,
+            1,
+            "{step}"
+        );
     }
-    assert_eq!(attempts(&ChargeRequest {}, repeating(Repetition::default()), &["429", "504", "204"]).await, 2);
+    assert_eq!(
+        attempts(&ChargeRequest {}, repeating(Repetition::default()), &["429", "504", "204"]).await,
+        2
+    );
 }
 
 #[tokio::test(start_paused = true)]
 async fn the_settings_select_attempts_and_statuses() {
     let repetition = Repetition::default().attempts(5).statuses([500, 204]);
-    for (step, expected) in [("500", 5), ("broken", 5), ("503", 1), ("204", 1), ("503 busy", 3), ("500 3600", 1)] {
-        assert_eq!(attempts(&CancelRequest {}, repeating(repetition.clone()), &[step]).await, expected, "{step}");
+    for (step, expected) in
+        [("500", 5), ("broken", 5), ("503", 1), ("204", 1), ("503 busy", 3), ("500 3600", 1)]
+    {
+        assert_eq!(
+            attempts(&CancelRequest {}, repeating(repetition.clone()), &[step]).await,
+            expected,
+            "{step}"
+        );
     }
     assert_eq!(attempts(&upload(), repeating(repetition.clone()), &["500"]).await, 1);
     let mut disabled = repeating(repetition);
@@ -62,7 +86,9 @@ async fn a_post_can_be_declared_idempotent() {
     let client = script.client(repeating(Repetition::default()));
     let error = call(&client, &ChargeRequest {}).idempotent().detailed().await.unwrap_err();
     assert_eq!((script.attempts(), error.verdict()), (3, Verdict::Repeat));
-    call(&client.with_idempotent_requests(&["ChargeRequest"]), &ChargeRequest {}).await.unwrap_err();
+    call(&client.with_idempotent_requests(&["ChargeRequest"]), &ChargeRequest {})
+        .await
+        .unwrap_err();
     assert_eq!(script.attempts(), 6);
 }
 
@@ -85,7 +111,10 @@ async fn each_call_has_one_key_for_all_attempts() {
         keys(&transfer(Some("")), Documented).await,
         keys(&ChargeRequest {}, Always).await,
     ] {
-        assert!(sent.len() == 4 && sent[0] == sent[1] && sent[1] != sent[2] && sent[2] == sent[3], "{sent:?}");
+        assert!(
+            sent.len() == 4 && sent[0] == sent[1] && sent[1] != sent[2] && sent[2] == sent[3],
+            "{sent:?}"
+        );
         assert_eq!(sent[0].parse::<Uuid>().unwrap().get_version_num(), 4);
     }
     assert_eq!(keys(&transfer(Some("mine")), Always).await, ["mine"; 4]);
@@ -104,7 +133,8 @@ async fn a_conflict_with_an_earlier_attempt_passes() {
 
 #[tokio::test(start_paused = true)]
 async fn clones_share_a_budget_that_successes_refill() {
-    let script = Script::new(&[["503"; 6].as_slice(), &["204"; 5], &["503", "204", "503"]].concat());
+    let script =
+        Script::new(&[["503"; 6].as_slice(), &["204"; 5], &["503", "204", "503"]].concat());
     let client = script.client(repeating(Repetition::default().budget(3)));
     let mut counts = Vec::new();
     for _ in 0..11 {
@@ -119,13 +149,24 @@ async fn clones_share_a_budget_that_successes_refill() {
 async fn the_deadline_limits_the_whole_call() {
     let repetition = Repetition::default().attempts(9).deadline(Duration::from_secs(10));
     for (step, seconds, status) in [("silent", 10, None), ("429 4", 8, Some(429))] {
-        let (client, start) = (Script::new(&[step]).client(repeating(repetition.clone())), Instant::now());
-        let error = call(&client, &CancelRequest {}).with_timeout(Duration::from_secs(7)).await.unwrap_err();
-        assert_eq!((start.elapsed().as_secs(), error.status().map(u16::from)), (seconds, status), "{step}");
+        let (client, start) =
+            (Script::new(&[step]).client(repeating(repetition.clone())), Instant::now());
+        let error = call(&client, &CancelRequest {})
+            .with_timeout(Duration::from_secs(7))
+            .await
+            .unwrap_err();
+        assert_eq!(
+            (start.elapsed().as_secs(), error.status().map(u16::from)),
+            (seconds, status),
+            "{step}"
+        );
     }
     for options in [ClientOptions::default(), repeating(repetition)] {
         let (client, start) = (Script::new(&["silent"]).client(options), Instant::now());
-        let error = call(&client, &CancelRequest {}).with_deadline(Duration::from_secs(2)).await.unwrap_err();
+        let error = call(&client, &CancelRequest {})
+            .with_deadline(Duration::from_secs(2))
+            .await
+            .unwrap_err();
         assert!(matches!(error, CallError::Transport(TransportError::TimedOut)), "{error:?}");
         assert_eq!(start.elapsed().as_secs(), 2);
     }
@@ -134,20 +175,29 @@ async fn the_deadline_limits_the_whole_call() {
 #[tokio::test(start_paused = true)]
 async fn the_deadline_includes_the_request_for_a_token() {
     let source = TokenSource::renewable(std::future::pending::<Result<AccessToken, Error>>);
-    let client =
-        Script::new(&["204"]).client(ClientOptions::default()).with_credential("a", Credential::bearer(source));
+    let client = Script::new(&["204"])
+        .client(ClientOptions::default())
+        .with_credential("a", Credential::bearer(source));
     let start = Instant::now();
-    let error = call(&client, &ChargeRequest {}).with_deadline(Duration::from_secs(2)).detailed().await.unwrap_err();
+    let error = call(&client, &ChargeRequest {})
+        .with_deadline(Duration::from_secs(2))
+        .detailed()
+        .await
+        .unwrap_err();
     assert_eq!((start.elapsed().as_secs(), error.is_not_done()), (2, true));
 }
 
-/// Gives a client the tokens `t1`, `t2` and so on, except that the request for the number `failing` fails.
+/// Gives a client the tokens `t1`, `t2` and so on, except that the request for the number `failing`
+/// fails.
 fn with_tokens(client: Client, failing: Option<u32>) -> Client {
     let count = AtomicU32::new(1);
     let source = TokenSource::renewable(move || {
         let number = count.fetch_add(1, Ordering::Relaxed);
-        let token =
-            if Some(number) == failing { Err("no network") } else { Ok(AccessToken::new(format!("t{number}"))) };
+        let token = if Some(number) == failing {
+            Err("no network")
+        } else {
+            Ok(AccessToken::new(format!("t{number}")))
+        };
         std::future::ready(token)
     });
     client.with_credential("a", Credential::header("x-token", source))
@@ -157,7 +207,8 @@ fn with_tokens(client: Client, failing: Option<u32>) -> Client {
 async fn only_a_rejected_token_is_replaced() {
     for (failing, expected) in [(None, ["t1", "t2", "t2"]), (Some(2), ["t1", "t3", "t3"])] {
         let script = Script::new(&["401", "503", "204"]);
-        let client = with_tokens(script.client(repeating(Repetition::default().attempts(4))), failing);
+        let client =
+            with_tokens(script.client(repeating(Repetition::default().attempts(4))), failing);
         call(&client, &CancelRequest {}).await.unwrap();
         assert_eq!(script.sent("x-token"), expected);
     }
@@ -209,7 +260,9 @@ request! { pub struct SudoRequest: GET "/user" [["token"], ["login"], ["sudo"]] 
 
 #[tokio::test]
 async fn only_an_option_sends_more_than_the_first_alternative() {
-    for (options, sudo) in [(ClientOptions::default(), ""), (ClientOptions::default().with_all_credentials(), "bob")] {
+    for (options, sudo) in
+        [(ClientOptions::default(), ""), (ClientOptions::default().with_all_credentials(), "bob")]
+    {
         let script = Script::new(&["204"]);
         let client = script
             .client(options)

@@ -5,9 +5,9 @@ use super::operations::*;
 use super::surface::SURFACE;
 use super::types;
 use counterpart::server::{
-    self, AuditEntry, AuditFuture, AuthenticationFuture, Basic, Call, Caller, Check, CheckFuture, CursorKeys, Exchange,
-    Failure, Granted, HandlerFuture, PresentedCredentials, Record, Recorded, RowCheck, RowCheckFuture,
-    SecurityRequirement, Service, Token, Unauthenticated, Unavailable,
+    self, AuditEntry, AuditFuture, AuthenticationFuture, Basic, Call, Caller, Check, CheckFuture,
+    CursorKeys, Exchange, Failure, Granted, HandlerFuture, PresentedCredentials, Record, Recorded,
+    RowCheck, RowCheckFuture, SecurityRequirement, Service, Token, Unauthenticated, Unavailable,
 };
 
 #[derive(Debug)]
@@ -91,13 +91,21 @@ pub trait More: Send + Sync + 'static {
         call: Call,
         request: GetJobRequest,
     ) -> impl Future<Output = Outcome<GetJobResponse, GetJobError>> + Send;
-    fn odd(&self, call: Call, request: OddRequest) -> impl Future<Output = Outcome<OddResponse, OddError>> + Send;
+    fn odd(
+        &self,
+        call: Call,
+        request: OddRequest,
+    ) -> impl Future<Output = Outcome<OddResponse, OddError>> + Send;
     fn headers(
         &self,
         call: Call,
         request: HeadersRequest,
     ) -> impl Future<Output = Outcome<HeadersResponse, HeadersError>> + Send;
-    fn fail(&self, call: Call, request: FailRequest) -> impl Future<Output = Outcome<FailResponse, FailError>> + Send;
+    fn fail(
+        &self,
+        call: Call,
+        request: FailRequest,
+    ) -> impl Future<Output = Outcome<FailResponse, FailError>> + Send;
 }
 
 pub struct Router<P, M, A, G, L> {
@@ -115,7 +123,9 @@ impl<P: Pets, M: More, A: Authenticator, G: Gate, L: Audit> Router<P, M, A, G, L
     }
 }
 
-impl<P: Pets, M: More, A: Authenticator, G: Gate, L: Audit> server::Handler for Router<P, M, A, G, L> {
+impl<P: Pets, M: More, A: Authenticator, G: Gate, L: Audit> server::Handler
+    for Router<P, M, A, G, L>
+{
     fn call<'a>(&'a self, exchange: Exchange<'a>) -> HandlerFuture<'a> {
         match exchange.service() {
             "pets" => pets(&self.pets, &self.audit, exchange),
@@ -144,7 +154,11 @@ impl<P: Pets, M: More, A: Authenticator, G: Gate, L: Audit> server::Handler for 
     }
 }
 
-fn pets<'a, S: Pets, L: Audit>(service: &'a S, audit: &'a L, exchange: Exchange<'a>) -> HandlerFuture<'a> {
+fn pets<'a, S: Pets, L: Audit>(
+    service: &'a S,
+    audit: &'a L,
+    exchange: Exchange<'a>,
+) -> HandlerFuture<'a> {
     match exchange.operation() {
         "ListPets" => exchange.respond_then(
             |call, request| service.list_pets(call, request),

@@ -32,7 +32,8 @@ impl Running {
     /// No timeout is reached unless `change` shortens it.
     pub async fn new(app: impl Into<Router>, change: impl FnOnce(&mut ConnectionLimits)) -> Self {
         let mut limits = ConnectionLimits::default();
-        (limits.header_timeout, limits.idle_timeout, limits.shutdown_timeout) = (NEVER, NEVER, NEVER);
+        (limits.header_timeout, limits.idle_timeout, limits.shutdown_timeout) =
+            (NEVER, NEVER, NEVER);
         change(&mut limits);
         Self::with(app, |server| server.with_limits(limits)).await
     }
@@ -46,7 +47,11 @@ impl Running {
         send(self.address, text).await
     }
     pub async fn get(&self, path: &str) -> String {
-        rest(self.send(&format!("GET {path} HTTP/1.1\r\nhost: a\r\nconnection: close\r\n\r\n")).await).await
+        rest(
+            self.send(&format!("GET {path} HTTP/1.1\r\nhost: a\r\nconnection: close\r\n\r\n"))
+                .await,
+        )
+        .await
     }
     pub async fn stop(self) {
         self.stop.send(()).unwrap();
@@ -163,7 +168,9 @@ async fn slow_handlers_and_readers_are_not_idle() {
         tokio::time::sleep(SHORT * 3).await;
         "x".repeat(32 << 20)
     };
-    let running = Running::new(Router::new().route("/", get(slow)), |limits| limits.idle_timeout = SHORT).await;
+    let running =
+        Running::new(Router::new().route("/", get(slow)), |limits| limits.idle_timeout = SHORT)
+            .await;
     let stream = running.send("GET / HTTP/1.1\r\nhost: a\r\n\r\n").await;
     tokio::time::sleep(Duration::from_millis(1500)).await;
     assert_eq!(rest(stream).await.split_once("\r\n\r\n").unwrap().1.len(), 32 << 20);
@@ -172,7 +179,8 @@ async fn slow_handlers_and_readers_are_not_idle() {
 #[tokio::test]
 async fn a_caller_that_stops_reading_is_disconnected() {
     let large = get(async || "x".repeat(32 << 20));
-    let running = Running::new(Router::new().route("/", large), |limits| limits.send_timeout = SHORT).await;
+    let running =
+        Running::new(Router::new().route("/", large), |limits| limits.send_timeout = SHORT).await;
     let mut stream = running.send("GET / HTTP/1.1\r\nhost: a\r\n\r\n").await;
     stream.read_u8().await.unwrap();
     running.stop().await;
@@ -202,9 +210,11 @@ async fn only_safe_methods_are_cancelled_when_the_caller_leaves() {
         assert_eq!(progress.recv().await, Some("finished"));
     });
     let log = log.await;
-    for line in
-        ["is cancelled method=\"GET\"", "runs to its end method=\"POST\"", "status=200 code=\"none\" method=\"POST\""]
-    {
+    for line in [
+        "is cancelled method=\"GET\"",
+        "runs to its end method=\"POST\"",
+        "status=200 code=\"none\" method=\"POST\"",
+    ] {
         assert!(log.contains(line), "{log}");
     }
 }
@@ -221,10 +231,14 @@ async fn a_shutdown_ends_unfinished_header_sections() {
 #[tokio::test(start_paused = true)]
 async fn responses_close_their_connections_during_the_delay_of_a_shutdown() {
     let _hold = hold_clock();
-    let Running { address, stop, server } = Running::new(Router::new(), |limits| limits.shutdown_delay = NEVER).await;
+    let Running { address, stop, server } =
+        Running::new(Router::new(), |limits| limits.shutdown_delay = NEVER).await;
     stop.send(()).unwrap();
     let response = rest(send(address, "GET / HTTP/1.1\r\nhost: a\r\n\r\n").await).await;
-    assert!(response.starts_with("HTTP/1.1 404 ") && response.contains("connection: close\r\n"), "{response}");
+    assert!(
+        response.starts_with("HTTP/1.1 404 ") && response.contains("connection: close\r\n"),
+        "{response}"
+    );
     tokio::time::advance(2 * NEVER).await;
     soon(server).await.unwrap().unwrap();
 }
@@ -232,7 +246,10 @@ async fn responses_close_their_connections_during_the_delay_of_a_shutdown() {
 #[tokio::test]
 async fn a_shutdown_is_bounded() {
     let (app, _go, mut progress) = waiting();
-    let running = Running::new(app.merge(Shop::default().service()), |limits| limits.shutdown_timeout = SHORT).await;
+    let running = Running::new(app.merge(Shop::default().service()), |limits| {
+        limits.shutdown_timeout = SHORT
+    })
+    .await;
     let stream = running.send("POST / HTTP/1.1\r\nhost: a\r\n\r\n").await;
     let mut lines = running.send("POST /v1/stream/lines HTTP/1.1\r\nhost: a\r\n\r\n").await;
     lines.read_u8().await.unwrap();
@@ -245,10 +262,13 @@ async fn a_shutdown_is_bounded() {
 
 #[tokio::test]
 async fn http_2_has_the_header_fields_of_http_1() {
-    let echo = async |headers: http::HeaderMap| format!("{:?} {:?}", headers["host"], headers["cookie"]);
-    let running = Running::with(Router::new().route("/", get(echo)), |server| server.with_docs("{}")).await;
+    let echo =
+        async |headers: http::HeaderMap| format!("{:?} {:?}", headers["host"], headers["cookie"]);
+    let running =
+        Running::with(Router::new().route("/", get(echo)), |server| server.with_docs("{}")).await;
     let mut client = http_2(running.address).await;
-    let request = http::Request::get("http://shop.example/").header("cookie", "a=1").header("cookie", "b=2");
+    let request =
+        http::Request::get("http://shop.example/").header("cookie", "a=1").header("cookie", "b=2");
     let response = client.send_request(request.body(Body::empty()).unwrap()).await.unwrap();
     let body = axum::body::to_bytes(Body::new(response.into_body()), 100).await.unwrap();
     assert_eq!(body, r#""shop.example" "a=1; b=2""#);
@@ -275,7 +295,8 @@ async fn a_caller_that_is_still_sending_gets_its_refusal() {
 async fn a_caller_that_is_still_sending_gets_its_success() {
     let _hold = hold_clock();
     let running = Running::new(Router::new().route("/", any(async || "done")), |_| ()).await;
-    let mut stream = running.send("POST / HTTP/1.1\r\nhost: a\r\ncontent-length: 16000000\r\n\r\n").await;
+    let mut stream =
+        running.send("POST / HTTP/1.1\r\nhost: a\r\ncontent-length: 16000000\r\n\r\n").await;
     stream.write_all(&vec![0; 16_000_000]).await.unwrap();
     assert!(rest(stream).await.ends_with("\r\n\r\ndone"));
 }
@@ -297,7 +318,8 @@ async fn a_caller_of_http_2_may_send_a_mebibyte_ahead() {
 
 #[tokio::test]
 async fn a_request_has_one_host_and_no_other_coding_than_chunks() {
-    let running = Running::new(Router::new().route("/", any(async |body: String| body)), |_| ()).await;
+    let running =
+        Running::new(Router::new().route("/", any(async |body: String| body)), |_| ()).await;
     for (version, fields, status) in [
         ("1.1", "", 400),
         ("1.1", "host: a\r\nhost: a\r\n", 400),
@@ -339,14 +361,22 @@ async fn limits_of_zero_get_a_warning() {
 #[tokio::test]
 async fn pages_are_optional_and_yield_to_the_application() {
     let plain = Running::with(Shop::default().service(), |server| server).await;
-    let full = Running::with(Shop::default().service(), |server| server.with_docs("{}").with_metrics()).await;
-    let own = Running::with(Router::new().fallback("mine"), |server| server.with_docs("{}").with_metrics()).await;
+    let full =
+        Running::with(Shop::default().service(), |server| server.with_docs("{}").with_metrics())
+            .await;
+    let own = Running::with(Router::new().fallback("mine"), |server| {
+        server.with_docs("{}").with_metrics()
+    })
+    .await;
     full.get("/v1/pets").await;
     for (path, text) in [
         ("/openapi.json", "\r\n\r\n{}"),
         ("/docs", "docs/swagger-ui-bundle.js"),
         ("/docs/start.js", "SwaggerUIBundle"),
-        ("/metrics", r#"counterpart_http_requests_total{operation="ListPets",status="401",code="unauthenticated"} 1"#),
+        (
+            "/metrics",
+            r#"counterpart_http_requests_total{operation="ListPets",status="401",code="unauthenticated"} 1"#,
+        ),
         ("/metrics", r#"counterpart_http_request_duration_seconds_count{operation="ListPets"} 1"#),
     ] {
         assert!(plain.get(path).await.starts_with("HTTP/1.1 404 "), "{path}");

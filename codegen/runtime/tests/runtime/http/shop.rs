@@ -5,8 +5,8 @@ use super::operations::*;
 use super::server::{Audit, Authenticator, Credentials, More, Pets, Router};
 use super::{problem, types};
 use counterpart::server::{
-    AuditEntry, Call, Caller, Check, CursorKeys, EventEntry, Failure, Granted, Recorded, RowCheck, SecurityRequirement,
-    Service, Transaction, Unauthenticated, Unavailable,
+    AuditEntry, Call, Caller, Check, CursorKeys, EventEntry, Failure, Granted, Recorded, RowCheck,
+    SecurityRequirement, Service, Transaction, Unauthenticated, Unavailable,
 };
 use counterpart::{Body, Cursor, Event, Events, Lines};
 use futures_core::Stream;
@@ -78,7 +78,9 @@ impl Authenticator for Shop {
     ) -> Result<Caller, Failure<Unauthenticated>> {
         let name = match (&credentials.bearer, &credentials.key, &credentials.login) {
             (Some(token), ..) => token.reveal().to_owned(),
-            (None, Some(key), Some(login)) if key.reveal() == "k" && login.password.reveal() == "s:3" => {
+            (None, Some(key), Some(login))
+                if key.reveal() == "k" && login.password.reveal() == "s:3" =>
+            {
                 login.user.clone()
             }
             _ => return Err(Unauthenticated::new("wrong key").into()),
@@ -100,7 +102,11 @@ impl Gate for Shop {
             _ => Ok(()),
         }
     }
-    async fn check_rows(&self, caller: &Caller, rows: RowCheck<'_>) -> Result<Vec<bool>, Unavailable> {
+    async fn check_rows(
+        &self,
+        caller: &Caller,
+        rows: RowCheck<'_>,
+    ) -> Result<Vec<bool>, Unavailable> {
         match caller.subject() {
             "eve" => Err(Unavailable::new("down")),
             "bob" => Ok(rows.ids.iter().map(|id| id != "2").collect()),
@@ -124,10 +130,16 @@ impl Audit for Shop {
 struct Memory(Shop);
 impl Transaction for Memory {
     type Error = String;
-    async fn append(&mut self, audit: Option<AuditEntry>, event: Option<EventEntry>) -> Result<(), String> {
+    async fn append(
+        &mut self,
+        audit: Option<AuditEntry>,
+        event: Option<EventEntry>,
+    ) -> Result<(), String> {
         let (audit, event) = (audit.ok_or("no audit")?, event.ok_or("no event")?);
-        self.0
-            .note(format!("{} {} | {} {} {}", audit.relation, audit.context, event.name, event.aggregate, event.event));
+        self.0.note(format!(
+            "{} {} | {} {} {}",
+            audit.relation, audit.context, event.name, event.aggregate, event.event
+        ));
         Ok(())
     }
 }
@@ -164,7 +176,9 @@ impl Pets for Shop {
         let body = types::StoredPet { id: 8, name: name.as_str().to_owned() };
         let response = CreatePetResponse::Created { location: "/v1/pets/8".to_owned(), body };
         let audit = types::CreatePetAudit { name: name.as_str().to_owned() };
-        Ok(call.record(&mut Memory(self.clone()), response, audit, types::PetCreated { id: 8 }).await?)
+        Ok(call
+            .record(&mut Memory(self.clone()), response, audit, types::PetCreated { id: 8 })
+            .await?)
     }
     async fn get_pet(
         &self,
@@ -179,7 +193,11 @@ impl Pets for Shop {
         if id > 100 {
             return Err(problem::PetNotFound::new("no such pet").into());
         }
-        Ok(GetPetResponse::Ok { etag: Some("v1".to_owned()), counts: Some(vec![1, 2]), body: stored(id) })
+        Ok(GetPetResponse::Ok {
+            etag: Some("v1".to_owned()),
+            counts: Some(vec![1, 2]),
+            body: stored(id),
+        })
     }
     async fn patch_pet(
         &self,
@@ -216,54 +234,69 @@ fn echo(text: impl Into<String>) -> types::Echo {
 }
 
 impl More for Shop {
-    async fn styles(&self, _call: Call, request: StylesRequest) -> Result<StylesResponse, Failure<StylesError>> {
+    async fn styles(
+        &self,
+        _call: Call,
+        request: StylesRequest,
+    ) -> Result<StylesResponse, Failure<StylesError>> {
         Ok(StylesResponse::Ok(echo(format!("{request:?}"))))
     }
-    async fn upload(&self, call: Call, request: UploadRequest) -> Result<UploadResponse, Failure<UploadError>> {
+    async fn upload(
+        &self,
+        call: Call,
+        request: UploadRequest,
+    ) -> Result<UploadResponse, Failure<UploadError>> {
         let UploadRequest { accept: _, body } = request;
-        let text = match body {
-            None => "none".to_owned(),
-            Some(UploadBody::Json(pet) | UploadBody::Form(pet)) => format!("{pet:?}"),
-            Some(UploadBody::Counts(counts)) => format!("{counts:?}"),
-            Some(UploadBody::Order(order)) => format!("{order:?}"),
-            Some(UploadBody::Text(text)) => text,
-            Some(UploadBody::Image(body) | UploadBody::Mixed(body)) => {
-                let media_type = body.media_type().unwrap_or_default().to_owned();
-                match body.bytes(5000).await {
-                    Ok(bytes) => format!("{media_type} {}", bytes.len()),
-                    Err(error) => error.to_string(),
+        let text =
+            match body {
+                None => "none".to_owned(),
+                Some(UploadBody::Json(pet) | UploadBody::Form(pet)) => format!("{pet:?}"),
+                Some(UploadBody::Counts(counts)) => format!("{counts:?}"),
+                Some(UploadBody::Order(order)) => format!("{order:?}"),
+                Some(UploadBody::Text(text)) => text,
+                Some(UploadBody::Image(body) | UploadBody::Mixed(body)) => {
+                    let media_type = body.media_type().unwrap_or_default().to_owned();
+                    match body.bytes(5000).await {
+                        Ok(bytes) => format!("{media_type} {}", bytes.len()),
+                        Err(error) => error.to_string(),
+                    }
                 }
-            }
-            Some(UploadBody::Multipart(parts)) => multipart(parts).await,
-            Some(UploadBody::Events(mut events)) => {
-                let mut seen = Vec::new();
-                while let Some(event) = next(&mut events).await {
-                    seen.push(event.map_or_else(|error| error.to_string(), |event| event.data.n.to_string()));
+                Some(UploadBody::Multipart(parts)) => multipart(parts).await,
+                Some(UploadBody::Events(mut events)) => {
+                    let mut seen = Vec::new();
+                    while let Some(event) = next(&mut events).await {
+                        seen.push(event.map_or_else(
+                            |error| error.to_string(),
+                            |event| event.data.n.to_string(),
+                        ));
+                    }
+                    seen.join(",")
                 }
-                seen.join(",")
-            }
-            Some(UploadBody::Lines(mut lines)) => {
-                let mut sum = 0;
-                while let Some(Ok(tick)) = next(&mut lines).await {
-                    sum += tick.n;
+                Some(UploadBody::Lines(mut lines)) => {
+                    let mut sum = 0;
+                    while let Some(Ok(tick)) = next(&mut lines).await {
+                        sum += tick.n;
+                    }
+                    sum.to_string()
                 }
-                sum.to_string()
-            }
-            Some(UploadBody::Empty) => "empty".to_owned(),
-        };
+                Some(UploadBody::Empty) => "empty".to_owned(),
+            };
         Ok(UploadResponse::Ok(match call.preferred(&["application/json", "text/plain"]) {
             Some("text/plain") => UploadOk::Text(text),
             _ => UploadOk::Json(echo(text)),
         }))
     }
-    async fn stream(&self, _call: Call, request: StreamRequest) -> Result<StreamResponse, Failure<StreamError>> {
+    async fn stream(
+        &self,
+        _call: Call,
+        request: StreamRequest,
+    ) -> Result<StreamResponse, Failure<StreamError>> {
         let (sender, receiver) = tokio::sync::mpsc::unbounded_channel();
         let ticks = Channel(receiver);
         *self.tick.lock().unwrap() = Some(sender);
         Ok(match &*request.how {
-            "events" => StreamResponse::Events(Events::new(Mapped(ticks, |tick: types::Tick| Event {
-                id: Some(tick.n.to_string()),
-                ..Event::from(tick)
+            "events" => StreamResponse::Events(Events::new(Mapped(ticks, |tick: types::Tick| {
+                Event { id: Some(tick.n.to_string()), ..Event::from(tick) }
             }))),
             "plain" => StreamResponse::Plain(Events::new(Iter(
                 ["a\nb", "[DONE]", ""].into_iter().map(|text| text.to_owned().into()),
@@ -271,8 +304,10 @@ impl More for Shop {
             "lines" => StreamResponse::Lines(Lines::new(ticks)),
             _ => StreamResponse::Bytes {
                 disposition: Some("inline".to_owned()),
-                body: Body::from_stream(Mapped(ticks, |tick: types::Tick| Ok::<_, String>(tick.n.to_string().into())))
-                    .with_media_type("image/gif"),
+                body: Body::from_stream(Mapped(ticks, |tick: types::Tick| {
+                    Ok::<_, String>(tick.n.to_string().into())
+                }))
+                .with_media_type("image/gif"),
             },
         })
     }
@@ -289,7 +324,11 @@ impl More for Shop {
             _ => StartJobResponse::Accepted(types::Job { id: 3, running: true }),
         })
     }
-    async fn get_job(&self, call: Call, request: GetJobRequest) -> Result<GetJobResponse, Failure<GetJobError>> {
+    async fn get_job(
+        &self,
+        call: Call,
+        request: GetJobRequest,
+    ) -> Result<GetJobResponse, Failure<GetJobError>> {
         self.note_caller(&call);
         if request.id == 404 {
             return Err(GetJobError::NotFound.into());
@@ -297,7 +336,11 @@ impl More for Shop {
         let polls = self.polls.fetch_add(1, Ordering::SeqCst) + 1;
         Ok(GetJobResponse::Ok(types::Job { id: request.id, running: polls < request.id }))
     }
-    async fn odd(&self, _call: Call, request: OddRequest) -> Result<OddResponse, Failure<OddError>> {
+    async fn odd(
+        &self,
+        _call: Call,
+        request: OddRequest,
+    ) -> Result<OddResponse, Failure<OddError>> {
         let OddRequest { base, head } = request;
         let status = u16::try_from(base).unwrap();
         let body = types::BasicError { message: head.clone() };
@@ -310,15 +353,26 @@ impl More for Shop {
             _ => Err(OddError::Other { status, body: head.into() }.into()),
         }
     }
-    async fn headers(&self, _call: Call, request: HeadersRequest) -> Result<HeadersResponse, Failure<HeadersError>> {
+    async fn headers(
+        &self,
+        _call: Call,
+        request: HeadersRequest,
+    ) -> Result<HeadersResponse, Failure<HeadersError>> {
         Ok(HeadersResponse::Ok {
             request_id: "own".to_owned(),
             length: Some(3),
-            cookies: Some(vec!["a=1; Expires=Wed, 21 Oct 2015 07:28:00 GMT".to_owned(), "b=2".to_owned()]),
+            cookies: Some(vec![
+                "a=1; Expires=Wed, 21 Oct 2015 07:28:00 GMT".to_owned(),
+                "b=2".to_owned(),
+            ]),
             body: echo(format!("{:?}", request.length)),
         })
     }
-    async fn fail(&self, call: Call, request: FailRequest) -> Result<FailResponse, Failure<FailError>> {
+    async fn fail(
+        &self,
+        call: Call,
+        request: FailRequest,
+    ) -> Result<FailResponse, Failure<FailError>> {
         self.note_caller(&call);
         match &*request.how {
             "panic" => panic!("the handler panics"),
@@ -336,7 +390,8 @@ impl More for Shop {
 
 async fn multipart(parts: UploadParts) -> String {
     let UploadParts { meta, age, tags, file, more } = parts;
-    let (name, media_type) = (file.file_name().map(str::to_owned), file.media_type().map(str::to_owned));
+    let (name, media_type) =
+        (file.file_name().map(str::to_owned), file.media_type().map(str::to_owned));
     let bytes = file.bytes(1000).await.unwrap();
     format!("{meta:?} {age:?} {tags:?} {name:?} {media_type:?} {} {}", bytes.len(), more.len())
 }

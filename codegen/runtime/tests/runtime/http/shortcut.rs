@@ -1,4 +1,5 @@
-//! `serve` takes requests straight to a plain service. Neither callers nor handlers can tell that from axum's router.
+//! `serve` takes requests straight to a plain service. Neither callers nor handlers can tell that
+//! from axum's router.
 
 use super::serving::{Running, http_2, rest, soon};
 use axum::Router;
@@ -6,7 +7,9 @@ use axum::body::Body;
 use axum::extract::{ConnectInfo, MatchedPath, OriginalUri};
 use axum::middleware::map_response;
 use axum::response::Response;
-use counterpart::server::{Call, Exchange, Failure, Handler, HandlerFuture, Operation, Options, Service, Surface};
+use counterpart::server::{
+    Call, Exchange, Failure, Handler, HandlerFuture, Operation, Options, Service, Surface,
+};
 use counterpart::{problems, request, responses};
 use http::StatusCode;
 use std::net::SocketAddr;
@@ -59,7 +62,8 @@ impl Handler for Mirror {
             let OriginalUri(target) = extensions.get().unwrap();
             let peer = extensions.get::<ConnectInfo<SocketAddr>>().unwrap().ip();
             let seen = format!("{} {route} {target} {peer} {}", call.operation(), extensions.len());
-            let response = if call.operation() == "remove" { Seen::NoContent } else { Seen::Ok(seen) };
+            let response =
+                if call.operation() == "remove" { Seen::NoContent } else { Seen::Ok(seen) };
             std::future::ready(Ok::<_, Failure<Never>>(response))
         })
     }
@@ -72,14 +76,18 @@ fn forbid(router: Router) -> Router {
 fn service() -> Service {
     let mut options = Options::default();
     options.target_limit = 30;
-    Service::new(&SURFACE, Mirror).with_options(options).with_layers(|operation| operation.id == "layered", forbid)
+    Service::new(&SURFACE, Mirror)
+        .with_options(options)
+        .with_layers(|operation| operation.id == "layered", forbid)
 }
 
 /// The lines of a response without its date, in alphabetical order.
 async fn response(server: &Running, request: &str) -> Vec<String> {
-    let request = format!("{request} HTTP/1.1\r\nhost: a\r\nx-request-id: 1\r\nconnection: close\r\n\r\n");
+    let request =
+        format!("{request} HTTP/1.1\r\nhost: a\r\nx-request-id: 1\r\nconnection: close\r\n\r\n");
     let response = rest(server.send(&request).await).await;
-    let mut lines: Vec<_> = response.lines().filter(|line| !line.starts_with("date:")).map(str::to_owned).collect();
+    let mut lines: Vec<_> =
+        response.lines().filter(|line| !line.starts_with("date:")).map(str::to_owned).collect();
     lines.sort();
     lines
 }
@@ -88,12 +96,23 @@ async fn response(server: &Running, request: &str) -> Vec<String> {
 async fn responses_are_those_through_the_router() {
     let plain = Running::new(service(), |_| ()).await;
     let routed = Running::new(Router::from(service()), |_| ()).await;
-    let pets = ["/pets/7", "/pets/mine", "/pets/%6Dine", "/p%65ts/7", "/pets/", "/pets/7?a-target-that-is-too-long"];
+    let pets = [
+        "/pets/7",
+        "/pets/mine",
+        "/pets/%6Dine",
+        "/p%65ts/7",
+        "/pets/",
+        "/pets/7?a-target-that-is-too-long",
+    ];
     let others = ["/toys/7", "/toys/7:archive", "/status", "/status?beta=true", "/layered", "/"];
     for target in pets.into_iter().chain(others) {
         for method in ["GET", "HEAD", "POST", "DELETE", "QUERY"] {
             let request = format!("{method} {target}");
-            assert_eq!(response(&plain, &request).await, response(&routed, &request).await, "{request}");
+            assert_eq!(
+                response(&plain, &request).await,
+                response(&routed, &request).await,
+                "{request}"
+            );
         }
     }
     let seen = plain.get("/pets/7?a").await;
@@ -102,9 +121,11 @@ async fn responses_are_those_through_the_router() {
 
 /// The status and the header fields of a response, without its date.
 async fn head_in_http_2(server: &Running, method: &str) -> (StatusCode, http::HeaderMap) {
-    let request = http::Request::builder().method(method).uri("http://a/pets/7").header("x-request-id", "1");
+    let request =
+        http::Request::builder().method(method).uri("http://a/pets/7").header("x-request-id", "1");
     let mut client = http_2(server.address).await;
-    let mut response = soon(client.send_request(request.body(Body::empty()).unwrap())).await.unwrap();
+    let mut response =
+        soon(client.send_request(request.body(Body::empty()).unwrap())).await.unwrap();
     response.headers_mut().remove("date");
     (response.status(), response.headers().clone())
 }
@@ -125,7 +146,10 @@ async fn metrics_name_the_operation() {
     let server = Running::with(service(), counterpart::server::Serve::with_metrics).await;
     server.get("/pets/7").await;
     let metrics = server.get("/metrics").await;
-    assert!(metrics.contains(r#"requests_total{operation="any",status="200",code="none"} 1"#), "{metrics}");
+    assert!(
+        metrics.contains(r#"requests_total{operation="any",status="200",code="none"} 1"#),
+        "{metrics}"
+    );
 }
 
 #[tokio::test]

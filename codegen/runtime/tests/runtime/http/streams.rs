@@ -25,8 +25,13 @@ fn end(shop: &Shop) {
 #[test]
 fn bytes() {
     run(everywhere(async |client, shop| {
-        let StreamResponse::Bytes { disposition, mut body } = open(&client, "bytes").await else { panic!("bytes") };
-        assert_eq!((disposition.as_deref(), body.media_type()), (Some("inline"), Some("image/gif")));
+        let StreamResponse::Bytes { disposition, mut body } = open(&client, "bytes").await else {
+            panic!("bytes")
+        };
+        assert_eq!(
+            (disposition.as_deref(), body.media_type()),
+            (Some("inline"), Some("image/gif"))
+        );
         for n in [7, 8] {
             tick(&shop, n);
             assert_eq!(next(&mut body).await.unwrap().unwrap(), n.to_string());
@@ -39,7 +44,9 @@ fn bytes() {
 #[test]
 fn events() {
     run(everywhere(async |client, shop| {
-        let StreamResponse::Events(mut events) = open(&client, "events").await else { panic!("events") };
+        let StreamResponse::Events(mut events) = open(&client, "events").await else {
+            panic!("events")
+        };
         for n in [1, 2] {
             tick(&shop, n);
             let event = next(&mut events).await.unwrap().unwrap();
@@ -58,7 +65,9 @@ fn events() {
 #[test]
 fn plain_events() {
     run(everywhere(async |client, _| {
-        let StreamResponse::Plain(mut events) = open(&client, "plain").await else { panic!("plain") };
+        let StreamResponse::Plain(mut events) = open(&client, "plain").await else {
+            panic!("plain")
+        };
         let mut texts = Vec::new();
         while let Some(event) = next(&mut events).await {
             texts.push(event.unwrap().data);
@@ -70,7 +79,9 @@ fn plain_events() {
 #[test]
 fn lines() {
     run(everywhere(async |client, shop| {
-        let StreamResponse::Lines(mut lines) = open(&client, "lines").await else { panic!("lines") };
+        let StreamResponse::Lines(mut lines) = open(&client, "lines").await else {
+            panic!("lines")
+        };
         tick(&shop, 5);
         assert_eq!(next(&mut lines).await.unwrap().unwrap().n, 5);
         end(&shop);
@@ -83,8 +94,10 @@ struct Recording(&'static str);
 
 impl Transport for Recording {
     fn send(&self, request: http::Request<Body>) -> TransportFuture<'_> {
-        let resumed = request.headers().get("last-event-id").map(|id| String::from_utf8_lossy(id.as_bytes()));
-        let text = resumed.map_or(self.0.to_owned(), |id| format!("event: after {id}\ndata: {{\"n\":0}}\n\n"));
+        let resumed =
+            request.headers().get("last-event-id").map(|id| String::from_utf8_lossy(id.as_bytes()));
+        let text = resumed
+            .map_or(self.0.to_owned(), |id| format!("event: after {id}\ndata: {{\"n\":0}}\n\n"));
         Box::pin(async { Ok(http::Response::builder().status(201).body(text.into()).unwrap()) })
     }
 }
@@ -95,16 +108,24 @@ async fn a_client_skips_foreign_events_and_can_resume() {
         "retry: 5000\n\nid: 7\ndata: {\"n\":1}\n\nevent: ping\ndata: {}\n\ndata:\n\n:\n\ndata: {\"n\":2}\n\n\
          id\ndata: {\"n\":3}\n\nid: 9é\n\nid: 10\ndata: {\"n\":",
     ));
-    let StreamResponse::Events(mut events) = open(&client, "events").await else { panic!("events") };
+    let StreamResponse::Events(mut events) = open(&client, "events").await else {
+        panic!("events")
+    };
     let mut seen = Vec::new();
     while let Some(event) = next(&mut events).await {
-        seen.push(
-            event.map_or("invalid".to_owned(), |event| format!("{} {:?} {:?}", event.data.n, event.id, event.retry)),
-        );
+        seen.push(event.map_or("invalid".to_owned(), |event| {
+            format!("{} {:?} {:?}", event.data.n, event.id, event.retry)
+        }));
     }
     assert_eq!(
         seen,
-        [r#"1 Some("7") Some(5000)"#, "invalid", "invalid", r#"2 Some("7") Some(5000)"#, "3 None Some(5000)"]
+        [
+            r#"1 Some("7") Some(5000)"#,
+            "invalid",
+            "invalid",
+            r#"2 Some("7") Some(5000)"#,
+            "3 None Some(5000)"
+        ]
     );
     assert_eq!(events.retry_delay(), Some(Duration::from_secs(5)));
     let call = client
@@ -117,8 +138,11 @@ async fn a_client_skips_foreign_events_and_can_resume() {
 #[tokio::test(start_paused = true)]
 async fn idle_event_streams_have_heartbeats() {
     let (shop, start) = (Shop::default(), tokio::time::Instant::now());
-    let response =
-        shop.service().send(http::Request::post("/v1/stream/events").body(Body::empty()).unwrap()).await.unwrap();
+    let response = shop
+        .service()
+        .send(http::Request::post("/v1/stream/events").body(Body::empty()).unwrap())
+        .await
+        .unwrap();
     assert_eq!(response.headers()["cache-control"], "no-cache");
     let mut body = response.into_body();
     for seconds in [15, 30] {
@@ -133,7 +157,9 @@ async fn a_client_limits_the_pauses_of_responses() {
     let mut options = ClientOptions::default();
     options.stream_timeout = Some(Duration::from_secs(20));
     let client = Client::new(shop.service()).with_options(options);
-    let StreamResponse::Bytes { mut body, .. } = open(&client, "bytes").await else { panic!("bytes") };
+    let StreamResponse::Bytes { mut body, .. } = open(&client, "bytes").await else {
+        panic!("bytes")
+    };
     // a reader that takes its time is no pause
     tick(&shop, 1);
     next(&mut body).await.unwrap().unwrap();
@@ -143,6 +169,11 @@ async fn a_client_limits_the_pauses_of_responses() {
     assert_eq!(start.elapsed().as_secs(), 30);
     let StreamResponse::Lines(mut lines) = open(&client, "lines").await else { panic!("lines") };
     assert!(matches!(next(&mut lines).await, Some(Err(BodyError::TimedOut))));
-    let StreamResponse::Events(mut events) = open(&client, "events").await else { panic!("events") };
-    assert!(tokio::time::timeout(minute, next(&mut events)).await.is_err(), "heartbeats keep it open");
+    let StreamResponse::Events(mut events) = open(&client, "events").await else {
+        panic!("events")
+    };
+    assert!(
+        tokio::time::timeout(minute, next(&mut events)).await.is_err(),
+        "heartbeats keep it open"
+    );
 }

@@ -70,15 +70,20 @@ fn only_required_fields() {
 #[test]
 fn invalid_requests_are_not_sent() {
     run(everywhere(async |client, _| {
-        let sent = StylesRequest { simple: Vec::new(), secret: Some("a\nb".to_owned()), ..request() };
+        let sent =
+            StylesRequest { simple: Vec::new(), secret: Some("a\nb".to_owned()), ..request() };
         let error = client.styles(&sent).await.unwrap_err();
         let sentences = "the request cannot be sent: path parameter `simple` must not be empty; \
             header `X-Secret` contains characters that are not allowed in headers";
         assert_eq!(error.to_string(), sentences);
-        let sent =
-            StylesRequest { spaces: Some(vec!["a b".to_owned()]), list: Some(vec!["a,b".to_owned()]), ..request() };
-        let sentences = "the request cannot be sent: query parameter `spaces` contains the separator of its items; \
-            header `X-List` contains the separator of its items";
+        let sent = StylesRequest {
+            spaces: Some(vec!["a b".to_owned()]),
+            list: Some(vec!["a,b".to_owned()]),
+            ..request()
+        };
+        let sentences = "the request cannot be sent: query parameter `spaces` contains the \
+                         separator of its items; header `X-List` contains the separator of its \
+                         items";
         assert_eq!(client.styles(&sent).await.unwrap_err().to_string(), sentences);
         let sent = StylesRequest { simple: vec!["..".to_owned()], ..request() };
         assert!(client.styles(&sent).await.unwrap_err().to_string().contains("dot segment"));

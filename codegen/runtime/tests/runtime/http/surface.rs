@@ -2,13 +2,23 @@
 
 use super::operations as ops;
 use counterpart::server::{
-    Aggregate, ApiKeyPlace, AuditPlace, AuditRule, AuditWhen, Bind, CursorRule, EventRule, Fault, Form, GateId,
-    GateRule, Operation, Phase, PreparedResponse, Reject, RowsRule, Scheme, SchemeKind, ServiceError, Source, Surface,
-    canonical,
+    Aggregate, ApiKeyPlace, AuditPlace, AuditRule, AuditWhen, Bind, CursorRule, EventRule, Fault,
+    Form, GateId, GateRule, Operation, Phase, PreparedResponse, Reject, RowsRule, Scheme,
+    SchemeKind, ServiceError, Source, Surface, canonical,
 };
 
-const fn problem(status: u16, code: &'static str, members: &'static [(&'static str, Source)]) -> PreparedResponse {
-    PreparedResponse { status, code: Some(code), media_type: Some("application/problem+json"), members, headers: &[] }
+const fn problem(
+    status: u16,
+    code: &'static str,
+    members: &'static [(&'static str, Source)],
+) -> PreparedResponse {
+    PreparedResponse {
+        status,
+        code: Some(code),
+        media_type: Some("application/problem+json"),
+        members,
+        headers: &[],
+    }
 }
 
 macro_rules! members {
@@ -49,8 +59,10 @@ const BEARER: &[&[(usize, &[&str])]] = &[&[(0, &["pets"])]];
 const OPTIONAL: &[&[(usize, &[&str])]] = &[&[], &[(0, &["jobs"])]];
 const VIOLATION: &[(&str, Source)] =
     &[("pointer", Source::Pointer), ("detail", Source::Detail), ("loc", Source::Place)];
-const MANAGE: GateRule = GateRule { object: "pet", id: GateId::Typed("id", canonical::<u32>), permission: "manage" };
-const OBSERVE: GateRule = GateRule { object: "pet", id: GateId::Typed("id", canonical::<u32>), permission: "observe" };
+const MANAGE: GateRule =
+    GateRule { object: "pet", id: GateId::Typed("id", canonical::<u32>), permission: "manage" };
+const OBSERVE: GateRule =
+    GateRule { object: "pet", id: GateId::Typed("id", canonical::<u32>), permission: "observe" };
 const COMMON: &[(Fault, usize)] = &[
     (Fault::Unauthenticated, UNAUTHENTICATED),
     (Fault::NotProvisioned, DARK),
@@ -66,7 +78,8 @@ const COMMON: &[(Fault, usize)] = &[
     (Fault::Panic, INTERNAL),
     (Fault::Answer, INTERNAL),
 ];
-const PARAMETERS: &[(&str, usize)] = &[("id", INVALID_ID), ("cursor", INVALID_CURSOR), ("*", INVALID_PARAMETER)];
+const PARAMETERS: &[(&str, usize)] =
+    &[("id", INVALID_ID), ("cursor", INVALID_CURSOR), ("*", INVALID_PARAMETER)];
 
 pub static SURFACE: Surface = Surface {
     contract: "shop",
@@ -136,7 +149,11 @@ pub static SURFACE: Surface = Surface {
                 bind: &[Bind::Caller, Bind::Operation, Bind::Path],
                 length: 32,
             }),
-            audit: Some(AuditRule { relation: "pet.list", when: AuditWhen::Granted, place: AuditPlace::Adapter }),
+            audit: Some(AuditRule {
+                relation: "pet.list",
+                when: AuditWhen::Granted,
+                place: AuditPlace::Adapter,
+            }),
             ..Operation::of::<ops::ListPetsRequest, ops::ListPetsResponse>()
         },
         Operation {
@@ -145,7 +162,11 @@ pub static SURFACE: Surface = Surface {
             faults: COMMON,
             security: BEARER,
             body_limit: Some(200),
-            audit: Some(AuditRule { relation: "pet.create", when: AuditWhen::Success, place: AuditPlace::Transaction }),
+            audit: Some(AuditRule {
+                relation: "pet.create",
+                when: AuditWhen::Success,
+                place: AuditPlace::Transaction,
+            }),
             event: Some(EventRule { name: "PetCreated", aggregate: Aggregate::Event("id") }),
             ..Operation::of::<ops::CreatePetRequest, ops::CreatePetResponse>()
         },
@@ -174,7 +195,11 @@ pub static SURFACE: Surface = Surface {
             faults: &[(Fault::Parameter, BAD_REQUEST)],
             ..Operation::of::<ops::DeletePetRequest, ops::DeletePetResponse>()
         },
-        Operation { id: "Styles", service: "more", ..Operation::of::<ops::StylesRequest, ops::StylesResponse>() },
+        Operation {
+            id: "Styles",
+            service: "more",
+            ..Operation::of::<ops::StylesRequest, ops::StylesResponse>()
+        },
         Operation {
             id: "Upload",
             service: "more",
@@ -188,7 +213,11 @@ pub static SURFACE: Surface = Surface {
             body_limit: Some(1000),
             ..Operation::of::<ops::UploadRequest, ops::UploadResponse>()
         },
-        Operation { id: "Stream", service: "more", ..Operation::of::<ops::StreamRequest, ops::StreamResponse>() },
+        Operation {
+            id: "Stream",
+            service: "more",
+            ..Operation::of::<ops::StreamRequest, ops::StreamResponse>()
+        },
         Operation {
             id: "StartJob",
             service: "more",
@@ -202,8 +231,16 @@ pub static SURFACE: Surface = Surface {
             security: OPTIONAL,
             ..Operation::of::<ops::GetJobRequest, ops::GetJobResponse>()
         },
-        Operation { id: "Odd", service: "more", ..Operation::of::<ops::OddRequest, ops::OddResponse>() },
-        Operation { id: "Headers", service: "more", ..Operation::of::<ops::HeadersRequest, ops::HeadersResponse>() },
+        Operation {
+            id: "Odd",
+            service: "more",
+            ..Operation::of::<ops::OddRequest, ops::OddResponse>()
+        },
+        Operation {
+            id: "Headers",
+            service: "more",
+            ..Operation::of::<ops::HeadersRequest, ops::HeadersResponse>()
+        },
         Operation {
             id: "Fail",
             service: "more",

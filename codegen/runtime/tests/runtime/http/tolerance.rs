@@ -38,7 +38,11 @@ fn with_tolerance(client: Client, tolerance: Tolerance) -> Client {
 
 async fn odd(client: Client) -> String {
     let error = client.odd(&OddRequest { base: 409, head: "a".to_owned() }).await.unwrap_err();
-    if let CallError::Problem(problem) = &error { format!("{problem:?}") } else { error.to_string() }
+    if let CallError::Problem(problem) = &error {
+        format!("{problem:?}")
+    } else {
+        error.to_string()
+    }
 }
 
 #[tokio::test]
@@ -50,7 +54,8 @@ async fn an_optional_header_of_an_error_may_be_null_or_empty() {
         assert!(odd(Client::new(reply)).await.contains(ADVICE));
     }
     let reply = Reply { status: 409, headers: &[("retry-after", "soon")], body: BODY };
-    let expected = "the response 409 Conflict violates the contract: header `Retry-After` must be a number";
+    let expected =
+        "the response 409 Conflict violates the contract: header `Retry-After` must be a number";
     assert_eq!([odd(tolerant(reply)).await, odd(Client::new(reply)).await], [expected; 2]);
 }
 
@@ -61,12 +66,19 @@ async fn headers_keep_valid_texts_and_may_exceed_limits() {
     let client = tolerant(reply).with_bearer("a");
     let response = client.get_pet(&GetPetRequest { id: 1, if_none_match: None }).await.unwrap();
     let GetPetResponse::Ok { etag, counts, body } = response else { panic!("{response:?}") };
-    assert_eq!((etag.as_deref(), counts, &*body.name), (Some("null"), Some((0..10).collect()), "Rex"));
+    assert_eq!(
+        (etag.as_deref(), counts, &*body.name),
+        (Some("null"), Some((0..10).collect()), "Rex")
+    );
 }
 
 #[tokio::test]
 async fn a_problem_is_found_after_a_byte_order_mark() {
-    let reply = Reply { status: 500, headers: &[], body: "\u{feff}{\"code\":\"internal\",\"detail\":\"a\"}" };
+    let reply = Reply {
+        status: 500,
+        headers: &[],
+        body: "\u{feff}{\"code\":\"internal\",\"detail\":\"a\"}",
+    };
     let request = FailRequest { how: "a".to_owned() };
     assert_eq!(tolerant(reply).fail(&request).await.unwrap_err().to_string(), "internal (500): a");
     assert!(Client::new(reply).fail(&request).await.unwrap_err().to_string().contains(ADVICE));
@@ -74,8 +86,14 @@ async fn a_problem_is_found_after_a_byte_order_mark() {
 
 #[tokio::test]
 async fn the_advice_is_only_given_if_the_whole_response_is_tolerable() {
-    for (body, is_tolerable) in [(r#"{"text":"a"}"#, true), (r#"{"text":7}"#, false), ("{", false), ("", false)] {
-        let reply = Reply { status: 200, headers: &[("x-request-id", "a"), ("content-length", "100")], body };
+    for (body, is_tolerable) in
+        [(r#"{"text":"a"}"#, true), (r#"{"text":7}"#, false), ("{", false), ("", false)]
+    {
+        let reply = Reply {
+            status: 200,
+            headers: &[("x-request-id", "a"), ("content-length", "100")],
+            body,
+        };
         let request = HeadersRequest { length: None };
         let error = Client::new(reply).headers(&request).await.unwrap_err();
         assert_eq!(error.to_string().contains(ADVICE), is_tolerable, "{error}");
@@ -99,7 +117,10 @@ async fn the_advice_covers_enumerations_and_streamed_responses() {
     for (client, is_advised) in [(Client::new(reply), true), (tolerant(reply), false)] {
         let call = client.0.call::<_, Download, HeadersError>(&HeadersRequest { length: None });
         let text = call.await.unwrap_err().to_string();
-        assert!(text.contains("must be one of black, white") && text.contains(ADVICE) == is_advised, "{text}");
+        assert!(
+            text.contains("must be one of black, white") && text.contains(ADVICE) == is_advised,
+            "{text}"
+        );
     }
 }
 
@@ -109,7 +130,9 @@ async fn ticks(client: Client) -> Vec<Result<i32, bool>> {
     let mut ticks = Vec::new();
     loop {
         let tick = match &mut response {
-            StreamResponse::Events(events) => next(events).await.map(|event| event.map(|event| event.data)),
+            StreamResponse::Events(events) => {
+                next(events).await.map(|event| event.map(|event| event.data))
+            }
             StreamResponse::Lines(lines) => next(lines).await,
             other => panic!("{other:?}"),
         };
@@ -125,12 +148,16 @@ async fn events_and_lines() {
         (203, "{\"n\":1001,\"new\":0}\n{}\n{\"n\":1}\n"),
     ] {
         let reply = Reply { status, headers: &[], body };
-        let (strictly, tolerantly) = ([Err(true), Err(false), Ok(1)], [Ok(1001), Err(false), Ok(1)]);
+        let (strictly, tolerantly) =
+            ([Err(true), Err(false), Ok(1)], [Ok(1001), Err(false), Ok(1)]);
         assert_eq!(ticks(Client::new(reply)).await, strictly);
         assert_eq!(ticks(tolerant(reply)).await, tolerantly);
         assert_eq!(ticks(tolerant(reply).with_options(ClientOptions::default())).await, tolerantly);
         assert_eq!(ticks(with_tolerance(tolerant(reply), Tolerance::Strict)).await, strictly);
-        assert_eq!(ticks(with_tolerance(Client::new(reply), Tolerance::Tolerant)).await, tolerantly);
+        assert_eq!(
+            ticks(with_tolerance(Client::new(reply), Tolerance::Tolerant)).await,
+            tolerantly
+        );
     }
 }
 
@@ -156,7 +183,10 @@ async fn a_repeated_cursor_is_an_error_after_the_items() {
         assert_eq!(pages.next().await.unwrap().unwrap().name, "Rex");
     }
     let error = pages.next().await.unwrap().unwrap_err();
-    assert_eq!(error.to_string(), "the request cannot be sent: the server sent the same cursor for the second time");
+    assert_eq!(
+        error.to_string(),
+        "the request cannot be sent: the server sent the same cursor for the second time"
+    );
     assert!(pages.next().await.is_none());
 }
 
@@ -170,7 +200,8 @@ async fn a_server_in_the_same_process_stays_strict() {
         (r#"{"name":"Rex","tags":["a","b","c","d"]}"#, Some(400)),
     ] {
         let pet: Pet = decode_tolerantly(text.as_bytes()).unwrap();
-        let outcome = client.upload(&UploadRequest { accept: None, body: Some(UploadBody::Json(pet)) }).await;
+        let outcome =
+            client.upload(&UploadRequest { accept: None, body: Some(UploadBody::Json(pet)) }).await;
         assert_eq!(outcome.err().map(|error| error.status().unwrap().as_u16()), status, "{text}");
     }
 }
@@ -248,7 +279,11 @@ const RUN: &str = r#"{"id":1}"#;
 const TROUBLE: &str = r#"{"error":"a"}"#;
 
 /// The variants that a strict and a tolerant client return.
-async fn variants<R, E>(status: u16, headers: &'static [(&'static str, &'static str)], body: &'static str) -> String
+async fn variants<R, E>(
+    status: u16,
+    headers: &'static [(&'static str, &'static str)],
+    body: &'static str,
+) -> String
 where
     R: Response + Read + Debug,
     E: Response + Read + Debug,
@@ -279,36 +314,61 @@ async fn an_unlisted_success_is_the_documented_one_that_holds_it() {
         (302, JSON, RUN, "undocumented, undocumented"),
         (409, JSON, RUN, "undocumented, undocumented"),
     ] {
-        assert_eq!(variants::<OneBody, RunError>(status, headers, body).await, expected, "{status} {body}");
+        assert_eq!(
+            variants::<OneBody, RunError>(status, headers, body).await,
+            expected,
+            "{status} {body}"
+        );
     }
     assert_eq!(variants::<NoBody, RunError>(200, JSON, RUN).await, "undocumented, NoContent");
 }
 
 #[tokio::test]
 async fn of_several_successes_only_one_body_type_may_fit() {
-    assert_eq!(variants::<EqualBodies, RunError>(200, &[("location", "/1")], RUN).await, "undocumented, Created");
+    assert_eq!(
+        variants::<EqualBodies, RunError>(200, &[("location", "/1")], RUN).await,
+        "undocumented, Created"
+    );
     assert_eq!(variants::<EqualBodies, RunError>(200, JSON, RUN).await, "undocumented, Accepted");
     assert_eq!(variants::<EqualBodies, RunError>(200, JSON, "").await, "undocumented, NoContent");
-    assert_eq!(variants::<EqualBodies, RunError>(200, JSON, TROUBLE).await, "undocumented, undocumented");
-    assert_eq!(variants::<DifferentBodies, RunError>(201, JSON, RUN).await, "undocumented, undocumented");
+    assert_eq!(
+        variants::<EqualBodies, RunError>(200, JSON, TROUBLE).await,
+        "undocumented, undocumented"
+    );
+    assert_eq!(
+        variants::<DifferentBodies, RunError>(201, JSON, RUN).await,
+        "undocumented, undocumented"
+    );
 }
 
 #[tokio::test]
 async fn default_keeps_the_unlisted_successes_that_it_can_hold() {
     assert_eq!(variants::<OneBody, AnyError>(201, JSON, RUN).await, "invalid, Ok");
     assert_eq!(variants::<NoBody, AnyError>(200, &[], "").await, "invalid, NoContent");
-    assert_eq!(variants::<OneBody, AnyError>(201, JSON, r#"{"id":1,"error":"a"}"#).await, "Other, Other");
+    assert_eq!(
+        variants::<OneBody, AnyError>(201, JSON, r#"{"id":1,"error":"a"}"#).await,
+        "Other, Other"
+    );
     assert_eq!(variants::<NoBody, AnyError>(200, JSON, TROUBLE).await, "Other, Other");
-    assert_eq!(variants::<NoBody, AnyError>(200, JSON, r#"{"error":"hot \ud83d"}"#).await, "invalid, Other");
+    assert_eq!(
+        variants::<NoBody, AnyError>(200, JSON, r#"{"error":"hot \ud83d"}"#).await,
+        "invalid, Other"
+    );
 }
 
 #[tokio::test]
 async fn json_may_have_another_media_type() {
     assert_eq!(variants::<OneBody, RunError>(200, TEXT, RUN).await, "undocumented, Ok");
     assert_eq!(variants::<OneBody, RunError>(404, TEXT, TROUBLE).await, "undocumented, NotFound");
-    assert_eq!(variants::<OneBody, RunError>(404, TEXT, "404 page not found").await, "undocumented, undocumented");
+    assert_eq!(
+        variants::<OneBody, RunError>(404, TEXT, "404 page not found").await,
+        "undocumented, undocumented"
+    );
     assert_eq!(variants::<OneBody, AnyError>(500, TEXT, TROUBLE).await, "undocumented, Other");
-    assert_eq!(variants::<OneBody, AnyError>(200, TEXT, TROUBLE).await, "undocumented, undocumented");
+    assert_eq!(
+        variants::<OneBody, AnyError>(200, TEXT, TROUBLE).await,
+        "undocumented, undocumented"
+    );
 
     let body = r#"{"code":"internal","detail":"hot \ud83d"}"#;
     assert_eq!(variants::<OneBody, FailError>(500, TEXT, body).await, "undocumented, Internal");
@@ -316,7 +376,11 @@ async fn json_may_have_another_media_type() {
 
 #[tokio::test]
 async fn a_stream_with_an_unlisted_status_is_not_collected() {
-    let reply = Reply { status: 201, headers: &[("x-color", "black"), ("content-type", "image/gif")], body: "GIF89a" };
+    let reply = Reply {
+        status: 201,
+        headers: &[("x-color", "black"), ("content-type", "image/gif")],
+        body: "GIF89a",
+    };
     let mut options = ClientOptions::default();
     options.body_limit = 1;
     let client = tolerant(reply).with_options(options);
@@ -329,7 +393,11 @@ async fn a_stream_with_an_unlisted_status_is_not_collected() {
 async fn the_advice_covers_repairs() {
     let reply = Reply { status: 200, headers: JSON, body: r#"{"id":1,"note":"hot \ud83d"}"# };
     let client = Client::new(reply);
-    let error = client.0.call::<_, OneBody, RunError>(&HeadersRequest { length: None }).await.unwrap_err();
-    assert!(error.to_string().contains("unpaired surrogate") && error.to_string().contains(ADVICE), "{error}");
+    let error =
+        client.0.call::<_, OneBody, RunError>(&HeadersRequest { length: None }).await.unwrap_err();
+    assert!(
+        error.to_string().contains("unpaired surrogate") && error.to_string().contains(ADVICE),
+        "{error}"
+    );
     assert_eq!(variants::<OneBody, RunError>(200, JSON, reply.body).await, "invalid, Ok");
 }

@@ -4,8 +4,8 @@ use super::bank;
 use super::operations::{UploadOk, UploadResponse};
 use super::ping::{PingError, PingRequest};
 use counterpart::client::{
-    CallError, Client, ClientOptions, Credential, MiddlewareTransport, Repetition, ReqwestTransport, RetryPolicy,
-    Verdict,
+    CallError, Client, ClientOptions, Credential, MiddlewareTransport, Repetition,
+    ReqwestTransport, RetryPolicy, Verdict,
 };
 use counterpart::webhooks::{Subscriber, SubscriberPool};
 use reqwest_middleware::{ClientBuilder, Next, RequestBuilder};
@@ -21,7 +21,8 @@ async fn once(response: Vec<u8>) -> (String, JoinHandle<String>) {
     let listener = TcpListener::bind("127.0.0.1:0").await.unwrap();
     let address = listener.local_addr().unwrap().to_string();
     let server = tokio::spawn(async move {
-        let (mut stream, mut request) = (BufReader::new(listener.accept().await.unwrap().0), String::new());
+        let (mut stream, mut request) =
+            (BufReader::new(listener.accept().await.unwrap().0), String::new());
         drop(listener);
         while !request.ends_with("\r\n\r\n") {
             assert_ne!(stream.read_line(&mut request).await.unwrap(), 0);
@@ -33,7 +34,8 @@ async fn once(response: Vec<u8>) -> (String, JoinHandle<String>) {
 }
 
 fn client(base: &str) -> Client {
-    Client::new(ReqwestTransport::new(base)).with_credential("key", Credential::query("api_key", "SECRET"))
+    Client::new(ReqwestTransport::new(base))
+        .with_credential("key", Credential::query("api_key", "SECRET"))
 }
 
 async fn call(client: &Client) -> Result<UploadResponse, CallError<PingError>> {
@@ -46,10 +48,16 @@ async fn errors_tell_whether_the_request_was_sent_and_hide_its_key() {
     let broken = call(&client(&format!("http://{address}"))).await.unwrap_err();
     assert!(server.await.unwrap().starts_with("GET /ping?api_key=SECRET "));
     assert!(broken.is_outcome_unknown() && !broken.is_not_sent());
-    assert_eq!(broken.to_string(), "no response arrived, but the server may have received the request");
+    assert_eq!(
+        broken.to_string(),
+        "no response arrived, but the server may have received the request"
+    );
     assert!(!format!("{broken:?}").contains("SECRET"), "{broken:?}");
     for (base, text) in [
-        (&*format!("http://{address}"), "the server cannot be reached, so the request was not sent"),
+        (
+            &*format!("http://{address}"),
+            "the server cannot be reached, so the request was not sent",
+        ),
         ("localhost:8080", "the request was not sent"),
     ] {
         let error = call(&client(base)).await.unwrap_err();
@@ -63,13 +71,19 @@ async fn errors_tell_whether_the_request_was_sent_and_hide_its_key() {
 async fn a_detailed_error_names_the_origin_or_the_fault_of_the_base_url() {
     let (address, _server) = once(Vec::new()).await;
     let broken = client(&format!("http://ada:SECRET@{address}/SECRET?key=SECRET"));
-    let text = bank::call(&broken, &bank::CancelRequest {}).detailed().await.unwrap_err().to_string();
-    assert!(text.starts_with(&format!("Cancel (DELETE /charges) at http://{address} failed: no response")), "{text}");
+    let text =
+        bank::call(&broken, &bank::CancelRequest {}).detailed().await.unwrap_err().to_string();
+    assert!(
+        text.starts_with(&format!(
+            "Cancel (DELETE /charges) at http://{address} failed: no response"
+        )),
+        "{text}"
+    );
 
     let invalid = client("/api/v1").with_options(bank::repeating(Repetition::default()));
     let error = bank::call(&invalid, &bank::CancelRequest {}).detailed().await.unwrap_err();
-    let expected = "Cancel (DELETE /charges) failed: the request cannot be sent: the text is not a valid base URL: \
-                    relative URL without a base";
+    let expected = "Cancel (DELETE /charges) failed: the request cannot be sent: the text is not \
+                    a valid base URL: relative URL without a base";
     assert_eq!((error.to_string().as_str(), error.verdict()), (expected, Verdict::Final));
 }
 
@@ -78,7 +92,8 @@ async fn the_outcome_stays_unknown_if_only_the_retry_is_not_sent() {
     let mut options = ClientOptions::default();
     options.retry_policy = Some(RetryPolicy { max_attempts: 2, first_delay: Duration::ZERO });
     let (address, _server) = once(Vec::new()).await;
-    let error = call(&client(&format!("http://{address}")).with_options(options)).await.unwrap_err();
+    let error =
+        call(&client(&format!("http://{address}")).with_options(options)).await.unwrap_err();
     assert!(error.is_outcome_unknown(), "{error:?}");
     let cause = std::error::Error::source(&error).unwrap().to_string();
     assert_eq!(cause, "the server cannot be reached, so the request was not sent");
@@ -87,11 +102,16 @@ async fn the_outcome_stays_unknown_if_only_the_retry_is_not_sent() {
 #[tokio::test]
 async fn the_base_url_gzip_and_charsets_are_honoured() {
     let head = "HTTP/1.1 200 OK\r\ncontent-type: text/plain;charset=ISO-8859-1\r\ncontent-encoding: gzip\r\n\r\n";
-    let mut encoder = flate2::write::GzEncoder::new(head.as_bytes().to_vec(), flate2::Compression::fast());
+    let mut encoder =
+        flate2::write::GzEncoder::new(head.as_bytes().to_vec(), flate2::Compression::fast());
     encoder.write_all(b"K\xf6ln").unwrap();
     let (address, server) = once(encoder.finish().unwrap()).await;
-    let response = call(&client(&format!("http://ada:p%40ss@{address}/v1?api-version=1"))).await.unwrap();
-    assert!(matches!(&response, UploadResponse::Ok(UploadOk::Text(text)) if text == "Köln"), "{response:?}");
+    let response =
+        call(&client(&format!("http://ada:p%40ss@{address}/v1?api-version=1"))).await.unwrap();
+    assert!(
+        matches!(&response, UploadResponse::Ok(UploadOk::Text(text)) if text == "Köln"),
+        "{response:?}"
+    );
     let request = server.await.unwrap();
     for line in [
         "GET /v1/ping?api-version=1&api_key=SECRET HTTP/1.1\r\n",
@@ -106,19 +126,40 @@ async fn the_base_url_gzip_and_charsets_are_honoured() {
 #[tokio::test]
 async fn only_a_client_that_the_program_has_built_follows_redirects() {
     type Connect<'a> = &'a dyn Fn(&str) -> Client;
-    let builder = || reqwest::Client::builder().tls_certs_only([]).redirect(reqwest::redirect::Policy::limited(5));
+    let builder = || {
+        reqwest::Client::builder()
+            .tls_certs_only([])
+            .redirect(reqwest::redirect::Policy::limited(5))
+    };
     let cases: [(Connect, u16); 7] = [
         (&|url| Client::new(ReqwestTransport::new(url)), 307),
         (&|url| Client::new(ReqwestTransport::with_builder(builder(), url).unwrap()), 307),
         (&|url| Client::new(Subscriber::new(url)), 307),
         (&|url| Client::new(SubscriberPool::new(builder()).unwrap().subscriber(url)), 307),
         (&|url| Client::new(ReqwestTransport::with_client(builder().build().unwrap(), url)), 418),
-        (&|url| Client::new(MiddlewareTransport::with_builder(builder(), url, |client| client).unwrap()), 307),
-        (&|url| Client::new(MiddlewareTransport::with_client(builder().build().unwrap().into(), url)), 418),
+        (
+            &|url| {
+                Client::new(
+                    MiddlewareTransport::with_builder(builder(), url, |client| client).unwrap(),
+                )
+            },
+            307,
+        ),
+        (
+            &|url| {
+                Client::new(MiddlewareTransport::with_client(
+                    builder().build().unwrap().into(),
+                    url,
+                ))
+            },
+            418,
+        ),
     ];
     for (index, (connect, expected)) in cases.into_iter().enumerate() {
-        let (other, _other_server) = once(b"HTTP/1.1 418 Other\r\ncontent-length: 0\r\n\r\n".to_vec()).await;
-        let redirect = format!("HTTP/1.1 307 Moved\r\nlocation: http://{other}/\r\ncontent-length: 0\r\n\r\n");
+        let (other, _other_server) =
+            once(b"HTTP/1.1 418 Other\r\ncontent-length: 0\r\n\r\n".to_vec()).await;
+        let redirect =
+            format!("HTTP/1.1 307 Moved\r\nlocation: http://{other}/\r\ncontent-length: 0\r\n\r\n");
         let (address, _server) = once(redirect.into_bytes()).await;
         let error = call(&connect(&format!("http://{address}"))).await.unwrap_err();
         assert_eq!(error.status().unwrap(), expected, "case {index}");
@@ -129,17 +170,27 @@ async fn only_a_client_that_the_program_has_built_follows_redirects() {
 async fn a_refusal_after_a_redirect_does_not_deny_the_work() {
     type Connect<'a> = &'a dyn Fn(&str) -> Client;
     let following = || reqwest::Client::builder().tls_certs_only([]).build().unwrap();
-    let cases: [Connect; 2] = [&|url| Client::new(ReqwestTransport::with_client(following(), url)), &|url| {
-        Client::new(MiddlewareTransport::with_client(following().into(), url))
-    }];
+    let cases: [Connect; 2] =
+        [&|url| Client::new(ReqwestTransport::with_client(following(), url)), &|url| {
+            Client::new(MiddlewareTransport::with_client(following().into(), url))
+        }];
     for connect in cases {
-        for options in [ClientOptions::default(), ClientOptions::default().with_repetition(Repetition::default())] {
-            let (other, _other_server) = once(b"HTTP/1.1 429 Later\r\ncontent-length: 0\r\n\r\n".to_vec()).await;
-            let created = format!("HTTP/1.1 303 Done\r\nlocation: http://{other}/\r\ncontent-length: 0\r\n\r\n");
+        for options in [
+            ClientOptions::default(),
+            ClientOptions::default().with_repetition(Repetition::default()),
+        ] {
+            let (other, _other_server) =
+                once(b"HTTP/1.1 429 Later\r\ncontent-length: 0\r\n\r\n".to_vec()).await;
+            let created = format!(
+                "HTTP/1.1 303 Done\r\nlocation: http://{other}/\r\ncontent-length: 0\r\n\r\n"
+            );
             let (address, _server) = once(created.into_bytes()).await;
             let client = connect(&format!("http://{address}")).with_options(options);
             let error = bank::call(&client, &bank::ChargeRequest {}).detailed().await.unwrap_err();
-            assert_eq!((error.status().map(u16::from), error.verdict()), (Some(429), Verdict::OutcomeUnknown));
+            assert_eq!(
+                (error.status().map(u16::from), error.verdict()),
+                (Some(429), Verdict::OutcomeUnknown)
+            );
         }
     }
 }
@@ -163,14 +214,23 @@ async fn a_request_that_middleware_has_repeated_does_not_count_as_not_sent() {
     let add = |client: ClientBuilder| {
         client.with(twice).with_init(|request: RequestBuilder| request.header("x-tenant", "acme"))
     };
-    let transport = MiddlewareTransport::with_builder(builder, format!("http://{address}/v1"), add).unwrap();
-    let client = Client::new(transport).with_credential("key", Credential::query("api_key", "SECRET"));
+    let transport =
+        MiddlewareTransport::with_builder(builder, format!("http://{address}/v1"), add).unwrap();
+    let client =
+        Client::new(transport).with_credential("key", Credential::query("api_key", "SECRET"));
     let error = call(&client).await.unwrap_err();
     let request = server.await.unwrap();
-    for line in ["GET /v1/ping?api_key=SECRET HTTP/1.1\r\n", "x-tenant: acme\r\n", "accept-encoding: gzip\r\n"] {
+    for line in [
+        "GET /v1/ping?api_key=SECRET HTTP/1.1\r\n",
+        "x-tenant: acme\r\n",
+        "accept-encoding: gzip\r\n",
+    ] {
         assert!(request.contains(line), "{request}");
     }
-    let cause = std::error::Error::source(&error).unwrap().downcast_ref::<reqwest_middleware::Error>().unwrap();
+    let cause = std::error::Error::source(&error)
+        .unwrap()
+        .downcast_ref::<reqwest_middleware::Error>()
+        .unwrap();
     assert!(cause.is_connect() && error.is_outcome_unknown(), "{error:?}");
     assert!(!format!("{error:?}").contains("SECRET"), "{error:?}");
 }

@@ -8,7 +8,9 @@ use super::types::{Labels, Line, Names, Order, Unset};
 use tokio::io::{AsyncReadExt, AsyncWriteExt};
 
 fn labels(pairs: &[(&str, &str)]) -> Labels {
-    Labels::Labels(pairs.iter().map(|(name, text)| ((*name).to_owned(), (*text).to_owned())).collect())
+    Labels::Labels(
+        pairs.iter().map(|(name, text)| ((*name).to_owned(), (*text).to_owned())).collect(),
+    )
 }
 
 fn line(price: &str, quantity: Option<i64>, labels: Option<Labels>) -> Line {
@@ -57,9 +59,10 @@ fn ambiguous_values_are_not_sent() {
             labels: Some(labels(&[])),
             names: Some(Names::Several(Vec::new())),
         };
-        let sentences = "the request cannot be sent: field `lines` contains a name that is empty or has brackets; \
-            field `labels` is empty, which would be read as something else; \
-            field `names` is empty, which would be read as something else";
+        let sentences = "the request cannot be sent: field `lines` contains a name that is empty \
+                         or has brackets; field `labels` is empty, which would be read as \
+                         something else; field `names` is empty, which would be read as something \
+                         else";
         assert_eq!(upload(&client, order).await, Err(sentences.to_owned()));
     }));
 }
@@ -69,7 +72,8 @@ fn properties_with_any_name() {
     run(everywhere(async |client, _| {
         let counts = [("a&b".to_owned(), 1), ("c[d]".to_owned(), 2)].into();
         let request = UploadRequest { accept: None, body: Some(UploadBody::Counts(counts)) };
-        let UploadResponse::Ok(UploadOk::Json(echo)) = client.upload(&request).await.unwrap() else {
+        let UploadResponse::Ok(UploadOk::Json(echo)) = client.upload(&request).await.unwrap()
+        else {
             panic!("not JSON")
         };
         assert_eq!(echo.text, r#"{"a&b": 1, "c[d]": 2}"#);
@@ -100,13 +104,21 @@ fn what_nobody_decent_sends_is_a_violation_of_a_field() {
             ("lines[0][price]=x&lines[0][price]=y", "/lines appears more than once"),
             ("lines[0][price]=x&lines[0][color]=y", "/lines/0/color"),
             ("lines[0][price]=", "/lines/0/price must hold from 1 to 8 characters"),
-            ("lines[0][price]=x&lines[0][quantity]=100", "/lines/0/quantity must be an integer from 1 to 99"),
+            (
+                "lines[0][price]=x&lines[0][quantity]=100",
+                "/lines/0/quantity must be an integer from 1 to 99",
+            ),
             ("lines=&other[a]=b", "/other[a]"),
             ("labels[a]=b", "/lines is required"),
         ] {
             let answer = answer(address, order).await;
-            assert!(answer.starts_with("HTTP/1.1 4") && answer.contains(sentence), "{sentence}: {answer}");
+            assert!(
+                answer.starts_with("HTTP/1.1 4") && answer.contains(sentence),
+                "{sentence}: {answer}"
+            );
         }
-        assert!(answer(address, "lines[][price]=x&lines[][price]=y").await.starts_with("HTTP/1.1 200"));
+        assert!(
+            answer(address, "lines[][price]=x&lines[][price]=y").await.starts_with("HTTP/1.1 200")
+        );
     });
 }

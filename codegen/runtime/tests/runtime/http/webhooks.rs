@@ -4,7 +4,9 @@ use super::harness::run;
 use axum::extract::Request;
 use counterpart::Body;
 use counterpart::client::Transport;
-use counterpart::server::{self, Call, Exchange, Failure, HandlerFuture, Operation, Options, Phase, Service, Surface};
+use counterpart::server::{
+    self, Call, Exchange, Failure, HandlerFuture, Operation, Options, Phase, Service, Surface,
+};
 use counterpart::webhooks::{RawRequest, Receiver, Subscriber};
 use counterpart::{problems, request, responses};
 use std::future::{Ready, ready};
@@ -79,8 +81,9 @@ fn is_signed(request: &RawRequest<'_>) -> bool {
 }
 
 fn post(target: &str, body: &'static str, signatures: &[&str]) -> http::Request<Body> {
-    let signed =
-        |request: http::request::Builder, text: &&str| request.header("x-signature", signature(text.as_bytes()));
+    let signed = |request: http::request::Builder, text: &&str| {
+        request.header("x-signature", signature(text.as_bytes()))
+    };
     signatures.iter().fold(http::Request::post(target), signed).body(Body::from(body)).unwrap()
 }
 
@@ -104,7 +107,10 @@ fn a_subscriber_keeps_path_and_query() {
             ("/in", "/paid?n=2", "/in?n=2"),
             ("/in?n=1", "/paid?n=2", "/in?n=1&n=2"),
         ] {
-            let response = Subscriber::new(&format!("{origin}{given}")).send(post(own, "", &[])).await.unwrap();
+            let response = Subscriber::new(&format!("{origin}{given}"))
+                .send(post(own, "", &[]))
+                .await
+                .unwrap();
             assert_eq!(response.into_body().bytes(100).await.unwrap(), sent, "{given}");
         }
     });
@@ -121,10 +127,14 @@ fn nothing_is_sent_with_an_invalid_url_or_signature() {
             "http://a.example/sent?secret b",
             "http://a\\@b/sent?secret",
         ];
-        let unsignable = subscriber("http://a.example/sent?secret").with_signature(|_| [("x-signature", "a\nb")]);
+        let unsignable = subscriber("http://a.example/sent?secret")
+            .with_signature(|_| [("x-signature", "a\nb")]);
         for subscriber in urls.map(subscriber).into_iter().chain([unsignable]) {
             let error = subscriber.send(post("/sent", "", &[])).await.unwrap_err();
-            assert!(error.is_not_sent() && !format!("{error:?} {subscriber:?}").contains("secret"), "{error:?}");
+            assert!(
+                error.is_not_sent() && !format!("{error:?} {subscriber:?}").contains("secret"),
+                "{error:?}"
+            );
         }
         assert_eq!(inbox.calls(), [""; 0]);
     });
@@ -134,9 +144,11 @@ fn nothing_is_sent_with_an_invalid_url_or_signature() {
 fn a_signature_covers_a_stream_and_replaces_a_placeholder() {
     run(async {
         let inbox = Inbox::default();
-        let receiver = Receiver::one::<SentRequest>(inbox.service()).with_signature_check(is_signed);
-        let subscriber = Subscriber::with_transport(axum::Router::from(receiver), "https://a.example/in")
-            .with_signature(|request| [("x-signature", signature(request.body()))]);
+        let receiver =
+            Receiver::one::<SentRequest>(inbox.service()).with_signature_check(is_signed);
+        let subscriber =
+            Subscriber::with_transport(axum::Router::from(receiver), "https://a.example/in")
+                .with_signature(|request| [("x-signature", signature(request.body()))]);
         let stream = post("/sent", " [ 1 ]", &["placeholder"]).map(Body::from_http);
         assert_eq!(status(&subscriber, stream).await, 204);
         assert_eq!(inbox.calls(), ["Sent /in  [ 1 ]"]);
@@ -176,7 +188,10 @@ fn a_receiver_checks_the_signature_before_anything_else() {
         let mut put = post("/in", SENT, &[SENT]);
         *put.method_mut() = http::Method::PUT;
         assert_eq!(status(&app, put).await, 405);
-        assert_eq!(inbox.calls(), [format!("Paid /in?attempt=2 {PAID}"), format!("Sent /in {SENT}")]);
+        assert_eq!(
+            inbox.calls(),
+            [format!("Paid /in?attempt=2 {PAID}"), format!("Sent /in {SENT}")]
+        );
     });
 }
 
@@ -184,7 +199,8 @@ fn a_receiver_checks_the_signature_before_anything_else() {
 fn selected_operations_of_a_service_need_a_signature() {
     run(async {
         let inbox = Inbox::default();
-        let service = inbox.service().with_signature_check(|operation| operation.id == "Sent", is_signed);
+        let service =
+            inbox.service().with_signature_check(|operation| operation.id == "Sent", is_signed);
         let receiver = axum::Router::from(Receiver::one::<SentRequest>(service.clone()));
         assert_eq!(status(&receiver, post("/order%20paid", "a", &[])).await, 401);
         let refused = service.send(post("/%73ent", "a", &["b"])).await.unwrap();

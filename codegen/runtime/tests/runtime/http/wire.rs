@@ -3,7 +3,9 @@
 use super::operations::{PatchPetRequest, PatchPetResponse};
 use super::shop::{Iter, Shop};
 use super::surface::SURFACE;
-use counterpart::server::{Fault, Operation, Options, RefusalReason, Service, ServiceError, Surface};
+use counterpart::server::{
+    Fault, Operation, Options, RefusalReason, Service, ServiceError, Surface,
+};
 use http::{Request, Response};
 use std::time::Duration;
 use tower_service::Service as _;
@@ -18,16 +20,30 @@ pub async fn exchange(service: &Service, text: &str) -> String {
         let (name, value) = line.split_once(": ").unwrap();
         request = request.header(name, value);
     }
-    shown(service.handle(request.body(axum::body::Body::from(body.to_owned())).unwrap()).await.unwrap()).await
+    shown(
+        service
+            .handle(request.body(axum::body::Body::from(body.to_owned())).unwrap())
+            .await
+            .unwrap(),
+    )
+    .await
 }
 
 async fn shown(response: Response<axum::body::Body>) -> String {
     let (parts, body) = response.into_parts();
-    let mut headers: Vec<_> =
-        parts.headers.iter().map(|(name, value)| format!("{name}: {}\n", value.to_str().unwrap())).collect();
+    let mut headers: Vec<_> = parts
+        .headers
+        .iter()
+        .map(|(name, value)| format!("{name}: {}\n", value.to_str().unwrap()))
+        .collect();
     headers.sort();
     let body = axum::body::to_bytes(body, 1 << 20).await.unwrap();
-    format!("{}\n{}\n{}", parts.status.as_u16(), headers.concat(), String::from_utf8(body.to_vec()).unwrap())
+    format!(
+        "{}\n{}\n{}",
+        parts.status.as_u16(),
+        headers.concat(),
+        String::from_utf8(body.to_vec()).unwrap()
+    )
 }
 
 fn check(service: &Service, request: &str, expected: &str) {
@@ -181,11 +197,18 @@ fn every_violation_of_a_phase_in_one_answer() {
 #[test]
 fn applications_can_replace_refusals() {
     let service = Shop::default().service().on_refusal(|refusal| {
-        let violations = refusal.violations().iter().map(|violation| format!("{}: {violation}", violation.property()));
+        let violations = refusal
+            .violations()
+            .iter()
+            .map(|violation| format!("{}: {violation}", violation.property()));
         let violations = violations.collect::<Vec<_>>().join(", ");
-        let own = |text: String| Some(Response::builder().status(refusal.status).body(text.into()).unwrap());
+        let own = |text: String| {
+            Some(Response::builder().status(refusal.status).body(text.into()).unwrap())
+        };
         match refusal.reason() {
-            RefusalReason::Fault(Fault::Parameter) => own(format!("{} {violations}", refusal.operation()?.id)),
+            RefusalReason::Fault(Fault::Parameter) => {
+                own(format!("{} {violations}", refusal.operation()?.id))
+            }
             RefusalReason::Service(ServiceError::PathNotFound) => {
                 own(format!("{} {}", refusal.path(), refusal.detail()))
             }
@@ -216,7 +239,11 @@ fn applications_can_replace_refusals() {
 fn code(service: &Service, request: &str, expected: &str) {
     super::harness::run(async {
         let answer = exchange(service, request).await;
-        let code = answer.split("\"code\":\"").nth(1).and_then(|rest| rest.split('"').next()).unwrap_or("");
+        let code = answer
+            .split("\"code\":\"")
+            .nth(1)
+            .and_then(|rest| rest.split('"').next())
+            .unwrap_or("");
         let status = answer.lines().next().unwrap_or("");
         assert_eq!(format!("{status} {code}").trim_end(), expected, "{request}\n{answer}");
     });
@@ -236,12 +263,31 @@ fn phases_in_order() {
         (post("{\"name\":null}"), "400 invalid_body"),
         (post("{}"), "400 invalid_pet"),
         (post(&large), "413 too_large"),
-        ("POST /v1/pets\nauthorization: Bearer ada\n\n{\"name\":\"Rex\"}".to_owned(), "400 invalid_body"),
-        (format!("POST /v1/pets\n{JSON}\ncontent-encoding: gzip\n\n{{\"name\":\"Rex\"}}"), "400 invalid_body"),
-        (format!("POST /v1/pets\n{JSON}\ncontent-type: application/json\n\n{{\"name\":\"Rex\"}}"), "400 invalid_body"),
-        (format!("POST /v1/pets\nauthorization: Bearer ada\ncontent-type: text/plain\n\n{large}"), "400 invalid_body"),
+        (
+            "POST /v1/pets\nauthorization: Bearer ada\n\n{\"name\":\"Rex\"}".to_owned(),
+            "400 invalid_body",
+        ),
+        (
+            format!("POST /v1/pets\n{JSON}\ncontent-encoding: gzip\n\n{{\"name\":\"Rex\"}}"),
+            "400 invalid_body",
+        ),
+        (
+            format!(
+                "POST /v1/pets\n{JSON}\ncontent-type: application/json\n\n{{\"name\":\"Rex\"}}"
+            ),
+            "400 invalid_body",
+        ),
+        (
+            format!(
+                "POST /v1/pets\nauthorization: Bearer ada\ncontent-type: text/plain\n\n{large}"
+            ),
+            "400 invalid_body",
+        ),
         (format!("POST /v1/pets\ncontent-type: text/plain\n\n{large}"), "401 unauthenticated"),
-        ("GET /v1/pets\nauthorization: Bearer ada\nauthorization: Bearer ada".to_owned(), "401 unauthenticated"),
+        (
+            "GET /v1/pets\nauthorization: Bearer ada\nauthorization: Bearer ada".to_owned(),
+            "401 unauthenticated",
+        ),
         ("GET /v1/pets\nauthorization: bearer ada".to_owned(), "200"),
         (patch("{\"id\":1,\"x\":1}"), "400 id_immutable"),
         (patch("{\"x\":1}"), "400 invalid_body"),
@@ -303,11 +349,15 @@ fn request_body_times_out() {
     super::harness::run(async {
         let (_sender, receiver) = tokio::sync::mpsc::unbounded_channel::<Result<String, String>>();
         let body = axum::body::Body::from_stream(super::shop::Channel(receiver));
-        let request = Request::post("/v1/upload").header("content-type", "text/plain").body(body).unwrap();
+        let request =
+            Request::post("/v1/upload").header("content-type", "text/plain").body(body).unwrap();
         assert_eq!(service.handle(request).await.unwrap().status(), 408);
         let pieces = Iter([Ok("a"), Err("cut off")].into_iter());
         let request = Request::post("/v1/upload").header("content-type", "text/plain");
-        let answer = service.handle(request.body(axum::body::Body::from_stream(pieces)).unwrap()).await.unwrap();
+        let answer = service
+            .handle(request.body(axum::body::Body::from_stream(pieces)).unwrap())
+            .await
+            .unwrap();
         assert_eq!(answer.status(), 400);
     });
 }
@@ -331,13 +381,19 @@ fn head_is_handled_like_get() {
 
 #[test]
 fn nested_service() {
-    let nested = axum::Router::new().nest("/api", axum::Router::new().nest_service("/shop", Shop::default().service()));
+    let nested = axum::Router::new()
+        .nest("/api", axum::Router::new().nest_service("/shop", Shop::default().service()));
     let instance = async |method: &str, path: &str| {
-        let request = Request::builder().method(method).uri(path).body(axum::body::Body::empty()).unwrap();
+        let request =
+            Request::builder().method(method).uri(path).body(axum::body::Body::empty()).unwrap();
         let response = nested.clone().into_service().call(request).await.unwrap();
         let body = axum::body::to_bytes(response.into_body(), 1 << 20).await.unwrap();
         let body = String::from_utf8(body.to_vec()).unwrap();
-        body.split("\"instance\":\"").nth(1).and_then(|rest| rest.split('"').next()).unwrap_or(&body).to_owned()
+        body.split("\"instance\":\"")
+            .nth(1)
+            .and_then(|rest| rest.split('"').next())
+            .unwrap_or(&body)
+            .to_owned()
     };
     super::harness::run(async {
         assert_eq!(instance("GET", "/api/shop/v1/pets").await, "/api/shop/v1/pets");
@@ -373,7 +429,8 @@ async fn only_415_names_the_media_types_of_a_patch() {
     let request = "PATCH /v1/pets/1\nauthorization: Bearer ada\ncontent-type: a/b\n\n{}";
     assert!(!exchange(&Shop::default().service(), request).await.contains("accept-patch"));
     let operations = vec![Operation::of::<PatchPetRequest, PatchPetResponse>()].leak();
-    let plain = Service::new(Box::leak(Box::new(Surface { operations, ..SURFACE })), super::ping::Router);
+    let plain =
+        Service::new(Box::leak(Box::new(Surface { operations, ..SURFACE })), super::ping::Router);
     assert!(exchange(&plain, request).await.starts_with("415\naccept-patch: application/json\n"));
 }
 
@@ -383,9 +440,13 @@ async fn bytes_in_a_parameter_do_not_hide_a_media_type() {
         let request = Request::post("/v1/upload")
             .header("content-type", [&b"text/plain; name="[..], name].concat())
             .header("accept", [&b"text/plain, a/b; name="[..], name].concat());
-        let response = Shop::default().service().handle(request.body("x".into()).unwrap()).await.unwrap();
+        let response =
+            Shop::default().service().handle(request.body("x".into()).unwrap()).await.unwrap();
         let response = shown(response).await;
-        assert!(response.starts_with("200\ncontent-type: text/plain\n") && response.ends_with("\nx"), "{response}");
+        assert!(
+            response.starts_with("200\ncontent-type: text/plain\n") && response.ends_with("\nx"),
+            "{response}"
+        );
     }
 }
 
@@ -395,8 +456,10 @@ async fn an_empty_optional_body_needs_no_media_type() {
     let response = exchange(&service, "POST /v1/upload\ncontent-type: text/html").await;
     assert!(response.starts_with("200\n") && response.contains("none"), "{response}");
     for (chunks, status) in [(vec![], 200), (vec![""], 200), (vec!["", "x"], 415)] {
-        let body = axum::body::Body::from_stream(Iter(chunks.clone().into_iter().map(Ok::<_, String>)));
-        let response = service.handle(Request::post("/v1/upload").body(body).unwrap()).await.unwrap();
+        let body =
+            axum::body::Body::from_stream(Iter(chunks.clone().into_iter().map(Ok::<_, String>)));
+        let response =
+            service.handle(Request::post("/v1/upload").body(body).unwrap()).await.unwrap();
         assert_eq!(response.status(), status, "{chunks:?}");
     }
 }

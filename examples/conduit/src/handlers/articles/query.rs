@@ -1,4 +1,5 @@
-//! Reads articles as a reader sees them: with their own favorites, and the authors that they follow.
+//! Reads articles as a reader sees them: with their own favorites, and the authors that they
+//! follow.
 
 use conduit_api::counterpart::server::{Caller, Failure, Internal};
 use conduit_api::{counterpart, types};
@@ -28,7 +29,8 @@ impl Filter {
             (&self.author, "(users.username = "),
             (
                 &self.favorited,
-                "articles.id in (select article from favorites join users on users.id = user where username = ",
+                "articles.id in (select article from favorites join users on users.id = user \
+                 where username = ",
             ),
             (&self.followed_by, "users.id in (select followed from follows where follower = "),
         ];
@@ -60,17 +62,20 @@ impl App {
         offset: u64,
         limit: u64,
     ) -> Result<types::ArticlesResponse, Internal> {
-        let mut count =
-            QueryBuilder::new("select count(*) from articles join users on users.id = articles.author where true");
+        let mut count = QueryBuilder::new(
+            "select count(*) from articles join users on users.id = articles.author where true",
+        );
         filter.push_to(&mut count);
         let articles_count = count.build_query_scalar().fetch_one(&self.database).await?;
 
         let mut page = select(reader);
         filter.push_to(&mut page);
-        page.push(" order by articles.id desc limit ").push_bind(i64::try_from(limit).unwrap_or(i64::MAX));
+        page.push(" order by articles.id desc limit ")
+            .push_bind(i64::try_from(limit).unwrap_or(i64::MAX));
         page.push(" offset ").push_bind(i64::try_from(offset).unwrap_or(i64::MAX));
         let rows = page.build().fetch_all(&self.database).await?;
-        let articles = rows.iter().map(|row| Ok(preview(article(row)?))).collect::<Result<_, Internal>>()?;
+        let articles =
+            rows.iter().map(|row| Ok(preview(article(row)?))).collect::<Result<_, Internal>>()?;
         Ok(types::ArticlesResponse { articles, articles_count })
     }
 }
@@ -84,7 +89,9 @@ fn select(reader: &Caller) -> QueryBuilder<Sqlite> {
            exists (select 1 from favorites where article = articles.id and user = ",
     );
     query.push_bind(reader.subject());
-    query.push(") as favorited, exists (select 1 from follows where followed = users.id and follower = ");
+    query.push(
+        ") as favorited, exists (select 1 from follows where followed = users.id and follower = ",
+    );
     query.push_bind(reader.subject());
     query.push(") as following from articles join users on users.id = articles.author where true");
     query

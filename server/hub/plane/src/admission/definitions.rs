@@ -1,4 +1,5 @@
-//! The rules for definitions of kinds, which `CustomResourceDefinition` and `APIResourceSchema` share.
+//! The rules for definitions of kinds, which `CustomResourceDefinition` and `APIResourceSchema`
+//! share.
 
 use super::Change;
 use crate::failure::{Failure, cause};
@@ -13,10 +14,15 @@ use serde_json::{Value, json};
 use std::collections::HashSet;
 
 /// Keywords of JSON Schema that Kubernetes does not accept.
-const UNSUPPORTED: [&str; 6] = ["$ref", "additionalItems", "definitions", "dependencies", "id", "patternProperties"];
+const UNSUPPORTED: [&str; 6] =
+    ["$ref", "additionalItems", "definitions", "dependencies", "id", "patternProperties"];
 
 impl State {
-    pub(super) fn admit_definition(&self, change: Change<'_>, new: &mut Value) -> Result<(), Failure> {
+    pub(super) fn admit_definition(
+        &self,
+        change: Change<'_>,
+        new: &mut Value,
+    ) -> Result<(), Failure> {
         let key = change.key();
         let kind = Versions::parse(&new["spec"]).map_err(|cause| change.invalid(&[cause]))?.storage;
         new["spec"]["names"] = kind.names.clone();
@@ -24,25 +30,41 @@ impl State {
         if kind.id() != key.name {
             causes.push(cause("Invalid", "metadata.name", &format!("must be {}", kind.id())));
         }
-        let is_defined = |name: &Value| new["spec"]["versions"].items().iter().any(|version| version["name"] == *name);
-        for name in change.old["status"]["storedVersions"].items().iter().filter(|name| !is_defined(name)) {
-            causes.push(cause("Invalid", "status.storedVersions", &format!("{name} must appear in spec.versions")));
+        let is_defined = |name: &Value| {
+            new["spec"]["versions"].items().iter().any(|version| version["name"] == *name)
+        };
+        for name in
+            change.old["status"]["storedVersions"].items().iter().filter(|name| !is_defined(name))
+        {
+            causes.push(cause(
+                "Invalid",
+                "status.storedVersions",
+                &format!("{name} must appear in spec.versions"),
+            ));
         }
         if !causes.is_empty() {
             return Err(change.invalid(&causes));
         }
-        if change.old.is_null() && !self.store.has(key) && self.table(&key.cluster, &key.name).is_some() {
+        if change.old.is_null()
+            && !self.store.has(key)
+            && self.table(&key.cluster, &key.name).is_some()
+        {
             return Err(change.forbidden("the resource is built in, or bound by an APIBinding"));
         }
         Ok(())
     }
 }
 
-/// Unlike a definition, a schema gets no defaults for its names, and most violations have the status 403.
+/// Unlike a definition, a schema gets no defaults for its names, and most violations have the
+/// status 403.
 pub(super) fn admit_schema(change: Change<'_>, new: &Value) -> Result<(), Failure> {
     let spec = &new["spec"];
     if !change.old.is_null() {
-        return if change.old["spec"] == *spec { Ok(()) } else { Err(change.forbidden("spec is immutable")) };
+        return if change.old["spec"] == *spec {
+            Ok(())
+        } else {
+            Err(change.forbidden("spec is immutable"))
+        };
     }
     if spec["versions"].items().len() > 1 && spec["conversion"]["strategy"] != "None" {
         let message = match spec["conversion"] {
@@ -55,7 +77,11 @@ pub(super) fn admit_schema(change: Change<'_>, new: &Value) -> Result<(), Failur
     causes.extend(Versions::parse(spec).err());
     let suffix = schema_suffix(&spec["names"]["plural"], &spec["group"]);
     if !change.key().name.strip_suffix(&suffix).is_some_and(is_identifier) {
-        causes.push(cause("Invalid", "metadata.name", &format!("must be one label that is followed by {suffix}")));
+        causes.push(cause(
+            "Invalid",
+            "metadata.name",
+            &format!("must be one label that is followed by {suffix}"),
+        ));
     }
     change.forbid_all(&causes)
 }
@@ -72,24 +98,41 @@ fn check_definition(definition: &Value, old: &Value) -> Vec<Value> {
     if !(group.is_empty() || is_subdomain(group) && group.contains('.')) {
         causes.push(cause("Invalid", "spec.group", "should be a domain with at least one dot"));
     }
-    let is_protected = [".k8s.io", ".kubernetes.io"].iter().any(|domain| format!(".{group}").ends_with(domain));
-    if is_protected && definition["metadata"]["annotations"]["api-approved.kubernetes.io"].is_null() {
-        causes.push(cause("Required", "metadata.annotations[api-approved.kubernetes.io]", "the group is protected"));
+    let is_protected =
+        [".k8s.io", ".kubernetes.io"].iter().any(|domain| format!(".{group}").ends_with(domain));
+    if is_protected && definition["metadata"]["annotations"]["api-approved.kubernetes.io"].is_null()
+    {
+        causes.push(cause(
+            "Required",
+            "metadata.annotations[api-approved.kubernetes.io]",
+            "the group is protected",
+        ));
     }
     let versions = spec["versions"].items();
     if versions.iter().filter(|version| version["storage"] == true).count() != 1 {
-        causes.push(cause("Invalid", "spec.versions", "must have exactly one version marked as storage version"));
+        causes.push(cause(
+            "Invalid",
+            "spec.versions",
+            "must have exactly one version marked as storage version",
+        ));
     }
     let mut seen = HashSet::new();
     for (index, version) in versions.iter().enumerate() {
         let name = version["name"].text();
         if !is_identifier(name) || !seen.insert(name) {
-            causes.push(cause("Invalid", &format!("spec.versions[{index}].name"), "must be a unique lowercase label"));
+            causes.push(cause(
+                "Invalid",
+                &format!("spec.versions[{index}].name"),
+                "must be a unique lowercase label",
+            ));
         }
         // A stored schema stays acceptable, even if it was admitted under other rules.
         let schema = version_schema(version);
         if !old["spec"]["versions"].items().iter().any(|stored| version_schema(stored) == schema) {
-            causes.extend(check_structure(schema, &format!("spec.versions[{index}].schema.openAPIV3Schema")));
+            causes.extend(check_structure(
+                schema,
+                &format!("spec.versions[{index}].schema.openAPIV3Schema"),
+            ));
         }
     }
     causes
@@ -99,7 +142,11 @@ fn check_names(names: &Value) -> Vec<Value> {
     let mut causes = Vec::new();
     for field in ["plural", "singular", "kind", "listKind"] {
         let (name, path) = (names[field].text(), format!("spec.names.{field}"));
-        let name = if matches!(field, "kind" | "listKind") { name.to_lowercase() } else { name.to_owned() };
+        let name = if matches!(field, "kind" | "listKind") {
+            name.to_lowercase()
+        } else {
+            name.to_owned()
+        };
         if name.is_empty() {
             causes.push(cause("Required", &path, "Required value"));
         } else if !is_identifier(&name) {
@@ -107,7 +154,11 @@ fn check_names(names: &Value) -> Vec<Value> {
         }
     }
     if names["kind"] == names["listKind"] {
-        causes.push(cause("Invalid", "spec.names.listKind", "kind and listKind may not be the same"));
+        causes.push(cause(
+            "Invalid",
+            "spec.names.listKind",
+            "kind and listKind may not be the same",
+        ));
     }
     causes
 }
@@ -117,7 +168,8 @@ fn check_structure(schema: &Value, path: &str) -> Option<Value> {
     if let Some(message) = structural_fault(schema) {
         return Some(cause("Invalid", path, &message));
     }
-    let properties = schema["properties"].members().map(|(name, child)| (format!("properties[{name}]"), child));
+    let properties =
+        schema["properties"].members().map(|(name, child)| (format!("properties[{name}]"), child));
     let others = ["items", "additionalProperties"].map(|name| (name.to_owned(), &schema[name]));
     let mut children = properties.chain(others.into_iter().filter(|(_, child)| child.is_object()));
     children.find_map(|(step, child)| check_structure(child, &format!("{path}.{step}")))
@@ -130,20 +182,26 @@ fn structural_fault(schema: &Value) -> Option<String> {
     if let Err(reason) = re2::translate(schema["pattern"].text()) {
         return Some(format!("pattern must be a valid regular expression: {reason}"));
     }
-    let is_open =
-        schema["x-kubernetes-preserve-unknown-fields"] == true || schema["x-kubernetes-int-or-string"] == true;
-    let has_type = matches!(schema["type"].text(), "array" | "boolean" | "integer" | "number" | "object" | "string");
+    let is_open = schema["x-kubernetes-preserve-unknown-fields"] == true
+        || schema["x-kubernetes-int-or-string"] == true;
+    let has_type = matches!(
+        schema["type"].text(),
+        "array" | "boolean" | "integer" | "number" | "object" | "string"
+    );
     let has_properties = schema["properties"].members().next().is_some();
     let items = &schema["items"];
-    let is_always_set =
-        |key: &Value| items["required"].items().contains(key) || !property(items, key.text())["default"].is_null();
+    let is_always_set = |key: &Value| {
+        items["required"].items().contains(key) || !property(items, key.text())["default"].is_null()
+    };
     let message = if !(has_type || is_open && schema["type"].is_null()) {
         "type must be one of array, boolean, integer, number, object and string"
     } else if schema["type"] == "array" && !items.is_object() {
         "items must be specified"
     } else if schema["uniqueItems"] == true {
         "uniqueItems cannot be set to true"
-    } else if has_properties && !matches!(schema["additionalProperties"], Value::Null | Value::Bool(true)) {
+    } else if has_properties
+        && !matches!(schema["additionalProperties"], Value::Null | Value::Bool(true))
+    {
         "additionalProperties and properties are mutually exclusive"
     } else if !schema["x-kubernetes-list-map-keys"].items().iter().all(is_always_set) {
         "the keys in x-kubernetes-list-map-keys must be required, or have a default"
@@ -157,8 +215,10 @@ fn structural_fault(schema: &Value) -> Option<String> {
 
 fn has_valid_default(schema: &Value) -> bool {
     schema["default"].is_null()
-        || Schema::new(json!({"properties": {"value": schema}}), &Value::Null).is_ok_and(|wrapper| {
-            let findings = wrapper.complete(&mut json!({"value": schema["default"]}));
-            findings.causes.is_empty() && findings.warnings.is_empty()
-        })
+        || Schema::new(json!({"properties": {"value": schema}}), &Value::Null).is_ok_and(
+            |wrapper| {
+                let findings = wrapper.complete(&mut json!({"value": schema["default"]}));
+                findings.causes.is_empty() && findings.warnings.is_empty()
+            },
+        )
 }

@@ -11,7 +11,8 @@ use crate::store::Key;
 use crate::table;
 use serde_json::Value;
 
-/// The kinds that an export can claim without an identity, by group, in addition to those of `apis.kcp.io`.
+/// The kinds that an export can claim without an identity, by group, in addition to those of
+/// `apis.kcp.io`.
 const CLAIMABLE: [(&str, &[&str]); 9] = [
     ("", &["configmaps", "events", "namespaces", "resourcequotas", "secrets", "serviceaccounts"]),
     (
@@ -31,15 +32,22 @@ const CLAIMABLE: [(&str, &[&str]); 9] = [
     ("coordination.k8s.io", &["leases"]),
     ("core.kcp.io", &["logicalclusters"]),
     ("events.k8s.io", &["events"]),
-    ("rbac.authorization.k8s.io", &["clusterrolebindings", "clusterroles", "rolebindings", "roles"]),
+    (
+        "rbac.authorization.k8s.io",
+        &["clusterrolebindings", "clusterroles", "rolebindings", "roles"],
+    ),
 ];
 
 impl State {
     pub(super) fn admit_binding(&self, change: Change<'_>, new: &mut Value) -> Result<(), Failure> {
         for (index, claim) in new["spec"]["permissionClaims"].items().iter().enumerate() {
-            let (selector, field) = (&claim["selector"], format!("spec.permissionClaims[{index}].selector"));
-            if (selector["matchAll"] == true) == selector["matchLabels"].members().next().is_some() {
-                return Err(change.forbidden(&format!("{field}: exactly one of matchAll and matchLabels must be set")));
+            let (selector, field) =
+                (&claim["selector"], format!("spec.permissionClaims[{index}].selector"));
+            if (selector["matchAll"] == true) == selector["matchLabels"].members().next().is_some()
+            {
+                return Err(change.forbidden(&format!(
+                    "{field}: exactly one of matchAll and matchLabels must be set"
+                )));
             }
         }
         if change.old.is_null() {
@@ -59,16 +67,25 @@ impl State {
     }
 
     pub(super) fn check_bind(&self, change: Change<'_>, export: &Key) -> Result<(), Failure> {
-        let bind = Action::Resource { verb: "bind", group: "apis.kcp.io", resource: "apiexports", name: &export.name };
-        let is_allowed =
-            self.resolve(&export.cluster).is_some() && self.is_granted(&change.request.user, &export.cluster, bind);
+        let bind = Action::Resource {
+            verb: "bind",
+            group: "apis.kcp.io",
+            resource: "apiexports",
+            name: &export.name,
+        };
+        let is_allowed = self.resolve(&export.cluster).is_some()
+            && self.is_granted(&change.request.user, &export.cluster, bind);
         is_allowed.then_some(()).ok_or_else(|| cannot_bind(change, export))
     }
 
     /// A missing export gets the same response as a missing permission.
     fn check_reference(&self, change: Change<'_>, reference: &Value) -> Result<(), Failure> {
         let export = self.referenced(table::EXPORTS, reference, change.key());
-        if self.store.has(&export) { self.check_bind(change, &export) } else { Err(cannot_bind(change, &export)) }
+        if self.store.has(&export) {
+            self.check_bind(change, &export)
+        } else {
+            Err(cannot_bind(change, &export))
+        }
     }
 }
 
@@ -76,15 +93,25 @@ pub(super) fn admit_export(change: Change<'_>, new: &Value) -> Result<(), Failur
     let mut causes = Vec::new();
     for (index, claim) in new["spec"]["permissionClaims"].items().iter().enumerate() {
         if claim["identityHash"].text().is_empty() && !is_built_in(claim) {
-            let message =
-                format!("identityHash is required for API types that are not built-in ({})", resource_id_of(claim));
-            causes.push(cause("Invalid", &format!("spec.permissionClaims[{index}].identityHash"), &message));
+            let message = format!(
+                "identityHash is required for API types that are not built-in ({})",
+                resource_id_of(claim)
+            );
+            causes.push(cause(
+                "Invalid",
+                &format!("spec.permissionClaims[{index}].identityHash"),
+                &message,
+            ));
         }
     }
     for (index, resource) in new["spec"]["resources"].items().iter().enumerate() {
         let suffix = schema_suffix(&resource["name"], &resource["group"]);
         if !resource["schema"].text().ends_with(&suffix) {
-            causes.push(cause("Invalid", &format!("spec.resources[{index}].schema"), &format!("must end in {suffix}")));
+            causes.push(cause(
+                "Invalid",
+                &format!("spec.resources[{index}].schema"),
+                &format!("must end in {suffix}"),
+            ));
         }
     }
     change.forbid_all(&causes)
@@ -92,7 +119,8 @@ pub(super) fn admit_export(change: Change<'_>, new: &Value) -> Result<(), Failur
 
 fn is_built_in(claim: &Value) -> bool {
     let (group, resource) = (claim["group"].text(), claim["resource"].text());
-    group == "apis.kcp.io" || CLAIMABLE.iter().any(|(name, resources)| *name == group && resources.contains(&resource))
+    group == "apis.kcp.io"
+        || CLAIMABLE.iter().any(|(name, resources)| *name == group && resources.contains(&resource))
 }
 
 fn cannot_bind(change: Change<'_>, export: &Key) -> Failure {

@@ -52,7 +52,8 @@ impl State {
         old: &Value,
         new: &mut Value,
     ) -> Result<Vec<String>, Failure> {
-        let (address, mut findings) = (&request.address, scope.kind.schema.complete_update(new, old));
+        let (address, mut findings) =
+            (&request.address, scope.kind.schema.complete_update(new, old));
         match request.options.field_validation.as_str() {
             "Strict" if !findings.warnings.is_empty() => {
                 return Err(Failure::bad_request(&findings.warnings.join(", ")));
@@ -66,10 +67,14 @@ impl State {
             return Err(change.invalid(&findings.causes));
         }
         if !self.reaches(scope, &scope.key.cluster, new) {
-            return Err(address.forbidden("the labels do not match the selector of the accepted permission claim"));
+            return Err(address.forbidden(
+                "the labels do not match the selector of the accepted permission claim",
+            ));
         }
         if added_finalizers(old, new).any(|name| !name.text().contains('/')) {
-            findings.warnings.push("metadata.finalizers: prefer a domain-qualified finalizer name".to_owned());
+            findings
+                .warnings
+                .push("metadata.finalizers: prefer a domain-qualified finalizer name".to_owned());
         }
         if finalizers(old).contains(&own_finalizer(&scope.key)) {
             add_own_finalizer(&scope.key, new);
@@ -82,11 +87,18 @@ impl State {
     }
 
     /// A new object needs a free name, and a kind and a namespace that are not being deleted.
-    fn check_place(&self, Scope { key, kind, .. }: &Scope, address: &Address) -> Result<(), Failure> {
-        let namespace = self.store.get(&Key::new(table::NAMESPACES, &key.cluster, "", &key.namespace));
+    fn check_place(
+        &self,
+        Scope { key, kind, .. }: &Scope,
+        address: &Address,
+    ) -> Result<(), Failure> {
+        let namespace =
+            self.store.get(&Key::new(table::NAMESPACES, &key.cluster, "", &key.namespace));
         if kind.is_namespaced && namespace.is_null() {
             Err(not_found("", "namespaces", &key.namespace))
-        } else if is_deleting(&namespace) || self.served(&key.cluster, &kind.id())["isTerminating"] == true {
+        } else if is_deleting(&namespace)
+            || self.served(&key.cluster, &kind.id())["isTerminating"] == true
+        {
             Err(address.forbidden("its namespace or its definition is terminating"))
         } else if self.store.has(key) {
             Err(address.failure(409, "AlreadyExists", "already exists"))
@@ -95,18 +107,30 @@ impl State {
         }
     }
 
-    /// Users grant only the permissions that they have, unless they may `escalate` or `bind` the role.
+    /// Users grant only the permissions that they have, unless they may `escalate` or `bind` the
+    /// role.
     fn check_escalation(&self, change: Change<'_>, new: &Value) -> Result<(), Failure> {
         let (key, Request { user, address, .. }) = (change.key(), change.request);
         let is_role = key.table == table::ROLES;
-        let (verb, name) = if is_role { ("escalate", &*key.name) } else { ("bind", new["roleRef"]["name"].text()) };
-        let exemption = Action::Resource { verb, group: &address.group, resource: "clusterroles", name };
+        let (verb, name) = if is_role {
+            ("escalate", &*key.name)
+        } else {
+            ("bind", new["roleRef"]["name"].text())
+        };
+        let exemption =
+            Action::Resource { verb, group: &address.group, resource: "clusterroles", name };
         if self.is_granted(user, &key.cluster, exemption) {
             return Ok(());
         }
-        let rules = if is_role { Some(new["rules"].items().to_vec()) } else { self.role_rules(&key.cluster, name) };
+        let rules = if is_role {
+            Some(new["rules"].items().to_vec())
+        } else {
+            self.role_rules(&key.cluster, name)
+        };
         let rules = rules.ok_or_else(|| not_found(&address.group, "clusterroles", name))?;
-        let denied = || address.forbidden("the user is attempting to grant RBAC permissions not currently held");
+        let denied = || {
+            address.forbidden("the user is attempting to grant RBAC permissions not currently held")
+        };
         self.holds_all(user, &key.cluster, &rules).then_some(()).ok_or_else(denied)
     }
 
@@ -116,7 +140,9 @@ impl State {
             table::DEFINITIONS => self.admit_definition(change, new),
             table::EXPORTS => exports::admit_export(change, new),
             // The endpoint of an export writes with the rights of an administrator.
-            table::ROLES | table::ROLE_BINDINGS if matches!(change.scope.route, Route::Workspace) => {
+            table::ROLES | table::ROLE_BINDINGS
+                if matches!(change.scope.route, Route::Workspace) =>
+            {
                 self.check_escalation(change, new)
             }
             table::SCHEMAS => definitions::admit_schema(change, new),

@@ -1,4 +1,5 @@
-//! The validation that Kubernetes does in code: metadata, and the parts of its own kinds that no schema describes.
+//! The validation that Kubernetes does in code: metadata, and the parts of its own kinds that no
+//! schema describes.
 
 use super::{Change, added_finalizers};
 use crate::access::{ACCOUNT_NAME, TOKEN_TYPE};
@@ -26,7 +27,8 @@ const MAX_ANNOTATIONS: usize = 256 << 10;
 const MAX_DATA: usize = 1 << 20;
 
 pub(super) fn validate(change: Change<'_>, new: &Value) -> Vec<Value> {
-    let mut causes = if change.old.is_null() { check_name(change) } else { check_update(change, new) };
+    let mut causes =
+        if change.old.is_null() { check_name(change) } else { check_update(change, new) };
     causes.extend(check_metadata(change, new));
     match change.key().table.as_str() {
         table::CONFIG_MAPS | table::SECRETS => causes.extend(check_data(change, new)),
@@ -40,10 +42,13 @@ pub(super) fn validate(change: Change<'_>, new: &Value) -> Vec<Value> {
 fn check_name(change: Change<'_>) -> Vec<Value> {
     let key = change.key();
     // Names of roles may contain anything that fits into a path.
-    let is_role = matches!(key.table.as_str(), table::ROLES | table::ROLE_BINDINGS) && !key.name.contains(['/', '%']);
+    let is_role = matches!(key.table.as_str(), table::ROLES | table::ROLE_BINDINGS)
+        && !key.name.contains(['/', '%']);
     match key.name.len() {
         0 => vec![cause("Required", "metadata.name", "name or generateName is required")],
-        1..=253 if is_role || is_subdomain(&key.name) => change.scope.kind.schema.check_name(&key.name),
+        1..=253 if is_role || is_subdomain(&key.name) => {
+            change.scope.kind.schema.check_name(&key.name)
+        }
         _ => vec![cause("Invalid", "metadata.name", "must be a lowercase RFC 1123 subdomain")],
     }
 }
@@ -52,31 +57,56 @@ fn check_update(change: Change<'_>, new: &Value) -> Vec<Value> {
     let old = change.old;
     if is_deleting(old) && added_finalizers(old, new).next().is_some() {
         // Kubernetes reports it twice.
-        return vec![cause("Forbidden", "metadata.finalizers", "cannot be added while the object is being deleted"); 2];
+        return vec![
+            cause(
+                "Forbidden",
+                "metadata.finalizers",
+                "cannot be added while the object is being deleted"
+            );
+            2
+        ];
     }
-    let changed = IMMUTABLE
-        .iter()
-        .filter(|(table, pointer, _)| *table == change.key().table && old.pointer(pointer) != new.pointer(pointer));
+    let changed = IMMUTABLE.iter().filter(|(table, pointer, _)| {
+        *table == change.key().table && old.pointer(pointer) != new.pointer(pointer)
+    });
     changed.map(|(.., field)| cause("Invalid", field, "is immutable")).collect()
 }
 
 fn check_metadata(change: Change<'_>, new: &Value) -> Vec<Value> {
     let (metadata, mut causes) = (&new["metadata"], Vec::new());
-    let unqualified = |field: &str, name: &str| cause("Invalid", field, &format!("{name:?} is not a qualified name"));
+    let unqualified = |field: &str, name: &str| {
+        cause("Invalid", field, &format!("{name:?} is not a qualified name"))
+    };
     let mut labels = metadata["labels"].members().map(|(key, _)| key);
-    causes.extend(labels.find(|key| !is_qualified(key)).map(|key| unqualified("metadata.labels", key)));
+    causes.extend(
+        labels.find(|key| !is_qualified(key)).map(|key| unqualified("metadata.labels", key)),
+    );
     let mut annotations = metadata["annotations"].members().map(|(key, _)| key.to_lowercase());
-    causes.extend(annotations.find(|key| !is_qualified(key)).map(|key| unqualified("metadata.annotations", &key)));
-    let size: usize = metadata["annotations"].members().map(|(key, value)| key.len() + value.text().len()).sum();
+    causes.extend(
+        annotations
+            .find(|key| !is_qualified(key))
+            .map(|key| unqualified("metadata.annotations", &key)),
+    );
+    let size: usize =
+        metadata["annotations"].members().map(|(key, value)| key.len() + value.text().len()).sum();
     if size > MAX_ANNOTATIONS {
-        causes.push(cause("TooLong", "metadata.annotations", &format!("may not be more than {MAX_ANNOTATIONS} bytes")));
+        causes.push(cause(
+            "TooLong",
+            "metadata.annotations",
+            &format!("may not be more than {MAX_ANNOTATIONS} bytes"),
+        ));
     }
     // Outside the core group, a finalizer without a domain gets only a warning.
     let is_core = change.scope.kind.group.is_empty();
     let is_standard = |name: &str| matches!(name, "kubernetes" | "orphan" | "foregroundDeletion");
-    let is_valid = |name: &str| is_qualified(name) && (!is_core || name.contains('/') || is_standard(name));
+    let is_valid =
+        |name: &str| is_qualified(name) && (!is_core || name.contains('/') || is_standard(name));
     let mut finalizers = added_finalizers(change.old, new).map(Value::text);
-    causes.extend(finalizers.find(|name| !is_valid(name)).map(|name| unqualified("metadata.finalizers", name)));
+    causes.extend(
+        finalizers
+            .find(|name| !is_valid(name))
+            .map(|name| unqualified("metadata.finalizers", name)),
+    );
     causes
 }
 
@@ -85,8 +115,13 @@ fn check_data(change: Change<'_>, new: &Value) -> Vec<Value> {
     let mut size = 0;
     for field in ["data", "binaryData"] {
         let is_encoded = field == "binaryData" || change.key().table == table::SECRETS;
-        let length =
-            |text: &str| if is_encoded { BASE64_STANDARD.decode(text).unwrap_or_default().len() } else { text.len() };
+        let length = |text: &str| {
+            if is_encoded {
+                BASE64_STANDARD.decode(text).unwrap_or_default().len()
+            } else {
+                text.len()
+            }
+        };
         size += new[field].members().map(|(_, value)| length(value.text())).sum::<usize>();
         if let Some((key, _)) = new[field].members().find(|(key, _)| !is_data_key(key)) {
             causes.push(cause(
@@ -105,7 +140,11 @@ fn check_data(change: Change<'_>, new: &Value) -> Vec<Value> {
         }
     }
     if new["type"] == TOKEN_TYPE && new["metadata"]["annotations"][ACCOUNT_NAME].text().is_empty() {
-        causes.push(cause("Required", &format!("metadata.annotations[{ACCOUNT_NAME}]"), "is required"));
+        causes.push(cause(
+            "Required",
+            &format!("metadata.annotations[{ACCOUNT_NAME}]"),
+            "is required",
+        ));
     }
     causes
 }
@@ -113,8 +152,12 @@ fn check_data(change: Change<'_>, new: &Value) -> Vec<Value> {
 fn check_rules(role: &Value) -> Option<Value> {
     let is_valid = |rule: &Value| {
         let has = |field: &str| !rule[field].items().is_empty();
-        let is_for_paths = has("nonResourceURLs") && !has("apiGroups") && !has("resources") && !has("resourceNames");
-        has("verbs") && (is_for_paths || !has("nonResourceURLs") && has("apiGroups") && has("resources"))
+        let is_for_paths = has("nonResourceURLs")
+            && !has("apiGroups")
+            && !has("resources")
+            && !has("resourceNames");
+        has("verbs")
+            && (is_for_paths || !has("nonResourceURLs") && has("apiGroups") && has("resources"))
     };
     let index = role["rules"].items().iter().position(|rule| !is_valid(rule))?;
     Some(cause(
@@ -130,7 +173,7 @@ fn check_subjects(binding: &Value) -> Option<Value> {
         (_, group) => matches!(group, "" | "rbac.authorization.k8s.io"),
     };
     let index = binding["subjects"].items().iter().position(|subject| !is_valid(subject))?;
-    let message =
-        "a service account has a namespace and no apiGroup; the apiGroup of others is rbac.authorization.k8s.io";
+    let message = "a service account has a namespace and no apiGroup; the apiGroup of others is \
+                   rbac.authorization.k8s.io";
     Some(cause("Invalid", &format!("subjects[{index}]"), message))
 }

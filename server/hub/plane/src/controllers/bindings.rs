@@ -1,4 +1,5 @@
-//! `APIBinding` objects: the kinds of an export in a tenant's workspace, and the claims of the provider that the tenant accepts.
+//! `APIBinding` objects: the kinds of an export in a tenant's workspace, and the claims of the
+//! provider that the tenant accepts.
 
 use super::claims::accepted_claims;
 use super::exports::{EXPORT_NOT_FOUND, exported_table, resource_id_of, tenants};
@@ -15,12 +16,14 @@ const COMPLETION: [&str; 2] = ["Ready", "InitialBindingCompleted"];
 
 impl State {
     pub(super) fn reconcile_binding(&mut self, key: &Key, binding: &mut Value) {
-        let mut export = self.referenced(table::EXPORTS, &binding["spec"]["reference"]["export"], key);
+        let mut export =
+            self.referenced(table::EXPORTS, &binding["spec"]["reference"]["export"], key);
         // The path leads nowhere after the workspace of the export was deleted.
         if let Some(cluster) = binding["status"]["apiExportClusterName"].as_str() {
             cluster.clone_into(&mut export.cluster);
         }
-        let mut claims: Value = accepted_claims(binding).map(|claim| (exported_table(claim), claim.clone())).collect();
+        let mut claims: Value =
+            accepted_claims(binding).map(|claim| (exported_table(claim), claim.clone())).collect();
         if !is_deleting(binding) {
             self.bind(key, binding, &export);
         } else if self.unbind(key, binding) {
@@ -34,15 +37,24 @@ impl State {
         }
     }
 
-    /// Moves the bindings of a deleted workspace to a new export at the same path, as kcp does. That export has another
-    /// identity, so the tenants no longer see their objects.
+    /// Moves the bindings of a deleted workspace to a new export at the same path, as kcp does.
+    /// That export has another identity, so the tenants no longer see their objects.
     pub(super) fn adopt_bindings(&mut self, export: &Key) {
         for key in self.store.keys_below(Key::new(table::BINDINGS, "", "", "")) {
             let mut binding = self.store.get(&key);
-            if self.referenced(table::EXPORTS, &binding["spec"]["reference"]["export"], &key) == *export {
-                let former =
-                    Key::new(table::EXPORTS, binding["status"]["apiExportClusterName"].text(), "", &export.name);
-                self.index(&Key { name: key.name.clone(), ..tenants(&former, &key.cluster) }, &Value::Null);
+            if self.referenced(table::EXPORTS, &binding["spec"]["reference"]["export"], &key)
+                == *export
+            {
+                let former = Key::new(
+                    table::EXPORTS,
+                    binding["status"]["apiExportClusterName"].text(),
+                    "",
+                    &export.name,
+                );
+                self.index(
+                    &Key { name: key.name.clone(), ..tenants(&former, &key.cluster) },
+                    &Value::Null,
+                );
                 binding["status"].set("apiExportClusterName", export.cluster.as_str());
                 self.commit(&key, binding);
                 self.queue.extend([key, former]);
@@ -55,7 +67,11 @@ impl State {
         add_own_finalizer(key, binding);
         if binding["status"]["phase"].is_null() {
             binding["status"].set("phase", "Binding");
-            report(binding, &COMPLETION, Some(("WaitingForEstablished", "Waiting for API(s) to be established")));
+            report(
+                binding,
+                &COMPLETION,
+                Some(("WaitingForEstablished", "Waiting for API(s) to be established")),
+            );
         }
         let export = self.store.get(export_key);
         if export.is_null() {
@@ -80,7 +96,9 @@ impl State {
             let id = resource_id_of(&resource);
             if !self.serve(&key.cluster, binding, &exported_table(&resource)) {
                 conflicts.push(id);
-            } else if let Some(former) = bound.iter_mut().find(|former| resource_id_of(former) == id) {
+            } else if let Some(former) =
+                bound.iter_mut().find(|former| resource_id_of(former) == id)
+            {
                 resource["storageVersions"] =
                     stored_versions(&former["storageVersions"], &resource["storageVersions"][0]);
                 *former = resource;
@@ -107,8 +125,12 @@ impl State {
         let finalizers = self.retire_kinds(key, binding);
         let mut counts: BTreeMap<&str, usize> = BTreeMap::new();
         finalizers.iter().for_each(|name| *counts.entry(name.text()).or_default() += 1);
-        let list: Vec<_> = counts.iter().map(|(name, count)| format!("{name} in {count} resource instances")).collect();
-        let message = format!("Some content in the workspace has finalizers remaining: {}", list.join(", "));
+        let list: Vec<_> = counts
+            .iter()
+            .map(|(name, count)| format!("{name} in {count} resource instances"))
+            .collect();
+        let message =
+            format!("Some content in the workspace has finalizers remaining: {}", list.join(", "));
         let problem = (!list.is_empty()).then_some(("SomeFinalizersRemain", message.as_str()));
         report(binding, &["BindingResourceDeleteSuccess"], problem);
         problem.is_none()

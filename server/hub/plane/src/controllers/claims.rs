@@ -10,39 +10,55 @@ use crate::store::Key;
 use serde_json::Value;
 
 impl State {
-    /// Claims that are rejected or undecided cause no condition. Only `exportPermissionClaims` shows them.
+    /// Claims that are rejected or undecided cause no condition. Only `exportPermissionClaims`
+    /// shows them.
     pub(super) fn report_claims(&mut self, key: &Key, binding: &mut Value, exported: &[Value]) {
         let mut applied = Vec::new();
         let (mut unexpected, mut mismatch, mut unknown) = (None, None, None);
         for claim in accepted_claims(binding) {
-            let Some(offer) = exported.iter().find(|offer| exported_table(offer) == exported_table(claim)) else {
-                unexpected =
-                    Some(("InvalidPermissionClaims", "the APIExport lacks an accepted claim, or has another identity"));
+            let Some(offer) =
+                exported.iter().find(|offer| exported_table(offer) == exported_table(claim))
+            else {
+                unexpected = Some((
+                    "InvalidPermissionClaims",
+                    "the APIExport lacks an accepted claim, or has another identity",
+                ));
                 continue;
             };
             if verbs_differ(&claim["verbs"], &offer["verbs"]) {
-                mismatch =
-                    Some(("PermissionClaimsMismatch", "permission claims have other verbs than in the APIExport"));
+                mismatch = Some((
+                    "PermissionClaimsMismatch",
+                    "permission claims have other verbs than in the APIExport",
+                ));
             }
             if self.is_claimable(claim) {
                 applied.push(claim.clone());
             } else {
-                unknown = Some(("InternalError", "Permission claims have not been fully applied: a kind is unknown"));
-                self.waiting.entry(missing_kind(&resource_id_of(claim))).or_default().insert(key.clone());
+                unknown = Some((
+                    "InternalError",
+                    "Permission claims have not been fully applied: a kind is unknown",
+                ));
+                self.waiting
+                    .entry(missing_kind(&resource_id_of(claim)))
+                    .or_default()
+                    .insert(key.clone());
             }
         }
         applied.iter_mut().for_each(|claim| claim.set("state", Value::Null));
-        applied.sort_by_key(|claim| format!("{}/{}", claim["resource"].text(), claim["group"].text()));
+        applied
+            .sort_by_key(|claim| format!("{}/{}", claim["resource"].text(), claim["group"].text()));
         binding["status"].set("appliedPermissionClaims", applied);
         binding["status"].set("exportPermissionClaims", exported);
         report(binding, &["PermissionClaimsApplied"], unknown);
         report(binding, &["PermissionClaimsValid"], mismatch.or(unexpected));
     }
 
-    /// As in kcp, any export of the kind will do, so a wrong identity shows only when the provider uses the claim.
+    /// As in kcp, any export of the kind will do, so a wrong identity shows only when the provider
+    /// uses the claim.
     fn is_claimable(&self, claim: &Value) -> bool {
         let id = resource_id_of(claim);
-        claim["identityHash"].text().is_empty() || self.kinds.values().any(|versions| versions.storage.id() == id)
+        claim["identityHash"].text().is_empty()
+            || self.kinds.values().any(|versions| versions.storage.id() == id)
     }
 }
 
@@ -52,7 +68,8 @@ pub(super) fn accepted_claims(binding: &Value) -> impl Iterator<Item = &Value> {
 
 /// The order does not matter, and `*` on either side matches.
 fn verbs_differ(accepted: &Value, exported: &Value) -> bool {
-    let includes = |all: &Value, some: &Value| some.items().iter().all(|verb| all.items().contains(verb));
+    let includes =
+        |all: &Value, some: &Value| some.items().iter().all(|verb| all.items().contains(verb));
     let is_same = includes(accepted, exported) && includes(exported, accepted);
     !(is_same || covers(accepted, "*") || covers(exported, "*"))
 }

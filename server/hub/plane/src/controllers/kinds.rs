@@ -1,4 +1,5 @@
-//! The kinds that a workspace serves. Apart from the built-in ones, each has a source: a definition or a binding.
+//! The kinds that a workspace serves. Apart from the built-in ones, each has a source: a definition
+//! or a binding.
 
 use super::set_condition;
 use crate::json::ValueExt as _;
@@ -20,7 +21,10 @@ impl State {
     /// Returns the table of a kind, if the workspace serves it.
     pub(crate) fn table(&self, cluster: &str, id: &str) -> Option<String> {
         match BUILT_IN.get(id) {
-            Some(kind) if kind.storage.group == "tenancy.kcp.io" && self.workspace(cluster)["hasTenancy"] != true => {
+            Some(kind)
+                if kind.storage.group == "tenancy.kcp.io"
+                    && self.workspace(cluster)["hasTenancy"] != true =>
+            {
                 None
             }
             Some(_) => Some(id.to_owned()),
@@ -29,7 +33,10 @@ impl State {
     }
 
     pub(crate) fn tables(&self, cluster: &str) -> Vec<String> {
-        let served = self.store.below(Key::new(table::SERVED, cluster, "", "")).map(|(entry, _)| &entry.name);
+        let served = self
+            .store
+            .below(Key::new(table::SERVED, cluster, "", ""))
+            .map(|(entry, _)| &entry.name);
         BUILT_IN.keys().chain(served).filter_map(|id| self.table(cluster, id)).collect()
     }
 
@@ -42,32 +49,49 @@ impl State {
         self.changes.end_watches(table);
         self.kinds.remove(table);
         if let Ok(versions) = Versions::parse(spec) {
-            self.queue.extend(self.waiting.remove(&missing_kind(&versions.storage.id())).unwrap_or_default());
+            self.queue.extend(
+                self.waiting.remove(&missing_kind(&versions.storage.id())).unwrap_or_default(),
+            );
             self.kinds.insert(table.to_owned(), Arc::new(versions));
         }
     }
 
     /// Serves the kind of a table, unless another source has a kind with one of its names.
     pub(super) fn serve(&mut self, cluster: &str, source: &Value, table: &str) -> bool {
-        let Some(kind) = self.kinds.get(table).map(|versions| versions.storage.clone()) else { return false };
-        let is_in_conflict =
-            |other: &Kind| self.served(cluster, &other.id())["source"] != uid(source) && collide(&kind, other);
+        let Some(kind) = self.kinds.get(table).map(|versions| versions.storage.clone()) else {
+            return false;
+        };
+        let is_in_conflict = |other: &Kind| {
+            self.served(cluster, &other.id())["source"] != uid(source) && collide(&kind, other)
+        };
         let is_served = self.served(cluster, &kind.id())["source"] == uid(source);
         let tables = self.tables(cluster);
-        if !is_served && tables.iter().filter_map(|table| self.kinds.get(table)).any(|it| is_in_conflict(&it.storage)) {
+        if !is_served
+            && tables
+                .iter()
+                .filter_map(|table| self.kinds.get(table))
+                .any(|it| is_in_conflict(&it.storage))
+        {
             return false;
         }
-        self.index(&Key::new(table::SERVED, cluster, "", &kind.id()), &json!({"table": table, "source": uid(source)}));
+        self.index(
+            &Key::new(table::SERVED, cluster, "", &kind.id()),
+            &json!({"table": table, "source": uid(source)}),
+        );
         true
     }
 
-    /// Deletes the objects of a source's kinds, and then releases the source. Returns the finalizers that delay it.
+    /// Deletes the objects of a source's kinds, and then releases the source. Returns the
+    /// finalizers that delay it.
     pub(super) fn retire_kinds(&mut self, key: &Key, source: &mut Value) -> Vec<Value> {
         let mut finalizers = Vec::new();
         for entry in self.store.keys_below(Key::new(table::SERVED, &key.cluster, "", "")) {
             let mut served = self.store.get(&entry);
             if served["source"] == uid(source) {
-                let rest = self.clear([Key::new(served["table"].text(), &key.cluster, "", "")].into_iter(), key);
+                let rest = self.clear(
+                    [Key::new(served["table"].text(), &key.cluster, "", "")].into_iter(),
+                    key,
+                );
                 served["isTerminating"] = true.into();
                 self.index(&entry, if rest.is_empty() { &Value::Null } else { &served });
                 if rest.is_empty() {
@@ -92,11 +116,19 @@ impl State {
         }
         let is_served = self.serve(&key.cluster, definition, &table);
         definition["status"]["acceptedNames"] = definition["spec"]["names"].clone();
-        definition["status"]["storedVersions"] =
-            stored_versions(&definition["status"]["storedVersions"], storage_version(&definition["spec"]));
-        for (name, reason) in [("NamesAccepted", "NoConflicts"), ("Established", "InitialNamesAccepted")] {
-            let (status, reason) = if is_served { ("True", reason) } else { ("False", "NameConflict") };
-            set_condition(definition, json!({"type": name, "status": status, "reason": reason, "message": reason}));
+        definition["status"]["storedVersions"] = stored_versions(
+            &definition["status"]["storedVersions"],
+            storage_version(&definition["spec"]),
+        );
+        for (name, reason) in
+            [("NamesAccepted", "NoConflicts"), ("Established", "InitialNamesAccepted")]
+        {
+            let (status, reason) =
+                if is_served { ("True", reason) } else { ("False", "NameConflict") };
+            set_condition(
+                definition,
+                json!({"type": name, "status": status, "reason": reason, "message": reason}),
+            );
         }
     }
 }
@@ -108,14 +140,16 @@ pub(super) fn missing_kind(id: &str) -> Key {
 
 /// Adds a version to the list of those in which objects may be stored.
 pub(super) fn stored_versions(former: &Value, current: &Value) -> Value {
-    let versions: BTreeSet<&str> = former.items().iter().chain([current]).map(Value::text).collect();
+    let versions: BTreeSet<&str> =
+        former.items().iter().chain([current]).map(Value::text).collect();
     versions.into_iter().collect()
 }
 
 /// Names of resources are in lower case and names of kinds are not, so one comparison covers both.
 fn collide(one: &Kind, other: &Kind) -> bool {
     let names = |kind: &Kind| {
-        let fixed = ["plural", "singular", "kind", "listKind"].map(|field| kind.names[field].clone());
+        let fixed =
+            ["plural", "singular", "kind", "listKind"].map(|field| kind.names[field].clone());
         [&fixed[..], kind.names["shortNames"].items()].concat()
     };
     one.group == other.group && names(one).iter().any(|name| names(other).contains(name))

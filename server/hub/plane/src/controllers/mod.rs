@@ -1,6 +1,8 @@
-//! The built-in controllers. They run within the request that causes their work, so the next request sees the result.
+//! The built-in controllers. They run within the request that causes their work, so the next
+//! request sees the result.
 //!
-//! A controller gets an object and changes it in place. The object is written if it differs afterwards.
+//! A controller gets an object and changes it in place. The object is written if it differs
+//! afterwards.
 
 mod bindings;
 mod claims;
@@ -32,7 +34,9 @@ impl State {
             table::EXPORTED => self.define_kind(&key.name, &object),
             table::EXPORTS => self.reconcile_export(key, &mut object),
             _ if object.is_null() => return,
-            _ if !is_deleting(&object) && self.is_garbage(key, &object) => return drop(self.delete(key)),
+            _ if !is_deleting(&object) && self.is_garbage(key, &object) => {
+                return drop(self.delete(key));
+            }
             table::BINDINGS => self.reconcile_binding(key, &mut object),
             table::DEFINITIONS => self.reconcile_definition(key, &mut object),
             table::NAMESPACES if is_deleting(&object) => self.delete_namespace(key, &mut object),
@@ -60,8 +64,11 @@ impl State {
 /// Replaces the condition of the same type. Its time only changes with its status.
 fn set_condition(object: &mut Value, mut condition: Value) {
     let mut list = object["status"]["conditions"].items().to_vec();
-    let same = list.iter().find(|old| old["type"] == condition["type"] && old["status"] == condition["status"]);
-    condition["lastTransitionTime"] = same.map_or_else(|| now().into(), |old| old["lastTransitionTime"].clone());
+    let same = list
+        .iter()
+        .find(|old| old["type"] == condition["type"] && old["status"] == condition["status"]);
+    condition["lastTransitionTime"] =
+        same.map_or_else(|| now().into(), |old| old["lastTransitionTime"].clone());
     match list.iter_mut().find(|old| old["type"] == condition["type"]) {
         Some(old) => *old = condition,
         None => list.push(condition),
@@ -69,7 +76,8 @@ fn set_condition(object: &mut Value, mut condition: Value) {
     object["status"]["conditions"] = list.into();
 }
 
-/// Sets conditions in the style of kcp: true, or false with the reason and the message of a problem.
+/// Sets conditions in the style of kcp: true, or false with the reason and the message of a
+/// problem.
 fn report(object: &mut Value, types: &[&str], problem: Option<(&str, &str)>) {
     let mut condition = problem.map_or(json!({"status": "True"}), |(reason, message)| {
         let severity = match reason {

@@ -18,14 +18,17 @@ impl State {
         self.workspace(name)["id"].as_str().map(str::to_owned)
     }
 
-    /// Follows a reference such as `{"path": "root:shop", "name": "widgets"}`. Without a path it stays in the workspace.
+    /// Follows a reference such as `{"path": "root:shop", "name": "widgets"}`. Without a path it
+    /// stays in the workspace.
     pub(crate) fn referenced(&self, table: &str, reference: &Value, from: &Key) -> Key {
-        let path = reference["path"].as_str().filter(|path| !path.is_empty()).unwrap_or(&from.cluster);
+        let path =
+            reference["path"].as_str().filter(|path| !path.is_empty()).unwrap_or(&from.cluster);
         Key::new(table, self.resolve(path).as_deref().unwrap_or(path), "", reference["name"].text())
     }
 
     pub(crate) fn create_root(&mut self) {
-        let universal = json!({"spec": {"defaultAPIBindings": [{"path": "root", "export": "tenancy.kcp.io"}]}});
+        let universal =
+            json!({"spec": {"defaultAPIBindings": [{"path": "root", "export": "tenancy.kcp.io"}]}});
         self.create_cluster("root", "root", &universal);
         self.ensure(&Key::new(table::WORKSPACE_TYPES, "root", "", "universal"), universal);
     }
@@ -44,9 +47,14 @@ impl State {
         }
     }
 
-    pub(super) fn reconcile_workspace_type(&self, Key { cluster, name, .. }: &Key, object: &mut Value) {
+    pub(super) fn reconcile_workspace_type(
+        &self,
+        Key { cluster, name, .. }: &Key,
+        object: &mut Value,
+    ) {
         let url = |phase| format!("{}/services/{phase}workspaces/{cluster}:{name}", self.url);
-        let endpoints = ["initializing", "terminating"].map(|phase| json!({"type": phase, "url": url(phase)}));
+        let endpoints =
+            ["initializing", "terminating"].map(|phase| json!({"type": phase, "url": url(phase)}));
         object["status"]["virtualWorkspaces"] = json!(endpoints);
         report(object, &["Ready", "VirtualWorkspaceURLsReady"], None);
     }
@@ -70,14 +78,16 @@ impl State {
 
     /// Returns true when all objects of the workspace or namespace are gone.
     fn delete_contents(&mut self, cluster: &str, namespace: &str, waiting: &Key) -> bool {
-        let prefixes = self.tables(cluster).into_iter().map(|table| Key::new(&table, cluster, namespace, ""));
+        let prefixes =
+            self.tables(cluster).into_iter().map(|table| Key::new(&table, cluster, namespace, ""));
         self.clear(prefixes, waiting).is_empty()
     }
 
     /// Registers a workspace, and creates the objects that its type gives it.
     fn create_cluster(&mut self, id: &str, path: &str, workspace_type: &Value) {
         let bindings = workspace_type["spec"]["defaultAPIBindings"].items().iter();
-        let (tenancy, others): (Vec<_>, _) = bindings.partition(|binding| binding["export"] == "tenancy.kcp.io");
+        let (tenancy, others): (Vec<_>, _) =
+            bindings.partition(|binding| binding["export"] == "tenancy.kcp.io");
         let entry = json!({"id": id, "path": path, "hasTenancy": !tenancy.is_empty()});
         for name in [id, path] {
             self.index(&Key::new(table::CLUSTERS, name, "", ""), &entry);
@@ -88,7 +98,10 @@ impl State {
         for binding in others {
             let name = format!("{}-{}", binding["export"].text(), random_text(5));
             let reference = json!({"export": {"name": binding["export"], "path": binding["path"]}});
-            self.ensure(&Key::new(table::BINDINGS, id, "", &name), json!({"spec": {"reference": reference}}));
+            self.ensure(
+                &Key::new(table::BINDINGS, id, "", &name),
+                json!({"spec": {"reference": reference}}),
+            );
         }
     }
 }

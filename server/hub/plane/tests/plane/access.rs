@@ -15,7 +15,9 @@ async fn a_token_works_in_one_workspace_until_its_account_is_deleted() {
     robot.get(403, "/clusters/root:provider/api/v1/configmaps").await;
     robot.get(403, &format!("/clusters/{other}/api/v1/configmaps")).await;
     robot.get(404, &format!("/clusters/{other}/apis")).await;
-    admin.delete(200, &format!("/clusters/{own}/api/v1/namespaces/default/serviceaccounts/robot")).await;
+    admin
+        .delete(200, &format!("/clusters/{own}/api/v1/namespaces/default/serviceaccounts/robot"))
+        .await;
     admin.create(&own, object("ServiceAccount", "robot", json!({}))).await;
     robot.get(401, &format!("/clusters/{own}/api/v1/configmaps")).await;
 }
@@ -44,7 +46,8 @@ async fn only_a_new_account_gets_a_new_token() {
 async fn a_provider_gets_only_what_it_claims_and_the_tenant_accepts() {
     let (_plane, admin) = start(Settings::default()).await;
     let (provider, tenant) = admin.provider_and_tenant().await;
-    let shared = |name| object("ConfigMap", name, json!({"metadata": {"labels": {"shared": "yes"}}}));
+    let shared =
+        |name| object("ConfigMap", name, json!({"metadata": {"labels": {"shared": "yes"}}}));
     admin.create(&tenant, shared("shared")).await;
     admin.create(&tenant, object("ConfigMap", "private", json!({}))).await;
     admin.create("root", shared("unbound")).await;
@@ -53,7 +56,10 @@ async fn a_provider_gets_only_what_it_claims_and_the_tenant_accepts() {
     let endpoint = format!("/services/apiexport/{provider}/widgets/clusters");
     let maps = format!("{endpoint}/{tenant}/api/v1/namespaces/default/configmaps");
     let visible = robot.get(200, &format!("{maps}/shared")).await;
-    assert_eq!(robot.get(200, &format!("{endpoint}/*/api/v1/configmaps")).await["items"], json!([visible]));
+    assert_eq!(
+        robot.get(200, &format!("{endpoint}/*/api/v1/configmaps")).await["items"],
+        json!([visible])
+    );
     robot.get(404, &format!("{maps}/private")).await;
     robot.delete(403, &format!("{maps}/shared")).await;
     robot.delete(404, &format!("{endpoint}/*/api/v1/namespaces/default/configmaps")).await;
@@ -71,10 +77,14 @@ async fn a_provider_gets_only_what_it_claims_and_the_tenant_accepts() {
 async fn identities_of_exports_and_workspaces_cannot_be_forged() {
     let (_plane, admin) = start(Settings::default()).await;
     let (provider, _) = admin.provider_and_tenant().await;
-    let status = format!("PATCH /clusters/{provider}/apis/apis.kcp.io/v1alpha2/apiexports/widgets/status");
+    let status =
+        format!("PATCH /clusters/{provider}/apis/apis.kcp.io/v1alpha2/apiexports/widgets/status");
     admin.check(403, &status, json!({"status": {"identityHash": "stolen"}})).await;
     let patch = json!({"metadata": {"finalizers": null}, "spec": {"cluster": "root"}});
-    assert_eq!(admin.check(200, &format!("PATCH {WORKSPACES}/provider"), patch).await["spec"]["cluster"], provider);
+    assert_eq!(
+        admin.check(200, &format!("PATCH {WORKSPACES}/provider"), patch).await["spec"]["cluster"],
+        provider
+    );
     admin.delete(200, &format!("{WORKSPACES}/provider")).await;
     admin.get(403, &format!("/clusters/{provider}/api/v1/namespaces")).await;
     admin.get(200, "/clusters/root/api/v1/namespaces/default").await;

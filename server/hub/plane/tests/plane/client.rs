@@ -1,4 +1,5 @@
-//! A client for requests such as `POST /clusters/root/api/v1/namespaces`, and objects that several tests need.
+//! A client for requests such as `POST /clusters/root/api/v1/namespaces`, and objects that several
+//! tests need.
 
 use base64::Engine as _;
 use base64::prelude::BASE64_STANDARD;
@@ -29,11 +30,20 @@ impl Client {
     }
 
     /// Returns as soon as the head of the response has arrived.
-    pub(crate) async fn open(&self, request: &str, content_type: &str, body: String) -> (u16, Body) {
+    pub(crate) async fn open(
+        &self,
+        request: &str,
+        content_type: &str,
+        body: String,
+    ) -> (u16, Body) {
         let (method, path) = request.split_once(' ').unwrap();
-        let request = axum::http::Request::builder().method(method).uri(path).header("content-type", content_type);
+        let request = axum::http::Request::builder()
+            .method(method)
+            .uri(path)
+            .header("content-type", content_type);
         let request = request.header("authorization", format!("Bearer {}", self.token));
-        let response = self.http.send(request.body(Body::from(body.into_bytes())).unwrap()).await.unwrap();
+        let response =
+            self.http.send(request.body(Body::from(body.into_bytes())).unwrap()).await.unwrap();
         (response.status().as_u16(), response.into_body())
     }
 
@@ -78,7 +88,10 @@ impl Client {
     /// Creates a workspace below the root, and returns its id.
     pub(crate) async fn workspace(&self, name: &str) -> String {
         self.create("root", object("Workspace", name, json!({}))).await;
-        self.get(200, &format!("{WORKSPACES}/{name}")).await["spec"]["cluster"].as_str().unwrap().to_owned()
+        self.get(200, &format!("{WORKSPACES}/{name}")).await["spec"]["cluster"]
+            .as_str()
+            .unwrap()
+            .to_owned()
     }
 
     /// Creates a service account that administers a workspace.
@@ -86,12 +99,15 @@ impl Client {
         for object in account() {
             self.create(cluster, object).await;
         }
-        let secret = self.get(200, &format!("/clusters/{cluster}/api/v1/namespaces/default/secrets/token")).await;
+        let secret = self
+            .get(200, &format!("/clusters/{cluster}/api/v1/namespaces/default/secrets/token"))
+            .await;
         let token = BASE64_STANDARD.decode(secret["data"]["token"].as_str().unwrap()).unwrap();
         Self { http: self.http.clone(), token: String::from_utf8(token).unwrap() }
     }
 
-    /// Creates the workspace `provider`, which exports widgets, and `tenant`, which binds them. Returns their ids.
+    /// Creates the workspace `provider`, which exports widgets, and `tenant`, which binds them.
+    /// Returns their ids.
     pub(crate) async fn provider_and_tenant(&self) -> (String, String) {
         let (provider, tenant) = (self.workspace("provider").await, self.workspace("tenant").await);
         let [schema, export, binding] = exported_widgets();
@@ -113,7 +129,10 @@ pub(crate) fn object(kind: &str, name: &str, mut fields: Value) -> Value {
         "Workspace" | "WorkspaceType" => "tenancy.kcp.io/v1alpha1",
         _ => "v1",
     };
-    json_patch::merge(&mut fields, &json!({"apiVersion": version, "kind": kind, "metadata": {"name": name}}));
+    json_patch::merge(
+        &mut fields,
+        &json!({"apiVersion": version, "kind": kind, "metadata": {"name": name}}),
+    );
     fields
 }
 
@@ -133,7 +152,11 @@ pub(crate) fn path(cluster: &str, object: &Value) -> String {
 pub(crate) fn collection(cluster: &str, object: &Value) -> String {
     let [version, kind] = ["apiVersion", "kind"].map(|name| object[name].as_str().unwrap());
     let api = if version == "v1" { "api" } else { "apis" };
-    let namespace = if version == "v1" && kind != "Namespace" || kind == "Lease" { "/namespaces/default" } else { "" };
+    let namespace = if version == "v1" && kind != "Namespace" || kind == "Lease" {
+        "/namespaces/default"
+    } else {
+        ""
+    };
     format!("/clusters/{cluster}/{api}/{version}{namespace}/{}s", kind.to_lowercase())
 }
 
@@ -144,11 +167,16 @@ pub(crate) fn account() -> [Value; 3] {
     [
         object("ServiceAccount", "robot", json!({})),
         object("ClusterRoleBinding", "robot", json!({"roleRef": role, "subjects": [subject]})),
-        object("Secret", "token", json!({"type": "kubernetes.io/service-account-token", "metadata": metadata})),
+        object(
+            "Secret",
+            "token",
+            json!({"type": "kubernetes.io/service-account-token", "metadata": metadata}),
+        ),
     ]
 }
 
-/// The provider claims `update` and the tenant accepts `delete`, in addition to the verbs on which they agree.
+/// The provider claims `update` and the tenant accepts `delete`, in addition to the verbs on which
+/// they agree.
 pub(crate) fn exported_widgets() -> [Value; 3] {
     let export = json!({
         "resources": [{"group": "example.com", "name": "widgets", "schema": "v1.widgets.example.com"}],

@@ -26,12 +26,16 @@ fn kind() -> ApiResource {
 
 async fn widgets_api(plane: &Plane) -> Widgets {
     let mut config = Config::new(format!("{}/clusters/root", plane.url()).parse().unwrap());
-    config.auth_info = AuthInfo { token: Some(plane.admin_token().to_owned().into()), ..AuthInfo::default() };
+    config.auth_info =
+        AuthInfo { token: Some(plane.admin_token().to_owned().into()), ..AuthInfo::default() };
     let client = Client::try_from(config).unwrap();
     let metadata = json!({"name": "widgets.example.com"});
     let definition = json!({"metadata": metadata, "spec": widgets(Some("openAPIV3Schema"))});
     let definitions = Api::<CustomResourceDefinition>::all(client.clone());
-    definitions.create(&PostParams::default(), &serde_json::from_value(definition).unwrap()).await.unwrap();
+    definitions
+        .create(&PostParams::default(), &serde_json::from_value(definition).unwrap())
+        .await
+        .unwrap();
     Api::all_with(client, &kind())
 }
 
@@ -42,22 +46,33 @@ async fn reconcile(
 ) -> Result<Action, kube::runtime::finalizer::Error<kube::Error>> {
     finalizer(&api, "example.com/cleanup", widget, |event| async {
         if let Event::Apply(widget) = event {
-            let status = object("Widget", &widget.name_any(), json!({"status": {"size": widget.data["spec"]["size"]}}));
-            api.patch_status(&widget.name_any(), &PatchParams::apply("test").force(), &Patch::Apply(&status)).await?;
+            let status = object(
+                "Widget",
+                &widget.name_any(),
+                json!({"status": {"size": widget.data["spec"]["size"]}}),
+            );
+            api.patch_status(
+                &widget.name_any(),
+                &PatchParams::apply("test").force(),
+                &Patch::Apply(&status),
+            )
+            .await?;
         }
         Ok(Action::await_change())
     })
     .await
 }
 
-/// Runs a new controller until the condition holds for the names of the objects that it has reconciled.
+/// Runs a new controller until the condition holds for the names of the objects that it has
+/// reconciled.
 async fn run(api: &Widgets, is_done: impl Fn(&BTreeSet<String>) -> bool) {
     let controller = Controller::new_with(api.clone(), watcher::Config::default(), kind());
     let events = controller.run(reconcile, |_, _, _| Action::await_change(), Arc::new(api.clone()));
     let mut events = std::pin::pin!(events);
     let mut reconciled = BTreeSet::new();
     while !is_done(&reconciled) {
-        let result = tokio::time::timeout(Duration::from_mins(1), events.next()).await.unwrap().unwrap();
+        let result =
+            tokio::time::timeout(Duration::from_mins(1), events.next()).await.unwrap().unwrap();
         reconciled.insert(result.unwrap().0.name);
     }
 }
@@ -72,11 +87,20 @@ async fn a_controller_converges_and_then_writes_nothing() {
     }
     let created = plane.version();
     run(&api, |reconciled| reconciled.len() == WIDGETS).await;
-    // The first run may end between the two writes for an object, and the second one completes them.
+    // The first run may end between the two writes for an object, and the second one completes
+    // them.
     run(&api, |reconciled| reconciled.len() == WIDGETS).await;
-    assert_eq!(plane.version() - created, 2 * WIDGETS as u64, "a finalizer and a status for each object");
+    assert_eq!(
+        plane.version() - created,
+        2 * WIDGETS as u64,
+        "a finalizer and a status for each object"
+    );
     run(&api, |reconciled| reconciled.len() == WIDGETS).await;
-    assert_eq!(plane.version() - created, 2 * WIDGETS as u64, "nothing has changed, so nothing is written");
+    assert_eq!(
+        plane.version() - created,
+        2 * WIDGETS as u64,
+        "nothing has changed, so nothing is written"
+    );
 
     for widget in api.list(&ListParams::default().limit(7)).await.unwrap() {
         assert_eq!(widget.data["status"]["size"], widget.data["spec"]["size"]);

@@ -17,7 +17,8 @@ async fn kubectl_applies_and_reads_objects() {
     let plane = Plane::start(Settings::default()).await.unwrap();
     std::fs::write(folder.path().join("config"), plane.kubeconfig()).unwrap();
     std::fs::write(folder.path().join("objects.yaml"), OBJECTS).unwrap();
-    std::fs::write(folder.path().join("changed.yaml"), OBJECTS.replace(r#""b""#, r#""c""#)).unwrap();
+    std::fs::write(folder.path().join("changed.yaml"), OBJECTS.replace(r#""b""#, r#""c""#))
+        .unwrap();
     for (arguments, expected) in [
         ("apply -f objects.yaml", "configmap/note created"),
         ("apply -f objects.yaml", "configmap/note unchanged"),
@@ -29,9 +30,17 @@ async fn kubectl_applies_and_reads_objects() {
         ("get ns", "default"),
     ] {
         let mut command = Command::new(&kubectl);
-        command.args(arguments.split(' ')).current_dir(&folder).env("KUBECONFIG", "config").env("HOME", folder.path());
+        command
+            .args(arguments.split(' '))
+            .current_dir(&folder)
+            .env("KUBECONFIG", "config")
+            .env("HOME", folder.path());
         let output = tokio::task::spawn_blocking(move || command.output()).await.unwrap().unwrap();
-        let [stdout, stderr] = [output.stdout, output.stderr].map(|bytes| String::from_utf8(bytes).unwrap());
-        assert!(output.status.success() && stdout.contains(expected), "kubectl {arguments}: {stdout}{stderr}");
+        let [stdout, stderr] =
+            [output.stdout, output.stderr].map(|bytes| String::from_utf8(bytes).unwrap());
+        assert!(
+            output.status.success() && stdout.contains(expected),
+            "kubectl {arguments}: {stdout}{stderr}"
+        );
     }
 }

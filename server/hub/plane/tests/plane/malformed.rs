@@ -21,15 +21,28 @@ async fn excessive_requests_are_rejected() {
     assert_eq!(admin.open(&post, "application/json", " ".repeat((3 << 20) + 1)).await.0, 413);
 }
 
-/// Replaces each value of some valid objects with values of other types. A panic would close the connection.
+/// Replaces each value of some valid objects with values of other types. A panic would close the
+/// connection.
 #[tokio::test]
 async fn values_of_any_type_get_a_response() {
     let (_plane, admin) = start(Settings::default()).await;
     let (cluster, _) = admin.provider_and_tenant().await;
     let others = [
-        object("CustomResourceDefinition", "widgets.example.com", json!({"spec": widgets(Some("openAPIV3Schema"))})),
-        object("Workspace", "child", json!({"spec": {"type": {"name": "universal", "path": "root"}}, "status": {}})),
-        object("Secret", "key", json!({"data": {}, "stringData": {"a": "b"}, "metadata": {"labels": {"a": "b"}}})),
+        object(
+            "CustomResourceDefinition",
+            "widgets.example.com",
+            json!({"spec": widgets(Some("openAPIV3Schema"))}),
+        ),
+        object(
+            "Workspace",
+            "child",
+            json!({"spec": {"type": {"name": "universal", "path": "root"}}, "status": {}}),
+        ),
+        object(
+            "Secret",
+            "key",
+            json!({"data": {}, "stringData": {"a": "b"}, "metadata": {"labels": {"a": "b"}}}),
+        ),
     ];
     for valid in exported_widgets().into_iter().rev().chain(account()).chain(others) {
         let collection = collection(&cluster, &valid);

@@ -11,14 +11,26 @@ async fn a_namespace_is_removed_after_its_last_object() {
     admin.create("root", object("Namespace", "shop", json!({}))).await;
     let post = format!("POST {namespace}/configmaps");
     for name in names {
-        admin.check(201, &post, object("ConfigMap", name, json!({"metadata": {"finalizers": ["a.b/c"]}}))).await;
+        admin
+            .check(
+                201,
+                &post,
+                object("ConfigMap", name, json!({"metadata": {"finalizers": ["a.b/c"]}})),
+            )
+            .await;
     }
     admin.delete(403, "/clusters/root/api/v1/namespaces/default").await;
     admin.delete(200, namespace).await;
     admin.check(403, &post, object("ConfigMap", "late", json!({}))).await;
     for name in names {
         assert_eq!(admin.get(200, namespace).await["status"]["phase"], "Terminating");
-        admin.patch(200, &format!("{namespace}/configmaps/{name}"), json!({"metadata": {"finalizers": null}})).await;
+        admin
+            .patch(
+                200,
+                &format!("{namespace}/configmaps/{name}"),
+                json!({"metadata": {"finalizers": null}}),
+            )
+            .await;
     }
     admin.get(404, namespace).await;
 }
@@ -58,14 +70,22 @@ async fn only_one_candidate_takes_a_lease() {
 #[tokio::test]
 async fn managers_apply_their_own_items_of_a_list() {
     let (_plane, admin) = start(Settings::default()).await;
-    for (manager, applied, expected) in
-        [("one", "aa bb", "aa bb"), ("two", "bb cc", "aa bb cc"), ("one", "", "bb cc"), ("two", "cc", "cc")]
-    {
-        let claim = |name| json!({"resource": name, "verbs": ["get"], "group": "a.b", "identityHash": "1"});
+    for (manager, applied, expected) in [
+        ("one", "aa bb", "aa bb"),
+        ("two", "bb cc", "aa bb cc"),
+        ("one", "", "bb cc"),
+        ("two", "cc", "cc"),
+    ] {
+        let claim =
+            |name| json!({"resource": name, "verbs": ["get"], "group": "a.b", "identityHash": "1"});
         let claims = |names: &'static str| names.split_whitespace().map(claim).collect::<Value>();
-        let export = object("APIExport", "shop", json!({"spec": {"permissionClaims": claims(applied)}}));
+        let export =
+            object("APIExport", "shop", json!({"spec": {"permissionClaims": claims(applied)}}));
         let request = format!("PATCH {}/shop?fieldManager={manager}", collection("root", &export));
-        assert_eq!(admin.send(&request, &export).await.1["spec"]["permissionClaims"], claims(expected));
+        assert_eq!(
+            admin.send(&request, &export).await.1["spec"]["permissionClaims"],
+            claims(expected)
+        );
     }
     // The identity is no part of a claim's key.
     let claim = json!({"resource": "cc", "verbs": ["get"], "group": "a.b", "identityHash": "2"});
@@ -83,7 +103,10 @@ async fn dry_runs_and_repeated_applies_write_nothing() {
     let (plane, admin) = start(Settings::default()).await;
     let secret = object("Secret", "key", json!({"stringData": {"a": "b"}}));
     let path = format!("{}/key?fieldManager=test", collection("root", &secret));
-    assert_eq!(admin.check(201, &format!("PATCH {path}"), secret.clone()).await["data"], json!({"a": "Yg=="}));
+    assert_eq!(
+        admin.check(201, &format!("PATCH {path}"), secret.clone()).await["data"],
+        json!({"a": "Yg=="})
+    );
     let version = plane.version();
     admin.check(200, &format!("PATCH {path}"), secret).await;
     admin.check(200, &format!("PATCH {path}&dryRun=All"), object("Secret", "key", json!({}))).await;
@@ -100,14 +123,17 @@ async fn a_watch_that_falls_behind_continues_without_a_gap() {
     }
     let watch = |version: u64| format!("GET {CONFIG_MAPS}?watch=true&resourceVersion={version}");
     let count = async |body: kube::client::Body| {
-        String::from_utf8_lossy(&body.collect_bytes().await.unwrap()).matches(r#""type":"DELETED""#).count()
+        String::from_utf8_lossy(&body.collect_bytes().await.unwrap())
+            .matches(r#""type":"DELETED""#)
+            .count()
     };
     let version = plane.version();
     let (_, first) = admin.open(&watch(version), "", String::new()).await;
     admin.delete(200, CONFIG_MAPS).await;
     let seen = count(first).await;
     assert!(seen < OBJECTS);
-    let (_, second) =
-        admin.open(&format!("{}&timeoutSeconds=1", watch(version + seen as u64)), "", String::new()).await;
+    let (_, second) = admin
+        .open(&format!("{}&timeoutSeconds=1", watch(version + seen as u64)), "", String::new())
+        .await;
     assert_eq!(seen + count(second).await, OBJECTS);
 }

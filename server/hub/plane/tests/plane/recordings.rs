@@ -6,7 +6,8 @@ use std::process::Command;
 
 const PLAYER: &str = concat!(env!("CARGO_MANIFEST_DIR"), "/tests/player/replay.py");
 
-/// A kcp with a single shard accepts paths from service accounts. One with several shards does not, nor does this one.
+/// A kcp with a single shard accepts paths from service accounts. One with several shards does not,
+/// nor does this one.
 const DIFFERENT: &str = "authorization: 1 of 30 exchanges differ\n  its own workspace, by path\n";
 
 #[tokio::test(flavor = "multi_thread")]
@@ -16,7 +17,10 @@ async fn responses_equal_those_of_a_real_kcp() {
     let plane = Plane::start(Settings::default()).await.unwrap();
     let mut player = Command::new(python);
     // `-B` keeps `__pycache__` out of the source tree.
-    player.args(["-B", PLAYER, "--wait", "2", "--"]).arg(folder).args([plane.url(), plane.admin_token()]);
+    player
+        .args(["-B", PLAYER, "--wait", "2", "--"])
+        .arg(folder)
+        .args([plane.url(), plane.admin_token()]);
     let output = tokio::task::spawn_blocking(move || player.output()).await.unwrap().unwrap();
     let text = String::from_utf8(output.stdout).unwrap();
     let errors = String::from_utf8_lossy(&output.stderr);

@@ -17,7 +17,9 @@ async fn objects_and_pending_deletions_survive_a_restart() {
     let (_, tenant) = admin.provider_and_tenant().await;
     let widgets = format!("/clusters/{tenant}/apis/example.com/v1/widgets");
     let binding = format!("/clusters/{tenant}/apis/apis.kcp.io/v1alpha2/apibindings/widgets");
-    admin.create(&tenant, object("Widget", "held", json!({"metadata": {"finalizers": ["a.b/c"]}}))).await;
+    admin
+        .create(&tenant, object("Widget", "held", json!({"metadata": {"finalizers": ["a.b/c"]}})))
+        .await;
     admin.create(&tenant, object("Widget", "deleted", json!({}))).await;
     admin.delete(200, &format!("{WORKSPACES}/provider")).await;
     admin.delete(200, &binding).await;
@@ -34,8 +36,13 @@ async fn objects_and_pending_deletions_survive_a_restart() {
     assert_eq!(admin.get(200, &widgets).await["items"], json!([held]));
     let workspace = admin.get(200, &format!("{WORKSPACES}/tenant")).await;
     assert_eq!(workspace["spec"]["URL"], format!("{}/clusters/root:tenant", plane.url()));
-    assert_eq!(admin.get(200, &format!("{widgets}?watch=1&resourceVersion={version}")).await["object"]["code"], 410);
-    admin.check(200, &format!("PATCH {widgets}/held"), json!({"metadata": {"finalizers": null}})).await;
+    assert_eq!(
+        admin.get(200, &format!("{widgets}?watch=1&resourceVersion={version}")).await["object"]["code"],
+        410
+    );
+    admin
+        .check(200, &format!("PATCH {widgets}/held"), json!({"metadata": {"finalizers": null}}))
+        .await;
     admin.get(404, &binding).await;
 }
 
@@ -43,11 +50,13 @@ async fn objects_and_pending_deletions_survive_a_restart() {
 async fn a_restart_keeps_the_address_and_replaces_the_token() {
     let folder = tempfile::tempdir().unwrap();
     let data = folder.path().join("plane.data");
-    let settings = Settings { listen: reserve_address(), data: Some(data.clone()), ..Settings::default() };
+    let settings =
+        Settings { listen: reserve_address(), data: Some(data.clone()), ..Settings::default() };
     let (plane, former) = start(settings.clone()).await;
     let robot = former.account("root").await;
     let claims = |names: &[&str]| {
-        let claims: Vec<_> = names.iter().map(|name| json!({"resource": name, "verbs": ["get"]})).collect();
+        let claims: Vec<_> =
+            names.iter().map(|name| json!({"resource": name, "verbs": ["get"]})).collect();
         object("APIExport", "shop", json!({"spec": {"permissionClaims": claims}}))
     };
     let apply = format!("{}?fieldManager=init", path("root", &claims(&[])));
@@ -61,7 +70,8 @@ async fn a_restart_keeps_the_address_and_replaces_the_token() {
     let text = std::fs::read_to_string(&data).unwrap();
     let key = r#"\\\"resource\\\":"#;
     assert!(text.contains(key));
-    std::fs::write(&data, text.replace(key, &format!(r#"\\\"identityHash\\\":\\\"\\\",{key}"#))).unwrap();
+    std::fs::write(&data, text.replace(key, &format!(r#"\\\"identityHash\\\":\\\"\\\",{key}"#)))
+        .unwrap();
 
     let (_plane, admin) = start(settings).await;
     former.reconnect(&admin).get(401, WORKSPACES).await;
@@ -84,7 +94,8 @@ async fn stored_values_that_are_now_invalid_do_not_block_updates() {
     });
     let mut spec = crate::client::widgets(Some("openAPIV3Schema"));
     spec["versions"][0]["schema"]["openAPIV3Schema"]["properties"]["spec"]["properties"] = fields;
-    let definition = object("CustomResourceDefinition", "widgets.example.com", json!({"spec": spec}));
+    let definition =
+        object("CustomResourceDefinition", "widgets.example.com", json!({"spec": spec}));
     admin.create("root", definition.clone()).await;
     let spec = json!({"range": "all", "ranges": ["all"], "routes": [{"id": 1, "to": "all"}]});
     let widget = object("Widget", "one", json!({"spec": spec}));
@@ -96,7 +107,8 @@ async fn stored_values_that_are_now_invalid_do_not_block_updates() {
 
     // Earlier releases did not check `cidr`, and admitted patterns that Go rejects.
     let text = std::fs::read_to_string(&data).unwrap();
-    std::fs::write(&data, text.replace("unchecked", "cidr").replace("^lower$", "(?x) ^lower$")).unwrap();
+    std::fs::write(&data, text.replace("unchecked", "cidr").replace("^lower$", "(?x) ^lower$"))
+        .unwrap();
 
     let (_plane, admin) = start(settings).await;
     let one = path("root", &widget);

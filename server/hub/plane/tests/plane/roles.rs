@@ -1,4 +1,5 @@
-//! Cluster roles: reviews of any user's access, and the protection against granting more than one has.
+//! Cluster roles: reviews of any user's access, and the protection against granting more than one
+//! has.
 
 use crate::client::{Client, object, start};
 use counterpart_plane::Settings;
@@ -25,8 +26,7 @@ async fn a_review_needs_access_to_the_workspace_and_a_rule() {
     let (_plane, admin) = start(Settings::default()).await;
     let shop = admin.workspace("shop").await;
     admin.create(&shop, object("Workspace", "child", json!({}))).await;
-    let rule =
-        json!({"verbs": ["use"], "apiGroups": ["apis.kcp.io"], "resources": ["apibindings"], "resourceNames": ["a"]});
+    let rule = json!({"verbs": ["use"], "apiGroups": ["apis.kcp.io"], "resources": ["apibindings"], "resourceNames": ["a"]});
     for object in [
         role("user", &rule),
         role("pages", &json!({"verbs": ["get"], "nonResourceURLs": ["/pages/*"]})),
@@ -37,7 +37,8 @@ async fn a_review_needs_access_to_the_workspace_and_a_rule() {
     ] {
         admin.create(&shop, object).await;
     }
-    let path = |verb: &str, path: &str| json!({"nonResourceAttributes": {"verb": verb, "path": path}});
+    let path =
+        |verb: &str, path: &str| json!({"nonResourceAttributes": {"verb": verb, "path": path}});
     let binding = |verb: &str, name: &str| json!({"resourceAttributes": {"verb": verb, "group": "apis.kcp.io", "resource": "apibindings", "name": name}});
     for (cluster, user, groups, mut spec, expected) in [
         ("root:shop", "ada", "", binding("delete", "a"), true),
@@ -63,7 +64,9 @@ async fn a_review_needs_access_to_the_workspace_and_a_rule() {
     review(&admin, 422, &shop, &json!({"user": "ada"})).await;
     review(&admin, 422, &shop, &path("access", "/")).await;
     review(&admin.account("root").await, 403, &shop, &json!({"user": "ada"})).await;
-    admin.get(405, &format!("/clusters/{shop}/apis/authorization.k8s.io/v1/subjectaccessreviews")).await;
+    admin
+        .get(405, &format!("/clusters/{shop}/apis/authorization.k8s.io/v1/subjectaccessreviews"))
+        .await;
 }
 
 #[tokio::test]
@@ -71,7 +74,14 @@ async fn users_grant_only_what_they_have() {
     let (_plane, admin) = start(Settings::default()).await;
     let shop = admin.workspace("shop").await;
     let robot = admin.account(&shop).await;
-    admin.delete(200, &format!("/clusters/{shop}/apis/rbac.authorization.k8s.io/v1/clusterrolebindings/robot")).await;
+    admin
+        .delete(
+            200,
+            &format!(
+                "/clusters/{shop}/apis/rbac.authorization.k8s.io/v1/clusterrolebindings/robot"
+            ),
+        )
+        .await;
     let rule = |verb: &str, resource: &str| json!({"verbs": [verb], "apiGroups": ["*"], "resources": [resource]});
     admin.create(&shop, role("creator", &rule("create", "*"))).await;
     admin.create(&shop, grant("creator", "Group", "system:serviceaccounts")).await;

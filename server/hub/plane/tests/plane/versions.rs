@@ -4,7 +4,8 @@ use crate::client::{Client, exported_widgets, object, path, start, widgets, with
 use counterpart_plane::Settings;
 use serde_json::{Value, json};
 
-/// Exports a schema in which `v2` has `color` in addition to `size`. A version is its name, with `*` for storage.
+/// Exports a schema in which `v2` has `color` in addition to `size`. A version is its name, with
+/// `*` for storage.
 async fn upgrade(admin: &Client, provider: &str, name: &str, versions: &[&str]) {
     let [schema, export, _] = exported_widgets();
     let version = |text: &&str| {
@@ -28,17 +29,23 @@ async fn objects_survive_a_new_version_and_are_served_in_each() {
     let (provider, tenant) = admin.provider_and_tenant().await;
     let widgets = |version: &str| format!("/clusters/{tenant}/apis/example.com/{version}/widgets");
     let (first, second) = (format!("{}/one", widgets("v1")), format!("{}/one", widgets("v2")));
-    let created = admin.create(&tenant, object("Widget", "one", json!({"spec": {"size": 1}}))).await;
+    let created =
+        admin.create(&tenant, object("Widget", "one", json!({"spec": {"size": 1}}))).await;
     admin.get(404, &second).await;
-    let (_, former) = admin.open(&format!("GET {}?watch=true", widgets("v1")), "", String::new()).await;
+    let (_, former) =
+        admin.open(&format!("GET {}?watch=true", widgets("v1")), "", String::new()).await;
 
     upgrade(&admin, &provider, "b", &["v1*", "v2"]).await;
     // The watch ends with its schema.
     former.collect_bytes().await.unwrap();
     let converted = with(&created, &json!({"apiVersion": "example.com/v2"}));
-    let all = format!("/services/apiexport/{provider}/widgets/clusters/*/apis/example.com/v2/widgets");
+    let all =
+        format!("/services/apiexport/{provider}/widgets/clusters/*/apis/example.com/v2/widgets");
     assert_eq!(admin.get(200, &all).await["items"], json!([converted]));
-    assert_eq!(admin.get(200, &format!("{all}?watch=true&timeoutSeconds=0")).await["object"], converted);
+    assert_eq!(
+        admin.get(200, &format!("{all}?watch=true&timeoutSeconds=0")).await["object"],
+        converted
+    );
     // The storage version has no place for a color.
     let red = json!({"spec": {"color": "red"}});
     assert_eq!(admin.patch(200, &second, red.clone()).await["spec"], json!({"size": 1}));
@@ -61,7 +68,8 @@ async fn objects_survive_a_new_version_and_are_served_in_each() {
 async fn a_definition_keeps_the_versions_that_it_has_stored() {
     let (_plane, admin) = start(Settings::default()).await;
     let spec = widgets(Some("openAPIV3Schema"));
-    let definition = object("CustomResourceDefinition", "widgets.example.com", json!({"spec": spec}));
+    let definition =
+        object("CustomResourceDefinition", "widgets.example.com", json!({"spec": spec}));
     let definition = path("root", &admin.create("root", definition).await);
     let retired = with(&spec["versions"][0], &json!({"served": false, "storage": false}));
     let second = with(&spec["versions"][0], &json!({"name": "v2"}));

@@ -20,7 +20,8 @@ use std::collections::BTreeSet;
 use std::fmt::Debug;
 use std::time::{Duration, Instant};
 
-/// The owner of the fields that `init` applies. Fields and list items of other owners stay as they are.
+/// The owner of the fields that `init` applies. Fields and list items of other owners stay as they
+/// are.
 const MANAGER: &str = "counterpart-provider";
 /// The annotation in which kcp records the path of an export's workspace.
 const PATH: &str = "kcp.io/path";
@@ -31,7 +32,8 @@ const LONGEST_PAUSE: Duration = Duration::from_secs(2);
 /// How long even a caller that does not want to wait gives kcp to notice a new export.
 const CACHE_DELAY: Duration = Duration::from_secs(30);
 
-/// Settings of [`Provider::bootstrap_with`]. By default it does not wait for the control plane, and refuses to lose data.
+/// Settings of [`Provider::bootstrap_with`]. By default it does not wait for the control plane, and
+/// refuses to lose data.
 ///
 /// ```
 /// use counterpart_provider::BootstrapOptions;
@@ -46,14 +48,15 @@ pub struct BootstrapOptions {
 }
 
 impl BootstrapOptions {
-    /// Tries again for this long while the control plane is unavailable, or the workspace of the provider is not
-    /// complete yet.
+    /// Tries again for this long while the control plane is unavailable, or the workspace of the
+    /// provider is not complete yet.
     #[must_use]
     pub fn wait(self, wait: Duration) -> Self {
         Self { wait, ..self }
     }
 
-    /// Applies the manifest even if objects of tenants become unreadable, for example because it drops a stored version.
+    /// Applies the manifest even if objects of tenants become unreadable, for example because it
+    /// drops a stored version.
     #[must_use]
     pub fn allow_data_loss(self) -> Self {
         Self { allows_data_loss: true, ..self }
@@ -83,14 +86,15 @@ impl<R: FnMut(&str, &str)> Progress<R> {
 }
 
 impl Provider {
-    /// Creates or updates, in this order: the schemas, their export, its endpoint slice, the grant to bind it, and the
-    /// catalogue entry. The entry is last, so tenants only see a provider that they can enable.
+    /// Creates or updates, in this order: the schemas, their export, its endpoint slice, the grant
+    /// to bind it, and the catalogue entry. The entry is last, so tenants only see a provider that
+    /// they can enable.
     ///
-    /// It is safe to call this again, also after an interruption. `report` receives kind and name of each object that is
-    /// up to date, and warnings go to the log.
+    /// It is safe to call this again, also after an interruption. `report` receives kind and name
+    /// of each object that is up to date, and warnings go to the log.
     ///
-    /// If the kubeconfig is that of another workspace, or the manifest would make objects of tenants unreadable, this
-    /// fails before it changes anything.
+    /// If the kubeconfig is that of another workspace, or the manifest would make objects of
+    /// tenants unreadable, this fails before it changes anything.
     pub async fn bootstrap(&self, report: impl FnMut(&str, &str)) -> Result<(), Error> {
         self.bootstrap_with(&BootstrapOptions::default(), report).await
     }
@@ -109,9 +113,16 @@ impl Provider {
         let schemas = self.0.manifest.parse_schemas()?;
         let (start, mut pause) = (Instant::now(), FIRST_PAUSE);
         loop {
-            match self.run_steps(&schemas, options, &mut progress).await.map_err(|error| self.advise(error)) {
-                // kcp checks a slice against a cache, which lacks the export right after its creation.
-                Err(error) if error.to_string().contains("no permission to bind") && start.elapsed() < CACHE_DELAY => {}
+            match self
+                .run_steps(&schemas, options, &mut progress)
+                .await
+                .map_err(|error| self.advise(error))
+            {
+                // kcp checks a slice against a cache, which lacks the export right after its
+                // creation.
+                Err(error)
+                    if error.to_string().contains("no permission to bind")
+                        && start.elapsed() < CACHE_DELAY => {}
                 Err(error) if may_pass(&error) && start.elapsed() < options.wait => {
                     progress.warn([format!("waiting for the workspace of the provider: {error}")]);
                 }
@@ -129,7 +140,8 @@ impl Provider {
             && status.code == 401
         {
             let advice = self.kubeconfig_advice();
-            status.message = format!("{}; if the token has been replaced, {advice}", status.message);
+            status.message =
+                format!("{}; if the token has been replaced, {advice}", status.message);
         }
         error
     }
@@ -164,28 +176,34 @@ impl Provider {
     }
 
     async fn create_schema(&self, schema: &APIResourceSchema) -> Result<(), Error> {
-        let present = create_if_missing(&Api::all(self.own_workspace()), schema).await.map_err(|error| {
-            let is_invalid = is_invalid_object(&error);
-            let error = Error::from(error);
-            if is_invalid {
-                Error::invalid(format_args!("the definition of `{}`", kind_name(schema)), error)
-            } else {
-                error
-            }
-        })?;
+        let present =
+            create_if_missing(&Api::all(self.own_workspace()), schema).await.map_err(|error| {
+                let is_invalid = is_invalid_object(&error);
+                let error = Error::from(error);
+                if is_invalid {
+                    Error::invalid(format_args!("the definition of `{}`", kind_name(schema)), error)
+                } else {
+                    error
+                }
+            })?;
         if content(&present) == content(schema) {
             return Ok(());
         }
-        let reason = "it exists with different content, and schemas cannot change; give the new one another name";
+        let reason = "it exists with different content, and schemas cannot change; give the new \
+                      one another name";
         Err(Error::invalid(format_args!("schema `{}`", schema.name_any()), reason))
     }
 
-    /// When a tenant binds an export, kcp updates the slices that have the same path as the binding. It accepts one
-    /// without a path, but leaves it empty. The reference of a slice cannot change, so a slice with another is replaced.
+    /// When a tenant binds an export, kcp updates the slices that have the same path as the
+    /// binding. It accepts one without a path, but leaves it empty. The reference of a slice cannot
+    /// change, so a slice with another is replaced.
     async fn create_slice(&self, export: &APIExport) -> Result<(), Error> {
         let name = export.name_any();
         let path = export.annotations().get(PATH).ok_or_else(|| {
-            Error::invalid(format_args!("export `{name}`"), format_args!("kcp has not set the annotation `{PATH}`"))
+            Error::invalid(
+                format_args!("export `{name}`"),
+                format_args!("kcp has not set the annotation `{PATH}`"),
+            )
         })?;
         let export = ExportReference { path: path.clone(), name: name.clone() };
         let slice = APIExportEndpointSlice::new(&name, EndpointSliceSpec { export });
@@ -196,13 +214,20 @@ impl Provider {
         Ok(())
     }
 
-    /// A warning for each subject that the grant has now and will lose, since its list is replaced as a whole.
+    /// A warning for each subject that the grant has now and will lose, since its list is replaced
+    /// as a whole.
     async fn withdrawn_grants(&self, name: &str) -> Result<Vec<String>, Error> {
-        let present = if_found(Api::<ClusterRoleBinding>::all(self.own_workspace()).get(name).await)?;
+        let present =
+            if_found(Api::<ClusterRoleBinding>::all(self.own_workspace()).get(name).await)?;
         let mut subjects = present.and_then(|binding| binding.subjects).unwrap_or_default();
-        subjects.retain(|subject| subject.kind != "Group" || !self.0.manifest.bind_groups.contains(&subject.name));
+        subjects.retain(|subject| {
+            subject.kind != "Group" || !self.0.manifest.bind_groups.contains(&subject.name)
+        });
         let describe = |Subject { kind, name: subject, .. }| {
-            format!("{kind} `{subject}` loses the right to bind the API: {name} only keeps the groups in --bind-groups")
+            format!(
+                "{kind} `{subject}` loses the right to bind the API: {name} only keeps the groups \
+                 in --bind-groups"
+            )
         };
         Ok(subjects.into_iter().map(describe).collect())
     }
@@ -217,10 +242,12 @@ impl Provider {
         });
         self.apply::<ClusterRole>(name, json!({ "rules": [permission] })).await?;
         let groups = self.0.manifest.bind_groups.iter();
-        let subjects: Vec<_> =
-            groups.map(|group| json!({ "apiGroup": RBAC, "kind": "Group", "name": group })).collect();
+        let subjects: Vec<_> = groups
+            .map(|group| json!({ "apiGroup": RBAC, "kind": "Group", "name": group }))
+            .collect();
         let role = json!({ "apiGroup": RBAC, "kind": "ClusterRole", "name": name });
-        self.apply::<ClusterRoleBinding>(name, json!({ "roleRef": role, "subjects": subjects })).await?;
+        self.apply::<ClusterRoleBinding>(name, json!({ "roleRef": role, "subjects": subjects }))
+            .await?;
         Ok(())
     }
 
@@ -236,31 +263,48 @@ impl Provider {
     }
 }
 
-/// The parts of a schema that decide which objects are valid, and how they are stored. The control plane adds defaults to
-/// the others.
+/// The parts of a schema that decide which objects are valid, and how they are stored. The control
+/// plane adds defaults to the others.
 fn content(schema: &APIResourceSchema) -> Value {
     let describe = |version: &Value| {
-        json!([version["name"], version["schema"], version["storage"] == true, version["served"] != false])
+        json!([
+            version["name"],
+            version["schema"],
+            version["storage"] == true,
+            version["served"] != false
+        ])
     };
     let versions: Vec<_> = versions(schema).iter().map(describe).collect();
-    json!([schema.spec["scope"], schema.spec["names"]["kind"], schema.spec["conversion"]["webhook"], versions])
+    json!([
+        schema.spec["scope"],
+        schema.spec["names"]["kind"],
+        schema.spec["conversion"]["webhook"],
+        versions
+    ])
 }
 
-/// Whether an error may end by itself. In a new workspace, the token, its role and the kind CatalogEntry take effect one
-/// after the other.
+/// Whether an error may end by itself. In a new workspace, the token, its role and the kind
+/// CatalogEntry take effect one after the other.
 fn may_pass(error: &Error) -> bool {
     let Error::ControlPlane(error) = error else { return false };
     match &**error {
-        kube::Error::Api(status) if matches!(status.code, 403 | 404 | 409) => !is_invalid_object(error),
+        kube::Error::Api(status) if matches!(status.code, 403 | 404 | 409) => {
+            !is_invalid_object(error)
+        }
         other => is_unavailable(other),
     }
 }
 
-/// The admission plugins of kcp reject invalid objects with 403. Unlike a missing permission, their reason begins with the
-/// path of a field.
+/// The admission plugins of kcp reject invalid objects with 403. Unlike a missing permission, their
+/// reason begins with the path of a field.
 fn is_invalid_object(error: &kube::Error) -> bool {
     let kube::Error::Api(status) = error else { return false };
-    let reason = status.message.split_once("forbidden: ").map_or("", |(_, reason)| reason.trim_start_matches('['));
-    let names_field = reason.starts_with("spec") || reason.starts_with("metadata") || reason.contains("Invalid value");
+    let reason = status
+        .message
+        .split_once("forbidden: ")
+        .map_or("", |(_, reason)| reason.trim_start_matches('['));
+    let names_field = reason.starts_with("spec")
+        || reason.starts_with("metadata")
+        || reason.contains("Invalid value");
     status.code == 422 || (status.code == 403 && names_field)
 }

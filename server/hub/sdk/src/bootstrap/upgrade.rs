@@ -1,12 +1,15 @@
 //! Compares a manifest with the API that tenants have now.
 //!
-//! kcp moves all tenants to the new schemas of an export at once. It neither checks that their objects still fit, nor
-//! migrates them: an object stays in the version in which it was last written.
+//! kcp moves all tenants to the new schemas of an export at once. It neither checks that their
+//! objects still fit, nor migrates them: an object stays in the version in which it was last
+//! written.
 
 use super::{BootstrapOptions, MANAGER};
 use crate::schemas::{kind_name, versions};
 use crate::{Error, Provider};
-use counterpart_hub_protocol::kinds::{APIExport, APIResourceSchema, ExportedResource, qualified_name};
+use counterpart_hub_protocol::kinds::{
+    APIExport, APIResourceSchema, ExportedResource, qualified_name,
+};
 use hub_crds::CatalogEntry;
 use kube::api::ListParams;
 use kube::{Api, ResourceExt};
@@ -21,7 +24,10 @@ pub(super) struct Consequences {
 }
 
 impl Provider {
-    pub(super) async fn examine_upgrade(&self, schemas: &[APIResourceSchema]) -> Result<Consequences, Error> {
+    pub(super) async fn examine_upgrade(
+        &self,
+        schemas: &[APIResourceSchema],
+    ) -> Result<Consequences, Error> {
         let mut consequences = Consequences::default();
         let exports = Api::<APIExport>::all(self.own_workspace());
         let name = self.export_name().ok();
@@ -30,11 +36,16 @@ impl Provider {
             && name != Some(former.name.as_str())
             && exports.get_opt(&former.name).await?.is_some()
         {
-            consequences.losses.push(format!("it drops the export `{}`, to which tenants are bound", former.name));
+            consequences
+                .losses
+                .push(format!("it drops the export `{}`, to which tenants are bound", former.name));
         }
         let Some(name) = name else { return Ok(consequences) };
         let Some(export) = exports.get_opt(name).await? else { return Ok(consequences) };
-        let history = Api::<APIResourceSchema>::all(self.own_workspace()).list(&ListParams::default()).await?.items;
+        let history = Api::<APIResourceSchema>::all(self.own_workspace())
+            .list(&ListParams::default())
+            .await?
+            .items;
         for resource in &export.spec.resources {
             let kind = qualified_name(&resource.group, &resource.name);
             let present = history.iter().find(|schema| schema.name_any() == resource.schema);
@@ -58,15 +69,22 @@ impl Consequences {
         }
         let loss = format!("tenants may lose objects, because {}", self.losses.join(", and "));
         if !options.allows_data_loss {
-            let help = "nothing was changed; if no tenant needs these objects, pass `--allow-data-loss`";
+            let help =
+                "nothing was changed; if no tenant needs these objects, pass `--allow-data-loss`";
             return Err(Error::invalid("the manifest is refused", format_args!("{loss}; {help}")));
         }
         self.warnings.push(format!("the manifest is applied, although {loss}"));
         Ok(self.warnings)
     }
 
-    /// `history` has all schemas of the workspace. `init` deletes none, so they tell which versions were ever stored.
-    fn compare(&mut self, present: &APIResourceSchema, next: &APIResourceSchema, history: &[APIResourceSchema]) {
+    /// `history` has all schemas of the workspace. `init` deletes none, so they tell which versions
+    /// were ever stored.
+    fn compare(
+        &mut self,
+        present: &APIResourceSchema,
+        next: &APIResourceSchema,
+        history: &[APIResourceSchema],
+    ) {
         let kind = kind_name(present);
         for (field, pointer) in [("scope", "/scope"), ("names.kind", "/names/kind")] {
             if present.spec.pointer(pointer) != next.spec.pointer(pointer) {
@@ -74,20 +92,26 @@ impl Consequences {
             }
         }
         let earlier = history.iter().filter(|schema| kind_name(schema) == kind);
-        let stored: Vec<_> = earlier.filter_map(storage_version).map(|version| &version["name"]).collect();
+        let stored: Vec<_> =
+            earlier.filter_map(storage_version).map(|version| &version["name"]).collect();
         for name in versions(present).iter().map(|version| &version["name"]) {
-            if stored.contains(&name) && !versions(next).iter().any(|version| version["name"] == *name) {
+            if stored.contains(&name)
+                && !versions(next).iter().any(|version| version["name"] == *name)
+            {
                 let name = name.as_str().unwrap_or_default();
-                self.losses
-                    .push(format!("it drops the stored version `{name}` of `{kind}` (keep it with `served: false`)"));
+                self.losses.push(format!(
+                    "it drops the stored version `{name}` of `{kind}` (keep it with `served: \
+                     false`)"
+                ));
             }
         }
         if next.spec["conversion"]["strategy"] != "Webhook"
             && let (Some(before), Some(after)) = (storage_version(present), storage_version(next))
         {
             for path in removed_properties(&before["schema"], &after["schema"], "") {
-                self.warnings
-                    .push(format!("`{kind}` no longer stores `{path}`, so objects of tenants lose this field"));
+                self.warnings.push(format!(
+                    "`{kind}` no longer stores `{path}`, so objects of tenants lose this field"
+                ));
             }
         }
     }
@@ -99,13 +123,16 @@ fn storage_version(schema: &APIResourceSchema) -> Option<&Value> {
 
 /// The paths of the properties that one JSON schema declares, and that the next one prunes.
 fn removed_properties(before: &Value, after: &Value, path: &str) -> Vec<String> {
-    let keeps_unknown =
-        after["x-kubernetes-preserve-unknown-fields"] == true || after["additionalProperties"].is_object();
+    let keeps_unknown = after["x-kubernetes-preserve-unknown-fields"] == true
+        || after["additionalProperties"].is_object();
     let mut removed = Vec::new();
     for (name, property) in before["properties"].as_object().into_iter().flatten() {
-        let is_implicit = path.is_empty() && matches!(name.as_str(), "apiVersion" | "kind" | "metadata");
+        let is_implicit =
+            path.is_empty() && matches!(name.as_str(), "apiVersion" | "kind" | "metadata");
         match after["properties"].get(name) {
-            Some(next) => removed.extend(removed_properties(property, next, &format!("{path}.{name}"))),
+            Some(next) => {
+                removed.extend(removed_properties(property, next, &format!("{path}.{name}")))
+            }
             None if keeps_unknown || is_implicit => {}
             None => removed.push(format!("{path}.{name}")),
         }
@@ -116,11 +143,14 @@ fn removed_properties(before: &Value, after: &Value, path: &str) -> Vec<String> 
     removed
 }
 
-/// Only these resources leave the export when the manifest lacks them. Others were added by controllers.
+/// Only these resources leave the export when the manifest lacks them. Others were added by
+/// controllers.
 fn was_applied_by_init(export: &APIExport, resource: &ExportedResource) -> bool {
     let key = json!({ "group": resource.group, "name": resource.name });
-    let own = export.managed_fields().iter().filter(|entry| entry.manager.as_deref() == Some(MANAGER));
-    let items = own.filter_map(|entry| entry.fields_v1.as_ref()?.0["f:spec"]["f:resources"].as_object());
+    let own =
+        export.managed_fields().iter().filter(|entry| entry.manager.as_deref() == Some(MANAGER));
+    let items =
+        own.filter_map(|entry| entry.fields_v1.as_ref()?.0["f:spec"]["f:resources"].as_object());
     let keys = items.flatten().filter_map(|(step, _)| step.strip_prefix("k:"));
     keys.filter_map(|text| serde_json::from_str::<Value>(text).ok()).any(|own| own == key)
 }

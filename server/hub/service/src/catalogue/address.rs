@@ -3,8 +3,8 @@
 use http::Uri;
 use http::uri::{Authority, PathAndQuery, Scheme};
 
-/// The hosts that providers may name. Without such a list, a provider could make the hub send requests to any internal
-/// service.
+/// The hosts that providers may name. Without such a list, a provider could make the hub send
+/// requests to any internal service.
 #[derive(Debug, Clone, PartialEq, Eq)]
 pub struct AddressPolicy(Vec<String>);
 
@@ -16,7 +16,9 @@ impl AddressPolicy {
 
     /// Whether a pattern has a scheme, a port or a path, so that it matches no host.
     pub(crate) fn has_useless_pattern(&self) -> bool {
-        self.0.iter().any(|pattern| pattern.contains(['/', ':']) && pattern.parse::<std::net::Ipv6Addr>().is_err())
+        self.0.iter().any(|pattern| {
+            pattern.contains(['/', ':']) && pattern.parse::<std::net::Ipv6Addr>().is_err()
+        })
     }
 
     fn allows(&self, host: &str) -> bool {
@@ -35,11 +37,18 @@ impl AddressPolicy {
         if url.query().is_some() {
             return Err("contains a query");
         }
-        let authority = url.authority().filter(|authority| !authority.as_str().contains('@')).ok_or("has no host")?;
+        let authority = url
+            .authority()
+            .filter(|authority| !authority.as_str().contains('@'))
+            .ok_or("has no host")?;
         if !self.allows(authority.host().trim_matches(['[', ']'])) {
             return Err("has a host that is not in `--provider-hosts` of the hub");
         }
-        Ok(Address { scheme, authority: authority.clone(), path: url.path().trim_end_matches('/').to_owned() })
+        Ok(Address {
+            scheme,
+            authority: authority.clone(),
+            path: url.path().trim_end_matches('/').to_owned(),
+        })
     }
 }
 
@@ -52,33 +61,48 @@ pub(crate) struct Address {
 }
 
 impl Address {
-    /// The URL of a path at the provider. Segments `..` are dropped, so that a caller cannot leave the base path.
+    /// The URL of a path at the provider. Segments `..` are dropped, so that a caller cannot leave
+    /// the base path.
     pub(crate) fn url(&self, path: &str, query: Option<&str>) -> Result<Uri, http::Error> {
         let is_parent = |segment: &str| segment.to_ascii_lowercase().replace("%2e", ".") == "..";
-        let segments: Vec<_> = path.trim_start_matches('/').split('/').filter(|segment| !is_parent(segment)).collect();
-        let (path, query) = (segments.join("/"), query.map(|query| format!("?{query}")).unwrap_or_default());
+        let segments: Vec<_> =
+            path.trim_start_matches('/').split('/').filter(|segment| !is_parent(segment)).collect();
+        let (path, query) =
+            (segments.join("/"), query.map(|query| format!("?{query}")).unwrap_or_default());
         let target = PathAndQuery::try_from(format!("{}/{path}{query}", self.path))?;
-        Uri::builder().scheme(self.scheme.clone()).authority(self.authority.clone()).path_and_query(target).build()
+        Uri::builder()
+            .scheme(self.scheme.clone())
+            .authority(self.authority.clone())
+            .path_and_query(target)
+            .build()
     }
 
-    /// The part of a reference after this address; `None` if the reference is relative or leads elsewhere.
+    /// The part of a reference after this address; `None` if the reference is relative or leads
+    /// elsewhere.
     ///
-    /// The scheme is not compared: a provider may take it from `X-Forwarded-Proto`, and the host from `Host`.
+    /// The scheme is not compared: a provider may take it from `X-Forwarded-Proto`, and the host
+    /// from `Host`.
     pub(crate) fn strip_from<'r>(&self, reference: &'r str) -> Option<&'r str> {
-        let path = match ["http://", "https://", "//"].iter().find_map(|start| reference.strip_prefix(start)) {
+        let path = match ["http://", "https://", "//"]
+            .iter()
+            .find_map(|start| reference.strip_prefix(start))
+        {
             Some(rest) => {
-                let (authority, path) = rest.split_at(rest.find(['/', '?', '#']).unwrap_or(rest.len()));
+                let (authority, path) =
+                    rest.split_at(rest.find(['/', '?', '#']).unwrap_or(rest.len()));
                 self.is_at(&authority.parse().ok()?).then_some(path)?
             }
             None => reference.starts_with('/').then_some(reference)?,
         };
-        path.strip_prefix(&self.path).filter(|rest| rest.is_empty() || rest.starts_with(['/', '?', '#']))
+        path.strip_prefix(&self.path)
+            .filter(|rest| rest.is_empty() || rest.starts_with(['/', '?', '#']))
     }
 
     fn is_at(&self, other: &Authority) -> bool {
         let default = if self.scheme == Scheme::HTTPS { 443 } else { 80 };
         let port = |authority: &Authority| authority.port_u16().unwrap_or(default);
-        other.host().eq_ignore_ascii_case(self.authority.host()) && port(other) == port(&self.authority)
+        other.host().eq_ignore_ascii_case(self.authority.host())
+            && port(other) == port(&self.authority)
     }
 }
 
@@ -94,9 +118,17 @@ mod tests {
 
     #[test]
     fn only_allowed_hosts_are_accepted() {
-        let policy = AddressPolicy::new(["*.svc.cluster.local", "localhost", "::1"].map(str::to_owned));
-        assert!(!policy.has_useless_pattern() && AddressPolicy::new(["localhost:80".to_owned()]).has_useless_pattern());
-        for url in ["http://quickstart.kedge.svc.cluster.local:8081", "https://LOCALHOST/base/", "http://[::1]:80"] {
+        let policy =
+            AddressPolicy::new(["*.svc.cluster.local", "localhost", "::1"].map(str::to_owned));
+        assert!(
+            !policy.has_useless_pattern()
+                && AddressPolicy::new(["localhost:80".to_owned()]).has_useless_pattern()
+        );
+        for url in [
+            "http://quickstart.kedge.svc.cluster.local:8081",
+            "https://LOCALHOST/base/",
+            "http://[::1]:80",
+        ] {
             assert!(policy.parse(url).is_ok(), "{url}");
         }
         for url in [
@@ -117,7 +149,8 @@ mod tests {
 
     #[test]
     fn references_to_the_address_are_recognized() {
-        let address = AddressPolicy::new(["localhost".to_owned()]).parse("http://localhost:80/base").unwrap();
+        let address =
+            AddressPolicy::new(["localhost".to_owned()]).parse("http://localhost:80/base").unwrap();
         for (reference, rest) in [
             ("http://localhost/base/a?b#c", Some("/a?b#c")),
             ("https://LOCALHOST:80/base", Some("")),
@@ -134,9 +167,14 @@ mod tests {
 
     #[test]
     fn paths_are_added_to_the_base() {
-        let address = AddressPolicy::new(["localhost".to_owned()]).parse("http://localhost:81/base/").unwrap();
+        let address = AddressPolicy::new(["localhost".to_owned()])
+            .parse("http://localhost:81/base/")
+            .unwrap();
         assert_eq!(address.to_string(), "http://localhost:81/base");
-        assert_eq!(address.url("/a%2Fb", Some("c=d")).unwrap(), "http://localhost:81/base/a%2Fb?c=d");
+        assert_eq!(
+            address.url("/a%2Fb", Some("c=d")).unwrap(),
+            "http://localhost:81/base/a%2Fb?c=d"
+        );
         assert_eq!(address.url("/../%2E./a", None).unwrap(), "http://localhost:81/base/a");
         assert_eq!(address.url("/", None).unwrap(), "http://localhost:81/base/");
     }

@@ -1,8 +1,9 @@
 //! The catalogue entries of all shards.
 //!
-//! kcp removes an endpoint from the slice when no workspace of its shard binds the export any more, but a starting kcp can
-//! do so by mistake. The entries of a lost endpoint therefore stay until their providers are gone, another shard has them,
-//! or the endpoint has been missing for [`PATIENCE`].
+//! kcp removes an endpoint from the slice when no workspace of its shard binds the export any more,
+//! but a starting kcp can do so by mistake. The entries of a lost endpoint therefore stay until
+//! their providers are gone, another shard has them, or the endpoint has been missing for
+//! [`PATIENCE`].
 
 use super::mirror::{Key, Mirror, WatchState};
 use hub_crds::CatalogEntry;
@@ -52,8 +53,13 @@ impl Entries {
         self.shards.get_mut(url)
     }
 
-    /// Forgets what is no longer needed of lost shards. `provider_clusters` has the clusters of all providers.
-    pub(super) fn settle<'a>(&mut self, provider_clusters: impl Iterator<Item = &'a str>, now: Instant) {
+    /// Forgets what is no longer needed of lost shards. `provider_clusters` has the clusters of all
+    /// providers.
+    pub(super) fn settle<'a>(
+        &mut self,
+        provider_clusters: impl Iterator<Item = &'a str>,
+        now: Instant,
+    ) {
         if self.lost.is_empty() && !self.shards.is_empty() {
             self.absence = Absence::None;
             return;
@@ -69,9 +75,15 @@ impl Entries {
             _ if !is_missing => Absence::None,
             Absence::Accepted if self.lost.is_empty() => Absence::Accepted,
             // Only time counts in which the slice can be read.
-            Absence::Since(since) if self.slice == WatchState::Working && now - since < PATIENCE => self.absence,
+            Absence::Since(since)
+                if self.slice == WatchState::Working && now - since < PATIENCE =>
+            {
+                self.absence
+            }
             Absence::Since(_) if self.slice == WatchState::Working => {
-                tracing::warn!("the endpoint slice still lacks a shard, so its providers leave the catalogue");
+                tracing::warn!(
+                    "the endpoint slice still lacks a shard, so its providers leave the catalogue"
+                );
                 self.lost.clear();
                 Absence::Accepted
             }
@@ -86,7 +98,8 @@ impl Entries {
             && !matches!(self.absence, Absence::Since(_))
     }
 
-    /// Whether each shard has been read or has failed. An empty slice that is in doubt has no shards to go on with.
+    /// Whether each shard has been read or has failed. An empty slice that is in doubt has no
+    /// shards to go on with.
     pub(super) fn has_tried_all(&self) -> bool {
         let is_in_doubt = self.shards.is_empty() && matches!(self.absence, Absence::Since(_));
         self.slice == WatchState::Working
@@ -96,12 +109,15 @@ impl Entries {
 
     /// The number of shards whose watch is broken, or that are missing from the slice.
     pub(super) fn unreadable_shards(&self) -> usize {
-        self.shards.values().filter(|shard| shard.state == WatchState::Broken).count() + self.lost.len()
+        self.shards.values().filter(|shard| shard.state == WatchState::Broken).count()
+            + self.lost.len()
     }
 
     /// Whether a working watch has this entry, so that changes to it will be seen.
     pub(super) fn is_current(&self, key: &Key) -> bool {
-        self.shards.values().any(|shard| shard.state == WatchState::Working && shard.get(key).is_some())
+        self.shards
+            .values()
+            .any(|shard| shard.state == WatchState::Working && shard.get(key).is_some())
     }
 
     /// While a workspace moves, two shards can have its entry. One whose watch works is preferred.
@@ -162,7 +178,11 @@ mod tests {
         let (mut entries, both, start) = (with_lost_shard(), ["one", "two"], Instant::now());
         assert_eq!(settle(&mut entries, &both, start), (2, false));
         entries.slice = WatchState::Broken;
-        assert_eq!(settle(&mut entries, &both, start + PATIENCE), (2, false), "an outage proves nothing");
+        assert_eq!(
+            settle(&mut entries, &both, start + PATIENCE),
+            (2, false),
+            "an outage proves nothing"
+        );
         entries.set_endpoints(["a".to_owned()]);
         assert_eq!(settle(&mut entries, &both, start + PATIENCE * 3 / 2), (2, false));
         assert_eq!(settle(&mut entries, &both, start + PATIENCE * 2), (1, true));

@@ -67,7 +67,8 @@ impl<K: ResourceExt> Mirror<K> {
     }
     /// The first object with this name, in any workspace.
     pub(super) fn named(&self, name: &str) -> Option<&Arc<K>> {
-        let (key, object) = self.objects.range(Key { name: name.to_owned(), cluster: String::new() }..).next()?;
+        let (key, object) =
+            self.objects.range(Key { name: name.to_owned(), cluster: String::new() }..).next()?;
         (key.name == name).then_some(object)
     }
     pub(super) fn remove(&mut self, key: &Key) {

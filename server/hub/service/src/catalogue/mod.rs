@@ -1,10 +1,11 @@
 //! The catalogue: all providers with their entries, as the control plane has them.
 //!
-//! Every replica of the hub has a copy, which watches keep up to date. Heartbeats are part of the objects, so that all
-//! replicas agree on them, also after a restart.
+//! Every replica of the hub has a copy, which watches keep up to date. Heartbeats are part of the
+//! objects, so that all replicas agree on them, also after a restart.
 //!
-//! While a watch is broken, the copy keeps its last content. It then still finds the providers that it knows, but no longer
-//! claims that others do not exist. A broken shard thus concerns only the providers on it, and never the readiness of the hub.
+//! While a watch is broken, the copy keeps its last content. It then still finds the providers that
+//! it knows, but no longer claims that others do not exist. A broken shard thus concerns only the
+//! providers on it, and never the readiness of the hub.
 
 mod address;
 mod entries;
@@ -45,7 +46,8 @@ struct Shared {
 struct Content {
     providers: Mirror<Provider>,
     entries: Entries,
-    /// Whether the providers, and the entries of all shards that respond, have been read at some time.
+    /// Whether the providers, and the entries of all shards that respond, have been read at some
+    /// time.
     is_loaded: bool,
 }
 
@@ -55,7 +57,9 @@ pub(crate) struct Loading;
 
 impl std::fmt::Display for Loading {
     fn fmt(&self, f: &mut std::fmt::Formatter<'_>) -> std::fmt::Result {
-        f.write_str("the catalogue cannot be read from the control plane at present; repeat the request")
+        f.write_str(
+            "the catalogue cannot be read from the control plane at present; repeat the request",
+        )
     }
 }
 impl std::error::Error for Loading {}
@@ -79,7 +83,8 @@ impl Listing {
     }
 }
 
-/// The providers as a controller needs them, which must not act on an entry that is missing or out of date.
+/// The providers as a controller needs them, which must not act on an entry that is missing or out
+/// of date.
 #[derive(Debug, Default)]
 pub(crate) struct Survey {
     /// Sorted by name.
@@ -93,7 +98,8 @@ pub(crate) struct Survey {
 pub(crate) struct Changes(tokio::sync::watch::Receiver<()>);
 
 impl Changes {
-    /// Waits for a change since the last call, or since the creation of this value. Cancelling it loses no change.
+    /// Waits for a change since the last call, or since the creation of this value. Cancelling it
+    /// loses no change.
     pub(crate) async fn next(&mut self) {
         if self.0.changed().await.is_err() {
             // The catalogue is gone.
@@ -109,12 +115,19 @@ impl Catalogue {
         Self(Arc::new(Shared { content: RwLock::default(), changed, policy, closed_backends }))
     }
 
-    /// All providers whose entry is known, sorted by name. Fails if there is none only because shards cannot be read.
+    /// All providers whose entry is known, sorted by name. Fails if there is none only because
+    /// shards cannot be read.
     pub(crate) fn list(&self) -> Result<Vec<Listing>, Loading> {
         self.read(|content| {
-            let known: Vec<_> = content.providers.values().filter_map(|provider| content.listing(provider)).collect();
-            let has_workspaces = content.providers.values().any(|provider| cluster_of(provider).is_some());
-            let is_hidden = known.is_empty() && has_workspaces && content.entries.unreadable_shards() > 0;
+            let known: Vec<_> = content
+                .providers
+                .values()
+                .filter_map(|provider| content.listing(provider))
+                .collect();
+            let has_workspaces =
+                content.providers.values().any(|provider| cluster_of(provider).is_some());
+            let is_hidden =
+                known.is_empty() && has_workspaces && content.entries.unreadable_shards() > 0;
             if is_hidden { Err(Loading) } else { Ok(known) }
         })?
     }
@@ -125,7 +138,9 @@ impl Catalogue {
             for provider in content.providers.values() {
                 match content.certain_listing(Some(provider)) {
                     Ok(None) => {}
-                    Ok(Some(own)) if content.entries.is_current(&Key::of(&*own.entry)) => survey.current.push(own),
+                    Ok(Some(own)) if content.entries.is_current(&Key::of(&*own.entry)) => {
+                        survey.current.push(own)
+                    }
                     Ok(Some(_)) | Err(Loading) => {
                         survey.unknown.insert(provider.name_any());
                     }
@@ -139,12 +154,16 @@ impl Catalogue {
         self.read(|content| content.certain_listing(content.providers.named(name)))?
     }
 
-    /// The name of the provider with this logical cluster. Unlike [`find`](Self::find), this visits all providers.
+    /// The name of the provider with this logical cluster. Unlike [`find`](Self::find), this visits
+    /// all providers.
     pub(crate) fn name_of_cluster(&self, cluster: &str) -> Result<Option<String>, Loading> {
-        self.read(|content| match content.providers.values().find(|provider| cluster_of(provider) == Some(cluster)) {
-            Some(provider) => Ok(Some(provider.name_any())),
-            None if content.providers.state == WatchState::Working => Ok(None),
-            None => Err(Loading),
+        self.read(|content| {
+            match content.providers.values().find(|provider| cluster_of(provider) == Some(cluster))
+            {
+                Some(provider) => Ok(Some(provider.name_any())),
+                None if content.providers.state == WatchState::Working => Ok(None),
+                None => Err(Loading),
+            }
         })?
     }
 
@@ -162,7 +181,10 @@ impl Catalogue {
         let content = self.0.content.read().unwrap_or_else(PoisonError::into_inner);
         let faults = [
             (content.providers.state == WatchState::Broken, "the watch for providers is broken"),
-            (content.entries.slice == WatchState::Broken, "the watch for the endpoints of shards is broken"),
+            (
+                content.entries.slice == WatchState::Broken,
+                "the watch for the endpoints of shards is broken",
+            ),
             (!content.is_loaded, "the catalogue has not been read yet"),
         ];
         faults.into_iter().find(|(applies, _)| *applies).map_or(Ok(()), |(_, reason)| Err(reason))
@@ -178,7 +200,8 @@ impl Catalogue {
         self.0.policy.parse(url).ok()
     }
 
-    /// The URL of a path at the backend of a provider; `None` without a backend, or if its address is invalid.
+    /// The URL of a path at the backend of a provider; `None` without a backend, or if its address
+    /// is invalid.
     pub(crate) fn backend_url(&self, provider: &Listing, path: &str) -> Option<http::Uri> {
         self.address(&provider.entry.spec.backend.as_ref()?.url)?.url(path, None).ok()
     }
@@ -199,27 +222,44 @@ impl Catalogue {
 
 impl Content {
     fn settle(&mut self) {
-        self.entries.settle(self.providers.values().filter_map(|provider| cluster_of(provider)), Instant::now());
-        self.is_loaded |= self.providers.state == WatchState::Working && self.entries.has_tried_all();
+        self.entries.settle(
+            self.providers.values().filter_map(|provider| cluster_of(provider)),
+            Instant::now(),
+        );
+        self.is_loaded |=
+            self.providers.state == WatchState::Working && self.entries.has_tried_all();
     }
 
     /// Returns `Ok(None)` only if the watch that would have shown the missing object works.
-    fn certain_listing(&self, provider: Option<&Arc<Provider>>) -> Result<Option<Listing>, Loading> {
+    fn certain_listing(
+        &self,
+        provider: Option<&Arc<Provider>>,
+    ) -> Result<Option<Listing>, Loading> {
         let listing = provider.and_then(|provider| self.listing(provider));
         let has_workspace = provider.is_some_and(|provider| cluster_of(provider).is_some());
-        let is_certain =
-            if has_workspace { self.entries.is_complete() } else { self.providers.state == WatchState::Working };
+        let is_certain = if has_workspace {
+            self.entries.is_complete()
+        } else {
+            self.providers.state == WatchState::Working
+        };
         if listing.is_some() || is_certain { Ok(listing) } else { Err(Loading) }
     }
 
-    /// The entry of a provider. Only the one in its own workspace counts, so that no provider can take the name of
-    /// another.
+    /// The entry of a provider. Only the one in its own workspace counts, so that no provider can
+    /// take the name of another.
     fn listing(&self, provider: &Provider) -> Option<Listing> {
         let name = provider.metadata.name.clone()?;
         let status = provider.status.as_ref()?;
         let (path, cluster) = (status.workspace_path.clone()?, status.workspace_cluster.clone()?);
-        let entry = self.entries.get(&Key { cluster: cluster.clone(), name: name.clone() })?.clone();
-        Some(Listing { name, path, cluster, entry, is_being_deleted: provider.metadata.deletion_timestamp.is_some() })
+        let entry =
+            self.entries.get(&Key { cluster: cluster.clone(), name: name.clone() })?.clone();
+        Some(Listing {
+            name,
+            path,
+            cluster,
+            entry,
+            is_being_deleted: provider.metadata.deletion_timestamp.is_some(),
+        })
     }
 }
 

@@ -1,4 +1,5 @@
-//! Decides whether a provider is ready. The list of providers, the proxies and the condition `Ready` all use this.
+//! Decides whether a provider is ready. The list of providers, the proxies and the condition
+//! `Ready` all use this.
 
 use super::address::AddressPolicy;
 use hub_crds::CatalogEntry;
@@ -22,7 +23,11 @@ impl Readiness {
 }
 
 /// A provider that has never sent a heartbeat counts as alive.
-pub(super) fn readiness(entry: &CatalogEntry, policy: &AddressPolicy, now: SystemTime) -> Readiness {
+pub(super) fn readiness(
+    entry: &CatalogEntry,
+    policy: &AddressPolicy,
+    now: SystemTime,
+) -> Readiness {
     let spec = &entry.spec;
     let urls = [
         ("user interface", spec.ui.as_ref().map(|ui| &ui.url)),
@@ -30,20 +35,33 @@ pub(super) fn readiness(entry: &CatalogEntry, policy: &AddressPolicy, now: Syste
     ];
     for (part, url) in urls {
         if let Some(Err(mistake)) = url.map(|url| policy.parse(url)) {
-            return Readiness::not(Reason::InvalidEndpoint, format!("the address of the {part} {mistake}"));
+            return Readiness::not(
+                Reason::InvalidEndpoint,
+                format!("the address of the {part} {mistake}"),
+            );
         }
     }
     if spec.ui.is_none() && spec.backend.is_none() && spec.api_export.is_none() {
-        return Readiness::not(Reason::NoEndpoint, "the entry has neither an API nor a user interface nor a backend");
+        return Readiness::not(
+            Reason::NoEndpoint,
+            "the entry has neither an API nor a user interface nor a backend",
+        );
     }
     let last = entry.status.as_ref().and_then(|status| status.last_heartbeat.as_ref());
     let seconds = last.and_then(|last| u64::try_from(last.unix_seconds()).ok());
-    let since = seconds.map(|seconds| now.duration_since(UNIX_EPOCH + Duration::from_secs(seconds)));
+    let since =
+        seconds.map(|seconds| now.duration_since(UNIX_EPOCH + Duration::from_secs(seconds)));
     if since.is_some_and(|since| since.is_ok_and(|since| since >= HEARTBEAT_LIFETIME)) {
-        return Readiness::not(Reason::HeartbeatMissing, "the provider has not sent a heartbeat for 90 seconds");
+        return Readiness::not(
+            Reason::HeartbeatMissing,
+            "the provider has not sent a heartbeat for 90 seconds",
+        );
     }
     if entry.status.as_ref().is_some_and(|status| status.backend_healthy == Some(false)) {
-        return Readiness::not(Reason::BackendUnhealthy, "the backend failed its health check at the last heartbeat");
+        return Readiness::not(
+            Reason::BackendUnhealthy,
+            "the backend failed its health check at the last heartbeat",
+        );
     }
     let message = "the provider can be used".to_owned();
     Readiness { is_ready: true, reason: Reason::EndpointsResolved, message }
@@ -76,7 +94,11 @@ mod tests {
         // 2027-01-15T08:00:00Z is `NOW`.
         assert_eq!(reason(&spec, Some("2027-01-15T07:58:31Z")), Reason::EndpointsResolved);
         assert_eq!(reason(&spec, Some("2027-01-15T07:58:30Z")), Reason::HeartbeatMissing);
-        assert_eq!(reason(&spec, Some("2027-01-15T08:00:05Z")), Reason::EndpointsResolved, "another clock is ahead");
+        assert_eq!(
+            reason(&spec, Some("2027-01-15T08:00:05Z")),
+            Reason::EndpointsResolved,
+            "another clock is ahead"
+        );
     }
 
     #[test]

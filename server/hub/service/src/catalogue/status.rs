@@ -1,4 +1,5 @@
-//! Writes the status of catalogue entries, so that `kubectl get catalogentries` shows what the hub uses.
+//! Writes the status of catalogue entries, so that `kubectl get catalogentries` shows what the hub
+//! uses.
 
 use super::mirror::Key;
 use super::{Catalogue, Readiness};
@@ -28,8 +29,13 @@ pub(crate) async fn publish(plane: ControlPlane, catalogue: Catalogue) {
         for (Key { cluster, name }, status) in catalogue.outdated() {
             let patch = Patch::Merge(json!({ "status": status }));
             let entries = plane.objects::<CatalogEntry>(&cluster);
-            if let Err(error) = if_found(entries.patch_status(&name, &PatchParams::default(), &patch).await) {
-                tracing::warn!(error = error_text(&error), "the status of an entry cannot be written");
+            if let Err(error) =
+                if_found(entries.patch_status(&name, &PatchParams::default(), &patch).await)
+            {
+                tracing::warn!(
+                    error = error_text(&error),
+                    "the status of an entry cannot be written"
+                );
             }
         }
         tokio::time::sleep(PAUSE).await;
@@ -58,11 +64,18 @@ impl Catalogue {
         let state = self.read(|content| {
             let providers = content.providers.values().filter_map(|provider| {
                 let status = provider.status.as_ref()?;
-                Some((status.workspace_cluster.clone()?, (provider.name_any(), status.workspace_path.clone()?)))
+                Some((
+                    status.workspace_cluster.clone()?,
+                    (provider.name_any(), status.workspace_path.clone()?),
+                ))
             });
             let providers: BTreeMap<_, _> = providers.collect();
-            // The copy of a broken shard lacks its latest heartbeats, and a write there would hold up all others.
-            let current = content.entries.values().filter(|entry| content.entries.is_current(&Key::of(&***entry)));
+            // The copy of a broken shard lacks its latest heartbeats, and a write there would hold
+            // up all others.
+            let current = content
+                .entries
+                .values()
+                .filter(|entry| content.entries.is_current(&Key::of(&***entry)));
             (providers, current.cloned().collect::<Vec<_>>())
         });
         let Ok((providers, entries)) = state else { return Vec::new() };
@@ -72,7 +85,10 @@ impl Catalogue {
             let readiness = if *name == key.name {
                 self.readiness(entry)
             } else {
-                Readiness::not(Reason::ForeignName, format!("the entry of this provider has to be named `{name}`"))
+                Readiness::not(
+                    Reason::ForeignName,
+                    format!("the entry of this provider has to be named `{name}`"),
+                )
             };
             let status = self.status(entry, path, readiness);
             (present_status(entry) != status).then_some((key, status))
@@ -81,14 +97,17 @@ impl Catalogue {
     }
 
     fn status(&self, entry: &CatalogEntry, workspace: &str, mut readiness: Readiness) -> OwnStatus {
-        // Released providers cannot parse an entry with a condition other than `Ready`, so the warning has none of its own.
+        // Released providers cannot parse an entry with a condition other than `Ready`, so the
+        // warning has none of its own.
         if entry.spec.backend.is_some()
             && !self.0.closed_backends
             && let Some(warning) = open_backend_warning(&entry.metadata)
         {
             readiness.message = format!("{}; warning: {warning}", readiness.message);
         }
-        let address = |url: Option<&String>| url.and_then(|url| self.address(url)).map(|address| address.to_string());
+        let address = |url: Option<&String>| {
+            url.and_then(|url| self.address(url)).map(|address| address.to_string())
+        };
         let endpoints = Endpoints {
             ui: address(entry.spec.ui.as_ref().map(|ui| &ui.url)),
             backend: address(entry.spec.backend.as_ref().map(|backend| &backend.url)),
@@ -102,8 +121,14 @@ fn present_status(entry: &CatalogEntry) -> OwnStatus {
     let Some(status) = entry.status.clone() else {
         return OwnStatus { workspace: None, endpoints: Endpoints::default(), conditions: None };
     };
-    let endpoints = status.endpoints.map(|CatalogEntryStatusEndpoints { ui, backend }| Endpoints { ui, backend });
-    OwnStatus { workspace: status.workspace, endpoints: endpoints.unwrap_or_default(), conditions: status.conditions }
+    let endpoints = status
+        .endpoints
+        .map(|CatalogEntryStatusEndpoints { ui, backend }| Endpoints { ui, backend });
+    OwnStatus {
+        workspace: status.workspace,
+        endpoints: endpoints.unwrap_or_default(),
+        conditions: status.conditions,
+    }
 }
 
 fn condition(entry: &CatalogEntry, readiness: Readiness) -> Condition {
@@ -114,7 +139,11 @@ fn condition(entry: &CatalogEntry, readiness: Readiness) -> Condition {
         status,
         reason: readiness.reason,
         message: readiness.message,
-        last_transition_time: old.map_or_else(DateTime::now, |old| old.last_transition_time.clone()),
-        observed_generation: entry.metadata.generation.and_then(|generation| generation.try_into().ok()),
+        last_transition_time: old
+            .map_or_else(DateTime::now, |old| old.last_transition_time.clone()),
+        observed_generation: entry
+            .metadata
+            .generation
+            .and_then(|generation| generation.try_into().ok()),
     }
 }

@@ -18,12 +18,15 @@ pub(crate) async fn watch_providers(plane: ControlPlane, catalogue: Catalogue, w
     while let Some(item) = events.next().await {
         match report.observe(item) {
             Some(event) => catalogue.change(|content| content.providers.apply(event)),
-            None => catalogue.change(|content| content.providers.state = state_after_failure(&report)),
+            None => {
+                catalogue.change(|content| content.providers.state = state_after_failure(&report))
+            }
         }
     }
 }
 
-/// Follows the entries in all providers' workspaces, on every shard. Runs until the future is dropped.
+/// Follows the entries in all providers' workspaces, on every shard. Runs until the future is
+/// dropped.
 pub(crate) async fn watch_entries(plane: ControlPlane, catalogue: Catalogue, watches: Watches) {
     let mut report = watches.report("endpoints");
     let observe = |update: Result<Vec<VirtualWorkspace>, watcher::Error>| match update {
@@ -60,7 +63,8 @@ fn state_after_failure(report: &WatchReport) -> WatchState {
     if report.is_broken() { WatchState::Broken } else { WatchState::Listing }
 }
 
-/// An entry that has become invalid leaves the catalogue, rather than staying there with its former content.
+/// An entry that has become invalid leaves the catalogue, rather than staying there with its former
+/// content.
 fn apply(entries: &mut Mirror<CatalogEntry>, event: Event<DeserializeGuard<CatalogEntry>>) {
     let (entry, event): (_, fn(_) -> _) = match event {
         Event::Apply(entry) => (entry, Event::Apply),

@@ -1,7 +1,7 @@
 //! A copy of the exports whose kinds can be claimed: those of providers, and kcp's own in `root`.
 //!
-//! No single watch covers the exports of all workspaces, so they are read one by one: at once when the entry of a provider
-//! changes, and otherwise in turns.
+//! No single watch covers the exports of all workspaces, so they are read one by one: at once when
+//! the entry of a provider changes, and otherwise in turns.
 
 use crate::catalogue::Listing;
 use counterpart_hub_protocol::kinds::APIExport;
@@ -40,7 +40,8 @@ struct Place {
     workspace: String,
     /// `None` for all exports of the workspace.
     name: Option<String>,
-    /// Of the catalogue entry. `init` writes the entry after the export, so a new one announces a change.
+    /// Of the catalogue entry. `init` writes the entry after the export, so a new one announces a
+    /// change.
     generation: Option<i64>,
 }
 
@@ -55,8 +56,13 @@ impl Exports {
         Self { plane, owners: BTreeMap::new(), unknown: BTreeSet::new() }
     }
 
-    /// Reads the exports that are due, and describes each failure. The former copy stays after a failure.
-    pub(super) async fn refresh(&mut self, providers: &[Listing], unknown: BTreeSet<String>) -> BTreeSet<String> {
+    /// Reads the exports that are due, and describes each failure. The former copy stays after a
+    /// failure.
+    pub(super) async fn refresh(
+        &mut self,
+        providers: &[Listing],
+        unknown: BTreeSet<String>,
+    ) -> BTreeSet<String> {
         self.unknown = unknown;
         self.follow(providers);
         let mut reads = Vec::new();
@@ -72,7 +78,10 @@ impl Exports {
             match outcome {
                 Ok(exports) => owner.exports = Some(exports),
                 Err(error) => {
-                    problems.insert(format!("the export of `{name}` cannot be read: {}", error_text(&error)));
+                    problems.insert(format!(
+                        "the export of `{name}` cannot be read: {}",
+                        error_text(&error)
+                    ));
                 }
             }
         }
@@ -91,7 +100,8 @@ impl Exports {
 
     /// Whether a provider may have an export that has not been read.
     pub(super) fn is_unknown(&self, provider: &str) -> bool {
-        self.unknown.contains(provider) || self.owners.get(provider).is_some_and(|owner| owner.exports.is_none())
+        self.unknown.contains(provider)
+            || self.owners.get(provider).is_some_and(|owner| owner.exports.is_none())
     }
 
     pub(super) fn all(&self) -> impl Iterator<Item = &APIExport> {
@@ -111,24 +121,37 @@ impl Exports {
     pub(super) fn sources(&self, group: &str, resource: &str) -> Vec<Source<'_>> {
         let mut sources = Vec::new();
         for (name, owner) in &self.owners {
-            let with_kind = owner.exports.iter().flatten().filter(|export| export.has_resource(group, resource));
-            sources.extend(with_kind.filter_map(APIExport::identity_hash).map(|hash| Source { owner: name, hash }));
+            let with_kind = owner
+                .exports
+                .iter()
+                .flatten()
+                .filter(|export| export.has_resource(group, resource));
+            sources.extend(
+                with_kind
+                    .filter_map(APIExport::identity_hash)
+                    .map(|hash| Source { owner: name, hash }),
+            );
         }
         sources
     }
 
     /// Adds and removes owners. The copy of one whose entry has changed is dropped.
     fn follow(&mut self, providers: &[Listing]) {
-        let root = (ROOT.to_owned(), Place { workspace: "root".to_owned(), name: None, generation: None });
+        let root =
+            (ROOT.to_owned(), Place { workspace: "root".to_owned(), name: None, generation: None });
         let places = providers.iter().filter_map(|provider| {
             let name = Some(provider.entry.spec.api_export.as_ref()?.name.clone());
             let generation = provider.entry.metadata.generation;
-            Some((provider.name.clone(), Place { workspace: provider.cluster.clone(), name, generation }))
+            Some((
+                provider.name.clone(),
+                Place { workspace: provider.cluster.clone(), name, generation },
+            ))
         });
         let mut former = std::mem::take(&mut self.owners);
         for (name, place) in places.chain([root]) {
             let unchanged = former.remove(&name).filter(|owner| owner.place == place);
-            self.owners.insert(name, unchanged.unwrap_or(Owner { place, exports: None, read_at: None }));
+            self.owners
+                .insert(name, unchanged.unwrap_or(Owner { place, exports: None, read_at: None }));
         }
     }
 
@@ -143,7 +166,8 @@ impl Exports {
 }
 
 async fn read(plane: &ControlPlane, location: &Place) -> Result<Vec<APIExport>, kube::Error> {
-    // A starting shard responds with 404 for the whole kind, so only a list shows that an export is gone.
+    // A starting shard responds with 404 for the whole kind, so only a list shows that an export is
+    // gone.
     let field_selector = location.name.as_ref().map(|name| format!("metadata.name={name}"));
     let selection = ListParams { field_selector, ..ListParams::default() };
     Ok(plane.objects::<APIExport>(&location.workspace).list(&selection).await?.items)

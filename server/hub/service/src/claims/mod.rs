@@ -1,8 +1,8 @@
 //! Completes the permission claims of providers on kinds of other exports.
 //!
-//! kcp only accepts such a claim with the identity hash of the other export, which a provider cannot read. So `init` skips
-//! the claim, and the leader adds it to the export from the catalogue entry. An annotation of the export lists these
-//! claims, so that the next leader can remove them.
+//! kcp only accepts such a claim with the identity hash of the other export, which a provider
+//! cannot read. So `init` skips the claim, and the leader adds it to the export from the catalogue
+//! entry. An annotation of the export lists these claims, so that the next leader can remove them.
 
 mod exports;
 
@@ -17,7 +17,8 @@ use serde_json::json;
 use std::collections::BTreeSet;
 use std::time::Duration;
 
-/// The owner of the claims that the hub adds. The claims of `init` have another, so neither removes those of the other.
+/// The owner of the claims that the hub adds. The claims of `init` have another, so neither removes
+/// those of the other.
 const MANAGER: &str = "counterpart-hub-claims";
 const COMPLETED: &str = "providers.kedge.faros.sh/completed-claims";
 const ROUND_INTERVAL: Duration = Duration::from_secs(1);
@@ -30,7 +31,8 @@ pub(crate) async fn complete_claims(plane: ControlPlane, catalogue: Catalogue) {
     let mut may_have_added = true;
     loop {
         if let Ok(Survey { current: providers, unknown }) = catalogue.survey()
-            && (may_have_added || providers.iter().any(|provider| foreign_claims(provider).next().is_some()))
+            && (may_have_added
+                || providers.iter().any(|provider| foreign_claims(provider).next().is_some()))
         {
             let mut problems = exports.refresh(&providers, unknown).await;
             for provider in &providers {
@@ -42,8 +44,8 @@ pub(crate) async fn complete_claims(plane: ControlPlane, catalogue: Catalogue) {
                     ));
                 }
             }
-            may_have_added =
-                !exports.is_complete() || exports.all().any(|export| added_claims(export).next().is_some());
+            may_have_added = !exports.is_complete()
+                || exports.all().any(|export| added_claims(export).next().is_some());
             problems.difference(&logged).for_each(|problem| tracing::warn!("{problem}"));
             logged = problems;
         } else {
@@ -62,7 +64,9 @@ async fn complete(
 ) -> Result<(), kube::Error> {
     let Some(export) = exports.of(&provider.name) else { return Ok(()) };
     let mut claims = Vec::new();
-    for declared in foreign_claims(provider).filter(|claim| !export.has_resource(claim.group(), &claim.resource)) {
+    for declared in foreign_claims(provider)
+        .filter(|claim| !export.has_resource(claim.group(), &claim.resource))
+    {
         match resolve(declared, provider, export, exports) {
             Ok(hash) => claims.push(ExportedClaim {
                 group: declared.group().to_owned(),
@@ -72,23 +76,31 @@ async fn complete(
             }),
             Err(reason) => {
                 let kind = qualified_name(declared.group(), &declared.resource);
-                problems.insert(format!("the claim of `{}` on `{kind}` is not completed: {reason}", provider.name));
+                problems.insert(format!(
+                    "the claim of `{}` on `{kind}` is not completed: {reason}",
+                    provider.name
+                ));
             }
         }
     }
-    let names: Vec<_> = claims.iter().map(|claim| qualified_name(&claim.group, &claim.resource)).collect();
+    let names: Vec<_> =
+        claims.iter().map(|claim| qualified_name(&claim.group, &claim.resource)).collect();
     if added_claims(export).eq(&names) && claims.iter().all(|claim| is_in_force(claim, export)) {
         return Ok(());
     }
     // With the uid, this cannot create an export that was deleted in the meantime.
     let metadata = json!({ "name": export.name_any(), "uid": export.uid() });
-    let mut own = json!({ "apiVersion": "apis.kcp.io/v1alpha2", "kind": "APIExport", "metadata": metadata });
+    let mut own =
+        json!({ "apiVersion": "apis.kcp.io/v1alpha2", "kind": "APIExport", "metadata": metadata });
     if !claims.is_empty() {
         own["metadata"]["annotations"] = json!({ COMPLETED: names.join(",") });
         own["spec"] = json!({ "permissionClaims": claims });
     }
     let (name, apply) = (export.name_any(), PatchParams::apply(MANAGER).force());
-    let applied = plane.objects::<APIExport>(&provider.cluster).patch(&name, &apply, &Patch::Apply(own)).await?;
+    let applied = plane
+        .objects::<APIExport>(&provider.cluster)
+        .patch(&name, &apply, &Patch::Apply(own))
+        .await?;
     tracing::info!(
         provider = provider.name,
         claims = names.join(","),
@@ -110,17 +122,20 @@ fn resolve<'e>(
     let present = present.map(|own| own.identity_hash.as_str()).filter(|hash| !hash.is_empty());
     let mut sources = exports.sources(claim.group(), &claim.resource);
     let dependencies = provider.entry.spec.dependencies.as_deref().unwrap_or_default();
-    let is_dependency = |owner: &str| dependencies.iter().any(|dependency| dependency.name == owner);
+    let is_dependency =
+        |owner: &str| dependencies.iter().any(|dependency| dependency.name == owner);
     let are_all_sources_known = if sources.iter().any(|source| is_dependency(source.owner)) {
         sources.retain(|source| is_dependency(source.owner));
-        present.is_none() || !dependencies.iter().any(|dependency| exports.is_unknown(&dependency.name))
+        present.is_none()
+            || !dependencies.iter().any(|dependency| exports.is_unknown(&dependency.name))
     } else {
         exports.is_complete()
     };
     if !are_all_sources_known {
         return present.ok_or_else(|| "some exports cannot be read".to_owned());
     }
-    // Tenants have accepted the claim with this hash, so a newcomer with the same kind must not end or take it.
+    // Tenants have accepted the claim with this hash, so a newcomer with the same kind must not end
+    // or take it.
     if let Some(hash) = present.filter(|hash| sources.iter().any(|source| source.hash == *hash)) {
         return Ok(hash);
     }
@@ -128,14 +143,23 @@ fn resolve<'e>(
         [] => Err("no export has this kind".to_owned()),
         [only] => Ok(only.hash),
         several => {
-            let owners: Vec<_> = several.iter().map(|source| format!("`{}`", source.owner)).collect();
-            Err(format!("{} have this kind; list only one of them in `dependencies`", owners.join(" and ")))
+            let owners: Vec<_> =
+                several.iter().map(|source| format!("`{}`", source.owner)).collect();
+            Err(format!(
+                "{} have this kind; list only one of them in `dependencies`",
+                owners.join(" and ")
+            ))
         }
     }
 }
 
 fn foreign_claims(provider: &Listing) -> impl Iterator<Item = &DeclaredClaim> {
-    let claims = provider.entry.spec.api_export.iter().flat_map(|export| export.permission_claims.iter().flatten());
+    let claims = provider
+        .entry
+        .spec
+        .api_export
+        .iter()
+        .flat_map(|export| export.permission_claims.iter().flatten());
     claims.filter(|claim| ClaimOrigin::of(claim.group(), &claim.resource) == ClaimOrigin::Export)
 }
 
@@ -147,7 +171,8 @@ fn added_claims(export: &APIExport) -> impl Iterator<Item = &str> {
 /// Verbs are a set, whose order the control plane need not keep.
 fn is_in_force(claim: &ExportedClaim, export: &APIExport) -> bool {
     export.spec.permission_claims.iter().any(|own| {
-        (&own.group, &own.resource, &own.identity_hash) == (&claim.group, &claim.resource, &claim.identity_hash)
+        (&own.group, &own.resource, &own.identity_hash)
+            == (&claim.group, &claim.resource, &claim.identity_hash)
             && BTreeSet::from_iter(&own.verbs) == BTreeSet::from_iter(&claim.verbs)
     })
 }

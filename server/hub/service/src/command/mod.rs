@@ -1,4 +1,5 @@
-//! The commands of `counterpart-hub`. The doc comments of flags and commands are the texts of `--help`.
+//! The commands of `counterpart-hub`. The doc comments of flags and commands are the texts of
+//! `--help`.
 
 mod kubeconfig;
 mod serve;
@@ -41,7 +42,8 @@ enum Command {
     },
 }
 
-/// Runs the command of this process. The exit status is 2 for invalid settings and 1 for other errors.
+/// Runs the command of this process. The exit status is 2 for invalid settings and 1 for other
+/// errors.
 pub fn run() -> ExitCode {
     exit_code(settings::parse().map_err(Into::into).and_then(run_command))
 }
@@ -49,7 +51,9 @@ pub fn run() -> ExitCode {
 fn run_command(CommandLine { config: _, command }: CommandLine) -> CommandResult {
     match command {
         Command::Serve(flags) => serve::run(*flags),
-        Command::Kubeconfig { control_plane, provider } => kubeconfig::run(control_plane, &provider),
+        Command::Kubeconfig { control_plane, provider } => {
+            kubeconfig::run(control_plane, &provider)
+        }
         Command::Token { flags, grant } => flags.print_token(&grant, PrincipalType::User),
     }
 }

@@ -18,7 +18,9 @@ pub(super) fn run(flags: ServeFlags) -> CommandResult {
     log::start(settings.log);
     warn_about_unknown_variables::<ServeFlags>();
     if settings.provider_hosts.has_useless_pattern() {
-        tracing::warn!("an item of --provider-hosts has a scheme, a port or a path, and matches no host");
+        tracing::warn!(
+            "an item of --provider-hosts has a scheme, a port or a path, and matches no host"
+        );
     }
     tokio::runtime::Runtime::new()?.block_on(serve(settings, options))?;
     Ok(ExitCode::SUCCESS)
@@ -32,7 +34,9 @@ fn affordable_connections() -> usize {
 
 async fn serve(settings: Settings, options: Options) -> Result<(), CommandError> {
     let mut signals = Signals::listen()?;
-    let Some(started) = signals.unless_stopped(start_with(settings, options)).await else { return Ok(()) };
+    let Some(started) = signals.unless_stopped(start_with(settings, options)).await else {
+        return Ok(());
+    };
     let server = started?;
     print(&format!("listening on http://{}\n", server.address()))?;
     while signals.next().await != Signal::Stop {}

@@ -14,7 +14,8 @@ pub(crate) type Binding = Object<APIBindingSpec, BindingStatus>;
 pub(crate) struct BindingStatus {
     phase: String,
     conditions: Vec<Condition>,
-    /// The kinds that the workspace has through this binding. With a conflict, these are the ones without it.
+    /// The kinds that the workspace has through this binding. With a conflict, these are the ones
+    /// without it.
     bound_resources: Vec<BoundResource>,
     export_permission_claims: Vec<ExportedClaim>,
 }
@@ -55,10 +56,11 @@ pub(crate) fn new_binding(name: &str, spec: APIBindingSpec) -> Binding {
 
 /// The meaning of the status of a binding.
 pub(crate) trait BindingExt {
-    /// Whether the binding has ever worked. It keeps the phase `Bound` while it is being deleted, and after its export is
-    /// gone.
+    /// Whether the binding has ever worked. It keeps the phase `Bound` while it is being deleted,
+    /// and after its export is gone.
     fn was_bound(&self) -> bool;
-    /// The message of kcp, if the binding has never worked because the workspace has other kinds with the same names.
+    /// The message of kcp, if the binding has never worked because the workspace has other kinds
+    /// with the same names.
     fn naming_conflict(&self) -> Option<&str>;
     /// The claims of the export; `None` while kcp may not have looked at it.
     fn exported_claims(&self) -> Option<&[ExportedClaim]>;
@@ -80,11 +82,15 @@ impl BindingExt for Binding {
     }
 
     fn exported_claims(&self) -> Option<&[ExportedClaim]> {
-        self.status.as_ref().filter(|_| self.was_bound()).map(|status| status.export_permission_claims.as_slice())
+        self.status
+            .as_ref()
+            .filter(|_| self.was_bound())
+            .map(|status| status.export_permission_claims.as_slice())
     }
 
     fn state(&self) -> (State, Option<&str>) {
-        let problem = |name: &str| failed_condition(self, name).map(|condition| condition.message.as_str());
+        let problem =
+            |name: &str| failed_condition(self, name).map(|condition| condition.message.as_str());
         if self.metadata.deletion_timestamp.is_some() {
             return (State::Disabling, problem("BindingResourceDeleteSuccess"));
         }
@@ -105,7 +111,12 @@ fn conflict(binding: &Binding) -> Option<&str> {
 }
 
 fn failed_condition<'b>(binding: &'b Binding, name: &str) -> Option<&'b Condition> {
-    binding.status.as_ref()?.conditions.iter().find(|condition| condition.r#type == name && condition.status == "False")
+    binding
+        .status
+        .as_ref()?
+        .conditions
+        .iter()
+        .find(|condition| condition.r#type == name && condition.status == "False")
 }
 
 /// Looks for the objects that would be deleted together with a binding.
@@ -117,8 +128,10 @@ pub(crate) async fn find_content(
     let Some(status) = &binding.status else { return Ok(Content::Empty) };
     for bound in &status.bound_resources {
         let Some(version) = bound.storage_versions.last() else { return Ok(Content::Unknown) };
-        let kind =
-            ApiResource::from_gvk_with_plural(&GroupVersionKind::gvk(&bound.group, version, ""), &bound.resource);
+        let kind = ApiResource::from_gvk_with_plural(
+            &GroupVersionKind::gvk(&bound.group, version, ""),
+            &bound.resource,
+        );
         let objects = Api::<DynamicObject>::all_with(plane.workspace(cluster), &kind);
         match if_found(objects.list(&ListParams::default().limit(1)).await)? {
             None => return Ok(Content::Unknown),

@@ -1,7 +1,7 @@
 //! Permission claims: what a provider asks for, what a tenant has decided, and how the two differ.
 //!
-//! Three objects have a say. The catalogue entry declares claims with their verbs, the export adds the identity of each
-//! kind, and the binding records the decisions.
+//! Three objects have a say. The catalogue entry declares claims with their verbs, the export adds
+//! the identity of each kind, and the binding records the decisions.
 
 use crate::catalogue::Listing;
 use counterpart_hub_protocol::kinds::{BindingClaim, ClaimState, ExportedClaim, qualified_name};
@@ -36,17 +36,22 @@ pub(crate) struct ClaimReport {
 #[derive(Debug, PartialEq, Eq)]
 pub(crate) enum Unacceptable {
     NotDeclared(String),
-    /// The export gets a claim on another provider's kind only after the identity of that kind is known.
+    /// The export gets a claim on another provider's kind only after the identity of that kind is
+    /// known.
     NotExported(String),
 }
 
 impl<'a> Claims<'a> {
     pub(crate) fn report(self) -> ClaimReport {
-        let granted = self.decided.iter().filter(|own| own.state == ClaimState::Accepted && self.applies(own));
+        let granted = self
+            .decided
+            .iter()
+            .filter(|own| own.state == ClaimState::Accepted && self.applies(own));
         let accepted = granted.map(|own| shown(&own.group, &own.resource, &own.verbs)).collect();
         let mut report = ClaimReport { accepted, ..ClaimReport::default() };
         for claim in self.declared {
-            let covers = |own: &&BindingClaim| self.applies(own) && includes(&own.verbs, &claim.verbs);
+            let covers =
+                |own: &&BindingClaim| self.applies(own) && includes(&own.verbs, &claim.verbs);
             let decision = self.decisions(claim).find(covers).map(|own| own.state);
             let claim = shown(claim.group(), &claim.resource, &claim.verbs);
             if decision.is_none() {
@@ -59,20 +64,31 @@ impl<'a> Claims<'a> {
         report
     }
 
-    /// Decides about every declared claim. Verbs are always the declared ones, whatever the caller or the export says.
-    pub(crate) fn decide(self, accepted: &[AcceptedClaim]) -> Result<Vec<BindingClaim>, Unacceptable> {
-        let is_same =
-            |own: &AcceptedClaim, claim: &DeclaredClaim| own.group() == claim.group() && own.resource == claim.resource;
-        if let Some(other) = accepted.iter().find(|own| !self.declared.iter().any(|claim| is_same(own, claim))) {
+    /// Decides about every declared claim. Verbs are always the declared ones, whatever the caller
+    /// or the export says.
+    pub(crate) fn decide(
+        self,
+        accepted: &[AcceptedClaim],
+    ) -> Result<Vec<BindingClaim>, Unacceptable> {
+        let is_same = |own: &AcceptedClaim, claim: &DeclaredClaim| {
+            own.group() == claim.group() && own.resource == claim.resource
+        };
+        if let Some(other) =
+            accepted.iter().find(|own| !self.declared.iter().any(|claim| is_same(own, claim)))
+        {
             return Err(Unacceptable::NotDeclared(qualified_name(other.group(), &other.resource)));
         }
         let decide = |claim: &DeclaredClaim| {
             let is_accepted = accepted.iter().any(|own| is_same(own, claim));
             let identity = self.identity(claim.group(), &claim.resource);
             if is_accepted && identity.is_none() {
-                return Err(Unacceptable::NotExported(qualified_name(claim.group(), &claim.resource)));
+                return Err(Unacceptable::NotExported(qualified_name(
+                    claim.group(),
+                    &claim.resource,
+                )));
             }
-            // A tenant may have narrowed the claim to some objects, and kcp does not allow a selector to change.
+            // A tenant may have narrowed the claim to some objects, and kcp does not allow a
+            // selector to change.
             let selector = self.decisions(claim).next().map(|own| own.selector.clone());
             Ok(BindingClaim {
                 group: claim.group().to_owned(),
@@ -84,38 +100,47 @@ impl<'a> Claims<'a> {
             })
         };
         let mut decisions = self.declared.iter().map(decide).collect::<Result<Vec<_>, _>>()?;
-        // The catalogue allows names that no export can have. Rejecting such a claim must not make the binding invalid.
-        decisions.retain(|own| own.state == ClaimState::Accepted || is_claimable(&own.group, &own.resource));
+        // The catalogue allows names that no export can have. Rejecting such a claim must not make
+        // the binding invalid.
+        decisions.retain(|own| {
+            own.state == ClaimState::Accepted || is_claimable(&own.group, &own.resource)
+        });
         Ok(decisions)
     }
 
     fn decisions(self, claim: &DeclaredClaim) -> impl Iterator<Item = &'a BindingClaim> {
-        self.decided.iter().filter(move |own| own.group == claim.group() && own.resource == claim.resource)
+        self.decided
+            .iter()
+            .filter(move |own| own.group == claim.group() && own.resource == claim.resource)
     }
 
     /// Whether a decision is about the kind that the export claims now.
     fn applies(self, decision: &BindingClaim) -> bool {
         // A claim can be rejected before its kind has an identity. That holds for any.
-        let rejects_any = decision.state == ClaimState::Rejected && decision.identity_hash.is_empty();
+        let rejects_any =
+            decision.state == ClaimState::Rejected && decision.identity_hash.is_empty();
         let identity = self.identity(&decision.group, &decision.resource);
         rejects_any || self.exported.is_none() || identity == Some(decision.identity_hash.as_str())
     }
 
     /// Empty for a kind that every workspace has; `None` if the export does not claim the kind.
     fn identity(self, group: &str, resource: &str) -> Option<&'a str> {
-        let claim = self.exported?.iter().find(|own| own.group == group && own.resource == resource)?;
+        let claim =
+            self.exported?.iter().find(|own| own.group == group && own.resource == resource)?;
         Some(&claim.identity_hash)
     }
 }
 
-/// Whether kcp allows these names in a claim: DNS labels, of which the resource and a label before the first dot need two
-/// characters.
+/// Whether kcp allows these names in a claim: DNS labels, of which the resource and a label before
+/// the first dot need two characters.
 fn is_claimable(group: &str, resource: &str) -> bool {
     let is_label = |text: &str| {
-        let is_allowed = |byte: u8| byte.is_ascii_lowercase() || byte.is_ascii_digit() || byte == b'-';
+        let is_allowed =
+            |byte: u8| byte.is_ascii_lowercase() || byte.is_ascii_digit() || byte == b'-';
         !text.is_empty() && text.bytes().all(is_allowed) && text.trim_matches('-') == text
     };
-    let is_group = group.is_empty() || (group.split('.').all(is_label) && group.find('.') != Some(1));
+    let is_group =
+        group.is_empty() || (group.split('.').all(is_label) && group.find('.') != Some(1));
     is_group && is_label(resource) && resource.len() > 1 && resource.starts_with(char::is_lowercase)
 }
 
@@ -124,7 +149,11 @@ fn includes(decided: &[String], asked: &[String]) -> bool {
 }
 
 fn shown(group: &str, resource: &str, verbs: &[String]) -> PermissionClaim {
-    PermissionClaim { group: group.to_owned(), resource: resource.to_owned(), verbs: verbs.to_vec() }
+    PermissionClaim {
+        group: group.to_owned(),
+        resource: resource.to_owned(),
+        verbs: verbs.to_vec(),
+    }
 }
 
 #[cfg(test)]
@@ -138,12 +167,16 @@ mod tests {
     }
 
     fn declared() -> Vec<DeclaredClaim> {
-        from_value(json!([{ "group": "example.com", "resource": "jobs", "verbs": ["get", "list"] }])).unwrap()
+        from_value(
+            json!([{ "group": "example.com", "resource": "jobs", "verbs": ["get", "list"] }]),
+        )
+        .unwrap()
     }
 
     #[test]
     fn a_decision_only_covers_its_verbs_and_its_identity() {
-        let (declared, exported) = (declared(), [from_value(claim("get list", "new", "")).unwrap()]);
+        let (declared, exported) =
+            (declared(), [from_value(claim("get list", "new", "")).unwrap()]);
         for (decided, expected) in [
             (json!([]), "rejected undecided"),
             (json!([claim("get list", "new", "Accepted")]), "accepted"),
@@ -158,9 +191,16 @@ mod tests {
             (json!([claim("get list", "old", "Rejected")]), "rejected undecided"),
         ] {
             let decided: Vec<_> = from_value(decided).unwrap();
-            let report = Claims { declared: &declared, exported: Some(&exported), decided: &decided }.report();
-            let lists = [("accepted", report.accepted), ("rejected", report.rejected), ("undecided", report.undecided)];
-            let filled: Vec<_> = lists.iter().filter(|(_, list)| !list.is_empty()).map(|(name, _)| *name).collect();
+            let report =
+                Claims { declared: &declared, exported: Some(&exported), decided: &decided }
+                    .report();
+            let lists = [
+                ("accepted", report.accepted),
+                ("rejected", report.rejected),
+                ("undecided", report.undecided),
+            ];
+            let filled: Vec<_> =
+                lists.iter().filter(|(_, list)| !list.is_empty()).map(|(name, _)| *name).collect();
             assert_eq!(filled.join(" "), expected, "{decided:?}");
         }
     }
@@ -177,8 +217,11 @@ mod tests {
             ("", "2jobs", 0),
         ] {
             let declared: Vec<DeclaredClaim> =
-                from_value(json!([{ "group": group, "resource": resource, "verbs": ["get"] }])).unwrap();
-            let decisions = Claims { declared: &declared, exported: Some(&[]), decided: &[] }.decide(&[]).unwrap();
+                from_value(json!([{ "group": group, "resource": resource, "verbs": ["get"] }]))
+                    .unwrap();
+            let decisions = Claims { declared: &declared, exported: Some(&[]), decided: &[] }
+                .decide(&[])
+                .unwrap();
             assert_eq!(decisions.len(), recorded, "{resource}.{group}");
         }
     }
@@ -187,13 +230,20 @@ mod tests {
     fn a_new_decision_takes_the_identity_of_the_export_and_keeps_the_selector() {
         let (declared, exported) = (declared(), [from_value(claim("*", "new", "")).unwrap()]);
         let selector = json!({ "matchLabels": { "shared": "true" } });
-        let decided =
-            [BindingClaim { selector: selector.clone(), ..from_value(claim("get", "old", "Accepted")).unwrap() }];
-        let accepted = [AcceptedClaim { group: Some("example.com".to_owned()), resource: "jobs".to_owned() }];
+        let decided = [BindingClaim {
+            selector: selector.clone(),
+            ..from_value(claim("get", "old", "Accepted")).unwrap()
+        }];
+        let accepted =
+            [AcceptedClaim { group: Some("example.com".to_owned()), resource: "jobs".to_owned() }];
         let claims = Claims { declared: &declared, exported: Some(&exported), decided: &decided };
-        let expected = BindingClaim { selector, ..from_value(claim("get list", "new", "Accepted")).unwrap() };
+        let expected =
+            BindingClaim { selector, ..from_value(claim("get list", "new", "Accepted")).unwrap() };
         assert_eq!(claims.decide(&accepted), Ok(vec![expected]));
         let early = Claims { exported: Some(&[]), ..claims };
-        assert_eq!(early.decide(&accepted), Err(Unacceptable::NotExported("jobs.example.com".to_owned())));
+        assert_eq!(
+            early.decide(&accepted),
+            Err(Unacceptable::NotExported("jobs.example.com".to_owned()))
+        );
     }
 }

@@ -3,7 +3,9 @@
 mod binding;
 mod claims;
 
-pub(crate) use self::binding::{Binding, BindingExt, Content, bindings_of, find_content, new_binding};
+pub(crate) use self::binding::{
+    Binding, BindingExt, Content, bindings_of, find_content, new_binding,
+};
 pub(crate) use self::claims::{Claims, Unacceptable, declared_claims};
 
 use crate::catalogue::{Catalogue, Listing, Loading};
@@ -57,7 +59,8 @@ impl Bindings {
         self.names.iter().any(|own| own == name)
     }
 
-    /// Whether the page, backend and tools of a provider are available. One without an API has nothing to enable.
+    /// Whether the page, backend and tools of a provider are available. One without an API has
+    /// nothing to enable.
     pub(crate) fn admit(&self, provider: &Listing) -> bool {
         // The binding of an unknown provider may refer to another export of its workspace.
         let mut known = self.enabled.iter().filter(|own| !own.is_unknown);
@@ -67,17 +70,20 @@ impl Bindings {
 
     /// The providers that have to be enabled before this one.
     pub(crate) fn missing_dependencies(&self, provider: &Listing) -> Vec<ProviderName> {
-        let missing = dependencies(provider).filter(|name| !self.of_provider(name).is_some_and(Enabled::is_active));
+        let missing = dependencies(provider)
+            .filter(|name| !self.of_provider(name).is_some_and(Enabled::is_active));
         missing.filter_map(|name| ProviderName::new(name).ok()).collect()
     }
 
-    /// The other providers that have to be disabled before this one. Fails if an unknown one may be among them.
+    /// The other providers that have to be disabled before this one. Fails if an unknown one may be
+    /// among them.
     pub(crate) fn dependents(&self, name: &str) -> Result<Vec<ProviderName>, Loading> {
         if self.enabled.iter().any(|own| own.is_unknown) {
             return Err(Loading);
         }
         let others = self.enabled.iter().filter(|own| own.provider != name && own.is_active());
-        let dependents = others.filter(|own| own.listing.iter().flat_map(dependencies).any(|other| other == name));
+        let dependents = others
+            .filter(|own| own.listing.iter().flat_map(dependencies).any(|other| other == name));
         Ok(dependents.filter_map(|own| ProviderName::new(own.provider.as_str()).ok()).collect())
     }
 }
@@ -88,7 +94,8 @@ fn dependencies(provider: &Listing) -> impl Iterator<Item = &str> {
 
 fn is_export_of(provider: &Listing, export: &ExportReference) -> bool {
     let is_own_workspace = export.path == provider.path || export.path == provider.cluster;
-    is_own_workspace && provider.entry.spec.api_export.as_ref().is_some_and(|own| own.name == export.name)
+    is_own_workspace
+        && provider.entry.spec.api_export.as_ref().is_some_and(|own| own.name == export.name)
 }
 
 impl Enabled {
@@ -119,8 +126,12 @@ impl Enabled {
         self.to_response_for(self.binding.exported_claims())
     }
 
-    /// Like [`to_response`](Self::to_response), for a caller who has just read the export. Its copy in the binding lags.
-    pub(crate) fn to_response_for(&self, exported: Option<&[ExportedClaim]>) -> Option<EnabledProvider> {
+    /// Like [`to_response`](Self::to_response), for a caller who has just read the export. Its copy
+    /// in the binding lags.
+    pub(crate) fn to_response_for(
+        &self,
+        exported: Option<&[ExportedClaim]>,
+    ) -> Option<EnabledProvider> {
         let (state, problem) = match self.binding.state() {
             (state @ (State::Enabled | State::Enabling), _) if self.is_unknown => {
                 (state, Some("the provider cannot be read from the control plane at present"))
@@ -131,9 +142,15 @@ impl Enabled {
             state => state,
         };
         let declared = self.listing.as_ref().map(declared_claims).unwrap_or_default();
-        let claims = Claims { declared, exported, decided: &self.binding.spec.permission_claims }.report();
+        let claims =
+            Claims { declared, exported, decided: &self.binding.spec.permission_claims }.report();
         let reminder = reminder(&claims.undecided).filter(|_| state == State::Enabled);
-        let messages: Vec<_> = reminder.as_deref().into_iter().chain(problem).filter(|text| !text.is_empty()).collect();
+        let messages: Vec<_> = reminder
+            .as_deref()
+            .into_iter()
+            .chain(problem)
+            .filter(|text| !text.is_empty())
+            .collect();
         Some(EnabledProvider {
             provider: ProviderName::new(self.provider.as_str()).ok()?,
             binding_name: self.binding.name_any(),
@@ -147,9 +164,12 @@ impl Enabled {
 }
 
 fn reminder(undecided: &[PermissionClaim]) -> Option<String> {
-    let kinds: Vec<_> = undecided.iter().map(|claim| qualified_name(&claim.group, &claim.resource)).collect();
-    let text =
-        format!("the provider asks for access to `{}`, which has not been accepted or rejected", kinds.join("`, `"));
+    let kinds: Vec<_> =
+        undecided.iter().map(|claim| qualified_name(&claim.group, &claim.resource)).collect();
+    let text = format!(
+        "the provider asks for access to `{}`, which has not been accepted or rejected",
+        kinds.join("`, `")
+    );
     (!kinds.is_empty()).then_some(text)
 }
 
@@ -167,13 +187,21 @@ impl RecentBindings {
     }
 
     /// Like [`Bindings::admit`]. A yes can be as old as [`MEMORY`], but a no is always current.
-    pub(crate) async fn admit(&self, tenant: &Tenant, provider: &Listing) -> Result<bool, kube::Error> {
+    pub(crate) async fn admit(
+        &self,
+        tenant: &Tenant,
+        provider: &Listing,
+    ) -> Result<bool, kube::Error> {
         if provider.entry.spec.api_export.is_none() {
             return Ok(true);
         }
-        let has_provider = |exports: &Arc<[ExportReference]>| exports.iter().any(|own| is_export_of(provider, own));
-        let exports =
-            self.exports.get_or_confirm(tenant.cluster.clone(), has_provider, Box::pin(self.read(tenant))).await?;
+        let has_provider = |exports: &Arc<[ExportReference]>| {
+            exports.iter().any(|own| is_export_of(provider, own))
+        };
+        let exports = self
+            .exports
+            .get_or_confirm(tenant.cluster.clone(), has_provider, Box::pin(self.read(tenant)))
+            .await?;
         Ok(has_provider(&exports))
     }
 
@@ -182,7 +210,12 @@ impl RecentBindings {
     }
 
     async fn read(&self, tenant: &Tenant) -> Result<Arc<[ExportReference]>, kube::Error> {
-        let bindings = bindings_of(&self.plane, &tenant.cluster).list(&ListParams::default()).await?;
-        Ok(bindings.into_iter().filter(Binding::is_active).map(|binding| binding.spec.reference.export).collect())
+        let bindings =
+            bindings_of(&self.plane, &tenant.cluster).list(&ListParams::default()).await?;
+        Ok(bindings
+            .into_iter()
+            .filter(Binding::is_active)
+            .map(|binding| binding.spec.reference.export)
+            .collect())
     }
 }

@@ -9,13 +9,15 @@ use counterpart_hub_protocol::{error_text, is_unavailable};
 use counterpart_identity::TokenVerifier;
 use hub_v2::server::{Authenticator, Credentials};
 
-/// Verifies the tokens of users and pages. Those of providers are verified together with their access.
+/// Verifies the tokens of users and pages. Those of providers are verified together with their
+/// access.
 pub(super) struct HubAuthenticator {
     pub(super) users: UserTokens,
     pub(super) keys: SigningKeys,
 }
 
-/// Verifies the tokens of users. The subject of the caller is the name that the control plane has for the user.
+/// Verifies the tokens of users. The subject of the caller is the name that the control plane has
+/// for the user.
 #[derive(Clone)]
 pub(super) struct UserTokens {
     verifier: TokenVerifier,
@@ -27,7 +29,8 @@ pub(super) struct UserTokens {
 #[derive(Debug, Clone)]
 pub(super) struct ProviderToken(pub(super) Token);
 
-/// Why a page token could not be verified. The handler reports it, because an authenticator cannot ask callers to retry.
+/// Why a page token could not be verified. The handler reports it, because an authenticator cannot
+/// ask callers to retry.
 #[derive(Debug, Clone)]
 pub(super) struct KeyUnavailable(pub(super) String);
 
@@ -43,12 +46,15 @@ impl Authenticator for HubAuthenticator {
         if let Some(token) = page {
             let key = match self.keys.for_pages().await {
                 Err(error) if is_unavailable(&error) => {
-                    return Ok(Caller::new("page", "system:unverified").with(KeyUnavailable(error_text(&error))));
+                    return Ok(Caller::new("page", "system:unverified")
+                        .with(KeyUnavailable(error_text(&error))));
                 }
                 key => key?,
             };
             let caller = page_token::verify(&key, token.reveal());
-            return Ok(caller.ok_or_else(|| Unauthenticated::new("the page token is invalid or has expired"))?);
+            return Ok(caller.ok_or_else(|| {
+                Unauthenticated::new("the page token is invalid or has expired")
+            })?);
         }
         self.users.caller(bearer).await
     }
@@ -74,7 +80,8 @@ impl UserTokens {
         let mut user = self.verifier.verify_request(bearer.as_ref()).await?;
         let name = self.names.name(&user.claims).map_err(Unauthenticated::new)?;
         user.caller = Caller::new(user.caller.kind(), name);
-        let groups = user.claims.get(&self.groups_claim).map(Groups::from_claim).unwrap_or_default();
+        let groups =
+            user.claims.get(&self.groups_claim).map(Groups::from_claim).unwrap_or_default();
         Ok(user.caller.with(groups))
     }
 }

@@ -90,7 +90,12 @@ impl Handlers {
         })
     }
 
-    pub(crate) fn into_service(self, verifier: TokenVerifier, settings: &Settings, options: &Options) -> Services {
+    pub(crate) fn into_service(
+        self,
+        verifier: TokenVerifier,
+        settings: &Settings,
+        options: &Options,
+    ) -> Services {
         let users = authenticator::UserTokens::new(verifier, settings, options);
         let portal = self.portal_service(users.clone());
         let mut options = counterpart::server::Options::default();
@@ -104,10 +109,14 @@ impl Handlers {
             proxies: self.clone(),
             tools: self,
         };
-        Services { hub: router.into_service().with_options(options.clone()), portal: portal.with_options(options) }
+        Services {
+            hub: router.into_service().with_options(options.clone()),
+            portal: portal.with_options(options),
+        }
     }
 
-    /// Returns the workspace in the path, if the headers agree with it and the caller has the right there.
+    /// Returns the workspace in the path, if the headers agree with it and the caller has the right
+    /// there.
     async fn tenant<E: From<TenantMismatch> + From<NotAMember> + From<ControlPlaneUnavailable>>(
         &self,
         call: &Call,
@@ -115,11 +124,14 @@ impl Handlers {
         (org, workspace): (&WorkspaceName, &WorkspaceName),
         right: Right<'_>,
     ) -> Result<Tenant, Failure<E>> {
-        if headers.0.is_some_and(|own| own != org.as_str()) || headers.1.is_some_and(|own| own != workspace.as_str()) {
+        if headers.0.is_some_and(|own| own != org.as_str())
+            || headers.1.is_some_and(|own| own != workspace.as_str())
+        {
             let detail = "`X-Kedge-Org` and `X-Kedge-Workspace` must equal the names in the path";
             return Err(Failure::Problem(TenantMismatch::new(detail).into()));
         }
-        let name = TenantName { org: org.as_str().to_owned(), workspace: workspace.as_str().to_owned() };
+        let name =
+            TenantName { org: org.as_str().to_owned(), workspace: workspace.as_str().to_owned() };
         admit(self.tenants.authorize(call.caller(), &name, right).await.map_err(failure)?, right)
     }
 
@@ -130,12 +142,19 @@ impl Handlers {
         tenant: &Tenant,
         right: Right<'_>,
     ) -> Result<(), Failure<E>> {
-        let is_allowed = self.tenants.allows(call.caller(), tenant, right).await.map_err(failure)?;
+        let is_allowed =
+            self.tenants.allows(call.caller(), tenant, right).await.map_err(failure)?;
         if is_allowed { Ok(()) } else { Err(Failure::Problem(lacks(right).into())) }
     }
 
-    async fn bindings<E: From<ControlPlaneUnavailable>>(&self, tenant: &Tenant) -> Result<Bindings, Failure<E>> {
-        let list = bindings_of(&self.plane, &tenant.cluster).list(&ListParams::default()).await.map_err(failure)?;
+    async fn bindings<E: From<ControlPlaneUnavailable>>(
+        &self,
+        tenant: &Tenant,
+    ) -> Result<Bindings, Failure<E>> {
+        let list = bindings_of(&self.plane, &tenant.cluster)
+            .list(&ListParams::default())
+            .await
+            .map_err(failure)?;
         Bindings::new(list.items, &self.catalogue).map_err(loading)
     }
 }

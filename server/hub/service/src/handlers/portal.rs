@@ -1,4 +1,5 @@
-//! The operations of the contract `hub-portal`. In `hub-v2`, they would break the programs that implement its traits.
+//! The operations of the contract `hub-portal`. In `hub-v2`, they would break the programs that
+//! implement its traits.
 
 use super::authenticator::UserTokens;
 use super::{Handlers, not_a_member, provider_not_found};
@@ -7,8 +8,8 @@ use counterpart::server::{Call, Failure, Service};
 use counterpart_hub_protocol::kinds::{APIExport, qualified_name};
 use counterpart_hub_protocol::{error_text, if_found, is_unavailable};
 use hub_portal::operations::{
-    DescribeClusterError, DescribeClusterRequest, DescribeClusterResponse, DescribeUserError, DescribeUserRequest,
-    DescribeUserResponse, ListKindsError, ListKindsRequest, ListKindsResponse,
+    DescribeClusterError, DescribeClusterRequest, DescribeClusterResponse, DescribeUserError,
+    DescribeUserRequest, DescribeUserResponse, ListKindsError, ListKindsRequest, ListKindsResponse,
 };
 use hub_portal::problem::{ControlPlaneUnavailable, NotAMember, ProviderNotFound};
 use hub_portal::server::{Portal, Router};
@@ -21,7 +22,10 @@ impl Portal for Handlers {
         _: DescribeUserRequest,
     ) -> Result<DescribeUserResponse, Failure<DescribeUserError>> {
         let caller = call.caller();
-        Ok(DescribeUserResponse::Ok(User { name: caller.subject().to_owned(), groups: self.tenants.groups(caller) }))
+        Ok(DescribeUserResponse::Ok(User {
+            name: caller.subject().to_owned(),
+            groups: self.tenants.groups(caller),
+        }))
     }
 
     async fn list_kinds(
@@ -34,7 +38,8 @@ impl Portal for Handlers {
         let provider = found.ok_or_else(|| ProviderNotFound::new(provider_not_found().detail))?;
         let mut items = Vec::new();
         if let Some(declared) = &provider.entry.spec.api_export {
-            let export = self.plane.objects::<APIExport>(&provider.cluster).get(&declared.name).await;
+            let export =
+                self.plane.objects::<APIExport>(&provider.cluster).get(&declared.name).await;
             let export = if_found(export).map_err(failure::<ListKindsError>)?;
             let resources = export.iter().flat_map(|export| &export.spec.resources);
             items.extend(resources.map(|resource| qualified_name(&resource.group, &resource.name)));
@@ -55,7 +60,11 @@ impl Portal for Handlers {
             return Err(stranger().into());
         };
         let login = self.sign_in.kubectl_login().await;
-        Ok(DescribeClusterResponse::Ok(Cluster { id: tenant.cluster, authority: self.authority_data.clone(), login }))
+        Ok(DescribeClusterResponse::Ok(Cluster {
+            id: tenant.cluster,
+            authority: self.authority_data.clone(),
+            login,
+        }))
     }
 }
 

@@ -10,17 +10,20 @@ use counterpart::server::{Call, Failure};
 use counterpart_hub_protocol::error_text;
 use hub_crds::CatalogEntry;
 use hub_v2::operations::{
-    HeartbeatProviderError, HeartbeatProviderRequest, HeartbeatProviderResponse, ListProvidersError,
-    ListProvidersRequest, ListProvidersResponse,
+    HeartbeatProviderError, HeartbeatProviderRequest, HeartbeatProviderResponse,
+    ListProvidersError, ListProvidersRequest, ListProvidersResponse,
 };
 use hub_v2::problem::{ControlPlaneUnavailable, NotThisProvider, Unauthenticated};
 use hub_v2::server::Providers;
-use hub_v2::types::{Heartbeat, HeartbeatReceipt, PermissionClaim, Provider, ProviderList, ProviderName, ProviderPage};
+use hub_v2::types::{
+    Heartbeat, HeartbeatReceipt, PermissionClaim, Provider, ProviderList, ProviderName,
+    ProviderPage,
+};
 use kube::api::{Patch, PatchParams};
 use serde_json::json;
 
-/// Seconds between two writes of a provider's heartbeat. Providers send one every 30 seconds, so that all of those are
-/// written, but a provider that sends more cannot burden the control plane.
+/// Seconds between two writes of a provider's heartbeat. Providers send one every 30 seconds, so
+/// that all of those are written, but a provider that sends more cannot burden the control plane.
 const WRITE_INTERVAL: i64 = 20;
 
 impl Providers for Handlers {
@@ -41,12 +44,18 @@ impl Providers for Handlers {
     ) -> Result<HeartbeatProviderResponse, Failure<HeartbeatProviderError>> {
         let listing = self.catalogue.find(request.name.as_str()).map_err(loading)?;
         let listing = listing.ok_or_else(provider_not_found)?;
-        let ProviderToken(token) = call.caller().get().ok_or_else(|| Unauthenticated::new("the token is missing"))?;
-        let access = self.provider_tokens.access(token.reveal(), &listing.cluster, &listing.name).await;
+        let ProviderToken(token) =
+            call.caller().get().ok_or_else(|| Unauthenticated::new("the token is missing"))?;
+        let access =
+            self.provider_tokens.access(token.reveal(), &listing.cluster, &listing.name).await;
         match access.map_err(heartbeat_failure)? {
             Access::Granted => {}
-            Access::Denied => return Err(NotThisProvider::new("the token belongs to another account").into()),
-            Access::Invalid => return Err(Unauthenticated::new("the control plane rejects the token").into()),
+            Access::Denied => {
+                return Err(NotThisProvider::new("the token belongs to another account").into());
+            }
+            Access::Invalid => {
+                return Err(Unauthenticated::new("the control plane rejects the token").into());
+            }
         }
         self.record_heartbeat(&listing, &request.body).await.map_err(heartbeat_failure)?;
         Ok(HeartbeatProviderResponse::Ok(HeartbeatReceipt {}))
@@ -55,14 +64,20 @@ impl Providers for Handlers {
 
 impl Handlers {
     /// Writes the heartbeat to the catalogue entry, where all replicas of the hub see it.
-    async fn record_heartbeat(&self, listing: &Listing, heartbeat: &Heartbeat) -> Result<(), kube::Error> {
+    async fn record_heartbeat(
+        &self,
+        listing: &Listing,
+        heartbeat: &Heartbeat,
+    ) -> Result<(), kube::Error> {
         let healthy = self.check_health(listing).await;
         let now = DateTime::now();
         if let Some(status) = &listing.entry.status {
             let last = status.last_heartbeat.as_ref().map_or(i64::MIN, DateTime::unix_seconds);
-            let is_same =
-                (&status.reported_version, &status.reported_status) == (&heartbeat.version, &heartbeat.status);
-            if is_same && status.backend_healthy == healthy && now.unix_seconds().saturating_sub(last) < WRITE_INTERVAL
+            let is_same = (&status.reported_version, &status.reported_status)
+                == (&heartbeat.version, &heartbeat.status);
+            if is_same
+                && status.backend_healthy == healthy
+                && now.unix_seconds().saturating_sub(last) < WRITE_INTERVAL
             {
                 return Ok(());
             }
@@ -80,7 +95,9 @@ impl Handlers {
 
     /// Returns the value of `backendHealthy`, which a provider without a backend does not have.
     async fn check_health(&self, listing: &Listing) -> Option<bool> {
-        let url = self.catalogue.backend_url(listing, listing.entry.spec.backend.as_ref()?.health_path())?;
+        let url = self
+            .catalogue
+            .backend_url(listing, listing.entry.spec.backend.as_ref()?.health_path())?;
         Some(self.forwarder.is_healthy(url).await)
     }
 
@@ -102,7 +119,8 @@ impl Handlers {
             resource: claim.resource.clone(),
             verbs: claim.verbs.clone(),
         });
-        let default_icon = spec.ui.as_ref().map(|_| format!("/ui/providers/{}/icon.svg", listing.name));
+        let default_icon =
+            spec.ui.as_ref().map(|_| format!("/ui/providers/{}/icon.svg", listing.name));
         Some(Provider {
             name: ProviderName::new(listing.name.as_str()).ok()?,
             display_name: spec.display_name.clone(),
@@ -117,18 +135,24 @@ impl Handlers {
             has_backend: spec.backend.is_some(),
             builtin_route: spec.ui.as_ref().and_then(|ui| ui.builtin_route.clone()),
             children,
-            dependencies: dependencies.filter_map(|other| ProviderName::new(other.name.as_str()).ok()).collect(),
+            dependencies: dependencies
+                .filter_map(|other| ProviderName::new(other.name.as_str()).ok())
+                .collect(),
             api_export: spec.api_export.as_ref().map(|export| export.name.clone()),
             permission_claims: claims.collect(),
         })
     }
 }
 
-/// The catalogue has the entry, so a control plane that refuses it to the hub is still starting, or ahead of the watch.
+/// The catalogue has the entry, so a control plane that refuses it to the hub is still starting, or
+/// ahead of the watch.
 fn heartbeat_failure(error: kube::Error) -> Failure<HeartbeatProviderError> {
     if matches!(&error, kube::Error::Api(status) if matches!(status.code, 403 | 404)) {
         tracing::warn!(error = error_text(&error), "a catalogue entry cannot be reached");
-        return ControlPlaneUnavailable::new("the control plane does not serve the entry; repeat the request").into();
+        return ControlPlaneUnavailable::new(
+            "the control plane does not serve the entry; repeat the request",
+        )
+        .into();
     }
     failure(error)
 }

@@ -10,12 +10,13 @@ use counterpart_hub_protocol::error_text;
 use http::HeaderMap;
 use hub_crds::catalog_entry::CatalogEntrySpecUi;
 use hub_v2::operations::{
-    CreatePageTokenError, CreatePageTokenRequest, CreatePageTokenResponse, ProxyProviderBackendError,
-    ProxyProviderBackendRequest, ProxyProviderBackendResponse, ProxyProviderUiError, ProxyProviderUiRequest,
-    ProxyProviderUiResponse,
+    CreatePageTokenError, CreatePageTokenRequest, CreatePageTokenResponse,
+    ProxyProviderBackendError, ProxyProviderBackendRequest, ProxyProviderBackendResponse,
+    ProxyProviderUiError, ProxyProviderUiRequest, ProxyProviderUiResponse,
 };
 use hub_v2::problem::{
-    ProviderHasNoBackend, ProviderHasNoUi, ProviderNotReady, ProviderOverloaded, ProviderTimedOut, ProviderUnreachable,
+    ProviderHasNoBackend, ProviderHasNoUi, ProviderNotReady, ProviderOverloaded, ProviderTimedOut,
+    ProviderUnreachable,
 };
 use hub_v2::server::Proxies;
 use percent_encoding::percent_decode_str;
@@ -35,13 +36,20 @@ impl Proxies for Handlers {
         request: ProxyProviderUiRequest,
         original: OriginalRequest,
     ) -> Result<ProxyProviderUiResponse, Failure<ProxyProviderUiError>> {
-        let listing = self.catalogue.find(request.name.as_str()).map_err(loading)?.ok_or_else(provider_not_found)?;
+        let listing = self
+            .catalogue
+            .find(request.name.as_str())
+            .map_err(loading)?
+            .ok_or_else(provider_not_found)?;
         let ui = listing.entry.spec.ui.as_ref();
         let ui = ui.ok_or_else(|| ProviderHasNoUi::new("the provider has no user interface"))?;
         self.require_ready(&listing)?;
         let path = if is_file(ui, &request.path) { request.path.as_str() } else { ui.index_path() };
         let destination = self.destination(&listing, Mount::Ui, path, original.uri().query())?;
-        let response = self.forwarder.forward(original, destination, HeaderMap::new(), Permit::UNLIMITED).await;
+        let response = self
+            .forwarder
+            .forward(original, destination, HeaderMap::new(), Permit::UNLIMITED)
+            .await;
         Ok(response.map_err(forward_failure)?.into())
     }
 
@@ -51,7 +59,11 @@ impl Proxies for Handlers {
         request: ProxyProviderBackendRequest,
         original: OriginalRequest,
     ) -> Result<ProxyProviderBackendResponse, Failure<ProxyProviderBackendError>> {
-        let listing = self.catalogue.find(request.name.as_str()).map_err(loading)?.ok_or_else(provider_not_found)?;
+        let listing = self
+            .catalogue
+            .find(request.name.as_str())
+            .map_err(loading)?
+            .ok_or_else(provider_not_found)?;
         if listing.entry.spec.backend.is_none() {
             return Err(ProviderHasNoBackend::new("the provider has no backend").into());
         }
@@ -62,11 +74,18 @@ impl Proxies for Handlers {
             Some(identity) => identity.headers(&listing, &self.keys).await.map_err(key_failure)?,
             None => HeaderMap::new(),
         };
-        let destination = self.destination(&listing, Mount::Backend, &request.path, original.uri().query())?;
+        let destination =
+            self.destination(&listing, Mount::Backend, &request.path, original.uri().query())?;
         let tenant = identity.and_then(|identity| identity.tenant);
-        let permit = self.permit(OpenRequest { call, provider: listing.clone(), tenant, path: request.path.clone() });
-        let response =
-            permit.limit(Box::pin(self.forwarder.forward(original, destination, fields, permit.clone()))).await;
+        let permit = self.permit(OpenRequest {
+            call,
+            provider: listing.clone(),
+            tenant,
+            path: request.path.clone(),
+        });
+        let response = permit
+            .limit(Box::pin(self.forwarder.forward(original, destination, fields, permit.clone())))
+            .await;
         Ok(response.ok_or_else(access_ended)?.map_err(forward_failure)?.into())
     }
 }
@@ -90,22 +109,38 @@ impl Handlers {
         };
         let address = url.and_then(|url| self.catalogue.address(url));
         let address = address.ok_or("the address of a ready provider is invalid")?;
-        Ok(Destination { provider: &provider.name, mount, target: address.url(path, query)?, address })
+        Ok(Destination {
+            provider: &provider.name,
+            mount,
+            target: address.url(path, query)?,
+            address,
+        })
     }
 }
 
 /// Whether a path names a file, rather than an address that the index page handles.
 fn is_file(ui: &CatalogEntrySpecUi, path: &str) -> bool {
     let path = percent_decode_str(path.trim_start_matches('/')).decode_utf8_lossy();
-    let Some((_, extension)) = path.rsplit('/').next().and_then(|name| name.rsplit_once('.')) else { return false };
+    let Some((_, extension)) = path.rsplit('/').next().and_then(|name| name.rsplit_once('.'))
+    else {
+        return false;
+    };
     // The route of a child page can have a dot too.
-    let is_route = ui.children.iter().flatten().any(|child| child.builtin_route.trim_start_matches('/') == path);
+    let is_route = ui
+        .children
+        .iter()
+        .flatten()
+        .any(|child| child.builtin_route.trim_start_matches('/') == path);
     !is_route || extension == "html"
 }
 
 /// While the token of a provider is being replaced, there is no key to sign an identity with.
 fn key_failure(error: kube::Error) -> Failure<ProxyProviderBackendError> {
-    if is_token_missing(&error) { ProviderNotReady::new(error_text(&error)).into() } else { failure(error) }
+    if is_token_missing(&error) {
+        ProviderNotReady::new(error_text(&error)).into()
+    } else {
+        failure(error)
+    }
 }
 
 fn forward_failure<E>(error: ForwardError) -> Failure<E>
@@ -113,8 +148,14 @@ where
     E: From<ProviderUnreachable> + From<ProviderTimedOut> + From<ProviderOverloaded>,
 {
     Failure::Problem(match error {
-        ForwardError::Unreachable => ProviderUnreachable::new("the connection to the provider failed").into(),
-        ForwardError::TimedOut => ProviderTimedOut::new("the provider did not respond in time").into(),
-        ForwardError::Overloaded => ProviderOverloaded::new("too many requests are waiting for the provider").into(),
+        ForwardError::Unreachable => {
+            ProviderUnreachable::new("the connection to the provider failed").into()
+        }
+        ForwardError::TimedOut => {
+            ProviderTimedOut::new("the provider did not respond in time").into()
+        }
+        ForwardError::Overloaded => {
+            ProviderOverloaded::new("too many requests are waiting for the provider").into()
+        }
     })
 }

@@ -4,8 +4,9 @@ use super::Handlers;
 use crate::sign_in::{Rejection, SignInError};
 use counterpart::server::{Call, Failure};
 use hub_v2::operations::{
-    BeginSignInError, BeginSignInRequest, BeginSignInResponse, CompleteSignInError, CompleteSignInRequest,
-    CompleteSignInResponse, RenewSignInError, RenewSignInRequest, RenewSignInResponse,
+    BeginSignInError, BeginSignInRequest, BeginSignInResponse, CompleteSignInError,
+    CompleteSignInRequest, CompleteSignInResponse, RenewSignInError, RenewSignInRequest,
+    RenewSignInResponse,
 };
 use hub_v2::problem::{IssuerUnavailable, SignInNotConfigured, SignInRejected};
 use hub_v2::server::SignIn;
@@ -26,7 +27,11 @@ impl SignIn for Handlers {
         request: CompleteSignInRequest,
     ) -> Result<CompleteSignInResponse, Failure<CompleteSignInError>> {
         let origin = self.public_address.origin(call.headers());
-        let decision = self.sign_in.complete(&origin, request.body).await.map_err(failure::<CompleteSignInError>)?;
+        let decision = self
+            .sign_in
+            .complete(&origin, request.body)
+            .await
+            .map_err(failure::<CompleteSignInError>)?;
         decision.map(CompleteSignInResponse::Ok).map_err(rejected)
     }
 
@@ -35,14 +40,22 @@ impl SignIn for Handlers {
         _: Call,
         request: RenewSignInRequest,
     ) -> Result<RenewSignInResponse, Failure<RenewSignInError>> {
-        let decision = self.sign_in.renew(request.body.refresh_token).await.map_err(failure::<RenewSignInError>)?;
+        let decision = self
+            .sign_in
+            .renew(request.body.refresh_token)
+            .await
+            .map_err(failure::<RenewSignInError>)?;
         decision.map(RenewSignInResponse::Ok).map_err(rejected)
     }
 }
 
-fn failure<E: From<SignInNotConfigured> + From<IssuerUnavailable>>(error: SignInError) -> Failure<E> {
+fn failure<E: From<SignInNotConfigured> + From<IssuerUnavailable>>(
+    error: SignInError,
+) -> Failure<E> {
     match error {
-        SignInError::NotConfigured(detail) => Failure::Problem(SignInNotConfigured::new(detail).into()),
+        SignInError::NotConfigured(detail) => {
+            Failure::Problem(SignInNotConfigured::new(detail).into())
+        }
         SignInError::Unavailable(reason) => {
             tracing::warn!(reason, "the issuer is unavailable");
             let detail = "the hub gets no valid response from the issuer; try again later";

@@ -1,4 +1,5 @@
-//! The MCP server of a workspace. The generated code checks the request, and [`mcp`](crate::mcp) speaks the protocol.
+//! The MCP server of a workspace. The generated code checks the request, and [`mcp`](crate::mcp)
+//! speaks the protocol.
 
 use super::access::{OpenRequest, UsableProviders};
 use super::{Handlers, access_ended, not_a_member};
@@ -9,36 +10,58 @@ use crate::tenants::TenantName;
 use counterpart::server::{Call, Failure};
 use http::header::ORIGIN;
 use hub_v2::operations::{
-    CallMcpError, CallMcpOkBody, CallMcpRequest, CallMcpResponse, DescribeHubResourceError, DescribeHubResourceRequest,
-    DescribeHubResourceResponse, DescribeMcpResourceError, DescribeMcpResourceRequest, DescribeMcpResourceResponse,
+    CallMcpError, CallMcpOkBody, CallMcpRequest, CallMcpResponse, DescribeHubResourceError,
+    DescribeHubResourceRequest, DescribeHubResourceResponse, DescribeMcpResourceError,
+    DescribeMcpResourceRequest, DescribeMcpResourceResponse,
 };
 use hub_v2::problem::{InvalidBody, OriginNotAllowed, SignInNotConfigured};
 use hub_v2::server::Tools;
 
 impl Tools for Handlers {
-    async fn call_mcp(&self, call: Call, request: CallMcpRequest) -> Result<CallMcpResponse, Failure<CallMcpError>> {
-        // Only browsers send this field. The transport requires that pages of other sites are refused.
-        if call.headers().get(ORIGIN).is_some_and(|origin| *origin != *self.public_address.origin(call.headers())) {
+    async fn call_mcp(
+        &self,
+        call: Call,
+        request: CallMcpRequest,
+    ) -> Result<CallMcpResponse, Failure<CallMcpError>> {
+        // Only browsers send this field. The transport requires that pages of other sites are
+        // refused.
+        if call
+            .headers()
+            .get(ORIGIN)
+            .is_some_and(|origin| *origin != *self.public_address.origin(call.headers()))
+        {
             return Err(OriginNotAllowed::new("pages of other sites cannot use this server").into());
         }
         let name = TenantName::from_path(&request.cluster).ok_or_else(not_a_member)?;
         let UsableProviders { tenant, mut providers } = self.usable_providers(&call, &name).await?;
-        providers.retain(|own| own.entry.spec.backend.is_some() && self.catalogue.readiness(&own.entry).is_ready);
-        let identity = Identity { user: call.caller().subject().to_owned(), tenant: Some(tenant.clone()) };
+        providers.retain(|own| {
+            own.entry.spec.backend.is_some() && self.catalogue.readiness(&own.entry).is_ready
+        });
+        let identity =
+            Identity { user: call.caller().subject().to_owned(), tenant: Some(tenant.clone()) };
         let headers = call.headers().clone();
         let permit = match provider_of_call(&request.body, &providers).cloned() {
-            Some(provider) => {
-                self.permit(OpenRequest { call, provider, tenant: Some(tenant), path: "/mcp".to_owned() })
-            }
+            Some(provider) => self.permit(OpenRequest {
+                call,
+                provider,
+                tenant: Some(tenant),
+                path: "/mcp".to_owned(),
+            }),
             None => Permit::UNLIMITED,
         };
         let federation = self.mcp.federation(identity, providers, request.server);
-        let reply = permit.limit(Box::pin(federation.handle(&headers, &request.body, permit.clone()))).await;
+        let reply = permit
+            .limit(Box::pin(federation.handle(&headers, &request.body, permit.clone())))
+            .await;
         match reply.ok_or_else(access_ended)?? {
             McpReply::Response(response) => Ok(CallMcpResponse::Ok(CallMcpOkBody::Json(response))),
-            McpReply::Stream(messages) => Ok(CallMcpResponse::Ok(CallMcpOkBody::EventStream(messages))),
+            McpReply::Stream(messages) => {
+                Ok(CallMcpResponse::Ok(CallMcpOkBody::EventStream(messages)))
+            }
             McpReply::Accepted => Ok(CallMcpResponse::Accepted),
-            McpReply::Invalid => Err(InvalidBody::new("the body is not a valid message of MCP").into()),
+            McpReply::Invalid => {
+                Err(InvalidBody::new("the body is not a valid message of MCP").into())
+            }
         }
     }
 
@@ -47,7 +70,9 @@ impl Tools for Handlers {
         call: Call,
         _: DescribeHubResourceRequest,
     ) -> Result<DescribeHubResourceResponse, Failure<DescribeHubResourceError>> {
-        Ok(DescribeHubResourceResponse::Ok(self.mcp.resource.metadata(call.headers(), "").ok_or_else(no_issuer)?))
+        Ok(DescribeHubResourceResponse::Ok(
+            self.mcp.resource.metadata(call.headers(), "").ok_or_else(no_issuer)?,
+        ))
     }
 
     async fn describe_mcp_resource(
@@ -55,12 +80,15 @@ impl Tools for Handlers {
         call: Call,
         request: DescribeMcpResourceRequest,
     ) -> Result<DescribeMcpResourceResponse, Failure<DescribeMcpResourceError>> {
-        let TenantName { org, workspace } = TenantName::from_path(&request.cluster).ok_or_else(not_a_member)?;
+        let TenantName { org, workspace } =
+            TenantName::from_path(&request.cluster).ok_or_else(not_a_member)?;
         let path = format!(
             "/services/mcpserver/{TENANTS}:{org}:{workspace}/apis/kedge.faros.sh/v1alpha1/mcpservers/{}/mcp",
             request.server
         );
-        Ok(DescribeMcpResourceResponse::Ok(self.mcp.resource.metadata(call.headers(), &path).ok_or_else(no_issuer)?))
+        Ok(DescribeMcpResourceResponse::Ok(
+            self.mcp.resource.metadata(call.headers(), &path).ok_or_else(no_issuer)?,
+        ))
     }
 }
 

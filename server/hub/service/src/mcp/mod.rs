@@ -1,10 +1,12 @@
 //! One MCP server for all providers of a workspace.
 //!
-//! A provider serves the [Model Context Protocol](https://modelcontextprotocol.io) at `/mcp` of its backend. The hub
-//! offers the tool `greet` of the provider `quickstart` as `quickstart__greet`. Names of providers have no underscores,
-//! so the name of a tool tells where to send a call, and no other provider is contacted.
+//! A provider serves the [Model Context Protocol](https://modelcontextprotocol.io) at `/mcp` of its
+//! backend. The hub offers the tool `greet` of the provider `quickstart` as `quickstart__greet`.
+//! Names of providers have no underscores, so the name of a tool tells where to send a call, and no
+//! other provider is contacted.
 //!
-//! There are no sessions: each message gets a [`Federation`] of its own, and any replica can handle it.
+//! There are no sessions: each message gets a [`Federation`] of its own, and any replica can handle
+//! it.
 
 mod resource;
 mod streaming;
@@ -26,8 +28,8 @@ use http::header::ACCEPT;
 use http::{HeaderMap, Request, StatusCode};
 use hub_v2::types::McpServer;
 use rmcp::model::{
-    CallToolRequestParams, CallToolResponse, Implementation, ListToolsResult, PaginatedRequestParams,
-    ProgressNotificationParam, ServerCapabilities, ServerConfig, Tool,
+    CallToolRequestParams, CallToolResponse, Implementation, ListToolsResult,
+    PaginatedRequestParams, ProgressNotificationParam, ServerCapabilities, ServerConfig, Tool,
 };
 use rmcp::service::RequestContext;
 use rmcp::transport::streamable_http_server::session::never::NeverSessionManager;
@@ -38,7 +40,8 @@ use std::sync::Arc;
 use tokio::sync::mpsc::{self, Sender};
 
 const SEPARATOR: &str = "__";
-/// Notifications that wait for a slow client. Further ones are dropped, since each only replaces the one before.
+/// Notifications that wait for a slow client. Further ones are dropped, since each only replaces
+/// the one before.
 const PENDING_NOTIFICATIONS: usize = 32;
 
 /// The parts that the MCP servers of all workspaces share.
@@ -60,7 +63,12 @@ impl Gateway {
         Ok(Self { upstreams, resource: ProtectedResource::new(settings, options) })
     }
 
-    pub(crate) fn federation(&self, identity: Identity, providers: Vec<Listing>, server: McpServer) -> Federation {
+    pub(crate) fn federation(
+        &self,
+        identity: Identity,
+        providers: Vec<Listing>,
+        server: McpServer,
+    ) -> Federation {
         let upstreams = self.upstreams.clone();
         Federation { upstreams, identity, providers, server, instructions: None, stream: None }
     }
@@ -108,13 +116,18 @@ impl Federation {
         }
         let (stream, notifications) = mpsc::channel(PENDING_NOTIFICATIONS);
         self.stream = Some(stream);
-        RunningCall { reply: Box::pin(self.respond(request)), notifications, permit }.into_reply().await
+        RunningCall { reply: Box::pin(self.respond(request)), notifications, permit }
+            .into_reply()
+            .await
     }
 
-    /// Passes a message through the HTTP transport of the SDK, which negotiates the version of the protocol.
+    /// Passes a message through the HTTP transport of the SDK, which negotiates the version of the
+    /// protocol.
     async fn respond(self, request: Request<Body>) -> Result<McpReply, Internal> {
         let federation = Arc::new(self);
-        let config = StreamableHttpServerConfig::default().with_legacy_session_mode(false).with_json_response(true);
+        let config = StreamableHttpServerConfig::default()
+            .with_legacy_session_mode(false)
+            .with_json_response(true);
         let sessions = Arc::new(NeverSessionManager::default());
         let service = StreamableHttpService::new(move || Ok(federation.clone()), sessions, config);
         let response = Box::pin(service.handle(request)).await;
@@ -124,27 +137,34 @@ impl Federation {
         // The responses of providers are bounded already.
         let body = axum::body::to_bytes(Body::new(response.into_body()), usize::MAX).await?;
         match serde_json::from_slice::<Value>(&body) {
-            Ok(response) if !response["id"].is_null() => Ok(McpReply::Response(response.to_string().parse()?)),
+            Ok(response) if !response["id"].is_null() => {
+                Ok(McpReply::Response(response.to_string().parse()?))
+            }
             _ => Ok(McpReply::Invalid),
         }
     }
 
     async fn offers(&self) -> impl Iterator<Item = (&Listing, Arc<Offer>)> {
-        let offers = self.providers.iter().map(|provider| self.upstreams.offer(provider, &self.identity));
+        let offers =
+            self.providers.iter().map(|provider| self.upstreams.offer(provider, &self.identity));
         self.providers.iter().zip(futures::future::join_all(offers).await)
     }
 
     async fn collect_instructions(&self) -> Option<String> {
         let offers = self.offers().await;
         offers
-            .filter_map(|(provider, offer)| Some(format!("# {}\n\n{}", provider.name, offer.instructions.as_ref()?)))
+            .filter_map(|(provider, offer)| {
+                Some(format!("# {}\n\n{}", provider.name, offer.instructions.as_ref()?))
+            })
             .reduce(|all, next| all + "\n\n" + &next)
     }
 
     fn includes(&self, tool: &Tool) -> bool {
         match self.server {
             McpServer::Default => true,
-            McpServer::ReadOnly => tool.annotations.as_ref().is_some_and(|hints| hints.read_only_hint == Some(true)),
+            McpServer::ReadOnly => {
+                tool.annotations.as_ref().is_some_and(|hints| hints.read_only_hint == Some(true))
+            }
         }
     }
 }
@@ -176,26 +196,42 @@ impl ServerHandler for Federation {
         request: CallToolRequestParams,
         context: RequestContext<RoleServer>,
     ) -> Result<CallToolResponse, ErrorData> {
-        let unknown = || ErrorData::invalid_params(format!("this server has no tool `{}`", request.name), None);
+        let unknown = || {
+            ErrorData::invalid_params(format!("this server has no tool `{}`", request.name), None)
+        };
         let (provider, tool) = request.name.split_once(SEPARATOR).ok_or_else(unknown)?;
-        let provider = self.providers.iter().find(|own| own.name == provider).ok_or_else(unknown)?;
+        let provider =
+            self.providers.iter().find(|own| own.name == provider).ok_or_else(unknown)?;
         if self.server == McpServer::ReadOnly {
             let offer = self.upstreams.offer(provider, &self.identity).await;
-            offer.tools.iter().find(|own| own.name == tool && self.includes(own)).ok_or_else(unknown)?;
+            offer
+                .tools
+                .iter()
+                .find(|own| own.name == tool && self.includes(own))
+                .ok_or_else(unknown)?;
         }
         let mut parameters = CallToolRequestParams::new(tool.to_owned());
         parameters.arguments = request.arguments;
         let report = |mut progress: ProgressNotificationParam| {
-            // A client only gets progress if it has asked for it, under the token that it has chosen.
-            let (Some(stream), Some(token)) = (&self.stream, context.meta.get_progress_token()) else { return };
+            // A client only gets progress if it has asked for it, under the token that it has
+            // chosen.
+            let (Some(stream), Some(token)) = (&self.stream, context.meta.get_progress_token())
+            else {
+                return;
+            };
             progress.progress_token = token;
-            let message = json!({ "jsonrpc": "2.0", "method": "notifications/progress", "params": progress });
+            let message =
+                json!({ "jsonrpc": "2.0", "method": "notifications/progress", "params": progress });
             if let Ok(message) = message.to_string().parse() {
                 let _ = stream.try_send(message);
             }
         };
         let call = ToolCall { provider, identity: &self.identity, parameters, report: &report };
-        let limit = if self.stream.is_some() { self.upstreams.tool_timeout } else { self.upstreams.silence_timeout };
+        let limit = if self.stream.is_some() {
+            self.upstreams.tool_timeout
+        } else {
+            self.upstreams.silence_timeout
+        };
         match context.ct.run_until_cancelled(self.upstreams.call(call, limit)).await {
             Some(result) => result.map(Into::into),
             None => Err(ErrorData::internal_error("the client has disconnected", None)),
@@ -204,7 +240,10 @@ impl ServerHandler for Federation {
 }
 
 /// The provider whose tool a message calls.
-pub(crate) fn provider_of_call<'a>(message: &JsonObject, providers: &'a [Listing]) -> Option<&'a Listing> {
+pub(crate) fn provider_of_call<'a>(
+    message: &JsonObject,
+    providers: &'a [Listing],
+) -> Option<&'a Listing> {
     let message: Value = serde_json::from_str(message.as_json().as_raw()).ok()?;
     let (name, _) = message["params"]["name"].as_str()?.split_once(SEPARATOR)?;
     providers.iter().find(|provider| provider.name == name)
@@ -212,15 +251,21 @@ pub(crate) fn provider_of_call<'a>(message: &JsonObject, providers: &'a [Listing
 
 /// `*/*` does not count, so that scripts with curl get JSON.
 fn accepts_stream(headers: &HeaderMap) -> bool {
-    headers.get_all(ACCEPT).iter().any(|value| value.to_str().is_ok_and(|text| text.contains("text/event-stream")))
+    headers
+        .get_all(ACCEPT)
+        .iter()
+        .any(|value| value.to_str().is_ok_and(|text| text.contains("text/event-stream")))
 }
 
-/// The generated code has checked the original request, so only the header fields of MCP itself are kept.
+/// The generated code has checked the original request, so only the header fields of MCP itself are
+/// kept.
 fn transport_request(headers: &HeaderMap, message: &Value) -> Result<Request<Body>, http::Error> {
     let request = Request::post("/")
         .header("host", "localhost")
         .header("accept", "application/json, text/event-stream")
         .header("content-type", "application/json");
     let fields = headers.iter().filter(|(name, _)| name.as_str().starts_with("mcp-"));
-    fields.fold(request, |request, (name, value)| request.header(name, value)).body(message.to_string().into())
+    fields
+        .fold(request, |request, (name, value)| request.header(name, value))
+        .body(message.to_string().into())
 }

@@ -42,10 +42,14 @@ impl RunningCall {
             Some(match step {
                 Step::Notification(message) => (Ok(message), Some(call)),
                 Step::End(Ok(McpReply::Response(message))) => (Ok(message), None),
-                Step::End(_) => (Err(BodyError::Failed("the call of a tool has no response".into())), None),
+                Step::End(_) => {
+                    (Err(BodyError::Failed("the call of a tool has no response".into())), None)
+                }
             })
         });
-        Ok(McpReply::Stream(Events::try_new(stream::iter(first).chain(rest).map(|message| message.map(Event::from)))))
+        Ok(McpReply::Stream(Events::try_new(
+            stream::iter(first).chain(rest).map(|message| message.map(Event::from)),
+        )))
     }
 
     async fn next_step(&mut self) -> Step {

@@ -6,7 +6,9 @@ use crate::recent::Recent;
 use crate::signing_keys::SigningKeys;
 use counterpart_process::Failure;
 use reqwest::redirect::{Action, Attempt, Policy};
-use rmcp::model::{CallToolRequestParams, CallToolResult, ContentBlock, ProgressNotificationParam, Tool};
+use rmcp::model::{
+    CallToolRequestParams, CallToolResult, ContentBlock, ProgressNotificationParam, Tool,
+};
 use rmcp::service::{NotificationContext, RunningService};
 use rmcp::transport::StreamableHttpClientTransport;
 use rmcp::transport::streamable_http_client::StreamableHttpClientTransportConfig;
@@ -42,7 +44,11 @@ pub(super) struct ToolCall<'a> {
 struct ProgressListener(Sender<ProgressNotificationParam>);
 
 impl ClientHandler for ProgressListener {
-    async fn on_progress(&self, progress: ProgressNotificationParam, _: NotificationContext<RoleClient>) {
+    async fn on_progress(
+        &self,
+        progress: ProgressNotificationParam,
+        _: NotificationContext<RoleClient>,
+    ) {
         let _ = self.0.try_send(progress);
     }
 }
@@ -57,7 +63,8 @@ pub(crate) struct Upstreams {
     /// How long a tool may neither respond nor report progress.
     pub(super) silence_timeout: Duration,
     pub(super) tool_timeout: Duration,
-    /// By the cluster of the provider and by caller, since a provider can offer each caller other tools.
+    /// By the cluster of the provider and by caller, since a provider can offer each caller other
+    /// tools.
     offers: Recent<(String, Identity), Arc<Offer>>,
 }
 
@@ -68,7 +75,8 @@ impl Upstreams {
         forwarder: &Forwarder,
         tool_timeout: Duration,
     ) -> reqwest::Result<Self> {
-        let http = reqwest::Client::builder().redirect(Policy::custom(follow_final_slash)).no_proxy();
+        let http =
+            reqwest::Client::builder().redirect(Policy::custom(follow_final_slash)).no_proxy();
         Ok(Self {
             catalogue,
             keys,
@@ -81,41 +89,64 @@ impl Upstreams {
         })
     }
 
-    /// A provider that fails or has no MCP server offers nothing, so that the tools of the others stay usable.
+    /// A provider that fails or has no MCP server offers nothing, so that the tools of the others
+    /// stay usable.
     pub(super) async fn offer(&self, provider: &Listing, identity: &Identity) -> Arc<Offer> {
         let key = (provider.cluster.clone(), identity.clone());
         if let Some(offer) = self.offers.get(&key) {
             return offer;
         }
         let Some(_place) = self.waiting.take(&provider.name) else { return Arc::default() };
-        let found = timeout(DISCOVERY_TIMEOUT.min(self.silence_timeout), self.discover(provider, identity)).await;
+        let found =
+            timeout(DISCOVERY_TIMEOUT.min(self.silence_timeout), self.discover(provider, identity))
+                .await;
         let offer = Arc::new(found.map_err(Failure::from).flatten().unwrap_or_else(|failure| {
-            tracing::info!(provider = provider.name, reason = excerpt(&failure), "a provider offers no tools");
+            tracing::info!(
+                provider = provider.name,
+                reason = excerpt(&failure),
+                "a provider offers no tools"
+            );
             Offer::default()
         }));
         self.offers.insert(key, offer.clone());
         offer
     }
 
-    /// Calls a tool once. Errors of the provider are passed on, and a failed connection is a result with `isError`.
-    pub(super) async fn call(&self, call: ToolCall<'_>, limit: Duration) -> Result<CallToolResult, ErrorData> {
+    /// Calls a tool once. Errors of the provider are passed on, and a failed connection is a result
+    /// with `isError`.
+    pub(super) async fn call(
+        &self,
+        call: ToolCall<'_>,
+        limit: Duration,
+    ) -> Result<CallToolResult, ErrorData> {
         let provider = &call.provider.name;
         let failed = |text: String| Ok(CallToolResult::error(vec![ContentBlock::text(text)]));
         let Some(_place) = self.waiting.take(provider) else {
-            return failed(format!("the provider `{provider}` is overloaded; the call was not sent"));
+            return failed(format!(
+                "the provider `{provider}` is overloaded; the call was not sent"
+            ));
         };
-        timeout(limit, self.follow(call)).await.map_err(Failure::from).flatten().unwrap_or_else(|failure| {
-            tracing::warn!(provider, reason = excerpt(&failure), "a call of a tool failed");
-            failed(format!("the provider `{provider}` sent no result; the call may have had an effect"))
-        })
+        timeout(limit, self.follow(call)).await.map_err(Failure::from).flatten().unwrap_or_else(
+            |failure| {
+                tracing::warn!(provider, reason = excerpt(&failure), "a call of a tool failed");
+                failed(format!(
+                    "the provider `{provider}` sent no result; the call may have had an effect"
+                ))
+            },
+        )
     }
 
     /// Waits for the result as long as the tool reports progress.
-    async fn follow(&self, call: ToolCall<'_>) -> Result<Result<CallToolResult, ErrorData>, Failure> {
+    async fn follow(
+        &self,
+        call: ToolCall<'_>,
+    ) -> Result<Result<CallToolResult, ErrorData>, Failure> {
         let ToolCall { provider, identity, parameters, report } = call;
         let (sender, mut reports) = mpsc::channel(super::PENDING_NOTIFICATIONS);
         let mut exchange = pin!(async {
-            let client = self.connect(provider, identity, MAX_RESULT_BYTES, ProgressListener(sender)).await?;
+            let client = self
+                .connect(provider, identity, MAX_RESULT_BYTES, ProgressListener(sender))
+                .await?;
             match client.call_tool(parameters).await {
                 Err(ServiceError::McpError(error)) => Ok(Err(error)),
                 result => Ok(Ok(result?)),
@@ -126,7 +157,8 @@ impl Upstreams {
             tokio::select! {
                 biased;
                 Some(next) = reports.recv() => {
-                    // The SDK handles each notification in a task of its own, but progress must not go back.
+                    // The SDK handles each notification in a task of its own, but progress must not
+                    // go back.
                     if next.progress >= reached {
                         reached = next.progress;
                         report(next);
@@ -144,7 +176,10 @@ impl Upstreams {
         if serde_json::to_vec(&tools)?.len() > MAX_OFFER_BYTES {
             return Err(Failure::new(format!("the tools have more than {MAX_OFFER_BYTES} bytes")));
         }
-        Ok(Offer { tools, instructions: client.peer_info().and_then(|info| info.instructions.clone()) })
+        Ok(Offer {
+            tools,
+            instructions: client.peer_info().and_then(|info| info.instructions.clone()),
+        })
     }
 
     /// Opens a connection, which ends when it is dropped.
@@ -155,20 +190,30 @@ impl Upstreams {
         max_bytes: usize,
         handler: H,
     ) -> Result<RunningService<RoleClient, H>, Failure> {
-        let url = self.catalogue.backend_url(provider, "/mcp").ok_or_else(|| Failure::new("it has no backend"))?;
+        let url = self
+            .catalogue
+            .backend_url(provider, "/mcp")
+            .ok_or_else(|| Failure::new("it has no backend"))?;
         let headers = identity.headers(provider, &self.keys).await?;
         let config = StreamableHttpClientTransportConfig::with_uri(url.to_string())
-            .custom_headers(headers.iter().map(|(name, value)| (name.clone(), value.clone())).collect())
+            .custom_headers(
+                headers.iter().map(|(name, value)| (name.clone(), value.clone())).collect(),
+            )
             .max_json_response_size(max_bytes)
             .max_sse_event_size(max_bytes)
             .reinit_on_expired_session(false);
-        Ok(Box::pin(handler.serve(StreamableHttpClientTransport::with_client(self.http.clone(), config))).await?)
+        Ok(Box::pin(
+            handler.serve(StreamableHttpClientTransport::with_client(self.http.clone(), config)),
+        )
+        .await?)
     }
 }
 
-/// Starlette redirects `/mcp` to `/mcp/`. Any other redirect could lead to a host that `--provider-hosts` does not allow.
+/// Starlette redirects `/mcp` to `/mcp/`. Any other redirect could lead to a host that
+/// `--provider-hosts` does not allow.
 fn follow_final_slash(attempt: Attempt<'_>) -> Action {
-    let adds_slash = matches!(attempt.previous(), [first] if attempt.url().as_str() == format!("{first}/"));
+    let adds_slash =
+        matches!(attempt.previous(), [first] if attempt.url().as_str() == format!("{first}/"));
     if adds_slash { attempt.follow() } else { attempt.stop() }
 }
 

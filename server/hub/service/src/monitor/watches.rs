@@ -8,7 +8,8 @@ use prometheus_client::metrics::gauge::Gauge;
 use prometheus_client::registry::Registry;
 use std::time::{Duration, Instant};
 
-/// kcp serves a new kind or a new endpoint only after a moment, so a new watch may fail for this long.
+/// kcp serves a new kind or a new endpoint only after a moment, so a new watch may fail for this
+/// long.
 const START_TIME: Duration = Duration::from_secs(10);
 
 type Labels = [(&'static str, &'static str); 1];
@@ -53,7 +54,11 @@ impl Watches {
     pub(super) fn register(&self, registry: &mut Registry) {
         let help = "Watches that do not work at present, counted once for each shard";
         registry.register("counterpart_hub_broken_watches", help, self.broken.clone());
-        registry.register("counterpart_hub_watch_failures", "Times that a watch has broken", self.failures.clone());
+        registry.register(
+            "counterpart_hub_watch_failures",
+            "Times that a watch has broken",
+            self.failures.clone(),
+        );
     }
 }
 
@@ -94,7 +99,12 @@ impl WatchReport {
                 self.failures.inc();
             }
         }
-        tracing::warn!(watch = self.name, endpoint = self.endpoint, error = text, "a watch is broken");
+        tracing::warn!(
+            watch = self.name,
+            endpoint = self.endpoint,
+            error = text,
+            "a watch is broken"
+        );
         self.state = State::Broken { reason: text };
     }
 

@@ -52,7 +52,10 @@ struct Present {
 impl Account<'_> {
     /// Creates the account and its token, unless both exist.
     pub(super) async fn provide_token(&self) -> Result<Token, Obstacle> {
-        let secret = self.create_what_is_missing().await.map_err(Obstacle::at(Reason::ServiceAccountError))?;
+        let secret = self
+            .create_what_is_missing()
+            .await
+            .map_err(Obstacle::at(Reason::ServiceAccountError))?;
         Token::from_secret(&secret)
             .ok_or_else(|| Obstacle::waiting("the token of the service account is being created"))
     }
@@ -62,8 +65,8 @@ impl Account<'_> {
         Ok(self.read().await?.usable_secret().and_then(Token::from_secret))
     }
 
-    /// Tries a token that replaces another one. If the Secret was overwritten with a text that the control plane has not
-    /// issued, it is deleted, which leads to a new token.
+    /// Tries a token that replaces another one. If the Secret was overwritten with a text that the
+    /// control plane has not issued, it is deleted, which leads to a new token.
     pub(super) async fn require_accepted(&self, token: &Token) -> Result<(), Obstacle> {
         let failed = Obstacle::at(Reason::ServiceAccountError);
         let fits_into_header = token.text.bytes().all(|byte| byte.is_ascii_graphic());
@@ -93,15 +96,21 @@ impl Account<'_> {
             self.delete_secret().await?;
         }
         let account = self.unused_account(present.account).await?;
-        let secret =
-            self.plane.namespaced(self.cluster).create(&PostParams::default(), &token_secret(&account)).await?;
+        let secret = self
+            .plane
+            .namespaced(self.cluster)
+            .create(&PostParams::default(), &token_secret(&account))
+            .await?;
         self.mark_as_used().await?;
         Ok(secret)
     }
 
-    /// kcp derives a token from the uid of the account and the name of the Secret. For an account that has had a token, a
-    /// new Secret would therefore bring the revoked one back.
-    async fn unused_account(&self, present: Option<ServiceAccount>) -> Result<ServiceAccount, kube::Error> {
+    /// kcp derives a token from the uid of the account and the name of the Secret. For an account
+    /// that has had a token, a new Secret would therefore bring the revoked one back.
+    async fn unused_account(
+        &self,
+        present: Option<ServiceAccount>,
+    ) -> Result<ServiceAccount, kube::Error> {
         let accounts = self.plane.namespaced::<ServiceAccount>(self.cluster);
         if let Some(account) = present {
             if is_unused(&account) {
@@ -111,7 +120,9 @@ impl Account<'_> {
         }
         let mut metadata = named(ACCOUNT);
         metadata.annotations = Some([(UNUSED.to_owned(), "true".to_owned())].into());
-        accounts.create(&PostParams::default(), &ServiceAccount { metadata, ..Default::default() }).await
+        accounts
+            .create(&PostParams::default(), &ServiceAccount { metadata, ..Default::default() })
+            .await
     }
 
     async fn mark_as_used(&self) -> Result<(), kube::Error> {
@@ -152,15 +163,19 @@ fn is_unused(account: &ServiceAccount) -> bool {
 
 /// Without the uid, kcp could take the Secret for one of the former account, and delete it.
 fn token_secret(account: &ServiceAccount) -> Secret {
-    let annotations = [(ACCOUNT_NAME, ACCOUNT.to_owned()), (ACCOUNT_UID, account.uid().unwrap_or_default())];
+    let annotations =
+        [(ACCOUNT_NAME, ACCOUNT.to_owned()), (ACCOUNT_UID, account.uid().unwrap_or_default())];
     let mut metadata = named(TOKEN_SECRET);
     metadata.annotations = Some(annotations.map(|(name, value)| (name.to_owned(), value)).into());
     Secret { metadata, type_: Some(TOKEN_TYPE.to_owned()), ..Default::default() }
 }
 
 fn role_binding() -> ClusterRoleBinding {
-    let role_ref =
-        RoleRef { api_group: Some(RBAC.to_owned()), kind: "ClusterRole".to_owned(), name: "cluster-admin".to_owned() };
+    let role_ref = RoleRef {
+        api_group: Some(RBAC.to_owned()),
+        kind: "ClusterRole".to_owned(),
+        name: "cluster-admin".to_owned(),
+    };
     let subject = Subject {
         kind: "ServiceAccount".to_owned(),
         name: ACCOUNT.to_owned(),

@@ -20,7 +20,8 @@ use std::convert::Infallible;
 use std::sync::{Arc, Mutex, MutexGuard, PoisonError};
 use tokio::sync::mpsc::{UnboundedSender, unbounded_channel};
 
-/// Providers that are reconciled at the same time. A new leader reconciles all, which must not flood the control plane.
+/// Providers that are reconciled at the same time. A new leader reconciles all, which must not
+/// flood the control plane.
 const CONCURRENCY: u16 = 16;
 
 /// The logical clusters whose token the watch has shown, so that it will also show the deletion.
@@ -57,20 +58,33 @@ impl Provisioner {
         let reconcile = |provider: Arc<Provider>, provisioner: Arc<Self>| {
             Box::pin(async move { provisioner.reconcile(&provider).await })
         };
-        let requests = stream::poll_fn(move |context| receiver.poll_recv(context)).map(Ok::<_, Infallible>);
+        let requests =
+            stream::poll_fn(move |context| receiver.poll_recv(context)).map(Ok::<_, Infallible>);
         let config = Config::default().concurrency(CONCURRENCY);
-        let results =
-            applier(reconcile, |_, _, _| Action::requeue(RETRY), Arc::new(self.clone()), providers, requests, config);
+        let results = applier(
+            reconcile,
+            |_, _, _| Action::requeue(RETRY),
+            Arc::new(self.clone()),
+            providers,
+            requests,
+            config,
+        );
         let report = |name| self.watches.report(name);
         let copies = async {
             if let Some(pods) = &self.pods {
-                queue.follow_secrets(pods.secrets.clone(), Subject::Kubeconfig, report("copies")).await;
+                queue
+                    .follow_secrets(pods.secrets.clone(), Subject::Kubeconfig, report("copies"))
+                    .await;
             }
         };
         tokio::join!(
             Box::pin(log_failures(results)),
             Box::pin(queue.follow_providers(self.objects(), writer, report("provisioner"))),
-            Box::pin(queue.follow_secrets(self.originals.secrets.clone(), Subject::Kubeconfig, report("kubeconfigs"))),
+            Box::pin(queue.follow_secrets(
+                self.originals.secrets.clone(),
+                Subject::Kubeconfig,
+                report("kubeconfigs")
+            )),
             Box::pin(copies),
             Box::pin(self.follow_tokens(&queue)),
         );
@@ -78,7 +92,10 @@ impl Provisioner {
 
     async fn follow_tokens(&self, queue: &Queue) {
         while let Err(error) = token_export::install(&self.plane).await {
-            tracing::warn!(error = error_text(&error), "the export for the tokens of providers does not exist yet");
+            tracing::warn!(
+                error = error_text(&error),
+                "the export for the tokens of providers does not exist yet"
+            );
             tokio::time::sleep(RETRY).await;
         }
         let mut report = self.watches.report("token_endpoints");
@@ -88,14 +105,23 @@ impl Provisioner {
         };
         let follow = |shard: VirtualWorkspace| {
             let report = self.watches.report("tokens").at(shard.url());
-            queue.follow_secrets(Api::all(shard.client("*")), Subject::Token(&self.watched_tokens), report)
+            queue.follow_secrets(
+                Api::all(shard.client("*")),
+                Subject::Token(&self.watched_tokens),
+                report,
+            )
         };
         self.plane.follow_endpoints(CONTROLLERS, token_export::NAME, observe, follow).await;
     }
 }
 
 impl Queue {
-    async fn follow_providers(&self, objects: Api<Provider>, mut writer: Writer<Provider>, mut report: WatchReport) {
+    async fn follow_providers(
+        &self,
+        objects: Api<Provider>,
+        mut writer: Writer<Provider>,
+        mut report: WatchReport,
+    ) {
         let mut events = Box::pin(watch_objects(objects, watch_config()));
         while let Some(event) = events.next().await {
             let Some(event) = report.observe(event) else { continue };
@@ -109,21 +135,33 @@ impl Queue {
         }
     }
 
-    async fn follow_secrets(&self, secrets: Api<Secret>, subject: Subject<'_>, mut report: WatchReport) {
-        // Resource versions by key. A new list is compared with them, since the changes before it have no events.
+    async fn follow_secrets(
+        &self,
+        secrets: Api<Secret>,
+        subject: Subject<'_>,
+        mut report: WatchReport,
+    ) {
+        // Resource versions by key. A new list is compared with them, since the changes before it
+        // have no events.
         let (mut known, mut listed) = (HashMap::new(), HashMap::new());
         let mut events = Box::pin(watch_objects(secrets, subject.selection()));
         while let Some(event) = events.next().await {
             match report.observe(event) {
                 Some(Event::Init) => listed.clear(),
                 Some(Event::InitApply(secret)) => {
-                    listed.extend(subject.key_of_secret(&secret).map(|key| (key, secret.resource_version())));
+                    listed.extend(
+                        subject.key_of_secret(&secret).map(|key| (key, secret.resource_version())),
+                    );
                 }
                 Some(Event::InitDone) => {
                     known.keys().for_each(|key: &String| subject.forget(key));
                     listed.keys().for_each(|key| subject.remember(key));
-                    let is_same = |key: &str| listed.get(key).is_some_and(|version| known.get(key) == Some(version));
-                    self.add_all(|provider| !subject.key_of_provider(provider).is_some_and(is_same));
+                    let is_same = |key: &str| {
+                        listed.get(key).is_some_and(|version| known.get(key) == Some(version))
+                    };
+                    self.add_all(|provider| {
+                        !subject.key_of_provider(provider).is_some_and(is_same)
+                    });
                     known = std::mem::take(&mut listed);
                 }
                 Some(Event::Apply(secret)) => {
@@ -144,7 +182,11 @@ impl Queue {
     }
 
     fn add_all(&self, is_concerned: impl Fn(&Provider) -> bool) {
-        self.providers.state().iter().filter(|provider| is_concerned(provider)).for_each(|provider| self.add(provider));
+        self.providers
+            .state()
+            .iter()
+            .filter(|provider| is_concerned(provider))
+            .for_each(|provider| self.add(provider));
     }
 
     fn add(&self, provider: &Provider) {
@@ -189,13 +231,17 @@ impl Subject<'_> {
     }
 }
 
-async fn log_failures<T>(results: impl Stream<Item = Result<T, controller::Error<kube::Error, Infallible>>>) {
+async fn log_failures<T>(
+    results: impl Stream<Item = Result<T, controller::Error<kube::Error, Infallible>>>,
+) {
     let mut results = Box::pin(results);
     while let Some(result) = results.next().await {
         match result {
             // A deleted provider can still be in the queue.
             Ok(_) | Err(controller::Error::ObjectNotFound(_)) => {}
-            Err(error) => tracing::warn!(error = error_text(&error), "a provider is not reconciled yet"),
+            Err(error) => {
+                tracing::warn!(error = error_text(&error), "a provider is not reconciled yet")
+            }
         }
     }
 }

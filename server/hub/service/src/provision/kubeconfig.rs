@@ -17,8 +17,10 @@ pub(super) struct HubAddress {
 
 impl HubAddress {
     pub(super) fn new(options: &Options) -> Result<Self, Failure> {
-        let url =
-            options.public_url.clone().ok_or_else(|| Failure::new("`kubeconfigs_through_hub` needs `public_url`"))?;
+        let url = options
+            .public_url
+            .clone()
+            .ok_or_else(|| Failure::new("`kubeconfigs_through_hub` needs `public_url`"))?;
         Ok(Self { url, authority: public_authority(options)? })
     }
 }
@@ -36,7 +38,8 @@ pub(crate) fn authority_data(certificates: &[Vec<u8>]) -> String {
 
 /// Returns the file as JSON, which is valid YAML.
 pub(super) fn text(server: &str, certificate_authority: Option<&[Vec<u8>]>, token: &str) -> String {
-    // `kubectl` only sends the token over TLS. The hub and the embedded control plane accept it in the address too.
+    // `kubectl` only sends the token over TLS. The hub and the embedded control plane accept it in
+    // the address too.
     let server = match server.strip_prefix("http://") {
         Some(address) => format!("http://provider:{token}@{address}"),
         None => server.to_owned(),
@@ -74,9 +77,11 @@ mod tests {
 
     #[tokio::test]
     async fn kube_reads_the_file() {
-        let text = text("https://hub.example/clusters/abc", Some(&[vec![1; 100], vec![2; 5]]), "secret");
+        let text =
+            text("https://hub.example/clusters/abc", Some(&[vec![1; 100], vec![2; 5]]), "secret");
         let file = Kubeconfig::from_yaml(&text).unwrap();
-        let config = Config::from_custom_kubeconfig(file, &KubeConfigOptions::default()).await.unwrap();
+        let config =
+            Config::from_custom_kubeconfig(file, &KubeConfigOptions::default()).await.unwrap();
         assert_eq!(config.cluster_url, "https://hub.example/clusters/abc");
         assert_eq!(config.root_cert.unwrap(), [vec![1; 100], vec![2; 5]]);
         assert!(!config.accept_invalid_certs);

@@ -1,7 +1,8 @@
-//! Provisions a workspace and a kubeconfig for each Provider object, and delivers the kubeconfig to its pods.
+//! Provisions a workspace and a kubeconfig for each Provider object, and delivers the kubeconfig to
+//! its pods.
 //!
-//! Every step first looks at what exists, so a reconciliation can be interrupted after any request and repeated. If
-//! nothing is missing, it changes nothing.
+//! Every step first looks at what exists, so a reconciliation can be interrupted after any request
+//! and repeated. If nothing is missing, it changes nothing.
 
 mod account;
 mod controller;
@@ -27,7 +28,9 @@ use counterpart_hub_protocol::kinds::{Workspace, WorkspaceSpec, WorkspaceTypeRef
 use counterpart_hub_protocol::{ControlPlane, create_if_missing, if_found};
 use counterpart_process::Failure;
 use hub_crds::Provider;
-use hub_crds::provider::{ProviderStatusConditionReason as Reason, ProviderStatusConditionStatus as ConditionStatus};
+use hub_crds::provider::{
+    ProviderStatusConditionReason as Reason, ProviderStatusConditionStatus as ConditionStatus,
+};
 use hub_v2::types::ProviderName;
 use k8s_openapi::api::core::v1::Secret;
 use kube::api::{Patch, PatchParams};
@@ -43,14 +46,21 @@ const RETRY: Duration = Duration::from_secs(5);
 const LONGEST_RETRY: Duration = Duration::from_mins(1);
 /// How often everything is checked, in case a part that no watch covers has been deleted.
 const REPAIR: Duration = Duration::from_mins(10);
-const INVALID_NAME: &str = "the name cannot be that of a workspace: use up to 63 lower-case letters, digits and `-`, \
-                            with a letter or a digit at both ends; delete this Provider and create another one";
+const INVALID_NAME: &str = "the name cannot be that of a workspace: use up to 63 lower-case \
+                            letters, digits and `-`, with a letter or a digit at both ends; \
+                            delete this Provider and create another one";
 
-/// The kubeconfig of a provider; `None` if it has not been created, or if its token is revoked and not replaced yet.
-pub async fn provider_kubeconfig(plane: &ControlPlane, name: &str) -> Result<Option<String>, kube::Error> {
+/// The kubeconfig of a provider; `None` if it has not been created, or if its token is revoked and
+/// not replaced yet.
+pub async fn provider_kubeconfig(
+    plane: &ControlPlane,
+    name: &str,
+) -> Result<Option<String>, kube::Error> {
     let provider = plane.objects::<Provider>(PROVIDER_OBJECTS).get_opt(name).await?;
     let Some(status) = provider.and_then(|provider| provider.status) else { return Ok(None) };
-    let (Some(reference), Some(cluster)) = (status.secret_ref, status.workspace_cluster) else { return Ok(None) };
+    let (Some(reference), Some(cluster)) = (status.secret_ref, status.workspace_cluster) else {
+        return Ok(None);
+    };
     let secret = plane.namespaced::<Secret>(PROVIDER_OBJECTS).get_opt(&reference.name).await?;
     let Some(text) = secret.as_ref().and_then(secret::kubeconfig_in) else { return Ok(None) };
     let token = Account { plane, cluster: &cluster }.present_token().await?;
@@ -94,7 +104,8 @@ impl Provisioner {
         Self { watches, ..self }
     }
 
-    /// Applies [`Options::kubeconfigs_through_hub`] and [`Options::pod_namespace`]. This makes no request.
+    /// Applies [`Options::kubeconfigs_through_hub`] and [`Options::pod_namespace`]. This makes no
+    /// request.
     pub async fn with_options(mut self, options: &Options) -> Result<Self, Failure> {
         self.hub = options.kubeconfigs_through_hub.then(|| HubAddress::new(options)).transpose()?;
         let Some(namespace) = &options.pod_namespace else { return Ok(self) };
@@ -102,14 +113,17 @@ impl Provisioner {
             Some(file) => connect(file).await?,
             None => ControlPlane::new(kube::Config::incluster().map_err(|error| {
                 Failure::new(format!(
-                    "COUNTERPART_POD_NAMESPACE needs the service account of a pod, or COUNTERPART_POD_KUBECONFIG \
-                     (--pod-kubeconfig): {error}"
+                    "COUNTERPART_POD_NAMESPACE needs the service account of a pod, or \
+                     COUNTERPART_POD_KUBECONFIG (--pod-kubeconfig): {error}"
                 ))
             })?)?,
         };
         let description = format!("the namespace `{namespace}` of the pods' cluster");
         Ok(Self {
-            pods: Some(Namespace { secrets: Api::namespaced(cluster.client(), namespace), description }),
+            pods: Some(Namespace {
+                secrets: Api::namespaced(cluster.client(), namespace),
+                description,
+            }),
             ..self
         })
     }
@@ -122,12 +136,15 @@ impl Provisioner {
             (true, true) => self.tear_down(provider).await,
             // A name cannot change, so there is nothing to try again.
             (false, _) if ProviderName::new(provider.name_any()).is_err() => {
-                self.report(provider, Err(Obstacle::new(Reason::WorkspaceError, INVALID_NAME))).await?;
+                self.report(provider, Err(Obstacle::new(Reason::WorkspaceError, INVALID_NAME)))
+                    .await?;
                 Ok(Action::await_change())
             }
-            // Nothing is created before it is certain that it will be deleted. The change leads to the next call.
+            // Nothing is created before it is certain that it will be deleted. The change leads to
+            // the next call.
             (false, false) => {
-                let finalizers = provider.finalizers().iter().cloned().chain([FINALIZER.to_owned()]).collect();
+                let finalizers =
+                    provider.finalizers().iter().cloned().chain([FINALIZER.to_owned()]).collect();
                 self.set_finalizers(provider, finalizers).await?;
                 Ok(Action::await_change())
             }
@@ -142,21 +159,30 @@ impl Provisioner {
 
     async fn provision(&self, provider: &Provider) -> Result<Provisioned, Obstacle> {
         let cluster = self.workspace(provider).await?;
-        token_export::bind(&self.plane, &cluster).await.map_err(Obstacle::at(Reason::WorkspaceError))?;
+        token_export::bind(&self.plane, &cluster)
+            .await
+            .map_err(Obstacle::at(Reason::WorkspaceError))?;
         let account = Account { plane: &self.plane, cluster: &cluster };
         let token = account.provide_token().await?;
         let (server, authority) = match (&provider.spec.server_url_override, &self.hub) {
             (None, Some(hub)) => (&hub.url, hub.authority.clone()),
-            (own, _) => (own.as_ref().unwrap_or(&self.server_url), self.plane.present_certificate_authority()),
+            (own, _) => (
+                own.as_ref().unwrap_or(&self.server_url),
+                self.plane.present_certificate_authority(),
+            ),
         };
         let server = format!("{}/clusters/{cluster}", server.trim_end_matches('/'));
         let kubeconfig = kubeconfig::text(&server, authority.as_deref(), &token.text);
 
         let originals = self.originals.secrets_of(provider).await?;
-        if originals.kubeconfig().is_some_and(|former| !kubeconfig::has_token(former, &token.text)) {
-            // The condition changes first, so that it records the replacement even if the hub ends halfway.
+        if originals.kubeconfig().is_some_and(|former| !kubeconfig::has_token(former, &token.text))
+        {
+            // The condition changes first, so that it records the replacement even if the hub ends
+            // halfway.
             if status::is_ready(provider) {
-                return Err(Obstacle::waiting("the token has changed, and the kubeconfig is being replaced"));
+                return Err(Obstacle::waiting(
+                    "the token has changed, and the kubeconfig is being replaced",
+                ));
             }
             account.require_accepted(&token).await?;
         }
@@ -168,22 +194,30 @@ impl Provisioner {
         Ok(Provisioned { cluster, secret: secret::secret_name(provider), undelivered })
     }
 
-    fn pause_after(&self, provider: &Provider, outcome: &Result<Provisioned, Obstacle>) -> Duration {
-        let is_watched = |provisioned: &Provisioned| self.watched_tokens.lock().contains(&provisioned.cluster);
+    fn pause_after(
+        &self,
+        provider: &Provider,
+        outcome: &Result<Provisioned, Obstacle>,
+    ) -> Duration {
+        let is_watched =
+            |provisioned: &Provisioned| self.watched_tokens.lock().contains(&provisioned.cluster);
         match status::obstacle(outcome) {
             Some(obstacle) if obstacle.reason == Reason::Provisioning => PROGRESS,
             Some(_) => pause_after_failure(provider),
             None if outcome.as_ref().is_ok_and(is_watched) => REPAIR,
-            // kcp takes a moment to show a new token to the watch. If it never does, these pauses double.
+            // kcp takes a moment to show a new token to the watch. If it never does, these pauses
+            // double.
             None => status::time_with(provider, ConditionStatus::True).clamp(RETRY, REPAIR),
         }
     }
 
     /// Returns the id of the provider's logical cluster.
     async fn workspace(&self, provider: &Provider) -> Result<String, Obstacle> {
-        let r#type = WorkspaceTypeReference { name: PROVIDER_TYPE.to_owned(), path: Some(ROOT.to_owned()) };
+        let r#type =
+            WorkspaceTypeReference { name: PROVIDER_TYPE.to_owned(), path: Some(ROOT.to_owned()) };
         let spec = WorkspaceSpec { r#type: Some(r#type), cluster: None };
-        let workspace = create_if_missing(&self.workspaces(), &Workspace::new(provider.name_any(), spec)).await;
+        let workspace =
+            create_if_missing(&self.workspaces(), &Workspace::new(provider.name_any(), spec)).await;
         let workspace = workspace.map_err(Obstacle::at(Reason::WorkspaceError))?;
         if workspace.metadata.deletion_timestamp.is_some() {
             return Err(Obstacle::waiting("an earlier workspace of this name is being deleted"));
@@ -193,10 +227,16 @@ impl Provisioner {
     }
 
     /// Fails if the object has changed in the meantime, because other programs have finalizers too.
-    async fn set_finalizers(&self, provider: &Provider, finalizers: Vec<String>) -> Result<(), kube::Error> {
-        let metadata = json!({ "finalizers": finalizers, "resourceVersion": provider.resource_version() });
+    async fn set_finalizers(
+        &self,
+        provider: &Provider,
+        finalizers: Vec<String>,
+    ) -> Result<(), kube::Error> {
+        let metadata =
+            json!({ "finalizers": finalizers, "resourceVersion": provider.resource_version() });
         let patch = Patch::Merge(json!({ "metadata": metadata }));
-        if_found(self.objects().patch(&provider.name_any(), &PatchParams::default(), &patch).await).map(drop)
+        if_found(self.objects().patch(&provider.name_any(), &PatchParams::default(), &patch).await)
+            .map(drop)
     }
 
     fn objects(&self) -> Api<Provider> {

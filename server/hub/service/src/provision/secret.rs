@@ -1,4 +1,5 @@
-//! The Secrets with a provider's kubeconfig: one next to its Provider object, and a copy in the cluster of its pods.
+//! The Secrets with a provider's kubeconfig: one next to its Provider object, and a copy in the
+//! cluster of its pods.
 
 use super::status::Obstacle;
 use counterpart_hub_protocol::{error_text, if_found};
@@ -20,7 +21,8 @@ const MANAGED_BY: &str = "providers.kedge.faros.sh/managed-by";
 const HUB: &str = "counterpart-hub";
 const MAX_LABEL_LENGTH: usize = 63;
 
-/// A namespace in which the hub keeps kubeconfigs. Only Secrets with both of its labels are changed or deleted.
+/// A namespace in which the hub keeps kubeconfigs. Only Secrets with both of its labels are changed
+/// or deleted.
 #[derive(Clone)]
 pub(super) struct Namespace {
     pub(super) secrets: Api<Secret>,
@@ -36,19 +38,31 @@ pub(super) struct OwnSecrets<'a> {
 }
 
 impl Namespace {
-    pub(super) async fn secrets_of<'a>(&'a self, provider: &'a Provider) -> Result<OwnSecrets<'a>, Obstacle> {
+    pub(super) async fn secrets_of<'a>(
+        &'a self,
+        provider: &'a Provider,
+    ) -> Result<OwnSecrets<'a>, Obstacle> {
         let name = provider.name_any();
         let mut present = Vec::new();
         // No Secret has a longer label, and the selector would be rejected.
         if name.len() <= MAX_LABEL_LENGTH {
             let own = ListParams::default().labels(&format!("{},{PROVIDER}={name}", selector()));
-            present = self.secrets.list(&own).await.map_err(|error| self.failure("list the Secrets", &error))?.items;
+            present = self
+                .secrets
+                .list(&own)
+                .await
+                .map_err(|error| self.failure("list the Secrets", &error))?
+                .items;
         }
         Ok(OwnSecrets { namespace: self, provider, present })
     }
 
     /// Writes the kubeconfig of a provider.
-    pub(super) async fn write(&self, provider: &Provider, kubeconfig: &str) -> Result<(), Obstacle> {
+    pub(super) async fn write(
+        &self,
+        provider: &Provider,
+        kubeconfig: &str,
+    ) -> Result<(), Obstacle> {
         self.secrets_of(provider).await?.write(kubeconfig).await
     }
 
@@ -57,7 +71,10 @@ impl Namespace {
     }
 
     fn failure(&self, step: &str, error: &kube::Error) -> Obstacle {
-        Obstacle::new(Reason::SecretError, format!("cannot {step} in {}: {}", self.description, error_text(error)))
+        Obstacle::new(
+            Reason::SecretError,
+            format!("cannot {step} in {}: {}", self.description, error_text(error)),
+        )
     }
 }
 
@@ -70,15 +87,20 @@ impl OwnSecrets<'_> {
     /// Writes the kubeconfig, and deletes the Secrets under former names.
     pub(super) async fn write(&self, kubeconfig: &str) -> Result<(), Obstacle> {
         let (name, secrets) = (secret_name(self.provider), &self.namespace.secrets);
-        let data: BTreeMap<_, _> = [(KEY.to_owned(), ByteString(kubeconfig.as_bytes().to_vec()))].into();
+        let data: BTreeMap<_, _> =
+            [(KEY.to_owned(), ByteString(kubeconfig.as_bytes().to_vec()))].into();
         let written = if self.kubeconfig() == Some(kubeconfig) {
             Ok(())
         } else if self.current().is_some() {
-            secrets.patch(&name, &PatchParams::default(), &Patch::Merge(json!({ "data": data }))).await.map(drop)
+            secrets
+                .patch(&name, &PatchParams::default(), &Patch::Merge(json!({ "data": data })))
+                .await
+                .map(drop)
         } else {
             let labels = [(PROVIDER, self.provider.name_any()), (MANAGED_BY, HUB.to_owned())];
             let labels = labels.map(|(key, value)| (key.to_owned(), value)).into();
-            let metadata = ObjectMeta { name: Some(name.clone()), labels: Some(labels), ..Default::default() };
+            let metadata =
+                ObjectMeta { name: Some(name.clone()), labels: Some(labels), ..Default::default() };
             let secret = Secret { metadata, data: Some(data), ..Default::default() };
             secrets.create(&PostParams::default(), &secret).await.map(drop)
         };
@@ -87,12 +109,14 @@ impl OwnSecrets<'_> {
             Err(kube::Error::Api(status)) if status.is_already_exists() => {
                 let place = &self.namespace.description;
                 let message = format!(
-                    "{place} has a Secret `{name}` that the hub has not created for this provider; delete it, or set \
-                     `spec.secretName` to another name"
+                    "{place} has a Secret `{name}` that the hub has not created for this \
+                     provider; delete it, or set `spec.secretName` to another name"
                 );
                 Err(Obstacle::new(Reason::SecretError, message))
             }
-            Err(error) => Err(self.namespace.failure(&format!("write the Secret `{name}`"), &error)),
+            Err(error) => {
+                Err(self.namespace.failure(&format!("write the Secret `{name}`"), &error))
+            }
         }
     }
 
@@ -104,8 +128,11 @@ impl OwnSecrets<'_> {
     async fn delete_except(&self, kept: Option<&str>) -> Result<(), Obstacle> {
         for name in self.present.iter().map(ResourceExt::name_any) {
             if kept != Some(&name) {
-                let deleted = if_found(self.namespace.secrets.delete(&name, &DeleteParams::default()).await);
-                deleted.map_err(|error| self.namespace.failure(&format!("delete the Secret `{name}`"), &error))?;
+                let deleted =
+                    if_found(self.namespace.secrets.delete(&name, &DeleteParams::default()).await);
+                deleted.map_err(|error| {
+                    self.namespace.failure(&format!("delete the Secret `{name}`"), &error)
+                })?;
             }
         }
         Ok(())

@@ -20,7 +20,8 @@ pub(super) struct Provisioned {
     pub(super) cluster: String,
     /// The name of the Secret with the kubeconfig.
     pub(super) secret: String,
-    /// Why the Secret has no copy in the cluster of the pods. An operator can still fetch the kubeconfig.
+    /// Why the Secret has no copy in the cluster of the pods. An operator can still fetch the
+    /// kubeconfig.
     pub(super) undelivered: Option<Obstacle>,
 }
 
@@ -60,7 +61,10 @@ impl Provisioner {
             return Ok(());
         }
         let patch = Patch::Merge(json!({ "status": status }));
-        self.objects().patch_status(&provider.name_any(), &PatchParams::default(), &patch).await.map(drop)
+        self.objects()
+            .patch_status(&provider.name_any(), &PatchParams::default(), &patch)
+            .await
+            .map(drop)
     }
 }
 
@@ -76,7 +80,8 @@ pub(super) fn is_ready(provider: &Provider) -> bool {
 /// For how long the condition has had this status; zero if it has another one.
 pub(super) fn time_with(provider: &Provider, status: ConditionStatus) -> Duration {
     let condition = present_condition(provider).filter(|condition| condition.status == status);
-    let seconds = condition.map_or(0, |it| DateTime::now().unix_seconds() - it.last_transition_time.unix_seconds());
+    let seconds = condition
+        .map_or(0, |it| DateTime::now().unix_seconds() - it.last_transition_time.unix_seconds());
     Duration::from_secs(seconds.try_into().unwrap_or_default())
 }
 
@@ -85,7 +90,11 @@ fn present_condition(provider: &Provider) -> Option<&Condition> {
 }
 
 /// The new status. Times only change together with something else.
-fn status(provider: &Provider, outcome: Result<Provisioned, Obstacle>, now: DateTime) -> ProviderStatus {
+fn status(
+    provider: &Provider,
+    outcome: Result<Provisioned, Obstacle>,
+    now: DateTime,
+) -> ProviderStatus {
     let old = provider.status.clone();
     let condition = condition(provider, obstacle(&outcome), now.clone());
     let (cluster, secret_ref) = match outcome {
@@ -102,7 +111,11 @@ fn status(provider: &Provider, outcome: Result<Provisioned, Obstacle>, now: Date
         last_provisioned: old.as_ref().and_then(|old| old.last_provisioned.clone()),
         conditions: Some(vec![condition]),
     };
-    let is_ready = status.conditions.iter().flatten().all(|condition| condition.status == ConditionStatus::True);
+    let is_ready = status
+        .conditions
+        .iter()
+        .flatten()
+        .all(|condition| condition.status == ConditionStatus::True);
     if is_ready && old.as_ref() != Some(&status) {
         return ProviderStatus { last_provisioned: Some(now), ..status };
     }
@@ -111,7 +124,11 @@ fn status(provider: &Provider, outcome: Result<Provisioned, Obstacle>, now: Date
 
 fn condition(provider: &Provider, obstacle: Option<&Obstacle>, now: DateTime) -> Condition {
     let (status, reason, message) = match obstacle {
-        None => (ConditionStatus::True, Reason::Provisioned, "workspace and kubeconfig exist".to_owned()),
+        None => (
+            ConditionStatus::True,
+            Reason::Provisioned,
+            "workspace and kubeconfig exist".to_owned(),
+        ),
         Some(Obstacle { reason, message }) => (ConditionStatus::False, *reason, message.clone()),
     };
     let old = present_condition(provider).filter(|old| old.status == status);
@@ -120,6 +137,9 @@ fn condition(provider: &Provider, obstacle: Option<&Obstacle>, now: DateTime) ->
         reason,
         message,
         last_transition_time: old.map_or(now, |old| old.last_transition_time.clone()),
-        observed_generation: provider.metadata.generation.and_then(|generation| generation.try_into().ok()),
+        observed_generation: provider
+            .metadata
+            .generation
+            .and_then(|generation| generation.try_into().ok()),
     }
 }

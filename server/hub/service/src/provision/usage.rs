@@ -1,10 +1,13 @@
 //! Finds out whether any workspace binds an export of a provider.
 //!
-//! The search reads the bindings of every workspace. Endpoint slices and the virtual workspaces of exports would be
-//! quicker, but they belong to the provider, and can be missing or late while tenants still have objects.
+//! The search reads the bindings of every workspace. Endpoint slices and the virtual workspaces of
+//! exports would be quicker, but they belong to the provider, and can be missing or late while
+//! tenants still have objects.
 
 use crate::platform::PROVIDERS;
-use counterpart_hub_protocol::kinds::{APIBinding, APIExportEndpointSlice, ExportReference, Workspace};
+use counterpart_hub_protocol::kinds::{
+    APIBinding, APIExportEndpointSlice, ExportReference, Workspace,
+};
 use counterpart_hub_protocol::{ControlPlane, if_found};
 use kube::ResourceExt;
 use kube::api::ListParams;
@@ -30,7 +33,8 @@ struct Contents {
 
 /// Describes the uses of the API of the provider with this workspace.
 ///
-/// The search goes on if a workspace in `skippable` cannot be read. Whatever can be read of it still counts.
+/// The search goes on if a workspace in `skippable` cannot be read. Whatever can be read of it
+/// still counts.
 pub(super) async fn find_use(
     plane: &ControlPlane,
     provider: &Workspace,
@@ -38,7 +42,8 @@ pub(super) async fn find_use(
 ) -> Result<Option<String>, Unreadable> {
     let Some(cluster) = &provider.spec.cluster else { return Ok(None) };
     let own_path = format!("{PROVIDERS}:{}", provider.name_any());
-    let unreadable = |path: &str, error| Unreadable { path: path.to_owned(), error: Box::new(error) };
+    let unreadable =
+        |path: &str, error| Unreadable { path: path.to_owned(), error: Box::new(error) };
     // With a grant, workspaces that are not tenants of the hub can bind too.
     let mut open = vec!["root".to_owned()];
     let mut users = BTreeSet::new();
@@ -58,14 +63,17 @@ pub(super) async fn find_use(
     if !users.is_empty() {
         return Ok(Some(describe(&users)));
     }
-    // An endpoint reveals bindings outside the tree, in skipped workspaces, and those made during the search. kcp does
-    // not keep slices without a path up to date.
-    let slices = match plane.objects::<APIExportEndpointSlice>(cluster).list(&ListParams::default()).await {
-        Ok(slices) => slices,
-        Err(_) if skippable.contains(&own_path.as_str()) => return Ok(None),
-        Err(error) => return Err(unreadable(&own_path, error)),
-    };
-    let used = slices.iter().find(|slice| slice.spec.export.path == own_path && !slice.endpoints().is_empty());
+    // An endpoint reveals bindings outside the tree, in skipped workspaces, and those made during
+    // the search. kcp does not keep slices without a path up to date.
+    let slices =
+        match plane.objects::<APIExportEndpointSlice>(cluster).list(&ListParams::default()).await {
+            Ok(slices) => slices,
+            Err(_) if skippable.contains(&own_path.as_str()) => return Ok(None),
+            Err(error) => return Err(unreadable(&own_path, error)),
+        };
+    let used = slices
+        .iter()
+        .find(|slice| slice.spec.export.path == own_path && !slice.endpoints().is_empty());
     Ok(used.map(|slice| format!("the endpoint slice `{}` reports a binding", slice.name_any())))
 }
 
@@ -75,7 +83,10 @@ fn describe(users: &BTreeSet<String>) -> String {
     match users.len() {
         1 => format!("1 workspace binds the provider's API: {names}"),
         count if count <= NAMED => format!("{count} workspaces bind the provider's API: {names}"),
-        count => format!("{count} workspaces bind the provider's API: {names} and {} more", count - NAMED),
+        count => format!(
+            "{count} workspaces bind the provider's API: {names} and {} more",
+            count - NAMED
+        ),
     }
 }
 
@@ -100,6 +111,9 @@ mod tests {
     #[test]
     fn many_workspaces_are_counted() {
         let users = ["g", "f", "e", "d", "c", "b", "a"].map(str::to_owned).into();
-        assert_eq!(super::describe(&users), "7 workspaces bind the provider's API: `a`, `b`, `c`, `d`, `e` and 2 more");
+        assert_eq!(
+            super::describe(&users),
+            "7 workspaces bind the provider's API: `a`, `b`, `c`, `d`, `e` and 2 more"
+        );
     }
 }

@@ -38,7 +38,8 @@ pub(crate) struct Forwarder {
     tls: Arc<ClientConfig>,
     /// Requests whose response has not begun.
     waiting: Shares,
-    /// Requests whose response has not ended. Streams and WebSockets last long, and each keeps a connection of the hub.
+    /// Requests whose response has not ended. Streams and WebSockets last long, and each keeps a
+    /// connection of the hub.
     open: Shares,
     public_address: PublicAddress,
 }
@@ -46,9 +47,15 @@ pub(crate) struct Forwarder {
 impl Forwarder {
     pub(crate) fn new(settings: &Settings, options: &Options) -> Result<Self, Failure> {
         let tls = tls::client_config(options.provider_ca_file.as_deref())?;
-        let secure = HttpsConnectorBuilder::new().with_tls_config(tls.clone()).https_or_http().enable_http1();
+        let secure = HttpsConnectorBuilder::new()
+            .with_tls_config(tls.clone())
+            .https_or_http()
+            .enable_http1();
         Ok(Self {
-            transport: Transport::new(secure.wrap_connector(tcp_connector()), silence_timeout(settings)),
+            transport: Transport::new(
+                secure.wrap_connector(tcp_connector()),
+                silence_timeout(settings),
+            ),
             tls: Arc::new(tls),
             waiting: Shares::new(options.provider_requests),
             open: Shares::new(open_places(settings, options)),
@@ -73,8 +80,12 @@ impl Forwarder {
     pub(crate) async fn is_healthy(&self, url: Uri) -> bool {
         let response = tokio::time::timeout(HEALTH_TIMEOUT, self.transport.client.get(url)).await;
         if let Ok(Err(error)) = &response {
-            // The condition of the entry cannot tell a refused connection from an unknown authority.
-            tracing::warn!(error = error as &dyn std::error::Error, "the health check of a provider failed");
+            // The condition of the entry cannot tell a refused connection from an unknown
+            // authority.
+            tracing::warn!(
+                error = error as &dyn std::error::Error,
+                "the health check of a provider failed"
+            );
         }
         matches!(response, Ok(Ok(response)) if response.status().is_success())
     }

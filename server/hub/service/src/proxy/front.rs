@@ -1,4 +1,5 @@
-//! Serves the portal and the control plane next to the operations, and adds the header fields that browsers and MCP clients need.
+//! Serves the portal and the control plane next to the operations, and adds the header fields that
+//! browsers and MCP clients need.
 
 use super::clusters::{PassThrough, is_for_control_plane};
 use crate::handlers::Services;
@@ -59,7 +60,9 @@ impl Operations for Front {
             return file;
         }
         // HTTP/2 has the host in the URI, which handlers do not see.
-        if let Some(host) = request.uri().authority().and_then(|host| HeaderValue::from_str(host.as_str()).ok()) {
+        if let Some(host) =
+            request.uri().authority().and_then(|host| HeaderValue::from_str(host.as_str()).ok())
+        {
             request.headers_mut().entry(HOST).or_insert(host);
         }
         match request.uri().path() {
@@ -85,14 +88,21 @@ impl Operations for Front {
 }
 
 impl Front {
-    pub(crate) fn new(services: Services, pass_through: PassThrough, settings: &Settings, options: &Options) -> Self {
+    pub(crate) fn new(
+        services: Services,
+        pass_through: PassThrough,
+        settings: &Settings,
+        options: &Options,
+    ) -> Self {
         let Services { hub: service, portal } = services;
         Self { service, portal, pass_through, resource: ProtectedResource::new(settings, options) }
     }
 
-    /// A sandboxed page has no origin, so all of its requests are cross-origin. The hub uses no cookies.
+    /// A sandboxed page has no origin, so all of its requests are cross-origin. The hub uses no
+    /// cookies.
     async fn for_any_origin(&self, request: Request<Body>) -> Response<Body> {
-        let mut response = if is_preflight(&request) { preflight() } else { self.operation(request).await };
+        let mut response =
+            if is_preflight(&request) { preflight() } else { self.operation(request).await };
         response.headers_mut().insert(ACCESS_CONTROL_ALLOW_ORIGIN, ANY);
         response.headers_mut().insert(ACCESS_CONTROL_EXPOSE_HEADERS, ANY);
         response
@@ -102,7 +112,8 @@ impl Front {
     async fn with_challenge(&self, request: Request<Body>) -> Response<Body> {
         let challenge = self.resource.challenge(request.headers(), request.uri().path());
         let mut response = self.operation(request).await;
-        if let Some(challenge) = challenge.filter(|_| response.status() == StatusCode::UNAUTHORIZED) {
+        if let Some(challenge) = challenge.filter(|_| response.status() == StatusCode::UNAUTHORIZED)
+        {
             response.headers_mut().insert(WWW_AUTHENTICATE, challenge);
         }
         response
@@ -115,9 +126,14 @@ impl Front {
 }
 
 fn is_preflight(request: &Request<Body>) -> bool {
-    request.method() == Method::OPTIONS && request.headers().contains_key(ACCESS_CONTROL_REQUEST_METHOD)
+    request.method() == Method::OPTIONS
+        && request.headers().contains_key(ACCESS_CONTROL_REQUEST_METHOD)
 }
 
 fn preflight() -> Response<Body> {
-    (StatusCode::NO_CONTENT, [(ACCESS_CONTROL_ALLOW_METHODS, ANY), (ACCESS_CONTROL_ALLOW_HEADERS, ANY)]).into_response()
+    (
+        StatusCode::NO_CONTENT,
+        [(ACCESS_CONTROL_ALLOW_METHODS, ANY), (ACCESS_CONTROL_ALLOW_HEADERS, ANY)],
+    )
+        .into_response()
 }

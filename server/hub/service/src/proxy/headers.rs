@@ -3,8 +3,8 @@
 use super::Mount;
 use crate::catalogue::Address;
 use http::header::{
-    AUTHORIZATION, CONNECTION, CONTENT_LOCATION, CONTENT_SECURITY_POLICY, COOKIE, FORWARDED, HOST, LOCATION,
-    PROXY_AUTHENTICATE, PROXY_AUTHORIZATION, TE, TRAILER, TRANSFER_ENCODING, UPGRADE,
+    AUTHORIZATION, CONNECTION, CONTENT_LOCATION, CONTENT_SECURITY_POLICY, COOKIE, FORWARDED, HOST,
+    LOCATION, PROXY_AUTHENTICATE, PROXY_AUTHORIZATION, TE, TRAILER, TRANSFER_ENCODING, UPGRADE,
 };
 use http::{HeaderMap, HeaderName, HeaderValue};
 use std::net::IpAddr;
@@ -32,9 +32,11 @@ const ORIGIN_WIDE: [&str; 7] = [
     "strict-transport-security",
 ];
 
-/// Pages of a provider get an origin of their own, so that their scripts cannot act as the portal's user.
-const SANDBOX: HeaderValue =
-    HeaderValue::from_static("sandbox allow-scripts allow-forms allow-popups allow-modals allow-downloads");
+/// Pages of a provider get an origin of their own, so that their scripts cannot act as the portal's
+/// user.
+const SANDBOX: HeaderValue = HeaderValue::from_static(
+    "sandbox allow-scripts allow-forms allow-popups allow-modals allow-downloads",
+);
 
 /// How a request has reached the hub.
 pub(super) struct Forwarding<'a> {
@@ -45,11 +47,20 @@ pub(super) struct Forwarding<'a> {
     pub(super) peer: Option<IpAddr>,
 }
 
-/// Removes everything that the provider must not receive, and adds the public address and the identity.
-pub(super) fn prepare_request(headers: &mut HeaderMap, forwarding: &Forwarding<'_>, identity: HeaderMap) {
+/// Removes everything that the provider must not receive, and adds the public address and the
+/// identity.
+pub(super) fn prepare_request(
+    headers: &mut HeaderMap,
+    forwarding: &Forwarding<'_>,
+    identity: HeaderMap,
+) {
     remove_hop_by_hop(headers);
-    let earlier_hops = headers.get_all("x-forwarded-for").iter().filter_map(|value| value.to_str().ok());
-    let hops: Vec<_> = earlier_hops.map(str::to_owned).chain(forwarding.peer.map(|peer| peer.to_string())).collect();
+    let earlier_hops =
+        headers.get_all("x-forwarded-for").iter().filter_map(|value| value.to_str().ok());
+    let hops: Vec<_> = earlier_hops
+        .map(str::to_owned)
+        .chain(forwarding.peer.map(|peer| peer.to_string()))
+        .collect();
 
     // Some frameworks do not tell `_` from `-` in names.
     let is_set_by_hub = |name: &HeaderName| {
@@ -75,11 +86,15 @@ pub(super) fn prepare_request(headers: &mut HeaderMap, forwarding: &Forwarding<'
     headers.extend(identity);
 }
 
-/// Turns references to the provider's own address into paths at the hub, where callers can follow them.
+/// Turns references to the provider's own address into paths at the hub, where callers can follow
+/// them.
 pub(super) fn rewrite_locations(headers: &mut HeaderMap, address: &Address, prefix: &str) {
     for name in [LOCATION, CONTENT_LOCATION] {
-        let location = headers.get(&name).and_then(|value| std::str::from_utf8(value.as_bytes()).ok());
-        let Some(rest) = location.and_then(|location| address.strip_from(location)) else { continue };
+        let location =
+            headers.get(&name).and_then(|value| std::str::from_utf8(value.as_bytes()).ok());
+        let Some(rest) = location.and_then(|location| address.strip_from(location)) else {
+            continue;
+        };
         // A provider that knows its place at the hub has put it in front already.
         let prefix = if Mount::containing(rest).is_some() { "" } else { prefix };
         if let Ok(value) = HeaderValue::try_from(format!("{prefix}{rest}")) {
@@ -88,14 +103,18 @@ pub(super) fn rewrite_locations(headers: &mut HeaderMap, address: &Address, pref
     }
 }
 
-/// Isolates a response from the portal, which has the same origin. This concerns backends too, since they can send HTML.
+/// Isolates a response from the portal, which has the same origin. This concerns backends too,
+/// since they can send HTML.
 pub(super) fn clean_response(headers: &mut HeaderMap) {
     remove_hop_by_hop(headers);
     for name in ORIGIN_WIDE {
         headers.remove(name);
     }
-    // nginx in front of the hub obeys these. After `X-Accel-Redirect`, it sends the user's token to any of its locations.
-    let is_command = |name: &HeaderName| name.as_str().starts_with("x-accel-") && name.as_str() != "x-accel-buffering";
+    // nginx in front of the hub obeys these. After `X-Accel-Redirect`, it sends the user's token to
+    // any of its locations.
+    let is_command = |name: &HeaderName| {
+        name.as_str().starts_with("x-accel-") && name.as_str() != "x-accel-buffering"
+    };
     let commands: Vec<_> = headers.keys().filter(|name| is_command(name)).cloned().collect();
     for name in commands {
         headers.remove(name);
@@ -139,9 +158,11 @@ mod tests {
             headers.append(name, HeaderValue::from_static(value));
         }
         let identity = [(HeaderName::from_static("x-kedge-user"), HeaderValue::from_static("ada"))];
-        let forwarding = Forwarding { origin: "https://hub", prefix: "/own", peer: Some([192, 0, 2, 2].into()) };
+        let forwarding =
+            Forwarding { origin: "https://hub", prefix: "/own", peer: Some([192, 0, 2, 2].into()) };
         prepare_request(&mut headers, &forwarding, identity.into_iter().collect());
-        let mut left: Vec<_> = headers.iter().map(|(name, value)| (name.as_str(), value.to_str().unwrap())).collect();
+        let mut left: Vec<_> =
+            headers.iter().map(|(name, value)| (name.as_str(), value.to_str().unwrap())).collect();
         left.sort_unstable();
         let expected = [
             ("accept", "text/html"),

@@ -19,16 +19,26 @@ pub(crate) struct Identity {
 
 impl Identity {
     /// The identity in plain fields, and in a token that only this provider can verify.
-    pub(crate) async fn headers(&self, provider: &Listing, keys: &SigningKeys) -> Result<HeaderMap, kube::Error> {
+    pub(crate) async fn headers(
+        &self,
+        provider: &Listing,
+        keys: &SigningKeys,
+    ) -> Result<HeaderMap, kube::Error> {
         let claims = Claims::new(&self.user, &provider.name, self.tenant.clone(), TOKEN_LIFETIME);
         let token = keys.for_backend(&provider.cluster).await?.sign(&claims);
-        let mut fields = vec![("authorization", format!("Bearer {token}")), ("x-kedge-user", claims.user)];
+        let mut fields =
+            vec![("authorization", format!("Bearer {token}")), ("x-kedge-user", claims.user)];
         if let Some(Tenant { org, workspace, cluster }) = claims.tenant {
             fields.push(("x-kedge-tenant", format!("{TENANTS}:{org}:{workspace}")));
-            fields.extend([("x-kedge-org", org), ("x-kedge-workspace", workspace), ("x-kedge-cluster", cluster)]);
+            fields.extend([
+                ("x-kedge-org", org),
+                ("x-kedge-workspace", workspace),
+                ("x-kedge-cluster", cluster),
+            ]);
         }
-        let field =
-            |(name, value): (_, String)| Some((HeaderName::from_static(name), HeaderValue::try_from(value).ok()?));
+        let field = |(name, value): (_, String)| {
+            Some((HeaderName::from_static(name), HeaderValue::try_from(value).ok()?))
+        };
         Ok(fields.into_iter().filter_map(field).collect())
     }
 }

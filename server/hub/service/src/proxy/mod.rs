@@ -1,8 +1,10 @@
-//! Passes requests on to the user interfaces and backends of providers, and to the [control plane](clusters).
+//! Passes requests on to the user interfaces and backends of providers, and to the [control
+//! plane](clusters).
 //!
-//! The contract has a pass-through operation for user interfaces and one for backends. Its handler decides whether the caller may reach the
-//! provider, and gives the original request to the [`Forwarder`]. These operations do not count towards the limits of the
-//! server: each provider has a [share](shares) of its own, so that a slow one holds up only its own callers.
+//! The contract has a pass-through operation for user interfaces and one for backends. Its handler
+//! decides whether the caller may reach the provider, and gives the original request to the
+//! [`Forwarder`]. These operations do not count towards the limits of the server: each provider has
+//! a [share](shares) of its own, so that a slow one holds up only its own callers.
 
 mod clusters;
 mod forward;

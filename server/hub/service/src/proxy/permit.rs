@@ -1,7 +1,7 @@
 //! Ends an exchange that outlasts the access of its caller.
 //!
-//! A task repeats the check of the request for as long as a part of the exchange is open. It does not depend on the
-//! caller reading anything, and the permit also ends if the task fails.
+//! A task repeats the check of the request for as long as a part of the exchange is open. It does
+//! not depend on the caller reading anything, and the permit also ends if the task fails.
 
 use axum::body::{Body, Bytes};
 use futures::future::BoxFuture;
@@ -13,7 +13,8 @@ use tokio::sync::watch;
 use tokio::time::{Instant, sleep, timeout_at};
 
 /// The text for callers.
-pub(crate) const ACCESS_ENDED: &str = "the access of the caller has ended, or could not be confirmed";
+pub(crate) const ACCESS_ENDED: &str =
+    "the access of the caller has ended, or could not be confirmed";
 
 /// The result of a repeated check.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
@@ -55,8 +56,8 @@ impl Permit {
         Self(Some(sender.subscribe()))
     }
 
-    /// A permit for a caller whose access has just been confirmed. It ends with this one at the latest. The checks stop
-    /// when its last clone is dropped.
+    /// A permit for a caller whose access has just been confirmed. It ends with this one at the
+    /// latest. The checks stop when its last clone is dropped.
     pub(crate) fn and_renewed<F>(
         self,
         renewal: Renewal,
@@ -103,7 +104,10 @@ impl Permit {
 }
 
 /// Returns when access is denied, or has not been confirmed in time.
-async fn renew<F: Future<Output = Access>>(renewal: Renewal, mut check: impl FnMut() -> F) -> Lapse {
+async fn renew<F: Future<Output = Access>>(
+    renewal: Renewal,
+    mut check: impl FnMut() -> F,
+) -> Lapse {
     let mut end = Instant::now() + renewal.lifetime;
     let mut pause = renewal.interval;
     while timeout_at(end, sleep(pause)).await.is_ok() {
@@ -157,8 +161,10 @@ mod tests {
 
     #[tokio::test]
     async fn an_outage_is_no_denial() {
-        let mut answers = [Access::Unknown, Access::Confirmed, Access::Denied, Access::Confirmed].into_iter();
-        let renewal = Renewal { interval: INTERVAL, retry: INTERVAL, lifetime: Duration::from_hours(1) };
+        let mut answers =
+            [Access::Unknown, Access::Confirmed, Access::Denied, Access::Confirmed].into_iter();
+        let renewal =
+            Renewal { interval: INTERVAL, retry: INTERVAL, lifetime: Duration::from_hours(1) };
         assert_eq!(renew(renewal, || ready(answers.next().unwrap())).await, Lapse::Denied);
         assert_eq!(answers.len(), 1);
     }
@@ -166,7 +172,8 @@ mod tests {
     #[tokio::test(start_paused = true)]
     async fn a_check_without_a_result_is_repeated_before_the_permit_ends() {
         let [interval, retry, lifetime] = [30, 5, 45].map(Duration::from_secs);
-        let mut answers = [Access::Unknown, Access::Unknown, Access::Confirmed, Access::Denied].into_iter();
+        let mut answers =
+            [Access::Unknown, Access::Unknown, Access::Confirmed, Access::Denied].into_iter();
         let began = Instant::now();
         renew(Renewal { interval, retry, lifetime }, || ready(answers.next().unwrap())).await;
         assert_eq!(began.elapsed().as_secs(), 30 + 5 + 5 + 30);
@@ -177,7 +184,8 @@ mod tests {
         let renewal = Renewal { interval: INTERVAL, retry: INTERVAL, lifetime: 20 * INTERVAL };
         let (sender, lapses) = std::sync::mpsc::channel();
         let log = move |lapse| sender.send(lapse).unwrap();
-        let failing = Permit::UNLIMITED.and_renewed(renewal, || ready(Access::Unknown), log.clone());
+        let failing =
+            Permit::UNLIMITED.and_renewed(renewal, || ready(Access::Unknown), log.clone());
         let silent = Permit::UNLIMITED.and_renewed(renewal, pending::<Access>, log);
         for permit in [failing, silent] {
             assert_eq!(permit.limit(sleep(Duration::from_mins(1))).await, None);

@@ -12,11 +12,17 @@ use std::sync::Arc;
 pub(super) fn client_config(authorities: Option<&Path>) -> Result<ClientConfig, Failure> {
     let own = authorities.map(read_authorities).transpose()?.unwrap_or_default();
     let algorithms = Arc::new(rustls::crypto::aws_lc_rs::default_provider());
-    let verifier = Verifier::new_with_extra_roots(own, algorithms.clone())
-        .map_err(|error| Failure::new(format!("the authorities of providers cannot be used: {error}")))?;
-    let builder = ClientConfig::builder_with_provider(algorithms).with_safe_default_protocol_versions()?;
-    // rustls calls every verifier but its own dangerous. This one checks the chain and the name as usual.
-    Ok(builder.dangerous().with_custom_certificate_verifier(Arc::new(verifier)).with_no_client_auth())
+    let verifier = Verifier::new_with_extra_roots(own, algorithms.clone()).map_err(|error| {
+        Failure::new(format!("the authorities of providers cannot be used: {error}"))
+    })?;
+    let builder =
+        ClientConfig::builder_with_provider(algorithms).with_safe_default_protocol_versions()?;
+    // rustls calls every verifier but its own dangerous. This one checks the chain and the name as
+    // usual.
+    Ok(builder
+        .dangerous()
+        .with_custom_certificate_verifier(Arc::new(verifier))
+        .with_no_client_auth())
 }
 
 pub(crate) fn read_authorities(path: &Path) -> Result<Vec<CertificateDer<'static>>, Failure> {
@@ -25,7 +31,9 @@ pub(crate) fn read_authorities(path: &Path) -> Result<Vec<CertificateDer<'static
     let certificates: Result<Vec<_>, _> = CertificateDer::pem_slice_iter(text).collect();
     // The error of the parser can quote the file, which may be a key by mistake.
     let certificates = certificates.ok().filter(|certificates| !certificates.is_empty());
-    certificates.ok_or_else(|| Failure::new(format!("`{}` is not a PEM file with certificates", path.display())))
+    certificates.ok_or_else(|| {
+        Failure::new(format!("`{}` is not a PEM file with certificates", path.display()))
+    })
 }
 
 #[cfg(test)]

@@ -38,7 +38,8 @@ pub(super) struct Passage {
 #[derive(Debug, Clone)]
 pub(super) struct Transport {
     pub(super) client: Client<HttpsConnector<HttpConnector>, Body>,
-    /// How long the receiver may neither read its request nor respond. A response that has begun has no time limit.
+    /// How long the receiver may neither read its request nor respond. A response that has begun
+    /// has no time limit.
     pub(super) timeout: Duration,
 }
 
@@ -48,8 +49,8 @@ impl Transport {
         Self { client: Client::builder(TokioExecutor::new()).build(connector), timeout }
     }
 
-    /// Bodies are passed on in both directions as they arrive. If both sides agree on another protocol, such as
-    /// WebSocket, its data is passed on until one of them closes the connection.
+    /// Bodies are passed on in both directions as they arrive. If both sides agree on another
+    /// protocol, such as WebSocket, its data is passed on until one of them closes the connection.
     ///
     /// `prepare` has to remove the header fields that only concern the connection of the caller.
     pub(super) async fn pass(
@@ -71,13 +72,19 @@ impl Transport {
         let protocol = response.headers().get(UPGRADE).cloned();
         clean_response(response.headers_mut());
         if response.status() != StatusCode::SWITCHING_PROTOCOLS {
-            // A body without a length may be a stream, which nginx in front of the hub would hold back.
+            // A body without a length may be a stream, which nginx in front of the hub would hold
+            // back.
             if !response.headers().contains_key(CONTENT_LENGTH) {
-                response.headers_mut().entry("x-accel-buffering").or_insert(HeaderValue::from_static("no"));
+                response
+                    .headers_mut()
+                    .entry("x-accel-buffering")
+                    .or_insert(HeaderValue::from_static("no"));
             }
             return Ok(response.map(|body| holding(permit.guard(body), places)));
         }
-        let (Some(caller), Some(protocol)) = (caller, protocol) else { return Err(ForwardError::Unreachable) };
+        let (Some(caller), Some(protocol)) = (caller, protocol) else {
+            return Err(ForwardError::Unreachable);
+        };
         set_upgrade(response.headers_mut(), protocol);
         let receiver = hyper::upgrade::on(&mut response);
         // Without a closing frame, both ends of a WebSocket report an abnormal closure.
@@ -85,19 +92,27 @@ impl Transport {
         Ok(response)
     }
 
-    /// The time begins anew with each part of the request body, so an upload may take as long as it makes progress.
+    /// The time begins anew with each part of the request body, so an upload may take as long as it
+    /// makes progress.
     async fn send(&self, request: Request<Body>) -> Result<Response<Body>, ForwardError> {
         let host = request.uri().host().unwrap_or_default().to_owned();
         let progress = Arc::new(Notify::new());
         let reporter = progress.clone();
-        let response = self.client.request(request.map(|body| watch(body, move || reporter.notify_one())));
-        let silence = async { while tokio::time::timeout(self.timeout, progress.notified()).await.is_ok() {} };
+        let response =
+            self.client.request(request.map(|body| watch(body, move || reporter.notify_one())));
+        let silence = async {
+            while tokio::time::timeout(self.timeout, progress.notified()).await.is_ok() {}
+        };
         let response = tokio::select! {
             response = response => response,
             () = silence => return Err(ForwardError::TimedOut),
         };
         response.map(|response| response.map(Body::new)).map_err(|error| {
-            tracing::warn!(host, error = &error as &dyn std::error::Error, "a request cannot be passed on");
+            tracing::warn!(
+                host,
+                error = &error as &dyn std::error::Error,
+                "a request cannot be passed on"
+            );
             ForwardError::Unreachable
         })
     }

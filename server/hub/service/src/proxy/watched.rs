@@ -5,9 +5,11 @@ use http_body::{Frame, SizeHint};
 use std::pin::Pin;
 use std::task::{Context, Poll, ready};
 
-/// Calls `on_frame` for each part of the body and for its end. Whatever the closure owns lives as long as the body.
+/// Calls `on_frame` for each part of the body and for its end. Whatever the closure owns lives as
+/// long as the body.
 ///
-/// Unlike `BodyExt::map_frame`, this keeps the length, without which a provider would receive the body in chunks.
+/// Unlike `BodyExt::map_frame`, this keeps the length, without which a provider would receive the
+/// body in chunks.
 pub(super) fn watch(body: Body, on_frame: impl Fn() + Send + Unpin + 'static) -> Body {
     Body::new(Watched { body, on_frame })
 }

@@ -1,4 +1,5 @@
-//! Flags, and the environment variables with the same meaning. The doc comments are the texts of `--help`.
+//! Flags, and the environment variables with the same meaning. The doc comments are the texts of
+//! `--help`.
 
 use counterpart_identity::flags::{Audience, RuleFlags, TokenFlags};
 
@@ -27,22 +28,24 @@ pub(crate) struct ServeFlags {
     pub(super) control_plane: ControlPlaneFlag,
     #[command(flatten)]
     pub(super) token: TokenFlags<Hub>,
-    /// File with the public keys that verify tokens: a JSON Web Key Set whose keys each have a `kid`. Reloaded
-    /// when it changes. Without this file and a secret, the keys of an issuer that is a URL are found by OpenID Connect
-    /// Discovery; the variable SSL_CERT_FILE can name its private authority
+    /// File with the public keys that verify tokens: a JSON Web Key Set whose keys each have a
+    /// `kid`. Reloaded when it changes. Without this file and a secret, the keys of an issuer that
+    /// is a URL are found by OpenID Connect Discovery; the variable SSL_CERT_FILE can name its
+    /// private authority
     #[arg(long, env = "COUNTERPART_JWKS_FILE", value_name = "FILE")]
     pub(super) jwks_file: Option<String>,
     #[command(flatten)]
     pub(super) rules: RuleFlags,
-    /// URL of the control plane in the kubeconfigs of providers [default: the URL in the hub's own kubeconfig]
+    /// URL of the control plane in the kubeconfigs of providers [default: the URL in the hub's own
+    /// kubeconfig]
     #[arg(long, env = "COUNTERPART_PROVIDER_SERVER_URL", value_name = "URL")]
     pub(super) provider_server_url: Option<String>,
-    /// Hosts at which providers may have their user interfaces and backends, separated by commas; `*.` stands for any
-    /// beginning [default: *.svc,*.svc.cluster.local,localhost,127.0.0.1,::1]
+    /// Hosts at which providers may have their user interfaces and backends, separated by commas;
+    /// `*.` stands for any beginning [default: *.svc,*.svc.cluster.local,localhost,127.0.0.1,::1]
     #[arg(long, env = "COUNTERPART_PROVIDER_HOSTS", value_name = "HOSTS")]
     pub(super) provider_hosts: Option<String>,
-    /// Maximum time until a response begins, from `5s` to `1h`. Backends and tools of providers may be silent for four fifths of it
-    /// [default: 30s]
+    /// Maximum time until a response begins, from `5s` to `1h`. Backends and tools of providers may
+    /// be silent for four fifths of it [default: 30s]
     #[arg(long, env = "COUNTERPART_REQUEST_TIMEOUT", value_name = "DURATION")]
     pub(super) request_timeout: Option<String>,
     /// Format of the log on standard error: `text` or `json` [default: text]
@@ -55,42 +58,46 @@ pub(crate) struct ServeFlags {
 /// The settings of [`Options`](super::Options).
 #[derive(Debug, Clone, clap::Args)]
 pub(crate) struct OptionFlags {
-    /// Address at which users reach the hub, such as `https://hub.example.com` [default: that of each request]
+    /// Address at which users reach the hub, such as `https://hub.example.com` [default: that of
+    /// each request]
     #[arg(long, env = "COUNTERPART_PUBLIC_URL", value_name = "URL")]
     pub(super) public_url: Option<String>,
-    /// Beginning of the `type` of each problem, to which its code is appended with `-` for `_`, such as the address of
-    /// your documentation [default: `https://errors.example.com/`]
+    /// Beginning of the `type` of each problem, to which its code is appended with `-` for `_`,
+    /// such as the address of your documentation [default: `https://errors.example.com/`]
     #[arg(long, env = "COUNTERPART_PROBLEM_TYPE_BASE", value_name = "URL")]
     pub(super) problem_type_base: Option<String>,
-    /// Refuse all requests without a token to a backend whose catalogue entry lists no public paths. Recommended; without
-    /// it, anyone can call such a backend
+    /// Refuse all requests without a token to a backend whose catalogue entry lists no public
+    /// paths. Recommended; without it, anyone can call such a backend
     #[arg(long, env = "COUNTERPART_CLOSED_BACKENDS")]
     pub(super) closed_backends: bool,
-    /// Name the public URL in the kubeconfigs of providers, so that they need not reach the control plane
+    /// Name the public URL in the kubeconfigs of providers, so that they need not reach the control
+    /// plane
     #[arg(long, env = "COUNTERPART_KUBECONFIGS_THROUGH_HUB")]
     pub(super) kubeconfigs_through_hub: bool,
-    /// PEM file with the authority that verifies the public URL, for these kubeconfigs and those from the portal
-    /// [default: those of each client's system]
+    /// PEM file with the authority that verifies the public URL, for these kubeconfigs and those
+    /// from the portal [default: those of each client's system]
     #[arg(long, env = "COUNTERPART_PUBLIC_CA_FILE", value_name = "FILE")]
     pub(super) public_ca_file: Option<String>,
-    /// Client at the OpenID Connect issuer with which the portal signs users in [default: the audience]
+    /// Client at the OpenID Connect issuer with which the portal signs users in [default: the
+    /// audience]
     #[arg(long, env = "COUNTERPART_OIDC_CLIENT_ID", value_name = "ID")]
     pub(super) oidc_client_id: Option<String>,
     /// File with the secret of this client, unless it is a public one
     #[arg(long, env = "COUNTERPART_OIDC_CLIENT_SECRET_FILE", value_name = "FILE")]
     pub(super) oidc_client_secret_file: Option<String>,
-    /// Scopes that the portal and MCP clients ask for, separated by commas [default: openid,profile,email,offline_access]
+    /// Scopes that the portal and MCP clients ask for, separated by commas [default:
+    /// openid,profile,email,offline_access]
     #[arg(long, env = "COUNTERPART_OIDC_SCOPES", value_name = "SCOPES")]
     pub(super) oidc_scopes: Option<String>,
-    /// Public client with which kubelogin signs users of `kubectl` in [default: that of the portal, if it has no secret
-    /// and is named like the audience]
+    /// Public client with which kubelogin signs users of `kubectl` in [default: that of the portal,
+    /// if it has no secret and is named like the audience]
     #[arg(long, env = "COUNTERPART_KUBECTL_CLIENT_ID", value_name = "ID")]
     pub(super) kubectl_client_id: Option<String>,
     /// Claim with the name of a user, like kcp's `--oidc-username-claim` [default: sub]
     #[arg(long, env = "COUNTERPART_USERNAME_CLAIM", value_name = "NAME")]
     pub(super) username_claim: Option<String>,
-    /// Text in front of this name, or `-` for none, like kcp's `--oidc-username-prefix` [default: the issuer and `#`;
-    /// none for `email`, and without --username-claim]
+    /// Text in front of this name, or `-` for none, like kcp's `--oidc-username-prefix` [default:
+    /// the issuer and `#`; none for `email`, and without --username-claim]
     #[arg(long, env = "COUNTERPART_USERNAME_PREFIX", value_name = "TEXT")]
     pub(super) username_prefix: Option<String>,
     /// Claim that lists the groups of a user, like kcp's `--oidc-groups-claim` [default: groups]
@@ -99,17 +106,19 @@ pub(crate) struct OptionFlags {
     /// Text in front of each group, like kcp's `--oidc-groups-prefix`
     #[arg(long, env = "COUNTERPART_GROUPS_PREFIX", value_name = "TEXT")]
     pub(super) groups_prefix: Option<String>,
-    /// PEM file with authorities that verify providers at `https://` addresses, in addition to those of the system
+    /// PEM file with authorities that verify providers at `https://` addresses, in addition to
+    /// those of the system
     #[arg(long, env = "COUNTERPART_PROVIDER_CA_FILE", value_name = "FILE")]
     pub(super) provider_ca_file: Option<String>,
-    /// Requests that may wait for one provider at the same time; further ones get 503. Also the requests and watches
-    /// that one token may have open at the control plane [default: 256]
+    /// Requests that may wait for one provider at the same time; further ones get 503. Also the
+    /// requests and watches that one token may have open at the control plane [default: 256]
     #[arg(long, env = "COUNTERPART_PROVIDER_REQUESTS", value_name = "NUMBER")]
     pub(super) provider_requests: Option<String>,
     /// Maximum time of a tool that keeps reporting progress, from `5s` to `1h` [default: 10m]
     #[arg(long, env = "COUNTERPART_TOOL_TIMEOUT", value_name = "DURATION")]
     pub(super) tool_timeout: Option<String>,
-    /// Namespace of the providers' pods. The hub copies the kubeconfig of each provider into a Secret there
+    /// Namespace of the providers' pods. The hub copies the kubeconfig of each provider into a
+    /// Secret there
     #[arg(long, env = "COUNTERPART_POD_NAMESPACE", value_name = "NAME")]
     pub(super) pod_namespace: Option<String>,
     /// Kubeconfig of the cluster that runs these pods [default: the cluster that the hub runs in]

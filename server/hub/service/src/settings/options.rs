@@ -9,23 +9,27 @@ use std::time::Duration;
 #[derive(Debug, Clone)]
 #[non_exhaustive]
 pub struct Options {
-    /// The address at which users reach the hub, without a path and without a final slash. `None` takes it from the
-    /// header fields of each request.
+    /// The address at which users reach the hub, without a path and without a final slash. `None`
+    /// takes it from the header fields of each request.
     pub public_url: Option<String>,
     /// The beginning of the `type` of problems. `None` keeps that of the contract.
     pub problem_type_base: Option<ProblemTypeBase>,
-    /// The client at the OpenID Connect issuer with which the portal signs users in. `None` selects the audience.
+    /// The client at the OpenID Connect issuer with which the portal signs users in. `None` selects
+    /// the audience.
     pub oidc_client_id: Option<String>,
     /// A file with the secret of this client. A public client has none.
     pub oidc_client_secret_file: Option<PathBuf>,
     pub oidc_scopes: Vec<String>,
-    /// What tokens must be like. The claim for their principal type is that of the [`Settings`](super::Settings).
+    /// What tokens must be like. The claim for their principal type is that of the
+    /// [`Settings`](super::Settings).
     pub token_rules: TokenRules,
-    /// The public client in kubeconfigs for kubelogin. `None` selects that of the portal, if it is suitable.
+    /// The public client in kubeconfigs for kubelogin. `None` selects that of the portal, if it is
+    /// suitable.
     pub kubectl_client_id: Option<String>,
     /// The claim with the name of a user. `None` selects `sub`.
     pub username_claim: Option<String>,
-    /// The text in front of this name; `-` is none. `None` selects the default of Kubernetes if a claim is set.
+    /// The text in front of this name; `-` is none. `None` selects the default of Kubernetes if a
+    /// claim is set.
     pub username_prefix: Option<String>,
     /// The claim that lists the groups of a user.
     pub groups_claim: String,
@@ -33,25 +37,31 @@ pub struct Options {
     pub groups_prefix: String,
     /// A PEM file with authorities that verify providers, in addition to those of the system.
     pub provider_ca_file: Option<PathBuf>,
-    /// Requests that may wait for one provider at the same time, and that one token may have open at the control plane.
+    /// Requests that may wait for one provider at the same time, and that one token may have open
+    /// at the control plane.
     pub provider_requests: usize,
     /// Maximum time of a tool that keeps reporting progress.
     pub tool_timeout: Duration,
-    /// The namespace of the providers' pods, to which their kubeconfigs are copied. `None` copies nothing.
+    /// The namespace of the providers' pods, to which their kubeconfigs are copied. `None` copies
+    /// nothing.
     pub pod_namespace: Option<String>,
-    /// The kubeconfig of the cluster that runs these pods. `None` selects the cluster that the hub runs in.
+    /// The kubeconfig of the cluster that runs these pods. `None` selects the cluster that the hub
+    /// runs in.
     pub pod_kubeconfig: Option<PathBuf>,
-    /// Whether a backend that lists no public paths has none. Otherwise, all of its paths are public.
+    /// Whether a backend that lists no public paths has none. Otherwise, all of its paths are
+    /// public.
     pub closed_backends: bool,
-    /// Whether the kubeconfigs of providers name [`public_url`](Self::public_url), which must then be set, instead of
-    /// the control plane.
+    /// Whether the kubeconfigs of providers name [`public_url`](Self::public_url), which must then
+    /// be set, instead of the control plane.
     pub kubeconfigs_through_hub: bool,
-    /// A PEM file with the authorities that verify this address. `None` leaves it to the system of each client.
+    /// A PEM file with the authorities that verify this address. `None` leaves it to the system of
+    /// each client.
     pub public_ca_file: Option<PathBuf>,
-    /// The pause between two checks of the access of an open request. A token is accepted for 30 seconds after its
-    /// expiry, and an answer of the control plane is used for 5 seconds.
+    /// The pause between two checks of the access of an open request. A token is accepted for 30
+    /// seconds after its expiry, and an answer of the control plane is used for 5 seconds.
     pub access_check_interval: Duration,
-    /// How long a request stays open after the last check that has confirmed its access, if later ones get no answer.
+    /// How long a request stays open after the last check that has confirmed its access, if later
+    /// ones get no answer.
     pub access_lifetime: Duration,
 }
 

@@ -20,10 +20,12 @@ impl ServeFlags {
         let expected = check.take(self.token.expected_claims());
         let keys = check.take(self.token.key_source(self.jwks_file));
         let rules = check.take(self.rules.apply(TokenRules::default())).unwrap_or_default();
-        let provider_server_url = check.take(parse_url("COUNTERPART_PROVIDER_SERVER_URL", self.provider_server_url));
+        let provider_server_url =
+            check.take(parse_url("COUNTERPART_PROVIDER_SERVER_URL", self.provider_server_url));
         let hosts = split_list(self.provider_hosts.as_deref().unwrap_or(PROVIDER_HOSTS));
         let request_timeout = self.request_timeout.as_deref().unwrap_or("30s");
-        let request_timeout = check.take(parse_timeout("COUNTERPART_REQUEST_TIMEOUT", request_timeout));
+        let request_timeout =
+            check.take(parse_timeout("COUNTERPART_REQUEST_TIMEOUT", request_timeout));
         let options = self.options.into_options(&mut check, rules.clone());
         let log = check.take(LogFormat::parse(self.log.as_deref()));
         let settings = || {
@@ -49,7 +51,8 @@ impl ServeFlags {
             Err(format!("{THROUGH_HUB} needs COUNTERPART_PUBLIC_URL (--public-url)"))
         } else if *kubeconfigs_through_hub && self.provider_server_url.is_some() {
             Err(format!(
-                "{THROUGH_HUB} and COUNTERPART_PROVIDER_SERVER_URL both set the server of providers; remove one"
+                "{THROUGH_HUB} and COUNTERPART_PROVIDER_SERVER_URL both set the server of \
+                 providers; remove one"
             ))
         } else {
             Ok(())
@@ -61,20 +64,29 @@ impl OptionFlags {
     fn into_options(self, check: &mut SettingsCheck, token_rules: TokenRules) -> Option<Options> {
         let default = Options::default();
         let public_url = check.take(self.public_url.as_deref().map(parse_public_url).transpose());
-        let problem_type_base = check.take(self.problem_type_base.as_deref().map(ProblemTypeBase::parse).transpose());
-        let secret_file = check.take(parse_path("COUNTERPART_OIDC_CLIENT_SECRET_FILE", self.oidc_client_secret_file));
-        let provider_ca_file = check.take(parse_path("COUNTERPART_PROVIDER_CA_FILE", self.provider_ca_file));
-        let public_ca_file = check.take(parse_path("COUNTERPART_PUBLIC_CA_FILE", self.public_ca_file));
-        let provider_requests = check.take(self.provider_requests.as_deref().map(parse_requests).transpose());
-        let tool_timeout = self.tool_timeout.map(|text| parse_timeout("COUNTERPART_TOOL_TIMEOUT", &text));
+        let problem_type_base =
+            check.take(self.problem_type_base.as_deref().map(ProblemTypeBase::parse).transpose());
+        let secret_file = check
+            .take(parse_path("COUNTERPART_OIDC_CLIENT_SECRET_FILE", self.oidc_client_secret_file));
+        let provider_ca_file =
+            check.take(parse_path("COUNTERPART_PROVIDER_CA_FILE", self.provider_ca_file));
+        let public_ca_file =
+            check.take(parse_path("COUNTERPART_PUBLIC_CA_FILE", self.public_ca_file));
+        let provider_requests =
+            check.take(self.provider_requests.as_deref().map(parse_requests).transpose());
+        let tool_timeout =
+            self.tool_timeout.map(|text| parse_timeout("COUNTERPART_TOOL_TIMEOUT", &text));
         let tool_timeout = check.take(tool_timeout.transpose());
         let pod_namespace = self.pod_namespace.filter(|name| !name.is_empty());
         let pod_kubeconfig = parse_path("COUNTERPART_POD_KUBECONFIG", self.pod_kubeconfig);
-        let pod_kubeconfig = check.take(pod_kubeconfig.and_then(|file| match (&file, &pod_namespace) {
-            (Some(_), None) => {
-                Err("COUNTERPART_POD_KUBECONFIG needs COUNTERPART_POD_NAMESPACE (--pod-namespace)".to_owned())
+        let pod_kubeconfig = check.take(pod_kubeconfig.and_then(|file| {
+            match (&file, &pod_namespace) {
+                (Some(_), None) => Err(
+                    "COUNTERPART_POD_KUBECONFIG needs COUNTERPART_POD_NAMESPACE (--pod-namespace)"
+                        .to_owned(),
+                ),
+                _ => Ok(file),
             }
-            _ => Ok(file),
         }));
         Some(Options {
             public_url: public_url?,
@@ -117,12 +129,18 @@ fn parse_kubeconfig(path: Option<String>) -> Result<PathBuf, String> {
 
 /// Items are separated by commas or spaces, since OAuth writes scopes with spaces.
 fn split_list(text: &str) -> Vec<String> {
-    text.split([',', ' ']).map(str::trim).filter(|item| !item.is_empty()).map(str::to_owned).collect()
+    text.split([',', ' '])
+        .map(str::trim)
+        .filter(|item| !item.is_empty())
+        .map(str::to_owned)
+        .collect()
 }
 
 fn parse_requests(text: &str) -> Result<usize, String> {
     let number = text.parse().ok().filter(|number| (1..=100_000).contains(number));
-    number.ok_or_else(|| format!("COUNTERPART_PROVIDER_REQUESTS: `{text}` is not a number from 1 to 100000"))
+    number.ok_or_else(|| {
+        format!("COUNTERPART_PROVIDER_REQUESTS: `{text}` is not a number from 1 to 100000")
+    })
 }
 
 /// The portal and the pages of providers use absolute paths, so the hub cannot be below one.
@@ -130,21 +148,29 @@ fn parse_public_url(text: &str) -> Result<String, String> {
     let origin = text.parse::<http::Uri>().ok().and_then(|url| {
         let scheme = url.scheme_str().filter(|scheme| matches!(*scheme, "http" | "https"))?;
         let authority = url.authority().filter(|authority| !authority.as_str().contains('@'))?;
-        (url.path() == "/" && url.query().is_none()).then(|| format!("{scheme}://{authority}").to_ascii_lowercase())
+        (url.path() == "/" && url.query().is_none())
+            .then(|| format!("{scheme}://{authority}").to_ascii_lowercase())
     });
     origin.ok_or_else(|| {
-        "COUNTERPART_PUBLIC_URL (--public-url) must begin with `https://` or `http://`, and have no path".to_owned()
+        "COUNTERPART_PUBLIC_URL (--public-url) must begin with `https://` or `http://`, and have \
+         no path"
+            .to_owned()
     })
 }
 
 fn parse_timeout(variable: &str, text: &str) -> Result<Duration, String> {
-    let timeout = humantime::parse_duration(text).ok().filter(|timeout| (5..=3600).contains(&timeout.as_secs()));
+    let timeout = humantime::parse_duration(text)
+        .ok()
+        .filter(|timeout| (5..=3600).contains(&timeout.as_secs()));
     timeout.ok_or_else(|| format!("{variable}: `{text}` is not a duration from `5s` to `1h`"))
 }
 
 fn parse_url(variable: &str, value: Option<String>) -> Result<Option<String>, String> {
-    let is_url =
-        |value: &String| value.parse::<http::Uri>().is_ok_and(|url| matches!(url.scheme_str(), Some("http" | "https")));
+    let is_url = |value: &String| {
+        value
+            .parse::<http::Uri>()
+            .is_ok_and(|url| matches!(url.scheme_str(), Some("http" | "https")))
+    };
     match value {
         // The value is not shown, since a URL can contain a password.
         Some(value) if !is_url(&value) => Err(format!("{variable} is not an HTTP URL")),
@@ -178,7 +204,10 @@ mod tests {
     fn an_issuer_needs_no_key_file() {
         let settings = settings("kubeconfig = 'admin'\njwt_issuer = 'https://id.example'").unwrap();
         assert_eq!(settings.keys, KeySource::Issuer("https://id.example".to_owned()));
-        assert_eq!(settings.principal_type, PrincipalTypeClaim::Optional("principal_type".to_owned()));
+        assert_eq!(
+            settings.principal_type,
+            PrincipalTypeClaim::Optional("principal_type".to_owned())
+        );
         assert_eq!(settings.expected.audience, "hub");
     }
 
@@ -193,9 +222,14 @@ mod tests {
             ("tool_timeout = '10'", "TOOL_TIMEOUT"),
             ("pod_kubeconfig = 'cluster'", "POD_NAMESPACE"),
             ("kubeconfigs_through_hub = true", "PUBLIC_URL"),
-            ("kubeconfigs_through_hub = true\npublic_url = 'http://a'\nprovider_server_url = 'http://b'", "remove one"),
+            (
+                "kubeconfigs_through_hub = true\npublic_url = 'http://a'\nprovider_server_url = 'http://b'",
+                "remove one",
+            ),
         ] {
-            let invalid = settings(&format!("kubeconfig = 'admin'\njwt_issuer = 'https://id.example'\n{line}"));
+            let invalid = settings(&format!(
+                "kubeconfig = 'admin'\njwt_issuer = 'https://id.example'\n{line}"
+            ));
             assert!(invalid.unwrap_err().contains(name), "{line}");
         }
     }
@@ -206,7 +240,15 @@ mod tests {
             "listen = 'x'\njwt_audience = ''\nprovider_server_url = 'a:hunter2@b'\nlog = 'xml'\nrequest_timeout = '0s'",
         )
         .unwrap_err();
-        for name in ["LISTEN", "KUBECONFIG", "AUDIENCE", "JWKS_FILE", "PROVIDER_SERVER_URL", "LOG", "TIMEOUT"] {
+        for name in [
+            "LISTEN",
+            "KUBECONFIG",
+            "AUDIENCE",
+            "JWKS_FILE",
+            "PROVIDER_SERVER_URL",
+            "LOG",
+            "TIMEOUT",
+        ] {
             assert!(invalid.contains(name), "{name}: {invalid}");
         }
         assert!(!invalid.contains("hunter2"), "{invalid}");

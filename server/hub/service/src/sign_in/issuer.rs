@@ -37,7 +37,8 @@ pub(super) struct Configuration {
     token_endpoint_auth_methods_supported: Option<Vec<String>>,
 }
 
-/// Whether users can sign in at an issuer. They cannot if it is only a name, or if tokens would cross a network without TLS.
+/// Whether users can sign in at an issuer. They cannot if it is only a name, or if tokens would
+/// cross a network without TLS.
 pub(crate) fn is_issuer_url(issuer: &str) -> bool {
     Url::parse(issuer).is_ok_and(|url| is_protected(&url))
 }
@@ -71,14 +72,16 @@ impl Issuer {
             }),
             None => self.discover().await?,
         };
-        *self.known() = Some(Known { configuration: configuration.clone(), checked: Instant::now() });
+        *self.known() =
+            Some(Known { configuration: configuration.clone(), checked: Instant::now() });
         Ok(configuration)
     }
 
     async fn discover(&self) -> Result<Arc<Configuration>, SignInError> {
         let url = format!("{}/.well-known/openid-configuration", self.url.trim_end_matches('/'));
         let invalid = |reason: String| SignInError::Unavailable(format!("{url}: {reason}"));
-        let request = Request::get(&url).body(Vec::new()).map_err(|error| invalid(error.to_string()))?;
+        let request =
+            Request::get(&url).body(Vec::new()).map_err(|error| invalid(error.to_string()))?;
         let response = self.transport.send(request).await?;
         if response.status() != StatusCode::OK {
             return Err(invalid(format!("the status is {}", response.status())));
@@ -98,24 +101,32 @@ impl Configuration {
             return Err(format!("the configuration is that of the issuer {:?}", own.issuer));
         }
         // This also keeps the portal from navigating to a `javascript:` URL.
-        if !is_protected(own.authorization_endpoint.url()) || !is_protected(own.token_endpoint.url()) {
+        if !is_protected(own.authorization_endpoint.url())
+            || !is_protected(own.token_endpoint.url())
+        {
             return Err("an endpoint is not an `https://` URL".to_owned());
         }
         Ok(own)
     }
 
-    /// Drops the scopes that the issuer does not list, since many issuers reject the whole request for one of them.
-    /// Scopes of APIs, such as `api://hub/use`, are kept: issuers do not list those.
+    /// Drops the scopes that the issuer does not list, since many issuers reject the whole request
+    /// for one of them. Scopes of APIs, such as `api://hub/use`, are kept: issuers do not list
+    /// those.
     pub(super) fn supported(&self, scopes: &[String]) -> Vec<Scope> {
-        let is_listed = |scope: &String| self.scopes_supported.as_ref().is_none_or(|listed| listed.contains(scope));
-        let kept = scopes.iter().filter(|scope| *scope == "openid" || scope.contains(':') || is_listed(scope));
+        let is_listed = |scope: &String| {
+            self.scopes_supported.as_ref().is_none_or(|listed| listed.contains(scope))
+        };
+        let kept = scopes
+            .iter()
+            .filter(|scope| *scope == "openid" || scope.contains(':') || is_listed(scope));
         kept.cloned().map(Scope::new).collect()
     }
 
     /// How a confidential client sends its secret. HTTP Basic is the default of the standard.
     pub(super) fn auth_type(&self) -> AuthType {
-        let offers =
-            |method: &str| self.token_endpoint_auth_methods_supported.iter().flatten().any(|own| own == method);
+        let offers = |method: &str| {
+            self.token_endpoint_auth_methods_supported.iter().flatten().any(|own| own == method)
+        };
         if offers("client_secret_post") && !offers("client_secret_basic") {
             AuthType::RequestBody
         } else {
@@ -147,21 +158,40 @@ mod tests {
 
     #[test]
     fn tokens_only_travel_over_tls_or_loopback() {
-        for url in ["https://id.example.com/t", "http://localhost:1/t", "http://127.0.0.1/t", "http://[::1]/t"] {
+        for url in [
+            "https://id.example.com/t",
+            "http://localhost:1/t",
+            "http://127.0.0.1/t",
+            "http://[::1]/t",
+        ] {
             assert!(parse("token_endpoint", json!(url)).is_ok(), "{url}");
         }
-        for url in ["http://id.example.com/t", "http://localhost.example.com/t", "javascript:alert(1)", "/t"] {
+        for url in [
+            "http://id.example.com/t",
+            "http://localhost.example.com/t",
+            "javascript:alert(1)",
+            "/t",
+        ] {
             assert!(parse("token_endpoint", json!(url)).is_err(), "{url}");
             assert!(parse("authorization_endpoint", json!(url)).is_err(), "{url}");
         }
-        assert!(parse("issuer", json!("https://else.example.com")).unwrap_err().contains("else.example.com"));
+        assert!(
+            parse("issuer", json!("https://else.example.com"))
+                .unwrap_err()
+                .contains("else.example.com")
+        );
     }
 
     #[test]
     fn scopes_that_the_issuer_does_not_list_are_dropped() {
         let wanted = ["openid", "email", "offline_access", "api://hub/use"].map(str::to_owned);
         let kept = |listed| -> Vec<String> {
-            parse("scopes_supported", listed).unwrap().supported(&wanted).into_iter().map(String::from).collect()
+            parse("scopes_supported", listed)
+                .unwrap()
+                .supported(&wanted)
+                .into_iter()
+                .map(String::from)
+                .collect()
         };
         assert_eq!(kept(json!(["email", "phone"])), ["openid", "email", "api://hub/use"]);
         assert_eq!(kept(Value::Null), wanted);
@@ -169,9 +199,13 @@ mod tests {
 
     #[test]
     fn the_secret_is_in_the_body_only_if_the_issuer_needs_that() {
-        let auth_type = |methods| parse("token_endpoint_auth_methods_supported", methods).unwrap().auth_type();
+        let auth_type =
+            |methods| parse("token_endpoint_auth_methods_supported", methods).unwrap().auth_type();
         assert!(matches!(auth_type(json!(["client_secret_post"])), AuthType::RequestBody));
-        assert!(matches!(auth_type(json!(["client_secret_post", "client_secret_basic"])), AuthType::BasicAuth));
+        assert!(matches!(
+            auth_type(json!(["client_secret_post", "client_secret_basic"])),
+            AuthType::BasicAuth
+        ));
         assert!(matches!(auth_type(Value::Null), AuthType::BasicAuth));
     }
 }

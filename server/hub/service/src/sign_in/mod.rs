@@ -1,7 +1,9 @@
-//! Signs users of the portal in at an OpenID Connect issuer, by the authorization code flow with PKCE.
+//! Signs users of the portal in at an OpenID Connect issuer, by the authorization code flow with
+//! PKCE.
 //!
-//! The hub is the issuer's client, so that the portal needs no library, no client secret and no requests to other sites.
-//! It stores nothing: the portal keeps state, verifier and nonce between the steps, and any replica can serve each step.
+//! The hub is the issuer's client, so that the portal needs no library, no client secret and no
+//! requests to other sites. It stores nothing: the portal keeps state, verifier and nonce between
+//! the steps, and any replica can serve each step.
 
 mod issuer;
 mod session;
@@ -19,11 +21,13 @@ use counterpart_process::Failure;
 use hub_portal::types::Login;
 use hub_v2::types::{Session, SignInAttempt, SignInCode};
 use oauth2::basic::{
-    BasicErrorResponse, BasicRevocationErrorResponse, BasicTokenIntrospectionResponse, BasicTokenType,
+    BasicErrorResponse, BasicRevocationErrorResponse, BasicTokenIntrospectionResponse,
+    BasicTokenType,
 };
 use oauth2::{
-    AuthorizationCode, ClientId, ClientSecret, CsrfToken, EndpointNotSet, EndpointSet, PkceCodeChallenge,
-    PkceCodeVerifier, RedirectUrl, RefreshToken, RequestTokenError, StandardRevocableToken, StandardTokenResponse,
+    AuthorizationCode, ClientId, ClientSecret, CsrfToken, EndpointNotSet, EndpointSet,
+    PkceCodeChallenge, PkceCodeVerifier, RedirectUrl, RefreshToken, RequestTokenError,
+    StandardRevocableToken, StandardTokenResponse,
 };
 use std::path::{Path, PathBuf};
 use std::sync::Arc;
@@ -71,12 +75,17 @@ struct Registration {
 }
 
 impl SignInFlow {
-    pub(crate) fn new(settings: &Settings, options: &Options, verifier: TokenVerifier) -> Result<Self, Failure> {
+    pub(crate) fn new(
+        settings: &Settings,
+        options: &Options,
+        verifier: TokenVerifier,
+    ) -> Result<Self, Failure> {
         if !is_issuer_url(&settings.expected.issuer) {
-            let has_client = options.oidc_client_id.is_some() || options.kubectl_client_id.is_some();
+            let has_client =
+                options.oidc_client_id.is_some() || options.kubectl_client_id.is_some();
             if has_client || options.oidc_client_secret_file.is_some() {
-                let message =
-                    "an OpenID Connect client needs an `https://` URL as COUNTERPART_JWT_ISSUER (--jwt-issuer)";
+                let message = "an OpenID Connect client needs an `https://` URL as \
+                               COUNTERPART_JWT_ISSUER (--jwt-issuer)";
                 return Err(Failure::new(message));
             }
             return Ok(Self(None));
@@ -85,8 +94,10 @@ impl SignInFlow {
             parse_secret(file, std::fs::read_to_string(file))?;
         }
         let client_id = options.oidc_client_id.as_ref().unwrap_or(&settings.expected.audience);
-        // A credential plugin sends the ID token, whose audience is its client, and users must not get the secret.
-        let suits_kubectl = *client_id == settings.expected.audience && options.oidc_client_secret_file.is_none();
+        // A credential plugin sends the ID token, whose audience is its client, and users must not
+        // get the secret.
+        let suits_kubectl =
+            *client_id == settings.expected.audience && options.oidc_client_secret_file.is_none();
         let names = UserNameRule::new(&settings.expected.issuer, options);
         Ok(Self(Some(Arc::new(Registration {
             issuer: Issuer::new(&settings.expected.issuer, settings.limits.request_timeout)?,
@@ -94,7 +105,10 @@ impl SignInFlow {
             secret_file: options.oidc_client_secret_file.clone(),
             scopes: scopes(options),
             check: SessionCheck::new(verifier, client_id.clone(), names),
-            kubectl_client_id: options.kubectl_client_id.clone().or_else(|| suits_kubectl.then(|| client_id.clone())),
+            kubectl_client_id: options
+                .kubectl_client_id
+                .clone()
+                .or_else(|| suits_kubectl.then(|| client_id.clone())),
         }))))
     }
 
@@ -105,7 +119,10 @@ impl SignInFlow {
         let scopes = own.issuer.configuration().await?.supported(&own.scopes);
         let (challenge, verifier) = PkceCodeChallenge::new_random_sha256();
         let nonce = CsrfToken::new_random().into_secret();
-        let request = client.authorize_url(CsrfToken::new_random).add_scopes(scopes).set_pkce_challenge(challenge);
+        let request = client
+            .authorize_url(CsrfToken::new_random)
+            .add_scopes(scopes)
+            .set_pkce_challenge(challenge);
         let (url, state) = request.add_extra_param("nonce", nonce.clone()).url();
         Ok(SignInAttempt {
             authorization_url: url.into(),
@@ -130,24 +147,37 @@ impl SignInFlow {
         }
     }
 
-    pub(crate) async fn renew(&self, refresh_token: String) -> Result<Result<Session, Rejection>, SignInError> {
+    pub(crate) async fn renew(
+        &self,
+        refresh_token: String,
+    ) -> Result<Result<Session, Rejection>, SignInError> {
         let own = self.registration()?;
         let client = own.client().await?;
         let refresh_token = RefreshToken::new(refresh_token);
-        let response = client.exchange_refresh_token(&refresh_token).request_async(own.issuer.transport()).await;
+        let response = client
+            .exchange_refresh_token(&refresh_token)
+            .request_async(own.issuer.transport())
+            .await;
         match response {
-            Ok(response) => Ok(own.check.next_session(Tokens::from(&response), refresh_token.into_secret()).await),
+            Ok(response) => Ok(own
+                .check
+                .next_session(Tokens::from(&response), refresh_token.into_secret())
+                .await),
             Err(error) => rejection(error).map(Err),
         }
     }
 
-    /// How a credential plugin of `kubectl` signs in; `None` without a client that users may know completely.
+    /// How a credential plugin of `kubectl` signs in; `None` without a client that users may know
+    /// completely.
     pub(crate) async fn kubectl_login(&self) -> Option<Login> {
         let own = self.0.as_deref()?;
         let client = own.kubectl_client_id.clone()?;
         let scopes = match own.issuer.configuration().await {
-            Ok(configuration) => configuration.supported(&own.scopes).into_iter().map(String::from).collect(),
-            // A kubeconfig with the user's present token needs no issuer, so its failure must not prevent that.
+            Ok(configuration) => {
+                configuration.supported(&own.scopes).into_iter().map(String::from).collect()
+            }
+            // A kubeconfig with the user's present token needs no issuer, so its failure must not
+            // prevent that.
             Err(_) => own.scopes.clone(),
         };
         Some(Login { issuer: own.issuer.url().to_owned(), client, scopes })
@@ -167,7 +197,8 @@ impl Registration {
             .set_auth_type(configuration.auth_type());
         let Some(file) = &self.secret_file else { return Ok(client) };
         // It is read each time, so that a new secret needs no restart.
-        let secret = parse_secret(file, tokio::fs::read_to_string(file).await).map_err(SignInError::Secret)?;
+        let secret = parse_secret(file, tokio::fs::read_to_string(file).await)
+            .map_err(SignInError::Secret)?;
         Ok(client.set_client_secret(secret))
     }
 }
@@ -185,22 +216,27 @@ fn parse_secret(file: &Path, content: std::io::Result<String>) -> Result<ClientS
     }
 }
 
-/// A caller can choose the origin, but the issuer only redirects to addresses that are registered there.
+/// A caller can choose the origin, but the issuer only redirects to addresses that are registered
+/// there.
 fn redirect_url(origin: &str) -> Result<RedirectUrl, SignInError> {
     RedirectUrl::new(format!("{origin}/"))
         .map_err(|_| SignInError::NotConfigured("the request names no valid address of the hub"))
 }
 
-/// Tells a decision of the issuer from its failure. Descriptions and bodies are dropped, since they can contain tokens.
-fn rejection(error: RequestTokenError<TransportError, BasicErrorResponse>) -> Result<Rejection, SignInError> {
+/// Tells a decision of the issuer from its failure. Descriptions and bodies are dropped, since they
+/// can contain tokens.
+fn rejection(
+    error: RequestTokenError<TransportError, BasicErrorResponse>,
+) -> Result<Rejection, SignInError> {
     match error {
-        RequestTokenError::ServerResponse(response) => {
-            Ok(Rejection(format!("the issuer responds with the error `{:.64}`", response.error().as_ref())))
-        }
+        RequestTokenError::ServerResponse(response) => Ok(Rejection(format!(
+            "the issuer responds with the error `{:.64}`",
+            response.error().as_ref()
+        ))),
         RequestTokenError::Request(error) => Err(error.into()),
-        RequestTokenError::Parse(..) => {
-            Err(SignInError::Unavailable("the response of the token endpoint is invalid".to_owned()))
-        }
+        RequestTokenError::Parse(..) => Err(SignInError::Unavailable(
+            "the response of the token endpoint is invalid".to_owned(),
+        )),
         RequestTokenError::Other(reason) => Err(SignInError::Unavailable(reason)),
     }
 }

@@ -50,9 +50,14 @@ impl SessionCheck {
     }
 
     /// For the tokens of a code, which must include an ID token with the nonce of the attempt.
-    pub(super) async fn first_session(&self, tokens: Tokens, nonce: &str) -> Result<Session, Rejection> {
+    pub(super) async fn first_session(
+        &self,
+        tokens: Tokens,
+        nonce: &str,
+    ) -> Result<Session, Rejection> {
         let identity = self.identity(&tokens).await?;
-        let identity = identity.ok_or_else(|| Rejection("the issuer has sent no ID token".to_owned()))?;
+        let identity =
+            identity.ok_or_else(|| Rejection("the issuer has sent no ID token".to_owned()))?;
         if text_claim(&identity, "nonce") != Some(nonce) {
             return Err(Rejection("the ID token belongs to another attempt to sign in".to_owned()));
         }
@@ -60,7 +65,11 @@ impl SessionCheck {
     }
 
     /// For the tokens of a refresh token, which stays valid unless the issuer sends another one.
-    pub(super) async fn next_session(&self, mut tokens: Tokens, refresh_token: String) -> Result<Session, Rejection> {
+    pub(super) async fn next_session(
+        &self,
+        mut tokens: Tokens,
+        refresh_token: String,
+    ) -> Result<Session, Rejection> {
         let identity = self.identity(&tokens).await?;
         tokens.refresh.get_or_insert(refresh_token);
         self.session(tokens, identity.as_ref())
@@ -69,33 +78,51 @@ impl SessionCheck {
     /// Verifies the ID token, whose audience is the client and not necessarily the hub.
     async fn identity(&self, tokens: &Tokens) -> Result<Option<VerifiedToken>, Rejection> {
         let Some(token) = &tokens.id else { return Ok(None) };
-        let verify = || self.verifier.verify_for_audience(token, &self.client_id, SystemTime::now());
+        let verify =
+            || self.verifier.verify_for_audience(token, &self.client_id, SystemTime::now());
         let mut verified = verify();
         if matches!(verified, Err(TokenError::UnknownKey)) {
-            // Some issuers use a new key at once. No caller can cause this, since the token comes from the issuer.
+            // Some issuers use a new key at once. No caller can cause this, since the token comes
+            // from the issuer.
             let keys = self.verifier.clone();
             let reload = tokio::task::spawn_blocking(move || keys.reload()).await;
             tracing::info!(?reload, "the issuer signs with an unknown key");
             verified = verify();
         }
-        let identity = verified.map_err(|error| Rejection(format!("the ID token is invalid: {error}")))?;
+        let identity =
+            verified.map_err(|error| Rejection(format!("the ID token is invalid: {error}")))?;
         if text_claim(&identity, "azp").is_some_and(|party| party != self.client_id) {
             return Err(Rejection("the ID token was issued to another client".to_owned()));
         }
         Ok(Some(identity))
     }
 
-    /// Selects the ID token, or else the access token, so that a session always has a token that the hub accepts.
-    fn session(&self, tokens: Tokens, identity: Option<&VerifiedToken>) -> Result<Session, Rejection> {
+    /// Selects the ID token, or else the access token, so that a session always has a token that
+    /// the hub accepts.
+    fn session(
+        &self,
+        tokens: Tokens,
+        identity: Option<&VerifiedToken>,
+    ) -> Result<Session, Rejection> {
         let now = SystemTime::now();
-        let verify = |token: String| self.verifier.verify_with_claims(&token, now).map(|verified| (token, verified));
-        let bearer = tokens.id.and_then(|token| verify(token).ok()).map_or_else(|| verify(tokens.access), Ok);
+        let verify = |token: String| {
+            self.verifier.verify_with_claims(&token, now).map(|verified| (token, verified))
+        };
+        let bearer = tokens
+            .id
+            .and_then(|token| verify(token).ok())
+            .map_or_else(|| verify(tokens.access), Ok);
         let (token, verified) = bearer.map_err(|error| {
-            Rejection(format!("no ID token has the audience of the hub, and the access token is invalid: {error}"))
+            Rejection(format!(
+                "no ID token has the audience of the hub, and the access token is invalid: {error}"
+            ))
         })?;
         self.names.name(&verified.claims).map_err(Rejection)?;
         let named = identity.unwrap_or(&verified);
-        let user = NAMES.into_iter().find_map(|claim| text_claim(named, claim)).unwrap_or(named.caller.subject());
+        let user = NAMES
+            .into_iter()
+            .find_map(|claim| text_claim(named, claim))
+            .unwrap_or(named.caller.subject());
         Ok(Session {
             token,
             expires_in: remaining(&verified, now).as_secs(),

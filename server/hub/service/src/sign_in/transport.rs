@@ -1,4 +1,5 @@
-//! Requests to the issuer, limited in time, size and number, because callers without a token cause them.
+//! Requests to the issuer, limited in time, size and number, because callers without a token cause
+//! them.
 
 use counterpart_process::Failure;
 use http::StatusCode;
@@ -10,7 +11,8 @@ use tokio::sync::Semaphore;
 
 /// Maximum size of a response, in bytes.
 const MAX_SIZE: usize = 256 << 10;
-/// Requests that may wait for the issuer, so that a slow one does not take the places of other operations.
+/// Requests that may wait for the issuer, so that a slow one does not take the places of other
+/// operations.
 const MAX_REQUESTS: usize = 32;
 
 pub(super) struct Transport {
@@ -31,10 +33,16 @@ impl Transport {
 
     /// Returns a success, or a response that blames the request.
     pub(super) async fn send(&self, request: HttpRequest) -> Result<HttpResponse, TransportError> {
-        let _place = self.places.try_acquire().map_err(|_| TransportError("too many requests are waiting".into()))?;
+        let _place = self
+            .places
+            .try_acquire()
+            .map_err(|_| TransportError("too many requests are waiting".into()))?;
         let mut incoming = self.client.execute(reqwest::Request::try_from(request)?).await?;
         let status = incoming.status();
-        if status.is_redirection() || status.is_server_error() || status == StatusCode::TOO_MANY_REQUESTS {
+        if status.is_redirection()
+            || status.is_server_error()
+            || status == StatusCode::TOO_MANY_REQUESTS
+        {
             return Err(TransportError(format!("{} responds with {status}", incoming.url())));
         }
         let mut response = HttpResponse::new(Vec::new());
@@ -42,7 +50,10 @@ impl Transport {
         *response.headers_mut() = incoming.headers().clone();
         while let Some(chunk) = incoming.chunk().await? {
             if response.body().len() + chunk.len() > MAX_SIZE {
-                return Err(TransportError(format!("{} responds with more than {MAX_SIZE} bytes", incoming.url())));
+                return Err(TransportError(format!(
+                    "{} responds with more than {MAX_SIZE} bytes",
+                    incoming.url()
+                )));
             }
             response.body_mut().extend_from_slice(&chunk);
         }

@@ -1,4 +1,5 @@
-//! Finds the workspaces of a caller. kcp has no index of members, so this takes a review in each workspace.
+//! Finds the workspaces of a caller. kcp has no index of members, so this takes a review in each
+//! workspace.
 //!
 //! Workspaces on a shard that is down are skipped, and the result is then marked as partial.
 
@@ -55,7 +56,8 @@ pub(crate) struct Directory {
     /// All workspaces, or those of one organization.
     existing: Recent<Option<String>, Arc<Workspaces>>,
     accessible: Recent<(User, Option<String>), Arc<Workspaces>>,
-    /// Shards that have just failed to respond. Waiting for each of their workspaces would outlast the search.
+    /// Shards that have just failed to respond. Waiting for each of their workspaces would outlast
+    /// the search.
     silent_shards: Recent<String, ()>,
 }
 
@@ -72,23 +74,41 @@ impl Directory {
     }
 
     /// The workspaces that a caller could enter a few seconds ago, in one organization or in all.
-    pub(crate) async fn accessible(&self, caller: &Caller, org: Option<&str>) -> Result<Arc<Workspaces>, kube::Error> {
+    pub(crate) async fn accessible(
+        &self,
+        caller: &Caller,
+        org: Option<&str>,
+    ) -> Result<Arc<Workspaces>, kube::Error> {
         let Some(user) = User::from_caller(caller) else { return Ok(Arc::default()) };
-        self.accessible.get_or_load((user, org.map(str::to_owned)), Box::pin(self.review_all(caller, org))).await
+        self.accessible
+            .get_or_load((user, org.map(str::to_owned)), Box::pin(self.review_all(caller, org)))
+            .await
     }
 
-    async fn review_all(&self, caller: &Caller, org: Option<&str>) -> Result<Arc<Workspaces>, kube::Error> {
+    async fn review_all(
+        &self,
+        caller: &Caller,
+        org: Option<&str>,
+    ) -> Result<Arc<Workspaces>, kube::Error> {
         self.tenants.require_started().await?;
-        let all = self.existing.get_or_load(org.map(str::to_owned), Box::pin(self.read_all(org))).await?;
-        let answers: Vec<_> = all.tenants.iter().map(|tenant| self.may_enter(caller, tenant, &all)).collect();
-        let answers: Vec<Option<bool>> = stream::iter(answers).buffered(CONCURRENCY).try_collect().await?;
+        let all =
+            self.existing.get_or_load(org.map(str::to_owned), Box::pin(self.read_all(org))).await?;
+        let answers: Vec<_> =
+            all.tenants.iter().map(|tenant| self.may_enter(caller, tenant, &all)).collect();
+        let answers: Vec<Option<bool>> =
+            stream::iter(answers).buffered(CONCURRENCY).try_collect().await?;
         let is_partial = all.is_partial || answers.contains(&None);
         let allowed = all.tenants.iter().zip(answers).filter(|(_, answer)| *answer == Some(true));
         let tenants = allowed.map(|(tenant, _)| tenant.clone()).collect();
         Ok(Arc::new(Workspaces { tenants, is_partial, ..Workspaces::default() }))
     }
 
-    async fn may_enter(&self, caller: &Caller, tenant: &Tenant, all: &Workspaces) -> Result<Option<bool>, kube::Error> {
+    async fn may_enter(
+        &self,
+        caller: &Caller,
+        tenant: &Tenant,
+        all: &Workspaces,
+    ) -> Result<Option<bool>, kube::Error> {
         let review = Box::pin(self.tenants.allows(caller, tenant, Right::Enter));
         self.if_available(all.shards.get(&tenant.cluster).cloned(), review).await
     }
@@ -107,7 +127,10 @@ impl Directory {
             Err(error) if is_unavailable(&error) => error,
             result => return result.map(Some),
         };
-        tracing::warn!(error = error_text(&error), "the search for workspaces skips one that is unavailable");
+        tracing::warn!(
+            error = error_text(&error),
+            "the search for workspaces skips one that is unavailable"
+        );
         if let (kube::Error::Service(_), Some(shard)) = (error, shard) {
             self.silent_shards.insert(shard, ());
         }
@@ -116,7 +139,8 @@ impl Directory {
 
     async fn read_all(&self, org: Option<&str>) -> Result<Arc<Workspaces>, kube::Error> {
         if let Some(org) = org {
-            // Without this organization there is nothing to show, so the caller gets the failure and tries again.
+            // Without this organization there is nothing to show, so the caller gets the failure
+            // and tries again.
             let _permit = self.open_requests.acquire().await;
             return self.read_organization(org).await.map(Arc::new);
         }
@@ -138,14 +162,22 @@ impl Directory {
     }
 
     async fn read_if_available(&self, org: Child) -> Result<Workspaces, kube::Error> {
-        let found = self.if_available(org.shard, Box::pin(self.read_organization(&org.name))).await?;
+        let found =
+            self.if_available(org.shard, Box::pin(self.read_organization(&org.name))).await?;
         Ok(found.unwrap_or_else(|| Workspaces { is_partial: true, ..Workspaces::default() }))
     }
 
     async fn read_organization(&self, org: &str) -> Result<Workspaces, kube::Error> {
         let Children { ready, is_partial } = self.children(&format!("{TENANTS}:{org}")).await?;
-        let shards = ready.iter().filter_map(|child| Some((child.cluster.clone(), child.shard.clone()?))).collect();
-        let tenant = |child: Child| Tenant { org: org.to_owned(), workspace: child.name, cluster: child.cluster };
+        let shards = ready
+            .iter()
+            .filter_map(|child| Some((child.cluster.clone(), child.shard.clone()?)))
+            .collect();
+        let tenant = |child: Child| Tenant {
+            org: org.to_owned(),
+            workspace: child.name,
+            cluster: child.cluster,
+        };
         Ok(Workspaces { tenants: ready.into_iter().map(tenant).collect(), is_partial, shards })
     }
 
@@ -159,6 +191,9 @@ impl Directory {
         };
         let mut ready: Vec<_> = list.items.iter().filter_map(child).collect();
         ready.sort_by(|one, other| one.name.cmp(&other.name));
-        Ok(Children { ready, is_partial: list.metadata.continue_.is_some_and(|token| !token.is_empty()) })
+        Ok(Children {
+            ready,
+            is_partial: list.metadata.continue_.is_some_and(|token| !token.is_empty()),
+        })
     }
 }

@@ -1,7 +1,7 @@
 //! Tenants' workspaces, and what users may do in them.
 //!
-//! The hub has no list of members and reads no roles. It asks the control plane with a SubjectAccessReview, so a user has
-//! the same rights here as with `kubectl`.
+//! The hub has no list of members and reads no roles. It asks the control plane with a
+//! SubjectAccessReview, so a user has the same rights here as with `kubectl`.
 
 mod directory;
 mod right;
@@ -27,7 +27,8 @@ use kube::api::PostParams;
 use std::sync::Arc;
 use std::time::Duration;
 
-/// How long an answer of the control plane is used for requests of which there are many. Access ends this much later.
+/// How long an answer of the control plane is used for requests of which there are many. Access
+/// ends this much later.
 pub(crate) const MEMORY: Duration = Duration::from_secs(5);
 /// Requests to the control plane that one request to the hub may have open.
 const CONCURRENCY: usize = 8;
@@ -59,7 +60,8 @@ pub(crate) enum Verdict {
     Allowed(Tenant),
     /// The caller may enter the workspace, but lacks the right.
     Denied,
-    /// The caller may not enter the workspace, or it is missing. Callers must not learn which ones exist.
+    /// The caller may not enter the workspace, or it is missing. Callers must not learn which ones
+    /// exist.
     Stranger,
 }
 
@@ -101,7 +103,8 @@ impl Tenants {
         Ok(verdict)
     }
 
-    /// A starting kcp denies everything until it has read its workspaces and roles, which is no answer about the caller.
+    /// A starting kcp denies everything until it has read its workspaces and roles, which is no
+    /// answer about the caller.
     async fn require_started(&self) -> Result<(), kube::Error> {
         match self.plane.check_ready().await {
             Err(error) if is_unavailable(&error) => Err(error),
@@ -109,11 +112,21 @@ impl Tenants {
         }
     }
 
-    async fn review(&self, caller: &Caller, name: &TenantName, right: Right<'_>) -> Result<Verdict, kube::Error> {
+    async fn review(
+        &self,
+        caller: &Caller,
+        name: &TenantName,
+        right: Right<'_>,
+    ) -> Result<Verdict, kube::Error> {
         let TenantName { org, workspace } = name;
-        let found = if_present(self.plane.objects::<Workspace>(&format!("{TENANTS}:{org}")).get(workspace).await)?;
-        let Some(cluster) = found.as_ref().and_then(Workspace::ready_cluster) else { return Ok(Verdict::Stranger) };
-        let tenant = Tenant { org: org.clone(), workspace: workspace.clone(), cluster: cluster.to_owned() };
+        let found = if_present(
+            self.plane.objects::<Workspace>(&format!("{TENANTS}:{org}")).get(workspace).await,
+        )?;
+        let Some(cluster) = found.as_ref().and_then(Workspace::ready_cluster) else {
+            return Ok(Verdict::Stranger);
+        };
+        let tenant =
+            Tenant { org: org.clone(), workspace: workspace.clone(), cluster: cluster.to_owned() };
         if self.allows(caller, &tenant, right).await? {
             return Ok(Verdict::Allowed(tenant));
         }
@@ -121,7 +134,8 @@ impl Tenants {
         Ok(if is_member { Verdict::Denied } else { Verdict::Stranger })
     }
 
-    /// Like [`authorize`](Self::authorize) for [`Right::Use`], but the right may have ended up to [`MEMORY`] ago.
+    /// Like [`authorize`](Self::authorize) for [`Right::Use`], but the right may have ended up to
+    /// [`MEMORY`] ago.
     pub(crate) async fn authorize_use(
         &self,
         caller: &Caller,
@@ -131,17 +145,29 @@ impl Tenants {
         let Some(user) = User::from_caller(caller) else { return Ok(Verdict::Stranger) };
         let usage = Usage { user, workspace: name.clone(), provider: provider.to_owned() };
         let load = Box::pin(self.authorize(caller, name, Right::Use { provider }));
-        self.usages.get_or_confirm(usage, |verdict| matches!(verdict, Verdict::Allowed(_)), load).await
+        self.usages
+            .get_or_confirm(usage, |verdict| matches!(verdict, Verdict::Allowed(_)), load)
+            .await
     }
 
-    pub(crate) async fn allows(&self, caller: &Caller, tenant: &Tenant, right: Right<'_>) -> Result<bool, kube::Error> {
+    pub(crate) async fn allows(
+        &self,
+        caller: &Caller,
+        tenant: &Tenant,
+        right: Right<'_>,
+    ) -> Result<bool, kube::Error> {
         let Some(user) = User::from_caller(caller) else { return Ok(false) };
         let reviews = self.plane.objects::<SubjectAccessReview>(&tenant.cluster);
         for spec in right.reviews() {
             let groups = user.groups.on_control_plane(&self.groups_prefix);
-            let spec = SubjectAccessReviewSpec { user: Some(user.name.clone()), groups: Some(groups), ..spec };
+            let spec = SubjectAccessReviewSpec {
+                user: Some(user.name.clone()),
+                groups: Some(groups),
+                ..spec
+            };
             let review = SubjectAccessReview { spec, ..Default::default() };
-            let answer = if_present(Box::pin(reviews.create(&PostParams::default(), &review)).await)?;
+            let answer =
+                if_present(Box::pin(reviews.create(&PostParams::default(), &review)).await)?;
             if answer.and_then(|review| review.status).is_some_and(|status| status.allowed) {
                 return Ok(true);
             }
@@ -158,11 +184,17 @@ fn if_present<T>(result: Result<T, kube::Error>) -> Result<Option<T>, kube::Erro
     }
 }
 
-/// Asks a few questions at a time, and returns the items for which the answer is yes. `answers` has one for each item.
+/// Asks a few questions at a time, and returns the items for which the answer is yes. `answers` has
+/// one for each item.
 pub(crate) async fn keep_allowed<T: Clone>(
     items: &[T],
     answers: Vec<impl Future<Output = Result<bool, kube::Error>>>,
 ) -> Result<Vec<T>, kube::Error> {
     let answers: Vec<bool> = stream::iter(answers).buffered(CONCURRENCY).try_collect().await?;
-    Ok(items.iter().zip(answers).filter(|(_, is_allowed)| *is_allowed).map(|(item, _)| item.clone()).collect())
+    Ok(items
+        .iter()
+        .zip(answers)
+        .filter(|(_, is_allowed)| *is_allowed)
+        .map(|(item, _)| item.clone())
+        .collect())
 }

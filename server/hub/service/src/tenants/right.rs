@@ -1,14 +1,17 @@
 //! The things that a user can be allowed to do, in the terms of Kubernetes' authorization.
 
 use counterpart_hub_protocol::kinds::APIBinding;
-use k8s_openapi::api::authorization::v1::{NonResourceAttributes, ResourceAttributes, SubjectAccessReviewSpec};
+use k8s_openapi::api::authorization::v1::{
+    NonResourceAttributes, ResourceAttributes, SubjectAccessReviewSpec,
+};
 use kube::Resource;
 
 /// kcp allows nothing without [`Enter`](Self::Enter), so each of the others implies it.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
 pub(crate) enum Right<'a> {
     Enter,
-    /// It cannot be limited to a provider, because Kubernetes authorizes `create` before it knows the name.
+    /// It cannot be limited to a provider, because Kubernetes authorizes `create` before it knows
+    /// the name.
     Enable,
     ChangeClaims {
         binding: &'a str,
@@ -17,7 +20,8 @@ pub(crate) enum Right<'a> {
         binding: &'a str,
     },
     DisableAll,
-    /// Pages, backends and tools. Only the hub asks for this verb, also for providers that have no binding.
+    /// Pages, backends and tools. Only the hub asks for this verb, also for providers that have no
+    /// binding.
     Use {
         provider: &'a str,
     },
@@ -28,8 +32,14 @@ impl<'a> Right<'a> {
     /// The reviews of which one has to succeed, without their user.
     pub(super) fn reviews(self) -> Vec<SubjectAccessReviewSpec> {
         let Some(OnBindings { verbs, name }) = self.on_bindings() else {
-            let root = NonResourceAttributes { verb: Some("access".to_owned()), path: Some("/".to_owned()) };
-            return vec![SubjectAccessReviewSpec { non_resource_attributes: Some(root), ..Default::default() }];
+            let root = NonResourceAttributes {
+                verb: Some("access".to_owned()),
+                path: Some("/".to_owned()),
+            };
+            return vec![SubjectAccessReviewSpec {
+                non_resource_attributes: Some(root),
+                ..Default::default()
+            }];
         };
         let review = |verb: &&str| {
             let attributes = ResourceAttributes {
@@ -49,7 +59,9 @@ impl<'a> Right<'a> {
         Some(match self {
             Self::Enter => return None,
             Self::Enable => OnBindings { verbs: &["create"], name: None },
-            Self::ChangeClaims { binding } => OnBindings { verbs: &["update", "patch"], name: Some(binding) },
+            Self::ChangeClaims { binding } => {
+                OnBindings { verbs: &["update", "patch"], name: Some(binding) }
+            }
             Self::Disable { binding } => OnBindings { verbs: &["delete"], name: Some(binding) },
             Self::DisableAll => OnBindings { verbs: &["delete"], name: None },
             Self::Use { provider } => OnBindings { verbs: &["use"], name: Some(provider) },

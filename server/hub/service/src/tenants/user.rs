@@ -4,7 +4,8 @@ use counterpart::server::Caller;
 use serde_json::Value;
 use std::sync::Arc;
 
-/// The control plane grants rights to names with these beginnings by itself. An issuer must not be able to claim them.
+/// The control plane grants rights to names with these beginnings by itself. An issuer must not be
+/// able to claim them.
 const RESERVED: [&str; 2] = ["system:", "apis.kcp.io:binding:"];
 /// The group to which kcp adds every user with a valid token.
 const AUTHENTICATED: &str = "system:authenticated";
@@ -17,7 +18,8 @@ impl Groups {
     /// Reads a string or a list of strings. Anything else names no group.
     pub(crate) fn from_claim(claim: &Value) -> Self {
         let items = claim.as_array().map_or(std::slice::from_ref(claim), Vec::as_slice);
-        let names: Option<Arc<[String]>> = items.iter().map(|item| item.as_str().map(str::to_owned)).collect();
+        let names: Option<Arc<[String]>> =
+            items.iter().map(|item| item.as_str().map(str::to_owned)).collect();
         Self(names.unwrap_or_default())
     }
 
@@ -39,7 +41,10 @@ impl User {
     /// Returns `None` for a caller who can have no rights.
     pub(super) fn from_caller(caller: &Caller) -> Option<Self> {
         let has_name = !caller.is_anonymous() && !is_reserved(caller.subject());
-        has_name.then(|| Self { name: caller.subject().to_owned(), groups: caller.get().cloned().unwrap_or_default() })
+        has_name.then(|| Self {
+            name: caller.subject().to_owned(),
+            groups: caller.get().cloned().unwrap_or_default(),
+        })
     }
 }
 
@@ -58,7 +63,11 @@ mod tests {
         for (claim, prefix, expected) in [
             (json!("staff"), "", vec!["staff"]),
             (json!(["staff", "system:masters", bootstrapper]), "", vec!["staff"]),
-            (json!(["staff", "system:masters"]), "oidc:", vec!["oidc:staff", "oidc:system:masters"]),
+            (
+                json!(["staff", "system:masters"]),
+                "oidc:",
+                vec!["oidc:staff", "oidc:system:masters"],
+            ),
             (json!([":masters"]), "system", vec![]),
             (json!(["staff", 1]), "", vec![]),
             (json!({ "staff": true }), "", vec![]),

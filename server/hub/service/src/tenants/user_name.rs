@@ -1,4 +1,5 @@
-//! Reads the name of a user from a token, by the rules of Kubernetes' `--oidc-username-claim` and `--oidc-username-prefix`.
+//! Reads the name of a user from a token, by the rules of Kubernetes' `--oidc-username-claim` and
+//! `--oidc-username-prefix`.
 
 use crate::settings::Options;
 use serde_json::{Map, Value};
@@ -16,7 +17,8 @@ impl UserNameRule {
     pub(crate) fn new(issuer: &str, options: &Options) -> Self {
         let claim = options.username_claim.as_deref();
         let prefix = match (claim, options.username_prefix.as_deref()) {
-            // Without any setting, Kubernetes has a prefix too. The hub's default is the plain subject.
+            // Without any setting, Kubernetes has a prefix too. The hub's default is the plain
+            // subject.
             (_, Some("-")) | (None | Some("email"), None) => String::new(),
             (_, Some(prefix)) => prefix.to_owned(),
             (Some(_), None) => format!("{issuer}#"),
@@ -28,17 +30,23 @@ impl UserNameRule {
     pub(crate) fn name(&self, claims: &Map<String, Value>) -> Result<String, String> {
         let Self { claim, prefix } = self;
         let name = claims.get(claim).and_then(Value::as_str).filter(|name| is_usable(name));
-        let name = name.ok_or_else(|| format!("the token has no valid user name in the claim `{claim}`"))?;
-        if claim == "email" && claims.get("email_verified").is_some_and(|verified| verified.as_bool() != Some(true)) {
+        let name =
+            name.ok_or_else(|| format!("the token has no valid user name in the claim `{claim}`"))?;
+        if claim == "email"
+            && claims.get("email_verified").is_some_and(|verified| verified.as_bool() != Some(true))
+        {
             return Err("the issuer has not verified the e-mail address".to_owned());
         }
         Ok(format!("{prefix}{name}"))
     }
 }
 
-/// Backends get the name in a header field, whose parser would turn `"ada "` into the name of another user.
+/// Backends get the name in a header field, whose parser would turn `"ada "` into the name of
+/// another user.
 fn is_usable(name: &str) -> bool {
-    (1..=MAX_LENGTH).contains(&name.len()) && name.trim() == name && !name.contains(char::is_control)
+    (1..=MAX_LENGTH).contains(&name.len())
+        && name.trim() == name
+        && !name.contains(char::is_control)
 }
 
 #[cfg(test)]
@@ -47,7 +55,8 @@ mod tests {
     use serde_json::json;
 
     fn name(claim: Option<&str>, prefix: Option<&str>, claims: &Value) -> Option<String> {
-        let (username_claim, username_prefix) = (claim.map(str::to_owned), prefix.map(str::to_owned));
+        let (username_claim, username_prefix) =
+            (claim.map(str::to_owned), prefix.map(str::to_owned));
         let options = Options { username_claim, username_prefix, ..Options::default() };
         UserNameRule::new("https://id", &options).name(claims.as_object().unwrap()).ok()
     }
@@ -71,8 +80,13 @@ mod tests {
     #[test]
     fn an_address_counts_unless_the_issuer_doubts_it() {
         for verified in [json!(true), json!(false), json!("true"), Value::Null] {
-            let claims = json!({ "sub": "u1", "email": "ada@example.com", "email_verified": verified });
-            assert_eq!(name(Some("email"), None, &claims).is_some(), verified == json!(true), "{verified}");
+            let claims =
+                json!({ "sub": "u1", "email": "ada@example.com", "email_verified": verified });
+            assert_eq!(
+                name(Some("email"), None, &claims).is_some(),
+                verified == json!(true),
+                "{verified}"
+            );
             assert!(name(None, None, &claims).is_some());
         }
     }
@@ -80,8 +94,14 @@ mod tests {
     #[test]
     fn the_subject_never_replaces_a_bad_name() {
         let long = json!("a".repeat(MAX_LENGTH + 1));
-        for login in [Value::Null, json!(7), json!(["ada"]), json!(""), json!("ada "), json!("a\nb"), long] {
-            assert_eq!(name(Some("login"), None, &json!({ "sub": "u1", "login": login })), None, "{login}");
+        for login in
+            [Value::Null, json!(7), json!(["ada"]), json!(""), json!("ada "), json!("a\nb"), long]
+        {
+            assert_eq!(
+                name(Some("login"), None, &json!({ "sub": "u1", "login": login })),
+                None,
+                "{login}"
+            );
         }
     }
 }

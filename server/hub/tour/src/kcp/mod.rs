@@ -1,7 +1,8 @@
-//! Runs a [kcp](https://kcp.io) program on the loopback interface, for the tests, the tour and the benchmark of the hub.
+//! Runs a [kcp](https://kcp.io) program on the loopback interface, for the tests, the tour and the
+//! benchmark of the hub.
 //!
-//! Each [`Kcp`] has free ports and a temporary folder of its own. Neither the process nor the folder outlives this
-//! program, however it ends.
+//! Each [`Kcp`] has free ports and a temporary folder of its own. Neither the process nor the
+//! folder outlives this program, however it ends.
 
 mod process;
 mod version;
@@ -45,7 +46,8 @@ struct Ports {
 impl Kcp {
     /// Starts an empty kcp, and waits until workspaces can be created.
     ///
-    /// Fails if the program is older than 0.32 or does not get ready. The error then has the end of its log.
+    /// Fails if the program is older than 0.32 or does not get ready. The error then has the end of
+    /// its log.
     pub async fn start(program: &Path) -> Result<Self, Failure> {
         let port = || reserve_address().port();
         let mut kcp = Self {
@@ -69,7 +71,8 @@ impl Kcp {
         format!("https://127.0.0.1:{}", self.ports.api)
     }
 
-    /// The text of the kubeconfig of `kcp-admin` for the workspace `root`. Each start replaces the token in it.
+    /// The text of the kubeconfig of `kcp-admin` for the workspace `root`. Each start replaces the
+    /// token in it.
     pub fn kubeconfig(&self) -> &str {
         &self.kubeconfig
     }
@@ -84,10 +87,13 @@ impl Kcp {
         self.process.kill();
     }
 
-    /// Kills the process if it is running, and starts another one with the same address, certificate and data.
+    /// Kills the process if it is running, and starts another one with the same address,
+    /// certificate and data.
     pub async fn restart(&mut self) -> Result<(), Failure> {
         self.kill();
-        self.process.spawn(self.command()).map_err(|error| Failure::in_file(&self.program, &error))?;
+        self.process
+            .spawn(self.command())
+            .map_err(|error| Failure::in_file(&self.program, &error))?;
         let began = Instant::now();
         loop {
             let obstacle = match self.probe().await {
@@ -101,7 +107,10 @@ impl Kcp {
                 return Err(self.failure(&format!("has ended with {status}")));
             }
             if began.elapsed() > START_TIMEOUT {
-                return Err(self.failure(&format!("is not ready after {} s: {obstacle}", START_TIMEOUT.as_secs())));
+                return Err(self.failure(&format!(
+                    "is not ready after {} s: {obstacle}",
+                    START_TIMEOUT.as_secs()
+                )));
             }
             tokio::time::sleep(PROBE_INTERVAL).await;
         }
@@ -110,23 +119,30 @@ impl Kcp {
     /// The embedded etcd always listens on `localhost`.
     fn command(&self) -> Command {
         let mut command = Command::new(&self.program);
-        command.args(["start", "--bind-address=127.0.0.1", "--v=0", "--root-directory"]).arg(self.process.folder());
+        command
+            .args(["start", "--bind-address=127.0.0.1", "--v=0", "--root-directory"])
+            .arg(self.process.folder());
         command.arg(format!("--secure-port={}", self.ports.api));
         command.arg(format!("--embedded-etcd-client-port={}", self.ports.etcd_client));
         command.arg(format!("--embedded-etcd-peer-port={}", self.ports.etcd_peer));
         command
     }
 
-    /// Returns the kubeconfig if kcp is ready. After a restart, the file has the former token for a while.
+    /// Returns the kubeconfig if kcp is ready. After a restart, the file has the former token for a
+    /// while.
     async fn probe(&self) -> Result<String, Failure> {
         let text = std::fs::read_to_string(self.process.folder().join("admin.kubeconfig"))?;
         // The error of the parser would quote tokens.
-        let file = Kubeconfig::from_yaml(&text).map_err(|_| Failure::new("its kubeconfig is invalid"))?;
-        let mut config = Config::from_custom_kubeconfig(file, &KubeConfigOptions::default()).await?;
+        let file =
+            Kubeconfig::from_yaml(&text).map_err(|_| Failure::new("its kubeconfig is invalid"))?;
+        let mut config =
+            Config::from_custom_kubeconfig(file, &KubeConfigOptions::default()).await?;
         config.cluster_url = self.url().parse()?;
         config.default_retry = false;
         let client = Client::try_from(config)?;
-        for path in ["/readyz", "/clusters/root/apis/tenancy.kcp.io/v1alpha1/workspacetypes/universal"] {
+        for path in
+            ["/readyz", "/clusters/root/apis/tenancy.kcp.io/v1alpha1/workspacetypes/universal"]
+        {
             let request = http::Request::get(path).body(Vec::new())?;
             tokio::time::timeout(PROBE_TIMEOUT, client.request_text(request)).await??;
         }

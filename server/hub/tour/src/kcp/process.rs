@@ -1,7 +1,8 @@
 //! A process and its temporary folder, which do not outlive this program.
 //!
-//! Destructors do not run for statics, after Ctrl-C or after SIGKILL. So a shell does the cleaning up: it reads the id of
-//! the running process from a pipe, and acts when the pipe closes, which the operating system does in all these cases.
+//! Destructors do not run for statics, after Ctrl-C or after SIGKILL. So a shell does the cleaning
+//! up: it reads the id of the running process from a pipe, and acts when the pipe closes, which the
+//! operating system does in all these cases.
 
 use std::fs::File;
 use std::io::{self, Write};
@@ -9,7 +10,8 @@ use std::os::unix::process::CommandExt;
 use std::path::{Path, PathBuf};
 use std::process::{Child, Command, ExitStatus, Stdio};
 
-/// An empty line means that no process is running. A dying process can still create a file, hence the second attempt.
+/// An empty line means that no process is running. A dying process can still create a file, hence
+/// the second attempt.
 const JANITOR: &str = r#"
     id=
     while read -r line; do id=$line; done
@@ -30,7 +32,8 @@ impl Process {
     pub(crate) fn prepare() -> io::Result<Self> {
         // The folder will contain keys and tokens.
         let private = std::os::unix::fs::PermissionsExt::from_mode(0o700);
-        let folder = tempfile::Builder::new().prefix("counterpart-kcp-").permissions(private).tempdir()?;
+        let folder =
+            tempfile::Builder::new().prefix("counterpart-kcp-").permissions(private).tempdir()?;
         let mut shell = Command::new("sh");
         shell.args(["-c", JANITOR, "janitor"]).arg(folder.path());
         // Ctrl-C goes to a whole group of processes, and must not end this one.

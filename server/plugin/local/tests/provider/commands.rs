@@ -30,7 +30,8 @@ fn upstream(error: CallError<ApplyError>) -> Option<Upstream> {
 impl Machine {
     /// Waits for a line that the command writes to a file.
     async fn written(&self, name: &str) -> String {
-        let line = async || fs::read_to_string(self.file(name)).ok().filter(|text| text.ends_with('\n'));
+        let line =
+            async || fs::read_to_string(self.file(name)).ok().filter(|text| text.ends_with('\n'));
         eventually(name, line).await
     }
 
@@ -43,15 +44,26 @@ impl Machine {
 
 #[tokio::test]
 async fn life_cycle_of_a_command() {
-    let (machine, Some(settings)) = (Machine::with_subprocess().await, server("true")) else { return };
+    let (machine, Some(settings)) = (Machine::with_subprocess().await, server("true")) else {
+        return;
+    };
     let stack = machine.deploy(settings).await.unwrap();
     assert_eq!(machine.health(&stack).await, Health::Healthy);
     let again = machine.plugin.apply(stack.clone()).await.unwrap().done().await.unwrap();
     assert_eq!(again.counts, Some(types::ChangeCounts { same: 2, ..Default::default() }));
-    assert!(machine.plugin.refresh_credentials(request!(RefreshCredentialsRequest, stack)).await.is_err());
+    assert!(
+        machine
+            .plugin
+            .refresh_credentials(request!(RefreshCredentialsRequest, stack))
+            .await
+            .is_err()
+    );
     machine.plugin.destroy(stack).await.unwrap().done().await.unwrap();
     // Nothing is left that would hinder another owner.
-    machine.plugin.check_life_cycle(Sample { settings: "{}", command: &["true"], audience: "application" }).await;
+    machine
+        .plugin
+        .check_life_cycle(Sample { settings: "{}", command: &["true"], audience: "application" })
+        .await;
 }
 
 #[tokio::test]
@@ -63,8 +75,10 @@ async fn a_command_gets_its_folder_port_and_variables_and_no_others() {
     settings["env"] = json!({"A": 7, "B": "{password}@{data}"});
     settings["secret_env"] = json!({"KEY": "key-of-{port}"});
     machine.deploy(settings).await.unwrap();
-    let (data, port) = (machine.file("site/data").display().to_string(), &machine.process()["port"]);
-    let expected = format!("{port} {{other}} $A|7|{PASSWORD}@{data}|key-of-{{port}}|{data}|{port}|\n");
+    let (data, port) =
+        (machine.file("site/data").display().to_string(), &machine.process()["port"]);
+    let expected =
+        format!("{port} {{other}} $A|7|{PASSWORD}@{data}|key-of-{{port}}|{data}|{port}|\n");
     assert_eq!(machine.written("site/data/seen").await, expected);
     assert!(machine.written("site/application.log").await.ends_with(" [redacted]\n"));
 }
@@ -72,10 +86,12 @@ async fn a_command_gets_its_folder_port_and_variables_and_no_others() {
 #[tokio::test]
 async fn a_command_that_ends_at_once_gives_its_last_lines() {
     let machine = Machine::in_process().await;
-    let settings =
-        json!({"command": ["sh", "-c", "seq 9; printf 'no config' >&2; exit 3"], "port": reserve_address().port()});
+    let settings = json!({"command": ["sh", "-c", "seq 9; printf 'no config' >&2; exit 3"], "port": reserve_address().port()});
     let error = upstream(machine.deploy(settings).await.unwrap_err()).unwrap();
-    assert_eq!(error.recent_log, ["7", "8", "9", "no config", "the command has ended with exit code 3"]);
+    assert_eq!(
+        error.recent_log,
+        ["7", "8", "9", "no config", "the command has ended with exit code 3"]
+    );
 }
 
 #[tokio::test]
@@ -108,7 +124,9 @@ async fn destroy_leaves_no_process() {
     let machine = Machine::in_process().await;
     // Only Linux finds a process that has left the group.
     let daemon = if cfg!(target_os = "linux") { "setsid" } else { "" };
-    let text = format!("trap '' TERM; sleep 600 & a=$!; {daemon} sleep 600 >&- 2>&- & echo $$ $a $! >ids; wait");
+    let text = format!(
+        "trap '' TERM; sleep 600 & a=$!; {daemon} sleep 600 >&- 2>&- & echo $$ $a $! >ids; wait"
+    );
     let mut settings = script(&text);
     settings["stop_timeout_seconds"] = json!(1);
     let stack = machine.deploy(settings).await.unwrap();
@@ -125,11 +143,15 @@ async fn a_killed_supervisor_takes_its_command_with_it() {
     let ids = machine.written("site/data/ids").await;
     machine.kill_application();
     eventually("the processes end", async || !ids.split(' ').any(is_running)).await;
-    eventually("the stack is unavailable", async || machine.health(&stack).await == Health::Unavailable).await;
+    eventually("the stack is unavailable", async || {
+        machine.health(&stack).await == Health::Unavailable
+    })
+    .await;
 
     // Another process that has got the recorded id is not taken for the application.
     let mut other = Command::new("sleep").arg("600").spawn().unwrap();
-    fs::write(machine.file("site/process.json"), json!({"id": other.id(), "port": 1}).to_string()).unwrap();
+    fs::write(machine.file("site/process.json"), json!({"id": other.id(), "port": 1}).to_string())
+        .unwrap();
     machine.plugin.destroy(stack).await.unwrap().done().await.unwrap();
     assert_eq!(other.try_wait().unwrap(), None);
     other.kill().and_then(|()| other.wait()).unwrap();
@@ -157,25 +179,38 @@ async fn a_backup_has_the_whole_folder_as_the_stopped_command_left_it() {
     assert_eq!(fs::read_to_string(data("a").join(long)).unwrap(), "text");
     assert_eq!(data("a").metadata().unwrap().permissions().mode() & 0o777, 0o500);
     assert_eq!(fs::read_link(data("link")).unwrap().as_os_str(), "/nowhere");
-    assert!(data("empty").is_dir() && !data("later").exists() && !machine.file("site/data.old").exists());
+    assert!(
+        data("empty").is_dir()
+            && !data("later").exists()
+            && !machine.file("site/data.old").exists()
+    );
     machine.plugin.destroy(stack).await.unwrap().done().await.unwrap();
 }
 
 #[tokio::test]
 async fn a_failed_or_interrupted_restore_keeps_the_old_data() {
-    let (machine, Some(settings)) = (Machine::in_process().await, server("test -e ../strict -a ! -e new && exit 1"))
+    let (machine, Some(settings)) =
+        (Machine::in_process().await, server("test -e ../strict -a ! -e new && exit 1"))
     else {
         return;
     };
     let stack = machine.deploy(settings.clone()).await.unwrap();
     let backup = machine.back_up(&stack).await.pop().unwrap();
-    fs::write(machine.file("site/data/new"), "kept").and_then(|()| fs::write(machine.file("site/strict"), "")).unwrap();
+    fs::write(machine.file("site/data/new"), "kept")
+        .and_then(|()| fs::write(machine.file("site/strict"), ""))
+        .unwrap();
     let error = machine.restore(&stack, vec![backup.id]).await.unwrap_err();
-    assert_eq!((error.outcome(), machine.page("/new")), (Outcome::NothingChanged, "kept".to_owned()));
+    assert_eq!(
+        (error.outcome(), machine.page("/new")),
+        (Outcome::NothingChanged, "kept".to_owned())
+    );
 
     // The files of a restore that was killed between its two renames.
     machine.kill_application();
-    eventually("the stack is unavailable", async || machine.health(&stack).await == Health::Unavailable).await;
+    eventually("the stack is unavailable", async || {
+        machine.health(&stack).await == Health::Unavailable
+    })
+    .await;
     fs::rename(machine.file("site/data"), machine.file("site/data.old")).unwrap();
     fs::create_dir(machine.file("site/data.new")).unwrap();
     assert_eq!(machine.preview(settings.clone()).await, [(Action::Create, vec![])]);
@@ -208,7 +243,19 @@ async fn expired_backups_are_deleted_only_on_request() {
     let machine = Machine::in_process().await;
     let back_up = async |stack: &StackRequest, end: SystemTime| {
         let request = request!(BackupRequest, stack, expires_at: Some(end.into()));
-        PathBuf::from(machine.plugin.backup(request).await.unwrap().done().await.unwrap().items.remove(1).location)
+        PathBuf::from(
+            machine
+                .plugin
+                .backup(request)
+                .await
+                .unwrap()
+                .done()
+                .await
+                .unwrap()
+                .items
+                .remove(1)
+                .location,
+        )
     };
     let (past, future) = (SystemTime::UNIX_EPOCH, SystemTime::now() + Duration::from_hours(24));
     let stack = machine.deploy(json!({})).await.unwrap();
@@ -227,13 +274,23 @@ async fn wrong_and_ignored_settings_are_reported() {
         (json!({"command": ["a", 1.10]}), "/command/1", "syntax"),
         (json!({"command": ["a"], "health": "/a\r\nHost: b"}), "/health", "health"),
         (json!({"command": ["a"], "env": {"PORT": 80}}), "/env/PORT", "variable"),
-        (json!({"command": ["a"], "secret_env": {"A=B": "some-value"}}), "/secret_env/A=B", "variable"),
+        (
+            json!({"command": ["a"], "secret_env": {"A=B": "some-value"}}),
+            "/secret_env/A=B",
+            "variable",
+        ),
         (json!({"command": ["a"], "title": "A"}), "/title", "ignored"),
         (json!({"env": {"A": "b"}}), "/env", "ignored"),
     ] {
-        let target = types::TargetBlock { media_type: "application/json".into(), content: settings.to_string().into() };
+        let target = types::TargetBlock {
+            media_type: "application/json".into(),
+            content: settings.to_string().into(),
+        };
         let request = types::ValidateConfigRequest { target: Some(target), ..Default::default() };
         let problems = machine.plugin.validate_config(request).await.unwrap().problems;
-        assert_eq!(problems.iter().map(|found| (&*found.path, &*found.rule)).collect::<Vec<_>>(), [(path, rule)]);
+        assert_eq!(
+            problems.iter().map(|found| (&*found.path, &*found.rule)).collect::<Vec<_>>(),
+            [(path, rule)]
+        );
     }
 }

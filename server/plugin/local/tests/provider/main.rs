@@ -1,4 +1,5 @@
-//! The provider and the application that it runs. Each test of this file runs twice: in this process, and with a subprocess.
+//! The provider and the application that it runs. Each test of this file runs twice: in this
+//! process, and with a subprocess.
 
 #![expect(clippy::unwrap_used, reason = "a test fails by a panic")]
 
@@ -65,7 +66,10 @@ mod commands;
 mod owners;
 
 async fn life_cycle(machine: &Machine) {
-    machine.plugin.check_life_cycle(Sample { settings: "{}", command: &["true"], audience: "application" }).await;
+    machine
+        .plugin
+        .check_life_cycle(Sample { settings: "{}", command: &["true"], audience: "application" })
+        .await;
     assert!(!machine.file("").exists());
 }
 
@@ -118,19 +122,26 @@ async fn a_killed_application_is_noticed_and_started_again(machine: &Machine) {
 
 async fn a_port_in_use_is_a_failure(machine: &Machine) {
     let other = TcpListener::bind("127.0.0.1:0").unwrap();
-    let stack = machine.plugin.plan_stack(&format!(r#"{{"port":{}}}"#, other.local_addr().unwrap().port())).await;
+    let stack = machine
+        .plugin
+        .plan_stack(&format!(r#"{{"port":{}}}"#, other.local_addr().unwrap().port()))
+        .await;
     let error = machine.plugin.apply(stack.clone()).await.unwrap().done().await.unwrap_err();
     assert!(matches!(error, CallError::Problem(ApplyError::Upstream(_))), "{error:?}");
     assert_eq!(error.outcome(), Outcome::PartlyChanged);
     let outputs = machine.plugin.outputs(request!(OutputsRequest, stack)).await.unwrap().outputs;
-    assert!(outputs.contains_key("database") && !outputs.contains_key("url"), "there is no port: {outputs:?}");
+    assert!(
+        outputs.contains_key("database") && !outputs.contains_key("url"),
+        "there is no port: {outputs:?}"
+    );
 }
 
 async fn followed_logs_show_new_requests_without_secrets(machine: &Machine) {
     let stack = machine.apply("Notes").await;
     machine.page("/skipped");
     machine.page("/");
-    let mut events = machine.plugin.logs(request!(LogsRequest, stack, follow: true, limit: 1)).await.unwrap();
+    let mut events =
+        machine.plugin.logs(request!(LogsRequest, stack, follow: true, limit: 1)).await.unwrap();
     let mut next = async || loop {
         if let logs_event::Event::Entry(entry) = events.event().await.unwrap().unwrap().event {
             break entry.message;
@@ -145,7 +156,8 @@ async fn a_cancelled_command_is_killed(machine: &Machine) {
     let stack = machine.apply("Notes").await;
     let command = ["sh", "-c", "echo $$; exec sleep 600 >&- 2>&-"].map(str::to_owned);
     let input = Some(Input::Start(request!(ExecStart, stack, command: command.into())));
-    let mut events = machine.plugin.exec(tokio_stream::once(types::ExecInput { input })).await.unwrap();
+    let mut events =
+        machine.plugin.exec(tokio_stream::once(types::ExecInput { input })).await.unwrap();
     let process = loop {
         if let exec_event::Event::Stdout(bytes) = events.event().await.unwrap().unwrap().event {
             break String::from_utf8(bytes).unwrap();
@@ -186,7 +198,9 @@ impl Machine {
 
     async fn with_subprocess() -> Self {
         let (folder, mut command) = (tempfile::tempdir().unwrap(), Command::new(PROGRAM));
-        command.env("COUNTERPART_LOCAL_ROOT", folder.path().join("root")).env("TMPDIR", folder.path());
+        command
+            .env("COUNTERPART_LOCAL_ROOT", folder.path().join("root"))
+            .env("TMPDIR", folder.path());
         Self { plugin: TestPlugin::start_command(command).await, folder, state: RefCell::default() }
     }
 
@@ -196,8 +210,12 @@ impl Machine {
 
     /// Plans with the state of the last plan, as a host does.
     async fn plan(&self, settings: Value) -> Result<StackRequest, CallError<PlanError>> {
-        let envelope = Some(types::Envelope { stack: "example.test".to_owned(), ..Default::default() });
-        let target = types::TargetBlock { media_type: "application/json".into(), content: settings.to_string().into() };
+        let envelope =
+            Some(types::Envelope { stack: "example.test".to_owned(), ..Default::default() });
+        let target = types::TargetBlock {
+            media_type: "application/json".into(),
+            content: settings.to_string().into(),
+        };
         let request = types::PlanRequest {
             envelope: envelope.clone(),
             target: Some(target),
@@ -216,16 +234,33 @@ impl Machine {
     }
 
     async fn health(&self, stack: &StackRequest) -> Health {
-        let request = types::StatusRequest { envelope: stack.envelope.clone(), plan: stack.plan.clone() };
+        let request =
+            types::StatusRequest { envelope: stack.envelope.clone(), plan: stack.plan.clone() };
         self.plugin.status(request).await.unwrap().overall()
     }
 
     async fn back_up(&self, stack: &StackRequest) -> Vec<types::BackupItem> {
-        self.plugin.backup(request!(BackupRequest, stack)).await.unwrap().done().await.unwrap().items
+        self.plugin
+            .backup(request!(BackupRequest, stack))
+            .await
+            .unwrap()
+            .done()
+            .await
+            .unwrap()
+            .items
     }
 
-    async fn restore(&self, stack: &StackRequest, ids: Vec<String>) -> Result<(), CallError<RestoreError>> {
-        self.plugin.restore(request!(RestoreRequest, stack, backup_ids: ids)).await?.done().await.map(drop)
+    async fn restore(
+        &self,
+        stack: &StackRequest,
+        ids: Vec<String>,
+    ) -> Result<(), CallError<RestoreError>> {
+        self.plugin
+            .restore(request!(RestoreRequest, stack, backup_ids: ids))
+            .await?
+            .done()
+            .await
+            .map(drop)
     }
 
     fn file(&self, name: &str) -> PathBuf {
@@ -233,20 +268,25 @@ impl Machine {
     }
 
     fn process(&self) -> Value {
-        serde_json::from_slice(&std::fs::read(self.file("site/process.json")).unwrap_or_default()).unwrap_or_default()
+        serde_json::from_slice(&std::fs::read(self.file("site/process.json")).unwrap_or_default())
+            .unwrap_or_default()
     }
 
     fn kill_application(&self) {
         // After its end, the id can belong to another process.
-        let is_locked =
-            std::fs::File::open(self.file("site/application.lock")).is_ok_and(|lock| lock.try_lock_shared().is_err());
-        if is_locked && let Some(id) = self.process()["id"].as_i64().and_then(|id| Pid::from_raw(id.try_into().ok()?)) {
+        let is_locked = std::fs::File::open(self.file("site/application.lock"))
+            .is_ok_and(|lock| lock.try_lock_shared().is_err());
+        if is_locked
+            && let Some(id) =
+                self.process()["id"].as_i64().and_then(|id| Pid::from_raw(id.try_into().ok()?))
+        {
             let _ = kill_process(id, Signal::KILL);
         }
     }
 
     fn http(&self, request: &str) -> String {
-        let mut connection = TcpStream::connect(format!("127.0.0.1:{}", self.process()["port"])).unwrap();
+        let mut connection =
+            TcpStream::connect(format!("127.0.0.1:{}", self.process()["port"])).unwrap();
         connection.write_all(request.as_bytes()).unwrap();
         let mut response = String::new();
         connection.read_to_string(&mut response).unwrap();
@@ -254,13 +294,21 @@ impl Machine {
     }
 
     fn page(&self, path: &str) -> String {
-        self.http(&format!("GET {path} HTTP/1.0\r\n\r\n")).split_once("\r\n\r\n").unwrap().1.to_owned()
+        self.http(&format!("GET {path} HTTP/1.0\r\n\r\n"))
+            .split_once("\r\n\r\n")
+            .unwrap()
+            .1
+            .to_owned()
     }
 
     /// Returns the status code.
     fn add_note(&self, token: &str, note: &str) -> String {
         let headers = format!("Authorization: Bearer {token}\r\nContent-Length: {}", note.len());
-        self.http(&format!("POST /notes HTTP/1.0\r\n{headers}\r\n\r\n{note}")).split(' ').nth(1).unwrap().to_owned()
+        self.http(&format!("POST /notes HTTP/1.0\r\n{headers}\r\n\r\n{note}"))
+            .split(' ')
+            .nth(1)
+            .unwrap()
+            .to_owned()
     }
 }
 

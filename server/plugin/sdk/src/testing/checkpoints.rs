@@ -51,17 +51,23 @@ impl Drop for Checkpoints {
 }
 
 impl TestPlugin {
-    /// Takes the checkpoints of the following operations. Without it, the provider sees a host that supports none.
+    /// Takes the checkpoints of the following operations. Without it, the provider sees a host that
+    /// supports none.
     pub async fn record_checkpoints(&self) -> Checkpoints {
         let client = Client::new(self.channel.clone()).max_decoding_message_size(MAX_MESSAGE_SIZE);
-        let mut messages =
-            client.watch(wire::WatchRequest {}).await.expect("the provider has checkpoints").into_inner();
+        let mut messages = client
+            .watch(wire::WatchRequest {})
+            .await
+            .expect("the provider has checkpoints")
+            .into_inner();
         let first = messages.message().await.expect("the provider has checkpoints");
         assert_eq!(first, Some(wire::WatchResponse::default()), "the first message must be empty");
         let record = Arc::<Mutex<Record>>::default();
         let shared = Arc::clone(&record);
         let receiver = tokio::spawn(async move {
-            while let Ok(Some(wire::WatchResponse { checkpoint: Some(checkpoint) })) = messages.message().await {
+            while let Ok(Some(wire::WatchResponse { checkpoint: Some(checkpoint) })) =
+                messages.message().await
+            {
                 let acknowledgement = lock(&shared).store(checkpoint);
                 // A provider that has ended needs no response.
                 let _ = client.acknowledge(acknowledgement).await;
@@ -70,7 +76,8 @@ impl TestPlugin {
         Checkpoints { record, receiver }
     }
 
-    /// Waits until cancelled operations have cleaned up, as a host does after Ctrl-C. Dropping a call cancels it.
+    /// Waits until cancelled operations have cleaned up, as a host does after Ctrl-C. Dropping a
+    /// call cancels it.
     pub async fn wait_for_cleanup(&self) {
         let drained = Client::new(self.channel.clone()).drain(wire::DrainRequest {}).await;
         drained.expect("the provider reports the end of its handlers");

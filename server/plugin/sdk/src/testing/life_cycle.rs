@@ -4,7 +4,9 @@ use counterpart_grpc::{CallError, EventMessage, EventStream, Method, MethodError
 use plugin::method;
 use plugin::operations::ApplyError;
 use plugin::types::exec_input::Input;
-use plugin::types::{self, DataClass, Envelope, Health, ProviderState, StoredPlan, output, redacted_output};
+use plugin::types::{
+    self, DataClass, Envelope, Health, ProviderState, StoredPlan, output, redacted_output,
+};
 
 use super::TestPlugin;
 use crate::settings::is_error;
@@ -24,28 +26,42 @@ pub struct Sample<'s> {
 }
 
 impl TestPlugin {
-    /// Plans the stack `example.test` on the provider's first runtime, and returns the request that applies the plan.
+    /// Plans the stack `example.test` on the provider's first runtime, and returns the request that
+    /// applies the plan.
     pub async fn plan_stack(&self, settings: &str) -> types::StackRequest {
         let runtime = self.description().await.runtimes.into_iter().next().unwrap_or_default().id;
-        let target = Some(types::TargetBlock { media_type: "application/json".to_owned(), content: settings.into() });
-        let request = types::ValidateConfigRequest { target: target.clone(), runtime: runtime.clone() };
+        let target = Some(types::TargetBlock {
+            media_type: "application/json".to_owned(),
+            content: settings.into(),
+        });
+        let request =
+            types::ValidateConfigRequest { target: target.clone(), runtime: runtime.clone() };
         let problems = success(self.validate_config(request).await).problems;
         assert!(!problems.iter().any(is_error), "the settings are invalid: {problems:?}");
         let (project, environment) = ("example".to_owned(), "test".to_owned());
-        let envelope = Some(Envelope { project, environment, stack: STACK.to_owned(), ..Envelope::default() });
-        let request = types::PlanRequest { target, runtime, allow_unsupported: true, ..Default::default() };
-        let plan = success(self.plan(types::PlanRequest { envelope: envelope.clone(), ..request }).await).plan;
-        assert_eq!(plan.as_ref().map(|plan| &plan.envelope), Some(&envelope), "the plan must repeat the envelope");
+        let envelope =
+            Some(Envelope { project, environment, stack: STACK.to_owned(), ..Envelope::default() });
+        let request =
+            types::PlanRequest { target, runtime, allow_unsupported: true, ..Default::default() };
+        let plan =
+            success(self.plan(types::PlanRequest { envelope: envelope.clone(), ..request }).await)
+                .plan;
+        assert_eq!(
+            plan.as_ref().map(|plan| &plan.envelope),
+            Some(&envelope),
+            "the plan must repeat the envelope"
+        );
         types::StackRequest { envelope, plan, ..Default::default() }
     }
 
     /// Creates the stack `example.test`, calls every operation on it, and deletes it.
     ///
-    /// Logs, commands, credentials and backups are skipped if the provider does not offer them. If the test fails, the
-    /// stack is not deleted.
+    /// Logs, commands, credentials and backups are skipped if the provider does not offer them. If
+    /// the test fails, the stack is not deleted.
     pub async fn check_life_cycle(&self, sample: Sample<'_>) {
         let offered = self.description().await.operations;
-        let offers = |method: &Method| offered.iter().any(|offered| offered.name == method.operation);
+        let offers =
+            |method: &Method| offered.iter().any(|offered| offered.name == method.operation);
         let mut stack = Stack { plugin: self, request: self.plan_stack(sample.settings).await };
         Box::pin(stack.check_foreign_plan()).await;
         Box::pin(stack.create()).await;
@@ -121,30 +137,43 @@ impl Stack<'_> {
             let shown = redacted.remove(&key).unwrap_or_default().value;
             let is_secret = matches!(full.value, Some(output::Value::Secret(_)));
             let is_hidden = matches!(shown, Some(redacted_output::Value::Redacted(_)));
-            assert_eq!(is_hidden, is_secret, "`{key}` must be redacted if and only if it is secret");
+            assert_eq!(
+                is_hidden, is_secret,
+                "`{key}` must be redacted if and only if it is secret"
+            );
         }
     }
 
     async fn check_logs(&self) {
         let (envelope, plan) = self.parts();
         let request = types::LogsRequest { envelope, plan, limit: 1, ..Default::default() };
-        assert!(done(self.plugin.logs(request).await).await.returned <= 1, "`logs` must observe the limit");
+        assert!(
+            done(self.plugin.logs(request).await).await.returned <= 1,
+            "`logs` must observe the limit"
+        );
     }
 
     async fn check_command(&self, command: &[&str]) {
         let (envelope, plan) = self.parts();
         let command = command.iter().map(ToString::to_string).collect();
-        let start = Input::Start(types::ExecStart { envelope, plan, command, ..Default::default() });
-        let input = [start, Input::StdinClosed(true)].map(|input| types::ExecInput { input: Some(input) });
+        let start =
+            Input::Start(types::ExecStart { envelope, plan, command, ..Default::default() });
+        let input =
+            [start, Input::StdinClosed(true)].map(|input| types::ExecInput { input: Some(input) });
         let ended = done(self.plugin.exec(tokio_stream::iter(Vec::from(input))).await).await;
         assert_eq!(ended.exit_code, 0, "the command must succeed");
     }
 
     async fn check_credentials(&self, audience: &str) {
         let (envelope, plan) = self.parts();
-        let request = types::RefreshCredentialsRequest { envelope, plan, audiences: vec![audience.to_owned()] };
+        let request = types::RefreshCredentialsRequest {
+            envelope,
+            plan,
+            audiences: vec![audience.to_owned()],
+        };
         let credentials = success(self.plugin.refresh_credentials(request).await).credentials;
-        let is_issued = credentials.iter().any(|found| found.audience == audience && found.secret.is_some());
+        let is_issued =
+            credentials.iter().any(|found| found.audience == audience && found.secret.is_some());
         assert!(is_issued, "expected a credential for `{audience}`");
     }
 
@@ -164,8 +193,16 @@ impl Stack<'_> {
     async fn delete(&mut self) {
         self.store(done(self.plugin.destroy(self.request.clone()).await).await.state);
         assert!(!self.is_healthy().await, "the stack must not be healthy after `destroy`");
-        let request = types::TeardownRequest { marker: STACK.to_owned(), delete_backups: true, ..Default::default() };
-        assert_eq!(done(self.plugin.teardown(request).await).await.left, [], "`teardown` must leave nothing");
+        let request = types::TeardownRequest {
+            marker: STACK.to_owned(),
+            delete_backups: true,
+            ..Default::default()
+        };
+        assert_eq!(
+            done(self.plugin.teardown(request).await).await.left,
+            [],
+            "`teardown` must leave nothing"
+        );
     }
 }
 
@@ -173,6 +210,8 @@ fn success<T, E: MethodError>(result: Result<T, CallError<E>>) -> T {
     result.unwrap_or_else(|error| panic!("{error}: {error:?}"))
 }
 
-async fn done<V: EventMessage, E: MethodError>(call: Result<EventStream<V, E>, CallError<E>>) -> V::Done {
+async fn done<V: EventMessage, E: MethodError>(
+    call: Result<EventStream<V, E>, CallError<E>>,
+) -> V::Done {
     success(success(call).done().await)
 }

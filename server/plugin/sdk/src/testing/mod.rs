@@ -33,7 +33,9 @@ use std::time::Duration;
 use counterpart_grpc::CallError;
 use counterpart_plugin_protocol::go_plugin::Empty;
 use counterpart_plugin_protocol::go_plugin::grpc_controller_client::GrpcControllerClient;
-use counterpart_plugin_protocol::{Address, Handshake, MAX_ERROR_SIZE, PROTOCOL_VERSION, environment, transcode};
+use counterpart_plugin_protocol::{
+    Address, Handshake, MAX_ERROR_SIZE, PROTOCOL_VERSION, environment, transcode,
+};
 use plugin::client::Client;
 use plugin::server::Provider;
 use plugin::types::StoredPlan;
@@ -77,7 +79,8 @@ impl TestPlugin {
     }
 
     async fn serve(services: impl FnOnce(&Shutdown) -> Routes) -> Self {
-        let plugin = Plugin::start(services, &Host::in_process(), Shutdown::default()).expect("the plugin starts");
+        let plugin = Plugin::start(services, &Host::in_process(), Shutdown::default())
+            .expect("the plugin starts");
         let address = plugin.handshake.address.clone();
         drop(tokio::spawn(plugin.run()));
         Self::connect(&address, None).await
@@ -93,7 +96,11 @@ impl TestPlugin {
         let mut command = command.into();
         command.env(environment::COOKIE_NAME, environment::COOKIE_VALUE);
         command.env(environment::PROTOCOL_VERSIONS, PROTOCOL_VERSION.to_string());
-        command.stdin(Stdio::null()).stdout(Stdio::piped()).stderr(Stdio::piped()).kill_on_drop(true);
+        command
+            .stdin(Stdio::null())
+            .stdout(Stdio::piped())
+            .stderr(Stdio::piped())
+            .kill_on_drop(true);
         let mut process = command.spawn().expect("the program starts");
         let (stdout, stderr) = (process.stdout.take(), process.stderr.take());
         let log = tokio::spawn(async move {
@@ -104,9 +111,15 @@ impl TestPlugin {
         let mut stdout = BufReader::new(stdout.expect("standard output is a pipe"));
         let mut line = String::new();
         stdout.read_line(&mut line).await.expect("the plugin prints text");
-        assert!(!line.is_empty(), "the plugin ended without a handshake: {}", log.await.unwrap_or_default());
+        assert!(
+            !line.is_empty(),
+            "the plugin ended without a handshake: {}",
+            log.await.unwrap_or_default()
+        );
         // The plugin must not wait for a reader of its output.
-        drop(tokio::spawn(async move { tokio::io::copy(&mut stdout, &mut tokio::io::sink()).await }));
+        drop(tokio::spawn(
+            async move { tokio::io::copy(&mut stdout, &mut tokio::io::sink()).await },
+        ));
         let handshake = Handshake::parse(&line).expect("the first line is a handshake");
         Self::connect(&handshake.address, Some((process, log))).await
     }
@@ -141,12 +154,14 @@ impl TestPlugin {
         Ok(())
     }
 
-    /// Ends the provider as a host does, and returns its log. A provider in the same process has none.
+    /// Ends the provider as a host does, and returns its log. A provider in the same process has
+    /// none.
     pub async fn stop(self) -> String {
         // The plugin may end before it responds.
         let _ = GrpcControllerClient::new(self.channel).shutdown(Empty {}).await;
         let Some((mut process, log)) = self.process else { return String::new() };
-        let status = tokio::time::timeout(STOP, process.wait()).await.expect("the plugin ends in time");
+        let status =
+            tokio::time::timeout(STOP, process.wait()).await.expect("the plugin ends in time");
         assert!(status.expect("the plugin has a status").success(), "the plugin failed");
         log.await.expect("the log is text")
     }

@@ -33,7 +33,9 @@ async fn unknown_and_inaccessible_objects_get_the_same_response() {
     let (_, bundle) = world.bundle("hetzner").await;
     let (_, cloud) = world.cloud(without_bundle("shop")).await;
     for (object, id) in [("provider-bundles", bundle), ("clouds", cloud)] {
-        for (foreign, unknown) in operations(object, &id).into_iter().zip(operations(object, UNKNOWN)) {
+        for (foreign, unknown) in
+            operations(object, &id).into_iter().zip(operations(object, UNKNOWN))
+        {
             world.checker.taken();
             let (method, path, body) = foreign;
             let foreign = normalize(&world.request("eve", method, &path, body).await, &id);
@@ -44,7 +46,9 @@ async fn unknown_and_inaccessible_objects_get_the_same_response() {
             assert_eq!(asked_of_foreign, world.checker.taken(), "{method} {path}");
             let (status, text) = foreign;
             assert!(
-                status == 403 && text.contains(r#""reason":"out_of_scope""#) && text.contains(r#""relation_path":[]"#),
+                status == 403
+                    && text.contains(r#""reason":"out_of_scope""#)
+                    && text.contains(r#""relation_path":[]"#),
                 "{text}"
             );
         }
@@ -60,7 +64,8 @@ async fn unknown_and_inaccessible_bundles_in_a_request_get_the_same_response() {
     let mut responses = Vec::new();
     for bundle in [&*id, UNKNOWN] {
         world.checker.taken();
-        let response = world.request("carl", "PATCH", &path, json!({ "provider_bundle_id": bundle })).await;
+        let response =
+            world.request("carl", "PATCH", &path, json!({ "provider_bundle_id": bundle })).await;
         responses.push((normalize(&response, bundle), world.checker.taken()));
     }
     assert_eq!(responses[0], responses[1]);
@@ -74,7 +79,8 @@ async fn observers_learn_which_relation_they_lack() {
     let (cloud_path, cloud) = world.cloud(with_bundle("shop", &id)).await;
     world.grant(&format!("provider_bundle:{id}#viewer@service_identity:bot")).await;
     world.grant(&format!("cloud:{cloud}#viewer@service_identity:bot")).await;
-    let bundle_path = [format!("provider_bundle:{id}#bundle_admin"), "platform:plexsphere#admin".to_owned()];
+    let bundle_path =
+        [format!("provider_bundle:{id}#bundle_admin"), "platform:plexsphere#admin".to_owned()];
     for who in ["bot", "oscar"] {
         for (method, tail) in [("DELETE", ""), ("GET", "/clouds")] {
             let denied = world.request(who, method, &format!("{path}{tail}"), Value::Null).await;
@@ -89,16 +95,18 @@ async fn observers_learn_which_relation_they_lack() {
     let denied = world.request("bot", "DELETE", &cloud_path, Value::Null).await;
     assert_eq!(denied.json["relation_path"], json!([format!("cloud:{cloud}#cloud_admin")]));
 
-    for (who, reason, path) in
-        [("oscar", "insufficient_relation", json!(["platform:plexsphere#admin"])), ("eve", "out_of_scope", json!([]))]
-    {
+    for (who, reason, path) in [
+        ("oscar", "insufficient_relation", json!(["platform:plexsphere#admin"])),
+        ("eve", "out_of_scope", json!([])),
+    ] {
         world.checker.taken();
         let denied = world.request(who, "POST", "/v1/provider-bundles", bundle("mine")).await;
         assert_eq!(
             (denied.status, denied.text("reason"), &denied.json["relation_path"]),
             (403, reason.to_owned(), &path)
         );
-        let mut asked = vec![format!("user:{who} manage platform"), format!("user:{who} read platform")];
+        let mut asked =
+            vec![format!("user:{who} manage platform"), format!("user:{who} read platform")];
         // The reason is only looked up for callers who may know it.
         asked.extend((reason == "insufficient_relation").then(|| "why manage platform".to_owned()));
         assert_eq!(world.checker.taken(), asked);
@@ -122,7 +130,14 @@ async fn cycles_of_groups_deny_access() {
     world.grant("group:two#member@group:one#member").await;
     world.grant(&format!("provider_bundle:{id}#viewer@group:one#member")).await;
     let denied = world.get("eve", &path).await;
-    assert_eq!((denied.problem(), &*denied.text("reason")), ((403, "permission_denied"), "out_of_scope"));
+    assert_eq!(
+        (denied.problem(), &*denied.text("reason")),
+        ((403, "permission_denied"), "out_of_scope")
+    );
     assert_eq!(world.get("eve", "/v1/provider-bundles").await.items("slug").len(), 0);
-    assert_eq!(world.get("oscar", &path).await.status, 200, "a role outside of the cycle still counts");
+    assert_eq!(
+        world.get("oscar", &path).await.status,
+        200,
+        "a role outside of the cycle still counts"
+    );
 }

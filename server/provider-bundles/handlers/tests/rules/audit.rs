@@ -35,10 +35,16 @@ async fn each_read_and_each_change_writes_one_row() {
     }
     assert_eq!(world.patch(&path, json!({ "display_name": "Named" })).await.status, 200);
     assert_eq!(
-        world.patch(&cloud_path, json!({ "provider_bundle_id": id, "provider_bundle_version": 1 })).await.status,
+        world
+            .patch(&cloud_path, json!({ "provider_bundle_id": id, "provider_bundle_version": 1 }))
+            .await
+            .status,
         200
     );
-    assert_eq!((world.delete(&cloud_path).await.status, world.delete(&path).await.status), (204, 204));
+    assert_eq!(
+        (world.delete(&cloud_path).await.status, world.delete(&path).await.status),
+        (204, 204)
+    );
 
     let log = world.log().await;
     let expected = [
@@ -77,7 +83,8 @@ async fn each_denial_writes_one_row_with_its_correlation_id() {
         ("provider_bundle.create", "user:eve Denied", "platform:plexsphere".to_owned()),
         ("cloud.create", "user:ada Denied", format!("provider_bundle:{UNKNOWN}")),
     ];
-    let expected = expected.map(|(relation, subject, object)| (relation.to_owned(), subject.to_owned(), object, None));
+    let expected = expected
+        .map(|(relation, subject, object)| (relation.to_owned(), subject.to_owned(), object, None));
     assert_eq!(log.iter().map(row).collect::<Vec<_>>(), expected);
     for (row, response) in log.iter().zip([&denied, &created, &named]) {
         assert_eq!(row.correlation_id, Some(response.text("correlation_id")));

@@ -18,7 +18,10 @@ async fn creating_a_bundle_returns_the_stored_bundle() {
     assert_eq!(created.headers["Location"], format!("{BUNDLES}/{id}"));
     assert_eq!(created.text("display_name"), "Hetzner");
     let sorted = packages(&[("xpkg.example.org/compute", "v2"), ("xpkg.example.org/net", "v1")]);
-    assert_eq!((&created.json["provider_packages"], &created.json["latest_version"]), (&sorted, &json!(1)));
+    assert_eq!(
+        (&created.json["provider_packages"], &created.json["latest_version"]),
+        (&sorted, &json!(1))
+    );
     assert_eq!(created.json["created_at"], created.json["updated_at"]);
     assert_eq!(created.headers["Content-Type"], "application/json");
 }
@@ -34,7 +37,13 @@ async fn the_creator_gets_access_after_the_response() {
     let read = world.get("ada", &path).await;
     assert_eq!((read.status, &read.json), (200, &created.json));
     assert_eq!(world.get("ada", BUNDLES).await.items("slug"), ["hetzner"]);
-    assert_eq!(world.get("ada", &path.to_uppercase().replace("/V1/PROVIDER-BUNDLES", BUNDLES)).await.status, 200);
+    assert_eq!(
+        world
+            .get("ada", &path.to_uppercase().replace("/V1/PROVIDER-BUNDLES", BUNDLES))
+            .await
+            .status,
+        200
+    );
 }
 
 #[tokio::test]
@@ -97,7 +106,11 @@ async fn a_patch_is_checked_in_the_order_of_the_contract() {
     // The creator has access until the consumer of the outbox has run.
     assert_eq!(world.delete(&path).await.status, 204);
     let wrong = json!({ "display_name": "" });
-    assert_eq!(world.patch(&path, wrong).await.problem(), (404, "provider_bundle_not_found"), "it is looked for first");
+    assert_eq!(
+        world.patch(&path, wrong).await.problem(),
+        (404, "provider_bundle_not_found"),
+        "it is looked for first"
+    );
     for tail in ["", "/versions", "/clouds"] {
         let response = world.get("ada", &format!("{path}{tail}")).await;
         assert_eq!(response.problem(), (404, "provider_bundle_not_found"), "{tail}");
@@ -121,7 +134,11 @@ async fn concurrent_changes_make_a_patch_stale() {
     let mine = json!({ "display_name": "Mine" });
     assert_eq!(world.patch(&path, mine.clone()).await.problem(), (409, "provider_bundle_stale"));
     assert_eq!(world.get("ada", &path).await.text("display_name"), "The other one");
-    assert_eq!(world.patch(&path, mine).await.status, 200, "the same patch on a fresh read succeeds");
+    assert_eq!(
+        world.patch(&path, mine).await.status,
+        200,
+        "the same patch on a fresh read succeeds"
+    );
 
     let sqlite = world.sqlite().clone();
     let id = id.parse::<counterpart::Uuid>().unwrap().try_into().unwrap();

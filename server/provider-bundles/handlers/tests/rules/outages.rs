@@ -33,7 +33,11 @@ async fn an_unavailable_checker_is_reported_as_503() {
         assert_eq!(response.problem(), (503, "authz_unavailable"), "{method} {path}");
     }
     let nothing = empty.get("ada", "/v1/provider-bundles").await;
-    assert_eq!((nothing.status, nothing.items("slug").len()), (200, 0), "nothing is asked about no rows");
+    assert_eq!(
+        (nothing.status, nothing.items("slug").len()),
+        (200, 0),
+        "nothing is asked about no rows"
+    );
 }
 
 #[tokio::test]
@@ -54,7 +58,11 @@ async fn a_failing_store_is_reported_as_500_and_changes_nothing() {
         ];
         for response in responses {
             assert_eq!(response.problem(), (500, "internal"), "{fault:?}");
-            assert_eq!(response.text("detail"), "the server failed", "nothing of the cause is told");
+            assert_eq!(
+                response.text("detail"),
+                "the server failed",
+                "nothing of the cause is told"
+            );
         }
     }
     world.store.set(Some(Fault::Read));
@@ -82,8 +90,14 @@ async fn a_duplicate_id_is_a_conflict() {
     let (cloud, _) = world.cloud(without_bundle("shop")).await;
     world.store.set(Some(Fault::Conflict));
     for (response, problem) in [
-        (world.post("/v1/provider-bundles", bundle("other")).await, (409, "provider_bundle_conflict")),
-        (world.patch(&path, json!({ "display_name": "Named" })).await, (409, "provider_bundle_conflict")),
+        (
+            world.post("/v1/provider-bundles", bundle("other")).await,
+            (409, "provider_bundle_conflict"),
+        ),
+        (
+            world.patch(&path, json!({ "display_name": "Named" })).await,
+            (409, "provider_bundle_conflict"),
+        ),
         (world.post("/v1/clouds", without_bundle("other")).await, (409, "cloud_conflict")),
         (world.patch(&cloud, json!({ "display_name": "Named" })).await, (500, "internal")),
     ] {

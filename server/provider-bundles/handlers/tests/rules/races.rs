@@ -9,7 +9,10 @@ use tokio::task::JoinSet;
 use crate::world::{World, with_bundle, without_bundle};
 
 /// Sends requests concurrently, and returns status and problem code of each.
-async fn all(world: &Arc<World>, requests: Vec<(&'static str, String, Value)>) -> Vec<(u16, String)> {
+async fn all(
+    world: &Arc<World>,
+    requests: Vec<(&'static str, String, Value)>,
+) -> Vec<(u16, String)> {
     let mut tasks = JoinSet::new();
     for (method, path, body) in requests {
         let world = world.clone();
@@ -50,7 +53,13 @@ async fn no_cloud_refers_to_a_deleted_bundle() {
         let (path, id) = world.bundle(&format!("bundle-{round}")).await;
         let (cloud, _) = world.cloud(without_bundle(&format!("moved-{round}"))).await;
         let mut requests: Vec<_> = (0..4)
-            .map(|number| ("POST", "/v1/clouds".to_owned(), with_bundle(&format!("cloud-{round}-{number}"), &id)))
+            .map(|number| {
+                (
+                    "POST",
+                    "/v1/clouds".to_owned(),
+                    with_bundle(&format!("cloud-{round}-{number}"), &id),
+                )
+            })
             .collect();
         requests.insert(round % 5, ("DELETE", path.clone(), Value::Null));
         requests.push(("PATCH", cloud.clone(), json!({ "provider_bundle_id": id })));

@@ -32,7 +32,8 @@ impl Writer for RejectingGraph {
 
 fn fast_options() -> SyncOptions {
     let mut options = SyncOptions::default();
-    (options.interval, options.first_delay, options.attempts) = (Duration::from_millis(1), Duration::ZERO, 3);
+    (options.interval, options.first_delay, options.attempts) =
+        (Duration::from_millis(1), Duration::ZERO, 3);
     options
 }
 
@@ -73,7 +74,10 @@ async fn creators_get_access_and_deletions_remove_it() {
     ];
     assert_eq!(world.sqlite().load().await.unwrap(), expected);
     assert_eq!(world.patch(&path, json!({ "display_name": "Named" })).await.status, 200);
-    assert_eq!((world.delete(&path).await.status, world.delete(&cloud_path).await.status), (204, 204));
+    assert_eq!(
+        (world.delete(&path).await.status, world.delete(&cloud_path).await.status),
+        (204, 204)
+    );
     world.drain().await;
     assert_eq!(world.sqlite().load().await.unwrap(), expected[1..3], "in the database");
     assert_eq!(world.get("ada", &path).await.status, 403, "in memory");
@@ -98,8 +102,9 @@ async fn invalid_relationships_are_neither_written_nor_loaded() {
     assert!(matches!(world.graph().touch(vec![wrong]).await, Err(WriteError::Invalid(_))));
     assert_eq!(world.sqlite().load().await.unwrap().len(), 2);
     world.sqlite().touch(vec!["cloud:shop#owner@user:ada".to_owned()]).await.unwrap();
-    let error =
-        PersistentGraph::load(world.sqlite().clone(), Arc::new(schema())).await.expect_err("an unknown relation");
+    let error = PersistentGraph::load(world.sqlite().clone(), Arc::new(schema()))
+        .await
+        .expect_err("an unknown relation");
     assert!(error.to_string().contains("cloud:shop#owner@user:ada"), "{error}");
 }
 
@@ -116,7 +121,10 @@ async fn events_can_be_delivered_repeatedly() {
     let graph = world.sqlite().load().await.unwrap();
     assert_eq!((graph.len(), world.get("ada", &path).await.status), (4, 200), "it was written");
     world.store.set(None);
-    assert_eq!((consumer.process_due().await.unwrap(), consumer.process_due().await.unwrap()), (1, 0));
+    assert_eq!(
+        (consumer.process_due().await.unwrap(), consumer.process_due().await.unwrap()),
+        (1, 0)
+    );
     assert_eq!(world.sqlite().load().await.unwrap(), graph);
 }
 
@@ -147,7 +155,11 @@ async fn a_rejected_event_does_not_affect_others() {
     world.post("/v1/provider-bundles", bundle("hetzner")).await;
     world.post("/v1/clouds", without_bundle("shop")).await;
     world.post("/v1/provider-bundles", bundle("gcp")).await;
-    let consumer = AuthzSync::new(world.sqlite().clone(), GraphWithoutClouds(world.graph().clone()), fast_options());
+    let consumer = AuthzSync::new(
+        world.sqlite().clone(),
+        GraphWithoutClouds(world.graph().clone()),
+        fast_options(),
+    );
     assert_eq!(consumer.process_due().await.unwrap(), 3);
     let left = world.sqlite().events(None, 10).await.unwrap();
     assert_eq!(
@@ -162,7 +174,8 @@ async fn a_rejected_event_does_not_affect_others() {
 async fn outages_do_not_count_as_failed_attempts() {
     let world = World::new().await;
     world.post("/v1/provider-bundles", bundle("hetzner")).await;
-    let consumer = rejecting_sync(&world, WriteError::Unavailable("unavailable in this test".to_owned()));
+    let consumer =
+        rejecting_sync(&world, WriteError::Unavailable("unavailable in this test".to_owned()));
     for _ in 0..20 {
         assert!(matches!(consumer.process_due().await, Err(SyncError::Graph(_))));
     }
@@ -185,7 +198,12 @@ async fn clean_up_deletes_only_relationships_of_deleted_objects() {
     world.consumer(SyncOptions::default()).clean_up().await.unwrap();
     assert_eq!(world.get("ada", &path).await.status, 403);
     assert!(
-        world.sqlite().load().await.unwrap().contains(&"provider_bundle:never-known#bundle_admin@user:ada".to_owned())
+        world
+            .sqlite()
+            .load()
+            .await
+            .unwrap()
+            .contains(&"provider_bundle:never-known#bundle_admin@user:ada".to_owned())
     );
 }
 
@@ -196,11 +214,16 @@ async fn run_ends_when_it_is_told_to_stop() {
     let consumer = tokio::spawn(world.consumer(fast_options()).run(stopped));
     let created = world.post("/v1/provider-bundles", bundle("hetzner")).await;
     let path = format!("/v1/provider-bundles/{}", created.text("id"));
-    eventually("the creator can read the bundle", async || world.get("ada", &path).await.status == 200).await;
+    eventually("the creator can read the bundle", async || {
+        world.get("ada", &path).await.status == 200
+    })
+    .await;
     assert!(!consumer.is_finished());
     stop.send(true).unwrap();
     timeout(PATIENCE, consumer).await.expect("the consumer ends at the signal").unwrap();
     let (stop, stopped) = watch::channel(false);
     drop(stop);
-    timeout(PATIENCE, world.consumer(fast_options()).run(stopped)).await.expect("the consumer ends without a sender");
+    timeout(PATIENCE, world.consumer(fast_options()).run(stopped))
+        .await
+        .expect("the consumer ends without a sender");
 }

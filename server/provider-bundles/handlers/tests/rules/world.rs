@@ -4,7 +4,9 @@ use std::path::Path;
 use std::sync::Arc;
 
 use axum::body::Body;
-use counterpart::server::{Caller, CursorKeys, Failure, Options, SecurityRequirement, Service, Unauthenticated};
+use counterpart::server::{
+    Caller, CursorKeys, Failure, Options, SecurityRequirement, Service, Unauthenticated,
+};
 use counterpart_provider_bundles::{AuthzSync, Composition, PersistentGraph, SyncOptions};
 use counterpart_relationships::{Relationship, Schema, Writer};
 use counterpart_store::{AuditLog, AuditRow, Sqlite};
@@ -62,7 +64,8 @@ impl Response {
     }
 }
 
-/// The service with its parts. `ada` administers the platform, `oscar` audits it, and `eve` has no access.
+/// The service with its parts. `ada` administers the platform, `oscar` audits it, and `eve` has no
+/// access.
 pub(crate) struct World {
     pub(crate) store: Faulty<Sqlite>,
     pub(crate) checker: Arc<Recording<PersistentGraph<Sqlite>>>,
@@ -82,7 +85,8 @@ impl World {
     /// Opens the database that another instance has left.
     pub(crate) async fn in_directory(directory: TempDir) -> Self {
         let sqlite = Sqlite::open(directory.path().join("world.db")).await.expect("a database");
-        let graph = PersistentGraph::load(sqlite.clone(), Arc::new(schema())).await.expect("a graph");
+        let graph =
+            PersistentGraph::load(sqlite.clone(), Arc::new(schema())).await.expect("a graph");
         let (store, checker) = (Faulty::new(sqlite), Arc::new(Recording::new(graph)));
         let composition = Composition {
             store: store.clone(),
@@ -107,7 +111,10 @@ impl World {
         self.graph().touch(vec![relationship]).await.expect("it is written");
     }
 
-    pub(crate) fn consumer(&self, options: SyncOptions) -> AuthzSync<Sqlite, PersistentGraph<Sqlite>> {
+    pub(crate) fn consumer(
+        &self,
+        options: SyncOptions,
+    ) -> AuthzSync<Sqlite, PersistentGraph<Sqlite>> {
         AuthzSync::new(self.sqlite().clone(), self.graph().clone(), options)
     }
 
@@ -117,8 +124,17 @@ impl World {
         while consumer.process_due().await.expect("the outbox") > 0 {}
     }
 
-    pub(crate) async fn request(&self, who: &str, method: &str, path: &str, body: Value) -> Response {
-        let request = Request::builder().method(method).uri(path).header("Authorization", format!("Bearer {who}"));
+    pub(crate) async fn request(
+        &self,
+        who: &str,
+        method: &str,
+        path: &str,
+        body: Value,
+    ) -> Response {
+        let request = Request::builder()
+            .method(method)
+            .uri(path)
+            .header("Authorization", format!("Bearer {who}"));
         let request = if body.is_null() {
             request.body(Body::empty())
         } else {
@@ -166,12 +182,16 @@ impl World {
 
 /// The authorization schema of the contract.
 pub(crate) fn schema() -> Schema {
-    let path = Path::new(env!("CARGO_MANIFEST_DIR")).join("../../../contracts/provider-bundles/authz.zed");
+    let path =
+        Path::new(env!("CARGO_MANIFEST_DIR")).join("../../../contracts/provider-bundles/authz.zed");
     Schema::parse(&std::fs::read_to_string(path).expect("the schema")).expect("a schema")
 }
 
 pub(crate) fn packages(versions: &[(&str, &str)]) -> Value {
-    versions.iter().map(|(source, version)| json!({ "source": source, "version": version })).collect()
+    versions
+        .iter()
+        .map(|(source, version)| json!({ "source": source, "version": version }))
+        .collect()
 }
 
 /// The body of a request that creates a bundle.

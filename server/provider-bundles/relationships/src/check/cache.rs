@@ -1,4 +1,5 @@
-//! Remembers decisions within one search, which would otherwise visit shared groups again and again.
+//! Remembers decisions within one search, which would otherwise visit shared groups again and
+//! again.
 
 use std::collections::HashMap;
 use std::hash::{BuildHasherDefault, Hasher};
@@ -10,8 +11,8 @@ use crate::graph::Key;
 #[derive(Debug, Default)]
 pub(super) struct Cache(HashMap<u64, Found, BuildHasherDefault<Mixed>>);
 
-/// A decision depends on the number of steps that were left. `Held` and `NotHeld` stay valid with more steps, and
-/// `TooDeep` stays valid with fewer.
+/// A decision depends on the number of steps that were left. `Held` and `NotHeld` stay valid with
+/// more steps, and `TooDeep` stays valid with fewer.
 #[derive(Debug, Clone, Copy, Default)]
 struct Found {
     /// The decision, and the smallest number of remaining steps that it was reached with.
@@ -43,8 +44,8 @@ fn key(object: Key, member: u32) -> u64 {
     u64::from(member) << 32 | u64::from(object)
 }
 
-/// A fast hash without protection against chosen keys. Keys are numbers that the graph assigns, so callers cannot
-/// choose them.
+/// A fast hash without protection against chosen keys. Keys are numbers that the graph assigns, so
+/// callers cannot choose them.
 #[derive(Debug, Default)]
 struct Mixed(u64);
 

@@ -10,9 +10,10 @@ use crate::schema::{Expression, MemberKind, Schema};
 /// Maximum number of relations that an explanation lists.
 const MAX_GRANTS: usize = 64;
 
-/// Returns the relations that would grant the permission, as sorted `type:id#relation`: relations of the object itself,
-/// and through arrows those of related objects. For an intersection the list contains the relations of all its parts,
-/// and for `a - b` only those of `a`. It ends after 64 relations.
+/// Returns the relations that would grant the permission, as sorted `type:id#relation`: relations
+/// of the object itself, and through arrows those of related objects. For an intersection the list
+/// contains the relations of all its parts, and for `a - b` only those of `a`. It ends after 64
+/// relations.
 ///
 /// ```
 /// # use std::sync::Arc;
@@ -34,25 +35,47 @@ const MAX_GRANTS: usize = 64;
 /// assert_eq!(relations, ["folder:plans#owner", "platform:main#admin"]);
 /// # Ok::<(), Box<dyn std::error::Error>>(())
 /// ```
-pub fn grants(graph: &Graph, object: &Object, permission: &str) -> Result<Vec<String>, InvalidCheck> {
+pub fn grants(
+    graph: &Graph,
+    object: &Object,
+    permission: &str,
+) -> Result<Vec<String>, InvalidCheck> {
     Ok(search(graph, object, permission)?.found.into_iter().take(MAX_GRANTS).collect())
 }
 
-/// Returns the relations whose relationships [`grants`] follows in this graph, each with its object.
+/// Returns the relations whose relationships [`grants`] follows in this graph, each with its
+/// object.
 ///
-/// To explain a permission without the whole graph, begin with an empty one, and add the relationships of these
-/// relations until there are no further ones.
-pub fn arrows(graph: &Graph, object: &Object, permission: &str) -> Result<Vec<(Object, String)>, InvalidCheck> {
+/// To explain a permission without the whole graph, begin with an empty one, and add the
+/// relationships of these relations until there are no further ones.
+pub fn arrows(
+    graph: &Graph,
+    object: &Object,
+    permission: &str,
+) -> Result<Vec<(Object, String)>, InvalidCheck> {
     Ok(search(graph, object, permission)?.followed.into_iter().collect())
 }
 
-fn search<'a>(graph: &'a Graph, object: &Object, permission: &str) -> Result<GrantSearch<'a>, InvalidCheck> {
+fn search<'a>(
+    graph: &'a Graph,
+    object: &Object,
+    permission: &str,
+) -> Result<GrantSearch<'a>, InvalidCheck> {
     let schema = &**graph.schema();
     definition(schema, object.object_type())?;
     let permission = member(schema, object.object_type(), permission)?;
-    let mut search =
-        GrantSearch { graph, schema, seen: BTreeSet::new(), found: BTreeSet::new(), followed: BTreeSet::new() };
-    search.member(Place { object, key: graph.key(object.object_type(), object.id()) }, permission, MAX_DEPTH);
+    let mut search = GrantSearch {
+        graph,
+        schema,
+        seen: BTreeSet::new(),
+        found: BTreeSet::new(),
+        followed: BTreeSet::new(),
+    };
+    search.member(
+        Place { object, key: graph.key(object.object_type(), object.id()) },
+        permission,
+        MAX_DEPTH,
+    );
     Ok(search)
 }
 
@@ -93,12 +116,16 @@ impl GrantSearch<'_> {
             Expression::Union(parts) | Expression::Intersection(parts) => {
                 parts.iter().for_each(|part| self.expression(at, part, depth));
             }
-            Expression::Exclusion(parts) => parts.iter().take(1).for_each(|part| self.expression(at, part, depth)),
+            Expression::Exclusion(parts) => {
+                parts.iter().take(1).for_each(|part| self.expression(at, part, depth))
+            }
         }
     }
 
     fn arrow(&mut self, at: Place<'_>, relation: u32, targets: &[(u32, u32)], depth: u8) {
-        self.followed.extend(self.schema.member(relation).map(|member| (at.object.clone(), member.name.clone())));
+        self.followed.extend(
+            self.schema.member(relation).map(|member| (at.object.clone(), member.name.clone())),
+        );
         let Some(row) = at.key.and_then(|key| self.graph.row(key, relation)) else { return };
         for entry in row.iter().take(MAX_GRANTS) {
             let definition = self.graph.type_of(entry.object);

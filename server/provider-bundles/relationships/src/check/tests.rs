@@ -44,9 +44,12 @@ fn graph(relationships: &[&str]) -> Graph {
 /// Runs a check that is written as `subject permission object`.
 fn decide(graph: &Graph, question: &str) -> Decision {
     let words: Vec<&str> = question.split(' ').collect();
-    let [subject, permission, object] = words[..] else { panic!("expected three words: {question}") };
+    let [subject, permission, object] = words[..] else {
+        panic!("expected three words: {question}")
+    };
     let parse = "a valid check";
-    check(graph, &subject.parse().expect(parse), &object.parse().expect(parse), permission).expect("the schema answers")
+    check(graph, &subject.parse().expect(parse), &object.parse().expect(parse), permission)
+        .expect("the schema answers")
 }
 
 #[test]
@@ -62,7 +65,9 @@ fn operators_combine_relations() {
     ]);
     let holders = |permission: &str| -> Vec<&str> {
         let all = ["ada", "bob", "cyd", "eve"];
-        all.into_iter().filter(|name| decide(&graph, &format!("user:{name} {permission} folder:a")).is_held()).collect()
+        all.into_iter()
+            .filter(|name| decide(&graph, &format!("user:{name} {permission} folder:a")).is_held())
+            .collect()
     };
     assert_eq!(holders("edit"), ["ada", "bob", "cyd"]);
     assert_eq!(holders("both"), ["bob", "cyd"]);
@@ -97,19 +102,24 @@ fn a_wildcard_includes_only_single_objects_of_its_type() {
     assert_eq!(decide(&graph, "user:nobody member group:a"), Decision::Held);
     assert_eq!(decide(&graph, "group:b member group:a"), Decision::NotHeld);
     let wildcard = "user:*".parse().expect("a valid subject");
-    let result = check(&graph, &wildcard, &Object::new("group", "a").expect("a valid object"), "member");
+    let result =
+        check(&graph, &wildcard, &Object::new("group", "a").expect("a valid object"), "member");
     assert_eq!(result, Err(InvalidCheck::Wildcard));
 }
 
 #[test]
 fn fifty_steps_are_taken_and_no_more() {
     let chain = |length: usize| -> Vec<String> {
-        let steps = (0..length).map(|step| format!("group:g{step}#member@group:g{}#member", step + 1));
+        let steps =
+            (0..length).map(|step| format!("group:g{step}#member@group:g{}#member", step + 1));
         steps.chain([format!("group:g{length}#member@user:ada")]).collect()
     };
     let schema = SCHEMA.replace(" | user:* | ", " | ");
     assert_eq!(decide(&graph_of(&schema, &chain(49)), "user:ada member group:g0"), Decision::Held);
-    assert_eq!(decide(&graph_of(&schema, &chain(50)), "user:ada member group:g0"), Decision::TooDeep);
+    assert_eq!(
+        decide(&graph_of(&schema, &chain(50)), "user:ada member group:g0"),
+        Decision::TooDeep
+    );
     assert_eq!(decide(&graph_of(&schema, &chain(50)), "user:ada member group:g1"), Decision::Held);
     // An alias of a relation takes no step, but an expression does.
     let owned = |length: usize| {
@@ -152,7 +162,9 @@ fn dense_cycles_end_quickly() {
     let groups = 0..60;
     let all: Vec<String> = groups
         .clone()
-        .flat_map(|one| groups.clone().map(move |other| format!("group:g{one}#member@group:g{other}#member")))
+        .flat_map(|one| {
+            groups.clone().map(move |other| format!("group:g{one}#member@group:g{other}#member"))
+        })
         .collect();
     let graph = graph_of(&SCHEMA.replace(" | user:* | ", " | "), &all);
     assert_eq!(decide(&graph, "user:ada member group:g0"), Decision::TooDeep);
@@ -160,27 +172,36 @@ fn dense_cycles_end_quickly() {
 
 #[test]
 fn the_deepest_expression_fits_on_a_small_stack() {
-    // The deepest expression that a schema may contain: eight parentheses, each with all three operators.
-    let inner = (0..8).fold("parent->deep".to_owned(), |inner, _| format!("owner - owner & owner & nil + ({inner})"));
+    // The deepest expression that a schema may contain: eight parentheses, each with all three
+    // operators.
+    let inner = (0..8).fold("parent->deep".to_owned(), |inner, _| {
+        format!("owner - owner & owner & nil + ({inner})")
+    });
     let schema = format!(
         "definition user {{}}\ndefinition folder {{\n relation parent: folder\n relation owner: user\n \
          permission deep = {inner}\n}}"
     );
-    let mut all: Vec<String> = (0..60).map(|step| format!("folder:f{step}#parent@folder:f{}", step + 1)).collect();
+    let mut all: Vec<String> =
+        (0..60).map(|step| format!("folder:f{step}#parent@folder:f{}", step + 1)).collect();
     all.extend((0..60).map(|step| format!("folder:f{step}#owner@user:ada")));
     let graph = graph_of(&schema, &all);
-    let decided =
-        std::thread::Builder::new().stack_size(1 << 20).spawn(move || decide(&graph, "user:ada deep folder:f0"));
+    let decided = std::thread::Builder::new()
+        .stack_size(1 << 20)
+        .spawn(move || decide(&graph, "user:ada deep folder:f0"));
     decided.expect("a thread").join().map(Decision::is_held).expect("the stack is large enough");
 }
 
 #[test]
 fn check_bulk_keeps_the_order_of_objects() {
-    let graph = graph(&["folder:a#owner@user:ada", "folder:c#parent@folder:a", "folder:d#parent@folder:d"]);
+    let graph =
+        graph(&["folder:a#owner@user:ada", "folder:c#parent@folder:a", "folder:d#parent@folder:d"]);
     let objects = ["a", "b", "c", "d"].map(|id| Object::new("folder", id).expect("a valid object"));
     let ada = "user:ada".parse().expect("a valid subject");
     let answers = check_bulk(&graph, &ada, &objects, "edit");
-    assert_eq!(answers, Ok(vec![Decision::Held, Decision::NotHeld, Decision::Held, Decision::TooDeep]));
+    assert_eq!(
+        answers,
+        Ok(vec![Decision::Held, Decision::NotHeld, Decision::Held, Decision::TooDeep])
+    );
     assert_eq!(check_bulk(&graph, &ada, &[], "edit"), Ok(vec![]));
 }
 
@@ -193,18 +214,35 @@ fn unknown_types_and_permissions_are_errors() {
     };
     assert_eq!(ask("robot:a", "folder:a", "edit"), Err(InvalidCheck::UnknownType("robot".into())));
     assert_eq!(ask("user:a", "file:a", "edit"), Err(InvalidCheck::UnknownType("file".into())));
-    assert_eq!(ask("user:a", "folder:a", "fly"), Err(InvalidCheck::UnknownPermission("folder#fly".into())));
-    assert_eq!(ask("group:a#fly", "folder:a", "edit"), Err(InvalidCheck::UnknownPermission("group#fly".into())));
+    assert_eq!(
+        ask("user:a", "folder:a", "fly"),
+        Err(InvalidCheck::UnknownPermission("folder#fly".into()))
+    );
+    assert_eq!(
+        ask("group:a#fly", "folder:a", "edit"),
+        Err(InvalidCheck::UnknownPermission("group#fly".into()))
+    );
 }
 
 #[test]
 fn grants_include_related_objects() {
     let schema = include_str!("../../../../../contracts/provider-bundles/authz.zed");
     let graph = graph_of(schema, &["provider_bundle:b#parent@platform:plexsphere".to_owned()]);
-    let named = |object: &str, permission: &str| grants(&graph, &object.parse().expect("a valid object"), permission);
+    let named = |object: &str, permission: &str| {
+        grants(&graph, &object.parse().expect("a valid object"), permission)
+    };
     let manage = ["platform:plexsphere#admin", "provider_bundle:b#bundle_admin"].map(str::to_owned);
     assert_eq!(named("provider_bundle:b", "manage"), Ok(manage.to_vec()));
-    assert_eq!(named("platform:plexsphere", "manage"), Ok(vec!["platform:plexsphere#admin".to_owned()]));
-    assert_eq!(named("provider_bundle:x", "manage"), Ok(vec!["provider_bundle:x#bundle_admin".to_owned()]));
-    assert_eq!(named("provider_bundle:x", "fly"), Err(InvalidCheck::UnknownPermission("provider_bundle#fly".into())));
+    assert_eq!(
+        named("platform:plexsphere", "manage"),
+        Ok(vec!["platform:plexsphere#admin".to_owned()])
+    );
+    assert_eq!(
+        named("provider_bundle:x", "manage"),
+        Ok(vec!["provider_bundle:x#bundle_admin".to_owned()])
+    );
+    assert_eq!(
+        named("provider_bundle:x", "fly"),
+        Err(InvalidCheck::UnknownPermission("provider_bundle#fly".into()))
+    );
 }

@@ -28,7 +28,10 @@ pub(super) fn read_sections(file: &str) -> Result<Vec<Section>, LineError> {
     }
     let Some(Node { at, value }) = root else { return Ok(Vec::new()) };
     let Value::Map(entries) = value else {
-        return Err(LineError { line: at.line, message: "expected keys such as `relationships: |-`".to_owned() });
+        return Err(LineError {
+            line: at.line,
+            message: "expected keys such as `relationships: |-`".to_owned(),
+        });
     };
     // In YAML, a single carriage return ends a line too.
     let lines: Vec<&str> = file.lines().flat_map(|line| line.split('\r')).collect();
@@ -38,9 +41,11 @@ pub(super) fn read_sections(file: &str) -> Result<Vec<Section>, LineError> {
 /// A file that begins with `type:id` is no YAML mapping, where a space follows the colon.
 fn bare_lines(file: &str) -> Option<Section> {
     let text = file.trim_start_matches('\u{feff}').replace("\r\n", "\n").replace('\r', "\n");
-    let first = text.lines().map(str::trim).find(|line| !line.is_empty() && !line.starts_with("//"))?;
+    let first =
+        text.lines().map(str::trim).find(|line| !line.is_empty() && !line.starts_with("//"))?;
     let (object_type, id) = first.split_once(':')?;
-    let is_object = crate::name::is_type(object_type) && id.starts_with(|first: char| first.is_ascii_alphanumeric());
+    let is_object = crate::name::is_type(object_type)
+        && id.starts_with(|first: char| first.is_ascii_alphanumeric());
     is_object.then(|| Section {
         name: "relationships".to_owned(),
         line: 1,
@@ -56,14 +61,20 @@ fn section(Entry { name, at, node }: Entry, lines: &[&str]) -> Section {
         _ => return Section { name, line: at.line, text: None, numbers: Vec::new() },
     };
     // The position of a block is its first line that is not blank.
-    let first_line = node.at.line.saturating_sub(text.bytes().take_while(|byte| *byte == b'\n').count());
+    let first_line =
+        node.at.line.saturating_sub(text.bytes().take_while(|byte| *byte == b'\n').count());
     let written = lines.get(first_line.saturating_sub(1)..).unwrap_or_default();
     let numbers = offsets(&text, written).map(|offset| first_line + offset).collect();
-    Section { name, line: at.line, text: (!hides_relationship(&text, written)).then_some(text), numbers }
+    Section {
+        name,
+        line: at.line,
+        text: (!hides_relationship(&text, written)).then_some(text),
+        numbers,
+    }
 }
 
-/// Finds each line of a text among the lines of the file. Styles other than `|` join lines and drop blank ones. A line
-/// that is not found, as in a quoted text, gets the place of the one before it.
+/// Finds each line of a text among the lines of the file. Styles other than `|` join lines and drop
+/// blank ones. A line that is not found, as in a quoted text, gets the place of the one before it.
 fn offsets(text: &str, written: &[&str]) -> impl Iterator<Item = usize> {
     /// Keeps the search linear. Writers of folded text put one blank line between two lines.
     const NEARBY: usize = 16;
@@ -80,9 +91,15 @@ fn offsets(text: &str, written: &[&str]) -> impl Iterator<Item = usize> {
     })
 }
 
-/// Whether a comment has swallowed a relationship, because the style joins it with the line after it.
+/// Whether a comment has swallowed a relationship, because the style joins it with the line after
+/// it.
 fn hides_relationship(text: &str, written: &[&str]) -> bool {
     let written: HashSet<&str> = written.iter().map(|line| line.trim()).collect();
-    let mut joined = text.lines().map(str::trim).filter(|line| line.starts_with("//") && !written.contains(line));
-    joined.any(|comment| written.iter().any(|line| comment.contains(line) && parse_relationship(line).is_ok()))
+    let mut joined = text
+        .lines()
+        .map(str::trim)
+        .filter(|line| line.starts_with("//") && !written.contains(line));
+    joined.any(|comment| {
+        written.iter().any(|line| comment.contains(line) && parse_relationship(line).is_ok())
+    })
 }

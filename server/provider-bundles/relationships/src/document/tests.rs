@@ -22,10 +22,16 @@ fn blank_lines_comments_and_known_keys_are_ignored() {
     let text = "---\n# who owns what\nschema: |-\n  definition folder { relation own: folder#own | user;\n  }\n\n  \
                 definition user {}\nrelationships: |- # here\n\n  // a comment\n  folder:a#own@user:ada\n\n    \
                 folder:a#own@folder:b#own  \nassertions:\n  assertTrue:\n    - folder:a#own@user:ada\nvalidation: {}\n";
-    assert_eq!(read(text), Ok(vec!["folder:a#own@user:ada".into(), "folder:a#own@folder:b#own".into()]));
+    assert_eq!(
+        read(text),
+        Ok(vec!["folder:a#own@user:ada".into(), "folder:a#own@folder:b#own".into()])
+    );
     assert_eq!(read("relationships: \"\""), Ok(vec![]));
     assert_eq!(read("relationships:\n"), Ok(vec![]));
-    assert_eq!(read("relationships: |-\r\n  folder:a#own@user:ada\r\n"), Ok(vec!["folder:a#own@user:ada".into()]));
+    assert_eq!(
+        read("relationships: |-\r\n  folder:a#own@user:ada\r\n"),
+        Ok(vec!["folder:a#own@user:ada".into()])
+    );
 }
 
 #[test]
@@ -71,7 +77,11 @@ fn files_of_the_tools_of_spicedb_are_read() {
 fn a_schema_file_is_compared_like_a_schema() {
     let check = |file: Result<&str, &str>| {
         let read_file = |_: &str| file.map(str::to_owned).map_err(str::to_owned);
-        let lines = parse_lines("relationships: folder:a#own@user:ada\nschemaFile: a.zed", &schema(), &read_file);
+        let lines = parse_lines(
+            "relationships: folder:a#own@user:ada\nschemaFile: a.zed",
+            &schema(),
+            &read_file,
+        );
         lines.map(|lines| lines.len()).map_err(|error| error.to_string())
     };
     assert_eq!(check(Ok(&format!("\u{feff}{}", SCHEMA.replace('\n', "\r\n")))), Ok(1));
@@ -88,7 +98,10 @@ fn errors_have_the_line_of_the_file() {
             "schema: |-\n  definition user {}\nrelationships:\n",
             "line 2: this schema differs from the one of the server",
         ),
-        ("schema: |-\n  definition user {}\n  what\nrelationships:\n", "line 3: expected `definition`, found `what`"),
+        (
+            "schema: |-\n  definition user {}\n  what\nrelationships:\n",
+            "line 3: expected `definition`, found `what`",
+        ),
         (
             "relationships: |-\n\n  // one\n  folder:a#own\n",
             "line 4: expected `type:id#relation@type:id` or `type:id#relation@type:id#relation`",
@@ -101,12 +114,18 @@ fn errors_have_the_line_of_the_file() {
             "relationships: |-\n  folder:a#own@user:b\n\n  folder:a#own@user:b\n",
             "line 4: `folder:a#own@user:b` is a duplicate",
         ),
-        ("relationships: |-\n  a\nrelationships: |-\n  a\n", "line 3: `relationships` is already set in line 1"),
+        (
+            "relationships: |-\n  a\nrelationships: |-\n  a\n",
+            "line 3: `relationships` is already set in line 1",
+        ),
         (
             "relationships: >-\n  folder:a#own@user:b\n\n  folder:a#own@folder:b\n",
             "line 4: `folder#own` does not allow `folder`",
         ),
-        ("folder:a own user:b\n\nfolder:a own folder:b\n", "line 3: `folder#own` does not allow `folder`"),
+        (
+            "folder:a own user:b\n\nfolder:a own folder:b\n",
+            "line 3: `folder#own` does not allow `folder`",
+        ),
         (
             "\nrelationships:\n  - folder:a#own@user:b\n",
             "line 2: write the lines of `relationships` as a block: `relationships: |-`",
@@ -149,7 +168,10 @@ fn exported_documents_can_be_parsed() {
 
 #[test]
 fn truncated_documents_never_panic() {
-    let text = format!("schema: |-\n  {}\nrelationships: |-\n  folder:a#own@user:b\n", SCHEMA.replace('\n', "\n  "));
+    let text = format!(
+        "schema: |-\n  {}\nrelationships: |-\n  folder:a#own@user:b\n",
+        SCHEMA.replace('\n', "\n  ")
+    );
     assert!(read(&text).is_ok());
     for place in 0..text.len() {
         let (before, after) = text.split_at(place);

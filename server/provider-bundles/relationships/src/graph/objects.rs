@@ -1,4 +1,5 @@
-//! Assigns a number to each object that a relationship refers to. Checks then compare numbers instead of strings.
+//! Assigns a number to each object that a relationship refers to. Checks then compare numbers
+//! instead of strings.
 
 use std::collections::HashMap;
 use std::sync::Arc;
@@ -9,7 +10,8 @@ use super::row::Row;
 /// The number of an object.
 pub(crate) type Key = u32;
 
-/// The largest number that is assigned. Checks use numbers above it for objects that are in no relationship.
+/// The largest number that is assigned. Checks use numbers above it for objects that are in no
+/// relationship.
 pub(crate) const LARGEST: Key = u32::MAX - 16;
 
 #[derive(Debug, Clone)]
@@ -25,7 +27,8 @@ pub(super) struct Objects {
 struct StoredObject {
     definition: u32,
     id: Arc<str>,
-    /// Number of relationships that refer to this object, as object or as subject. At zero the object is removed.
+    /// Number of relationships that refer to this object, as object or as subject. At zero the
+    /// object is removed.
     references: u32,
     /// Subjects by relation. A type has few relations, so a list is enough.
     rows: Vec<(u32, Row)>,
@@ -40,8 +43,8 @@ impl Objects {
         self.keys.get(definition as usize)?.get(id).copied()
     }
 
-    /// Counts a new reference to an object, and adds the object if this is the first. Returns `None` if the type is
-    /// unknown or no number is left.
+    /// Counts a new reference to an object, and adds the object if this is the first. Returns
+    /// `None` if the type is unknown or no number is left.
     pub(super) fn add_reference(&mut self, definition: u32, id: &str) -> Option<Key> {
         let keys = self.keys.get_mut(definition as usize)?;
         if let Some(key) = keys.get(id) {
@@ -50,8 +53,12 @@ impl Objects {
             return Some(*key);
         }
         let id: Arc<str> = id.into();
-        let stored = StoredObject { definition, id: Arc::clone(&id), references: 1, rows: Vec::new() };
-        let key = self.free.pop().or_else(|| Key::try_from(self.all.len()).ok().filter(|key| *key <= LARGEST))?;
+        let stored =
+            StoredObject { definition, id: Arc::clone(&id), references: 1, rows: Vec::new() };
+        let key = self
+            .free
+            .pop()
+            .or_else(|| Key::try_from(self.all.len()).ok().filter(|key| *key <= LARGEST))?;
         keys.insert(id, key);
         match self.all.get_mut(key as usize) {
             Some(free) => *free = stored,
@@ -62,7 +69,10 @@ impl Objects {
 
     /// The type and id of an object.
     pub(super) fn get(&self, key: Key) -> Option<(u32, &str)> {
-        self.all.get(key as usize).filter(|stored| stored.references > 0).map(|stored| (stored.definition, &*stored.id))
+        self.all
+            .get(key as usize)
+            .filter(|stored| stored.references > 0)
+            .map(|stored| (stored.definition, &*stored.id))
     }
 
     pub(super) fn keys(&self) -> impl Iterator<Item = Key> {
@@ -87,15 +97,23 @@ impl Objects {
 
     pub(super) fn remove(&mut self, key: Key, relation: u32, entry: Entry) {
         let Some(stored) = self.all.get_mut(key as usize) else { return };
-        stored.rows.iter_mut().filter(|(own, _)| *own == relation).for_each(|(_, row)| row.remove(entry));
+        stored
+            .rows
+            .iter_mut()
+            .filter(|(own, _)| *own == relation)
+            .for_each(|(_, row)| row.remove(entry));
         stored.rows.retain(|(_, row)| !row.is_empty());
     }
 
     pub(super) fn take_rows(&mut self, key: Key) -> Vec<(u32, Row)> {
-        self.all.get_mut(key as usize).map(|stored| std::mem::take(&mut stored.rows)).unwrap_or_default()
+        self.all
+            .get_mut(key as usize)
+            .map(|stored| std::mem::take(&mut stored.rows))
+            .unwrap_or_default()
     }
 
-    /// Removes a reference. The last one removes the object, so that its number can be assigned again.
+    /// Removes a reference. The last one removes the object, so that its number can be assigned
+    /// again.
     pub(super) fn remove_reference(&mut self, key: Key) {
         let Some(stored) = self.all.get_mut(key as usize) else { return };
         stored.references = stored.references.saturating_sub(1);

@@ -101,6 +101,9 @@ impl Row {
             Self::Few(all) => (all.get(all.partition_point(|code| *code < least)..), None),
             Self::Many(all) => (None, Some(all.range(least..))),
         };
-        few.into_iter().flatten().chain(many.into_iter().flatten()).map(|code| Entry::from_code(*code))
+        few.into_iter()
+            .flatten()
+            .chain(many.into_iter().flatten())
+            .map(|code| Entry::from_code(*code))
     }
 }

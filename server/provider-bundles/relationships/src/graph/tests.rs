@@ -29,8 +29,12 @@ fn all(graph: &Graph) -> Vec<String> {
 #[test]
 fn relationships_are_unique_and_sorted() {
     let mut graph = graph();
-    let texts =
-        ["group:b#member@user:ada", "group:a#member@user:*", "group:a#member@group:b#member", "group:a#parent@group:b"];
+    let texts = [
+        "group:b#member@user:ada",
+        "group:a#member@user:*",
+        "group:a#member@group:b#member",
+        "group:a#parent@group:b",
+    ];
     for text in texts {
         assert_eq!(graph.touch(&written(text)), Ok(true));
         assert_eq!(graph.touch(&written(text)), Ok(false));
@@ -49,7 +53,9 @@ fn relationships_are_unique_and_sorted() {
 #[test]
 fn deleting_an_object_keeps_it_as_a_subject() {
     let mut graph = graph();
-    for text in ["group:a#member@group:a#member", "group:a#member@user:ada", "group:b#parent@group:a"] {
+    for text in
+        ["group:a#member@group:a#member", "group:a#member@user:ada", "group:b#parent@group:a"]
+    {
         assert_eq!(graph.touch(&written(text)), Ok(true));
     }
     let gone = Object::new("group", "a").expect("a valid object");
@@ -92,7 +98,12 @@ fn random_writes_and_deletions_match_a_set() {
     }
     let named: BTreeSet<String> = model
         .iter()
-        .flat_map(|own| [own.object().to_string(), format!("{}:{}", own.subject().object_type(), own.subject().id())])
+        .flat_map(|own| {
+            [
+                own.object().to_string(),
+                format!("{}:{}", own.subject().object_type(), own.subject().id()),
+            ]
+        })
         .collect();
     assert_eq!(graph.objects.keys().count(), named.len());
 }

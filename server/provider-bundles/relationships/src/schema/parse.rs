@@ -85,7 +85,8 @@ impl<'a> Parser<'a> {
         if name::is_relation(&name.text) {
             return Ok(name);
         }
-        Err(self.error(name.offset, format!("`{}` is not a valid relation or permission", name.text)))
+        Err(self
+            .error(name.offset, format!("`{}` is not a valid relation or permission", name.text)))
     }
 
     fn object_type(&mut self) -> Result<Name, SchemaError> {
@@ -139,7 +140,9 @@ impl<'a> Parser<'a> {
                 self.next += 1;
                 let name = self.relation()?;
                 if self.kind() == Kind::Sign(":") {
-                    return Err(self.unsupported("a permission has no types; write `permission name = expression`"));
+                    return Err(self.unsupported(
+                        "a permission has no types; write `permission name = expression`",
+                    ));
                 }
                 self.expect("=")?;
                 Ok(Some(Member { name, kind: MemberKind::Permission(self.expression()?) }))
@@ -165,7 +168,11 @@ impl<'a> Parser<'a> {
             SubjectKind::Wildcard
         } else if self.sign("#") {
             // SpiceDB also writes single objects as `user#...`.
-            if self.sign("...") { SubjectKind::Object } else { SubjectKind::Userset(self.relation()?) }
+            if self.sign("...") {
+                SubjectKind::Object
+            } else {
+                SubjectKind::Userset(self.relation()?)
+            }
         } else {
             SubjectKind::Object
         };

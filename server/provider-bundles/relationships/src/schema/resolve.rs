@@ -8,17 +8,25 @@ use super::{AllowedSubject, Definition, Expression, Member, MemberKind, Schema, 
 
 /// Returns the schema, or its first error.
 pub(super) fn resolve(text: &str, written: Vec<syntax::Definition>) -> Result<Schema, SchemaError> {
-    let mut resolver = Resolver { text, definitions: Vec::new(), by_name: HashMap::new(), offsets: Vec::new() };
+    let mut resolver =
+        Resolver { text, definitions: Vec::new(), by_name: HashMap::new(), offsets: Vec::new() };
     resolver.declare(&written)?;
     let mut members = Vec::with_capacity(resolver.offsets.len());
     for (definition, index) in written.iter().zip(0..) {
         for member in &definition.members {
             let kind = resolver.member_kind(index, &member.kind)?;
-            members.push(Member { name: member.name.text.clone(), definition: index, kind, alias: None });
+            members.push(Member {
+                name: member.name.text.clone(),
+                definition: index,
+                kind,
+                alias: None,
+            });
         }
     }
     resolver.check_arrows(&written, &members)?;
-    Wildcards::new(&members).check(&written, &members).map_err(|(offset, message)| resolver.error(offset, message))?;
+    Wildcards::new(&members)
+        .check(&written, &members)
+        .map_err(|(offset, message)| resolver.error(offset, message))?;
     resolver.find_aliases(&mut members)?;
     let Resolver { definitions, by_name, .. } = resolver;
     Ok(Schema { definitions, by_name, members, written })
@@ -59,7 +67,11 @@ impl Resolver<'_> {
         Ok(())
     }
 
-    fn member_kind(&self, definition: u32, written: &syntax::MemberKind) -> Result<MemberKind, SchemaError> {
+    fn member_kind(
+        &self,
+        definition: u32,
+        written: &syntax::MemberKind,
+    ) -> Result<MemberKind, SchemaError> {
         match written {
             syntax::MemberKind::Permission(written) => {
                 Ok(MemberKind::Permission(self.expression(definition, written)?))
@@ -69,7 +81,9 @@ impl Resolver<'_> {
                 for one in written {
                     let taken = self.allowed_subject(one)?;
                     if all.contains(&taken) {
-                        return Err(self.error(one.object_type.offset, format!("`{one}` is listed twice")));
+                        return Err(
+                            self.error(one.object_type.offset, format!("`{one}` is listed twice"))
+                        );
                     }
                     all.push(taken);
                 }
@@ -78,15 +92,21 @@ impl Resolver<'_> {
         }
     }
 
-    fn allowed_subject(&self, written: &syntax::AllowedSubject) -> Result<AllowedSubject, SchemaError> {
+    fn allowed_subject(
+        &self,
+        written: &syntax::AllowedSubject,
+    ) -> Result<AllowedSubject, SchemaError> {
         let object_type = &written.object_type;
         let definition = self.by_name.get(&object_type.text).copied();
-        let definition =
-            definition.ok_or_else(|| self.error(object_type.offset, format!("unknown type `{}`", object_type.text)))?;
+        let definition = definition.ok_or_else(|| {
+            self.error(object_type.offset, format!("unknown type `{}`", object_type.text))
+        })?;
         match &written.kind {
             SubjectKind::Object => Ok(AllowedSubject::Object(definition)),
             SubjectKind::Wildcard => Ok(AllowedSubject::Wildcard(definition)),
-            SubjectKind::Userset(relation) => Ok(AllowedSubject::Userset(self.member(definition, relation)?)),
+            SubjectKind::Userset(relation) => {
+                Ok(AllowedSubject::Userset(self.member(definition, relation)?))
+            }
         }
     }
 
@@ -95,12 +115,17 @@ impl Resolver<'_> {
     }
 
     fn member(&self, definition: u32, name: &Name) -> Result<u32, SchemaError> {
-        let of = self.definitions.get(definition as usize).map_or("", |definition| &definition.name);
+        let of =
+            self.definitions.get(definition as usize).map_or("", |definition| &definition.name);
         let message = || format!("`{of}` has no relation or permission `{}`", name.text);
         self.find(definition, &name.text).ok_or_else(|| self.error(name.offset, message()))
     }
 
-    fn expression(&self, definition: u32, written: &syntax::Expression) -> Result<Expression, SchemaError> {
+    fn expression(
+        &self,
+        definition: u32,
+        written: &syntax::Expression,
+    ) -> Result<Expression, SchemaError> {
         let all = |parts: &[syntax::Expression]| -> Result<Vec<Expression>, SchemaError> {
             parts.iter().map(|part| self.expression(definition, part)).collect()
         };
@@ -113,22 +138,36 @@ impl Resolver<'_> {
             syntax::Expression::Arrow(relation, target) => {
                 // An arrow may lead to types without the target. Their objects grant nothing.
                 let targets = (0..).zip(&self.definitions);
-                let targets = targets.filter_map(|(of, found)| Some((of, found.members.get(&target.text).copied()?)));
-                Expression::Arrow { relation: self.member(definition, relation)?, targets: targets.collect() }
+                let targets = targets.filter_map(|(of, found)| {
+                    Some((of, found.members.get(&target.text).copied()?))
+                });
+                Expression::Arrow {
+                    relation: self.member(definition, relation)?,
+                    targets: targets.collect(),
+                }
             }
         })
     }
 
-    /// Checks that arrows begin with relations. A permission has no objects that an arrow could follow.
-    fn check_arrows(&self, written: &[syntax::Definition], members: &[Member]) -> Result<(), SchemaError> {
+    /// Checks that arrows begin with relations. A permission has no objects that an arrow could
+    /// follow.
+    fn check_arrows(
+        &self,
+        written: &[syntax::Definition],
+        members: &[Member],
+    ) -> Result<(), SchemaError> {
         for (definition, index) in written.iter().zip(0..) {
             for member in &definition.members {
                 let syntax::MemberKind::Permission(expression) = &member.kind else { continue };
                 for relation in arrow_relations(expression) {
-                    let found = self.find(index, &relation.text).and_then(|found| members.get(found as usize));
+                    let found = self
+                        .find(index, &relation.text)
+                        .and_then(|found| members.get(found as usize));
                     if found.is_some_and(|found| matches!(found.kind, MemberKind::Permission(_))) {
-                        let message =
-                            format!("an arrow must begin with a relation, but `{}` is a permission", relation.text);
+                        let message = format!(
+                            "an arrow must begin with a relation, but `{}` is a permission",
+                            relation.text
+                        );
                         return Err(self.error(relation.offset, message));
                     }
                 }
@@ -137,16 +176,20 @@ impl Resolver<'_> {
         Ok(())
     }
 
-    /// Finds the permissions that only rename another one, through any number of names. Like SpiceDB, it rejects
-    /// cycles.
+    /// Finds the permissions that only rename another one, through any number of names. Like
+    /// SpiceDB, it rejects cycles.
     fn find_aliases(&self, members: &mut [Member]) -> Result<(), SchemaError> {
         let direct: Vec<Option<u32>> = members.iter().map(renamed_member).collect();
         for (index, member) in members.iter_mut().enumerate() {
             let (mut end, mut steps) = (direct.get(index).copied().flatten(), 0);
-            while let Some(further) = end.and_then(|end| direct.get(end as usize).copied().flatten()) {
+            while let Some(further) =
+                end.and_then(|end| direct.get(end as usize).copied().flatten())
+            {
                 if steps == direct.len() {
                     let offset = self.offsets.get(index).copied().unwrap_or_default();
-                    return Err(self.error(offset, format!("`{}` refers only to itself", member.name)));
+                    return Err(
+                        self.error(offset, format!("`{}` refers only to itself", member.name))
+                    );
                 }
                 (end, steps) = (Some(further), steps + 1);
             }

@@ -1,7 +1,7 @@
 //! Compares a schema with that of a SpiceDB server, which other applications may use too.
 //!
-//! Their definitions can have features that this crate does not parse, such as caveats. So the text is only split into
-//! definitions, and those with our names are parsed.
+//! Their definitions can have features that this crate does not parse, such as caveats. So the text
+//! is only split into definitions, and those with our names are parsed.
 
 use std::fmt;
 
@@ -24,7 +24,8 @@ impl fmt::Display for ConflictingDefinition {
 impl std::error::Error for ConflictingDefinition {}
 
 impl Schema {
-    /// Returns the text of the definitions that a larger schema lacks; it is empty if none is missing.
+    /// Returns the text of the definitions that a larger schema lacks; it is empty if none is
+    /// missing.
     pub fn missing_in(&self, larger: &str) -> Result<String, ConflictingDefinition> {
         let present = definitions(larger);
         let mut missing = String::new();
@@ -34,8 +35,12 @@ impl Schema {
                 continue;
             };
             let expected = syntax::normalized(std::slice::from_ref(own));
-            if !parse::parse(found.text).is_ok_and(|parsed| syntax::normalized(&parsed) == expected) {
-                return Err(ConflictingDefinition { name: own.name.text.clone(), expected: own.to_string() });
+            if !parse::parse(found.text).is_ok_and(|parsed| syntax::normalized(&parsed) == expected)
+            {
+                return Err(ConflictingDefinition {
+                    name: own.name.text.clone(),
+                    expected: own.to_string(),
+                });
             }
         }
         Ok(missing)
@@ -55,7 +60,9 @@ fn definitions(schema: &str) -> Vec<DefinitionText<'_>> {
             "definition" if depth == 0 => start = Some(offset),
             "{" => depth += 1,
             "}" => depth = depth.saturating_sub(1),
-            _ if start.is_some() && piece.starts_with(char::is_alphabetic) => name = name.or(Some(piece)),
+            _ if start.is_some() && piece.starts_with(char::is_alphabetic) => {
+                name = name.or(Some(piece))
+            }
             _ => {}
         }
         offset += piece.len();
@@ -70,12 +77,15 @@ fn definitions(schema: &str) -> Vec<DefinitionText<'_>> {
 /// A comment, a string in a caveat, a name, or else one character.
 fn next_piece(rest: &str) -> Option<&str> {
     let first = rest.chars().next()?;
-    let through = |start: usize, end: &str| rest.get(start..)?.find(end).map(|at| start + at + end.len());
+    let through =
+        |start: usize, end: &str| rest.get(start..)?.find(end).map(|at| start + at + end.len());
     let length = if rest.starts_with("//") {
         through(2, "\n")
     } else if rest.starts_with("/*") {
         through(2, "*/")
-    } else if let Some(quotes) = ["\"\"\"", "'''"].into_iter().find(|quotes| rest.starts_with(quotes)) {
+    } else if let Some(quotes) =
+        ["\"\"\"", "'''"].into_iter().find(|quotes| rest.starts_with(quotes))
+    {
         through(3, quotes)
     } else if matches!(first, '"' | '\'') {
         string_length(rest, first)
@@ -108,14 +118,24 @@ mod tests {
                            // definition user {\ndefinition shop/user {\n relation own: shop/user with odd\n}\n";
 
     fn missing(larger: &str) -> Result<String, String> {
-        Schema::parse(OWN).expect("a valid schema").missing_in(larger).map_err(|conflict| conflict.name)
+        Schema::parse(OWN)
+            .expect("a valid schema")
+            .missing_in(larger)
+            .map_err(|conflict| conflict.name)
     }
 
     #[test]
     fn definitions_are_compared_by_meaning_among_foreign_ones() {
-        let reworded = "definition folder { permission all = see + own; relation see: user; relation own: user; }";
-        assert_eq!(missing(&format!("{FOREIGN}{reworded}\ndefinition user {{}}")), Ok(String::new()));
-        assert_eq!(missing(&format!("{FOREIGN}{reworded}")), Ok("definition user {}\n\n".to_owned()));
+        let reworded = "definition folder { permission all = see + own; relation see: user; \
+                        relation own: user; }";
+        assert_eq!(
+            missing(&format!("{FOREIGN}{reworded}\ndefinition user {{}}")),
+            Ok(String::new())
+        );
+        assert_eq!(
+            missing(&format!("{FOREIGN}{reworded}")),
+            Ok("definition user {}\n\n".to_owned())
+        );
         assert_eq!(Schema::parse(&missing(FOREIGN).expect("no conflict")), Schema::parse(OWN));
     }
 

@@ -111,7 +111,9 @@ impl fmt::Display for Definition {
 impl fmt::Display for Member {
     fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
         match &self.kind {
-            MemberKind::Permission(expression) => write!(f, "permission {} = {expression}", self.name.text),
+            MemberKind::Permission(expression) => {
+                write!(f, "permission {} = {expression}", self.name.text)
+            }
             MemberKind::Relation(taken) => {
                 write!(f, "relation {}: ", self.name.text)?;
                 separated(f, taken, " | ")
@@ -144,7 +146,8 @@ impl fmt::Display for Expression {
     }
 }
 
-/// A nested expression, written with parentheses because few readers know the precedence of the operators.
+/// A nested expression, written with parentheses because few readers know the precedence of the
+/// operators.
 struct Part<'a>(&'a Expression);
 
 impl fmt::Display for Part<'_> {

@@ -8,8 +8,11 @@ fn parse_permission(expression: &str) -> String {
         "definition user {{}}\ndefinition folder {{\n relation aaa: user\n relation bbb: user\n relation ccc: user\n \
          relation ddd: folder\n permission all = {expression}\n}}"
     );
-    let printed = Schema::parse(&text).map_or_else(|error| error.to_string(), |schema| schema.to_string());
-    let line = printed.lines().find_map(|line| line.trim().strip_prefix("permission all = ").map(str::to_owned));
+    let printed =
+        Schema::parse(&text).map_or_else(|error| error.to_string(), |schema| schema.to_string());
+    let line = printed
+        .lines()
+        .find_map(|line| line.trim().strip_prefix("permission all = ").map(str::to_owned));
     line.unwrap_or(printed)
 }
 
@@ -40,8 +43,7 @@ fn a_line_break_ends_a_complete_statement() {
 fn order_and_formatting_do_not_affect_equality() {
     let one = "definition user {}\ndefinition folder {\n relation own: user | folder#own\n permission all = own\n}";
     let other = "definition folder { permission all = (own);\n relation own: folder#own | user#...;\n}\n\n// user\ndefinition user {}";
-    let third =
-        "definition folder { permission all = own + nil\n relation own: folder#own | user\n}\ndefinition user {}";
+    let third = "definition folder { permission all = own + nil\n relation own: folder#own | user\n}\ndefinition user {}";
     let parse = |text: &str| Schema::parse(text).map_err(|error| error.to_string());
     assert_eq!(parse(one), parse(other));
     assert_ne!(parse(one), parse(third));
@@ -50,12 +52,17 @@ fn order_and_formatting_do_not_affect_equality() {
 
 #[test]
 fn errors_have_a_line_and_a_column() {
-    let body = |text: &str| format!("definition user {{}}\ndefinition folder {{\n relation own: user\n {text}\n}}");
+    let body = |text: &str| {
+        format!("definition user {{}}\ndefinition folder {{\n relation own: user\n {text}\n}}")
+    };
     let cases = [
         ("what", "1:1 expected `definition`, found `what`"),
         ("definition user {}\ndefinition user {}", "2:12 `user` is defined twice"),
         ("definition us {}", "1:12 `us` is not a valid type"),
-        ("definition user {", "1:18 expected `relation`, `permission` or `}`, found the end of the text"),
+        (
+            "definition user {",
+            "1:18 expected `relation`, `permission` or `}`, found the end of the text",
+        ),
         ("/* open", "1:1 the comment is not closed"),
         ("definition user { relation ä: user\n}", "1:28 unexpected character `ä`"),
         ("caveat hours(now int) { now > 8 }", "1:1 unexpected character `>`"),
@@ -73,13 +80,22 @@ fn errors_have_a_line_and_a_column() {
         ("relation t: user", "4:11 `t` is not a valid relation or permission"),
         ("permission all = nobody", "4:19 `folder` has no relation or permission `nobody`"),
         ("permission all = nobody->own", "4:19 `folder` has no relation or permission `nobody`"),
-        ("permission all = all->own", "4:19 an arrow must begin with a relation, but `all` is a permission"),
-        ("permission all = own->own->own", "4:27 arrows cannot be chained; define a permission on the type in between"),
+        (
+            "permission all = all->own",
+            "4:19 an arrow must begin with a relation, but `all` is a permission",
+        ),
+        (
+            "permission all = own->own->own",
+            "4:27 arrows cannot be chained; define a permission on the type in between",
+        ),
         (
             "permission all = own.all(own)",
             "4:22 `.any` and `.all` are not supported; use an arrow, such as `parent->view`",
         ),
-        ("permission all: user = own", "4:16 a permission has no types; write `permission name = expression`"),
+        (
+            "permission all: user = own",
+            "4:16 a permission has no types; write `permission name = expression`",
+        ),
         ("permission all = all", "4:13 `all` refers only to itself"),
         ("permission all = one\n permission one = all", "4:13 `all` refers only to itself"),
         ("permission all = own +", "5:1 expected a relation or permission, found `}`"),
@@ -110,7 +126,10 @@ fn a_userset_with_a_wildcard_is_only_allowed_in_its_own_type() {
         let error = Schema::parse(&text).map(|_| ()).map_err(|error| error.message);
         assert_eq!(
             error,
-            Err(format!("`group#{relation}` allows a wildcard, so only relations of the same type can use it"))
+            Err(format!(
+                "`group#{relation}` allows a wildcard, so only relations of the same type can use \
+                 it"
+            ))
         );
     }
 }
@@ -123,7 +142,8 @@ fn recursive_permissions_are_allowed() {
 
 #[test]
 fn nesting_is_limited() {
-    let nested = |depth: usize| parse_permission(&format!("{}aaa{}", "(".repeat(depth), ")".repeat(depth)));
+    let nested =
+        |depth: usize| parse_permission(&format!("{}aaa{}", "(".repeat(depth), ")".repeat(depth)));
     assert_eq!(nested(8), "aaa");
     assert!(nested(9).contains("parentheses are nested too deeply"));
     assert!(nested(100_000).contains("parentheses are nested too deeply"));

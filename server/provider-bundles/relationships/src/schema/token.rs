@@ -7,7 +7,8 @@ pub(super) enum Kind<'a> {
     /// A name or a keyword.
     Word(&'a str),
     Sign(&'static str),
-    /// The end of a statement: a semicolon, or the end of a line after a token that can end a statement.
+    /// The end of a statement: a semicolon, or the end of a line after a token that can end a
+    /// statement.
     Terminator,
     End,
 }
@@ -30,7 +31,8 @@ pub(super) fn tokens(text: &str) -> Result<Vec<Token<'_>>, SchemaError> {
     let mut found: Vec<Token<'_>> = Vec::new();
     let mut offset = 0;
     while let Some(rest) = text.get(offset..).filter(|rest| !rest.is_empty()) {
-        let (kind, length) = next(rest).map_err(|message| SchemaError::at(text, offset, message))?;
+        let (kind, length) =
+            next(rest).map_err(|message| SchemaError::at(text, offset, message))?;
         let ends = || found.last().is_some_and(|token| is_end(token.kind));
         match kind {
             Next::Token(kind) => found.push(Token { kind, offset }),
@@ -61,9 +63,12 @@ fn next(rest: &str) -> Result<(Next<'_>, usize), String> {
     }
     if rest.starts_with("/*") {
         let inside = rest.get(2..).and_then(|inside| inside.find("*/"));
-        return inside.map(|length| (Next::Nothing, length + 4)).ok_or_else(|| "the comment is not closed".to_owned());
+        return inside
+            .map(|length| (Next::Nothing, length + 4))
+            .ok_or_else(|| "the comment is not closed".to_owned());
     }
-    if let Some(sign) = SIGNS.iter().chain(&SIGNS_OF_SUBJECTS).find(|sign| rest.starts_with(**sign)) {
+    if let Some(sign) = SIGNS.iter().chain(&SIGNS_OF_SUBJECTS).find(|sign| rest.starts_with(**sign))
+    {
         return Ok((Next::Token(Kind::Sign(sign)), sign.len()));
     }
     let Some(first) = rest.chars().next() else { return Ok((Next::Nothing, 0)) };
@@ -72,10 +77,15 @@ fn next(rest: &str) -> Result<(Next<'_>, usize), String> {
         '\r' | '\n' => Ok((Next::Line, 1)),
         ';' => Ok((Next::Token(Kind::Terminator), 1)),
         '_' | 'a'..='z' | 'A'..='Z' | '0'..='9' => {
-            let length = rest.find(|next: char| !next.is_ascii_alphanumeric() && next != '_').unwrap_or(rest.len());
+            let length = rest
+                .find(|next: char| !next.is_ascii_alphanumeric() && next != '_')
+                .unwrap_or(rest.len());
             Ok((Next::Token(Kind::Word(rest.get(..length).unwrap_or(rest))), length))
         }
-        '.' => Err("`.any` and `.all` are not supported; use an arrow, such as `parent->view`".to_owned()),
+        '.' => {
+            Err("`.any` and `.all` are not supported; use an arrow, such as `parent->view`"
+                .to_owned())
+        }
         other => Err(format!("unexpected character `{}`", other.escape_debug())),
     }
 }

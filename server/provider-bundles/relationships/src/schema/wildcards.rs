@@ -1,5 +1,5 @@
-//! Checks where wildcards are allowed, by SpiceDB's rules: a relation with a wildcard cannot be used in relations of
-//! other types, nor at the beginning of an arrow.
+//! Checks where wildcards are allowed, by SpiceDB's rules: a relation with a wildcard cannot be
+//! used in relations of other types, nor at the beginning of an arrow.
 
 use super::resolve::arrow_relations;
 use super::{AllowedSubject, Member, MemberKind, syntax};
@@ -27,20 +27,26 @@ impl Wildcards {
     }
 
     /// Returns the first violation as its offset and message.
-    pub(super) fn check(&self, written: &[syntax::Definition], members: &[Member]) -> Result<(), (usize, String)> {
-        let all =
-            written.iter().flat_map(|definition| definition.members.iter().map(move |member| (definition, member)));
+    pub(super) fn check(
+        &self,
+        written: &[syntax::Definition],
+        members: &[Member],
+    ) -> Result<(), (usize, String)> {
+        let all = written.iter().flat_map(|definition| {
+            definition.members.iter().map(move |member| (definition, member))
+        });
         for ((definition, source), member) in all.zip(members) {
             match &source.kind {
                 syntax::MemberKind::Permission(expression) => {
                     for relation in arrow_relations(expression) {
-                        let mut candidates = members
-                            .iter()
-                            .zip(&self.0)
-                            .filter(|(other, _)| other.definition == member.definition && other.name == relation.text);
+                        let mut candidates = members.iter().zip(&self.0).filter(|(other, _)| {
+                            other.definition == member.definition && other.name == relation.text
+                        });
                         if candidates.any(|(_, allows_wildcard)| *allows_wildcard) {
-                            let message =
-                                format!("an arrow cannot begin with `{}`, which allows a wildcard", relation.text);
+                            let message = format!(
+                                "an arrow cannot begin with `{}`, which allows a wildcard",
+                                relation.text
+                            );
                             return Err((relation.offset, message));
                         }
                     }
@@ -49,9 +55,13 @@ impl Wildcards {
                     for (subject, allowed) in sources.iter().zip(allowed_subjects(member)) {
                         // Within the same type, SpiceDB allows it.
                         let foreign = subject.object_type.text != definition.name.text;
-                        if foreign && matches!(allowed, AllowedSubject::Userset(other) if is_set(&self.0, other)) {
-                            let message =
-                                format!("`{subject}` allows a wildcard, so only relations of the same type can use it");
+                        if foreign
+                            && matches!(allowed, AllowedSubject::Userset(other) if is_set(&self.0, other))
+                        {
+                            let message = format!(
+                                "`{subject}` allows a wildcard, so only relations of the same \
+                                 type can use it"
+                            );
                             return Err((subject.object_type.offset, message));
                         }
                     }
@@ -63,7 +73,8 @@ impl Wildcards {
 }
 
 fn allowed_subjects(member: &Member) -> impl Iterator<Item = AllowedSubject> {
-    let all: &[AllowedSubject] = if let MemberKind::Relation(allowed) = &member.kind { allowed } else { &[] };
+    let all: &[AllowedSubject] =
+        if let MemberKind::Relation(allowed) = &member.kind { allowed } else { &[] };
     all.iter().copied()
 }
 

@@ -37,7 +37,9 @@ struct Selection {
 impl Selection {
     fn includes(&self, row: &AuditRow, now: SystemTime) -> bool {
         self.through.is_none_or(|last| row.sequence <= last)
-            && self.older_than.is_none_or(|least| now.duration_since(row.at).is_ok_and(|age| age >= least))
+            && self
+                .older_than
+                .is_none_or(|least| now.duration_since(row.at).is_ok_and(|age| age >= least))
     }
 }
 
@@ -48,17 +50,23 @@ pub(super) fn run(Flags { database, author, selection, file }: Flags) -> Command
     change_database(&location, async |store| {
         require_latest_schema(store).await?;
         let written = write_archive(store, &selection, &file).await;
-        let written = written.map_err(|failure| Failure::new(format!("nothing was archived: {failure}")))?;
+        let written =
+            written.map_err(|failure| Failure::new(format!("nothing was archived: {failure}")))?;
         if let Some(extent) = &written {
             // The commit may have succeeded, so the file stays.
             store.record_archive(&extent.start, &extent.end, &actor).await.map_err(|error| {
                 let help = "keep it, and archive to another file";
-                Failure::new(format!("`{}` is written, but may not be recorded: {error}; {help}", file.display()))
+                Failure::new(format!(
+                    "`{}` is written, but may not be recorded: {error}; {help}",
+                    file.display()
+                ))
             })?;
         }
         // This also completes an earlier command that was interrupted here.
         store.delete_archived_rows().await.map_err(|error| {
-            Failure::new(format!("keep the archive; the next `audit archive` removes the rest of its rows: {error}"))
+            Failure::new(format!(
+                "keep the archive; the next `audit archive` removes the rest of its rows: {error}"
+            ))
         })?;
         match written {
             Some(extent) => print(&format!("archived to `{}`: {extent}\n", file.display())),
@@ -68,19 +76,30 @@ pub(super) fn run(Flags { database, author, selection, file }: Flags) -> Command
 }
 
 /// Returns `None`, and leaves no file, if no row is selected.
-async fn write_archive(store: &Database, selection: &Selection, file: &Path) -> Result<Option<Extent>, Failure> {
+async fn write_archive(
+    store: &Database,
+    selection: &Selection,
+    file: &Path,
+) -> Result<Option<Extent>, Failure> {
     let in_file = |error: std::io::Error| Failure::in_file(file, &error);
     let partial = PartialFile::create(file).map_err(in_file)?;
-    let head = verified_head(store).await.map_err(|unsound| Failure::new(format!("the log is {unsound}")))?;
+    let head = verified_head(store)
+        .await
+        .map_err(|unsound| Failure::new(format!("the log is {unsound}")))?;
     if selection.through.is_some_and(|last| last > head.sequence) {
-        return Err(Failure::new(format!("--through is past the last row, which is {}", head.sequence)));
+        return Err(Failure::new(format!(
+            "--through is past the last row, which is {}",
+            head.sequence
+        )));
     }
     let now = SystemTime::now();
     let start = store.audit_anchor().await?;
     let mut writer = ArchiveWriter::begin(partial.path(), &start).map_err(in_file)?;
     loop {
         let rows = store.rows(writer.last_sequence(), BATCH).await?;
-        let selected = rows.iter().take_while(|row| row.sequence <= head.sequence && selection.includes(row, now));
+        let selected = rows
+            .iter()
+            .take_while(|row| row.sequence <= head.sequence && selection.includes(row, now));
         let selected: Vec<_> = selected.collect();
         if selected.is_empty() {
             break;
@@ -92,8 +111,8 @@ async fn write_archive(store: &Database, selection: &Selection, file: &Path) -> 
     }
     writer.finish().map_err(in_file)?;
     // The database gives up only the rows that can be read back.
-    let extent =
-        archive_file::verify(partial.path()).map_err(|unsound| Failure::new(format!("the file is {unsound}")))?;
+    let extent = archive_file::verify(partial.path())
+        .map_err(|unsound| Failure::new(format!("the file is {unsound}")))?;
     partial.publish().map_err(in_file)?;
     Ok(Some(extent))
 }

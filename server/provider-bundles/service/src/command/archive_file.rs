@@ -1,4 +1,5 @@
-//! Archives of the audit log: JSON lines, with the rows of `audit export` between the two ends of their part of the chain.
+//! Archives of the audit log: JSON lines, with the rows of `audit export` between the two ends of
+//! their part of the chain.
 //!
 //! ```text
 //! {"start":{"hash":"0000…","sequence":0}}
@@ -25,7 +26,13 @@ pub(super) struct Extent {
 impl fmt::Display for Extent {
     fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
         let Self { start, end } = self;
-        write!(f, "rows {} to {}, head {}", start.sequence.saturating_add(1), end.sequence, end.hash_text())
+        write!(
+            f,
+            "rows {} to {}, head {}",
+            start.sequence.saturating_add(1),
+            end.sequence,
+            end.hash_text()
+        )
     }
 }
 
@@ -79,14 +86,17 @@ impl ArchiveWriter {
     }
 }
 
-/// Verifies each archive, and that it continues the one before it. Returns `None` for an empty list.
+/// Verifies each archive, and that it continues the one before it. Returns `None` for an empty
+/// list.
 pub(super) fn verify_all(paths: &[PathBuf]) -> Result<Option<Extent>, Unsound> {
     let mut all: Option<Extent> = None;
     for path in paths {
         let next = verify(path)?;
         all = Some(match all {
             None => next,
-            Some(earlier) if earlier.end == next.start => Extent { start: earlier.start, end: next.end },
+            Some(earlier) if earlier.end == next.start => {
+                Extent { start: earlier.start, end: next.end }
+            }
             Some(earlier) => {
                 let reason = format!("it does not continue the archive before it, but has {next}");
                 return Err(broken_after(&earlier.end, path, &reason));
@@ -101,7 +111,11 @@ pub(super) fn verify(path: &Path) -> Result<Extent, Unsound> {
     let mut lines = BufReader::new(File::open(path).map_err(unreadable)?).split(b'\n');
     let first = lines.next().transpose().map_err(unreadable)?.unwrap_or_default();
     let Some(start) = parse_start(&first) else {
-        return Err(Failure::new(format!("`{}` is not an archive of the audit log", path.display())).into());
+        return Err(Failure::new(format!(
+            "`{}` is not an archive of the audit log",
+            path.display()
+        ))
+        .into());
     };
     if !is_exactly(&first, &boundary_line("start", &start)) {
         return Err(broken_after(&start, path, "the first line was changed after it was written"));
@@ -110,12 +124,17 @@ pub(super) fn verify(path: &Path) -> Result<Extent, Unsound> {
     while let Some(line) = lines.next() {
         let line = line.map_err(unreadable)?;
         if is_exactly(&line, &boundary_line("end", &position)) {
-            return match lines.find(|rest| !rest.as_ref().is_ok_and(|rest| rest.trim_ascii().is_empty())) {
+            return match lines
+                .find(|rest| !rest.as_ref().is_ok_and(|rest| rest.trim_ascii().is_empty()))
+            {
                 None => Ok(Extent { start, end: position }),
-                Some(_) => Err(broken_after(&position, path, "lines follow the end of the archive")),
+                Some(_) => {
+                    Err(broken_after(&position, path, "lines follow the end of the archive"))
+                }
             };
         }
-        position = follow(&position, &line).map_err(|reason| broken_after(&position, path, reason))?;
+        position =
+            follow(&position, &line).map_err(|reason| broken_after(&position, path, reason))?;
     }
     Err(broken_after(&position, path, "the end of the archive is missing"))
 }
@@ -128,18 +147,26 @@ fn follow(position: &AuditHead, line: &[u8]) -> Result<AuditHead, &'static str> 
     }
     let next = position.followed_by(&row);
     // Comparing the whole line also finds what the hash does not cover, such as an added property.
-    if is_exactly(line, &row_line(&row, &next)) { Ok(next) } else { Err("the row was changed after it was written") }
+    if is_exactly(line, &row_line(&row, &next)) {
+        Ok(next)
+    } else {
+        Err("the row was changed after it was written")
+    }
 }
 
-/// The parser drops a repeated key and resolves needless escapes, which mislead a reader or `grep`. Both make a line
-/// longer than it was written. The bytes are not compared, since the order of keys depends on a feature of `serde_json`.
+/// The parser drops a repeated key and resolves needless escapes, which mislead a reader or `grep`.
+/// Both make a line longer than it was written. The bytes are not compared, since the order of keys
+/// depends on a feature of `serde_json`.
 fn is_exactly(line: &[u8], expected: &Value) -> bool {
     line.trim_ascii().len() == expected.to_string().len()
         && serde_json::from_slice::<Value>(line).is_ok_and(|value| value == *expected)
 }
 
 fn broken_after(position: &AuditHead, path: &Path, reason: &str) -> Unsound {
-    Unsound::Broken { sequence: position.sequence.saturating_add(1), reason: format!("`{}`: {reason}", path.display()) }
+    Unsound::Broken {
+        sequence: position.sequence.saturating_add(1),
+        reason: format!("`{}`: {reason}", path.display()),
+    }
 }
 
 fn boundary_line(name: &str, head: &AuditHead) -> Value {

@@ -31,8 +31,8 @@ pub(super) enum Command {
     },
     /// Verify the log, write its oldest rows to a new file, and remove them from the database
     Archive(archive::Flags),
-    /// Print rows as tab-separated columns: sequence, time, decision, relation, subject, object, number of items, changed
-    /// properties, correlation id, request id
+    /// Print rows as tab-separated columns: sequence, time, decision, relation, subject, object,
+    /// number of items, changed properties, correlation id, request id
     List {
         #[command(flatten)]
         database: DatabaseFlag,
@@ -54,9 +54,10 @@ pub(super) fn run(command: Command) -> CommandResult {
             moved::warn_if_moved(&location);
             runtime()?.block_on(async { report(verify(&location, &archives).await) })
         }
-        Command::VerifyArchives { archives } => {
-            report(archive_file::verify_all(&archives).map(|all| all.iter().map(ToString::to_string).collect()))
-        }
+        Command::VerifyArchives { archives } => report(
+            archive_file::verify_all(&archives)
+                .map(|all| all.iter().map(ToString::to_string).collect()),
+        ),
         Command::Archive(flags) => archive::run(flags),
         Command::List { database, after, limit } => read_database(database, async |store| {
             warn_of_archived(&store, after).await?;
@@ -73,10 +74,17 @@ async fn verify(location: &Location, archives: &[PathBuf]) -> Result<String, Uns
     let head = verified_head(&store).await?;
     let anchor = store.audit_anchor().await.map_err(Failure::from)?;
     if let Some(Extent { end, .. }) = extent.filter(|extent| extent.end != anchor) {
-        let reason = format!("the database does not continue the last archive: {}", explain_gap(&end, &anchor));
+        let reason = format!(
+            "the database does not continue the last archive: {}",
+            explain_gap(&end, &anchor)
+        );
         return Err(Unsound::Broken { sequence: end.sequence.saturating_add(1), reason });
     }
-    let beginning = if anchor.sequence == 0 { String::new() } else { format!("\narchived: {}", format_head(&anchor)) };
+    let beginning = if anchor.sequence == 0 {
+        String::new()
+    } else {
+        format!("\narchived: {}", format_head(&anchor))
+    };
     Ok(format_head(&head) + &beginning)
 }
 
@@ -84,13 +92,17 @@ async fn verify(location: &Location, archives: &[PathBuf]) -> Result<String, Uns
 fn explain_gap(end: &AuditHead, anchor: &AuditHead) -> String {
     let (last, archived) = (end.sequence, anchor.sequence);
     match archived.cmp(&last) {
-        Ordering::Greater => format!("it has archived the rows up to {archived}; name the later archives too"),
+        Ordering::Greater => {
+            format!("it has archived the rows up to {archived}; name the later archives too")
+        }
         Ordering::Less => format!(
             "it has not archived rows {} to {last}, as after the restore of an older backup; \
              verify it without the archives of these rows",
             archived + 1
         ),
-        Ordering::Equal => format!("its row {last} has another hash, so the archive is of another log"),
+        Ordering::Equal => {
+            format!("its row {last} has another hash, so the archive is of another log")
+        }
     }
 }
 
@@ -120,7 +132,8 @@ fn report(verdict: Result<String, Unsound>) -> CommandResult {
     Ok(ExitCode::from(code))
 }
 
-/// The head of the chain as the command and the log print it, so that an operator can compare the two.
+/// The head of the chain as the command and the log print it, so that an operator can compare the
+/// two.
 pub(crate) fn format_head(head: &AuditHead) -> String {
     format!("{} rows, head {}", head.sequence, head.hash_text())
 }

@@ -18,7 +18,8 @@ impl AuthorFlag {
     }
 }
 
-/// With `sudo`, `USER` is the account of the service, not that of the person. Containers often lack all variables.
+/// With `sudo`, `USER` is the account of the service, not that of the person. Containers often lack
+/// all variables.
 fn user() -> String {
     let name = ["SUDO_USER", "USER", "LOGNAME"].into_iter().find_map(variable);
     name.or_else(account).unwrap_or_else(|| "unknown".to_owned())
@@ -30,7 +31,8 @@ fn account() -> Option<String> {
 }
 
 fn machine() -> String {
-    let name = std::fs::read_to_string("/proc/sys/kernel/hostname").ok().or_else(|| variable("HOSTNAME"));
+    let name =
+        std::fs::read_to_string("/proc/sys/kernel/hostname").ok().or_else(|| variable("HOSTNAME"));
     name.as_deref().unwrap_or("unknown").trim().to_owned()
 }
 

@@ -18,7 +18,10 @@ pub(super) struct Flags {
 pub(super) fn run(Flags { database, file }: Flags) -> CommandResult {
     read_database(database, async |store| {
         let Database::Sqlite(store) = store else {
-            return Err(Failure::new("`backup` only copies SQLite files; back up PostgreSQL with `pg_dump`").into());
+            return Err(Failure::new(
+                "`backup` only copies SQLite files; back up PostgreSQL with `pg_dump`",
+            )
+            .into());
         };
         store.backup(&file).await?;
         print(&format!("backup written to `{}`\n", file.display()))

@@ -19,27 +19,38 @@ pub(super) struct Flags {
     /// The database to copy, as `sqlite://path`
     #[arg(long, value_name = "URL")]
     from: String,
-    /// The empty database, as `postgres://user@host/name`; the variable PGPASSWORD can contain the password
+    /// The empty database, as `postgres://user@host/name`; the variable PGPASSWORD can contain the
+    /// password
     #[arg(long, value_name = "URL")]
     to: String,
 }
 
 pub(super) fn run(flags: &Flags) -> CommandResult {
     let mut check = SettingsCheck::default();
-    let from = check.take(parse_database_url("--from", Some(&flags.from)).and_then(|from| match from {
-        Location::File(path) => Ok(path),
-        Location::Server(_) => Err("--from must begin with `sqlite://`".to_owned()),
-    }));
+    let from =
+        check.take(parse_database_url("--from", Some(&flags.from)).and_then(|from| match from {
+            Location::File(path) => Ok(path),
+            Location::Server(_) => Err("--from must begin with `sqlite://`".to_owned()),
+        }));
     let to = check.take(parse_database_url("--to", Some(&flags.to)).and_then(|to| match to {
         Location::Server(address) => Ok(address),
         Location::File(_) => Err("--to must begin with `postgres://`".to_owned()),
     }));
     let (from, to) = check.finish(from.zip(to))?;
     let keys = read_cursor_keys(&from)?;
-    let report = runtime()?.block_on(counterpart_store::copy(&from, &to, keys.as_deref(), progress_printer()))?;
+    let report = runtime()?.block_on(counterpart_store::copy(
+        &from,
+        &to,
+        keys.as_deref(),
+        progress_printer(),
+    ))?;
     moved::leave_note(&from, &to);
     let rows: u64 = report.tables.iter().map(|table| table.copied).sum();
-    let cursors = if keys.is_some() { "copied" } else { "none next to the file; keep using --cursor-keys-file" };
+    let cursors = if keys.is_some() {
+        "copied"
+    } else {
+        "none next to the file; keep using --cursor-keys-file"
+    };
     print(&format!(
         "copied {rows} rows to `{to}`\naudit log: sound: {}\ncursor keys: {cursors}\n\
          give the new URL to the server and to all commands; a revocation in `{}` no longer has effect\n",
@@ -48,7 +59,8 @@ pub(super) fn run(flags: &Flags) -> CommandResult {
     ))
 }
 
-/// The keys that a server has created next to its database. With them, the cursors of callers stay valid.
+/// The keys that a server has created next to its database. With them, the cursors of callers stay
+/// valid.
 fn read_cursor_keys(database: &Path) -> Result<Option<String>, Failure> {
     let mut path = database.as_os_str().to_owned();
     path.push(".cursor-keys");
@@ -67,7 +79,13 @@ fn progress_printer() -> impl FnMut(Progress) + Send {
         if progress.copied == progress.total || printed.elapsed() >= PROGRESS_INTERVAL {
             printed = Instant::now();
             // A closed terminal is no reason to give up the copy.
-            let _ = writeln!(std::io::stderr(), "{}: {} of {} rows", progress.table, progress.copied, progress.total);
+            let _ = writeln!(
+                std::io::stderr(),
+                "{}: {} of {} rows",
+                progress.table,
+                progress.copied,
+                progress.total
+            );
         }
     }
 }

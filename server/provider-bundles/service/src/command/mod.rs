@@ -1,4 +1,5 @@
-//! The commands of `counterpart-server`. The doc comments of flags and commands are the texts of `--help`.
+//! The commands of `counterpart-server`. The doc comments of flags and commands are the texts of
+//! `--help`.
 
 mod archive;
 mod archive_file;
@@ -63,7 +64,8 @@ enum Command {
     Relationships(relationships::Command),
     /// Create the database, or update its schema to this version of the program
     Migrate(DatabaseFlag),
-    /// Copy a SQLite database to an empty PostgreSQL database, completely or not at all. Stop the server first
+    /// Copy a SQLite database to an empty PostgreSQL database, completely or not at all. Stop the
+    /// server first
     MigrateData(migrate_data::Flags),
     /// Print, verify or archive the audit log; works while a server is running
     #[command(subcommand)]
@@ -71,14 +73,15 @@ enum Command {
     /// Print undelivered events, or retry dead ones
     #[command(subcommand)]
     Outbox(outbox::Command),
-    /// Copy a SQLite database to a file; works while a server is running. For PostgreSQL, use `pg_dump`
+    /// Copy a SQLite database to a file; works while a server is running. For PostgreSQL, use
+    /// `pg_dump`
     Backup(backup::Flags),
     /// Print completions for a shell
     Completions { shell: Shell },
 }
 
-/// Runs the command of this process. The exit status is 2 for invalid settings and 1 for other errors; the commands that
-/// verify the audit log have their own.
+/// Runs the command of this process. The exit status is 2 for invalid settings and 1 for other
+/// errors; the commands that verify the audit log have their own.
 pub fn run() -> ExitCode {
     exit_code(settings::parse().map_err(Into::into).and_then(run_command))
 }
@@ -86,7 +89,9 @@ pub fn run() -> ExitCode {
 fn run_command(CommandLine { config: _, command }: CommandLine) -> CommandResult {
     match command {
         Command::Serve(flags) => serve::run(*flags),
-        Command::Token { flags, grant, principal_type } => flags.print_token(&grant, principal_type),
+        Command::Token { flags, grant, principal_type } => {
+            flags.print_token(&grant, principal_type)
+        }
         Command::Subject { text, decode: true } => print(&format!("{}\n", decode_subject(&text))),
         Command::Subject { text, decode: false } => print_subject_id(&text),
         Command::Relationships(command) => relationships::run(command),
@@ -104,7 +109,11 @@ fn parse_principal_type(text: &str) -> Result<PrincipalType, String> {
 }
 
 fn print_subject_id(subject: &str) -> CommandResult {
-    let invalid = || Failure::new("no token can have this subject: it is empty, too long, or has control characters");
+    let invalid = || {
+        Failure::new(
+            "no token can have this subject: it is empty, too long, or has control characters",
+        )
+    };
     print(&format!("{}\n", encode_subject(subject).ok_or_else(invalid)?))
 }
 
@@ -129,14 +138,20 @@ fn runtime() -> Result<tokio::runtime::Runtime, Failure> {
 }
 
 /// Runs a command that only reads the database. A server may have it open at the same time.
-fn read_database(flag: DatabaseFlag, command: impl AsyncFnOnce(Database) -> CommandResult) -> CommandResult {
+fn read_database(
+    flag: DatabaseFlag,
+    command: impl AsyncFnOnce(Database) -> CommandResult,
+) -> CommandResult {
     let location = flag.into_database()?;
     moved::warn_if_moved(&location);
     runtime()?.block_on(async { command(Database::open_to_read(&location).await?).await })
 }
 
 /// Runs a command that changes the database. A server may have it open at the same time.
-fn change_database(location: &Location, command: impl AsyncFnOnce(&Database) -> CommandResult) -> CommandResult {
+fn change_database(
+    location: &Location,
+    command: impl AsyncFnOnce(&Database) -> CommandResult,
+) -> CommandResult {
     moved::warn_if_moved(location);
     runtime()?.block_on(async {
         let store = Database::open_shared(location).await?;
@@ -146,7 +161,8 @@ fn change_database(location: &Location, command: impl AsyncFnOnce(&Database) -> 
     })
 }
 
-/// Fails without creating a file or tables, so that a mistake in the URL does not look like a success.
+/// Fails without creating a file or tables, so that a mistake in the URL does not look like a
+/// success.
 fn require_database(location: &Location) -> Result<(), Failure> {
     runtime()?.block_on(async {
         Database::open_to_read(location).await?.close().await;
@@ -154,12 +170,13 @@ fn require_database(location: &Location) -> Result<(), Failure> {
     })
 }
 
-/// Without a server, opening has migrated the database, so the usual advice to migrate would not help.
+/// Without a server, opening has migrated the database, so the usual advice to migrate would not
+/// help.
 async fn require_latest_schema(store: &Database) -> Result<(), Failure> {
     match store.check_schema().await {
-        Err(OpenError::Older { .. }) => {
-            Err(Failure::new("a server of an earlier release has the database open; upgrade or stop it first"))
-        }
+        Err(OpenError::Older { .. }) => Err(Failure::new(
+            "a server of an earlier release has the database open; upgrade or stop it first",
+        )),
         checked => Ok(checked?),
     }
 }

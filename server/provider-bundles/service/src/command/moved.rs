@@ -1,4 +1,5 @@
-//! The note that `migrate-data` leaves next to a file. The file itself stays unchanged, so the operator can return to it.
+//! The note that `migrate-data` leaves next to a file. The file itself stays unchanged, so the
+//! operator can return to it.
 
 use counterpart_store::{Address, Location};
 use std::path::{Path, PathBuf};
@@ -7,7 +8,10 @@ use std::path::{Path, PathBuf};
 pub(super) fn leave_note(database: &Path, target: &Address) {
     let note = note_path(database);
     if let Err(error) = std::fs::write(&note, format!("{target}\n")) {
-        super::warn(&format!("cannot write `{}`, so nothing warns of using the old file: {error}", note.display()));
+        super::warn(&format!(
+            "cannot write `{}`, so nothing warns of using the old file: {error}",
+            note.display()
+        ));
     }
 }
 

@@ -7,8 +7,9 @@ use counterpart_store::{Event, EventState, Outbox};
 
 #[derive(Debug, clap::Subcommand)]
 pub(super) enum Command {
-    /// Print undelivered events, oldest first, as tab-separated columns: id, state, failed attempts, time, name, id of the
-    /// bundle or Cloud, request id, last error. Works while a server is running
+    /// Print undelivered events, oldest first, as tab-separated columns: id, state, failed
+    /// attempts, time, name, id of the bundle or Cloud, request id, last error. Works while a
+    /// server is running
     List {
         #[command(flatten)]
         database: DatabaseFlag,
@@ -34,9 +35,11 @@ pub(super) fn run(command: Command) -> CommandResult {
             let events = store.events(dead.then_some(EventState::Dead), limit).await?;
             print(&events.iter().map(format_columns).collect::<String>())
         }),
-        Command::Redrive { database, id } => change_database(&database.into_database()?, async |store| {
-            print(&format!("events to retry: {}\n", store.redrive(id).await?))
-        }),
+        Command::Redrive { database, id } => {
+            change_database(&database.into_database()?, async |store| {
+                print(&format!("events to retry: {}\n", store.redrive(id).await?))
+            })
+        }
     }
 }
 
@@ -47,5 +50,8 @@ fn format_columns(event: &Event) -> String {
         EventState::Dead => "dead",
     };
     let (at, error) = (humantime::format_rfc3339_micros(*at), last_error.as_deref().unwrap_or("-"));
-    format!("{id}\t{state}\t{attempts}\t{at}\t{name}\t{aggregate}\t{request_id}\t{}\n", error.escape_debug())
+    format!(
+        "{id}\t{state}\t{attempts}\t{at}\t{name}\t{aggregate}\t{request_id}\t{}\n",
+        error.escape_debug()
+    )
 }

@@ -1,7 +1,7 @@
 //! `counterpart-server relationships`
 //!
-//! The commands only write to the database. Servers look there before each check, so nothing has to reach them or
-//! SpiceDB.
+//! The commands only write to the database. Servers look there before each check, so nothing has to
+//! reach them or SpiceDB.
 
 use super::author::AuthorFlag;
 use super::{change_database, read_database, require_database, spicedb, warn};
@@ -23,9 +23,11 @@ const SPELLING_HELP: &str = "compare its spelling with `relationships export`";
 pub(super) enum Command {
     /// Grant the relationships of a file, even if they were revoked
     Touch(FileFlags),
-    /// Revoke the relationships of a file, at once and on all servers. Only `touch` grants them again
+    /// Revoke the relationships of a file, at once and on all servers. Only `touch` grants them
+    /// again
     Delete(FileFlags),
-    /// Revoke all relationships of a subject, including those that it is about to get as a creator, and print them
+    /// Revoke all relationships of a subject, including those that it is about to get as a creator,
+    /// and print them
     RemoveSubject {
         #[command(flatten)]
         database: DatabaseFlag,
@@ -39,9 +41,11 @@ pub(super) enum Command {
     Export(DatabaseFlag),
     /// Print the revoked relationships, in the same format
     Revoked(DatabaseFlag),
-    /// Print the differences between the database and SpiceDB; the exit status is 3 if there are any
+    /// Print the differences between the database and SpiceDB; the exit status is 3 if there are
+    /// any
     Compare(spicedb::Flags),
-    /// Make SpiceDB equal to the database, as after a restore. Prints the differences, and asks first
+    /// Make SpiceDB equal to the database, as after a restore. Prints the differences, and asks
+    /// first
     TakeOver(spicedb::TakeOverFlags),
 }
 
@@ -63,13 +67,19 @@ pub(super) fn run(command: Command) -> CommandResult {
         Command::Delete(FileFlags { database, author, file }) => {
             revoke(&database.into_database()?, &file, &author.into_actor("DeleteRelationships"))
         }
-        Command::RemoveSubject { database, author, subject } => {
-            remove_subject(&database.into_database()?, &subject, &author.into_actor("RemoveSubject"))
-        }
+        Command::RemoveSubject { database, author, subject } => remove_subject(
+            &database.into_database()?,
+            &subject,
+            &author.into_actor("RemoveSubject"),
+        ),
         Command::Compare(flags) => spicedb::compare(flags),
         Command::TakeOver(flags) => spicedb::take_over(flags),
-        Command::Export(database) => read_database(database, async |store| print_document(&store.load().await?)),
-        Command::Revoked(database) => read_database(database, async |store| print_document(&store.revoked().await?)),
+        Command::Export(database) => {
+            read_database(database, async |store| print_document(&store.load().await?))
+        }
+        Command::Revoked(database) => {
+            read_database(database, async |store| print_document(&store.revoked().await?))
+        }
     }
 }
 
@@ -78,9 +88,15 @@ fn grant(location: &Location, file: &Path, actor: &Actor) -> CommandResult {
     refuse(file, &content.ineffective)?;
     change_database(location, async |store| {
         let relationships: Vec<_> = content.effective.iter().map(ToString::to_string).collect();
-        let restored = store.change_access(AccessChange::Grant(&relationships), actor).await?.restored;
-        let restored: Vec<_> = restored.iter().map(|text| format!("no longer revoked: {text}\n")).collect();
-        print(&format!("{}relationships added or already present: {}\n", restored.concat(), content.effective.len()))
+        let restored =
+            store.change_access(AccessChange::Grant(&relationships), actor).await?.restored;
+        let restored: Vec<_> =
+            restored.iter().map(|text| format!("no longer revoked: {text}\n")).collect();
+        print(&format!(
+            "{}relationships added or already present: {}\n",
+            restored.concat(),
+            content.effective.len()
+        ))
     })
 }
 
@@ -91,16 +107,25 @@ fn revoke(location: &Location, file: &Path, actor: &Actor) -> CommandResult {
         let mut relationships: BTreeSet<_> = effective.iter().map(ToString::to_string).collect();
         if !respelled.is_empty() || !ineffective.is_empty() {
             // Earlier versions stored such ids as they were written.
-            let stored: HashSet<_> = store.load().await?.into_iter().chain(store.revoked().await?).collect();
-            refuse(file, ineffective.iter().filter(|line| !stored.contains(&line.relationship.to_string())))?;
-            let as_written = respelled.iter().chain(ineffective.iter().map(|line| &line.relationship));
-            relationships.extend(as_written.map(ToString::to_string).filter(|text| stored.contains(text)));
+            let stored: HashSet<_> =
+                store.load().await?.into_iter().chain(store.revoked().await?).collect();
+            refuse(
+                file,
+                ineffective.iter().filter(|line| !stored.contains(&line.relationship.to_string())),
+            )?;
+            let as_written =
+                respelled.iter().chain(ineffective.iter().map(|line| &line.relationship));
+            relationships
+                .extend(as_written.map(ToString::to_string).filter(|text| stored.contains(text)));
         }
         let relationships = Vec::from_iter(relationships);
         let absent = store.absent(&relationships).await?;
         store.change_access(AccessChange::Revoke(&relationships), actor).await?;
         warn_of_absent(location, &absent);
-        print(&format!("relationships deleted or already absent: {}\n", effective.len() + ineffective.len()))
+        print(&format!(
+            "relationships deleted or already absent: {}\n",
+            effective.len() + ineffective.len()
+        ))
     })
 }
 
@@ -111,15 +136,18 @@ fn remove_subject(location: &Location, subject: &Subject, actor: &Actor) -> Comm
         let mut count = 0;
         // The subject can create more until the first round is committed.
         loop {
-            // An event leaves the outbox only after its relationships are stored, so this order misses none.
-            let pending: Vec<_> = pending_grants(store, subject).await?.iter().map(ToString::to_string).collect();
+            // An event leaves the outbox only after its relationships are stored, so this order
+            // misses none.
+            let pending: Vec<_> =
+                pending_grants(store, subject).await?.iter().map(ToString::to_string).collect();
             let removal = AccessChange::RemoveSubject { subject: &text, pending: &pending };
             let revoked = store.change_access(removal, actor).await?.changed;
             if revoked.is_empty() {
                 break;
             }
             count += revoked.len();
-            let lines: Vec<_> = revoked.iter().map(|relationship| format!("revoked: {relationship}\n")).collect();
+            let lines: Vec<_> =
+                revoked.iter().map(|relationship| format!("revoked: {relationship}\n")).collect();
             print(&lines.concat())?;
         }
         if count == 0 {
@@ -140,13 +168,16 @@ fn parse_subject(text: &str) -> Result<Subject, String> {
     if !known.contains(&object_type) {
         return Err(format!("`{object_type}` is not a type; use one of {}", known.join(", ")));
     }
-    if let Some(relation) = subject.relation().filter(|name| !schema.members(object_type).any(|known| known == *name)) {
+    if let Some(relation) =
+        subject.relation().filter(|name| !schema.members(object_type).any(|known| known == *name))
+    {
         return Err(format!("`{object_type}` has no relation `{relation}`"));
     }
     Ok(subject)
 }
 
-/// This is no error, since a revocation can be repeated, or precede the event that would grant the relationship.
+/// This is no error, since a revocation can be repeated, or precede the event that would grant the
+/// relationship.
 fn warn_of_absent(location: &Location, absent: &[String]) {
     for relationship in absent {
         warn(&format!("`{relationship}` was not granted in `{location}`; {SPELLING_HELP}"));

@@ -22,7 +22,9 @@ pub(super) fn run(flags: ServeFlags) -> CommandResult {
 
 async fn serve(settings: Settings, options: Options) -> Result<(), CommandError> {
     let mut signals = Signals::listen()?;
-    let Some(started) = signals.unless_stopped(start_with_options(settings, options)).await else { return Ok(()) };
+    let Some(started) = signals.unless_stopped(start_with_options(settings, options)).await else {
+        return Ok(());
+    };
     let server = started?;
     print(&format!("listening on http://{}\n", server.address()))?;
     loop {

@@ -44,7 +44,8 @@ pub(super) fn compare(Flags { database, spicedb }: Flags) -> CommandResult {
 }
 
 pub(super) fn take_over(TakeOverFlags { engines, author, yes }: TakeOverFlags) -> CommandResult {
-    let (options, location) = (required_options(engines.spicedb)?, engines.database.into_database()?);
+    let (options, location) =
+        (required_options(engines.spicedb)?, engines.database.into_database()?);
     let actor = author.into_actor("TakeOverSpiceDb");
     // A mistake in the URL must not create an empty database that SpiceDB then follows.
     require_database(&location)?;
@@ -85,8 +86,12 @@ fn describe(comparison: &Comparison) -> String {
     }
     let (surplus, missing) = (&comparison.only_in_spicedb, &comparison.only_in_database);
     let mut text = String::new();
-    surplus.iter().for_each(|relationship| text.push_str(&format!("only in SpiceDB: {relationship}\n")));
-    missing.iter().for_each(|relationship| text.push_str(&format!("only in the database: {relationship}\n")));
+    surplus
+        .iter()
+        .for_each(|relationship| text.push_str(&format!("only in SpiceDB: {relationship}\n")));
+    missing
+        .iter()
+        .for_each(|relationship| text.push_str(&format!("only in the database: {relationship}\n")));
     if comparison.is_behind {
         text.push_str("the database is behind SpiceDB, so its servers do not serve\n");
     }
@@ -96,9 +101,14 @@ fn describe(comparison: &Comparison) -> String {
 fn confirm() -> Result<(), Failure> {
     let (input, mut output) = (std::io::stdin(), std::io::stderr());
     if !input.is_terminal() {
-        return Err(Failure::new("nothing was changed, since there is no terminal to ask on; confirm with `--yes`"));
+        return Err(Failure::new(
+            "nothing was changed, since there is no terminal to ask on; confirm with `--yes`",
+        ));
     }
-    write!(output, "Servers on any other copy of this database will stop serving. Take SpiceDB over? [y/N] ")?;
+    write!(
+        output,
+        "Servers on any other copy of this database will stop serving. Take SpiceDB over? [y/N] "
+    )?;
     let mut answer = String::new();
     input.read_line(&mut answer)?;
     let agrees = matches!(answer.trim().to_ascii_lowercase().as_str(), "y" | "yes");

@@ -9,12 +9,13 @@ use std::time::Duration;
 use tokio::sync::watch;
 use tokio::task::{JoinHandle, JoinSet};
 
-/// How often the head of the audit log is written to the log. Whoever controls the database can rewrite the whole hash
-/// chain, but then it no longer agrees with the heads that were logged before.
+/// How often the head of the audit log is written to the log. Whoever controls the database can
+/// rewrite the whole hash chain, but then it no longer agrees with the heads that were logged
+/// before.
 const AUDIT_HEAD_INTERVAL: Duration = Duration::from_mins(1);
 
-/// The consumer of the outbox, the reload of token keys, the hash chain with the log of its heads, and the copy to
-/// SpiceDB.
+/// The consumer of the outbox, the reload of token keys, the hash chain with the log of its heads,
+/// and the copy to SpiceDB.
 #[derive(Debug)]
 pub(super) struct Background {
     stop_outbox: watch::Sender<bool>,
@@ -23,7 +24,12 @@ pub(super) struct Background {
 }
 
 impl Background {
-    pub(super) fn start(store: Database, checker: AnyChecker, verifier: TokenVerifier, outbox: SyncOptions) -> Self {
+    pub(super) fn start(
+        store: Database,
+        checker: AnyChecker,
+        verifier: TokenVerifier,
+        outbox: SyncOptions,
+    ) -> Self {
         let (stop_outbox, stopped) = watch::channel(false);
         let mut watches = JoinSet::new();
         watches.spawn(verifier.watch());
@@ -36,7 +42,8 @@ impl Background {
         Self { stop_outbox, outbox: tokio::spawn(sync.run(stopped)), watches }
     }
 
-    /// Stops all tasks. The consumer of the outbox first completes the events that it is working on.
+    /// Stops all tasks. The consumer of the outbox first completes the events that it is working
+    /// on.
     pub(super) async fn stop(mut self) {
         self.watches.abort_all();
         let _ = self.stop_outbox.send(true);

@@ -25,7 +25,8 @@ use tokio::net::TcpListener;
 
 /// The document that clients are written against: the contract with all shorthands expanded.
 const DOCUMENT: &str = include_str!("../../../../../generated/provider-bundles/openapi.json");
-const AUTHORIZATION_SCHEMA: &str = include_str!("../../../../../contracts/provider-bundles/authz.zed");
+const AUTHORIZATION_SCHEMA: &str =
+    include_str!("../../../../../contracts/provider-bundles/authz.zed");
 
 /// Parses the authorization schema of the contract.
 pub(crate) fn schema() -> Result<Arc<Schema>, Failure> {
@@ -38,9 +39,15 @@ pub async fn start(settings: Settings) -> Result<RunningServer, Failure> {
 }
 
 /// Starts a server. It accepts requests when this returns.
-pub async fn start_with_options(settings: Settings, options: Options) -> Result<RunningServer, Failure> {
-    let verifier =
-        TokenVerifier::open_with(settings.keys.clone(), settings.expected.clone(), options.token_rules.clone())?;
+pub async fn start_with_options(
+    settings: Settings,
+    options: Options,
+) -> Result<RunningServer, Failure> {
+    let verifier = TokenVerifier::open_with(
+        settings.keys.clone(),
+        settings.expected.clone(),
+        options.token_rules.clone(),
+    )?;
     let store = open_database(&settings, &options).await?;
     let started = Box::pin(start_on(store.clone(), &settings, &options, verifier)).await;
     if started.is_err() {
@@ -65,8 +72,11 @@ async fn start_on(
         }
         None => AnyChecker::Embedded(LiveGraph::load(store.clone(), schema()?).await?),
     };
-    let relationships =
-        RelationshipsFile { path: settings.relationships.clone(), store: store.clone(), checker: checker.clone() };
+    let relationships = RelationshipsFile {
+        path: settings.relationships.clone(),
+        store: store.clone(),
+        checker: checker.clone(),
+    };
     relationships.load().await?;
     let listener = bind(settings).await?;
     let address = listener.local_addr()?;
@@ -74,7 +84,11 @@ async fn start_on(
     let own = ServiceMetrics::new();
     let service = Composition {
         store: store.clone(),
-        checker: Arc::new(MeasuredChecker { checker: checker.clone(), lock: lock.status(), metrics: own.clone() }),
+        checker: Arc::new(MeasuredChecker {
+            checker: checker.clone(),
+            lock: lock.status(),
+            metrics: own.clone(),
+        }),
         authenticator: BearerAuthenticator(verifier.clone()),
         cursors,
         options: service_options(settings),
@@ -86,7 +100,12 @@ async fn start_on(
             own.register(registry);
             checker.register_metrics(registry);
         }),
-        probe: EngineProbe { store: store.clone(), checker: checker.clone(), lock: lock.status(), metrics: own },
+        probe: EngineProbe {
+            store: store.clone(),
+            checker: checker.clone(),
+            lock: lock.status(),
+            metrics: own,
+        },
         limits: settings.limits,
     };
     let outbox = SyncOptions { interval: settings.outbox_interval, ..SyncOptions::default() };
@@ -97,7 +116,10 @@ async fn start_on(
 }
 
 fn location(settings: &Settings, options: &Options) -> Location {
-    options.postgres.clone().map_or_else(|| Location::File(settings.database.clone()), Location::Server)
+    options
+        .postgres
+        .clone()
+        .map_or_else(|| Location::File(settings.database.clone()), Location::Server)
 }
 
 async fn open_database(settings: &Settings, options: &Options) -> Result<Database, Failure> {
@@ -109,18 +131,21 @@ async fn open_database(settings: &Settings, options: &Options) -> Result<Databas
     })
 }
 
-/// Replicas have no folder in common, so without a configured file they keep their keys in PostgreSQL.
+/// Replicas have no folder in common, so without a configured file they keep their keys in
+/// PostgreSQL.
 async fn load_cursor_keys(store: &Database, settings: &Settings) -> Result<CursorKeys, Failure> {
     let (Database::Postgres(postgres), None) = (store, &settings.cursor_keys) else {
         return cursor_keys::load(settings.cursor_keys.as_deref(), &settings.database);
     };
     let text = postgres.cursor_keys(&CursorKeys::generate("1")?).await?;
-    CursorKeys::parse(&text).map_err(|error| Failure::new(format!("the cursor keys in the database: {error}")))
+    CursorKeys::parse(&text)
+        .map_err(|error| Failure::new(format!("the cursor keys in the database: {error}")))
 }
 
 async fn bind(settings: &Settings) -> Result<TcpListener, Failure> {
     TcpListener::bind(&*settings.listen).await.map_err(|error| {
-        let addresses = settings.listen.iter().map(ToString::to_string).collect::<Vec<_>>().join(", ");
+        let addresses =
+            settings.listen.iter().map(ToString::to_string).collect::<Vec<_>>().join(", ");
         Failure::new(format!("cannot listen on {addresses}: {error}"))
     })
 }

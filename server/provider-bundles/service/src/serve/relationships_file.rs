@@ -7,8 +7,8 @@ use counterpart_relationships::Relationship;
 use counterpart_store::{AccessChange, Actor, Database, RelationshipLog};
 use std::path::PathBuf;
 
-/// Adds the relationships of a file, except those that were revoked. It never removes any: `relationships delete` does
-/// that.
+/// Adds the relationships of a file, except those that were revoked. It never removes any:
+/// `relationships delete` does that.
 #[derive(Debug)]
 pub(super) struct RelationshipsFile {
     pub(super) path: Option<PathBuf>,
@@ -28,7 +28,10 @@ impl RelationshipsFile {
         }
         let mut count = content.effective.len();
         for relationship in self.store.revoked().await? {
-            if relationship.parse::<Relationship>().is_ok_and(|revoked| content.effective.contains(&revoked)) {
+            if relationship
+                .parse::<Relationship>()
+                .is_ok_and(|revoked| content.effective.contains(&revoked))
+            {
                 count -= 1;
                 let help = "remove it from the file, or grant it again with `relationships touch`";
                 tracing::warn!(%file, %relationship, "a relationship stays revoked; {help}");

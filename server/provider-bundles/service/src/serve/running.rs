@@ -39,10 +39,11 @@ impl RunningServer {
         }
     }
 
-    /// Stops accepting connections, completes running requests within the drain timeout, and closes the database.
+    /// Stops accepting connections, completes running requests within the drain timeout, and closes
+    /// the database.
     ///
-    /// Acknowledged changes are durable before their response is sent, so none is lost even if the process is killed
-    /// while this runs.
+    /// Acknowledged changes are durable before their response is sent, so none is lost even if the
+    /// process is killed while this runs.
     pub async fn stop(self) {
         tracing::info!("shutting down");
         self.http.drain().await;

@@ -1,4 +1,5 @@
-//! Flags, and the environment variables with the same meaning. The doc comments are the texts of `--help`.
+//! Flags, and the environment variables with the same meaning. The doc comments are the texts of
+//! `--help`.
 
 use counterpart_identity::flags::{Audience, RuleFlags, TokenFlags};
 
@@ -12,8 +13,8 @@ impl Audience for ProviderBundles {
 /// For commands that only need the database.
 #[derive(Debug, Clone, clap::Args)]
 pub(crate) struct DatabaseFlag {
-    /// Database, as `sqlite://path` or `postgres://user:password@host/name`; `serve` and `migrate` create the file or
-    /// the tables if they are missing [required]
+    /// Database, as `sqlite://path` or `postgres://user:password@host/name`; `serve` and `migrate`
+    /// create the file or the tables if they are missing [required]
     #[arg(long, env = "COUNTERPART_DATABASE_URL", value_name = "URL", hide_env_values = true)]
     pub(super) database_url: Option<String>,
 }
@@ -35,14 +36,15 @@ pub(crate) struct ServeFlags {
     pub(super) token: TokenFlags<ProviderBundles>,
     #[command(flatten)]
     pub(super) rules: RuleFlags,
-    /// File with the public keys that verify tokens: a JSON Web Key Set whose keys each have a `kid`. Reloaded
-    /// when it changes. Without this file and a secret, the keys of an issuer that is a URL are found by OpenID Connect
-    /// Discovery; the variable SSL_CERT_FILE can name its private authority
+    /// File with the public keys that verify tokens: a JSON Web Key Set whose keys each have a
+    /// `kid`. Reloaded when it changes. Without this file and a secret, the keys of an issuer that
+    /// is a URL are found by OpenID Connect Discovery; the variable SSL_CERT_FILE can name its
+    /// private authority
     #[arg(long, env = "COUNTERPART_JWKS_FILE", value_name = "FILE")]
     pub(super) jwks_file: Option<String>,
-    /// File with the keys that encrypt pagination cursors, one `id:base64url(32 bytes)` per line; the first key encrypts,
-    /// all of them decrypt [default: the database file with `.cursor-keys` appended, created if it is missing; keys
-    /// in the database on PostgreSQL]
+    /// File with the keys that encrypt pagination cursors, one `id:base64url(32 bytes)` per line;
+    /// the first key encrypts, all of them decrypt [default: the database file with `.cursor-keys`
+    /// appended, created if it is missing; keys in the database on PostgreSQL]
     #[arg(long, env = "COUNTERPART_CURSOR_KEYS_FILE", value_name = "FILE")]
     pub(super) cursor_keys_file: Option<String>,
     /// Relationships file (SpiceDB YAML); loaded at startup and on SIGHUP
@@ -54,8 +56,8 @@ pub(crate) struct ServeFlags {
     /// Whether the API is available; with `off`, every operation responds with 501 [default: on]
     #[arg(long, env = "COUNTERPART_PROVIDER_BUNDLES", value_name = "on|off")]
     pub(super) provider_bundles: Option<String>,
-    /// Beginning of the `type` of each problem, to which its code is appended with `-` for `_`, such as the address of
-    /// your documentation [default: `https://errors.example.com/`]
+    /// Beginning of the `type` of each problem, to which its code is appended with `-` for `_`,
+    /// such as the address of your documentation [default: `https://errors.example.com/`]
     #[arg(long, env = "COUNTERPART_PROBLEM_TYPE_BASE", value_name = "URL")]
     pub(super) problem_type_base: Option<String>,
     /// Format of the log on standard error: `text` or `json` [default: text]
@@ -65,8 +67,8 @@ pub(crate) struct ServeFlags {
 
 #[derive(Debug, Clone, clap::Args)]
 pub(crate) struct SpiceDbFlags {
-    /// gRPC address of a SpiceDB that decides access, such as `https://spicedb:50051`; several replicas need it
-    /// [default: the embedded checker]
+    /// gRPC address of a SpiceDB that decides access, such as `https://spicedb:50051`; several
+    /// replicas need it [default: the embedded checker]
     #[arg(
         id = "spicedb_url",
         long = "spicedb-url",
@@ -83,8 +85,14 @@ pub(crate) struct SpiceDbFlags {
         value_name = "FILE"
     )]
     pub(super) token_file: Option<String>,
-    /// File with the authority (PEM) that has signed the certificate of SpiceDB [default: those of the system]
-    #[arg(id = "spicedb_ca_file", long = "spicedb-ca-file", env = "COUNTERPART_SPICEDB_CA_FILE", value_name = "FILE")]
+    /// File with the authority (PEM) that has signed the certificate of SpiceDB [default: those of
+    /// the system]
+    #[arg(
+        id = "spicedb_ca_file",
+        long = "spicedb-ca-file",
+        env = "COUNTERPART_SPICEDB_CA_FILE",
+        value_name = "FILE"
+    )]
     pub(super) ca_file: Option<String>,
     /// Time after which a check with SpiceDB fails with `authz_unavailable` [default: 5s]
     #[arg(

@@ -1,6 +1,7 @@
 //! Settings of the provider-bundle service.
 //!
-//! `flags` declares flags and variables, and `parse` turns their text into [`Settings`] and [`Options`].
+//! `flags` declares flags and variables, and `parse` turns their text into [`Settings`] and
+//! [`Options`].
 
 mod flags;
 mod parse;

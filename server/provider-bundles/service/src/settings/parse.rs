@@ -14,20 +14,25 @@ impl ServeFlags {
     pub(crate) fn into_settings(self) -> Result<(Settings, Options), InvalidSettings> {
         let mut check = SettingsCheck::default();
         let listen = check.take(parse_listen(self.listen.as_deref().unwrap_or("127.0.0.1:8080")));
-        let database = check.take(parse_database_url(DATABASE_URL, self.database.database_url.as_deref()));
-        let connections = check.take(self.database_connections.as_deref().map(parse_connections).transpose());
+        let database =
+            check.take(parse_database_url(DATABASE_URL, self.database.database_url.as_deref()));
+        let connections =
+            check.take(self.database_connections.as_deref().map(parse_connections).transpose());
         let spicedb = check.take(self.spicedb.into_options());
         let keys = check.take(self.token.key_source(self.jwks_file));
         let token_rules = check.take(self.rules.apply(TokenRules::for_relationships()));
         let expected = check.take(self.token.expected_claims());
-        let cursor_keys = check.take(parse_path("COUNTERPART_CURSOR_KEYS_FILE", self.cursor_keys_file));
-        let relationships = check.take(parse_path("COUNTERPART_RELATIONSHIPS_FILE", self.relationships_file));
+        let cursor_keys =
+            check.take(parse_path("COUNTERPART_CURSOR_KEYS_FILE", self.cursor_keys_file));
+        let relationships =
+            check.take(parse_path("COUNTERPART_RELATIONSHIPS_FILE", self.relationships_file));
         let outbox_interval = check.take(parse_duration(
             "COUNTERPART_OUTBOX_INTERVAL (--outbox-interval)",
             self.outbox_interval.as_deref().unwrap_or("200ms"),
         ));
         let api = check.take(parse_api_switch(self.provider_bundles.as_deref()));
-        let problem_type_base = check.take(self.problem_type_base.as_deref().map(ProblemTypeBase::parse).transpose());
+        let problem_type_base =
+            check.take(self.problem_type_base.as_deref().map(ProblemTypeBase::parse).transpose());
         let log = check.take(LogFormat::parse(self.log.as_deref()));
         let settings = || {
             let (database, postgres) = match database? {
@@ -75,22 +80,27 @@ impl SpiceDbFlags {
         const CA_FILE: &str = "COUNTERPART_SPICEDB_CA_FILE (--spicedb-ca-file)";
         let Some(url) = self.url else {
             // Otherwise a misspelt name would select the embedded checker without a word.
-            let has_others = self.token_file.is_some() || self.ca_file.is_some() || self.timeout.is_some();
+            let has_others =
+                self.token_file.is_some() || self.ca_file.is_some() || self.timeout.is_some();
             return if has_others {
                 Err(format!("{URL} is required by the other settings of SpiceDB"))
             } else {
                 Ok(None)
             };
         };
-        let token_file =
-            parse_path(TOKEN_FILE, self.token_file)?.ok_or_else(|| format!("{TOKEN_FILE} is required for SpiceDB"))?;
-        let mut options =
-            counterpart_spicedb::Options::new(url.trim(), token_file).map_err(|reason| format!("{URL} {reason}"))?;
+        let token_file = parse_path(TOKEN_FILE, self.token_file)?
+            .ok_or_else(|| format!("{TOKEN_FILE} is required for SpiceDB"))?;
+        let mut options = counterpart_spicedb::Options::new(url.trim(), token_file)
+            .map_err(|reason| format!("{URL} {reason}"))?;
         if let Some(path) = parse_path(CA_FILE, self.ca_file)? {
-            options = options.authority_file(path).map_err(|reason| format!("{CA_FILE} {reason}"))?;
+            options =
+                options.authority_file(path).map_err(|reason| format!("{CA_FILE} {reason}"))?;
         }
         if let Some(timeout) = self.timeout {
-            options = options.timeout(parse_duration("COUNTERPART_SPICEDB_TIMEOUT (--spicedb-timeout)", &timeout)?);
+            options = options.timeout(parse_duration(
+                "COUNTERPART_SPICEDB_TIMEOUT (--spicedb-timeout)",
+                &timeout,
+            )?);
         }
         Ok(Some(options))
     }
@@ -100,7 +110,8 @@ impl SpiceDbFlags {
 pub(crate) fn parse_database_url(setting: &str, url: Option<&str>) -> Result<Location, String> {
     let invalid = |reason: &str| {
         format!(
-            "{setting} {reason}; set it to a file, such as `sqlite://bundles.db`, or to `postgres://user@host/name`"
+            "{setting} {reason}; set it to a file, such as `sqlite://bundles.db`, or to \
+             `postgres://user@host/name`"
         )
     };
     // A variable can have the whole content of a file, as from a Secret of Kubernetes.
@@ -108,8 +119,9 @@ pub(crate) fn parse_database_url(setting: &str, url: Option<&str>) -> Result<Loc
     if Address::is_url(url) {
         return url.parse().map(Location::Server).map_err(|error| format!("{setting}: {error}"));
     }
-    let path =
-        url.strip_prefix("sqlite://").ok_or_else(|| invalid("does not begin with `sqlite://` or `postgres://`"))?;
+    let path = url
+        .strip_prefix("sqlite://")
+        .ok_or_else(|| invalid("does not begin with `sqlite://` or `postgres://`"))?;
     if path.is_empty() || path.contains(['?', '#', '\0']) || path.starts_with(":memory:") {
         return Err(invalid("does not contain the path of a file"));
     }
@@ -118,7 +130,10 @@ pub(crate) fn parse_database_url(setting: &str, url: Option<&str>) -> Result<Loc
 
 fn parse_connections(value: &str) -> Result<u32, String> {
     value.parse().ok().filter(|connections| (2..=1000).contains(connections)).ok_or_else(|| {
-        format!("COUNTERPART_DATABASE_CONNECTIONS (--database-connections): `{value}` is not a number from 2 to 1000")
+        format!(
+            "COUNTERPART_DATABASE_CONNECTIONS (--database-connections): `{value}` is not a number \
+             from 2 to 1000"
+        )
     })
 }
 
@@ -134,8 +149,8 @@ fn parse_api_switch(value: Option<&str>) -> Result<ApiSwitch, String> {
     match value {
         None | Some("on") => Ok(ApiSwitch::On),
         Some("off") => Ok(ApiSwitch::Off),
-        Some(other) => {
-            Err(format!("COUNTERPART_PROVIDER_BUNDLES (--provider-bundles): `{other}` is neither `on` nor `off`"))
-        }
+        Some(other) => Err(format!(
+            "COUNTERPART_PROVIDER_BUNDLES (--provider-bundles): `{other}` is neither `on` nor `off`"
+        )),
     }
 }

@@ -24,7 +24,8 @@ fn parse(text: &str) -> Result<(Settings, Options), String> {
 
 #[test]
 fn database_and_secret_are_enough() {
-    let settings = settings("database_url = 'sqlite://data/bundles.db'\njwt_secret_file = 'secret'").unwrap();
+    let settings =
+        settings("database_url = 'sqlite://data/bundles.db'\njwt_secret_file = 'secret'").unwrap();
     assert_eq!(settings.listen, ["127.0.0.1:8080".parse::<SocketAddr>().unwrap()]);
     assert_eq!(settings.database, PathBuf::from("data/bundles.db"));
     assert_eq!(settings.keys, KeySource::Secret("secret".into()));
@@ -70,21 +71,42 @@ fn all_mistakes_are_reported_together() {
     ";
     let invalid = settings(text).unwrap_err();
     assert_eq!(invalid.lines().count(), 8, "{invalid}");
-    for name in ["LISTEN", "DATABASE_URL", "JWKS_FILE", "ISSUER", "CURSOR_KEYS", "INTERVAL", "PROVIDER_BUNDLES", "LOG"]
-    {
+    for name in [
+        "LISTEN",
+        "DATABASE_URL",
+        "JWKS_FILE",
+        "ISSUER",
+        "CURSOR_KEYS",
+        "INTERVAL",
+        "PROVIDER_BUNDLES",
+        "LOG",
+    ] {
         assert!(invalid.contains(name), "{name}: {invalid}");
     }
     let missing = settings("").unwrap_err();
     assert!(
-        missing.contains("COUNTERPART_DATABASE_URL") && missing.contains("COUNTERPART_JWT_SECRET_FILE"),
+        missing.contains("COUNTERPART_DATABASE_URL")
+            && missing.contains("COUNTERPART_JWT_SECRET_FILE"),
         "{missing}"
     );
-    for url in ["bundles.db", "sqlite://", "sqlite::memory:", "sqlite://:memory:", "sqlite://a?mode=memory"] {
-        assert!(settings(&format!("database_url = '{url}'")).unwrap_err().contains("DATABASE_URL"), "{url}");
+    for url in [
+        "bundles.db",
+        "sqlite://",
+        "sqlite::memory:",
+        "sqlite://:memory:",
+        "sqlite://a?mode=memory",
+    ] {
+        assert!(
+            settings(&format!("database_url = '{url}'")).unwrap_err().contains("DATABASE_URL"),
+            "{url}"
+        );
     }
     assert!(settings("problem_type_base = 'docs'").unwrap_err().contains("PROBLEM_TYPE_BASE"));
     for interval in ["0s", "2h", "-1s", "200"] {
-        assert!(settings(&format!("outbox_interval = '{interval}'")).unwrap_err().contains("INTERVAL"), "{interval}");
+        assert!(
+            settings(&format!("outbox_interval = '{interval}'")).unwrap_err().contains("INTERVAL"),
+            "{interval}"
+        );
     }
 }
 
@@ -107,8 +129,12 @@ fn postgres_and_spicedb_are_options() {
         jwt_issuer = 'https://id.example.com'
     ";
     let (settings, options) = parse(text).unwrap();
-    let spicedb = counterpart_spicedb::Options::new("https://spicedb.example.com:50051", "token").unwrap();
-    assert_eq!(options.spicedb, Some(spicedb.authority_file("authority.pem").unwrap().timeout(Duration::from_secs(2))));
+    let spicedb =
+        counterpart_spicedb::Options::new("https://spicedb.example.com:50051", "token").unwrap();
+    assert_eq!(
+        options.spicedb,
+        Some(spicedb.authority_file("authority.pem").unwrap().timeout(Duration::from_secs(2)))
+    );
     assert_eq!(options.postgres_connections, Some(4));
     assert_eq!(settings.keys, KeySource::Issuer("https://id.example.com".into()));
     let printed = format!("{settings:?} {options:?}");
@@ -121,9 +147,18 @@ fn mistakes_about_engines_are_named_without_secrets() {
         ("spicedb_url = 'http://a'", "TOKEN_FILE (--spicedb-token-file) is required"),
         ("spicedb_token_file = 'a'", "SPICEDB_URL (--spicedb-url) is required"),
         ("spicedb_url = 'a:50051'\nspicedb_token_file = 'a'", "begins with `https://`"),
-        ("spicedb_url = 'https://hunter22@a'\nspicedb_token_file = 'a'", "only contain a host and a port"),
-        ("spicedb_url = 'http://a'\nspicedb_token_file = 'a'\nspicedb_ca_file = 'b'", "no effect without TLS"),
-        ("spicedb_url = 'http://a'\nspicedb_token_file = 'a'\nspicedb_timeout = '0s'", "SPICEDB_TIMEOUT"),
+        (
+            "spicedb_url = 'https://hunter22@a'\nspicedb_token_file = 'a'",
+            "only contain a host and a port",
+        ),
+        (
+            "spicedb_url = 'http://a'\nspicedb_token_file = 'a'\nspicedb_ca_file = 'b'",
+            "no effect without TLS",
+        ),
+        (
+            "spicedb_url = 'http://a'\nspicedb_token_file = 'a'\nspicedb_timeout = '0s'",
+            "SPICEDB_TIMEOUT",
+        ),
         ("database_connections = 0", "DATABASE_CONNECTIONS"),
         ("database_url = 'postgres://a:hunter22@db:port/a'", "DATABASE_URL (--database-url): "),
         ("database_url = 'postgress://a:hunter22@db/a'", "does not begin with"),
@@ -136,5 +171,8 @@ fn mistakes_about_engines_are_named_without_secrets() {
 #[test]
 fn a_database_url_can_be_the_content_of_a_file() {
     let read = |url: &str| parse_database_url("--to", Some(url)).unwrap().to_string();
-    assert_eq!(read("\u{feff}postgres://bundles@db/bundles\r\n"), read("postgres://bundles@db/bundles"));
+    assert_eq!(
+        read("\u{feff}postgres://bundles@db/bundles\r\n"),
+        read("postgres://bundles@db/bundles")
+    );
 }

@@ -57,13 +57,17 @@ impl Serving {
     fn get(&self, path: &str, token: &str) -> String {
         let mut stream = TcpStream::connect(&self.address).unwrap();
         let head = "Host: test\r\nConnection: close";
-        write!(stream, "GET {path} HTTP/1.1\r\n{head}\r\nAuthorization: bearer {token}\r\n\r\n").unwrap();
+        write!(stream, "GET {path} HTTP/1.1\r\n{head}\r\nAuthorization: bearer {token}\r\n\r\n")
+            .unwrap();
         let mut answer = String::new();
         stream.read_to_string(&mut answer).unwrap();
         answer
     }
     fn signal(&self, name: &str) {
-        let sent = Command::new("sh").args(["-c", &format!("kill -{name} {}", self.child.id())]).status().unwrap();
+        let sent = Command::new("sh")
+            .args(["-c", &format!("kill -{name} {}", self.child.id())])
+            .status()
+            .unwrap();
         assert!(sent.success());
     }
     /// Waits for the process to end, and returns its exit status and its log.
@@ -83,10 +87,14 @@ fn serve_runs_until_a_signal_and_logs_no_secret() {
     for (signal, log) in [("TERM", "text"), ("INT", "json")] {
         let world = World::new();
         let serving = world.serve(log);
-        let token = text(&world.run(&["token", "--subject", "ada", "--ttl", "5m"]).stdout).trim().to_owned();
+        let token = text(&world.run(&["token", "--subject", "ada", "--ttl", "5m"]).stdout)
+            .trim()
+            .to_owned();
         assert!(serving.get("/v1/provider-bundles", &token).starts_with("HTTP/1.1 200 "));
         assert!(serving.get("/v1/provider-bundles", &token[1..]).starts_with("HTTP/1.1 401 "));
-        assert!(serving.get("/v1/clouds?cursor=secret-cursor", &token).starts_with("HTTP/1.1 400 "));
+        assert!(
+            serving.get("/v1/clouds?cursor=secret-cursor", &token).starts_with("HTTP/1.1 400 ")
+        );
         serving.signal("HUP");
         serving.signal("USR1");
         assert!(serving.get("/healthz", &token).starts_with("HTTP/1.1 200 "));
@@ -105,7 +113,8 @@ fn serve_runs_until_a_signal_and_logs_no_secret() {
 #[test]
 fn flags_override_variables_and_variables_override_the_file() {
     let world = World::new();
-    fs::write(world.file("settings.toml"), "listen = 'from the file'\nlog = 'from the file'\n").unwrap();
+    fs::write(world.file("settings.toml"), "listen = 'from the file'\nlog = 'from the file'\n")
+        .unwrap();
     let with = |flags: &[&str], variable: Option<&str>| {
         let mut command = world.command(&[&["serve", "--config", "settings.toml"], flags].concat());
         command.envs(variable.map(|value| ("COUNTERPART_LISTEN", value)));
@@ -116,28 +125,42 @@ fn flags_override_variables_and_variables_override_the_file() {
     let file = with(&[], None);
     assert!(file.matches("from the file").count() == 2, "{file}");
     assert!(with(&[], Some("from the environment")).contains("`from the environment`"));
-    assert!(with(&["--listen", "from the flag"], Some("from the environment")).contains("`from the flag`"));
+    assert!(
+        with(&["--listen", "from the flag"], Some("from the environment"))
+            .contains("`from the flag`")
+    );
     fs::write(world.file("settings.toml"), "secret = 'x'\n").unwrap();
     assert!(with(&[], None).contains("unknown field `secret`"));
     let nothing = world.bare(&["serve"]).output().unwrap();
     assert_eq!(nothing.status.code(), Some(2));
     let nothing = text(&nothing.stderr);
-    assert!(nothing.contains("COUNTERPART_DATABASE_URL") && nothing.contains("COUNTERPART_JWKS_FILE"), "{nothing}");
+    assert!(
+        nothing.contains("COUNTERPART_DATABASE_URL") && nothing.contains("COUNTERPART_JWKS_FILE"),
+        "{nothing}"
+    );
 }
 
 #[test]
 fn a_failed_start_reports_the_reason() {
     let world = World::new();
     let failed = |variable: (&str, &str)| {
-        let output = world.command(&["serve", "--listen", "127.0.0.1:0"]).envs([variable]).output().unwrap();
+        let output =
+            world.command(&["serve", "--listen", "127.0.0.1:0"]).envs([variable]).output().unwrap();
         assert_eq!(output.status.code(), Some(1));
         text(&output.stderr)
     };
     assert!(failed(("COUNTERPART_JWT_SECRET_FILE", "missing")).contains("missing"));
-    assert!(failed(("COUNTERPART_DATABASE_URL", "sqlite://no/such/folder/bundles.db")).contains("does not exist"));
+    assert!(
+        failed(("COUNTERPART_DATABASE_URL", "sqlite://no/such/folder/bundles.db"))
+            .contains("does not exist")
+    );
     assert!(failed(("COUNTERPART_CURSOR_KEYS_FILE", "secret")).contains("line 1"));
-    fs::write(world.file("broken.db"), "this is no database, however long it is".repeat(100)).unwrap();
-    assert!(failed(("COUNTERPART_DATABASE_URL", "sqlite://broken.db")).contains("damaged or not a database"));
+    fs::write(world.file("broken.db"), "this is no database, however long it is".repeat(100))
+        .unwrap();
+    assert!(
+        failed(("COUNTERPART_DATABASE_URL", "sqlite://broken.db"))
+            .contains("damaged or not a database")
+    );
 }
 
 #[test]
@@ -165,7 +188,8 @@ fn commands_read_and_change_the_database() {
     assert!(done(&["migrate"], 1).contains("in use by another process"));
     assert_eq!(done(&["relationships", "export"], 0), document);
     assert!(done(&["audit", "list"], 0).contains("\tuser:ada\tprovider_bundle\t0\t"));
-    let row: serde_json::Value = serde_json::from_str(done(&["audit", "export"], 0).lines().last().unwrap()).unwrap();
+    let row: serde_json::Value =
+        serde_json::from_str(done(&["audit", "export"], 0).lines().last().unwrap()).unwrap();
     assert_eq!((row["sequence"].as_i64(), row["decision"].as_str()), (Some(2), Some("granted")));
     assert_eq!(done(&["outbox", "list"], 0), "");
     done(&["backup", "copy.db"], 0);
@@ -173,7 +197,10 @@ fn commands_read_and_change_the_database() {
     assert_eq!(serving.end().0, Some(0));
 
     assert_eq!(done(&["outbox", "redrive"], 0), "events to retry: 0\n");
-    assert!(done(&["audit", "verify", "--database-url", "sqlite://copy.db"], 0).starts_with("sound: 2 rows"));
+    assert!(
+        done(&["audit", "verify", "--database-url", "sqlite://copy.db"], 0)
+            .starts_with("sound: 2 rows")
+    );
     done(&["relationships", "delete", "relationships.yaml"], 0);
     assert_eq!(done(&["relationships", "export"], 0), "relationships: |-\n");
     fs::write(world.file("wrong.yaml"), "relationships: |-\n\n  nonsense\n").unwrap();

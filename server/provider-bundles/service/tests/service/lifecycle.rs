@@ -13,11 +13,13 @@ async fn create(address: std::net::SocketAddr, slug: &str) {
     let whole = request("POST /v1/provider-bundles", "ada", "Connection: close\r\n", &bundle(slug));
     let answer = send(address, &whole).await;
     assert!(answer.starts_with("HTTP/1.1 201 "), "{answer}");
-    let is_listed = async || get(address, "/v1/provider-bundles?limit=200", "ada").await.contains(slug);
+    let is_listed =
+        async || get(address, "/v1/provider-bundles?limit=200", "ada").await.contains(slug);
     eventually("the bundle is listed", is_listed).await;
 }
 
-/// A child process that another test is starting shares the listener until it has loaded its program.
+/// A child process that another test is starting shares the listener until it has loaded its
+/// program.
 async fn wait_until_closed(address: std::net::SocketAddr) {
     eventually("the port is closed", async || TcpStream::connect(address).await.is_err()).await;
 }
@@ -30,11 +32,14 @@ async fn created_bundles_and_cursors_survive_a_restart() {
         create(running.address(), slug).await;
     }
     let page = get(running.address(), "/v1/provider-bundles?limit=1", "ada").await;
-    let cursor = page.split_once(r#""next_cursor":""#).unwrap().1.split('"').next().unwrap().to_owned();
+    let cursor =
+        page.split_once(r#""next_cursor":""#).unwrap().1.split('"').next().unwrap().to_owned();
     running.stop().await;
 
     let running = world.start().await;
-    let page = get(running.address(), &format!("/v1/provider-bundles?limit=1&cursor={cursor}"), "ada").await;
+    let page =
+        get(running.address(), &format!("/v1/provider-bundles?limit=1&cursor={cursor}"), "ada")
+            .await;
     assert!(page.contains(r#""slug":"two""#), "{page}");
     check(
         &get(running.address(), &format!("/v1/provider-bundles?cursor={cursor}"), "bob").await,
@@ -52,7 +57,8 @@ async fn stop_waits_for_running_requests() {
     let mut idle = connect(address).await;
     idle.write_all(request("GET /v1/clouds", "ada", "", "").as_bytes()).await.unwrap();
     assert!(some(&mut idle).await.starts_with("HTTP/1.1 200 "));
-    let whole = request("POST /v1/provider-bundles", "ada", "Expect: 100-continue\r\n", &bundle("late"));
+    let whole =
+        request("POST /v1/provider-bundles", "ada", "Expect: 100-continue\r\n", &bundle("late"));
     let (early, late) = whole.split_at(whole.len() - 10);
     let mut stream = connect(address).await;
     stream.write_all(early.as_bytes()).await.unwrap();
@@ -66,19 +72,25 @@ async fn stop_waits_for_running_requests() {
     assert!(!stopping.is_finished());
     stream.write_all(late.as_bytes()).await.unwrap();
     let answer = rest(&mut stream).await;
-    assert!(answer.starts_with("HTTP/1.1 201 ") && answer.contains("connection: close\r\n"), "{answer}");
+    assert!(
+        answer.starts_with("HTTP/1.1 201 ") && answer.contains("connection: close\r\n"),
+        "{answer}"
+    );
     stopping.await.unwrap();
 
     let running = world.start().await;
     create(running.address(), "later").await;
-    assert!(get(running.address(), "/v1/provider-bundles", "ada").await.contains(r#""slug":"late""#));
+    assert!(
+        get(running.address(), "/v1/provider-bundles", "ada").await.contains(r#""slug":"late""#)
+    );
     running.stop().await;
 }
 
 #[tokio::test]
 async fn stop_gives_up_after_the_drain_timeout() {
     let world = World::new();
-    let running = world.start_with(|limits| limits.drain_timeout = Duration::from_millis(200)).await;
+    let running =
+        world.start_with(|limits| limits.drain_timeout = Duration::from_millis(200)).await;
     let whole = request("POST /v1/provider-bundles", "ada", "", &bundle("never"));
     let mut stream = connect(running.address()).await;
     stream.write_all(&whole.as_bytes()[..whole.len() - 10]).await.unwrap();
@@ -91,8 +103,11 @@ async fn stop_gives_up_after_the_drain_timeout() {
 async fn a_failed_start_reports_the_reason_and_releases_the_database() {
     let world = World::new();
     let failure = async |settings| start(settings).await.map(|_| ()).unwrap_err().to_string();
-    std::fs::write(world.file("relationships.yaml"), "relationships: |-\n  // who\n  platform:x#owner@user:ada\n")
-        .unwrap();
+    std::fs::write(
+        world.file("relationships.yaml"),
+        "relationships: |-\n  // who\n  platform:x#owner@user:ada\n",
+    )
+    .unwrap();
     let reason = failure(world.settings()).await;
     assert!(reason.contains("relationships.yaml") && reason.contains("line 3"), "{reason}");
     let mut settings = world.settings();
@@ -125,7 +140,8 @@ async fn the_relationships_file_can_be_reloaded() {
     };
     check(&post().await, 403, "permission_denied");
     let file = world.file("relationships.yaml");
-    std::fs::write(&file, "relationships: |-\n  platform:plexsphere#admin@user:bob\n  nonsense\n").unwrap();
+    std::fs::write(&file, "relationships: |-\n  platform:plexsphere#admin@user:bob\n  nonsense\n")
+        .unwrap();
     running.reload_relationships().await;
     check(&post().await, 403, "permission_denied");
     std::fs::write(&file, "relationships: |-\n  platform:plexsphere#admin@user:bob\n").unwrap();

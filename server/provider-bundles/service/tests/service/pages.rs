@@ -30,18 +30,26 @@ async fn the_viewer_only_loads_files_from_this_server() {
     let running = world.start().await;
     let address = running.address();
     let page = get(address, "/docs", "ada").await;
-    assert!(page.contains("content-security-policy: default-src 'none'; script-src 'self';"), "{page}");
+    assert!(
+        page.contains("content-security-policy: default-src 'none'; script-src 'self';"),
+        "{page}"
+    );
     let named = body(&page).split(['"']).filter(|text| text.starts_with("docs/"));
     let named: Vec<_> = named.collect();
     assert_eq!(named.len(), 4);
     for path in named {
-        let answer = send(address, &format!("GET /{path} HTTP/1.1\r\nHost: x\r\nConnection: close\r\n\r\n")).await;
+        let answer =
+            send(address, &format!("GET /{path} HTTP/1.1\r\nHost: x\r\nConnection: close\r\n\r\n"))
+                .await;
         assert!(answer.starts_with("HTTP/1.1 200 "), "{path}");
         assert!(answer.contains("x-content-type-options: nosniff\r\n"), "{path}");
     }
     assert!(!body(&page).contains("//"), "{page}");
     let moved = get(address, "/docs/", "ada").await;
-    assert!(moved.starts_with("HTTP/1.1 308 ") && moved.contains("location: ../docs\r\n"), "{moved}");
+    assert!(
+        moved.starts_with("HTTP/1.1 308 ") && moved.contains("location: ../docs\r\n"),
+        "{moved}"
+    );
     running.stop().await;
 }
 
@@ -50,11 +58,21 @@ async fn operator_pages_only_allow_get_and_head() {
     let world = World::new();
     let running = world.start().await;
     for path in ["/healthz", "/readyz", "/metrics", "/openapi.json", "/openapi.yaml", "/docs"] {
-        let head = send(running.address(), &request(&format!("HEAD {path}"), "ada", "Connection: close\r\n", "")).await;
+        let head = send(
+            running.address(),
+            &request(&format!("HEAD {path}"), "ada", "Connection: close\r\n", ""),
+        )
+        .await;
         assert!(head.starts_with("HTTP/1.1 200 ") && body(&head).is_empty(), "{head}");
-        let post =
-            send(running.address(), &request(&format!("POST {path}"), "ada", "Connection: close\r\n", "{}")).await;
-        assert!(post.starts_with("HTTP/1.1 405 ") && post.contains("allow: GET, HEAD\r\n"), "{post}");
+        let post = send(
+            running.address(),
+            &request(&format!("POST {path}"), "ada", "Connection: close\r\n", "{}"),
+        )
+        .await;
+        assert!(
+            post.starts_with("HTTP/1.1 405 ") && post.contains("allow: GET, HEAD\r\n"),
+            "{post}"
+        );
     }
     running.stop().await;
 }

@@ -58,16 +58,24 @@ fn expected() -> ExpectedClaims {
 }
 
 pub(crate) fn token(subject: &str) -> String {
-    let (principal_type, from, ttl) = (PrincipalType::User, SystemTime::now(), Duration::from_mins(10));
-    mint(&Secret::parse(SECRET).unwrap(), &expected(), &Grant { subject, principal_type, from, ttl })
+    let (principal_type, from, ttl) =
+        (PrincipalType::User, SystemTime::now(), Duration::from_mins(10));
+    mint(
+        &Secret::parse(SECRET).unwrap(),
+        &expected(),
+        &Grant { subject, principal_type, from, ttl },
+    )
 }
 
 /// A request with a token for the subject, and additional header lines.
 pub(crate) fn request(line: &str, subject: &str, more: &str, body: &str) -> String {
     let (token, length) = (token(subject), body.len());
-    let length = if body.is_empty() { String::new() } else { format!("Content-Length: {length}\r\n") };
+    let length =
+        if body.is_empty() { String::new() } else { format!("Content-Length: {length}\r\n") };
     let body_type = if body.is_empty() { "" } else { "Content-Type: application/json\r\n" };
-    format!("{line} HTTP/1.1\r\nHost: test\r\nAuthorization: Bearer {token}\r\n{length}{body_type}{more}\r\n{body}")
+    format!(
+        "{line} HTTP/1.1\r\nHost: test\r\nAuthorization: Bearer {token}\r\n{length}{body_type}{more}\r\n{body}"
+    )
 }
 
 /// The body of a request that creates a bundle.
@@ -104,7 +112,8 @@ pub(crate) async fn rest(stream: &mut TcpStream) -> String {
 /// Reads what is available.
 pub(crate) async fn some(stream: &mut TcpStream) -> String {
     let mut bytes = vec![0; 64 << 10];
-    let length = tokio::time::timeout(PATIENCE, stream.read(&mut bytes)).await.expect("nothing").unwrap();
+    let length =
+        tokio::time::timeout(PATIENCE, stream.read(&mut bytes)).await.expect("nothing").unwrap();
     String::from_utf8_lossy(&bytes[..length]).into_owned()
 }
 

@@ -10,16 +10,24 @@ pub(crate) const ID: &str = "relationships";
 const RELATION: &str = "last_write";
 
 pub(crate) fn definition() -> String {
-    format!("definition {TYPE} {{\n\trelation {RELATION}: {TYPE}\n\trelation {}: {TYPE}\n}}", owner::RELATION)
+    format!(
+        "definition {TYPE} {{\n\trelation {RELATION}: {TYPE}\n\trelation {}: {TYPE}\n}}",
+        owner::RELATION
+    )
 }
 
-/// A random name of a write, a hyphen, and the name of the write before it. It is empty before the first write.
+/// A random name of a write, a hyphen, and the name of the write before it. It is empty before the
+/// first write.
 #[derive(Debug, Clone, Default, PartialEq, Eq)]
 pub(crate) struct Marker(pub(crate) String);
 
 impl Marker {
     pub(crate) async fn read(client: &Client) -> Result<Self, Error> {
-        let request = api::ReadRequest { freshness: Some(messages::newest()), filter: Some(filter(None)), limit: 1 };
+        let request = api::ReadRequest {
+            freshness: Some(messages::newest()),
+            filter: Some(filter(None)),
+            limit: 1,
+        };
         let found = client.read(request).await?.pop().and_then(messages::target);
         Ok(Self(found.unwrap_or_default().id))
     }
@@ -39,9 +47,13 @@ impl Marker {
             (api::Expectation::None, None)
         } else {
             updates.push(self.update(api::Action::Delete));
-            (api::Expectation::Some, Some(api::SubjectFilter { object_type: TYPE.to_owned(), id: self.0.clone() }))
+            (
+                api::Expectation::Some,
+                Some(api::SubjectFilter { object_type: TYPE.to_owned(), id: self.0.clone() }),
+            )
         };
-        let condition = api::Condition { expectation: expectation.into(), filter: Some(filter(subject)) };
+        let condition =
+            api::Condition { expectation: expectation.into(), filter: Some(filter(subject)) };
         api::WriteRequest { updates, conditions: vec![condition] }
     }
 
@@ -60,12 +72,18 @@ impl Marker {
     }
 
     fn relationship(&self) -> api::Relationship {
-        let object = |id: &str| Some(api::Object { object_type: TYPE.to_owned(), id: id.to_owned() });
+        let object =
+            |id: &str| Some(api::Object { object_type: TYPE.to_owned(), id: id.to_owned() });
         let subject = Some(api::Subject { object: object(&self.0), relation: String::new() });
         api::Relationship { object: object(ID), relation: RELATION.to_owned(), subject }
     }
 }
 
 fn filter(subject: Option<api::SubjectFilter>) -> api::Filter {
-    api::Filter { object_type: TYPE.to_owned(), object_id: ID.to_owned(), relation: RELATION.to_owned(), subject }
+    api::Filter {
+        object_type: TYPE.to_owned(),
+        object_id: ID.to_owned(),
+        relation: RELATION.to_owned(),
+        subject,
+    }
 }

@@ -61,11 +61,12 @@ pub enum CopyError {
     Unconfirmed(StoreError),
 }
 
-/// Copies all data of a file in one transaction, and verifies the counts and the audit chain before the commit. After an
-/// error the target has at most empty tables. The file is neither changed nor migrated.
+/// Copies all data of a file in one transaction, and verifies the counts and the audit chain before
+/// the commit. After an error the target has at most empty tables. The file is neither changed nor
+/// migrated.
 ///
-/// With the text of the file's `cursor_keys`, the cursors that clients hold stay valid. `progress` is called after each
-/// batch of rows.
+/// With the text of the file's `cursor_keys`, the cursors that clients hold stay valid. `progress`
+/// is called after each batch of rows.
 pub async fn copy(
     from: &Path,
     to: &Address,
@@ -75,7 +76,8 @@ pub async fn copy(
     let mut source = FrozenFile::open(from).await?;
     let copied = async {
         let target = Postgres::open(PostgresOptions::new(to.clone()).timeout(TIMEOUT)).await?;
-        let copied = Box::pin(fill(&mut source.connection, &target, cursor_keys, &mut progress)).await;
+        let copied =
+            Box::pin(fill(&mut source.connection, &target, cursor_keys, &mut progress)).await;
         target.close().await;
         copied
     };
@@ -97,27 +99,35 @@ async fn fill(
         let copied = table.copy(source, &mut target, progress).await?;
         let found = count(&mut target, table).await?;
         if found != copied.total {
-            return Err(CopyError::CountMismatch { table: table.name, expected: copied.total, found });
+            return Err(CopyError::CountMismatch {
+                table: table.name,
+                expected: copied.total,
+                found,
+            });
         }
         tables.push(copied);
     }
     let head = match audit::verify(&mut target).await? {
         Verdict::Sound(head) => head,
-        Verdict::Broken { sequence, reason } => return Err(CopyError::BrokenChain { sequence, reason }),
+        Verdict::Broken { sequence, reason } => {
+            return Err(CopyError::BrokenChain { sequence, reason });
+        }
     };
     continue_event_ids(source, &mut target).await?;
     if let Some(keys) = cursor_keys {
-        const SQL: &str = "INSERT INTO cursor_keys VALUES (1, $1) ON CONFLICT (id) DO UPDATE SET keys = excluded.keys";
+        const SQL: &str = "INSERT INTO cursor_keys VALUES (1, $1) ON CONFLICT (id) DO UPDATE SET \
+                           keys = excluded.keys";
         target.execute(SQL, &[keys.into()]).await.map_err(StoreError::from)?;
     }
     target.commit().await.map_err(CopyError::Unconfirmed)?;
     Ok(CopyReport { tables, head })
 }
 
-/// Keeps servers and commands away from the target, checks that it has no data, and removes the initial heads.
+/// Keeps servers and commands away from the target, checks that it has no data, and removes the
+/// initial heads.
 async fn reserve_empty(target: &mut PooledSession) -> Result<(), CopyError> {
-    const LOCK: &str = "LOCK bundles, clouds, deletions, relationship_head, audit_head, audit_unsealed, outbox \
-                        IN EXCLUSIVE MODE";
+    const LOCK: &str = "LOCK bundles, clouds, deletions, relationship_head, audit_head, \
+                        audit_unsealed, outbox IN EXCLUSIVE MODE";
     const UNSEALED: &str = "SELECT FROM audit_unsealed LIMIT 1";
     const CLEAR: &str = "WITH cleared AS (DELETE FROM audit_head) DELETE FROM relationship_head";
     if !ServerRole::exclude_all(target).await? {
@@ -142,12 +152,22 @@ async fn count(session: &mut impl Session, table: &Table) -> Result<u64, StoreEr
 }
 
 /// The ids of delivered events are not used again.
-async fn continue_event_ids(source: &mut SqliteConnection, target: &mut PooledSession) -> Result<(), StoreError> {
-    let Some(row) = source.row("SELECT seq FROM sqlite_sequence WHERE name = 'outbox'", &[]).await? else {
+async fn continue_event_ids(
+    source: &mut SqliteConnection,
+    target: &mut PooledSession,
+) -> Result<(), StoreError> {
+    let Some(row) =
+        source.row("SELECT seq FROM sqlite_sequence WHERE name = 'outbox'", &[]).await?
+    else {
         return Ok(());
     };
     let last_id = row.integer(0)?;
-    target.row("SELECT setval(pg_get_serial_sequence('outbox', 'id'), $1 + 1, false)", &[last_id.into()]).await?;
+    target
+        .row(
+            "SELECT setval(pg_get_serial_sequence('outbox', 'id'), $1 + 1, false)",
+            &[last_id.into()],
+        )
+        .await?;
     Ok(())
 }
 
@@ -176,13 +196,23 @@ impl fmt::Display for CopyError {
                 write!(f, "the table `{table}` of the target is not empty; name a new database")
             }
             Self::BrokenChain { sequence, reason } => {
-                write!(f, "the audit chain is broken at {sequence}: {reason}; run `audit verify` on the source")
+                write!(
+                    f,
+                    "the audit chain is broken at {sequence}: {reason}; run `audit verify` on the \
+                     source"
+                )
             }
             Self::CountMismatch { table, expected, found } => {
-                write!(f, "the table `{table}` has {expected} rows in the source, but {found} in the target")
+                write!(
+                    f,
+                    "the table `{table}` has {expected} rows in the source, but {found} in the \
+                     target"
+                )
             }
             Self::Store(error) => error.fmt(f),
-            Self::Unconfirmed(error) => write!(f, "{error}; copy again, which is refused if the data has arrived"),
+            Self::Unconfirmed(error) => {
+                write!(f, "{error}; copy again, which is refused if the data has arrived")
+            }
         }
     }
 }

@@ -1,7 +1,7 @@
 //! Streams the rows of a table, in the binary format of `COPY`.
 //!
-//! That format needs no escaping and no conversion: an integer is 8 bytes, and texts, hashes and UUIDs are the bytes that
-//! SQLite stores.
+//! That format needs no escaping and no conversion: an integer is 8 bytes, and texts, hashes and
+//! UUIDs are the bytes that SQLite stores.
 
 use super::Progress;
 use crate::error::StoreError;
@@ -16,7 +16,8 @@ use std::future::poll_fn;
 const BATCH_BYTES: usize = 1 << 20;
 /// The signature, no flags, and no extension.
 const HEADER: &[u8] = b"PGCOPY\n\xff\r\n\0\0\0\0\0\0\0\0\0";
-/// In place of the number of columns, it ends the data. In place of the length of a value, it is NULL.
+/// In place of the number of columns, it ends the data. In place of the length of a value, it is
+/// NULL.
 const NOTHING: i16 = -1;
 
 pub(super) struct Table {
@@ -35,23 +36,31 @@ macro_rules! table {
 pub(super) const TABLES: [Table; 12] = [
     table!(
         "bundles",
-        "id, display_name, slug, provider, packages, config_api_version, latest_version, created_at, updated_at, revision"
+        "id, display_name, slug, provider, packages, config_api_version, latest_version, \
+         created_at, updated_at, revision"
     ),
     table!("versions", "bundle_id, version, packages, config_api_version, created_by, created_at"),
     table!(
         "clouds",
-        "id, display_name, slug, provider, bundle_id, bundle_version, packages, config_api_version, created_at, \
-         updated_at, revision"
+        "id, display_name, slug, provider, bundle_id, bundle_version, packages, \
+         config_api_version, created_at, updated_at, revision"
     ),
     table!("relationships", "relationship, object"),
     table!("relationship_changes", "relationship, sequence, state"),
-    table!("relationship_head", "id, head, urgent, copy_position, copy_marker, copy_token, installation"),
+    table!(
+        "relationship_head",
+        "id, head, urgent, copy_position, copy_marker, copy_token, installation"
+    ),
     table!("announcements", "marker, at"),
     table!("deletions", "object, at"),
-    table!("outbox", "id, name, aggregate, body, request_id, at, next_at, attempts, state, last_error"),
+    table!(
+        "outbox",
+        "id, name, aggregate, body, request_id, at, next_at, attempts, state, last_error"
+    ),
     table!(
         "audit",
-        "sequence, at, relation, operation, subject, object, decision, item_count, fields, correlation_id, request_id, hash"
+        "sequence, at, relation, operation, subject, object, decision, item_count, fields, \
+         correlation_id, request_id, hash"
     ),
     table!("audit_head", "id, sequence, hash"),
     table!("audit_anchors", "sequence, hash"),
@@ -65,9 +74,11 @@ impl Table {
         report: &mut (dyn FnMut(Progress) + Send),
     ) -> Result<Progress, StoreError> {
         let Self { name, columns, count: _ } = self;
-        let mut progress = Progress { table: name, copied: 0, total: super::count(source, self).await? };
+        let mut progress =
+            Progress { table: name, copied: 0, total: super::count(source, self).await? };
         let statement = format!("COPY {name} ({columns}) FROM STDIN (FORMAT binary)");
-        let mut rows = sqlx::query(AssertSqlSafe(format!("SELECT {columns} FROM {name}"))).fetch(source);
+        let mut rows =
+            sqlx::query(AssertSqlSafe(format!("SELECT {columns} FROM {name}"))).fetch(source);
         let mut batch = HEADER.to_vec();
         loop {
             let row = poll_fn(|context| rows.as_mut().poll_next(context)).await;

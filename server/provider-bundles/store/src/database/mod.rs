@@ -12,8 +12,8 @@ use counterpart_database::OpenError;
 
 /// An open database on either engine. Clones share it.
 ///
-/// Each operation of its traits runs in a span named `database` at the level DEBUG, which names the engine and the
-/// operation and contains no values.
+/// Each operation of its traits runs in a span named `database` at the level DEBUG, which names the
+/// engine and the operation and contains no values.
 #[derive(Debug, Clone)]
 pub enum Database {
     Sqlite(Sqlite),
@@ -43,7 +43,8 @@ impl Database {
         }
     }
 
-    /// Fails if [`open_shared`](Self::open_shared) has left an older schema, because an older server has the file open.
+    /// Fails if [`open_shared`](Self::open_shared) has left an older schema, because an older
+    /// server has the file open.
     pub async fn check_schema(&self) -> Result<(), OpenError> {
         match self {
             Self::Sqlite(sqlite) => sqlite.check_schema().await,
@@ -55,12 +56,14 @@ impl Database {
     pub async fn open_to_read(location: &Location) -> Result<Self, OpenError> {
         match location {
             Location::File(path) => Sqlite::open_to_read(path).await.map(Self::Sqlite),
-            Location::Server(address) => Postgres::open_existing(address.clone()).await.map(Self::Postgres),
+            Location::Server(address) => {
+                Postgres::open_existing(address.clone()).await.map(Self::Postgres)
+            }
         }
     }
 
-    /// Takes the right to serve. Returns `None` if another server excludes this one. For a file, [`open`](Self::open) has
-    /// already excluded all others.
+    /// Takes the right to serve. Returns `None` if another server excludes this one. For a file,
+    /// [`open`](Self::open) has already excluded all others.
     pub async fn try_lock(&self, role: ServerRole) -> Result<Option<ServerLock>, StoreError> {
         match self {
             Self::Sqlite(_) => Ok(Some(ServerLock::of_file())),
@@ -84,7 +87,8 @@ impl Database {
         }
     }
 
-    /// A random name that the database got with its tables. Its backups and its copy on PostgreSQL have the same one.
+    /// A random name that the database got with its tables. Its backups and its copy on PostgreSQL
+    /// have the same one.
     pub async fn installation(&self) -> Result<String, StoreError> {
         match self {
             Self::Sqlite(sqlite) => sqlite.installation().await,
@@ -133,7 +137,8 @@ impl Database {
         }
     }
 
-    /// Inserts a Cloud during the next deletion of a bundle, between counting references and deleting.
+    /// Inserts a Cloud during the next deletion of a bundle, between counting references and
+    /// deleting.
     #[cfg(feature = "failpoints")]
     pub fn attach_in_next_delete(&self, cloud: crate::NewCloud) {
         match self {

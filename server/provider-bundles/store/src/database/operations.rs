@@ -4,8 +4,12 @@ use super::{Database, DatabaseChange};
 use crate::audit::{AuditHead, AuditLog, AuditRow, Verdict};
 use crate::error::StoreError;
 use crate::outbox::{Event, EventState, Lag, Outbox};
-use crate::records::{Bundle, BundleCloud, BundlePatch, Cloud, CloudPatch, NewBundle, NewCloud, Page, Version};
-use crate::relationships::{CopyProgress, LogState, RelationshipChange, RelationshipLog, Relationships};
+use crate::records::{
+    Bundle, BundleCloud, BundlePatch, Cloud, CloudPatch, NewBundle, NewCloud, Page, Version,
+};
+use crate::relationships::{
+    CopyProgress, LogState, RelationshipChange, RelationshipLog, Relationships,
+};
 use crate::store::{Change, DeleteOutcome, InsertOutcome, Store, UpdateOutcome};
 use counterpart::server::{AuditEntry, EventEntry, Transaction};
 use provider_bundles::types::{CloudId, ProviderBundleId, Slug, VersionNumber};
@@ -17,7 +21,12 @@ const SQLITE: &str = "sqlite";
 const POSTGRES: &str = "postgresql";
 
 fn span(system: &'static str, operation: &'static str) -> Span {
-    tracing::debug_span!("database", otel.kind = "client", db.system.name = system, db.operation.name = operation)
+    tracing::debug_span!(
+        "database",
+        otel.kind = "client",
+        db.system.name = system,
+        db.operation.name = operation
+    )
 }
 
 macro_rules! traced {
@@ -62,18 +71,21 @@ impl Store for Database {
     }
     async fn begin(&self) -> Result<DatabaseChange, StoreError> {
         Ok(match self {
-            Self::Sqlite(engine) => {
-                DatabaseChange::Sqlite(engine.begin().instrument(span(SQLITE, "begin")).await?.into())
-            }
-            Self::Postgres(engine) => {
-                DatabaseChange::Postgres(engine.begin().instrument(span(POSTGRES, "begin")).await?.into())
-            }
+            Self::Sqlite(engine) => DatabaseChange::Sqlite(
+                engine.begin().instrument(span(SQLITE, "begin")).await?.into(),
+            ),
+            Self::Postgres(engine) => DatabaseChange::Postgres(
+                engine.begin().instrument(span(POSTGRES, "begin")).await?.into(),
+            ),
         })
     }
 }
 
 impl Change for DatabaseChange {
-    async fn insert_bundle(&mut self, bundle: NewBundle) -> Result<InsertOutcome<Bundle>, StoreError> {
+    async fn insert_bundle(
+        &mut self,
+        bundle: NewBundle,
+    ) -> Result<InsertOutcome<Bundle>, StoreError> {
         traced!(self, "insert_bundle", insert_bundle(bundle))
     }
     async fn update_bundle(
@@ -109,7 +121,11 @@ impl Change for DatabaseChange {
 impl Transaction for DatabaseChange {
     type Error = StoreError;
 
-    async fn append(&mut self, audit: Option<AuditEntry>, event: Option<EventEntry>) -> Result<(), StoreError> {
+    async fn append(
+        &mut self,
+        audit: Option<AuditEntry>,
+        event: Option<EventEntry>,
+    ) -> Result<(), StoreError> {
         traced!(self, "record_change", append(audit, event))
     }
 }
@@ -136,10 +152,19 @@ impl Outbox for Database {
     async fn delivered(&self, ids: &[i64]) -> Result<(), StoreError> {
         traced!(self, "mark_delivered", delivered(ids))
     }
-    async fn refused(&self, id: i64, reason: &str, retry_after: Option<Duration>) -> Result<(), StoreError> {
+    async fn refused(
+        &self,
+        id: i64,
+        reason: &str,
+        retry_after: Option<Duration>,
+    ) -> Result<(), StoreError> {
         traced!(self, "mark_refused", refused(id, reason, retry_after))
     }
-    async fn events(&self, state: Option<EventState>, limit: u32) -> Result<Vec<Event>, StoreError> {
+    async fn events(
+        &self,
+        state: Option<EventState>,
+        limit: u32,
+    ) -> Result<Vec<Event>, StoreError> {
         traced!(self, "list_events", events(state, limit))
     }
     async fn redrive(&self, id: Option<i64>) -> Result<u64, StoreError> {
@@ -190,7 +215,11 @@ impl RelationshipLog for Database {
     async fn is_announced(&self, marker: &str) -> Result<bool, StoreError> {
         traced!(self, "find_announcement", is_announced(marker))
     }
-    async fn record_copy(&self, expected_marker: &str, progress: &CopyProgress) -> Result<bool, StoreError> {
+    async fn record_copy(
+        &self,
+        expected_marker: &str,
+        progress: &CopyProgress,
+    ) -> Result<bool, StoreError> {
         traced!(self, "record_relationship_copy", record_copy(expected_marker, progress))
     }
 }

@@ -1,7 +1,8 @@
 //! The audit log on PostgreSQL.
 //!
-//! A request makes its row durable in `audit_unsealed`, without a lock. Sealing moves such rows into the chain, in the
-//! order of their ids. Any process can seal. Only that and recording an archive lock the head.
+//! A request makes its row durable in `audit_unsealed`, without a lock. Sealing moves such rows
+//! into the chain, in the order of their ids. Any process can seal. Only that and recording an
+//! archive lock the head.
 
 use super::{PooledSession, Postgres, Purpose};
 use crate::audit::{Actor, AuditHead, AuditLog, AuditRow, Verdict};
@@ -18,14 +19,16 @@ const PAUSE_AFTER_FAILURE: Duration = Duration::from_secs(2);
 
 macro_rules! content {
     () => {
-        "at, relation, operation, subject, object, decision, item_count, fields, correlation_id, request_id"
+        "at, relation, operation, subject, object, decision, item_count, fields, correlation_id, \
+         request_id"
     };
 }
 
 macro_rules! insert_unsealed {
     () => {
-        "INSERT INTO audit_unsealed (at, relation, operation, subject, object, decision, item_count, fields, \
-         correlation_id, request_id) VALUES ($1, $2, $3, $4, $5, $6, $7, $8, $9, $10)"
+        "INSERT INTO audit_unsealed (at, relation, operation, subject, object, decision, \
+         item_count, fields, correlation_id, request_id) VALUES ($1, $2, $3, $4, $5, $6, $7, $8, \
+         $9, $10)"
     };
 }
 pub(super) use insert_unsealed;
@@ -46,7 +49,8 @@ impl AuditLog for Postgres {
 }
 
 impl Postgres {
-    /// Seals new rows five times per second, and never returns. Until a row is sealed, its removal would not be detected.
+    /// Seals new rows five times per second, and never returns. Until a row is sealed, its removal
+    /// would not be detected.
     pub async fn keep_sealing(self) {
         loop {
             if let Err(error) = self.sealed_session().await {
@@ -59,7 +63,11 @@ impl Postgres {
 
     /// Number of audit rows that are durable, and not yet in the chain.
     pub async fn unsealed_rows(&self) -> Result<u64, StoreError> {
-        let row = self.session(Purpose::Background).await?.row("SELECT count(*) FROM audit_unsealed", &[]).await?;
+        let row = self
+            .session(Purpose::Background)
+            .await?
+            .row("SELECT count(*) FROM audit_unsealed", &[])
+            .await?;
         Ok(row.ok_or_else(|| corrupt("count of rows"))?.integer(0)?.unsigned_abs())
     }
 
@@ -82,10 +90,11 @@ impl Postgres {
         anchors::delete_some_rows(&mut self.session(Purpose::Background).await?).await
     }
 
-    /// Seals all rows that are committed at the time of the call. A user who may only read sees the sealed part.
+    /// Seals all rows that are committed at the time of the call. A user who may only read sees the
+    /// sealed part.
     async fn sealed_session(&self) -> Result<PooledSession, StoreError> {
-        const NEWEST: &str = "SELECT id, (has_table_privilege('audit', 'INSERT') \
-                              AND NOT current_setting('transaction_read_only')::boolean)::integer::bigint \
+        const NEWEST: &str = "SELECT id, (has_table_privilege('audit', 'INSERT') AND NOT \
+                              current_setting('transaction_read_only')::boolean)::integer::bigint \
                               FROM audit_unsealed ORDER BY id DESC LIMIT 1";
         let mut session = self.session(Purpose::Background).await?;
         let Some(row) = session.row(NEWEST, &[]).await? else { return Ok(session) };
@@ -93,7 +102,10 @@ impl Postgres {
         if may_write {
             while seal_batch(&mut session, newest).await? == BATCH as usize {}
         } else {
-            tracing::warn!("the newest audit rows are skipped: they are not sealed yet, and this user can only read");
+            tracing::warn!(
+                "the newest audit rows are skipped: they are not sealed yet, and this user can \
+                 only read"
+            );
         }
         Ok(session)
     }
@@ -122,20 +134,26 @@ pub(super) async fn append_for_each(
     Ok(())
 }
 
-/// Seals the oldest rows up to an id, and returns their number. No id is remembered, since a lower one may be committed
-/// later.
+/// Seals the oldest rows up to an id, and returns their number. No id is remembered, since a lower
+/// one may be committed later.
 async fn seal_batch(session: &mut PooledSession, newest: i64) -> Result<usize, StoreError> {
     const LOCK: &str = "SELECT sequence, hash FROM audit_head WHERE id = 1 FOR UPDATE";
-    const OLDEST: &str = concat!("SELECT id, ", content!(), " FROM audit_unsealed WHERE id <= $1 ORDER BY id LIMIT $2");
+    const OLDEST: &str = concat!(
+        "SELECT id, ",
+        content!(),
+        " FROM audit_unsealed WHERE id <= $1 ORDER BY id LIMIT $2"
+    );
     const MOVE: &str = concat!(
-        "WITH taken AS (DELETE FROM audit_unsealed WHERE id = ANY ($1) RETURNING array_position($1, id) AS number, *), \
-         head AS (UPDATE audit_head SET sequence = $3 + cardinality($1), hash = $4 WHERE id = 1) \
-         INSERT INTO audit SELECT $3 + number, ",
+        "WITH taken AS (DELETE FROM audit_unsealed WHERE id = ANY ($1) RETURNING \
+         array_position($1, id) AS number, *), head AS (UPDATE audit_head SET sequence = $3 + \
+         cardinality($1), hash = $4 WHERE id = 1) INSERT INTO audit SELECT $3 + number, ",
         content!(),
         ", substr($2, number * 32 - 31, 32) FROM taken"
     );
     session.begin().await?;
-    let Some(head) = session.row(LOCK, &[]).await? else { return Err(corrupt("head of the audit log")) };
+    let Some(head) = session.row(LOCK, &[]).await? else {
+        return Err(corrupt("head of the audit log"));
+    };
     let (last_sequence, mut hash) = (head.integer(0)?, audit::hash(&head, 1)?);
     let rows = session.rows(OLDEST, &[newest.into(), BATCH.into()]).await?;
     let (mut ids, mut hashes) = (Vec::new(), Vec::new());
@@ -144,9 +162,12 @@ async fn seal_batch(session: &mut PooledSession, newest: i64) -> Result<usize, S
         hash = seal(&hash, &AuditRow { sequence, ..audit::audit_row(row)? });
         hashes.extend(hash);
     }
-    let args = [Arg::Ints(&ids), hashes.as_slice().into(), last_sequence.into(), hash.as_slice().into()];
+    let args =
+        [Arg::Ints(&ids), hashes.as_slice().into(), last_sequence.into(), hash.as_slice().into()];
     if !ids.is_empty() && session.execute(MOVE, &args).await? != ids.len() as u64 {
-        return Err(StoreError::Corrupt("an audit row was deleted while it was being sealed".to_owned()));
+        return Err(StoreError::Corrupt(
+            "an audit row was deleted while it was being sealed".to_owned(),
+        ));
     }
     session.commit().await?;
     Ok(ids.len())

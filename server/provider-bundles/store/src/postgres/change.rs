@@ -23,7 +23,10 @@ impl PostgresChange {
 }
 
 impl Change for PostgresChange {
-    async fn insert_bundle(&mut self, bundle: NewBundle) -> Result<InsertOutcome<Bundle>, StoreError> {
+    async fn insert_bundle(
+        &mut self,
+        bundle: NewBundle,
+    ) -> Result<InsertOutcome<Bundle>, StoreError> {
         let now = self.now();
         bundles::insert(&mut self.session, bundle, now).await
     }
@@ -78,16 +81,23 @@ impl Change for PostgresChange {
 impl Transaction for PostgresChange {
     type Error = StoreError;
 
-    async fn append(&mut self, entry: Option<AuditEntry>, event: Option<EventEntry>) -> Result<(), StoreError> {
-        const EVENT: &str = "INSERT INTO outbox (name, aggregate, body, request_id) VALUES ($1, $2, $3, $4)";
+    async fn append(
+        &mut self,
+        entry: Option<AuditEntry>,
+        event: Option<EventEntry>,
+    ) -> Result<(), StoreError> {
+        const EVENT: &str =
+            "INSERT INTO outbox (name, aggregate, body, request_id) VALUES ($1, $2, $3, $4)";
         const BOTH: &str = concat!(
-            "WITH event AS (INSERT INTO outbox (name, aggregate, body, request_id) VALUES ($11, $12, $13, $14)) ",
+            "WITH event AS (INSERT INTO outbox (name, aggregate, body, request_id) VALUES ($11, \
+             $12, $13, $14)) ",
             super::audit::insert_unsealed!()
         );
         match (entry.map(AuditRow::from), event) {
             (Some(row), Some(event)) => {
                 let fields = fields_text(&row.fields);
-                let args = [audit::content(&row, &fields).as_slice(), &event_columns(&event)].concat();
+                let args =
+                    [audit::content(&row, &fields).as_slice(), &event_columns(&event)].concat();
                 self.session.execute(BOTH, &args).await?;
             }
             (Some(row), None) => super::audit::append(&mut self.session, &row).await?,
@@ -99,13 +109,18 @@ impl Transaction for PostgresChange {
 }
 
 fn event_columns(event: &EventEntry) -> [Arg<'_>; 4] {
-    [event.name.into(), (&event.aggregate).into(), event.event.as_raw().into(), (&event.request_id).into()]
+    [
+        event.name.into(),
+        (&event.aggregate).into(),
+        event.event.as_raw().into(),
+        (&event.request_id).into(),
+    ]
 }
 
 #[cfg(feature = "failpoints")]
 impl Postgres {
-    /// Inserts a Cloud during the next deletion of a bundle, between counting references and deleting. The lock on the
-    /// bundle keeps real races from producing this order.
+    /// Inserts a Cloud during the next deletion of a bundle, between counting references and
+    /// deleting. The lock on the bundle keeps real races from producing this order.
     pub fn attach_in_next_delete(&self, cloud: NewCloud) {
         self.failpoint.set(cloud);
     }

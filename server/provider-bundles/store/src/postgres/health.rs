@@ -13,11 +13,12 @@ use tokio::time::timeout;
 /// Maximum wait for the connection outside of the pool.
 const TURN: Duration = Duration::from_secs(1);
 
-/// Locking a row is a write that waits for the standby, changes nothing, and blocks no other such write.
+/// Locking a row is a write that waits for the standby, changes nothing, and blocks no other such
+/// write.
 pub(super) const EMPTY_WRITE: &str = "SELECT FROM migration WHERE version = 1 FOR KEY SHARE";
 
-/// PostgreSQL shows a user what all of its sessions wait for. A commit that waits for a standby or a disk is exempt from
-/// `statement_timeout`, and does not notice that its client has left.
+/// PostgreSQL shows a user what all of its sessions wait for. A commit that waits for a standby or
+/// a disk is exempt from `statement_timeout`, and does not notice that its client has left.
 const OBSERVE: &str = "SET TRANSACTION ISOLATION LEVEL READ COMMITTED; \
      SELECT pg_is_in_recovery(), current_setting('transaction_read_only')::boolean, \
      count(*) FILTER (WHERE wait_event = 'SyncRep') > 0, count(*) > 0 \
@@ -44,7 +45,8 @@ pub(super) struct Observation {
 }
 
 impl Postgres {
-    /// Checks that a write is committed within `patience`. Finding the reason of a failure can take as long again.
+    /// Checks that a write is committed within `patience`. Finding the reason of a failure can take
+    /// as long again.
     pub async fn check_ready(&self, patience: Duration) -> Result<(), NotReady> {
         let write = async {
             self.session(Purpose::Background).await?.rows(EMPTY_WRITE, &[]).await?;
@@ -71,20 +73,24 @@ impl Pool {
         let rows = self.run_outside(OBSERVE).await?;
         let flag = |column: usize| {
             let row = rows.first().ok_or(sqlx::Error::RowNotFound);
-            row.and_then(|row| row.try_get::<bool, _>(column)).map_err(|error| classify::store_error(&error))
+            row.and_then(|row| row.try_get::<bool, _>(column))
+                .map_err(|error| classify::store_error(&error))
         };
         let obstacles = [
             (flag(0)?, "the database is a hot standby"),
             (flag(1)?, "the database is read-only"),
             (flag(2)?, "the database is waiting for a synchronous standby"),
         ];
-        let obstacle = obstacles.into_iter().find_map(|(applies, obstacle)| applies.then_some(obstacle));
+        let obstacle =
+            obstacles.into_iter().find_map(|(applies, obstacle)| applies.then_some(obstacle));
         Ok(Observation { obstacle, has_stuck_sessions: flag(3)? })
     }
 
-    /// Runs a query on the connection of the server's lock, or on one that takes its place for a moment.
+    /// Runs a query on the connection of the server's lock, or on one that takes its place for a
+    /// moment.
     async fn run_outside(&self, sql: &str) -> Result<Vec<PgRow>, StoreError> {
-        let outside = timeout(TURN, self.outside.lock()).await.map_err(|_| super::no_response(TURN))?;
+        let outside =
+            timeout(TURN, self.outside.lock()).await.map_err(|_| super::no_response(TURN))?;
         if let Some(of_lock) = outside.upgrade() {
             return of_lock.lock().await.run_script(sql, self.options.timeout).await;
         }

@@ -35,13 +35,14 @@ use std::time::Duration;
 use uuid::Uuid;
 
 const SCHEMA_NAME: &str = "counterpart_bundles";
-const MIGRATIONS: &[&str] = &[include_str!("migrations/0001.sql"), include_str!("migrations/0002.sql")];
+const MIGRATIONS: &[&str] =
+    &[include_str!("migrations/0001.sql"), include_str!("migrations/0002.sql")];
 const SCHEMA: Schema = Schema::new(SCHEMA_NAME, MIGRATIONS);
 
 /// A database on a PostgreSQL server. Clones share their connections and their leases.
 ///
-/// An operation fails within the [timeouts](PostgresOptions::timeout) if the server is gone or silent. Later ones connect
-/// again.
+/// An operation fails within the [timeouts](PostgresOptions::timeout) if the server is gone or
+/// silent. Later ones connect again.
 #[derive(Clone)]
 pub struct Postgres {
     pool: Arc<Pool>,
@@ -59,7 +60,8 @@ enum OldSchema {
 }
 
 impl Postgres {
-    /// Opens a database, and creates or updates its schema `counterpart_bundles`. Processes may do so at the same time.
+    /// Opens a database, and creates or updates its schema `counterpart_bundles`. Processes may do
+    /// so at the same time.
     pub async fn open(options: impl Into<PostgresOptions>) -> Result<Self, OpenError> {
         Box::pin(Self::open_with(options.into(), OldSchema::Migrate)).await
     }
@@ -76,18 +78,24 @@ impl Postgres {
     /// The keys for cursors that all replicas share. The first caller's `proposed` text is stored.
     pub async fn cursor_keys(&self, proposed: &str) -> Result<String, StoreError> {
         let mut session = self.session(Purpose::Background).await?;
-        session.execute("INSERT INTO cursor_keys VALUES (1, $1) ON CONFLICT DO NOTHING", &[proposed.into()]).await?;
+        session
+            .execute(
+                "INSERT INTO cursor_keys VALUES (1, $1) ON CONFLICT DO NOTHING",
+                &[proposed.into()],
+            )
+            .await?;
         let row = session.row("SELECT keys FROM cursor_keys WHERE id = 1", &[]).await?;
         Ok(row.ok_or_else(|| corrupt("cursor keys"))?.text(0)?.to_owned())
     }
 
-    /// Number of round trips to the server so far, without those for connecting and for a [`ServerLock`].
+    /// Number of round trips to the server so far, without those for connecting and for a
+    /// [`ServerLock`].
     pub fn round_trips(&self) -> u64 {
         self.pool.round_trips.load(Ordering::Relaxed)
     }
 
-    /// The part of [`round_trips`](Self::round_trips) that no request waits for: sealing, the outbox, writes of
-    /// relationships, and probes.
+    /// The part of [`round_trips`](Self::round_trips) that no request waits for: sealing, the
+    /// outbox, writes of relationships, and probes.
     pub fn background_round_trips(&self) -> u64 {
         self.pool.background_round_trips.load(Ordering::Relaxed)
     }
@@ -109,16 +117,21 @@ impl Postgres {
         for warning in address.warnings() {
             tracing::warn!("{warning}");
         }
-        let is_utf8 = sqlx::raw_sql("SELECT WHERE getdatabaseencoding() = 'UTF8'").fetch_all(&mut connection);
+        let is_utf8 =
+            sqlx::raw_sql("SELECT WHERE getdatabaseencoding() = 'UTF8'").fetch_all(&mut connection);
         let is_utf8 = tokio::time::timeout(options.timeout, is_utf8).await;
         let is_utf8 = is_utf8.map_err(|_| refused("it does not respond".to_owned()))?;
         if is_utf8.map_err(|error| refused(explain(&error)))?.is_empty() {
-            return Err(refused("it cannot store all names; create a database with `ENCODING 'UTF8'`".to_owned()));
+            return Err(refused(
+                "it cannot store all names; create a database with `ENCODING 'UTF8'`".to_owned(),
+            ));
         }
         if old_schema == OldSchema::Migrate {
             SCHEMA.migrate(address, &mut connection).await?;
         } else if SCHEMA.version(address, &mut connection).await? == 0 {
-            return Err(refused("its tables are missing; run `migrate`, or start the server".to_owned()));
+            return Err(refused(
+                "its tables are missing; run `migrate`, or start the server".to_owned(),
+            ));
         }
         // The work is done, whether or not the server gets the farewell.
         let _ = connection.close().await;

@@ -1,10 +1,11 @@
 //! A pool of connections.
 //!
-//! The pools of sqlx check a connection when it is returned, which is a second round trip for each read, and one without
-//! a timeout. This one drops its connections after an error instead.
+//! The pools of sqlx check a connection when it is returned, which is a second round trip for each
+//! read, and one without a timeout. This one drops its connections after an error instead.
 //!
-//! Closing a connection does not end a commit that waits for a standby. So a connection whose statement was given up keeps
-//! its place until the statement has ended; otherwise each request would leave one more session on the server.
+//! Closing a connection does not end a commit that waits for a standby. So a connection whose
+//! statement was given up keeps its place until the statement has ended; otherwise each request
+//! would leave one more session on the server.
 
 use super::PostgresOptions;
 use super::connection::Connection;
@@ -33,7 +34,8 @@ pub(super) struct Pool {
     pub(super) options: PostgresOptions,
     permits: Arc<Semaphore>,
     idle: Mutex<Vec<IdleConnection>>,
-    /// The one connection beyond the limit, if a server's lock has it. Whoever opens one in its place holds this mutex.
+    /// The one connection beyond the limit, if a server's lock has it. Whoever opens one in its
+    /// place holds this mutex.
     pub(super) outside: AsyncMutex<Weak<AsyncMutex<Connection>>>,
     lost_leases: Mutex<Vec<Uuid>>,
     pub(super) round_trips: AtomicU64,
@@ -61,7 +63,8 @@ impl Pool {
     /// Waits for the right to use a connection.
     pub(super) async fn permit(&self) -> Result<OwnedSemaphorePermit, StoreError> {
         let unavailable = |reason: &str| StoreError::Unavailable(reason.to_owned());
-        let waited = tokio::time::timeout(self.options.timeout, self.permits.clone().acquire_owned()).await;
+        let waited =
+            tokio::time::timeout(self.options.timeout, self.permits.clone().acquire_owned()).await;
         let permit = waited.map_err(|_| unavailable("timed out while waiting for a connection"))?;
         permit.map_err(|_| unavailable("it was closed"))
     }
@@ -70,9 +73,11 @@ impl Pool {
         self.permits.available_permits() == 0
     }
 
-    /// Waits for the end of a running statement, sends `reset`, and puts the connection back. The caller holds its permit.
+    /// Waits for the end of a running statement, sends `reset`, and puts the connection back. The
+    /// caller holds its permit.
     ///
-    /// A dead host never responds. So the connection is closed once the database shows no session that could be this one.
+    /// A dead host never responds. So the connection is closed once the database shows no session
+    /// that could be this one.
     pub(super) async fn recover(&self, mut connection: Connection, reset: &'static str) {
         let mut resetting = Box::pin(async {
             // The first attempt may receive the error of the running statement.
@@ -84,7 +89,9 @@ impl Pool {
         });
         let mut patience = self.options.timeout;
         while tokio::time::timeout(patience, &mut resetting).await.is_err() {
-            if self.permits.is_closed() || self.observe().await.is_ok_and(|server| !server.has_stuck_sessions) {
+            if self.permits.is_closed()
+                || self.observe().await.is_ok_and(|server| !server.has_stuck_sessions)
+            {
                 return;
             }
             patience = patience.min(OBSERVATION_INTERVAL);

@@ -6,7 +6,8 @@ use crate::error::StoreError;
 use crate::queries::announcements;
 use crate::queries::{access, relationships};
 use crate::relationships::{
-    AccessChange, AccessReport, CopyProgress, LogState, RelationshipChange, RelationshipLog, Relationships,
+    AccessChange, AccessReport, CopyProgress, LogState, RelationshipChange, RelationshipLog,
+    Relationships,
 };
 
 impl Postgres {
@@ -82,7 +83,16 @@ impl RelationshipLog for Postgres {
     async fn is_announced(&self, marker: &str) -> Result<bool, StoreError> {
         announcements::contains(&mut self.session(Purpose::Request).await?, marker).await
     }
-    async fn record_copy(&self, expected_marker: &str, progress: &CopyProgress) -> Result<bool, StoreError> {
-        relationships::record_copy(&mut self.session(Purpose::Background).await?, expected_marker, progress).await
+    async fn record_copy(
+        &self,
+        expected_marker: &str,
+        progress: &CopyProgress,
+    ) -> Result<bool, StoreError> {
+        relationships::record_copy(
+            &mut self.session(Purpose::Background).await?,
+            expected_marker,
+            progress,
+        )
+        .await
     }
 }

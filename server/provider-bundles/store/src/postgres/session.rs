@@ -15,7 +15,8 @@ pub(crate) struct PooledSession {
     pool: Arc<Pool>,
     purpose: Purpose,
     connection: Option<Connection>,
-    /// While a statement has no response: the statement that makes the connection reusable after it.
+    /// While a statement has no response: the statement that makes the connection reusable after
+    /// it.
     reset: Option<&'static str>,
     state: State,
     permit: Option<OwnedSemaphorePermit>,
@@ -27,7 +28,8 @@ enum State {
     Unused,
     NoTransaction,
     Transaction,
-    /// A statement of the transaction has failed. The server would respond to `COMMIT` with a rollback, and no error.
+    /// A statement of the transaction has failed. The server would respond to `COMMIT` with a
+    /// rollback, and no error.
     Aborted,
 }
 
@@ -50,7 +52,14 @@ struct Response {
 impl PooledSession {
     pub(super) async fn take(pool: &Arc<Pool>, purpose: Purpose) -> Result<Self, StoreError> {
         let permit = Some(pool.permit().await?);
-        Ok(Self { pool: pool.clone(), purpose, connection: None, reset: None, state: State::Unused, permit })
+        Ok(Self {
+            pool: pool.clone(),
+            purpose,
+            connection: None,
+            reset: None,
+            state: State::Unused,
+            permit,
+        })
     }
 
     pub(super) async fn begin(&mut self) -> Result<(), StoreError> {
@@ -91,7 +100,8 @@ impl PooledSession {
     /// Runs a statement in the open transaction, or as a transaction of its own.
     async fn run(&mut self, command: Command<'_>) -> Result<Response, StatementError> {
         self.connect().await?;
-        let has_pooler = self.connection.as_ref().is_some_and(|connection| connection.route == Route::Pooler);
+        let has_pooler =
+            self.connection.as_ref().is_some_and(|connection| connection.route == Route::Pooler);
         if !has_pooler || matches!(self.state, State::Transaction | State::Aborted) {
             return self.send(command).await;
         }
@@ -101,23 +111,30 @@ impl PooledSession {
         Ok(response)
     }
 
-    /// The server may have closed a connection while it was idle. A command without effects is then sent on a new one.
+    /// The server may have closed a connection while it was idle. A command without effects is then
+    /// sent on a new one.
     async fn send(&mut self, command: Command<'_>) -> Result<Response, StatementError> {
         if self.reset.is_some() {
             self.hand_back();
         }
         let mut may_repeat = self.state == State::Unused && command.is_repeatable();
         // Until a response arrives, the transaction must count as failed.
-        let on_success = if self.state == State::Unused { State::NoTransaction } else { self.state };
+        let on_success =
+            if self.state == State::Unused { State::NoTransaction } else { self.state };
         self.state = if on_success == State::Transaction { State::Aborted } else { on_success };
         let commits = command.commits(self.state);
         loop {
             let timeout = self.pool.options.timeout;
-            let Ok(result) = tokio::time::timeout(timeout, Box::pin(self.attempt(command))).await else {
+            let Ok(result) = tokio::time::timeout(timeout, Box::pin(self.attempt(command))).await
+            else {
                 self.pool.drop_idle();
                 self.hand_back();
                 let error = super::no_response(timeout);
-                return Err(StatementError::Store(if commits { classify::unknown_outcome(error) } else { error }));
+                return Err(StatementError::Store(if commits {
+                    classify::unknown_outcome(error)
+                } else {
+                    error
+                }));
             };
             if !matches!(result, Err(StatementError::Store(StoreError::Unavailable(_)))) {
                 return result.inspect(|_| self.state = on_success);
@@ -138,7 +155,8 @@ impl PooledSession {
         self.reset = Some(if is_alone { "SELECT" } else { "ROLLBACK" });
         let exchange = command.exchange(connection, &self.pool, self.purpose);
         let commits = command.commits(self.state);
-        let (result, mut warning) = if commits { warnings::listen(exchange).await } else { (exchange.await, None) };
+        let (result, mut warning) =
+            if commits { warnings::listen(exchange).await } else { (exchange.await, None) };
         self.reset = None;
         let response = result.map_err(|error| {
             if commits && classify::is_disconnection(&error) {
@@ -149,24 +167,30 @@ impl PooledSession {
         })?;
         if let Some(first) = warning {
             self.reset = Some("ROLLBACK");
-            warning =
-                Box::pin(warnings::confirm(connection, first)).await.unwrap_or_else(|error| Some(error.to_string()));
+            warning = Box::pin(warnings::confirm(connection, first))
+                .await
+                .unwrap_or_else(|error| Some(error.to_string()));
             self.reset = None;
         }
         match warning {
             Some(warning) => {
-                let error = StoreError::Unavailable(format!("the commit was not confirmed: {warning}"));
+                let error =
+                    StoreError::Unavailable(format!("the commit was not confirmed: {warning}"));
                 Err(classify::unknown_outcome(error).into())
             }
             None => Ok(response),
         }
     }
 
-    /// Returns the connection to the pool. Its place is free when it has neither a statement nor a transaction.
+    /// Returns the connection to the pool. Its place is free when it has neither a statement nor a
+    /// transaction.
     fn hand_back(&mut self) {
         let Some(connection) = self.connection.take() else { return };
-        let rollback = matches!(self.state, State::Transaction | State::Aborted).then_some("ROLLBACK");
-        let Some(reset) = self.reset.take().or(rollback) else { return self.pool.put_back(connection) };
+        let rollback =
+            matches!(self.state, State::Transaction | State::Aborted).then_some("ROLLBACK");
+        let Some(reset) = self.reset.take().or(rollback) else {
+            return self.pool.put_back(connection);
+        };
         // Without a runtime the connection is closed, which also rolls back.
         let Ok(runtime) = tokio::runtime::Handle::try_current() else { return };
         let (pool, permit) = (self.pool.clone(), self.permit.take());
@@ -196,7 +220,10 @@ impl Command<'_> {
                 sqlx::raw_sql("COMMIT").execute(&mut connection.raw).await?;
             }
             Self::Rows(sql, args) => {
-                response.rows = connection.query(SqlStr::from_static(sql), args).fetch_all(&mut connection.raw).await?;
+                response.rows = connection
+                    .query(SqlStr::from_static(sql), args)
+                    .fetch_all(&mut connection.raw)
+                    .await?;
             }
             Self::Execute(sql, args) => {
                 let query = connection.query(SqlStr::from_static(sql), args);
@@ -209,7 +236,8 @@ impl Command<'_> {
             }
         }
         // Preparing is a round trip of its own.
-        let is_unnamed = connection.route == Route::Pooler && matches!(self, Self::Rows(..) | Self::Execute(..));
+        let is_unnamed =
+            connection.route == Route::Pooler && matches!(self, Self::Rows(..) | Self::Execute(..));
         let was_prepared = is_unnamed || connection.raw.cached_statements_size() > prepared_before;
         pool.count(purpose, u64::from(was_prepared));
         Ok(response)
@@ -234,10 +262,18 @@ impl Session for PooledSession {
     fn dialect(sql: &Dialects) -> &'static str {
         sql.postgres
     }
-    async fn rows(&mut self, sql: &'static str, args: &[Arg<'_>]) -> Result<Vec<PgRow>, StatementError> {
+    async fn rows(
+        &mut self,
+        sql: &'static str,
+        args: &[Arg<'_>],
+    ) -> Result<Vec<PgRow>, StatementError> {
         Ok(self.run(Command::Rows(sql, args)).await?.rows)
     }
-    async fn execute(&mut self, sql: &'static str, args: &[Arg<'_>]) -> Result<u64, StatementError> {
+    async fn execute(
+        &mut self,
+        sql: &'static str,
+        args: &[Arg<'_>],
+    ) -> Result<u64, StatementError> {
         Ok(self.run(Command::Execute(sql, args)).await?.affected)
     }
 }

@@ -39,6 +39,9 @@ impl Store for Postgres {
         clouds::list(&mut self.session(Purpose::Request).await?, after.as_ref(), limit).await
     }
     async fn begin(&self) -> Result<PostgresChange, StoreError> {
-        Ok(PostgresChange { session: self.transaction(Purpose::Request).await?, store: self.clone() })
+        Ok(PostgresChange {
+            session: self.transaction(Purpose::Request).await?,
+            store: self.clone(),
+        })
     }
 }

@@ -13,8 +13,12 @@ pub(crate) struct AuditRows<'a> {
     pub(crate) objects: Cow<'a, [String]>,
 }
 
-/// Runs within a transaction. The head is locked first, so concurrent changes report each relationship once.
-pub(crate) async fn apply(session: &mut impl Session, change: AccessChange<'_>) -> Result<AccessReport, StoreError> {
+/// Runs within a transaction. The head is locked first, so concurrent changes report each
+/// relationship once.
+pub(crate) async fn apply(
+    session: &mut impl Session,
+    change: AccessChange<'_>,
+) -> Result<AccessReport, StoreError> {
     const NOT_REVOKED: &[State] = &[State::Absent, State::Present];
     relationships::lock_head(session).await?;
     let mut report = AccessReport::default();
@@ -24,7 +28,8 @@ pub(crate) async fn apply(session: &mut impl Session, change: AccessChange<'_>) 
             relationships::touch(session, &report.changed).await?;
         }
         AccessChange::Grant(given) => {
-            report.changed = relationships::in_states(session, given, &[State::Absent, State::Revoked]).await?;
+            report.changed =
+                relationships::in_states(session, given, &[State::Absent, State::Revoked]).await?;
             report.restored = relationships::grant(session, given).await?;
         }
         AccessChange::Revoke(given) => {
@@ -43,7 +48,11 @@ pub(crate) async fn apply(session: &mut impl Session, change: AccessChange<'_>) 
 }
 
 /// All rows have the same time and request id.
-pub(crate) fn audit_rows<'a>(change: AccessChange<'a>, report: &'a AccessReport, actor: &Actor) -> Vec<AuditRows<'a>> {
+pub(crate) fn audit_rows<'a>(
+    change: AccessChange<'a>,
+    report: &'a AccessReport,
+    actor: &Actor,
+) -> Vec<AuditRows<'a>> {
     const GRANT: &str = "relationship.grant";
     const REVOKE: &str = "relationship.revoke";
     let shared = actor.row("");

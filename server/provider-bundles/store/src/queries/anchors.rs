@@ -1,7 +1,8 @@
 //! Statements that remove an archived beginning of the audit log.
 //!
-//! An anchor is the last row of an archive. The chain continues from the newest anchor, and triggers allow deleting the
-//! rows up to it. A row of the chain names each anchor, so one that is forged to hide a deletion does not verify.
+//! An anchor is the last row of an archive. The chain continues from the newest anchor, and
+//! triggers allow deleting the rows up to it. A row of the chain names each anchor, so one that is
+//! forged to hide a deletion does not verify.
 
 use super::audit::{self, hash};
 use super::{Columns, Dialects, Session};
@@ -13,8 +14,10 @@ const RELATION: &str = "audit.archive";
 /// [`AuditHead::EMPTY`] if nothing is archived.
 pub(crate) async fn newest<S: Session>(session: &mut S) -> Result<AuditHead, StoreError> {
     // Readers do not migrate. On SQLite, a view stands in for the table.
-    const HAS_TABLE: Dialects =
-        Dialects { sqlite: "SELECT 1", postgres: "SELECT 1 WHERE to_regclass('audit_anchors') IS NOT NULL" };
+    const HAS_TABLE: Dialects = Dialects {
+        sqlite: "SELECT 1",
+        postgres: "SELECT 1 WHERE to_regclass('audit_anchors') IS NOT NULL",
+    };
     const SQL: &str = "SELECT sequence, hash FROM audit_anchors ORDER BY sequence DESC LIMIT 1";
     if session.row(S::dialect(&HAS_TABLE), &[]).await?.is_none() {
         return Ok(AuditHead::EMPTY);
@@ -30,10 +33,15 @@ pub(crate) async fn record(
     end: &AuditHead,
     actor: &Actor,
 ) -> Result<(), StoreError> {
-    const SQL: &str = "INSERT INTO audit_anchors SELECT sequence, hash FROM audit WHERE sequence = $1 AND hash = $2";
+    const SQL: &str = "INSERT INTO audit_anchors SELECT sequence, hash FROM audit WHERE sequence \
+                       = $1 AND hash = $2";
     let count = Some(end.sequence - start.sequence);
     // This locks the head, so concurrent archives take turns.
-    audit::append(session, &mut [AuditRow { object: object(end), item_count: count, ..actor.row(RELATION) }]).await?;
+    audit::append(
+        session,
+        &mut [AuditRow { object: object(end), item_count: count, ..actor.row(RELATION) }],
+    )
+    .await?;
     if newest(session).await? != *start {
         return Err(StoreError::Failed("another archive was made at the same time".to_owned()));
     }
@@ -45,8 +53,9 @@ pub(crate) async fn record(
 
 /// Deletes some archived rows, few enough that no request waits long. Returns their number.
 pub(crate) async fn delete_some_rows(session: &mut impl Session) -> Result<u64, StoreError> {
-    const SQL: &str = "DELETE FROM audit WHERE sequence IN (SELECT sequence FROM audit \
-                       WHERE sequence <= (SELECT max(sequence) FROM audit_anchors) ORDER BY sequence LIMIT 5000)";
+    const SQL: &str = "DELETE FROM audit WHERE sequence IN (SELECT sequence FROM audit WHERE \
+                       sequence <= (SELECT max(sequence) FROM audit_anchors) ORDER BY sequence \
+                       LIMIT 5000)";
     Ok(session.execute(SQL, &[]).await?)
 }
 

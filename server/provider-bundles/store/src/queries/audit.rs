@@ -9,13 +9,16 @@ use crate::error::StoreError;
 
 macro_rules! columns {
     () => {
-        "sequence, at, relation, operation, subject, object, decision, item_count, fields, correlation_id, \
-         request_id, hash"
+        "sequence, at, relation, operation, subject, object, decision, item_count, fields, \
+         correlation_id, request_id, hash"
     };
 }
 
 /// Appends rows within the current transaction.
-pub(crate) async fn append(session: &mut impl Session, rows: &mut [AuditRow]) -> Result<(), StoreError> {
+pub(crate) async fn append(
+    session: &mut impl Session,
+    rows: &mut [AuditRow],
+) -> Result<(), StoreError> {
     let mut head = reserve(session, rows.len()).await?;
     for row in rows {
         row.sequence = head.sequence + 1;
@@ -25,24 +28,39 @@ pub(crate) async fn append(session: &mut impl Session, rows: &mut [AuditRow]) ->
     store_hash(session, &head).await
 }
 
-/// Takes sequence numbers, and returns the head before them. A concurrent transaction waits, and cannot take the same.
-pub(crate) async fn reserve(session: &mut impl Session, count: usize) -> Result<AuditHead, StoreError> {
-    const SQL: &str = "UPDATE audit_head SET sequence = sequence + $1 WHERE id = 1 RETURNING sequence, hash";
+/// Takes sequence numbers, and returns the head before them. A concurrent transaction waits, and
+/// cannot take the same.
+pub(crate) async fn reserve(
+    session: &mut impl Session,
+    count: usize,
+) -> Result<AuditHead, StoreError> {
+    const SQL: &str =
+        "UPDATE audit_head SET sequence = sequence + $1 WHERE id = 1 RETURNING sequence, hash";
     let count = i64::try_from(count).unwrap_or(i64::MAX);
     let row = session.row(SQL, &[count.into()]).await?.ok_or_else(no_head)?;
     Ok(AuditHead { sequence: row.integer(0)? - count, hash: hash(&row, 1)? })
 }
 
-pub(crate) async fn store_hash(session: &mut impl Session, head: &AuditHead) -> Result<(), StoreError> {
-    session.execute("UPDATE audit_head SET hash = $1 WHERE id = 1", &[head.hash.as_slice().into()]).await?;
+pub(crate) async fn store_hash(
+    session: &mut impl Session,
+    head: &AuditHead,
+) -> Result<(), StoreError> {
+    session
+        .execute("UPDATE audit_head SET hash = $1 WHERE id = 1", &[head.hash.as_slice().into()])
+        .await?;
     Ok(())
 }
 
 async fn insert(session: &mut impl Session, row: &AuditRow, hash: &Hash) -> Result<(), StoreError> {
-    const SQL: &str =
-        concat!("INSERT INTO audit (", columns!(), ") VALUES ($1, $2, $3, $4, $5, $6, $7, $8, $9, $10, $11, $12)");
+    const SQL: &str = concat!(
+        "INSERT INTO audit (",
+        columns!(),
+        ") VALUES ($1, $2, $3, $4, $5, $6, $7, $8, $9, $10, $11, $12)"
+    );
     let fields = fields_text(&row.fields);
-    let args = [&[row.sequence.into()], content(row, &fields).as_slice(), &[hash.as_slice().into()]].concat();
+    let args =
+        [&[row.sequence.into()], content(row, &fields).as_slice(), &[hash.as_slice().into()]]
+            .concat();
     session.execute(SQL, &args).await?;
     Ok(())
 }
@@ -76,17 +94,29 @@ pub(crate) async fn head(session: &mut impl Session) -> Result<AuditHead, StoreE
     Ok(AuditHead { sequence: row.integer(0)?, hash: hash(&row, 1)? })
 }
 
-pub(crate) async fn rows(session: &mut impl Session, after: i64, limit: u32) -> Result<Vec<AuditRow>, StoreError> {
+pub(crate) async fn rows(
+    session: &mut impl Session,
+    after: i64,
+    limit: u32,
+) -> Result<Vec<AuditRow>, StoreError> {
     sealed(session, after, limit).await?.iter().map(audit_row).collect()
 }
 
-async fn sealed<S: Session>(session: &mut S, after: i64, limit: u32) -> Result<Vec<S::Row>, StoreError> {
-    const SQL: &str = concat!("SELECT ", columns!(), " FROM audit WHERE sequence > $1 ORDER BY sequence LIMIT $2 + 0");
+async fn sealed<S: Session>(
+    session: &mut S,
+    after: i64,
+    limit: u32,
+) -> Result<Vec<S::Row>, StoreError> {
+    const SQL: &str = concat!(
+        "SELECT ",
+        columns!(),
+        " FROM audit WHERE sequence > $1 ORDER BY sequence LIMIT $2 + 0"
+    );
     Ok(session.rows(SQL, &[after.into(), limit.into()]).await?)
 }
 
-/// Verifies the chain up to the head at the time of the call. Rows never change, so this needs no transaction, which
-/// would otherwise stay open for a long time.
+/// Verifies the chain up to the head at the time of the call. Rows never change, so this needs no
+/// transaction, which would otherwise stay open for a long time.
 pub(crate) async fn verify(session: &mut impl Session) -> Result<Verdict, StoreError> {
     let mut anchor = anchors::newest(session).await?;
     loop {
@@ -100,14 +130,20 @@ pub(crate) async fn verify(session: &mut impl Session) -> Result<Verdict, StoreE
     }
 }
 
-async fn verify_from(session: &mut impl Session, anchor: &AuditHead) -> Result<Verdict, StoreError> {
+async fn verify_from(
+    session: &mut impl Session,
+    anchor: &AuditHead,
+) -> Result<Verdict, StoreError> {
     const BATCH: u32 = 500;
     const ENDS: &str = "SELECT sequence, hash, (SELECT coalesce(max(sequence), 0) FROM audit), \
-                        (SELECT coalesce(min(sequence), 1) FROM audit) FROM audit_head WHERE id = 1";
+                        (SELECT coalesce(min(sequence), 1) FROM audit) FROM audit_head WHERE id = \
+                        1";
     let Some(ends) = session.row(ENDS, &[]).await? else {
         return Ok(broken(1, "the head of the chain is missing"));
     };
-    let Ok(head) = ends.integer(0).and_then(|sequence| Ok(AuditHead { sequence, hash: hash(&ends, 1)? })) else {
+    let Ok(head) =
+        ends.integer(0).and_then(|sequence| Ok(AuditHead { sequence, hash: hash(&ends, 1)? }))
+    else {
         return Ok(broken(1, "the head of the chain cannot be read"));
     };
     let beyond = ends.integer(2)? > head.sequence;
@@ -121,7 +157,10 @@ async fn verify_from(session: &mut impl Session, anchor: &AuditHead) -> Result<V
         if rows.is_empty() {
             break;
         }
-        for row in rows.iter().take_while(|row| row.integer(0).is_ok_and(|sequence| sequence <= head.sequence)) {
+        for row in rows
+            .iter()
+            .take_while(|row| row.integer(0).is_ok_and(|sequence| sequence <= head.sequence))
+        {
             match follow(&mut position, row) {
                 Ok(read) => is_anchor_recorded |= anchors::is_recorded_by(anchor, &read),
                 Err(reason) => return Ok(broken(position.sequence + 1, reason)),
@@ -132,7 +171,10 @@ async fn verify_from(session: &mut impl Session, anchor: &AuditHead) -> Result<V
         }
     }
     Ok(if position.sequence < head.sequence {
-        broken(position.sequence + 1, "the row is missing, although the head of the chain includes it")
+        broken(
+            position.sequence + 1,
+            "the row is missing, although the head of the chain includes it",
+        )
     } else if position.hash != head.hash {
         broken(head.sequence.max(1), "the row does not match the head of the chain")
     } else if beyond {
@@ -140,7 +182,10 @@ async fn verify_from(session: &mut impl Session, anchor: &AuditHead) -> Result<V
     } else if is_anchor_recorded {
         Verdict::Sound(head)
     } else {
-        broken(anchor.sequence, "the rows up to this one are marked as archived, but the log records no such archive")
+        broken(
+            anchor.sequence,
+            "the rows up to this one are marked as archived, but the log records no such archive",
+        )
     })
 }
 
@@ -186,7 +231,12 @@ pub(crate) fn audit_row(row: &impl Columns) -> Result<AuditRow, StoreError> {
         object: row.text(5)?.to_owned(),
         decision,
         item_count: row.optional_integer(7)?,
-        fields: row.text(8)?.split(' ').filter(|field| !field.is_empty()).map(str::to_owned).collect(),
+        fields: row
+            .text(8)?
+            .split(' ')
+            .filter(|field| !field.is_empty())
+            .map(str::to_owned)
+            .collect(),
         correlation_id: row.optional_text(9)?.map(str::to_owned),
         request_id: row.text(10)?.to_owned(),
     })

@@ -5,8 +5,10 @@ use counterpart::server::{AuditEntry, AuditOutcome};
 
 impl From<AuditEntry> for AuditRow {
     fn from(entry: AuditEntry) -> Self {
-        let names = |name: &str| entry.context.get(name).map(|names| names.items()).unwrap_or_default();
-        let told = |name: &str| entry.problem.as_ref().and_then(|problem| problem.get(name)?.as_str());
+        let names =
+            |name: &str| entry.context.get(name).map(|names| names.items()).unwrap_or_default();
+        let told =
+            |name: &str| entry.problem.as_ref().and_then(|problem| problem.get(name)?.as_str());
         Self {
             sequence: 0,
             at: entry.at,

@@ -1,6 +1,8 @@
 //! Statements for bundles and their versions.
 
-use super::columns::{declaration, packages, page, parse_text, provider, timestamp, version_column, version_number};
+use super::columns::{
+    declaration, packages, page, parse_text, provider, timestamp, version_column, version_number,
+};
 use super::{Arg, Columns, Session, StatementError, deletions};
 use crate::error::StoreError;
 use crate::records::{Bundle, BundlePatch, Content, NewBundle, Page, Version};
@@ -9,8 +11,8 @@ use provider_bundles::types::{DisplayName, ProviderBundleId, Slug, VersionNumber
 
 macro_rules! columns {
     () => {
-        "id, display_name, slug, provider, packages, config_api_version, latest_version, created_at, updated_at, \
-         revision"
+        "id, display_name, slug, provider, packages, config_api_version, latest_version, \
+         created_at, updated_at, revision"
     };
 }
 
@@ -41,7 +43,10 @@ fn version(row: &impl Columns) -> Result<Version, StoreError> {
     })
 }
 
-pub(crate) async fn get(session: &mut impl Session, id: ProviderBundleId) -> Result<Option<Bundle>, StoreError> {
+pub(crate) async fn get(
+    session: &mut impl Session,
+    id: ProviderBundleId,
+) -> Result<Option<Bundle>, StoreError> {
     const SQL: &str = concat!("SELECT ", columns!(), " FROM bundles WHERE id = $1");
     session.row(SQL, &[id.into_inner().into()]).await?.as_ref().map(bundle).transpose()
 }
@@ -52,15 +57,16 @@ pub(crate) async fn list(
     limit: u32,
 ) -> Result<Page<Bundle>, StoreError> {
     // Every slug is greater than the empty string, which therefore starts the first page.
-    const SQL: &str = concat!("SELECT ", columns!(), " FROM bundles WHERE slug > $1 ORDER BY slug LIMIT $2 + 0");
+    const SQL: &str =
+        concat!("SELECT ", columns!(), " FROM bundles WHERE slug > $1 ORDER BY slug LIMIT $2 + 0");
     let after = after.map_or("", Slug::as_str);
     page(session.rows(SQL, &[after.into(), one_more(limit)]).await?, limit, bundle)
 }
 
 /// Requests one row more than the page holds, to find out whether another page follows.
 ///
-/// Statements use `LIMIT $2 + 0`. With a bare parameter SQLite looks at the bound value to plan the statement, and so
-/// plans it again for each value, which took a tenth of the time of a page.
+/// Statements use `LIMIT $2 + 0`. With a bare parameter SQLite looks at the bound value to plan the
+/// statement, and so plans it again for each value, which took a tenth of the time of a page.
 pub(crate) fn one_more(limit: u32) -> Arg<'static> {
     (i64::from(limit) + 1).into()
 }
@@ -71,8 +77,9 @@ pub(crate) async fn versions(
     before: Option<VersionNumber>,
     limit: u32,
 ) -> Result<Page<Version>, StoreError> {
-    const SQL: &str = "SELECT version, packages, config_api_version, created_by, created_at FROM versions \
-                       WHERE bundle_id = $1 AND version < $2 ORDER BY version DESC LIMIT $3 + 0";
+    const SQL: &str = "SELECT version, packages, config_api_version, created_by, created_at FROM \
+                       versions WHERE bundle_id = $1 AND version < $2 ORDER BY version DESC LIMIT \
+                       $3 + 0";
     let before = before.map_or(i64::MAX, version_column);
     let args = [bundle.into_inner().into(), before.into(), one_more(limit)];
     page(session.rows(SQL, &args).await?, limit, version)
@@ -84,8 +91,9 @@ pub(crate) async fn insert(
     now: i64,
 ) -> Result<InsertOutcome<Bundle>, StoreError> {
     const SQL: &str = concat!(
-        "INSERT INTO bundles (id, display_name, slug, provider, packages, config_api_version, latest_version, \
-         created_at, updated_at, revision) VALUES ($1, $2, $3, $4, $5, $6, 1, $7, $7, 1) ON CONFLICT DO NOTHING RETURNING ",
+        "INSERT INTO bundles (id, display_name, slug, provider, packages, config_api_version, \
+         latest_version, created_at, updated_at, revision) VALUES ($1, $2, $3, $4, $5, $6, 1, $7, \
+         $7, 1) ON CONFLICT DO NOTHING RETURNING ",
         columns!()
     );
     let packages = packages(&new.declaration);
@@ -116,8 +124,9 @@ async fn publish(
     content: &Content,
     at: i64,
 ) -> Result<bool, StoreError> {
-    const SQL: &str = "INSERT INTO versions (bundle_id, version, packages, config_api_version, created_by, created_at) \
-                       VALUES ($1, $2, $3, $4, $5, $6) ON CONFLICT DO NOTHING";
+    const SQL: &str = "INSERT INTO versions (bundle_id, version, packages, config_api_version, \
+                       created_by, created_at) VALUES ($1, $2, $3, $4, $5, $6) ON CONFLICT DO \
+                       NOTHING";
     let packages = packages(&content.declaration);
     let args = [
         bundle.id.into_inner().into(),
@@ -139,10 +148,10 @@ pub(crate) async fn update(
 ) -> Result<UpdateOutcome<Bundle>, StoreError> {
     // If the clock was set back, `updated_at` keeps its value instead of decreasing.
     const SQL: &str = concat!(
-        "UPDATE bundles SET display_name = coalesce($3, display_name), packages = coalesce($4, packages), \
-         config_api_version = coalesce($5, config_api_version), latest_version = latest_version + $6, \
-         updated_at = CASE WHEN updated_at > $7 THEN updated_at ELSE $7 END, revision = revision + 1 \
-         WHERE id = $1 AND revision = $2 RETURNING ",
+        "UPDATE bundles SET display_name = coalesce($3, display_name), packages = coalesce($4, \
+         packages), config_api_version = coalesce($5, config_api_version), latest_version = \
+         latest_version + $6, updated_at = CASE WHEN updated_at > $7 THEN updated_at ELSE $7 END, \
+         revision = revision + 1 WHERE id = $1 AND revision = $2 RETURNING ",
         columns!()
     );
     let declared = patch.content.as_ref().map(|content| packages(&content.declaration));
@@ -151,7 +160,11 @@ pub(crate) async fn update(
         revision.into(),
         patch.display_name.as_ref().map(DisplayName::as_str).into(),
         declared.as_deref().into(),
-        patch.content.as_ref().map(|content| content.declaration.config_api_version.as_str()).into(),
+        patch
+            .content
+            .as_ref()
+            .map(|content| content.declaration.config_api_version.as_str())
+            .into(),
         i64::from(patch.content.is_some()).into(),
         now.into(),
     ];
@@ -167,10 +180,17 @@ pub(crate) async fn update(
 }
 
 /// Number of Clouds that refer to a bundle.
-pub(crate) async fn references(session: &mut impl Session, id: ProviderBundleId) -> Result<u64, StoreError> {
+pub(crate) async fn references(
+    session: &mut impl Session,
+    id: ProviderBundleId,
+) -> Result<u64, StoreError> {
     const SQL: &str = "SELECT count(*) FROM clouds WHERE bundle_id = $1";
     let row = session.row(SQL, &[id.into_inner().into()]).await?;
-    Ok(row.map(|row| row.integer(0)).transpose()?.and_then(|count| u64::try_from(count).ok()).unwrap_or(0))
+    Ok(row
+        .map(|row| row.integer(0))
+        .transpose()?
+        .and_then(|count| u64::try_from(count).ok())
+        .unwrap_or(0))
 }
 
 /// Deletes a bundle with its versions. The caller has checked that no Cloud refers to it.

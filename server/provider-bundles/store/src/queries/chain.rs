@@ -12,8 +12,9 @@ pub(crate) fn seal(previous: &Hash, row: &AuditRow) -> Hash {
     Sha256::new().chain_update(previous).chain_update(content).finalize().into()
 }
 
-/// Serializes a row for hashing. Each column is preceded by its length, so that no text can move to the next column
-/// without a change of the hash. A column without a value has the length `u64::MAX`.
+/// Serializes a row for hashing. Each column is preceded by its length, so that no text can move to
+/// the next column without a change of the hash. A column without a value has the length
+/// `u64::MAX`.
 fn canonical(row: &AuditRow) -> Vec<u8> {
     let mut bytes = Vec::with_capacity(512);
     column(&mut bytes, Some(&row.sequence.to_be_bytes()));

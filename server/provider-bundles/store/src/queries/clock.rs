@@ -36,17 +36,24 @@ impl fmt::Debug for Clock {
 pub(crate) fn micros(time: SystemTime) -> i64 {
     match time.duration_since(UNIX_EPOCH) {
         Ok(since) => i64::try_from(since.as_micros()).unwrap_or(i64::MAX),
-        Err(before) => i64::try_from(before.duration().as_micros()).map_or(i64::MIN, |micros| -micros),
+        Err(before) => {
+            i64::try_from(before.duration().as_micros()).map_or(i64::MIN, |micros| -micros)
+        }
     }
 }
 
 pub(crate) fn time(micros: i64) -> SystemTime {
     let distance = Duration::from_micros(micros.unsigned_abs());
-    let time = if micros < 0 { UNIX_EPOCH.checked_sub(distance) } else { UNIX_EPOCH.checked_add(distance) };
+    let time = if micros < 0 {
+        UNIX_EPOCH.checked_sub(distance)
+    } else {
+        UNIX_EPOCH.checked_add(distance)
+    };
     time.unwrap_or(UNIX_EPOCH)
 }
 
 /// Converts to the type of the contract, which fails for years that RFC 3339 cannot express.
 pub(crate) fn date_time(micros: i64) -> Result<DateTime, StoreError> {
-    DateTime::try_from(time(micros)).map_err(|_| StoreError::Corrupt(format!("invalid time: {micros}")))
+    DateTime::try_from(time(micros))
+        .map_err(|_| StoreError::Corrupt(format!("invalid time: {micros}")))
 }

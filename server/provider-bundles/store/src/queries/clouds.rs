@@ -1,9 +1,10 @@
-//! Statements for Clouds. Each row contains a copy of its declaration; since versions never change, the copy cannot
-//! become outdated.
+//! Statements for Clouds. Each row contains a copy of its declaration; since versions never change,
+//! the copy cannot become outdated.
 
 use super::bundles::{id as bundle_id, one_more};
 use super::columns::{
-    corrupt, declaration, packages, page, parse_text, provider, timestamp, version_column, version_number,
+    corrupt, declaration, packages, page, parse_text, provider, timestamp, version_column,
+    version_number,
 };
 use super::{Columns, Dialects, Session, deletions};
 use crate::error::StoreError;
@@ -14,14 +15,16 @@ use uuid::Uuid;
 
 macro_rules! columns {
     () => {
-        "id, display_name, slug, provider, bundle_id, bundle_version, packages, config_api_version, created_at, \
-         updated_at, revision"
+        "id, display_name, slug, provider, bundle_id, bundle_version, packages, \
+         config_api_version, created_at, updated_at, revision"
     };
 }
 
 fn cloud(row: &impl Columns) -> Result<Cloud, StoreError> {
     let pin = match (row.optional_id(4)?, row.optional_integer(5)?) {
-        (Some(_), Some(version)) => Some(Pin { bundle: bundle_id(row, 4)?, version: version_number(version)? }),
+        (Some(_), Some(version)) => {
+            Some(Pin { bundle: bundle_id(row, 4)?, version: version_number(version)? })
+        }
         (None, None) => None,
         _ => return Err(corrupt("pin of a Cloud")),
     };
@@ -51,7 +54,10 @@ fn bundle_cloud(row: &impl Columns) -> Result<BundleCloud, StoreError> {
     })
 }
 
-pub(crate) async fn get(session: &mut impl Session, id: CloudId) -> Result<Option<Cloud>, StoreError> {
+pub(crate) async fn get(
+    session: &mut impl Session,
+    id: CloudId,
+) -> Result<Option<Cloud>, StoreError> {
     const SQL: &str = concat!("SELECT ", columns!(), " FROM clouds WHERE id = $1");
     session.row(SQL, &[id.into_inner().into()]).await?.as_ref().map(cloud).transpose()
 }
@@ -61,7 +67,8 @@ pub(crate) async fn list(
     after: Option<&Slug>,
     limit: u32,
 ) -> Result<Page<Cloud>, StoreError> {
-    const SQL: &str = concat!("SELECT ", columns!(), " FROM clouds WHERE slug > $1 ORDER BY slug LIMIT $2 + 0");
+    const SQL: &str =
+        concat!("SELECT ", columns!(), " FROM clouds WHERE slug > $1 ORDER BY slug LIMIT $2 + 0");
     let after = after.map_or("", Slug::as_str);
     page(session.rows(SQL, &[after.into(), one_more(limit)]).await?, limit, cloud)
 }
@@ -72,9 +79,11 @@ pub(crate) async fn of_bundle(
     after: Option<CloudId>,
     limit: u32,
 ) -> Result<Page<BundleCloud>, StoreError> {
-    // With `bundle_id = $1`, PostgreSQL would filter all Clouds by id if most of them use the same bundle.
-    const SQL: &str = "SELECT id, slug, display_name, bundle_version FROM clouds \
-                       WHERE (bundle_id, id) > ($1, $2) AND bundle_id <= $1 ORDER BY bundle_id, id LIMIT $3 + 0";
+    // With `bundle_id = $1`, PostgreSQL would filter all Clouds by id if most of them use the same
+    // bundle.
+    const SQL: &str = "SELECT id, slug, display_name, bundle_version FROM clouds WHERE \
+                       (bundle_id, id) > ($1, $2) AND bundle_id <= $1 ORDER BY bundle_id, id \
+                       LIMIT $3 + 0";
     let after = after.map_or(Uuid::nil(), CloudId::into_inner);
     let args = [bundle.into_inner().into(), after.into(), one_more(limit)];
     page(session.rows(SQL, &args).await?, limit, bundle_cloud)
@@ -90,21 +99,31 @@ enum Resolved {
 
 macro_rules! select_version {
     () => {
-        "SELECT provider, version, versions.packages, versions.config_api_version FROM bundles LEFT JOIN versions \
-         ON bundle_id = $1 AND version = coalesce($2, latest_version) WHERE id = $1"
+        "SELECT provider, version, versions.packages, versions.config_api_version FROM bundles \
+         LEFT JOIN versions ON bundle_id = $1 AND version = coalesce($2, latest_version) WHERE id \
+         = $1"
     };
 }
 
-/// Reads bundle and version in one statement. The bundle cannot be deleted until the transaction ends.
-async fn resolve<S: Session>(session: &mut S, source: Source, wanted: CloudProvider) -> Result<Resolved, StoreError> {
-    const SQL: Dialects =
-        Dialects { sqlite: select_version!(), postgres: concat!(select_version!(), " FOR KEY SHARE OF bundles") };
+/// Reads bundle and version in one statement. The bundle cannot be deleted until the transaction
+/// ends.
+async fn resolve<S: Session>(
+    session: &mut S,
+    source: Source,
+    wanted: CloudProvider,
+) -> Result<Resolved, StoreError> {
+    const SQL: Dialects = Dialects {
+        sqlite: select_version!(),
+        postgres: concat!(select_version!(), " FOR KEY SHARE OF bundles"),
+    };
     let (bundle, version) = match source {
         Source::Own(declaration) => return Ok(Resolved::To(None, declaration)),
         Source::Bundle(bundle, version) => (bundle, version),
     };
     let args = [bundle.into_inner().into(), version.map(version_column).into()];
-    let Some(row) = session.row(S::dialect(&SQL), &args).await? else { return Ok(Resolved::NoBundle) };
+    let Some(row) = session.row(S::dialect(&SQL), &args).await? else {
+        return Ok(Resolved::NoBundle);
+    };
     if provider(&row, 0)? != wanted {
         return Ok(Resolved::OtherProvider);
     }
@@ -118,9 +137,9 @@ pub(crate) async fn insert(
     now: i64,
 ) -> Result<InsertOutcome<Cloud>, StoreError> {
     const SQL: &str = concat!(
-        "INSERT INTO clouds (id, display_name, slug, provider, bundle_id, bundle_version, packages, \
-         config_api_version, created_at, updated_at, revision) VALUES ($1, $2, $3, $4, $5, $6, $7, $8, $9, $9, 1) \
-         ON CONFLICT DO NOTHING RETURNING ",
+        "INSERT INTO clouds (id, display_name, slug, provider, bundle_id, bundle_version, \
+         packages, config_api_version, created_at, updated_at, revision) VALUES ($1, $2, $3, $4, \
+         $5, $6, $7, $8, $9, $9, 1) ON CONFLICT DO NOTHING RETURNING ",
         columns!()
     );
     let (pin, declaration) = match resolve(session, new.source, new.provider).await? {
@@ -157,12 +176,11 @@ pub(crate) async fn update(
 ) -> Result<UpdateOutcome<Cloud>, StoreError> {
     const FOUND: &str = "SELECT provider FROM clouds WHERE id = $1 AND revision = $2";
     const SQL: &str = concat!(
-        "UPDATE clouds SET display_name = coalesce($3, display_name), \
-         bundle_id = CASE WHEN $4 = 1 THEN $5 ELSE bundle_id END, \
-         bundle_version = CASE WHEN $4 = 1 THEN $6 ELSE bundle_version END, \
-         packages = coalesce($7, packages), config_api_version = coalesce($8, config_api_version), \
-         updated_at = CASE WHEN updated_at > $9 THEN updated_at ELSE $9 END, revision = revision + 1 \
-         WHERE id = $1 AND revision = $2 RETURNING ",
+        "UPDATE clouds SET display_name = coalesce($3, display_name), bundle_id = CASE WHEN $4 = \
+         1 THEN $5 ELSE bundle_id END, bundle_version = CASE WHEN $4 = 1 THEN $6 ELSE \
+         bundle_version END, packages = coalesce($7, packages), config_api_version = coalesce($8, \
+         config_api_version), updated_at = CASE WHEN updated_at > $9 THEN updated_at ELSE $9 END, \
+         revision = revision + 1 WHERE id = $1 AND revision = $2 RETURNING ",
         columns!()
     );
     let found = [id.into_inner().into(), revision.into()];
@@ -192,7 +210,11 @@ pub(crate) async fn update(
     Ok(UpdateOutcome::Done(cloud(&row)?))
 }
 
-pub(crate) async fn delete(session: &mut impl Session, id: CloudId, now: i64) -> Result<DeleteOutcome, StoreError> {
+pub(crate) async fn delete(
+    session: &mut impl Session,
+    id: CloudId,
+    now: i64,
+) -> Result<DeleteOutcome, StoreError> {
     let id = id.into_inner();
     if session.execute("DELETE FROM clouds WHERE id = $1", &[id.into()]).await? == 0 {
         return Ok(DeleteOutcome::Missing);

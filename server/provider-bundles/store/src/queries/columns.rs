@@ -7,7 +7,8 @@ use crate::records::{Declaration, Page};
 use counterpart::{DateTime, Invalid};
 use provider_bundles::types::{CloudProvider, VersionNumber};
 
-/// A stored value violates the contract. The message names the kind of value, but not the value, because it is logged.
+/// A stored value violates the contract. The message names the kind of value, but not the value,
+/// because it is logged.
 pub(crate) fn corrupt(what: &str) -> StoreError {
     StoreError::Corrupt(format!("invalid {what}"))
 }
@@ -38,8 +39,12 @@ pub(crate) fn timestamp(row: &impl Columns, column: usize) -> Result<DateTime, S
 
 /// Reads a declaration from two adjacent columns.
 pub(crate) fn declaration(row: &impl Columns, column: usize) -> Result<Declaration, StoreError> {
-    let packages = counterpart::decode(row.text(column)?.as_bytes()).map_err(|_| corrupt("package list"))?;
-    Ok(Declaration { packages, config_api_version: parse_text(row, column + 1, "ProviderConfig version")? })
+    let packages =
+        counterpart::decode(row.text(column)?.as_bytes()).map_err(|_| corrupt("package list"))?;
+    Ok(Declaration {
+        packages,
+        config_api_version: parse_text(row, column + 1, "ProviderConfig version")?,
+    })
 }
 
 /// The packages as JSON, as they are stored.

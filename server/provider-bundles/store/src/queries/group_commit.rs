@@ -1,7 +1,7 @@
 //! Group commit for audit rows.
 //!
-//! Making a transaction durable costs the same for one row as for hundreds. So rows that arrive while a transaction is
-//! being written are collected, and written together in the next one.
+//! Making a transaction durable costs the same for one row as for hundreds. So rows that arrive
+//! while a transaction is being written are collected, and written together in the next one.
 
 use crate::audit::AuditRow;
 use crate::error::StoreError;

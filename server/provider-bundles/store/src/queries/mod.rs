@@ -1,5 +1,5 @@
-//! SQL that does not depend on the database engine. It uses the traits [`Session`] and [`Columns`], which each engine
-//! implements.
+//! SQL that does not depend on the database engine. It uses the traits [`Session`] and [`Columns`],
+//! which each engine implements.
 
 pub(crate) mod access;
 pub(crate) mod anchors;

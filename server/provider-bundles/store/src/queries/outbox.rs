@@ -1,5 +1,5 @@
-//! Statements of the outbox. Delivered events are deleted, since the audit log records what happened. This keeps the
-//! table small, and the time to find the next event constant.
+//! Statements of the outbox. Delivered events are deleted, since the audit log records what
+//! happened. This keeps the table small, and the time to find the next event constant.
 
 use super::clock::{micros, time};
 use super::columns::corrupt;
@@ -45,11 +45,15 @@ fn state_text(state: EventState) -> &'static str {
     }
 }
 
-/// Adds an event within the transaction of its change. It is due immediately, even if the clock is set back in the
-/// meantime.
-pub(crate) async fn append(session: &mut impl Session, event: &EventEntry, now: i64) -> Result<(), StoreError> {
-    const SQL: &str = "INSERT INTO outbox (name, aggregate, body, request_id, at, next_at, attempts, state) \
-                       VALUES ($1, $2, $3, $4, $5, 0, 0, 'pending')";
+/// Adds an event within the transaction of its change. It is due immediately, even if the clock is
+/// set back in the meantime.
+pub(crate) async fn append(
+    session: &mut impl Session,
+    event: &EventEntry,
+    now: i64,
+) -> Result<(), StoreError> {
+    const SQL: &str = "INSERT INTO outbox (name, aggregate, body, request_id, at, next_at, \
+                       attempts, state) VALUES ($1, $2, $3, $4, $5, 0, 0, 'pending')";
     let args = [
         event.name.into(),
         (&event.aggregate).into(),
@@ -61,12 +65,17 @@ pub(crate) async fn append(session: &mut impl Session, event: &EventEntry, now: 
     Ok(())
 }
 
-pub(crate) async fn claim(session: &mut impl Session, limit: u32, now: i64) -> Result<Vec<Event>, StoreError> {
+pub(crate) async fn claim(
+    session: &mut impl Session,
+    limit: u32,
+    now: i64,
+) -> Result<Vec<Event>, StoreError> {
     const SQL: &str = concat!(
         "SELECT ",
         columns!(),
-        " FROM outbox WHERE state = 'pending' AND next_at <= $1 AND NOT EXISTS (SELECT 1 FROM outbox earlier \
-         WHERE earlier.aggregate = outbox.aggregate AND earlier.id < outbox.id) ORDER BY id LIMIT $2 + 0"
+        " FROM outbox WHERE state = 'pending' AND next_at <= $1 AND NOT EXISTS (SELECT 1 FROM \
+         outbox earlier WHERE earlier.aggregate = outbox.aggregate AND earlier.id < outbox.id) \
+         ORDER BY id LIMIT $2 + 0"
     );
     session.rows(SQL, &[now.into(), limit.into()]).await?.iter().map(event).collect()
 }
@@ -99,7 +108,8 @@ pub(crate) async fn events(
     limit: u32,
 ) -> Result<Vec<Event>, StoreError> {
     const ALL: &str = concat!("SELECT ", columns!(), " FROM outbox ORDER BY id LIMIT $1");
-    const OF: &str = concat!("SELECT ", columns!(), " FROM outbox WHERE state = $2 ORDER BY id LIMIT $1");
+    const OF: &str =
+        concat!("SELECT ", columns!(), " FROM outbox WHERE state = $2 ORDER BY id LIMIT $1");
     let rows = match state {
         None => session.rows(ALL, &[limit.into()]).await?,
         Some(state) => session.rows(OF, &[limit.into(), state_text(state).into()]).await?,
@@ -107,8 +117,13 @@ pub(crate) async fn events(
     rows.iter().map(event).collect()
 }
 
-pub(crate) async fn redrive(session: &mut impl Session, id: Option<i64>, now: i64) -> Result<u64, StoreError> {
-    const ALL: &str = "UPDATE outbox SET state = 'pending', attempts = 0, next_at = $1 WHERE state = 'dead'";
+pub(crate) async fn redrive(
+    session: &mut impl Session,
+    id: Option<i64>,
+    now: i64,
+) -> Result<u64, StoreError> {
+    const ALL: &str =
+        "UPDATE outbox SET state = 'pending', attempts = 0, next_at = $1 WHERE state = 'dead'";
     const ONE: &str = "UPDATE outbox SET state = 'pending', attempts = 0, next_at = $1 \
                        WHERE state = 'dead' AND id = $2";
     Ok(match id {
@@ -117,13 +132,21 @@ pub(crate) async fn redrive(session: &mut impl Session, id: Option<i64>, now: i6
     })
 }
 
-/// Counting stops at [`Lag::MAX_COUNT`], so that monitoring does not slow down a database that is behind already.
+/// Counting stops at [`Lag::MAX_COUNT`], so that monitoring does not slow down a database that is
+/// behind already.
 pub(crate) async fn lag(session: &mut impl Session, now: i64) -> Result<Lag, StoreError> {
-    const SQL: &str = "SELECT (SELECT count(*) FROM (SELECT 1 FROM outbox WHERE state = 'pending' LIMIT $1) pending), \
-                       (SELECT count(*) FROM (SELECT 1 FROM outbox WHERE state = 'dead' LIMIT $1) dead), \
-                       (SELECT at FROM outbox WHERE state = 'pending' ORDER BY id LIMIT 1)";
-    let Some(row) = session.row(SQL, &[Lag::MAX_COUNT.into()]).await? else { return Err(corrupt("count of events")) };
+    const SQL: &str = "SELECT (SELECT count(*) FROM (SELECT 1 FROM outbox WHERE state = 'pending' \
+                       LIMIT $1) pending), (SELECT count(*) FROM (SELECT 1 FROM outbox WHERE \
+                       state = 'dead' LIMIT $1) dead), (SELECT at FROM outbox WHERE state = \
+                       'pending' ORDER BY id LIMIT 1)";
+    let Some(row) = session.row(SQL, &[Lag::MAX_COUNT.into()]).await? else {
+        return Err(corrupt("count of events"));
+    };
     let count = |column| row.integer(column).map(|count| u64::try_from(count).unwrap_or(0));
     let oldest = row.optional_integer(2)?.map_or(0, |at| now.saturating_sub(at));
-    Ok(Lag { pending: count(0)?, dead: count(1)?, oldest: Duration::from_micros(u64::try_from(oldest).unwrap_or(0)) })
+    Ok(Lag {
+        pending: count(0)?,
+        dead: count(1)?,
+        oldest: Duration::from_micros(u64::try_from(oldest).unwrap_or(0)),
+    })
 }

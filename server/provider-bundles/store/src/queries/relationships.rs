@@ -1,7 +1,9 @@
-//! Statements for relationships. They are stored as text, with their object in a second, indexed column.
+//! Statements for relationships. They are stored as text, with their object in a second, indexed
+//! column.
 //!
-//! A write runs in a transaction, and has three steps. It locks the head of the log, so that sequence numbers are in the
-//! order of the commits. It logs its changes. Then it applies the new part of the log to the table of relationships.
+//! A write runs in a transaction, and has three steps. It locks the head of the log, so that
+//! sequence numbers are in the order of the commits. It logs its changes. Then it applies the new
+//! part of the log to the table of relationships.
 
 use super::columns::corrupt;
 use super::{Arg, Columns, Dialects, Session};
@@ -28,7 +30,8 @@ macro_rules! log {
         concat!(
             "INSERT INTO relationship_changes (relationship, sequence, state) ",
             $query,
-            " ON CONFLICT (relationship) DO UPDATE SET sequence = excluded.sequence, state = excluded.state"
+            " ON CONFLICT (relationship) DO UPDATE SET sequence = excluded.sequence, state = \
+             excluded.state"
         )
     };
 }
@@ -59,8 +62,8 @@ impl State {
 }
 
 pub(crate) async fn load(session: &mut impl Session) -> Result<Vec<String>, StoreError> {
-    const SQL: &str =
-        "SELECT relationship FROM relationships WHERE relationship > $1 ORDER BY relationship LIMIT $2 + 0";
+    const SQL: &str = "SELECT relationship FROM relationships WHERE relationship > $1 ORDER BY \
+                       relationship LIMIT $2 + 0";
     let mut all: Vec<String> = Vec::new();
     loop {
         let after = all.last().map_or("", String::as_str);
@@ -72,7 +75,10 @@ pub(crate) async fn load(session: &mut impl Session) -> Result<Vec<String>, Stor
     }
 }
 
-pub(crate) async fn touch(session: &mut impl Session, relationships: &[String]) -> Result<(), StoreError> {
+pub(crate) async fn touch(
+    session: &mut impl Session,
+    relationships: &[String],
+) -> Result<(), StoreError> {
     const SQL: Dialects = with_given!(
         log!("SELECT relationship, $2 + number, 'present' FROM given WHERE true"),
         " WHERE relationship_changes.state = 'deleted'"
@@ -80,23 +86,34 @@ pub(crate) async fn touch(session: &mut impl Session, relationships: &[String]) 
     write(session, &SQL, relationships, Urgency::Normal).await
 }
 
-pub(crate) async fn delete(session: &mut impl Session, relationships: &[String]) -> Result<(), StoreError> {
+pub(crate) async fn delete(
+    session: &mut impl Session,
+    relationships: &[String],
+) -> Result<(), StoreError> {
     // PostgreSQL could turn `EXISTS` into a join that reads all relationships.
     const SQL: Dialects = with_given!(log!(
-        "SELECT relationship, $2 + number, 'deleted' FROM given \
-         WHERE (SELECT 1 FROM relationships WHERE relationships.relationship = given.relationship) = 1"
+        "SELECT relationship, $2 + number, 'deleted' FROM given WHERE (SELECT 1 FROM \
+         relationships WHERE relationships.relationship = given.relationship) = 1"
     ));
     write(session, &SQL, relationships, Urgency::Normal).await
 }
 
-pub(crate) async fn revoke(session: &mut impl Session, relationships: &[String]) -> Result<(), StoreError> {
-    const SQL: Dialects = with_given!(log!("SELECT relationship, $2 + number, 'revoked' FROM given WHERE true"));
+pub(crate) async fn revoke(
+    session: &mut impl Session,
+    relationships: &[String],
+) -> Result<(), StoreError> {
+    const SQL: Dialects =
+        with_given!(log!("SELECT relationship, $2 + number, 'revoked' FROM given WHERE true"));
     write(session, &SQL, relationships, Urgency::Urgent).await
 }
 
 /// Returns the relationships that had been revoked.
-pub(crate) async fn grant(session: &mut impl Session, relationships: &[String]) -> Result<Vec<String>, StoreError> {
-    const SQL: Dialects = with_given!(log!("SELECT relationship, $2 + number, 'present' FROM given WHERE true"));
+pub(crate) async fn grant(
+    session: &mut impl Session,
+    relationships: &[String],
+) -> Result<Vec<String>, StoreError> {
+    const SQL: Dialects =
+        with_given!(log!("SELECT relationship, $2 + number, 'present' FROM given WHERE true"));
     lock_head(session).await?;
     let granted: BTreeSet<&String> = relationships.iter().collect();
     let mut restored = revoked(session).await?;
@@ -105,9 +122,14 @@ pub(crate) async fn grant(session: &mut impl Session, relationships: &[String]) 
     Ok(restored)
 }
 
-pub(crate) async fn delete_object(session: &mut impl Session, object: &str) -> Result<(), StoreError> {
-    const SQL: &str =
-        log!("SELECT relationship, $2 + row_number() OVER (), 'deleted' FROM relationships WHERE object = $1");
+pub(crate) async fn delete_object(
+    session: &mut impl Session,
+    object: &str,
+) -> Result<(), StoreError> {
+    const SQL: &str = log!(
+        "SELECT relationship, $2 + row_number() OVER (), 'deleted' FROM relationships WHERE \
+         object = $1"
+    );
     let head = lock_head(session).await?;
     if session.execute(SQL, &[object.into(), head.into()]).await? > 0 {
         session.execute("DELETE FROM relationships WHERE object = $1", &[object.into()]).await?;
@@ -118,23 +140,27 @@ pub(crate) async fn delete_object(session: &mut impl Session, object: &str) -> R
 }
 
 /// Triggers note the candidates, so this does not depend on the number of deletions.
-pub(crate) async fn revived(session: &mut impl Session) -> Result<Vec<(String, String)>, StoreError> {
-    const SQL: &str = "SELECT object FROM revivals \
-                       WHERE (SELECT 1 FROM relationships WHERE relationships.object = revivals.object LIMIT 1) = 1 \
-                       ORDER BY object";
+pub(crate) async fn revived(
+    session: &mut impl Session,
+) -> Result<Vec<(String, String)>, StoreError> {
+    const SQL: &str = "SELECT object FROM revivals WHERE (SELECT 1 FROM relationships WHERE \
+                       relationships.object = revivals.object LIMIT 1) = 1 ORDER BY object";
     session.rows(SQL, &[]).await?.iter().map(deleted_object).collect()
 }
 
 pub(crate) async fn revoked(session: &mut impl Session) -> Result<Vec<String>, StoreError> {
-    const SQL: &str = "SELECT relationship FROM relationship_changes WHERE state = 'revoked' ORDER BY relationship";
+    const SQL: &str = "SELECT relationship FROM relationship_changes WHERE state = 'revoked' \
+                       ORDER BY relationship";
     texts(&session.rows(SQL, &[]).await?)
 }
 
-pub(crate) async fn absent<S: Session>(session: &mut S, relationships: &[String]) -> Result<Vec<String>, StoreError> {
+pub(crate) async fn absent<S: Session>(
+    session: &mut S,
+    relationships: &[String],
+) -> Result<Vec<String>, StoreError> {
     const SQL: Dialects = with_given!(
-        "SELECT relationship FROM given \
-         WHERE (SELECT 1 FROM relationships WHERE relationships.relationship = given.relationship) IS NULL \
-         ORDER BY number"
+        "SELECT relationship FROM given WHERE (SELECT 1 FROM relationships WHERE \
+         relationships.relationship = given.relationship) IS NULL ORDER BY number"
     );
     let given: Vec<_> = relationships.iter().map(String::as_str).collect();
     let mut absent = Vec::new();
@@ -151,10 +177,12 @@ pub(crate) async fn in_states<S: Session>(
     states: &[State],
 ) -> Result<Vec<String>, StoreError> {
     const SQL: Dialects = with_given!(
-        "SELECT relationship, coalesce((SELECT state FROM relationship_changes \
-         WHERE relationship_changes.relationship = given.relationship), 'deleted') FROM given ORDER BY number"
+        "SELECT relationship, coalesce((SELECT state FROM relationship_changes WHERE \
+         relationship_changes.relationship = given.relationship), 'deleted') FROM given ORDER BY \
+         number"
     );
-    let distinct = Vec::from_iter(relationships.iter().map(String::as_str).collect::<BTreeSet<_>>());
+    let distinct =
+        Vec::from_iter(relationships.iter().map(String::as_str).collect::<BTreeSet<_>>());
     let mut found = Vec::new();
     for batch in distinct.chunks(BATCH as usize) {
         for row in session.rows(S::dialect(&SQL), &[Arg::Texts(batch)]).await? {
@@ -168,10 +196,14 @@ pub(crate) async fn in_states<S: Session>(
 }
 
 /// Reads the whole table: an index for this rare query would slow down every write.
-pub(crate) async fn of_subject<S: Session>(session: &mut S, subject: &str) -> Result<Vec<String>, StoreError> {
+pub(crate) async fn of_subject<S: Session>(
+    session: &mut S,
+    subject: &str,
+) -> Result<Vec<String>, StoreError> {
     const SQL: Dialects = Dialects {
         sqlite: "SELECT relationship FROM relationships WHERE instr(relationship || '#', $1) > 0",
-        postgres: "SELECT relationship FROM relationships WHERE strpos(relationship || '#', $1) > 0",
+        postgres: "SELECT relationship FROM relationships WHERE strpos(relationship || '#', $1) > \
+                   0",
     };
     // No id contains `@` or `#`.
     let delimited = format!("@{subject}#");
@@ -194,10 +226,14 @@ pub(crate) async fn changes(
 }
 
 pub(crate) async fn log_state(session: &mut impl Session) -> Result<LogState, StoreError> {
-    const SQL: &str = "SELECT head, urgent, copy_position, copy_marker, copy_token FROM relationship_head WHERE id = 1";
+    const SQL: &str = "SELECT head, urgent, copy_position, copy_marker, copy_token FROM \
+                       relationship_head WHERE id = 1";
     let row = session.row(SQL, &[]).await?.ok_or_else(no_head)?;
-    let copy =
-        CopyProgress { position: row.integer(2)?, marker: row.text(3)?.to_owned(), token: row.text(4)?.to_owned() };
+    let copy = CopyProgress {
+        position: row.integer(2)?,
+        marker: row.text(3)?.to_owned(),
+        token: row.text(4)?.to_owned(),
+    };
     Ok(LogState { head: row.integer(0)?, urgent: row.integer(1)?, copy })
 }
 
@@ -206,13 +242,18 @@ pub(crate) async fn record_copy(
     expected_marker: &str,
     progress: &CopyProgress,
 ) -> Result<bool, StoreError> {
-    const SQL: &str = "UPDATE relationship_head SET urgent = CASE WHEN $1 < copy_position THEN head ELSE urgent END, \
-                       copy_position = $1, copy_marker = $2, copy_token = $3 WHERE id = 1 AND copy_marker = $4";
+    const SQL: &str = "UPDATE relationship_head SET urgent = CASE WHEN $1 < copy_position THEN \
+                       head ELSE urgent END, copy_position = $1, copy_marker = $2, copy_token = \
+                       $3 WHERE id = 1 AND copy_marker = $4";
     let CopyProgress { position, marker, token } = progress;
-    Ok(session.execute(SQL, &[(*position).into(), marker.into(), token.into(), expected_marker.into()]).await? == 1)
+    Ok(session
+        .execute(SQL, &[(*position).into(), marker.into(), token.into(), expected_marker.into()])
+        .await?
+        == 1)
 }
 
-/// Runs a statement that logs changes of the relationships `$1` with sequence numbers after `$2`, and applies them.
+/// Runs a statement that logs changes of the relationships `$1` with sequence numbers after `$2`,
+/// and applies them.
 async fn write<S: Session>(
     session: &mut S,
     log: &Dialects,
@@ -220,7 +261,8 @@ async fn write<S: Session>(
     urgency: Urgency,
 ) -> Result<(), StoreError> {
     // PostgreSQL refuses to change a row twice in one statement.
-    let distinct = Vec::from_iter(relationships.iter().map(String::as_str).collect::<BTreeSet<_>>());
+    let distinct =
+        Vec::from_iter(relationships.iter().map(String::as_str).collect::<BTreeSet<_>>());
     let mut head = lock_head(session).await?;
     for batch in distinct.chunks(BATCH as usize) {
         if session.execute(S::dialect(log), &[Arg::Texts(batch), head.into()]).await? > 0 {
@@ -242,18 +284,19 @@ pub(crate) async fn lock_head<S: Session>(session: &mut S) -> Result<i64, StoreE
 async fn apply_changes<S: Session>(session: &mut S, after: i64) -> Result<(), StoreError> {
     // The object is the text before `#`.
     const ADD: Dialects = Dialects {
-        sqlite: "INSERT INTO relationships (relationship, object) \
-                 SELECT relationship, substr(relationship, 1, instr(relationship || '#', '#') - 1) \
-                 FROM relationship_changes WHERE sequence > $1 AND state = 'present' ON CONFLICT DO NOTHING",
-        postgres: "INSERT INTO relationships (relationship, object) \
-                   SELECT relationship, split_part(relationship, '#', 1) \
-                   FROM relationship_changes WHERE sequence > $1 AND state = 'present' ON CONFLICT DO NOTHING",
+        sqlite: "INSERT INTO relationships (relationship, object) SELECT relationship, \
+                 substr(relationship, 1, instr(relationship || '#', '#') - 1) FROM \
+                 relationship_changes WHERE sequence > $1 AND state = 'present' ON CONFLICT DO \
+                 NOTHING",
+        postgres: "INSERT INTO relationships (relationship, object) SELECT relationship, \
+                   split_part(relationship, '#', 1) FROM relationship_changes WHERE sequence > $1 \
+                   AND state = 'present' ON CONFLICT DO NOTHING",
     };
     const REMOVE: Dialects = Dialects {
-        sqlite: "DELETE FROM relationships WHERE relationship IN \
-                 (SELECT relationship FROM relationship_changes WHERE sequence > $1 AND state <> 'present')",
-        postgres: "DELETE FROM relationships WHERE relationship = ANY (ARRAY \
-                   (SELECT relationship FROM relationship_changes WHERE sequence > $1 AND state <> 'present'))",
+        sqlite: "DELETE FROM relationships WHERE relationship IN (SELECT relationship FROM \
+                 relationship_changes WHERE sequence > $1 AND state <> 'present')",
+        postgres: "DELETE FROM relationships WHERE relationship = ANY (ARRAY (SELECT relationship \
+                   FROM relationship_changes WHERE sequence > $1 AND state <> 'present'))",
     };
     session.execute(S::dialect(&ADD), &[after.into()]).await?;
     session.execute(S::dialect(&REMOVE), &[after.into()]).await?;
@@ -262,10 +305,15 @@ async fn apply_changes<S: Session>(session: &mut S, after: i64) -> Result<(), St
 
 /// Moves the head to the newest change, and returns it.
 async fn advance_head(session: &mut impl Session, urgency: Urgency) -> Result<i64, StoreError> {
-    const SQL: &str = "UPDATE relationship_head SET head = (SELECT max(sequence) FROM relationship_changes), \
-                       urgent = CASE WHEN $1 = 1 THEN (SELECT max(sequence) FROM relationship_changes) ELSE urgent END \
-                       WHERE id = 1 RETURNING head";
-    session.row(SQL, &[i64::from(urgency == Urgency::Urgent).into()]).await?.ok_or_else(no_head)?.integer(0)
+    const SQL: &str = "UPDATE relationship_head SET head = (SELECT max(sequence) FROM \
+                       relationship_changes), urgent = CASE WHEN $1 = 1 THEN (SELECT \
+                       max(sequence) FROM relationship_changes) ELSE urgent END WHERE id = 1 \
+                       RETURNING head";
+    session
+        .row(SQL, &[i64::from(urgency == Urgency::Urgent).into()])
+        .await?
+        .ok_or_else(no_head)?
+        .integer(0)
 }
 
 fn no_head() -> StoreError {

@@ -1,7 +1,7 @@
 //! Errors of single statements, with the distinctions that responses depend on.
 //!
-//! On PostgreSQL any error ends the transaction. So statements avoid the errors that requests can cause, with
-//! `ON CONFLICT DO NOTHING` and with row locks.
+//! On PostgreSQL any error ends the transaction. So statements avoid the errors that requests can
+//! cause, with `ON CONFLICT DO NOTHING` and with row locks.
 
 use crate::error::StoreError;
 
@@ -20,7 +20,9 @@ impl From<StoreError> for StatementError {
 impl From<StatementError> for StoreError {
     fn from(error: StatementError) -> Self {
         match error {
-            StatementError::ForeignKey => Self::Failed("a foreign key constraint failed".to_owned()),
+            StatementError::ForeignKey => {
+                Self::Failed("a foreign key constraint failed".to_owned())
+            }
             StatementError::Store(error) => error,
         }
     }

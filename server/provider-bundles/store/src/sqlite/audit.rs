@@ -47,14 +47,15 @@ impl Sqlite {
     }
 }
 
-/// Appends the row once for each object. A statement for each would keep requests waiting during a large import.
+/// Appends the row once for each object. A statement for each would keep requests waiting during a
+/// large import.
 pub(super) async fn append_for_each(
     session: &mut SqliteConnection,
     mut row: AuditRow,
     objects: &[String],
 ) -> Result<(), StoreError> {
-    const SQL: &str = "INSERT INTO audit SELECT $11 + key, $1, $2, $3, $4, value, $6, $7, $8, $9, $10, \
-                       substr($12, key * 32 + 1, 32) FROM json_each($5)";
+    const SQL: &str = "INSERT INTO audit SELECT $11 + key, $1, $2, $3, $4, value, $6, $7, $8, $9, \
+                       $10, substr($12, key * 32 + 1, 32) FROM json_each($5)";
     let objects: Vec<_> = objects.iter().map(String::as_str).collect();
     for batch in objects.chunks(BATCH as usize) {
         let mut head = audit::reserve(session, batch.len()).await?;

@@ -6,15 +6,17 @@ use crate::partial_file::PartialFile;
 use std::path::Path;
 
 impl Sqlite {
-    /// Writes a consistent copy to a new file, which is complete and durable when this returns. Until then it is called
-    /// `<file>.partial`.
+    /// Writes a consistent copy to a new file, which is complete and durable when this returns.
+    /// Until then it is called `<file>.partial`.
     pub async fn backup(&self, to: &Path) -> Result<(), StoreError> {
         let refused = |reason: &dyn std::fmt::Display| {
             StoreError::Unavailable(format!("cannot write the backup `{}`: {reason}", to.display()))
         };
         // SQLite accepts an empty file.
         let partial = PartialFile::create(to).map_err(|error| refused(&error))?;
-        let Some(name) = partial.path().to_str() else { return Err(refused(&"the name is not valid Unicode")) };
+        let Some(name) = partial.path().to_str() else {
+            return Err(refused(&"the name is not valid Unicode"));
+        };
         let mut reader = self.0.readers.get().await?;
         let copy = sqlx::query("VACUUM INTO $1").bind(name.to_owned()).persistent(false);
         copy.execute(reader.connection()?).await.map_err(|error| classify::store_error(&error))?;

@@ -28,7 +28,10 @@ impl SqliteChange {
 }
 
 impl Change for SqliteChange {
-    async fn insert_bundle(&mut self, bundle: NewBundle) -> Result<InsertOutcome<Bundle>, StoreError> {
+    async fn insert_bundle(
+        &mut self,
+        bundle: NewBundle,
+    ) -> Result<InsertOutcome<Bundle>, StoreError> {
         let now = self.inner.clock.micros();
         bundles::insert(self.session()?, bundle, now).await
     }
@@ -78,7 +81,11 @@ impl Change for SqliteChange {
 impl Transaction for SqliteChange {
     type Error = StoreError;
 
-    async fn append(&mut self, audit: Option<AuditEntry>, event: Option<EventEntry>) -> Result<(), StoreError> {
+    async fn append(
+        &mut self,
+        audit: Option<AuditEntry>,
+        event: Option<EventEntry>,
+    ) -> Result<(), StoreError> {
         if let Some(entry) = audit {
             audit::append(self.session()?, &mut [entry.into()]).await?;
         }
@@ -92,8 +99,8 @@ impl Transaction for SqliteChange {
 
 #[cfg(feature = "failpoints")]
 impl super::Sqlite {
-    /// Inserts a Cloud during the next deletion of a bundle, between counting references and deleting. With a single
-    /// writer, no real race can produce this order.
+    /// Inserts a Cloud during the next deletion of a bundle, between counting references and
+    /// deleting. With a single writer, no real race can produce this order.
     pub fn attach_in_next_delete(&self, cloud: NewCloud) {
         self.0.failpoint.set(cloud);
     }

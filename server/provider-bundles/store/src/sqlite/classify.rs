@@ -7,7 +7,9 @@ use counterpart_database::result_code::{
 };
 
 pub(crate) fn failure(error: &sqlx::Error) -> StatementError {
-    let Some(database) = error.as_database_error() else { return StatementError::Store(store_error(error)) };
+    let Some(database) = error.as_database_error() else {
+        return StatementError::Store(store_error(error));
+    };
     if database.is_foreign_key_violation() {
         return StatementError::ForeignKey;
     }

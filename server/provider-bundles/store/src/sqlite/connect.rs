@@ -4,8 +4,8 @@ use super::options::Options;
 use counterpart_database::connect_options;
 use sqlx::sqlite::{SqliteConnectOptions, SqliteJournalMode};
 
-/// For the first connection, which identifies and migrates the file. It leaves the journal mode unchanged, since the
-/// file may belong to another program.
+/// For the first connection, which identifies and migrates the file. It leaves the journal mode
+/// unchanged, since the file may belong to another program.
 pub(crate) fn to_migrate(options: &Options) -> SqliteConnectOptions {
     let connect = common(options);
     match options.max_pages {
@@ -16,7 +16,9 @@ pub(crate) fn to_migrate(options: &Options) -> SqliteConnectOptions {
 
 pub(crate) fn to_write(options: &Options) -> SqliteConnectOptions {
     // Shrinks the write-ahead log to 64 MiB after a large change.
-    to_migrate(options).journal_mode(SqliteJournalMode::Wal).pragma("journal_size_limit", "67108864")
+    to_migrate(options)
+        .journal_mode(SqliteJournalMode::Wal)
+        .pragma("journal_size_limit", "67108864")
 }
 
 pub(crate) fn to_read(options: &Options) -> SqliteConnectOptions {

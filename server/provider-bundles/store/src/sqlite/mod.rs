@@ -1,5 +1,5 @@
-//! Everything that is specific to SQLite: one connection that writes, several that read, and a lock that keeps other
-//! servers away.
+//! Everything that is specific to SQLite: one connection that writes, several that read, and a lock
+//! that keeps other servers away.
 
 mod audit;
 mod backup;
@@ -58,8 +58,8 @@ impl Sqlite {
     pub fn path(&self) -> &Path {
         &self.0.path
     }
-    /// Waits for running reads and changes, and closes the file. The write-ahead log is merged, so a single file
-    /// remains.
+    /// Waits for running reads and changes, and closes the file. The write-ahead log is merged, so
+    /// a single file remains.
     pub async fn close(&self) {
         self.0.readers.close().await;
         if let Some(writer) = &self.0.writer {

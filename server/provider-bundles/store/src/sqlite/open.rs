@@ -15,7 +15,8 @@ use std::path::Path;
 use std::sync::Arc;
 
 impl Sqlite {
-    /// Opens a database for reading and writing. Creates the file if it is missing, and updates an older schema.
+    /// Opens a database for reading and writing. Creates the file if it is missing, and updates an
+    /// older schema.
     pub async fn open(options: impl Into<Options>) -> Result<Self, OpenError> {
         let options = options.into();
         let path = options.path.as_path();
@@ -29,7 +30,8 @@ impl Sqlite {
         Ok(Self::for_writing(&options, Some(lock)))
     }
 
-    /// Opens a database for reading and writing, even if a server has it open. Their transactions then take turns.
+    /// Opens a database for reading and writing, even if a server has it open. Their transactions
+    /// then take turns.
     pub async fn open_shared(options: impl Into<Options>) -> Result<Self, OpenError> {
         let options = options.into();
         let in_use = match Self::open(options.clone()).await {
@@ -37,8 +39,11 @@ impl Sqlite {
             opened => return opened,
         };
         match SCHEMA.check(&to_read(&options)).await {
-            // The second schema has all tables for granting and revoking, which must not wait for the server's upgrade.
-            Ok(()) | Err(OpenError::Older { found: 2, .. }) => Ok(Self::for_writing(&options, None)),
+            // The second schema has all tables for granting and revoking, which must not wait for
+            // the server's upgrade.
+            Ok(()) | Err(OpenError::Older { found: 2, .. }) => {
+                Ok(Self::for_writing(&options, None))
+            }
             // A server of the first schema would not notice the changes.
             Err(OpenError::Older { .. }) => Err(in_use),
             Err(error) => Err(error),
@@ -57,11 +62,14 @@ impl Sqlite {
         check_file(path)?;
         let to_read = to_read(&options);
         let found = FileSchema::of(&to_read).await;
-        // On a read-only disk SQLite cannot create its lock files, and has to be told that nothing will change.
+        // On a read-only disk SQLite cannot create its lock files, and has to be told that nothing
+        // will change.
         let still = matches!(found, Err(OpenError::Unreadable(..) | OpenError::ReadOnly(..)))
             && !with_suffix(path, "-wal").exists();
         if !still {
-            return found.map(|schema| Self::from_parts(&options, Readers::new(&options, to_read, schema), None));
+            return found.map(|schema| {
+                Self::from_parts(&options, Readers::new(&options, to_read, schema), None)
+            });
         }
         let to_read = to_read.immutable(true);
         let schema = FileSchema::of(&to_read).await?;
@@ -114,7 +122,8 @@ impl FrozenFile {
         let lock = FileLock::take(path, ".lock")?;
         let connect = to_migrate(&Options::new(path));
         let refused = |error| OpenError::from_sqlx(path, &error);
-        let mut connection = FileSchema::of(&connect).await?.connect(&connect).await.map_err(refused)?;
+        let mut connection =
+            FileSchema::of(&connect).await?.connect(&connect).await.map_err(refused)?;
         // Commands that write next to a server ignore the lock.
         sqlx::raw_sql("BEGIN IMMEDIATE").execute(&mut connection).await.map_err(refused)?;
         Ok(Self { connection, _no_server: lock })
@@ -127,7 +136,9 @@ impl FrozenFile {
 }
 
 fn check_file(path: &Path) -> Result<(), OpenError> {
-    let exists = path.try_exists().map_err(|error| OpenError::Unreadable(path.to_owned(), error.to_string()))?;
+    let exists = path
+        .try_exists()
+        .map_err(|error| OpenError::Unreadable(path.to_owned(), error.to_string()))?;
     if exists { Ok(()) } else { Err(OpenError::NoFile(path.to_owned())) }
 }
 

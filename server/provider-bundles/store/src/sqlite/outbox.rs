@@ -1,4 +1,5 @@
-//! The outbox on SQLite. Only one process writes to the file, and it runs one consumer, so events need not be locked.
+//! The outbox on SQLite. Only one process writes to the file, and it runs one consumer, so events
+//! need not be locked.
 
 use super::Sqlite;
 use crate::error::StoreError;
@@ -15,13 +16,22 @@ impl Outbox for Sqlite {
         outbox::delivered(change.session()?, ids).await?;
         change.commit_change().await
     }
-    async fn refused(&self, id: i64, reason: &str, retry_after: Option<Duration>) -> Result<(), StoreError> {
+    async fn refused(
+        &self,
+        id: i64,
+        reason: &str,
+        retry_after: Option<Duration>,
+    ) -> Result<(), StoreError> {
         let next = retry_after.map(|delay| self.0.clock.now() + delay);
         let mut change = self.change().await?;
         outbox::refused(change.session()?, id, reason, next).await?;
         change.commit_change().await
     }
-    async fn events(&self, state: Option<EventState>, limit: u32) -> Result<Vec<Event>, StoreError> {
+    async fn events(
+        &self,
+        state: Option<EventState>,
+        limit: u32,
+    ) -> Result<Vec<Event>, StoreError> {
         outbox::events(&mut self.0.readers.get().await?, state, limit).await
     }
     async fn redrive(&self, id: Option<i64>) -> Result<u64, StoreError> {

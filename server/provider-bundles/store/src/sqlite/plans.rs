@@ -1,8 +1,11 @@
-//! Tests that queries use an index and do not sort, so that their time does not depend on the number of rows.
+//! Tests that queries use an index and do not sort, so that their time does not depend on the
+//! number of rows.
 
 use super::Sqlite;
 use crate::error::StoreError;
-use crate::queries::{Arg, Dialects, Session, StatementError, audit, bundles, clouds, outbox, relationships};
+use crate::queries::{
+    Arg, Dialects, Session, StatementError, audit, bundles, clouds, outbox, relationships,
+};
 use crate::store::Store;
 use provider_bundles::types::{CloudId, ProviderBundleId};
 use sqlx::sqlite::SqliteRow;
@@ -21,13 +24,21 @@ impl Session for Planned<'_> {
     fn dialect(sql: &Dialects) -> &'static str {
         sql.sqlite
     }
-    async fn rows(&mut self, sql: &'static str, args: &[Arg<'_>]) -> Result<Vec<SqliteRow>, StatementError> {
+    async fn rows(
+        &mut self,
+        sql: &'static str,
+        args: &[Arg<'_>],
+    ) -> Result<Vec<SqliteRow>, StatementError> {
         let explain = sqlx::raw_sql(AssertSqlSafe(format!("EXPLAIN QUERY PLAN {sql}")));
         let rows = explain.fetch_all(&mut *self.connection).await.expect(sql);
         self.steps.extend(rows.iter().map(|row| row.get::<String, _>("detail")));
         self.connection.rows(sql, args).await
     }
-    async fn execute(&mut self, sql: &'static str, args: &[Arg<'_>]) -> Result<u64, StatementError> {
+    async fn execute(
+        &mut self,
+        sql: &'static str,
+        args: &[Arg<'_>],
+    ) -> Result<u64, StatementError> {
         self.rows(sql, args).await.map(|_| 0)
     }
 }
@@ -66,7 +77,11 @@ async fn queries_use_indexes() -> Result<(), StoreError> {
     relationships::delete(&mut planned, &["cloud:1#viewer@user:ada".to_owned()]).await?;
     relationships::delete_object(&mut planned, "cloud:1").await?;
     for table in ["outbox", "earlier", "deletions", "relationship"] {
-        assert!(!planned.steps.iter().any(|step| step.starts_with(&format!("SCAN {table}"))), "{:?}", planned.steps);
+        assert!(
+            !planned.steps.iter().any(|step| step.starts_with(&format!("SCAN {table}"))),
+            "{:?}",
+            planned.steps
+        );
     }
     Ok(())
 }

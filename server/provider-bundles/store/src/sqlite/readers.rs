@@ -1,7 +1,7 @@
 //! A pool of connections for reading.
 //!
-//! The pools of sqlx check a connection before they reuse it, which is a second round trip for each read. This one
-//! drops a connection after an error instead.
+//! The pools of sqlx check a connection before they reuse it, which is a second round trip for each
+//! read. This one drops a connection after an error instead.
 
 use super::classify;
 use super::options::Options;
@@ -25,7 +25,11 @@ pub(crate) struct Readers {
 }
 
 impl Readers {
-    pub(crate) fn new(options: &Options, connect: SqliteConnectOptions, schema: FileSchema) -> Self {
+    pub(crate) fn new(
+        options: &Options,
+        connect: SqliteConnectOptions,
+        schema: FileSchema,
+    ) -> Self {
         let most = options.max_readers.max(1);
         let permits = Semaphore::new(usize::try_from(most).unwrap_or(1));
         Self { connect, schema, timeout: options.timeout, most, permits, idle: Mutex::default() }
@@ -38,7 +42,11 @@ impl Readers {
         let idle = self.idle().pop();
         let connection = match idle {
             Some(connection) => connection,
-            None => self.schema.connect(&self.connect).await.map_err(|error| classify::store_error(&error))?,
+            None => self
+                .schema
+                .connect(&self.connect)
+                .await
+                .map_err(|error| classify::store_error(&error))?,
         };
         Ok(Reader { readers: self, connection: Some(connection), _permit: permit })
     }
@@ -60,7 +68,8 @@ impl Readers {
     }
 }
 
-/// A connection, borrowed for one read. After an error it is closed instead of being returned to the pool.
+/// A connection, borrowed for one read. After an error it is closed instead of being returned to
+/// the pool.
 pub(crate) struct Reader<'a> {
     readers: &'a Readers,
     connection: Option<SqliteConnection>,
@@ -85,11 +94,19 @@ impl Session for Reader<'_> {
     fn dialect(sql: &Dialects) -> &'static str {
         sql.sqlite
     }
-    async fn rows(&mut self, sql: &'static str, args: &[Arg<'_>]) -> Result<Vec<SqliteRow>, StatementError> {
+    async fn rows(
+        &mut self,
+        sql: &'static str,
+        args: &[Arg<'_>],
+    ) -> Result<Vec<SqliteRow>, StatementError> {
         let done = self.connection()?.rows(sql, args).await;
         self.checked(done)
     }
-    async fn execute(&mut self, sql: &'static str, args: &[Arg<'_>]) -> Result<u64, StatementError> {
+    async fn execute(
+        &mut self,
+        sql: &'static str,
+        args: &[Arg<'_>],
+    ) -> Result<u64, StatementError> {
         let done = self.connection()?.execute(sql, args).await;
         self.checked(done)
     }

@@ -6,7 +6,8 @@ use crate::error::StoreError;
 use crate::queries::announcements;
 use crate::queries::{access, relationships};
 use crate::relationships::{
-    AccessChange, AccessReport, CopyProgress, LogState, RelationshipChange, RelationshipLog, Relationships,
+    AccessChange, AccessReport, CopyProgress, LogState, RelationshipChange, RelationshipLog,
+    Relationships,
 };
 
 impl Sqlite {
@@ -84,9 +85,14 @@ impl RelationshipLog for Sqlite {
     async fn is_announced(&self, marker: &str) -> Result<bool, StoreError> {
         announcements::contains(&mut self.0.readers.get().await?, marker).await
     }
-    async fn record_copy(&self, expected_marker: &str, progress: &CopyProgress) -> Result<bool, StoreError> {
+    async fn record_copy(
+        &self,
+        expected_marker: &str,
+        progress: &CopyProgress,
+    ) -> Result<bool, StoreError> {
         let mut change = self.change().await?;
-        let is_recorded = relationships::record_copy(change.session()?, expected_marker, progress).await?;
+        let is_recorded =
+            relationships::record_copy(change.session()?, expected_marker, progress).await?;
         change.commit_change().await?;
         Ok(is_recorded)
     }

@@ -1,4 +1,5 @@
-//! The versions of the schema. Readers cannot migrate, and still read the files and backups of earlier releases.
+//! The versions of the schema. Readers cannot migrate, and still read the files and backups of
+//! earlier releases.
 
 use counterpart_database::{OpenError, Schema};
 use sqlx::sqlite::SqliteConnectOptions;
@@ -6,10 +7,15 @@ use sqlx::{ConnectOptions, SqliteConnection};
 
 pub(super) const SCHEMA: Schema = Schema::new(
     *b"CPB1",
-    &[include_str!("migrations/0001.sql"), include_str!("migrations/0002.sql"), include_str!("migrations/0003.sql")],
+    &[
+        include_str!("migrations/0001.sql"),
+        include_str!("migrations/0002.sql"),
+        include_str!("migrations/0003.sql"),
+    ],
 );
 
-/// The tables of the second migration with the content that it would give them. The file is not changed.
+/// The tables of the second migration with the content that it would give them. The file is not
+/// changed.
 const VIEWS_FOR_FIRST: &str = "
     CREATE TEMP VIEW relationship_changes AS
     SELECT relationship, row_number() OVER (ORDER BY relationship) AS sequence, 'present' AS state FROM relationships;
@@ -42,7 +48,10 @@ impl FileSchema {
     }
 
     /// Opens a connection on which all queries of the current schema work.
-    pub(super) async fn connect(self, file: &SqliteConnectOptions) -> Result<SqliteConnection, sqlx::Error> {
+    pub(super) async fn connect(
+        self,
+        file: &SqliteConnectOptions,
+    ) -> Result<SqliteConnection, sqlx::Error> {
         let mut connection = file.connect().await?;
         if self == Self::First {
             sqlx::raw_sql(VIEWS_FOR_FIRST).execute(&mut connection).await?;

@@ -14,11 +14,20 @@ impl Session for SqliteConnection {
     fn dialect(sql: &Dialects) -> &'static str {
         sql.sqlite
     }
-    async fn rows(&mut self, sql: &'static str, args: &[Arg<'_>]) -> Result<Vec<SqliteRow>, StatementError> {
+    async fn rows(
+        &mut self,
+        sql: &'static str,
+        args: &[Arg<'_>],
+    ) -> Result<Vec<SqliteRow>, StatementError> {
         query(sql, args).fetch_all(self).await.map_err(|error| classify::failure(&error))
     }
-    async fn execute(&mut self, sql: &'static str, args: &[Arg<'_>]) -> Result<u64, StatementError> {
-        let done = query(sql, args).execute(self).await.map_err(|error| classify::failure(&error))?;
+    async fn execute(
+        &mut self,
+        sql: &'static str,
+        args: &[Arg<'_>],
+    ) -> Result<u64, StatementError> {
+        let done =
+            query(sql, args).execute(self).await.map_err(|error| classify::failure(&error))?;
         Ok(done.rows_affected())
     }
 }
@@ -59,6 +68,9 @@ impl Columns for SqliteRow {
     }
 }
 
-fn get<'r, T: Decode<'r, Sqlite> + Type<Sqlite>>(row: &'r SqliteRow, column: usize) -> Result<T, StoreError> {
+fn get<'r, T: Decode<'r, Sqlite> + Type<Sqlite>>(
+    row: &'r SqliteRow,
+    column: usize,
+) -> Result<T, StoreError> {
     row.try_get(column).map_err(|error| classify::store_error(&error))
 }

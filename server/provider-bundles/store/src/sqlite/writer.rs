@@ -20,20 +20,26 @@ pub(crate) struct Writer {
 }
 
 enum Slot {
-    /// There is no connection before the first change and after a failed one, and no lock next to a server.
+    /// There is no connection before the first change and after a failed one, and no lock next to a
+    /// server.
     Open(Option<SqliteConnection>, Option<FileLock>),
     /// The file lock is released, so another process may be writing.
     Closed,
 }
 
 impl Writer {
-    pub(crate) fn new(options: &Options, connect: SqliteConnectOptions, lock: Option<FileLock>) -> Self {
+    pub(crate) fn new(
+        options: &Options,
+        connect: SqliteConnectOptions,
+        lock: Option<FileLock>,
+    ) -> Self {
         let slot = Arc::new(Mutex::new(Slot::Open(None, lock)));
         Self { connect, timeout: options.timeout, slot }
     }
 
-    /// Waits for the connection and begins a transaction. `BEGIN IMMEDIATE` takes the write lock at once: SQLite would
-    /// otherwise reject a write after a read, if another connection had written in between.
+    /// Waits for the connection and begins a transaction. `BEGIN IMMEDIATE` takes the write lock at
+    /// once: SQLite would otherwise reject a write after a read, if another connection had written
+    /// in between.
     pub(crate) async fn begin(&self) -> Result<WriteTransaction, StoreError> {
         let waited = tokio::time::timeout(self.timeout, self.slot.clone().lock_owned()).await;
         let mut slot = waited.map_err(|_| super::timed_out())?;
@@ -58,7 +64,8 @@ impl Writer {
     }
 }
 
-/// A transaction, which is rolled back if it is dropped. If the rollback fails, the connection is closed.
+/// A transaction, which is rolled back if it is dropped. If the rollback fails, the connection is
+/// closed.
 pub(crate) struct WriteTransaction(Option<(SqliteConnection, OwnedMutexGuard<Slot>)>);
 
 impl WriteTransaction {

@@ -69,7 +69,10 @@ async fn replicas_append_and_seal_at_the_same_time() {
     assert_eq!(verified_rows(&store).await, 90);
     let objects = objects(&store).await;
     for replica in ["a", "b", "c"] {
-        assert!(objects.iter().filter(|object| object.starts_with(replica)).is_sorted(), "{objects:?}");
+        assert!(
+            objects.iter().filter(|object| object.starts_with(replica)).is_sorted(),
+            "{objects:?}"
+        );
     }
 }
 
@@ -79,7 +82,8 @@ async fn another_replica_seals_the_rows_of_a_dead_one() {
     database.open().await.append(entry("1").into()).await.expect("append");
     let store = database.open().await;
     tokio::spawn(store.clone().keep_sealing());
-    eventually("the row is sealed", async || store.unsealed_rows().await.expect("count") == 0).await;
+    eventually("the row is sealed", async || store.unsealed_rows().await.expect("count") == 0)
+        .await;
     assert_eq!(database.query("SELECT object FROM audit").as_deref(), Ok("provider_bundle:1"));
 }
 
@@ -91,11 +95,18 @@ async fn a_user_who_may_only_read_verifies_the_sealed_rows() {
     store.head().await.expect("head");
     store.append(entry("unsealed").into()).await.expect("append");
     server
-        .query(&server.url(), &format!("CREATE USER auditor PASSWORD '{VERIFIER}' IN ROLE pg_read_all_data"))
+        .query(
+            &server.url(),
+            &format!("CREATE USER auditor PASSWORD '{VERIFIER}' IN ROLE pg_read_all_data"),
+        )
         .unwrap();
-    let address = server.tls_url_for("auditor", "secret", &database.name).parse().expect("an address");
+    let address =
+        server.tls_url_for("auditor", "secret", &database.name).parse().expect("an address");
     let auditor = Postgres::open_existing(patient(address)).await.expect("open");
-    assert_eq!((verified_rows(&auditor).await, auditor.unsealed_rows().await.expect("count")), (1, 1));
+    assert_eq!(
+        (verified_rows(&auditor).await, auditor.unsealed_rows().await.expect("count")),
+        (1, 1)
+    );
 }
 
 #[tokio::test]
@@ -119,6 +130,11 @@ async fn changes_by_sql_are_refused_or_found() {
     ] {
         assert!(database.query(sql).is_err_and(|error| error.contains(reason)), "{sql}");
     }
-    database.query("DROP TRIGGER audit_only_grows ON audit; UPDATE audit SET object = 'x' WHERE sequence = 2").unwrap();
+    database
+        .query(
+            "DROP TRIGGER audit_only_grows ON audit; UPDATE audit SET object = 'x' WHERE sequence \
+             = 2",
+        )
+        .unwrap();
     assert!(matches!(store.verify().await, Ok(Verdict::Broken { sequence: 2, .. })));
 }

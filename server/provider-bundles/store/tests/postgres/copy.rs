@@ -5,8 +5,8 @@ use crate::server::TestDatabase;
 use crate::suite::Everything;
 use crate::suite::world::{entry, insert, largest, name, new_bundle, tell};
 use counterpart_store::{
-    AuditLog, Change, CopyError, CopyProgress, CopyReport, NewBundle, OpenError, Outbox, RelationshipLog,
-    Relationships, ServerRole, Sqlite, Store, Verdict, copy,
+    AuditLog, Change, CopyError, CopyProgress, CopyReport, NewBundle, OpenError, Outbox,
+    RelationshipLog, Relationships, ServerRole, Sqlite, Store, Verdict, copy,
 };
 use counterpart_test_support::wait::PATIENCE;
 use sqlx::{ConnectOptions, Connection};
@@ -21,12 +21,22 @@ async fn content(store: &impl Everything) -> Vec<String> {
         format!("{:?}", store.rows(0, 1000).await.unwrap()),
         format!("{:?}", store.verify().await.unwrap()),
         format!("{:?}", store.events(None, 1000).await.unwrap()),
-        format!("{:?}", (store.load().await.unwrap(), store.revived().await.unwrap(), store.revoked().await.unwrap())),
+        format!(
+            "{:?}",
+            (
+                store.load().await.unwrap(),
+                store.revived().await.unwrap(),
+                store.revoked().await.unwrap()
+            )
+        ),
         format!("{:?}", (store.changes(0, 1000).await.unwrap(), store.log_state().await.unwrap())),
     ];
     for bundle in bundles.rows {
         let versions = store.versions(bundle.id, None, 1000).await.unwrap();
-        all.push(format!("{bundle:?} {versions:?} {:?}", store.bundle_clouds(bundle.id, None, 1000).await.unwrap()));
+        all.push(format!(
+            "{bundle:?} {versions:?} {:?}",
+            store.bundle_clouds(bundle.id, None, 1000).await.unwrap()
+        ));
     }
     all
 }
@@ -49,7 +59,8 @@ async fn the_files_of_releases_are_copied_whole_and_left_unchanged() {
         let Some(database) = TestDatabase::create() else { return };
         let (path, _folder) = released_file(release);
         let bytes = std::fs::read(&path).unwrap();
-        let report = copy(&path, &database.address(), Some("old keys"), |_| {}).await.expect("copy");
+        let report =
+            copy(&path, &database.address(), Some("old keys"), |_| {}).await.expect("copy");
         assert!(std::fs::read(&path).unwrap() == bytes, "the file is unchanged");
         let (source, target) = (Sqlite::open(&path).await.unwrap(), database.open().await);
         assert_eq!(content(&target).await, content(&source).await);
@@ -57,7 +68,9 @@ async fn the_files_of_releases_are_copied_whole_and_left_unchanged() {
         assert_eq!(target.cursor_keys("new keys").await.unwrap(), "old keys");
 
         check_next_numbers(&source, &target).await;
-        assert!(matches!(target.verify().await, Ok(Verdict::Sound(head)) if head.sequence == report.head.sequence + 1));
+        assert!(
+            matches!(target.verify().await, Ok(Verdict::Sound(head)) if head.sequence == report.head.sequence + 1)
+        );
     }
 }
 
@@ -70,7 +83,10 @@ async fn check_next_numbers(source: &impl Everything, target: &impl Everything) 
         let event = store.events(None, 1000).await.unwrap().pop().expect("an event");
         (event.id, store.head().await.unwrap(), store.log_state().await.unwrap())
     }
-    assert_eq!(format!("{:?}", next_numbers(target).await), format!("{:?}", next_numbers(source).await));
+    assert_eq!(
+        format!("{:?}", next_numbers(target).await),
+        format!("{:?}", next_numbers(source).await)
+    );
 }
 
 #[tokio::test]
@@ -82,7 +98,8 @@ async fn a_current_file_is_copied_in_batches_through_a_pooler() {
     let mut change = source.begin().await.unwrap();
     for number in 0..170 {
         let display_name = name("Größe \\N '\" 🦀");
-        let bundle = NewBundle { declaration: largest(), display_name, ..new_bundle(&format!("b{number}")) };
+        let bundle =
+            NewBundle { declaration: largest(), display_name, ..new_bundle(&format!("b{number}")) };
         change.insert_bundle(bundle).await.unwrap();
     }
     change.commit().await.unwrap();
@@ -92,7 +109,13 @@ async fn a_current_file_is_copied_in_batches_through_a_pooler() {
     change.delete_bundle(gone).await.unwrap();
     change.commit().await.unwrap();
     source.revoke(vec!["platform:plexsphere#admin@user:eve".to_owned()]).await.unwrap();
-    source.record_copy("", &CopyProgress { position: 3, marker: "m".to_owned(), token: "t".to_owned() }).await.unwrap();
+    source
+        .record_copy(
+            "",
+            &CopyProgress { position: 3, marker: "m".to_owned(), token: "t".to_owned() },
+        )
+        .await
+        .unwrap();
     tell(&source, &[("Created", "dead"), ("Created", "pending")]).await;
     source.refused(source.claim(1).await.unwrap()[0].id, "no", None).await.unwrap();
     let expected = content(&source).await;
@@ -101,7 +124,10 @@ async fn a_current_file_is_copied_in_batches_through_a_pooler() {
     let mut steps = Vec::new();
     copy(&path, &pooler.address, None, |step| steps.push(step)).await.expect("copy");
     let [first, second, ..] = steps.as_slice() else { unreachable!("{steps:?}") };
-    assert!(first.copied < first.total && second.table == "bundles" && second.copied == second.total, "{steps:?}");
+    assert!(
+        first.copied < first.total && second.table == "bundles" && second.copied == second.total,
+        "{steps:?}"
+    );
     assert_eq!(content(&database.open().await).await, expected);
 }
 
@@ -122,11 +148,17 @@ async fn databases_in_use_and_targets_with_data_are_refused() {
     replica.release().await;
 
     target.append(entry("1").into()).await.unwrap();
-    assert!(matches!(run(&path, &database).await, Err(CopyError::TargetNotEmpty { table: "audit_unsealed" })));
+    assert!(matches!(
+        run(&path, &database).await,
+        Err(CopyError::TargetNotEmpty { table: "audit_unsealed" })
+    ));
     insert(&target, new_bundle("shop")).await;
     let before = content(&target).await;
     let error = run(&path, &database).await.expect_err("not empty").to_string();
-    assert_eq!(error, "nothing was copied: the table `bundles` of the target is not empty; name a new database");
+    assert_eq!(
+        error,
+        "nothing was copied: the table `bundles` of the target is not empty; name a new database"
+    );
     assert_eq!(content(&target).await, before);
 }
 
@@ -134,8 +166,10 @@ async fn databases_in_use_and_targets_with_data_are_refused() {
 async fn a_copy_that_does_not_verify_leaves_nothing() {
     let Some(database) = TestDatabase::create() else { return };
     let (path, _folder) = released_file("f3c8d93");
-    let mut file = sqlx::sqlite::SqliteConnectOptions::new().filename(&path).connect().await.unwrap();
-    let tamper = "DROP TRIGGER audit_keeps_columns; UPDATE audit SET subject = 'user:eve' WHERE sequence = 3";
+    let mut file =
+        sqlx::sqlite::SqliteConnectOptions::new().filename(&path).connect().await.unwrap();
+    let tamper = "DROP TRIGGER audit_keeps_columns; UPDATE audit SET subject = 'user:eve' WHERE \
+                  sequence = 3";
     sqlx::raw_sql(tamper).execute(&mut file).await.unwrap();
     file.close().await.unwrap();
     let target = database.open().await;
@@ -144,10 +178,14 @@ async fn a_copy_that_does_not_verify_leaves_nothing() {
     assert_eq!(content(&target).await, empty);
 
     let (path, _folder) = released_file("f3c8d93");
-    let swallow = "CREATE FUNCTION swallow() RETURNS trigger LANGUAGE plpgsql AS 'BEGIN RETURN NULL; END'; \
-                   CREATE TRIGGER swallow BEFORE INSERT ON clouds FOR EACH ROW EXECUTE FUNCTION swallow()";
+    let swallow = "CREATE FUNCTION swallow() RETURNS trigger LANGUAGE plpgsql AS 'BEGIN RETURN \
+                   NULL; END'; CREATE TRIGGER swallow BEFORE INSERT ON clouds FOR EACH ROW \
+                   EXECUTE FUNCTION swallow()";
     database.query(swallow).unwrap();
-    assert!(matches!(run(&path, &database).await, Err(CopyError::CountMismatch { table: "clouds", found: 0, .. })));
+    assert!(matches!(
+        run(&path, &database).await,
+        Err(CopyError::CountMismatch { table: "clouds", found: 0, .. })
+    ));
     assert_eq!(content(&target).await, empty);
 
     database.query("DROP TRIGGER swallow ON clouds").unwrap();

@@ -1,12 +1,17 @@
 //! Round trips per operation, and rows that the server reads.
 
 use crate::server::TestDatabase;
-use crate::suite::world::{attach, content, entry, event, insert, new_bundle, new_cloud, slug, tell, update};
+use crate::suite::world::{
+    attach, content, entry, event, insert, new_bundle, new_cloud, slug, tell, update,
+};
 use counterpart::server::Transaction;
-use counterpart_store::{AuditLog, Change, Outbox, Postgres, RelationshipLog, Relationships, Source, Store};
+use counterpart_store::{
+    AuditLog, Change, Outbox, Postgres, RelationshipLog, Relationships, Source, Store,
+};
 use counterpart_test_support::wait::eventually;
 
-/// Adds 3,000 rows to each table, and keeps the statistics from noticing it. All Clouds use the same bundle.
+/// Adds 3,000 rows to each table, and keeps the statistics from noticing it. All Clouds use the
+/// same bundle.
 const FILL: &str = "
     DO $$ DECLARE name text; BEGIN
         FOR name IN SELECT tablename FROM pg_tables WHERE schemaname = 'counterpart_bundles' LOOP
@@ -28,8 +33,8 @@ const FILL: &str = "
     UPDATE audit_head SET sequence = 3999;
     INSERT INTO outbox (name, aggregate, body, request_id) SELECT 'Created', name, '{}', '' FROM filler";
 
-const ROWS_READ: &str = "SELECT (SELECT sum(seq_tup_read) FROM pg_stat_user_tables WHERE relname <> 'filler') + \
-                         (SELECT sum(idx_tup_read) FROM pg_stat_user_indexes)";
+const ROWS_READ: &str = "SELECT (SELECT sum(seq_tup_read) FROM pg_stat_user_tables WHERE relname \
+                         <> 'filler') + (SELECT sum(idx_tup_read) FROM pg_stat_user_indexes)";
 
 /// Runs the statements of requests and of background tasks.
 async fn work(store: &Postgres, name: &str) {
@@ -42,7 +47,8 @@ async fn work(store: &Postgres, name: &str) {
     store.bundle_clouds(bundle.id, None, 5).await.unwrap();
     store.cloud(cloud.id).await.unwrap();
     store.clouds(Some(slug("filler-2000")), 5).await.unwrap();
-    let (object, grant) = (cloud.id.get().to_string(), vec![format!("cloud:{}#viewer@user:ada", cloud.id.get())]);
+    let (object, grant) =
+        (cloud.id.get().to_string(), vec![format!("cloud:{}#viewer@user:ada", cloud.id.get())]);
     store.touch(grant.clone()).await.unwrap();
     store.delete(grant.clone()).await.unwrap();
     store.revoke(grant.clone()).await.unwrap();
@@ -74,7 +80,9 @@ async fn no_statement_reads_a_whole_table_even_if_it_was_planned_for_an_empty_on
     database.query(FILL).unwrap();
     let tables = "relnamespace = 'counterpart_bundles'::regnamespace";
     let admin = database.server.url_for("admin", "", &database.name);
-    for statistics in [&format!("UPDATE pg_class SET reltuples = 0, relpages = 1 WHERE {tables}"), "ANALYZE"] {
+    for statistics in
+        [&format!("UPDATE pg_class SET reltuples = 0, relpages = 1 WHERE {tables}"), "ANALYZE"]
+    {
         database.server.query(&admin, statistics).unwrap();
         let before = rows_read(&database).await;
         let store = database.open().await;
@@ -84,7 +92,8 @@ async fn no_statement_reads_a_whole_table_even_if_it_was_planned_for_an_empty_on
             Some(rows_read(&database).await - before).filter(|read| *read > 30)
         });
         let read = read.await;
-        let details = database.query("SELECT indexrelname, idx_tup_read FROM pg_stat_user_indexes").unwrap();
+        let details =
+            database.query("SELECT indexrelname, idx_tup_read FROM pg_stat_user_indexes").unwrap();
         assert!(read < 500, "{read} rows after {statistics}\n{details}");
     }
 }

@@ -5,7 +5,8 @@ use counterpart_store::{Postgres, ServerLock, ServerRole};
 use counterpart_test_support::wait::{PATIENCE, eventually};
 
 /// What the releases without leases run in a transaction that stays open.
-pub(crate) const RELEASED_LOCK: &str = "SELECT pg_advisory_xact_lock(hashtext('counterpart_bundles server'))";
+pub(crate) const RELEASED_LOCK: &str =
+    "SELECT pg_advisory_xact_lock(hashtext('counterpart_bundles server'))";
 
 pub(crate) async fn try_lock(store: &Postgres, role: ServerRole) -> Option<ServerLock> {
     store.try_lock(role).await.expect("a response")
@@ -38,7 +39,8 @@ async fn a_released_server_excludes_and_is_excluded() {
     let released = database.hold(RELEASED_LOCK).await;
     assert!(try_lock(&store, ServerRole::Replica).await.is_none());
     drop(released);
-    let _lock = eventually("the lock is free", async || try_lock(&store, ServerRole::Replica).await).await;
+    let _lock =
+        eventually("the lock is free", async || try_lock(&store, ServerRole::Replica).await).await;
     assert_eq!(database.query(&RELEASED_LOCK.replace("pg_", "pg_try_")).unwrap(), "f");
 }
 
@@ -48,9 +50,12 @@ async fn a_lock_needs_no_transaction_and_its_loss_is_noticed() {
     let store = database.open_with(|options| options.lease(PATIENCE)).await;
     let mut lock = try_lock(&store, ServerRole::Only).await.expect("free");
     database.await_connections("state = 'idle' AND query LIKE '%transaction_read_only%'", 1).await;
-    let of_this_database = "database = (SELECT oid FROM pg_database WHERE datname = current_database())";
-    let end =
-        format!("SELECT pg_terminate_backend(pid) FROM pg_locks WHERE locktype = 'advisory' AND {of_this_database}");
+    let of_this_database =
+        "database = (SELECT oid FROM pg_database WHERE datname = current_database())";
+    let end = format!(
+        "SELECT pg_terminate_backend(pid) FROM pg_locks WHERE locktype = 'advisory' AND \
+         {of_this_database}"
+    );
     assert_eq!(database.query(&end).unwrap(), "t");
     tokio::time::timeout(PATIENCE, lock.lost()).await.expect("noticed");
     eventually("the lock is free", async || try_lock(&store, ServerRole::Only).await).await;

@@ -10,7 +10,9 @@ async fn replicas_start_at_once_and_agree_on_cursor_keys() {
     let mut replicas = JoinSet::new();
     for number in 0..5 {
         let database = database.clone();
-        replicas.spawn(async move { database.open().await.cursor_keys(&format!("key {number}")).await.expect("keys") });
+        replicas.spawn(async move {
+            database.open().await.cursor_keys(&format!("key {number}")).await.expect("keys")
+        });
     }
     let keys = replicas.join_all().await;
     assert!(keys.iter().all(|key| key.starts_with("key ") && *key == keys[0]), "{keys:?}");
@@ -23,18 +25,24 @@ async fn roles_keep_their_rights_when_an_administrator_migrates() {
     let Some(database) = TestDatabase::create() else { return };
     let server = database.server;
     server
-        .query(&server.url(), &format!("CREATE USER migrator SUPERUSER PASSWORD '{VERIFIER}'; CREATE ROLE reader"))
+        .query(
+            &server.url(),
+            &format!("CREATE USER migrator SUPERUSER PASSWORD '{VERIFIER}'; CREATE ROLE reader"),
+        )
         .unwrap();
     let released = format!(
-        "CREATE SCHEMA counterpart_bundles; CREATE TABLE migration AS SELECT 1::bigint AS version, now(); {FIRST} \
-         GRANT SELECT ON ALL TABLES IN SCHEMA counterpart_bundles TO reader"
+        "CREATE SCHEMA counterpart_bundles; CREATE TABLE migration AS SELECT 1::bigint AS \
+         version, now(); {FIRST} GRANT SELECT ON ALL TABLES IN SCHEMA counterpart_bundles TO \
+         reader"
     );
     database.query(&released).unwrap();
-    let address = server.tls_url_for("migrator", PASSWORD, &database.name).parse().expect("an address");
+    let address =
+        server.tls_url_for("migrator", PASSWORD, &database.name).parse().expect("an address");
     Postgres::open(patient(address)).await.expect("open").close().await;
-    let rights = "SELECT DISTINCT has_table_privilege(oid, 'INSERT'), has_table_privilege('reader', oid, 'SELECT'), \
-                  has_table_privilege('reader', oid, 'INSERT') \
-                  FROM pg_class WHERE relkind = 'r' AND relnamespace = 'counterpart_bundles'::regnamespace";
+    let rights = "SELECT DISTINCT has_table_privilege(oid, 'INSERT'), \
+                  has_table_privilege('reader', oid, 'SELECT'), has_table_privilege('reader', \
+                  oid, 'INSERT') FROM pg_class WHERE relkind = 'r' AND relnamespace = \
+                  'counterpart_bundles'::regnamespace";
     assert_eq!(database.query(rights).unwrap(), "t|t|f");
 }
 
@@ -47,17 +55,26 @@ async fn unsuitable_databases_are_refused_with_a_reason() {
         assert!(!error.contains(PASSWORD) && !error.contains("hunter2"), "{error}");
         error
     };
-    let error = Postgres::open_existing(patient(database.address())).await.expect_err("no tables").to_string();
+    let error = Postgres::open_existing(patient(database.address()))
+        .await
+        .expect_err("no tables")
+        .to_string();
     assert!(error.contains("run `migrate`"), "{error}");
     database.open().await;
     database.query("INSERT INTO migration SELECT max(version) + 1, now() FROM migration").unwrap();
     assert!(refusal(database.url()).await.contains("run the newer version"));
 
     let server = database.server;
-    let create = format!("CREATE DATABASE latin OWNER {USER} ENCODING 'LATIN1' LOCALE 'C' TEMPLATE template0");
+    let create = format!(
+        "CREATE DATABASE latin OWNER {USER} ENCODING 'LATIN1' LOCALE 'C' TEMPLATE template0"
+    );
     server.query(&server.url(), &create).unwrap();
     assert!(refusal(server.tls_url_for(USER, PASSWORD, "latin")).await.contains("ENCODING 'UTF8'"));
-    assert!(refusal(server.tls_url_for(USER, "hunter2", "latin")).await.contains("password authentication failed"));
+    assert!(
+        refusal(server.tls_url_for(USER, "hunter2", "latin"))
+            .await
+            .contains("password authentication failed")
+    );
 }
 
 #[tokio::test]

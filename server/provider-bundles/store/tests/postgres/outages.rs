@@ -3,7 +3,8 @@
 use crate::server::{self, PASSWORD, TestDatabase, USER, patient};
 use crate::suite::world::{content, entry, insert, new_bundle, update};
 use counterpart_store::{
-    AuditLog, Change, Postgres, PostgresOptions, ServerRole, Store, StoreError, UpdateOutcome, Verdict,
+    AuditLog, Change, Postgres, PostgresOptions, ServerRole, Store, StoreError, UpdateOutcome,
+    Verdict,
 };
 use counterpart_test_support::postgres::Postgres as Server;
 use counterpart_test_support::wait::{PATIENCE, eventually};
@@ -23,7 +24,9 @@ fn has_unknown_outcome<T>(result: &Result<T, StoreError>) -> bool {
 }
 
 fn asks_for_the_primary<T>(result: &Result<T, StoreError>) -> bool {
-    result.as_ref().is_err_and(|error| error.to_string().ends_with("`target_session_attrs=read-write` to the URL"))
+    result.as_ref().is_err_and(|error| {
+        error.to_string().ends_with("`target_session_attrs=read-write` to the URL")
+    })
 }
 
 #[tokio::test]
@@ -32,7 +35,8 @@ async fn a_crash_yields_errors_and_loses_nothing() {
     server::create_database(&server, "shop");
     let address = server.tls_url_for(USER, PASSWORD, "shop").parse().expect("an address");
     let options = patient(address);
-    let (store, quiet) = (Postgres::open(options.clone()).await.unwrap(), Postgres::open(options).await.unwrap());
+    let (store, quiet) =
+        (Postgres::open(options.clone()).await.unwrap(), Postgres::open(options).await.unwrap());
     let bundle = insert(&store, new_bundle("kept")).await;
     quiet.append(entry("kept").into()).await.expect("append");
     let mut change = store.begin().await.expect("begin");
@@ -45,9 +49,13 @@ async fn a_crash_yields_errors_and_loses_nothing() {
     assert!(is_unavailable(&store.begin().await));
 
     server.restart();
-    // The second store has not noticed the crash, and replaces its dead connection without an error.
+    // The second store has not noticed the crash, and replaces its dead connection without an
+    // error.
     for store in [&store, &quiet] {
-        assert_eq!(store.bundles(None, 10).await.expect("read").rows, std::slice::from_ref(&bundle));
+        assert_eq!(
+            store.bundles(None, 10).await.expect("read").rows,
+            std::slice::from_ref(&bundle)
+        );
     }
     assert!(matches!(store.verify().await, Ok(Verdict::Sound(head)) if head.sequence == 1));
 }
@@ -73,13 +81,17 @@ async fn a_missing_standby_takes_no_more_sessions_than_the_limit_and_nothing_is_
     let options = options.timeout(SHORT).max_connections(3);
     let store = eventually("it opens", async || Postgres::open(options.clone()).await.ok()).await;
     let of_waiting = |value: &str| {
-        let sql = format!("SELECT {value} FROM pg_stat_activity WHERE wait_event = 'SyncRep' AND datname = 'shop'");
+        let sql = format!(
+            "SELECT {value} FROM pg_stat_activity WHERE wait_event = 'SyncRep' AND datname = 'shop'"
+        );
         server.query(&server.url(), &sql).unwrap()
     };
     configure(&server, "SET synchronous_standby_names = 'absent'");
     await_reason(&store, "synchronous standby").await;
 
-    let hang_up = async || drop(tokio::time::timeout(SHORT / 10, store.append(entry("hung up").into())).await);
+    let hang_up = async || {
+        drop(tokio::time::timeout(SHORT / 10, store.append(entry("hung up").into())).await)
+    };
     eventually("all places are taken", async || {
         hang_up().await;
         of_waiting("count(*) >= 3") == "t"
@@ -101,7 +113,8 @@ async fn a_missing_standby_takes_no_more_sessions_than_the_limit_and_nothing_is_
         eventually("both wait again", async || of_waiting(confirming) == "2").await;
         of_waiting("pg_cancel_backend(pid)");
     };
-    let (committed, appended, ()) = tokio::join!(change.commit(), other.append(entry("cancelled").into()), cancel);
+    let (committed, appended, ()) =
+        tokio::join!(change.commit(), other.append(entry("cancelled").into()), cancel);
     for result in [committed, appended] {
         assert!(has_unknown_outcome(&result));
         assert!(result.unwrap_err().to_string().contains("not confirmed"));
@@ -113,10 +126,11 @@ async fn a_missing_standby_takes_no_more_sessions_than_the_limit_and_nothing_is_
 
 #[tokio::test]
 async fn an_unrelated_warning_fails_no_commit() {
-    const WARN: &str = "CREATE FUNCTION warn() RETURNS trigger LANGUAGE plpgsql AS \
-         $$ BEGIN RAISE WARNING 'unrelated'; RETURN NULL; END $$; \
-         CREATE TRIGGER warns AFTER INSERT ON audit_unsealed EXECUTE FUNCTION warn(); \
-         CREATE CONSTRAINT TRIGGER warns AFTER INSERT ON bundles INITIALLY DEFERRED FOR EACH ROW EXECUTE FUNCTION warn()";
+    const WARN: &str = "CREATE FUNCTION warn() RETURNS trigger LANGUAGE plpgsql AS $$ BEGIN RAISE \
+                        WARNING 'unrelated'; RETURN NULL; END $$; CREATE TRIGGER warns AFTER \
+                        INSERT ON audit_unsealed EXECUTE FUNCTION warn(); CREATE CONSTRAINT \
+                        TRIGGER warns AFTER INSERT ON bundles INITIALLY DEFERRED FOR EACH ROW \
+                        EXECUTE FUNCTION warn()";
     let Some(database) = TestDatabase::create() else { return };
     let store = database.open().await;
     database.query(WARN).unwrap();
@@ -142,9 +156,13 @@ async fn a_store_follows_the_host_that_takes_writes() {
     server::create_database(&first, name);
     insert(&second.open().await, new_bundle("second")).await;
     let hosts = format!("{},{}", first.address(), second.server.address());
-    let url = format!("postgres://{USER}:{PASSWORD}@{hosts}/{name}?sslmode=disable&target_session_attrs=read-write");
+    let url = format!(
+        "postgres://{USER}:{PASSWORD}@{hosts}/{name}?sslmode=disable&target_session_attrs=read-write"
+    );
     let store = Postgres::open(patient(url.parse().unwrap()).lease(PATIENCE)).await.unwrap();
-    let fixed = Postgres::open(patient(first.url_for(USER, PASSWORD, name).parse().unwrap())).await.unwrap();
+    let fixed = Postgres::open(patient(first.url_for(USER, PASSWORD, name).parse().unwrap()))
+        .await
+        .unwrap();
     let mut lock = store.try_lock(ServerRole::Only).await.unwrap().expect("free");
     assert!(store.bundles(None, 1).await.unwrap().rows.is_empty());
 
@@ -189,7 +207,8 @@ async fn proxy(to: SocketAddr, silence: watch::Receiver<bool>) -> SocketAddr {
 async fn behind_proxy(database: &TestDatabase) -> (Postgres, watch::Sender<bool>) {
     let (switch, silence) = watch::channel(false);
     let server = database.server.address();
-    let url = database.url().replace(&server.to_string(), &proxy(server, silence).await.to_string());
+    let url =
+        database.url().replace(&server.to_string(), &proxy(server, silence).await.to_string());
     let address = format!("{url}&connect_timeout=2").parse().expect("an address");
     let options = PostgresOptions::new(address).timeout(SHORT).lease(SHORT * 2).max_connections(1);
     (eventually("it opens", async || Postgres::open(options.clone()).await.ok()).await, switch)
@@ -201,9 +220,13 @@ async fn silence_yields_errors_until_it_ends() {
     let (store, silence) = behind_proxy(&database).await;
     eventually("it reads", async || store.bundles(None, 1).await.is_ok()).await;
     silence.send_replace(true);
-    // The first uses the idle connection, and keeps its place until the server can be asked about it.
-    let all = async { tokio::join!(store.bundles(None, 1), store.begin(), store.append(entry("1").into())) };
-    let (read, begun, appended) = tokio::time::timeout(PATIENCE, all).await.expect("no operation hangs");
+    // The first uses the idle connection, and keeps its place until the server can be asked about
+    // it.
+    let all = async {
+        tokio::join!(store.bundles(None, 1), store.begin(), store.append(entry("1").into()))
+    };
+    let (read, begun, appended) =
+        tokio::time::timeout(PATIENCE, all).await.expect("no operation hangs");
     assert!(is_unavailable(&read) && is_unavailable(&begun) && is_unavailable(&appended));
     silence.send_replace(false);
     eventually("it reads again", async || store.bundles(None, 1).await.is_ok()).await;
@@ -215,7 +238,9 @@ async fn a_silent_replica_loses_its_locks() {
     let other = database.open().await;
     let bundle = insert(&other, new_bundle("shop")).await;
     let (store, silence) = behind_proxy(&database).await;
-    let mut lock = eventually("it locks", async || store.try_lock(ServerRole::Only).await.ok().flatten()).await;
+    let mut lock =
+        eventually("it locks", async || store.try_lock(ServerRole::Only).await.ok().flatten())
+            .await;
     let change = eventually("it updates", async || {
         let mut change = store.begin().await.ok()?;
         change.update_bundle(bundle.id, bundle.revision, content("lost")).await.ok().map(|_| change)
@@ -225,5 +250,8 @@ async fn a_silent_replica_loses_its_locks() {
     assert!(matches!(update(&other, &bundle, content("kept")).await, UpdateOutcome::Done(_)));
     assert!(has_unknown_outcome(&change.commit().await));
     tokio::time::timeout(PATIENCE, lock.lost()).await.expect("noticed");
-    eventually("the lock is free", async || other.try_lock(ServerRole::Only).await.expect("a response")).await;
+    eventually("the lock is free", async || {
+        other.try_lock(ServerRole::Only).await.expect("a response")
+    })
+    .await;
 }

@@ -67,7 +67,9 @@ async fn the_clocks_of_replicas_have_no_effect() {
     let (hour, year) = (Duration::from_hours(1), Duration::from_hours(24 * 365));
     let slow = Clock::new(move || SystemTime::now() - year);
     let behind = database.open_with(|options| options.lease(hour).clock(slow)).await;
-    let ahead = database.open_with(|options| options.clock(Clock::new(move || SystemTime::now() + year))).await;
+    let ahead = database
+        .open_with(|options| options.clock(Clock::new(move || SystemTime::now() + year)))
+        .await;
     tell(&behind, &[("Created", "a"), ("Created", "b")]).await;
     let claimed = claim(&behind).await;
     behind.refused(claimed[0].id, "no", Some(hour)).await.expect("refused");
@@ -116,8 +118,11 @@ async fn concurrent_consumers_deliver_each_event_once_and_in_order() {
     consumers.join_all().await;
     for aggregate in aggregates {
         let deliveries = deliveries.lock().unwrap();
-        let ids: Vec<_> =
-            deliveries.iter().filter(|event| event.aggregate == aggregate).map(|event| event.id).collect();
+        let ids: Vec<_> = deliveries
+            .iter()
+            .filter(|event| event.aggregate == aggregate)
+            .map(|event| event.id)
+            .collect();
         assert!(ids.len() == 10 && ids.is_sorted_by(|one, next| one < next), "{ids:?}");
     }
 }

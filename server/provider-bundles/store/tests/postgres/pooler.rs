@@ -1,4 +1,5 @@
-//! Behind PgBouncer in transaction mode, with fewer connections to the server than the store has to the pooler.
+//! Behind PgBouncer in transaction mode, with fewer connections to the server than the store has to
+//! the pooler.
 
 use crate::locks::{RELEASED_LOCK, try_lock};
 use crate::server::{PASSWORD, TestDatabase, USER, patient};
@@ -17,7 +18,9 @@ pub(crate) struct Pooler {
 impl Pooler {
     pub(crate) fn start(database: &TestDatabase) -> Option<Self> {
         let process = PgBouncer::start(database.server, USER, PASSWORD, 3)?;
-        let address = format!("postgres://{USER}@{}/{}", process.address(), database.name).parse().expect("an address");
+        let address = format!("postgres://{USER}@{}/{}", process.address(), database.name)
+            .parse()
+            .expect("an address");
         Some(Self { address, process })
     }
 }
@@ -69,13 +72,16 @@ async fn a_lease_is_lost_to_a_released_server_a_failover_and_a_successor() {
     assert!(try_lock(&store, ServerRole::Only).await.is_none());
     drop(released);
 
-    let mut lock = eventually("it returns", async || try_lock(&store, ServerRole::Only).await).await;
+    let mut lock =
+        eventually("it returns", async || try_lock(&store, ServerRole::Only).await).await;
     database.query("UPDATE server_leases SET incarnation = 'of another server'").unwrap();
     tokio::time::timeout(PATIENCE, lock.lost()).await.expect("noticed");
 
     // A lease that is no longer renewed, as after a kill.
     let _stale = try_lock(&store, ServerRole::Only).await.expect("free");
-    database.query("UPDATE server_leases SET id = gen_random_uuid(), renewed_at = now() - duration / 2").unwrap();
+    database
+        .query("UPDATE server_leases SET id = gen_random_uuid(), renewed_at = now() - duration / 2")
+        .unwrap();
     let successor = database.open().await;
     assert!(try_lock(&successor, ServerRole::Only).await.is_none());
     assert!(successor.has_expiring_lock().await.unwrap());
@@ -85,10 +91,12 @@ async fn a_lease_is_lost_to_a_released_server_a_failover_and_a_successor() {
 
 #[tokio::test]
 async fn nothing_is_left_for_the_next_client() {
-    // `SET TRANSACTION` changes the source of `transaction_isolation`, but each transaction resets the value.
-    const LEFT: &str = "SELECT name FROM pg_prepared_statements \
-                        UNION SELECT name FROM pg_settings WHERE source = 'session' AND name NOT IN \
-                        ('TimeZone', 'DateStyle', 'client_encoding', 'application_name', 'transaction_isolation')";
+    // `SET TRANSACTION` changes the source of `transaction_isolation`, but each transaction resets
+    // the value.
+    const LEFT: &str = "SELECT name FROM pg_prepared_statements UNION SELECT name FROM \
+                        pg_settings WHERE source = 'session' AND name NOT IN ('TimeZone', \
+                        'DateStyle', 'client_encoding', 'application_name', \
+                        'transaction_isolation')";
     let Some((store, pooler)) = open(&TestClock::default()).await else { return };
     suite::world::insert(&store, suite::world::new_bundle("shop")).await;
     store.probe().await.expect("probe");

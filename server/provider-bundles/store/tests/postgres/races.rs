@@ -1,7 +1,9 @@
 //! Transactions that wait for each other, and how they end.
 
 use crate::server::TestDatabase;
-use crate::suite::world::{attach, content, declaration, insert, new_bundle, new_cloud, slug, source_patch};
+use crate::suite::world::{
+    attach, content, declaration, insert, new_bundle, new_cloud, slug, source_patch,
+};
 use counterpart_store::{
     Change, DeleteOutcome, InsertOutcome, PostgresChange, Source, Store, StoreError, UpdateOutcome,
 };
@@ -32,7 +34,11 @@ async fn a_cloud_that_waits_for_the_deletion_of_its_bundle_finds_no_bundle() {
             let inserted = second.insert_cloud(new_cloud("late", Source::Bundle(id, None)));
             assert_eq!(after_waiting(&database, first, inserted).await, InsertOutcome::NoBundle);
         } else {
-            let updated = second.update_cloud(cloud.id, cloud.revision, source_patch(Source::Bundle(id, None)));
+            let updated = second.update_cloud(
+                cloud.id,
+                cloud.revision,
+                source_patch(Source::Bundle(id, None)),
+            );
             assert_eq!(after_waiting(&database, first, updated).await, UpdateOutcome::NoBundle);
         }
         second.commit().await.expect("the transaction is intact");
@@ -46,7 +52,10 @@ async fn a_deletion_that_waits_for_a_new_cloud_counts_it() {
     let id = insert(&store, new_bundle("shop")).await.id;
     let (mut first, mut second) = (store.begin().await.unwrap(), store.begin().await.unwrap());
     first.insert_cloud(new_cloud("c", Source::Bundle(id, None))).await.unwrap();
-    assert_eq!(after_waiting(&database, first, second.delete_bundle(id)).await, DeleteOutcome::Referenced(Some(1)));
+    assert_eq!(
+        after_waiting(&database, first, second.delete_bundle(id)).await,
+        DeleteOutcome::Referenced(Some(1))
+    );
 }
 
 #[tokio::test]
@@ -69,7 +78,10 @@ async fn the_second_of_two_equal_changes_gets_its_outcome() {
 
     let (mut first, mut second) = (store.begin().await.unwrap(), store.begin().await.unwrap());
     first.delete_bundle(bundle.id).await.unwrap();
-    assert_eq!(after_waiting(&database, first, second.delete_bundle(bundle.id)).await, DeleteOutcome::Missing);
+    assert_eq!(
+        after_waiting(&database, first, second.delete_bundle(bundle.id)).await,
+        DeleteOutcome::Missing
+    );
 }
 
 #[tokio::test]
@@ -89,8 +101,13 @@ async fn a_commit_after_a_violated_constraint_is_an_error() {
 async fn pages_are_sorted_by_bytes_in_any_locale() {
     let Some(database) = TestDatabase::create() else { return };
     let store = database.open().await;
-    if database.query("SELECT current_setting('server_version_num')::int >= 150000").unwrap() == "t" {
-        assert_eq!(database.query("SELECT 'ab' < 'a-c'").unwrap(), "t", "the locale sorts differently");
+    if database.query("SELECT current_setting('server_version_num')::int >= 150000").unwrap() == "t"
+    {
+        assert_eq!(
+            database.query("SELECT 'ab' < 'a-c'").unwrap(),
+            "t",
+            "the locale sorts differently"
+        );
     }
     for text in ["ab", "a-c"] {
         insert(&store, new_bundle(text)).await;

@@ -1,4 +1,5 @@
-//! One server for all tests, with a database for each. Tests connect with TLS, as a user who is no superuser.
+//! One server for all tests, with a database for each. Tests connect with TLS, as a user who is no
+//! superuser.
 
 use crate::suite::world::TestClock;
 use counterpart_store::{Address, Postgres, PostgresOptions};
@@ -23,14 +24,17 @@ const LOCALE: &str = "TEMPLATE template0 LOCALE_PROVIDER icu ICU_LOCALE 'en-US-u
 pub(crate) fn start() -> Option<Server> {
     let server = Server::start_with_tls()?;
     let user = format!(
-        "CREATE USER {USER} PASSWORD '{VERIFIER}'; ALTER USER {USER} SET default_transaction_isolation = 'serializable'"
+        "CREATE USER {USER} PASSWORD '{VERIFIER}'; ALTER USER {USER} SET \
+         default_transaction_isolation = 'serializable'"
     );
     server.query(&server.url(), &user).expect("a user");
     Some(server)
 }
 
 pub(crate) fn create_database(server: &Server, name: &str) {
-    let create = |options| server.query(&server.url(), &format!("CREATE DATABASE {name} OWNER {USER} {options}"));
+    let create = |options| {
+        server.query(&server.url(), &format!("CREATE DATABASE {name} OWNER {USER} {options}"))
+    };
     create(LOCALE).or_else(|_| create("")).expect("a database");
 }
 
@@ -40,14 +44,15 @@ struct SharedServer {
 }
 
 impl SharedServer {
-    /// A static is never dropped. So a shell stops the server when the end of this process closes its input.
+    /// A static is never dropped. So a shell stops the server when the end of this process closes
+    /// its input.
     fn start() -> Option<Self> {
-        const CLEAN: &str =
-            r#"read _; pid=$(head -n 1 "$1/data/postmaster.pid"); kill -QUIT "$pid"; sleep 1; rm -r "$1""#;
+        const CLEAN: &str = r#"read _; pid=$(head -n 1 "$1/data/postmaster.pid"); kill -QUIT "$pid"; sleep 1; rm -r "$1""#;
         let server = start()?;
         let mut shell = Command::new("sh");
         shell.args(["-c", CLEAN, "sh"]).arg(server.authority().parent()?);
-        let cleaner = shell.stdin(Stdio::piped()).stdout(Stdio::null()).stderr(Stdio::null()).spawn();
+        let cleaner =
+            shell.stdin(Stdio::piped()).stdout(Stdio::null()).stderr(Stdio::null()).spawn();
         Some(Self { server, _cleaner: cleaner.expect("a shell") })
     }
 }
@@ -80,7 +85,10 @@ impl TestDatabase {
     pub(crate) async fn open(&self) -> Postgres {
         self.open_with(|options| options).await
     }
-    pub(crate) async fn open_with(&self, adjust: impl FnOnce(PostgresOptions) -> PostgresOptions) -> Postgres {
+    pub(crate) async fn open_with(
+        &self,
+        adjust: impl FnOnce(PostgresOptions) -> PostgresOptions,
+    ) -> Postgres {
         Postgres::open(adjust(patient(self.address()))).await.expect("open")
     }
 
@@ -99,12 +107,15 @@ impl TestDatabase {
     /// Waits until a query counts this many other connections to the database.
     pub(crate) async fn await_connections(&self, condition: &str, expected: i64) {
         let sql = format!(
-            "SELECT count(*) FROM pg_stat_activity WHERE datname = current_database() AND usename = current_user \
-             AND pid <> pg_backend_pid() AND {condition}"
+            "SELECT count(*) FROM pg_stat_activity WHERE datname = current_database() AND usename \
+             = current_user AND pid <> pg_backend_pid() AND {condition}"
         );
         eventually(&sql, async || {
             let mut connection = self.address().connect().await.expect("connect");
-            let row = sqlx::raw_sql(AssertSqlSafe(sql.clone())).fetch_one(&mut connection).await.expect("count");
+            let row = sqlx::raw_sql(AssertSqlSafe(sql.clone()))
+                .fetch_one(&mut connection)
+                .await
+                .expect("count");
             row.get::<i64, _>(0) == expected
         })
         .await;
@@ -114,7 +125,8 @@ impl TestDatabase {
     pub(crate) fn follow(&self, clock: &TestClock) {
         let database = self.clone();
         let set = move |micros| {
-            let function = "CREATE OR REPLACE FUNCTION now_micros() RETURNS bigint LANGUAGE sql STABLE";
+            let function =
+                "CREATE OR REPLACE FUNCTION now_micros() RETURNS bigint LANGUAGE sql STABLE";
             database.query(&format!("{function} AS 'SELECT {micros}::bigint'")).expect("a clock");
         };
         assert!(clock.follower.set(Box::new(set)).is_ok());

@@ -19,7 +19,9 @@ async fn a_backup_is_a_complete_database() {
     assert_eq!(ask(&copy, "PRAGMA integrity_check").await, "ok");
     let restored = Sqlite::open(&copy).await.expect("open the copy");
     assert_eq!(restored.bundles(None, 10).await.expect("bundles").rows, [bundle]);
-    assert!(matches!(restored.verify().await.expect("verify"), Verdict::Sound(head) if head.sequence == 1));
+    assert!(
+        matches!(restored.verify().await.expect("verify"), Verdict::Sound(head) if head.sequence == 1)
+    );
 }
 
 #[tokio::test]
@@ -38,11 +40,16 @@ async fn backups_never_overwrite_a_file() {
     let copy = kept.path().join("copy.db");
     std::fs::write(&copy, "precious").expect("write");
     let error = store.backup(&copy).await.expect_err("refused");
-    assert!(matches!(&error, StoreError::Unavailable(reason) if reason.contains("already exists")), "{error}");
+    assert!(
+        matches!(&error, StoreError::Unavailable(reason) if reason.contains("already exists")),
+        "{error}"
+    );
     assert_eq!(std::fs::read_to_string(&copy).expect("read"), "precious");
     assert!(store.backup(&kept.path().join("nowhere/copy.db")).await.is_err());
     assert!(store.backup(store.path()).await.is_err());
-    let left: Vec<_> =
-        std::fs::read_dir(kept.path()).expect("list").map(|entry| entry.expect("entry").file_name()).collect();
+    let left: Vec<_> = std::fs::read_dir(kept.path())
+        .expect("list")
+        .map(|entry| entry.expect("entry").file_name())
+        .collect();
     assert!(left.iter().all(|name| !name.to_string_lossy().contains("partial")), "{left:?}");
 }

@@ -35,7 +35,10 @@ async fn write(store: &Sqlite, slug: &str) {
     let mut change = store.begin().await.expect("begin");
     change.insert_bundle(bundle).await.expect("insert");
     change.insert_cloud(cloud).await.expect("insert");
-    change.append(Some(entry(&id)), Some(event("ProviderBundleCreated", &id))).await.expect("append");
+    change
+        .append(Some(entry(&id)), Some(event("ProviderBundleCreated", &id)))
+        .await
+        .expect("append");
     change.commit().await.expect("commit");
     let mut out = std::io::stdout().lock();
     writeln!(out, "committed {slug}").and_then(|()| out.flush()).expect("say it");
@@ -44,11 +47,14 @@ async fn write(store: &Sqlite, slug: &str) {
 /// Runs the test below as the writing process, and kills it. Returns the slugs that it printed.
 fn run_and_kill(path: &Path, after: Duration) -> Vec<String> {
     let mut command = Command::new(std::env::current_exe().expect("this program"));
-    command.args(["crash::acknowledged_changes_survive_a_kill", "--exact", "--nocapture"]).env(FILE, path);
+    command
+        .args(["crash::acknowledged_changes_survive_a_kill", "--exact", "--nocapture"])
+        .env(FILE, path);
     let mut child = command.stdout(Stdio::piped()).stderr(Stdio::null()).spawn().expect("start");
     let out = BufReader::new(child.stdout.take().expect("its output"));
     let lines = out.lines().map_while(Result::ok);
-    let mut slugs = lines.filter_map(|line| line.split_once("committed ").map(|(_, slug)| slug.to_owned()));
+    let mut slugs =
+        lines.filter_map(|line| line.split_once("committed ").map(|(_, slug)| slug.to_owned()));
     // The pause begins once it is writing, however long its start takes.
     let first: Vec<String> = slugs.by_ref().take(6).collect();
     let said = std::thread::spawn(move || first.into_iter().chain(slugs).collect());
@@ -69,13 +75,21 @@ async fn acknowledged_changes_survive_a_kill() {
     for round in 0..4 {
         acknowledged.extend(run_and_kill(&path, Duration::from_millis(250 + 90 * round)));
         let store = Sqlite::open(&path).await.expect("open after the crash");
-        let there: Vec<String> =
-            store.bundles(None, 100_000).await.expect("read").rows.iter().map(|row| row.slug.to_string()).collect();
+        let there: Vec<String> = store
+            .bundles(None, 100_000)
+            .await
+            .expect("read")
+            .rows
+            .iter()
+            .map(|row| row.slug.to_string())
+            .collect();
         for slug in &acknowledged {
             assert!(there.binary_search(slug).is_ok(), "{slug} was acknowledged");
         }
         let written = i64::try_from(there.len()).expect("few");
-        assert!(matches!(store.verify().await.expect("verify"), Verdict::Sound(head) if head.sequence == written));
+        assert!(
+            matches!(store.verify().await.expect("verify"), Verdict::Sound(head) if head.sequence == written)
+        );
         assert_eq!(store.lag().await.expect("lag").pending, written.unsigned_abs());
         assert_eq!(store.clouds(None, 100_000).await.expect("Clouds").rows.len(), there.len());
         store.close().await;

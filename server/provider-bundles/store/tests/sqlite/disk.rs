@@ -1,9 +1,12 @@
-//! A full disk: changes fail completely, reads continue, and writing works again once there is space.
+//! A full disk: changes fail completely, reads continue, and writing works again once there is
+//! space.
 
 use crate::file::directory;
 use crate::suite::world::{entry, event, insert, largest, new_bundle};
 use counterpart::server::Transaction;
-use counterpart_store::{AuditLog, Change, NewBundle, Options, Outbox, Sqlite, Store, StoreError, Verdict};
+use counterpart_store::{
+    AuditLog, Change, NewBundle, Options, Outbox, Sqlite, Store, StoreError, Verdict,
+};
 
 async fn create(store: &Sqlite, number: usize) -> Result<(), StoreError> {
     let mut change = store.begin().await?;
@@ -56,14 +59,18 @@ async fn check(store: &Sqlite, acknowledged: usize) {
 #[tokio::test]
 async fn audit_rows_fail_on_a_full_disk_and_reads_continue() {
     let directory = directory();
-    let options = Options { max_pages: Some(60), ..Options::new(directory.path().join("store.db")) };
+    let options =
+        Options { max_pages: Some(60), ..Options::new(directory.path().join("store.db")) };
     let store = Sqlite::open(options).await.expect("open");
     insert(&store, new_bundle("shop")).await;
     let mut acknowledged = 0;
     while store.append(entry(&"x".repeat(2000)).into()).await.is_ok() {
         acknowledged += 1;
     }
-    assert!(matches!(store.append(entry(&"x".repeat(9000)).into()).await, Err(StoreError::Unavailable(_))));
+    assert!(matches!(
+        store.append(entry(&"x".repeat(9000)).into()).await,
+        Err(StoreError::Unavailable(_))
+    ));
     let Verdict::Sound(head) = store.verify().await.expect("verify") else { unreachable!("sound") };
     assert_eq!(head.sequence, acknowledged);
     assert_eq!(store.bundles(None, 10).await.expect("reads go on").rows.len(), 1);

@@ -11,7 +11,8 @@ pub(crate) fn directory() -> TempDir {
 
 /// Changes a file without the checks of the store.
 pub(crate) async fn tamper(path: &Path, sql: &str) {
-    let options = SqliteConnectOptions::new().filename(path).foreign_keys(false).create_if_missing(true);
+    let options =
+        SqliteConnectOptions::new().filename(path).foreign_keys(false).create_if_missing(true);
     let mut connection: SqliteConnection = options.connect().await.expect("connect");
     sqlx::raw_sql(AssertSqlSafe(sql.to_owned())).execute(&mut connection).await.expect(sql);
     connection.close().await.expect("close");
@@ -19,8 +20,10 @@ pub(crate) async fn tamper(path: &Path, sql: &str) {
 
 /// Returns the first column of the first row.
 pub(crate) async fn ask(path: &Path, sql: &str) -> String {
-    let mut connection = SqliteConnectOptions::new().filename(path).connect().await.expect("connect");
-    let row = sqlx::raw_sql(AssertSqlSafe(sql.to_owned())).fetch_one(&mut connection).await.expect(sql);
+    let mut connection =
+        SqliteConnectOptions::new().filename(path).connect().await.expect("connect");
+    let row =
+        sqlx::raw_sql(AssertSqlSafe(sql.to_owned())).fetch_one(&mut connection).await.expect(sql);
     let text = row.try_get_unchecked::<String, _>(0).expect("a text");
     connection.close().await.expect("close");
     text

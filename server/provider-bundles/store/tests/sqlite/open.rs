@@ -2,7 +2,9 @@
 
 use crate::file::{ask, directory, tamper};
 use crate::suite::world::{entry, insert, new_bundle};
-use counterpart_store::{AuditLog, AuditRow, OpenError, Options, Outbox, Relationships, Sqlite, Store, StoreError};
+use counterpart_store::{
+    AuditLog, AuditRow, OpenError, Options, Outbox, Relationships, Sqlite, Store, StoreError,
+};
 use std::path::Path;
 
 async fn open_error(path: &Path) -> OpenError {
@@ -57,7 +59,8 @@ async fn a_second_writer_is_rejected() {
     assert_eq!(
         error.to_string(),
         format!(
-            "the database `{}` is in use by another process; stop the other process, or name another file",
+            "the database `{}` is in use by another process; stop the other process, or name \
+             another file",
             path.display()
         )
     );
@@ -155,8 +158,10 @@ async fn a_damaged_page_is_reported_as_an_error() {
     let directory = directory();
     let path = directory.path().join("store.db");
     fill(&path).await;
-    let root: usize =
-        ask(&path, "SELECT rootpage || '' FROM sqlite_schema WHERE name = 'bundles'").await.parse().expect("a page");
+    let root: usize = ask(&path, "SELECT rootpage || '' FROM sqlite_schema WHERE name = 'bundles'")
+        .await
+        .parse()
+        .expect("a page");
     let mut bytes = std::fs::read(&path).expect("read");
     bytes[(root - 1) * 4096..root * 4096].fill(0xff);
     let damaged = directory.path().join("damaged.db");
@@ -188,7 +193,9 @@ async fn a_newer_schema_is_rejected_and_left_unchanged() {
     assert!(matches!(error, OpenError::Newer { found: 99, known: 3, .. }), "{error}");
     let message = error.to_string();
     assert!(
-        message.contains("has schema version 99, but this program supports only versions up to 3; run the newer"),
+        message.contains(
+            "has schema version 99, but this program supports only versions up to 3; run the newer"
+        ),
         "{message}"
     );
     assert!(matches!(Sqlite::open_to_read(&path).await, Err(OpenError::Newer { .. })));
@@ -208,7 +215,9 @@ async fn an_older_schema_is_updated_by_writers_and_rejected_by_readers() {
 async fn a_full_disk_is_reported_while_opening() {
     let directory = directory();
     let path = directory.path().join("store.db");
-    let error = Sqlite::open(Options { max_pages: Some(3), ..Options::new(&path) }).await.expect_err("full");
+    let error = Sqlite::open(Options { max_pages: Some(3), ..Options::new(&path) })
+        .await
+        .expect_err("full");
     assert!(matches!(error, OpenError::DiskFull(_)), "{error}");
     let store = Sqlite::open(&path).await.expect("nothing half done was left");
     insert(&store, new_bundle("shop")).await;

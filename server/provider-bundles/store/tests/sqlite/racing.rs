@@ -10,7 +10,10 @@ async fn a_cloud_added_during_a_deletion_prevents_it() {
     let bundle = insert(&store, new_bundle("shop")).await;
     store.attach_in_next_delete(new_cloud("late", Source::Bundle(bundle.id, None)));
     let mut change = store.begin().await.expect("begin");
-    assert_eq!(change.delete_bundle(bundle.id).await.expect("delete"), DeleteOutcome::Referenced(None));
+    assert_eq!(
+        change.delete_bundle(bundle.id).await.expect("delete"),
+        DeleteOutcome::Referenced(None)
+    );
     drop(change);
     // The failpoint acts once, and its Cloud was rolled back.
     assert!(store.clouds(None, 10).await.expect("Clouds").rows.is_empty());

@@ -3,7 +3,9 @@
 use crate::file::{ask, directory};
 use crate::suite::administration::actor;
 use counterpart_database::FileLock;
-use counterpart_store::{AccessChange, AuditLog, Database, OpenError, RelationshipLog, Relationships, Sqlite, Verdict};
+use counterpart_store::{
+    AccessChange, AuditLog, Database, OpenError, RelationshipLog, Relationships, Sqlite, Verdict,
+};
 use std::path::PathBuf;
 use tempfile::TempDir;
 
@@ -36,11 +38,15 @@ async fn a_command_revokes_next_to_a_server_of_the_second_schema() {
     let _server = FileLock::take(&path, ".lock").expect("lock");
     let command = Database::from(Sqlite::open_shared(&path).await.expect("open"));
     let granted = command.load().await.expect("load");
-    let report = command.change_access(AccessChange::Revoke(&granted), &actor()).await.expect("revoke");
+    let report =
+        command.change_access(AccessChange::Revoke(&granted), &actor()).await.expect("revoke");
     assert!(!report.changed.is_empty() && command.load().await.expect("load").is_empty());
     assert!(matches!(command.check_schema().await, Err(OpenError::Older { found: 2, .. })));
     command.close().await;
-    assert_eq!(ask(&path, "SELECT count(*) FROM sqlite_schema WHERE name = 'audit_anchors'").await, "0");
+    assert_eq!(
+        ask(&path, "SELECT count(*) FROM sqlite_schema WHERE name = 'audit_anchors'").await,
+        "0"
+    );
 }
 
 #[tokio::test]
@@ -56,10 +62,14 @@ async fn a_released_file_reads_the_same_before_and_after_its_migration() {
     let directory = directory();
     let path = released_file("f3c8d93", &directory);
     let read = async |store: Sqlite| {
-        let log = (store.changes(0, 1000).await.expect("changes"), store.log_state().await.expect("state"));
+        let log = (
+            store.changes(0, 1000).await.expect("changes"),
+            store.log_state().await.expect("state"),
+        );
         assert_eq!(log.0.len(), store.load().await.expect("load").len());
         assert!(store.revoked().await.expect("revoked").is_empty());
-        let all = (log, store.revived().await.expect("revived"), store.verify().await.expect("verify"));
+        let all =
+            (log, store.revived().await.expect("revived"), store.verify().await.expect("verify"));
         store.close().await;
         all
     };

@@ -12,10 +12,17 @@ async fn verdict(sql: &str) -> Verdict {
     let store = Sqlite::open(&path).await.expect("open");
     for number in 0..10_i64 {
         let row = AuditRow { item_count: Some(number), ..entry(&number.to_string()).into() };
-        store.append(AuditRow { correlation_id: Some("c".to_owned()), ..row }).await.expect("append");
+        store
+            .append(AuditRow { correlation_id: Some("c".to_owned()), ..row })
+            .await
+            .expect("append");
     }
     assert!(matches!(store.verify().await.expect("verify"), Verdict::Sound(_)));
-    tamper(&path, &format!("DROP TRIGGER audit_keeps_rows; DROP TRIGGER audit_keeps_columns; {sql}")).await;
+    tamper(
+        &path,
+        &format!("DROP TRIGGER audit_keeps_rows; DROP TRIGGER audit_keeps_columns; {sql}"),
+    )
+    .await;
     store.verify().await.expect("verify")
 }
 
@@ -36,7 +43,10 @@ async fn triggers_prevent_changes_of_rows() {
     let store = Sqlite::open(&path).await.expect("open");
     store.append(entry("1").into()).await.expect("append");
     let end = store.head().await.expect("head");
-    Database::from(store.clone()).record_archive(&AuditHead::EMPTY, &end, &actor()).await.expect("record");
+    Database::from(store.clone())
+        .record_archive(&AuditHead::EMPTY, &end, &actor())
+        .await
+        .expect("record");
     store.close().await;
     for sql in ["DELETE FROM audit", "UPDATE audit SET subject = 'user:eve'"] {
         let path = path.clone();
@@ -63,7 +73,12 @@ async fn changed_columns_are_found() {
         "hash = zeroblob(32)",
     ];
     for column in columns {
-        check(&format!("UPDATE audit SET {column} WHERE sequence = 4"), 4, "changed after it was written").await;
+        check(
+            &format!("UPDATE audit SET {column} WHERE sequence = 4"),
+            4,
+            "changed after it was written",
+        )
+        .await;
     }
     check("UPDATE audit SET decision = 'perhaps' WHERE sequence = 4", 4, "cannot be read").await;
     check("UPDATE audit SET hash = x'00' WHERE sequence = 4", 4, "cannot be read").await;
@@ -73,7 +88,8 @@ async fn changed_columns_are_found() {
 async fn removed_rows_are_found() {
     check("DELETE FROM audit WHERE sequence = 4", 4, "missing").await;
     check("DELETE FROM audit WHERE sequence = 1", 1, "missing").await;
-    let closed = "DELETE FROM audit WHERE sequence = 4; UPDATE audit SET sequence = sequence - 1 WHERE sequence > 4";
+    let closed = "DELETE FROM audit WHERE sequence = 4; UPDATE audit SET sequence = sequence - 1 \
+                  WHERE sequence > 4";
     check(closed, 4, "changed after it was written").await;
 }
 
@@ -82,24 +98,31 @@ async fn a_truncated_log_is_found() {
     check("DELETE FROM audit WHERE sequence > 7", 8, "missing").await;
     check("DELETE FROM audit", 1, "missing").await;
     // The head refers to the last remaining row, but has the hash of a deleted one.
-    check("DELETE FROM audit WHERE sequence > 7; UPDATE audit_head SET sequence = 7", 7, "head of the chain").await;
+    check(
+        "DELETE FROM audit WHERE sequence > 7; UPDATE audit_head SET sequence = 7",
+        7,
+        "head of the chain",
+    )
+    .await;
     check("DELETE FROM audit; UPDATE audit_head SET sequence = 0", 1, "head of the chain").await;
 }
 
 #[tokio::test]
 async fn swapped_rows_are_found() {
-    let swap = "UPDATE audit SET sequence = -1 WHERE sequence = 4; UPDATE audit SET sequence = 4 WHERE sequence = 6; \
-                UPDATE audit SET sequence = 6 WHERE sequence = -1";
+    let swap = "UPDATE audit SET sequence = -1 WHERE sequence = 4; UPDATE audit SET sequence = 4 \
+                WHERE sequence = 6; UPDATE audit SET sequence = 6 WHERE sequence = -1";
     check(swap, 4, "changed after it was written").await;
 }
 
 #[tokio::test]
 async fn inserted_rows_are_found() {
-    let copy = "INSERT INTO audit SELECT sequence + 1, at, relation, operation, subject, object, decision, item_count, \
-                fields, correlation_id, request_id, hash FROM audit WHERE sequence = 10";
+    let copy = "INSERT INTO audit SELECT sequence + 1, at, relation, operation, subject, object, \
+                decision, item_count, fields, correlation_id, request_id, hash FROM audit WHERE \
+                sequence = 10";
     check(copy, 11, "past the head").await;
-    let first = "INSERT INTO audit SELECT 0, at, relation, operation, subject, object, decision, item_count, fields, \
-                 correlation_id, request_id, hash FROM audit WHERE sequence = 1";
+    let first = "INSERT INTO audit SELECT 0, at, relation, operation, subject, object, decision, \
+                 item_count, fields, correlation_id, request_id, hash FROM audit WHERE sequence = \
+                 1";
     check(first, 0, "before the first").await;
 }
 

@@ -40,7 +40,8 @@ pub(crate) async fn rows_are_returned_as_written<S: Everything>(store: S, _: Tes
         correlation_id: Some("01ARZ3NDEKTSV4RRFFQ69G5FAV".to_owned()),
         request_id: "request-1".to_owned(),
     };
-    let bare = AuditRow { item_count: None, fields: Vec::new(), correlation_id: None, ..row.clone() };
+    let bare =
+        AuditRow { item_count: None, fields: Vec::new(), correlation_id: None, ..row.clone() };
     store.append(row.clone()).await.expect("append");
     store.append(bare.clone()).await.expect("append");
     let (first, second) = (AuditRow { sequence: 1, ..row }, AuditRow { sequence: 2, ..bare });
@@ -89,11 +90,17 @@ pub(crate) async fn audit_entries_are_converted<S: Everything>(store: S, _: Test
     change.commit().await.expect("commit");
     let rows = store.rows(0, 10).await.expect("rows");
     let [changed, listed, denied] = rows.as_slice() else { unreachable!("three rows") };
-    assert_eq!((changed.object.as_str(), changed.subject.as_str()), ("provider_bundle:8", "user:ada"));
+    assert_eq!(
+        (changed.object.as_str(), changed.subject.as_str()),
+        ("provider_bundle:8", "user:ada")
+    );
     assert_eq!(changed.fields, ["display_name", "provider_packages"]);
     assert_eq!((changed.decision, changed.item_count), (Decision::Granted, None));
     assert_eq!((listed.object.as_str(), listed.item_count), ("provider_bundle", Some(7)));
-    assert_eq!((denied.decision, denied.subject.as_str()), (Decision::Denied, "service_identity:ci"));
+    assert_eq!(
+        (denied.decision, denied.subject.as_str()),
+        (Decision::Denied, "service_identity:ci")
+    );
     assert_eq!(denied.correlation_id.as_deref(), Some("01ARZ3NDEKTSV4RRFFQ69G5FAV"));
 }
 
@@ -107,7 +114,10 @@ pub(crate) async fn a_dropped_change_writes_no_row<S: Everything>(store: S, _: T
     assert!(store.rows(0, 10).await.expect("rows").is_empty());
 }
 
-pub(crate) async fn rows_keep_their_order_when_the_clock_jumps<S: Everything>(store: S, _: TestClock) {
+pub(crate) async fn rows_keep_their_order_when_the_clock_jumps<S: Everything>(
+    store: S,
+    _: TestClock,
+) {
     let times = [2_000, 1_000, 3_000, 0];
     for micros in times {
         let row = AuditRow { at: UNIX_EPOCH + Duration::from_micros(micros), ..entry("1").into() };

@@ -2,8 +2,8 @@
 
 use super::Everything;
 use super::world::{
-    TestClock, bundle_id, content, declaration, done, insert, largest, name, new_bundle, publisher, rename, slug,
-    update, version,
+    TestClock, bundle_id, content, declaration, done, insert, largest, name, new_bundle, publisher,
+    rename, slug, update, version,
 };
 use counterpart_store::{Change, DeleteOutcome, InsertOutcome, NewBundle, UpdateOutcome};
 use provider_bundles::types::CloudProvider;
@@ -100,7 +100,10 @@ pub(crate) async fn versions_are_listed_newest_first<S: Everything>(store: S, _:
     assert_eq!(numbers, [version(5), version(4), version(3)]);
     assert!(page.more);
     let rest = store.versions(bundle.id, Some(version(3)), 3).await.expect("page");
-    assert_eq!(rest.rows.iter().map(|row| row.version).collect::<Vec<_>>(), [version(2), version(1)]);
+    assert_eq!(
+        rest.rows.iter().map(|row| row.version).collect::<Vec<_>>(),
+        [version(2), version(1)]
+    );
     assert!(!rest.more);
     assert!(store.versions(bundle_id(), None, 3).await.expect("page").rows.is_empty());
 }
@@ -128,17 +131,27 @@ pub(crate) async fn a_dropped_change_has_no_effect<S: Everything>(store: S, _: T
 }
 
 pub(crate) async fn the_largest_declaration_can_be_stored<S: Everything>(store: S, _: TestClock) {
-    let new = NewBundle { declaration: largest(), display_name: name(&"🛒".repeat(256)), ..new_bundle("large") };
+    let new = NewBundle {
+        declaration: largest(),
+        display_name: name(&"🛒".repeat(256)),
+        ..new_bundle("large")
+    };
     let bundle = insert(&store, new).await;
     assert_eq!(bundle.declaration, largest());
     assert_eq!(store.bundle(bundle.id).await.expect("read"), Some(bundle));
 }
 
-pub(crate) async fn the_slug_of_a_deleted_bundle_can_be_reused<S: Everything>(store: S, _: TestClock) {
+pub(crate) async fn the_slug_of_a_deleted_bundle_can_be_reused<S: Everything>(
+    store: S,
+    _: TestClock,
+) {
     let bundle = insert(&store, new_bundle("shop")).await;
     let mut change = store.begin().await.expect("begin");
     assert_eq!(change.delete_bundle(bundle.id).await.expect("delete"), DeleteOutcome::Done);
-    assert!(matches!(change.insert_bundle(new_bundle("shop")).await.expect("insert"), InsertOutcome::Done(_)));
+    assert!(matches!(
+        change.insert_bundle(new_bundle("shop")).await.expect("insert"),
+        InsertOutcome::Done(_)
+    ));
     change.commit().await.expect("commit");
     assert_eq!(store.bundles(None, 10).await.expect("page").rows.len(), 1);
 }
@@ -148,7 +161,10 @@ pub(crate) async fn a_conflict_does_not_end_the_transaction<S: Everything>(store
     let mut change = store.begin().await.expect("begin");
     let before = new_bundle("before");
     change.insert_bundle(before.clone()).await.expect("insert");
-    assert_eq!(change.insert_bundle(new_bundle("taken")).await.expect("insert"), InsertOutcome::SlugTaken);
+    assert_eq!(
+        change.insert_bundle(new_bundle("taken")).await.expect("insert"),
+        InsertOutcome::SlugTaken
+    );
     let same_id = NewBundle { id: taken.id, ..new_bundle("other") };
     assert_eq!(change.insert_bundle(same_id).await.expect("insert"), InsertOutcome::Conflict);
     change.commit().await.expect("commit");

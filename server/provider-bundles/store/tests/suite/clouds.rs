@@ -2,20 +2,28 @@
 
 use super::Everything;
 use super::world::{
-    TestClock, attach, bundle_id, cloud_id, content, declaration, done, insert, move_cloud, name, new_bundle,
-    new_cloud, source_patch, update, version,
+    TestClock, attach, bundle_id, cloud_id, content, declaration, done, insert, move_cloud, name,
+    new_bundle, new_cloud, source_patch, update, version,
 };
-use counterpart_store::{Change, CloudPatch, DeleteOutcome, InsertOutcome, NewCloud, Pin, Source, UpdateOutcome};
+use counterpart_store::{
+    Change, CloudPatch, DeleteOutcome, InsertOutcome, NewCloud, Pin, Source, UpdateOutcome,
+};
 use provider_bundles::types::CloudProvider;
 
 pub(crate) async fn clouds_can_have_their_own_declaration<S: Everything>(store: S, _: TestClock) {
     let cloud = attach(&store, new_cloud("own", Source::Own(declaration("v7")))).await;
-    assert_eq!((cloud.pin, cloud.declaration.clone(), cloud.revision), (None, declaration("v7"), 1));
+    assert_eq!(
+        (cloud.pin, cloud.declaration.clone(), cloud.revision),
+        (None, declaration("v7"), 1)
+    );
     assert_eq!(store.cloud(cloud.id).await.expect("read"), Some(cloud));
     assert_eq!(store.cloud(cloud_id()).await.expect("read"), None);
 }
 
-pub(crate) async fn clouds_use_the_latest_version_by_default<S: Everything>(store: S, _: TestClock) {
+pub(crate) async fn clouds_use_the_latest_version_by_default<S: Everything>(
+    store: S,
+    _: TestClock,
+) {
     let first = insert(&store, new_bundle("shop")).await;
     let second = done(update(&store, &first, content("v2")).await);
     let cloud = attach(&store, new_cloud("c", Source::Bundle(first.id, None))).await;
@@ -26,7 +34,10 @@ pub(crate) async fn clouds_use_the_latest_version_by_default<S: Everything>(stor
     assert_eq!(store.cloud(cloud.id).await.expect("read"), Some(cloud));
 }
 
-pub(crate) async fn clouds_can_change_their_declaration_source<S: Everything>(store: S, _: TestClock) {
+pub(crate) async fn clouds_can_change_their_declaration_source<S: Everything>(
+    store: S,
+    _: TestClock,
+) {
     let first = insert(&store, new_bundle("shop")).await;
     done(update(&store, &first, content("v2")).await);
     let cloud = attach(&store, new_cloud("c", Source::Bundle(first.id, Some(version(1))))).await;
@@ -38,7 +49,8 @@ pub(crate) async fn clouds_can_change_their_declaration_source<S: Everything>(st
     assert_eq!(back.declaration, declaration("v1.0.0"));
     let newest = done(move_cloud(&store, &back, to(None)).await);
     assert_eq!(newest.pin, Some(Pin { bundle: first.id, version: version(2) }));
-    let own = done(move_cloud(&store, &newest, source_patch(Source::Own(declaration("own")))).await);
+    let own =
+        done(move_cloud(&store, &newest, source_patch(Source::Own(declaration("own")))).await);
     assert_eq!((own.pin, own.declaration.clone()), (None, declaration("own")));
     let renamed = CloudPatch { display_name: Some(name("Neu")), source: None };
     let renamed = done(move_cloud(&store, &own, renamed).await);
@@ -49,10 +61,18 @@ pub(crate) async fn clouds_can_change_their_declaration_source<S: Everything>(st
 pub(crate) async fn unusable_bundles_are_reported<S: Everything>(store: S, _: TestClock) {
     let bundle = insert(&store, new_bundle("shop")).await;
     let cloud = attach(&store, new_cloud("own", Source::Own(declaration("v7")))).await;
-    let gcp = NewCloud { provider: CloudProvider::Gcp, ..new_cloud("gcp", Source::Own(declaration("v7"))) };
+    let gcp = NewCloud {
+        provider: CloudProvider::Gcp,
+        ..new_cloud("gcp", Source::Own(declaration("v7")))
+    };
     let gcp = attach(&store, gcp).await;
     let cases = [
-        (Source::Bundle(bundle_id(), None), CloudProvider::Aws, InsertOutcome::NoBundle, UpdateOutcome::NoBundle),
+        (
+            Source::Bundle(bundle_id(), None),
+            CloudProvider::Aws,
+            InsertOutcome::NoBundle,
+            UpdateOutcome::NoBundle,
+        ),
         (
             Source::Bundle(bundle_id(), Some(version(1))),
             CloudProvider::Aws,
@@ -125,17 +145,29 @@ pub(crate) async fn bundles_in_use_are_not_deleted<S: Everything>(store: S, _: T
         attach(&store, new_cloud(text, Source::Bundle(bundle.id, None))).await;
     }
     let mut change = store.begin().await.expect("begin");
-    assert_eq!(change.delete_bundle(bundle.id).await.expect("delete"), DeleteOutcome::Referenced(Some(2)));
+    assert_eq!(
+        change.delete_bundle(bundle.id).await.expect("delete"),
+        DeleteOutcome::Referenced(Some(2))
+    );
     drop(change);
     assert!(store.bundle(bundle.id).await.expect("read").is_some());
 }
 
-pub(crate) async fn cloud_updates_of_an_old_revision_are_stale<S: Everything>(store: S, _: TestClock) {
+pub(crate) async fn cloud_updates_of_an_old_revision_are_stale<S: Everything>(
+    store: S,
+    _: TestClock,
+) {
     let read = attach(&store, new_cloud("own", Source::Own(declaration("v7")))).await;
     done(move_cloud(&store, &read, source_patch(Source::Own(declaration("v8")))).await);
-    assert_eq!(move_cloud(&store, &read, source_patch(Source::Own(declaration("v9")))).await, UpdateOutcome::Stale);
+    assert_eq!(
+        move_cloud(&store, &read, source_patch(Source::Own(declaration("v9")))).await,
+        UpdateOutcome::Stale
+    );
     // The revision is checked before the source.
-    assert_eq!(move_cloud(&store, &read, source_patch(Source::Bundle(bundle_id(), None))).await, UpdateOutcome::Stale);
+    assert_eq!(
+        move_cloud(&store, &read, source_patch(Source::Bundle(bundle_id(), None))).await,
+        UpdateOutcome::Stale
+    );
 }
 
 pub(crate) async fn clouds_can_be_deleted<S: Everything>(store: S, _: TestClock) {

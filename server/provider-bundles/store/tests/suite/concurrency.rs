@@ -1,16 +1,24 @@
 //! Tests with concurrent changes.
 
 use super::Everything;
-use super::world::{TestClock, attach, content, declaration, entry, event, insert, new_bundle, new_cloud, version};
+use super::world::{
+    TestClock, attach, content, declaration, entry, event, insert, new_bundle, new_cloud, version,
+};
 use counterpart::server::Transaction;
-use counterpart_store::{Change, DeleteOutcome, InsertOutcome, Pin, Source, UpdateOutcome, Verdict};
+use counterpart_store::{
+    Change, DeleteOutcome, InsertOutcome, Pin, Source, UpdateOutcome, Verdict,
+};
 use std::collections::BTreeSet;
 use std::time::Duration;
 use tokio::task::JoinSet;
 
-/// Updates a bundle as a handler does: reads it first, and writes with the revision that was read. Returns the
-/// published version, or `None` if another update was faster.
-async fn patch<S: Everything>(store: S, id: provider_bundles::types::ProviderBundleId, tag: String) -> Option<u64> {
+/// Updates a bundle as a handler does: reads it first, and writes with the revision that was read.
+/// Returns the published version, or `None` if another update was faster.
+async fn patch<S: Everything>(
+    store: S,
+    id: provider_bundles::types::ProviderBundleId,
+    tag: String,
+) -> Option<u64> {
     let read = store.bundle(id).await.expect("read").expect("there");
     tokio::task::yield_now().await;
     let mut change = store.begin().await.expect("begin");
@@ -77,7 +85,8 @@ pub(crate) async fn deletions_race_with_new_clouds<S: Everything>(store: S, _: T
             drop(change);
         }
         let outcomes = attaches.join_all().await;
-        let done = outcomes.iter().filter(|outcome| matches!(outcome, InsertOutcome::Done(_))).count();
+        let done =
+            outcomes.iter().filter(|outcome| matches!(outcome, InsertOutcome::Done(_))).count();
         let there = store.bundle(bundle.id).await.expect("read").is_some();
         assert_eq!(there, deleted != DeleteOutcome::Done);
         assert_eq!(done, if there { 4 } else { 0 }, "no Cloud points at nothing");
@@ -91,7 +100,10 @@ pub(crate) async fn one_of_many_equal_slugs_wins<S: Everything>(store: S, _: Tes
         let (store, id) = (store.clone(), bundle.id);
         attaches.spawn(async move {
             let mut change = store.begin().await.expect("begin");
-            let inserted = change.insert_cloud(new_cloud("one", Source::Bundle(id, None))).await.expect("insert");
+            let inserted = change
+                .insert_cloud(new_cloud("one", Source::Bundle(id, None)))
+                .await
+                .expect("insert");
             if matches!(inserted, InsertOutcome::Done(_)) {
                 change.commit().await.expect("commit");
             }
@@ -99,12 +111,22 @@ pub(crate) async fn one_of_many_equal_slugs_wins<S: Everything>(store: S, _: Tes
         });
     }
     let outcomes = attaches.join_all().await;
-    assert_eq!(outcomes.iter().filter(|outcome| matches!(outcome, InsertOutcome::Done(_))).count(), 1);
-    assert_eq!(outcomes.iter().filter(|outcome| matches!(outcome, InsertOutcome::SlugTaken)).count(), 15);
+    assert_eq!(
+        outcomes.iter().filter(|outcome| matches!(outcome, InsertOutcome::Done(_))).count(),
+        1
+    );
+    assert_eq!(
+        outcomes.iter().filter(|outcome| matches!(outcome, InsertOutcome::SlugTaken)).count(),
+        15
+    );
 }
 
-/// Cancels changes at random moments. Each is either complete or absent, and later changes do not have to wait.
-pub(crate) async fn cancelled_changes_are_complete_or_absent<S: Everything>(store: S, _: TestClock) {
+/// Cancels changes at random moments. Each is either complete or absent, and later changes do not
+/// have to wait.
+pub(crate) async fn cancelled_changes_are_complete_or_absent<S: Everything>(
+    store: S,
+    _: TestClock,
+) {
     let bundle = insert(&store, new_bundle("shop")).await;
     let mut tasks = Vec::new();
     for number in 0..60_u64 {

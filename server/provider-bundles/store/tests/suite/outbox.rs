@@ -9,8 +9,15 @@ fn told(events: &[Event]) -> Vec<(&str, &str)> {
     events.iter().map(|event| (event.name.as_str(), event.aggregate.as_str())).collect()
 }
 
-pub(crate) async fn events_are_claimed_in_order_for_each_object<S: Everything>(store: S, _: TestClock) {
-    tell(&store, &[("Created", "a"), ("Created", "b"), ("Updated", "a"), ("Deleted", "a"), ("Created", "c")]).await;
+pub(crate) async fn events_are_claimed_in_order_for_each_object<S: Everything>(
+    store: S,
+    _: TestClock,
+) {
+    tell(
+        &store,
+        &[("Created", "a"), ("Created", "b"), ("Updated", "a"), ("Deleted", "a"), ("Created", "c")],
+    )
+    .await;
     let first = store.claim(10).await.expect("claim");
     assert_eq!(told(&first), [("Created", "a"), ("Created", "b"), ("Created", "c")]);
     assert_eq!(first[0].data, json(r#"{"id":"a"}"#));
@@ -48,7 +55,8 @@ pub(crate) async fn refused_events_wait_and_finally_die<S: Everything>(store: S,
 
 pub(crate) async fn dead_events_can_be_retried<S: Everything>(store: S, _: TestClock) {
     tell(&store, &[("Created", "a"), ("Created", "b"), ("Created", "c")]).await;
-    let ids: Vec<i64> = store.claim(10).await.expect("claim").iter().map(|event| event.id).collect();
+    let ids: Vec<i64> =
+        store.claim(10).await.expect("claim").iter().map(|event| event.id).collect();
     for id in &ids[..2] {
         store.refused(*id, "no", None).await.expect("refused");
     }
@@ -61,7 +69,10 @@ pub(crate) async fn dead_events_can_be_retried<S: Everything>(store: S, _: TestC
     assert_eq!(events[1].last_error.as_deref(), Some("no"), "why it died stays known");
 }
 
-pub(crate) async fn the_lag_counts_pending_and_dead_events<S: Everything>(store: S, clock: TestClock) {
+pub(crate) async fn the_lag_counts_pending_and_dead_events<S: Everything>(
+    store: S,
+    clock: TestClock,
+) {
     let lag = store.lag().await.expect("lag");
     assert_eq!((lag.pending, lag.dead, lag.oldest), (0, 0, Duration::ZERO));
     tell(&store, &[("Created", "a"), ("Created", "b")]).await;
@@ -102,5 +113,8 @@ pub(crate) async fn a_reason_may_contain_nul<S: Everything>(store: S, _: TestClo
     tell(&store, &[("Created", "a")]).await;
     let id = store.claim(1).await.expect("claim")[0].id;
     store.refused(id, "a\0b", None).await.expect("refused");
-    assert_eq!(store.events(None, 1).await.expect("events")[0].last_error.as_deref(), Some("a\u{fffd}b"));
+    assert_eq!(
+        store.events(None, 1).await.expect("events")[0].last_error.as_deref(),
+        Some("a\u{fffd}b")
+    );
 }

@@ -10,7 +10,8 @@ fn texts(relationships: &[&str]) -> Vec<String> {
 }
 
 pub(crate) async fn relationships_are_added_and_deleted<S: Everything>(store: S, _: TestClock) {
-    let [first, second] = ["platform:plexsphere#admin@user:ada", "provider_bundle:1#viewer@group:a#member"];
+    let [first, second] =
+        ["platform:plexsphere#admin@user:ada", "provider_bundle:1#viewer@group:a#member"];
     store.touch(texts(&[second, first])).await.expect("touch");
     store.touch(texts(&[first, first])).await.expect("touch");
     assert_eq!(store.load().await.expect("load"), [first, second], "sorted, and once each");
@@ -31,14 +32,21 @@ pub(crate) async fn relationships_of_one_object_are_deleted<S: Everything>(store
         .expect("touch");
     store.delete_object("provider_bundle", "1").await.expect("delete");
     store.delete_object("provider_bundle", "1").await.expect("twice is once");
-    assert_eq!(store.load().await.expect("load"), ["cloud:1#viewer@user:ada", "provider_bundle:11#viewer@user:ada"]);
+    assert_eq!(
+        store.load().await.expect("load"),
+        ["cloud:1#viewer@user:ada", "provider_bundle:11#viewer@user:ada"]
+    );
 }
 
-pub(crate) async fn relationships_of_deleted_objects_are_found<S: Everything>(store: S, _: TestClock) {
+pub(crate) async fn relationships_of_deleted_objects_are_found<S: Everything>(
+    store: S,
+    _: TestClock,
+) {
     let bundle = insert(&store, new_bundle("shop")).await;
     let kept = insert(&store, new_bundle("kept")).await;
     let cloud = attach(&store, new_cloud("c", Source::Own(declaration("v7")))).await;
-    let (id, kept, cloud_id) = (bundle.id.get().to_string(), kept.id.get().to_string(), cloud.id.get().to_string());
+    let (id, kept, cloud_id) =
+        (bundle.id.get().to_string(), kept.id.get().to_string(), cloud.id.get().to_string());
     let grants = [
         format!("provider_bundle:{id}#viewer@user:ada"),
         format!("provider_bundle:{id}#auditor@user:ada"),
@@ -59,7 +67,10 @@ pub(crate) async fn relationships_of_deleted_objects_are_found<S: Everything>(st
     assert_eq!(store.revived().await.expect("revived"), [cloud]);
 }
 
-pub(crate) async fn relationships_that_arrive_after_a_deletion_are_found<S: Everything>(store: S, _: TestClock) {
+pub(crate) async fn relationships_that_arrive_after_a_deletion_are_found<S: Everything>(
+    store: S,
+    _: TestClock,
+) {
     let id = insert(&store, new_bundle("shop")).await.id;
     let mut change = store.begin().await.expect("begin");
     change.delete_bundle(id).await.expect("delete");
@@ -68,7 +79,10 @@ pub(crate) async fn relationships_that_arrive_after_a_deletion_are_found<S: Ever
     for _ in 0..2 {
         assert!(store.revived().await.expect("revived").is_empty());
         store.touch(vec![format!("provider_bundle:{id}#viewer@user:ada")]).await.expect("touch");
-        assert_eq!(store.revived().await.expect("revived"), [("provider_bundle".to_owned(), id.clone())]);
+        assert_eq!(
+            store.revived().await.expect("revived"),
+            [("provider_bundle".to_owned(), id.clone())]
+        );
         store.delete_object("provider_bundle", &id).await.expect("delete");
     }
 }
@@ -82,10 +96,16 @@ async fn logged<S: Everything>(store: &S, after: i64) -> Vec<String> {
     let changes = store.changes(after, 100).await.expect("changes");
     let head = store.log_state().await.expect("state").head;
     assert_eq!(changes.last().map_or(after, |change| change.sequence), head);
-    changes.iter().map(|change| format!("{}{}", if change.present { '+' } else { '-' }, change.relationship)).collect()
+    changes
+        .iter()
+        .map(|change| format!("{}{}", if change.present { '+' } else { '-' }, change.relationship))
+        .collect()
 }
 
-pub(crate) async fn the_log_has_the_latest_change_of_each_relationship<S: Everything>(store: S, _: TestClock) {
+pub(crate) async fn the_log_has_the_latest_change_of_each_relationship<S: Everything>(
+    store: S,
+    _: TestClock,
+) {
     store.touch(texts(&[ADA, BOB, ADA])).await.expect("touch");
     assert_eq!(logged(&store, 0).await, [format!("+{ADA}"), format!("+{BOB}")]);
     let seen = store.log_state().await.expect("state").head;
@@ -123,26 +143,44 @@ pub(crate) async fn an_announcement_outlasts_later_ones<S: Everything>(store: S,
         assert!(!store.is_announced(marker).await.expect("read"));
         store.announce(marker).await.expect("announce");
     }
-    assert!(store.is_announced("a").await.expect("read") && store.is_announced("b").await.expect("read"));
+    assert!(
+        store.is_announced("a").await.expect("read")
+            && store.is_announced("b").await.expect("read")
+    );
 }
 
-pub(crate) async fn the_progress_of_a_copy_needs_the_current_marker<S: Everything>(store: S, _: TestClock) {
-    let at = |position, marker: &str| CopyProgress { position, marker: marker.to_owned(), token: "t".to_owned() };
+pub(crate) async fn the_progress_of_a_copy_needs_the_current_marker<S: Everything>(
+    store: S,
+    _: TestClock,
+) {
+    let at = |position, marker: &str| CopyProgress {
+        position,
+        marker: marker.to_owned(),
+        token: "t".to_owned(),
+    };
     store.touch(texts(&[ADA, BOB])).await.expect("touch");
     assert!(store.record_copy("", &at(2, "a")).await.expect("record"));
     assert!(!store.record_copy("", &at(1, "b")).await.expect("record"));
     let state = store.log_state().await.expect("state");
     assert_eq!((state.copy, state.urgent), (at(2, "a"), 0));
     assert!(store.record_copy("a", &at(1, "b")).await.expect("record"));
-    assert_eq!(store.log_state().await.expect("state").urgent, state.head, "the copy has lost changes");
+    assert_eq!(
+        store.log_state().await.expect("state").urgent,
+        state.head,
+        "the copy has lost changes"
+    );
 }
 
-pub(crate) async fn a_follower_of_the_log_misses_no_concurrent_change<S: Everything>(store: S, _: TestClock) {
+pub(crate) async fn a_follower_of_the_log_misses_no_concurrent_change<S: Everything>(
+    store: S,
+    _: TestClock,
+) {
     let mut writers = JoinSet::new();
     for number in 0..24 {
         let store = store.clone();
-        writers
-            .spawn(async move { store.touch(vec![format!("cloud:{number}#viewer@user:ada")]).await.expect("touch") });
+        writers.spawn(async move {
+            store.touch(vec![format!("cloud:{number}#viewer@user:ada")]).await.expect("touch")
+        });
     }
     let (mut position, mut seen) = (0, 0);
     loop {
@@ -156,8 +194,12 @@ pub(crate) async fn a_follower_of_the_log_misses_no_concurrent_change<S: Everyth
     }
 }
 
-pub(crate) async fn more_relationships_than_one_statement_takes<S: Everything>(store: S, _: TestClock) {
-    let all: Vec<_> = (0..5_001).map(|number| format!("cloud:{number:04}#viewer@user:ada")).collect();
+pub(crate) async fn more_relationships_than_one_statement_takes<S: Everything>(
+    store: S,
+    _: TestClock,
+) {
+    let all: Vec<_> =
+        (0..5_001).map(|number| format!("cloud:{number:04}#viewer@user:ada")).collect();
     store.touch(all.clone()).await.expect("touch");
     assert_eq!(store.load().await.expect("load"), all);
 }

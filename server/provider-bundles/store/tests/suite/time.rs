@@ -2,8 +2,8 @@
 
 use super::Everything;
 use super::world::{
-    TestClock, attach, content, declaration, done, insert, move_cloud, new_bundle, new_cloud, rename, source_patch,
-    update,
+    TestClock, attach, content, declaration, done, insert, move_cloud, new_bundle, new_cloud,
+    rename, source_patch, update,
 };
 use counterpart_store::Source;
 
@@ -18,7 +18,8 @@ pub(crate) async fn updated_at_never_decreases<S: Everything>(store: S, clock: T
     assert_eq!(earlier.updated_at, later.updated_at, "no time is taken back");
     let newest = store.versions(bundle.id, None, 1).await.expect("versions").rows.remove(0);
     assert_eq!(newest.created_at, later.updated_at);
-    let moved = done(move_cloud(&store, &cloud, source_patch(Source::Own(declaration("v8")))).await);
+    let moved =
+        done(move_cloud(&store, &cloud, source_patch(Source::Own(declaration("v8")))).await);
     assert_eq!((&moved.updated_at, &moved.created_at), (&cloud.updated_at, &cloud.created_at));
     clock.jump(200_000);
     let forth = done(update(&store, &earlier, rename("forth")).await);

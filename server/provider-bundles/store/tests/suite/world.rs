@@ -3,12 +3,12 @@
 use counterpart::Json;
 use counterpart::server::{AuditEntry, AuditOutcome, Caller, EventEntry};
 use counterpart_store::{
-    Bundle, BundlePatch, Change, Clock, Cloud, CloudPatch, Content, Declaration, InsertOutcome, NewBundle, NewCloud,
-    Source, Store, StoreError, UpdateOutcome,
+    Bundle, BundlePatch, Change, Clock, Cloud, CloudPatch, Content, Declaration, InsertOutcome,
+    NewBundle, NewCloud, Source, Store, StoreError, UpdateOutcome,
 };
 use provider_bundles::types::{
-    CloudId, CloudProvider, DisplayName, ProviderBundleId, ProviderConfigApiVersion, ProviderPackages, Publisher, Slug,
-    VersionNumber,
+    CloudId, CloudProvider, DisplayName, ProviderBundleId, ProviderConfigApiVersion,
+    ProviderPackages, Publisher, Slug, VersionNumber,
 };
 use std::sync::atomic::{AtomicI64, Ordering};
 use std::sync::{Arc, OnceLock};
@@ -62,7 +62,10 @@ pub(crate) fn version(number: u64) -> VersionNumber {
 
 pub(crate) fn declaration(tag: &str) -> Declaration {
     let json = format!(r#"[{{"source":"xpkg.example.org/providers/aws","version":"{tag}"}}]"#);
-    Declaration { packages: counterpart::decode(json.as_bytes()).expect("packages"), config_api_version: api("v1") }
+    Declaration {
+        packages: counterpart::decode(json.as_bytes()).expect("packages"),
+        config_api_version: api("v1"),
+    }
 }
 
 pub(crate) fn api(version: &str) -> ProviderConfigApiVersion {
@@ -77,7 +80,8 @@ pub(crate) fn largest() -> Declaration {
     };
     let packages: Vec<String> = (0..16).map(package).collect();
     let packages: ProviderPackages =
-        counterpart::decode(format!("[{}]", packages.join(",")).as_bytes()).expect("the largest list");
+        counterpart::decode(format!("[{}]", packages.join(",")).as_bytes())
+            .expect("the largest list");
     let group = format!("{}.example/v1", "g".repeat(300));
     Declaration { packages, config_api_version: group.parse().expect("a long API version") }
 }
@@ -106,7 +110,13 @@ pub(crate) fn new_bundle(text: &str) -> NewBundle {
 }
 
 pub(crate) fn new_cloud(text: &str, source: Source) -> NewCloud {
-    NewCloud { id: cloud_id(), display_name: name(text), slug: slug(text), provider: CloudProvider::Aws, source }
+    NewCloud {
+        id: cloud_id(),
+        display_name: name(text),
+        slug: slug(text),
+        provider: CloudProvider::Aws,
+        source,
+    }
 }
 
 pub(crate) fn content(tag: &str) -> BundlePatch {
@@ -133,12 +143,18 @@ pub(crate) async fn insert<S: Store>(store: &S, new: NewBundle) -> Bundle {
 
 pub(crate) async fn attach<S: Store>(store: &S, new: NewCloud) -> Cloud {
     let mut change = store.begin().await.expect("begin");
-    let InsertOutcome::Done(cloud) = change.insert_cloud(new).await.expect("insert") else { unreachable!("inserted") };
+    let InsertOutcome::Done(cloud) = change.insert_cloud(new).await.expect("insert") else {
+        unreachable!("inserted")
+    };
     change.commit().await.expect("commit");
     cloud
 }
 
-pub(crate) async fn update<S: Store>(store: &S, bundle: &Bundle, patch: BundlePatch) -> UpdateOutcome<Bundle> {
+pub(crate) async fn update<S: Store>(
+    store: &S,
+    bundle: &Bundle,
+    patch: BundlePatch,
+) -> UpdateOutcome<Bundle> {
     let mut change = store.begin().await.expect("begin");
     let updated = change.update_bundle(bundle.id, bundle.revision, patch).await.expect("update");
     if matches!(updated, UpdateOutcome::Done(_)) {
@@ -147,7 +163,11 @@ pub(crate) async fn update<S: Store>(store: &S, bundle: &Bundle, patch: BundlePa
     updated
 }
 
-pub(crate) async fn move_cloud<S: Store>(store: &S, cloud: &Cloud, patch: CloudPatch) -> UpdateOutcome<Cloud> {
+pub(crate) async fn move_cloud<S: Store>(
+    store: &S,
+    cloud: &Cloud,
+    patch: CloudPatch,
+) -> UpdateOutcome<Cloud> {
     let mut change = store.begin().await.expect("begin");
     let updated = change.update_cloud(cloud.id, cloud.revision, patch).await.expect("update");
     if matches!(updated, UpdateOutcome::Done(_)) {

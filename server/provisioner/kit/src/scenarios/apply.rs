@@ -12,22 +12,35 @@ pub(super) fn repeated(session: &mut Session<'_>) -> Checked {
     let first = session.apply(from_ref(&resource))?;
     if !first.succeeded() {
         let hint = "`--fixture` selects another type and other settings";
-        let message = format!("a resource with the `good` settings cannot be created: {}\n{hint}", first.reason());
+        let message = format!(
+            "a resource with the `good` settings cannot be created: {}\n{hint}",
+            first.reason()
+        );
         session.violate("P-30", message, &first.request);
         session.creation_failure = Some(Blocked("no resource can be created; see P-30".to_owned()));
         return Err(Blocked("no resource can be created; see P-30".to_owned()));
     }
     let before = session.seen(&resource).cloned();
     let again = session.apply(from_ref(&resource))?;
-    session
-        .require("P-30", again.succeeded(), &again.request, || format!("the second request fails: {}", again.reason()));
-    let difference = before.zip(session.seen(&resource)).and_then(|(before, after)| after.change_since(&before, None));
+    session.require("P-30", again.succeeded(), &again.request, || {
+        format!("the second request fails: {}", again.reason())
+    });
+    let difference = before
+        .zip(session.seen(&resource))
+        .and_then(|(before, after)| after.change_since(&before, None));
     if let Some(difference) = difference {
-        session.violate("P-30", format!("after the second request, the resource {difference}"), &again.request);
+        session.violate(
+            "P-30",
+            format!("after the second request, the resource {difference}"),
+            &again.request,
+        );
     }
     let (earlier, later) = (first.outputs(&resource), again.outputs(&resource));
-    let changed: Vec<&str> =
-        earlier.keys().filter(|name| earlier.get(*name) != later.get(*name)).map(String::as_str).collect();
+    let changed: Vec<&str> = earlier
+        .keys()
+        .filter(|name| earlier.get(*name) != later.get(*name))
+        .map(String::as_str)
+        .collect();
     session.require("P-38", !again.succeeded() || changed.is_empty(), &again.request, || {
         format!("the second request changes or omits `{}`", changed.join("`, `"))
     });
@@ -37,7 +50,9 @@ pub(super) fn repeated(session: &mut Session<'_>) -> Checked {
 pub(super) fn without_plan(session: &mut Session<'_>) -> Checked {
     let resource = session.new_resource("unplanned");
     let work = session.run(Call::Apply, from_ref(&resource))?;
-    session.require("P-23", work.succeeded(), &work.request, || format!("the request fails: {}", work.reason()));
+    session.require("P-23", work.succeeded(), &work.request, || {
+        format!("the request fails: {}", work.reason())
+    });
     Ok(())
 }
 
@@ -58,25 +73,33 @@ pub(super) fn updated(session: &mut Session<'_>) -> Checked {
     session.prepare(from_ref(&resource))?;
     let updated = resource.updated(&session.fixture.second);
     let work = session.apply(from_ref(&updated))?;
-    session.require("P-33", work.succeeded(), &work.request, || format!("the update fails: {}", work.reason()));
+    session.require("P-33", work.succeeded(), &work.request, || {
+        format!("the update fails: {}", work.reason())
+    });
     let again = session.apply(from_ref(&updated))?;
     session.require("P-30", again.succeeded() || !work.succeeded(), &again.request, || {
         format!("an update fails when it is repeated: {}", again.reason())
     });
     let work = session.apply(&[updated.with("created", updated.spec.as_ref())])?;
-    session.require("P-32", work.succeeded(), &work.request, || format!("the request fails: {}", work.reason()));
+    session.require("P-32", work.succeeded(), &work.request, || {
+        format!("the request fails: {}", work.reason())
+    });
     Ok(())
 }
 
-/// The same creation twice, and others next to them, which a provisioner with shared state can lose.
+/// The same creation twice, and others next to them, which a provisioner with shared state can
+/// lose.
 pub(super) fn concurrent(session: &mut Session<'_>) -> Checked {
-    let resources = ["concurrent", "parallel-1", "parallel-2", "parallel-3"].map(|name| session.new_resource(name));
+    let resources = ["concurrent", "parallel-1", "parallel-2", "parallel-3"]
+        .map(|name| session.new_resource(name));
     session.plan(&resources)?;
     let changes: Vec<&Change> = resources.iter().take(1).chain(&resources).collect();
-    let requests: Vec<_> = changes.iter().map(|change| session.request(Call::Apply, from_ref(change))).collect();
+    let requests: Vec<_> =
+        changes.iter().map(|change| session.request(Call::Apply, from_ref(change))).collect();
     let client = session.client;
     let responses: Vec<_> = std::thread::scope(|scope| {
-        let threads: Vec<_> = requests.iter().map(|request| scope.spawn(move || client.send(request))).collect();
+        let threads: Vec<_> =
+            requests.iter().map(|request| scope.spawn(move || client.send(request))).collect();
         let failed = |_| Err(SendError::Broken("the request failed".to_owned()));
         threads.into_iter().map(|thread| thread.join().unwrap_or_else(failed)).collect()
     });
@@ -84,10 +107,12 @@ pub(super) fn concurrent(session: &mut Session<'_>) -> Checked {
     let mut failed = Vec::new();
     for ((change, request), response) in changes.into_iter().zip(&requests).zip(responses) {
         let response = session.receive(request, response);
-        let work = response.and_then(|response| session.follow(request, from_ref(change), &response));
-        if let Some(reason) =
-            work.map_or_else(|Blocked(reason)| Some(reason), |work| (!work.succeeded()).then(|| work.reason()))
-        {
+        let work =
+            response.and_then(|response| session.follow(request, from_ref(change), &response));
+        if let Some(reason) = work.map_or_else(
+            |Blocked(reason)| Some(reason),
+            |work| (!work.succeeded()).then(|| work.reason()),
+        ) {
             session.check_running()?;
             session.violate("P-34", format!("one of the requests fails: {reason}"), request);
             failed.push(change);
@@ -103,7 +128,8 @@ pub(super) fn concurrent(session: &mut Session<'_>) -> Checked {
 /// A resource with the settings with which the work fails.
 fn failing_resource(session: &Session<'_>, name: &str) -> Checked<Change> {
     let failing = session.fixture.failing.as_ref();
-    let failing = failing.ok_or_else(|| Blocked("the fixture has no `failing` settings".to_owned()))?;
+    let failing =
+        failing.ok_or_else(|| Blocked("the fixture has no `failing` settings".to_owned()))?;
     Ok(session.new_resource(name).with("created", Some(failing)))
 }
 
@@ -124,7 +150,8 @@ pub(super) fn one_failing(session: &mut Session<'_>) -> Checked {
     let old = session.new_resource("good-before");
     session.prepare(from_ref(&old))?;
     session.subject = Some("P-36");
-    // The session checks that each change has a result, and that a rollback does not undo what has succeeded.
+    // The session checks that each change has a result, and that a rollback does not undo what has
+    // succeeded.
     session.apply(&[failing.clone(), good.clone()])?;
     session.apply(&[old.updated(&session.fixture.second), failing.clone()])?;
     session.apply(&[failing, good.removed()]).map(drop)
@@ -133,7 +160,10 @@ pub(super) fn one_failing(session: &mut Session<'_>) -> Checked {
 pub(super) fn order(session: &mut Session<'_>) -> Checked {
     let pair = |name: &str| {
         let other = format!("{name}-2");
-        (session.new_resource(name), failing_resource(session, &other).unwrap_or_else(|_| session.new_resource(&other)))
+        (
+            session.new_resource(name),
+            failing_resource(session, &other).unwrap_or_else(|_| session.new_resource(&other)),
+        )
     };
     let ((early, after), (late, before)) = (pair("early"), pair("late"));
     // A missing result next to a failing change has a rule of its own.
@@ -143,7 +173,8 @@ pub(super) fn order(session: &mut Session<'_>) -> Checked {
     let outcomes = forward.change_succeeded(&early).zip(backward.change_succeeded(&late));
     let (first, last) = outcomes.ok_or_else(|| Blocked("a change has no result".to_owned()))?;
     session.require("P-14", first == last, &backward.request, || {
-        "a good change has another outcome at the end of a change set than at its beginning".to_owned()
+        "a good change has another outcome at the end of a change set than at its beginning"
+            .to_owned()
     });
     Ok(())
 }

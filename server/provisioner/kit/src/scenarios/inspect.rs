@@ -13,7 +13,9 @@ const DAMAGE: &str = "x-damage";
 
 pub(super) fn never_created(session: &mut Session<'_>) -> Checked {
     let resource = session.new_resource("never");
-    for (rule, message) in [("P-64", "the state is `present`"), ("P-66", "an inspection has created the resource")] {
+    for (rule, message) in
+        [("P-64", "the state is `present`"), ("P-66", "an inspection has created the resource")]
+    {
         let (request, state) = session.inspect_one(&resource)?;
         if state["state"] == "present" {
             session.violate(rule, message, &request);
@@ -29,8 +31,11 @@ pub(super) fn created(session: &mut Session<'_>) -> Checked {
     let resource = session.new_resource("present");
     session.prepare(from_ref(&resource))?;
     let (request, result) = session.inspect_one(&resource)?;
-    let is_blank = result["spec"].as_object().is_some_and(Settings::is_empty) && !session.fixture.good.is_empty();
-    session.require("P-69", !is_blank, &request, || "no setting is reported, so no drift can be found".to_owned());
+    let is_blank = result["spec"].as_object().is_some_and(Settings::is_empty)
+        && !session.fixture.good.is_empty();
+    session.require("P-69", !is_blank, &request, || {
+        "no setting is reported, so no drift can be found".to_owned()
+    });
     Ok(())
 }
 
@@ -40,28 +45,38 @@ pub(super) fn repeated(session: &mut Session<'_>) -> Checked {
     session.ignore(from_ref(&resource));
     session.prepare(from_ref(&resource))?;
     let (_, first) = session.inspect_one(&resource)?;
-    // Other requests in between must not make a difference either. To a provisioner, the last looks like drift.
+    // Other requests in between must not make a difference either. To a provisioner, the last looks
+    // like drift.
     let never = session.new_resource("never");
     for between in [never.clone(), never, resource.updated(&session.fixture.second)] {
         session.inspect_one(&between)?;
         let (request, later) = session.inspect_one(&resource)?;
         let states = State::read(&resource, &first).zip(State::read(&resource, &later));
-        if let Some(difference) = states.and_then(|(first, later)| later.change_since(&first, None)) {
-            session.violate("P-66", format!("between two inspections, the resource {difference}"), &request);
+        if let Some(difference) = states.and_then(|(first, later)| later.change_since(&first, None))
+        {
+            session.violate(
+                "P-66",
+                format!("between two inspections, the resource {difference}"),
+                &request,
+            );
         }
     }
     Ok(())
 }
 
-/// After drift, a request has other settings than the resource. The kit cannot cause drift, so it changes the request.
+/// After drift, a request has other settings than the resource. The kit cannot cause drift, so it
+/// changes the request.
 pub(super) fn real_settings(session: &mut Session<'_>) -> Checked {
     let (good, second) = (&session.fixture.good, &session.fixture.second);
     let resource = session.new_resource("real");
     session.prepare(from_ref(&resource))?;
     session.require_inspections()?;
-    // Each request is sent before and after the update, because a cache may have the whole request as its key.
+    // Each request is sent before and after the update, because a cache may have the whole request
+    // as its key.
     let compare_all = |session: &mut Session<'_>, applied: &Settings| {
-        [good, second].into_iter().try_for_each(|asked| compare(session, &resource.updated(asked), applied))
+        [good, second]
+            .into_iter()
+            .try_for_each(|asked| compare(session, &resource.updated(asked), applied))
     };
     compare_all(session, good)?;
     ask_for_invented_values(session, &resource, good, second)?;
@@ -74,14 +89,17 @@ pub(super) fn real_settings(session: &mut Session<'_>) -> Checked {
     ask_for_invented_values(session, &resource, second, good)
 }
 
-/// Inspects a resource with a value that it never had, in each of the applied settings and of the others.
+/// Inspects a resource with a value that it never had, in each of the applied settings and of the
+/// others.
 fn ask_for_invented_values(
     session: &mut Session<'_>,
     resource: &Change,
     applied: &Settings,
     others: &Settings,
 ) -> Checked {
-    for (name, value) in applied.iter().chain(others.iter().filter(|(name, _)| !applied.contains_key(*name))) {
+    for (name, value) in
+        applied.iter().chain(others.iter().filter(|(name, _)| !applied.contains_key(*name)))
+    {
         let Some(invented) = invent(value) else { continue };
         let mut asked = applied.clone();
         asked.insert(name.clone(), invented.clone());
@@ -105,10 +123,12 @@ fn compare(session: &mut Session<'_>, asked: &Change, applied: &Settings) -> Che
     session.require("P-81", result["state"] != "absent", &request, || {
         "a resource is absent if the request has other settings than the applied ones".to_owned()
     });
-    let is_wrong =
-        |(name, value): &(&String, &Value)| result["spec"].get(name).is_some_and(|found| !is_same(value, found));
+    let is_wrong = |(name, value): &(&String, &Value)| {
+        result["spec"].get(name).is_some_and(|found| !is_same(value, found))
+    };
     if let Some((name, _)) = applied.iter().find(is_wrong) {
-        let message = format!("`{name}` is reported with another value than the one that was applied last");
+        let message =
+            format!("`{name}` is reported with another value than the one that was applied last");
         session.violate("P-81", message, &request);
     }
     Ok(())
@@ -120,11 +140,14 @@ fn invent(value: &Value) -> Option<Value> {
         Value::String(text) => json!(format!("{text}-drifted")),
         Value::Bool(flag) => json!(!flag),
         Value::Number(number) => json!(number.as_i64().unwrap_or_default().wrapping_add(7919)),
-        Value::Array(items) => {
-            items.iter().cloned().chain([items.first().and_then(invent).unwrap_or_else(|| json!("drifted"))]).collect()
-        }
+        Value::Array(items) => items
+            .iter()
+            .cloned()
+            .chain([items.first().and_then(invent).unwrap_or_else(|| json!("drifted"))])
+            .collect(),
         Value::Object(properties) => {
-            let (name, invented) = properties.iter().find_map(|(name, value)| Some((name, invent(value)?)))?;
+            let (name, invented) =
+                properties.iter().find_map(|(name, value)| Some((name, invent(value)?)))?;
             let mut properties = properties.clone();
             properties.insert(name.clone(), invented);
             properties.into()
@@ -133,11 +156,12 @@ fn invent(value: &Value) -> Option<Value> {
     })
 }
 
-/// Treats each text among the settings as a control plane treats a reference: the plan has a placeholder, the apply has the
-/// value, and the inspection has neither.
+/// Treats each text among the settings as a control plane treats a reference: the plan has a
+/// placeholder, the apply has the value, and the inspection has neither.
 pub(super) fn references(session: &mut Session<'_>) -> Checked {
     let good = &session.fixture.good;
-    let names: Vec<&String> = good.iter().filter(|(_, value)| value.is_string()).map(|(name, _)| name).collect();
+    let names: Vec<&String> =
+        good.iter().filter(|(_, value)| value.is_string()).map(|(name, _)| name).collect();
     if names.is_empty() {
         return Err(Blocked("none of the `good` settings is a string".to_owned()));
     }
@@ -155,7 +179,10 @@ pub(super) fn references(session: &mut Session<'_>) -> Checked {
         asked.remove(name);
         let (request, result) = session.inspect_one(&resource.updated(&asked))?;
         session.require("P-82", result["spec"].get(name).is_none(), &request, || {
-            format!("`{name}` is reported, although it was a reference and the request does not contain it")
+            format!(
+                "`{name}` is reported, although it was a reference and the request does not \
+                 contain it"
+            )
         });
     }
     session.require_inspections()
@@ -183,7 +210,9 @@ pub(super) fn fewer_settings(session: &mut Session<'_>) -> Checked {
 pub(super) fn backend_down(session: &mut Session<'_>) -> Checked {
     let hooks = &session.fixture.hooks;
     let (Some(stop), Some(start)) = (&hooks.stop_backend, &hooks.start_backend) else {
-        return Err(Blocked("the fixture has no hooks `stop-backend` and `start-backend`".to_owned()));
+        return Err(Blocked(
+            "the fixture has no hooks `stop-backend` and `start-backend`".to_owned(),
+        ));
     };
     let [resource, doomed] = ["backend", "backend-removed"].map(|name| session.new_resource(name));
     session.prepare(&[resource.clone(), doomed.clone()])?;
@@ -194,15 +223,19 @@ pub(super) fn backend_down(session: &mut Session<'_>) -> Checked {
     let request = session.request(Call::Apply, &changes);
     session.hook("P-68", "stop-backend", stop)?;
     let inspected = session.try_inspection(&resource);
-    // A provisioner may also wait for its backend, so neither a response nor the end of an operation is required yet.
-    let response = session.client.send(&request).ok().filter(|response| matches!(response.status, 200 | 202));
+    // A provisioner may also wait for its backend, so neither a response nor the end of an
+    // operation is required yet.
+    let response =
+        session.client.send(&request).ok().filter(|response| matches!(response.status, 200 | 202));
     session.hook("P-68", "start-backend", start)?;
     let work = response.and_then(|response| session.follow(&request, &changes, &response).ok());
     // A backend for tests may have lost its data.
     session.forget_all();
     session.settle(&request, &changes, |change| work.as_ref()?.change_succeeded(change));
     let (request, result) = inspected?;
-    let state = result.map(|result| result["state"].clone()).filter(|state| state == "present" || state == "absent");
+    let state = result
+        .map(|result| result["state"].clone())
+        .filter(|state| state == "present" || state == "absent");
     if let Some(state) = state {
         session.violate("P-68", format!("the state is {state}"), &request);
     }

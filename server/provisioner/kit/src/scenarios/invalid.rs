@@ -19,8 +19,8 @@ const LARGE: usize = 24 << 20;
 /// Maximum number of accepted faults that are listed.
 const LISTED: usize = 8;
 
-/// Beginnings of names that have a meaning in paths, SQL, shells and logs. A name of this run follows, so that a
-/// vulnerable provisioner does not overwrite or remove anything that exists.
+/// Beginnings of names that have a meaning in paths, SQL, shells and logs. A name of this run
+/// follows, so that a vulnerable provisioner does not overwrite or remove anything that exists.
 const HOSTILE: &[&str] = &[
     "../",
     "/tmp/",
@@ -37,15 +37,18 @@ const HOSTILE: &[&str] = &[
 /// The variants of valid requests to plan, apply and inspect, with the path of each.
 pub(super) fn variants(session: &Session<'_>) -> Vec<(&'static str, Case)> {
     // The limits of a list are derived from one of its items.
-    let resource = Change { unresolved: vec!["setting".to_owned()], ..session.new_resource("invalid") };
+    let resource =
+        Change { unresolved: vec!["setting".to_owned()], ..session.new_resource("invalid") };
     let pair = (session.fixture.kind.as_str(), session.fixture.resource_type.as_str());
     // A provisioner that accepts 1001 changes must not create 1001 resources.
     let removal = session.change_set(pair, &[session.new_resource("invalid").removed()]);
-    let (set, inspection) = (session.change_set(pair, from_ref(&resource)), session.inspect_request(pair, &[resource]));
+    let (set, inspection) =
+        (session.change_set(pair, from_ref(&resource)), session.inspect_request(pair, &[resource]));
     let validator = Validator::new(&session.document.contract.types, Side::Request);
     let mut variants = Vec::new();
     for (path, body) in [("/plan", &set), ("/apply", &removal), ("/inspect", &inspection)] {
-        let media = session.operation(path).and_then(|operation| operation.body.as_ref()?.media.first());
+        let media =
+            session.operation(path).and_then(|operation| operation.body.as_ref()?.media.first());
         if let Some(Content::Json(ty)) = media.map(|media| &media.content) {
             variants.extend(cases(&validator, ty, body).into_iter().map(|case| (path, case)));
         }
@@ -67,8 +70,11 @@ pub(super) fn faults(session: &mut Session<'_>) -> Checked {
     for (path, case) in variants(session) {
         let Some(violation) = &case.fault else { continue };
         let change = &case.value["changes"][0];
-        let has_no_settings = change["action"] == "created" && change.get("spec") == Some(&Value::Null);
-        let has_odd_kind = case.value["resources"][0]["kind"].as_str().is_some_and(|kind| kind != session.fixture.kind);
+        let has_no_settings =
+            change["action"] == "created" && change.get("spec") == Some(&Value::Null);
+        let has_odd_kind = case.value["resources"][0]["kind"]
+            .as_str()
+            .is_some_and(|kind| kind != session.fixture.kind);
         let request = Request::new("POST", path).with_json(case.value.to_string());
         faults.push(Fault {
             request,
@@ -88,7 +94,9 @@ pub(super) fn faults(session: &mut Session<'_>) -> Checked {
         if matches!(response.status, 200 | 202) {
             let is_forbidden = !fault.is_ruling && !is_failure(session, &response)?;
             if is_forbidden { successful.push(fault) } else { accepted.push(fault) }
-        } else if response.status >= 500 && (session.has_inspect || fault.request.path != "/inspect") {
+        } else if response.status >= 500
+            && (session.has_inspect || fault.request.path != "/inspect")
+        {
             crashing.push(fault);
         }
     }
@@ -102,13 +110,15 @@ pub(super) fn faults(session: &mut Session<'_>) -> Checked {
 fn is_failure(session: &mut Session<'_>, response: &Response) -> Checked<bool> {
     let body = session.final_body(response)?;
     let results = body["results"].as_array().filter(|results| !results.is_empty());
-    let is_unknown = results.is_some_and(|results| results.iter().all(|result| result["state"] == "unknown"));
+    let is_unknown =
+        results.is_some_and(|results| results.iter().all(|result| result["state"] == "unknown"));
     Ok(body["outcome"] == "failed" || is_unknown)
 }
 
 fn report(session: &mut Session<'_>, id: &'static str, heading: &str, faults: &[Fault]) {
     let Some(first) = faults.first() else { return };
-    let mut lines: Vec<String> = faults.iter().take(LISTED).map(|fault| format!("- {}", fault.description)).collect();
+    let mut lines: Vec<String> =
+        faults.iter().take(LISTED).map(|fault| format!("- {}", fault.description)).collect();
     if faults.len() > LISTED {
         lines.push(format!("and {} more", faults.len() - LISTED));
     }
@@ -124,11 +134,13 @@ pub(super) fn every_violation(session: &mut Session<'_>) -> Checked {
     let request = Request::new("POST", "/plan").with_json(body.to_string());
     let response = session.send(&request)?;
     let problem = response.json().unwrap_or_default();
-    if !problem["type"].as_str().is_some_and(|ty| ty.ends_with("/provisioner/malformed-change-set")) {
+    if !problem["type"].as_str().is_some_and(|ty| ty.ends_with("/provisioner/malformed-change-set"))
+    {
         return Err(Blocked("the provisioner is not written with the starter".to_owned()));
     }
     let count = problem["violations"].as_array().map_or(0, Vec::len);
-    session.require("P-71", count == 2, &request, || format!("of 2 violations, {count} are listed"));
+    session
+        .require("P-71", count == 2, &request, || format!("of 2 violations, {count} are listed"));
     if let Err(mismatch) = session.compare(&request, &response) {
         session.violate("P-71", mismatch, &request);
     }
@@ -153,7 +165,9 @@ pub(super) fn hostile_names(session: &mut Session<'_>) -> Checked {
     for (number, text) in HOSTILE.iter().enumerate() {
         let named = Change { id: format!("{text}{}", resource.id), ..resource.clone() };
         let mut set = session.new_resource(&format!("hostile-{number}"));
-        for value in set.spec.iter_mut().flat_map(|spec| spec.values_mut()).filter(|value| value.is_string()) {
+        for value in
+            set.spec.iter_mut().flat_map(|spec| spec.values_mut()).filter(|value| value.is_string())
+        {
             *value = Value::from(named.id.as_str());
         }
         // Either outcome is fine, as long as the provisioner reports one, and the bystanders stay.
@@ -169,12 +183,18 @@ pub(super) fn excessive(session: &mut Session<'_>) -> Checked {
     session.send(&probe)?;
     let deep = format!("{{\"changes\":{}{}}}", "[".repeat(DEEP), "]".repeat(DEEP));
     let large = format!("{{\"changes\":\"{}\"}}", "x".repeat(LARGE));
-    for (text, name) in [(deep, "a request with 100,000 nested arrays"), (large, "a request of 24 MiB")] {
+    for (text, name) in
+        [(deep, "a request with 100,000 nested arrays"), (large, "a request of 24 MiB")]
+    {
         let request = Request::new("POST", "/plan").with_json(text);
         // The connection may be closed before the whole request is sent.
         let _ = session.client.send(&request);
         if let Err(error) = session.client.send(&probe) {
-            session.violate("P-74", format!("after {name}, the provisioner no longer answers: {error}"), &request);
+            session.violate(
+                "P-74",
+                format!("after {name}, the provisioner no longer answers: {error}"),
+                &request,
+            );
             return Ok(());
         }
     }

@@ -8,16 +8,20 @@ use super::identity::compare_outputs;
 use crate::change::{Change, Settings};
 use crate::session::{Cause, Checked, Session};
 
-/// Each action follows each other, and every request is sent twice, with others in between. That finds provisioners that
-/// skip what they believe to have done.
+/// Each action follows each other, and every request is sent twice, with others in between. That
+/// finds provisioners that skip what they believe to have done.
 pub(super) fn one_resource(session: &mut Session<'_>) -> Checked {
     let (good, second) = (&session.fixture.good, &session.fixture.second);
     let resource = session.new_resource("life");
-    let (there, back, removal) = (resource.updated(second), resource.updated(good), resource.removed());
-    // A control plane that has lost its record creates what exists, and one with an old record updates what does not.
+    let (there, back, removal) =
+        (resource.updated(second), resource.updated(good), resource.removed());
+    // A control plane that has lost its record creates what exists, and one with an old record
+    // updates what does not.
     let (overwrite, create) = (resource.with("created", Some(second)), resource);
-    let steps =
-        [&create, &there, &back, &there, &removal, &create, &removal, &there, &create, &overwrite, &removal, &create];
+    let steps = [
+        &create, &there, &back, &there, &removal, &create, &removal, &there, &create, &overwrite,
+        &removal, &create,
+    ];
     for (position, step) in steps.into_iter().enumerate() {
         // A removal has to work with and without a plan.
         let plan = (position != 6).then(|| session.plan(from_ref(step)).ok()).flatten();
@@ -33,7 +37,8 @@ pub(super) fn one_resource(session: &mut Session<'_>) -> Checked {
     session.require_inspections()
 }
 
-/// Both directions are needed, because either of the fixture's settings may have one that the other lacks.
+/// Both directions are needed, because either of the fixture's settings may have one that the other
+/// lacks.
 pub(super) fn history(session: &mut Session<'_>) -> Checked {
     let (good, second) = (&session.fixture.good, &session.fixture.second);
     compare_with_new(session, "history", good, second)?;
@@ -43,7 +48,12 @@ pub(super) fn history(session: &mut Session<'_>) -> Checked {
 }
 
 /// Compares a resource that had other settings in between with a new one.
-fn compare_with_new(session: &mut Session<'_>, name: &str, own: &Settings, other: &Settings) -> Checked {
+fn compare_with_new(
+    session: &mut Session<'_>,
+    name: &str,
+    own: &Settings,
+    other: &Settings,
+) -> Checked {
     let resource = session.new_resource(name).with("created", Some(own));
     session.prepare(from_ref(&resource))?;
     let fresh = session.seen(&resource).cloned();
@@ -62,9 +72,17 @@ fn compare_with_new(session: &mut Session<'_>, name: &str, own: &Settings, other
         session.require("P-39", work.succeeded() || !is_recreation, &work.request, || {
             format!("a resource that was removed cannot be created again: {}", work.reason())
         });
-        let now = session.seen(&resource).filter(|now| work.succeeded() && now.contradiction(&resource).is_none());
-        if let Some(difference) = now.zip(fresh.as_ref()).and_then(|(now, fresh)| now.change_since(fresh, Some(own))) {
-            session.violate("P-39", format!("after {event}, the resource {difference}"), &work.request);
+        let now = session
+            .seen(&resource)
+            .filter(|now| work.succeeded() && now.contradiction(&resource).is_none());
+        if let Some(difference) =
+            now.zip(fresh.as_ref()).and_then(|(now, fresh)| now.change_since(fresh, Some(own)))
+        {
+            session.violate(
+                "P-39",
+                format!("after {event}, the resource {difference}"),
+                &work.request,
+            );
         }
     }
     Ok(())
@@ -111,10 +129,17 @@ pub(super) fn several_resources(session: &mut Session<'_>) -> Checked {
 /// Finds effects that came late, or reached resources of other scenarios.
 pub(super) fn all_resources(session: &mut Session<'_>) -> Checked {
     let bystander = session.new_resource("bystander");
-    let body = session.inspect_request((&session.fixture.kind, &session.fixture.resource_type), from_ref(&bystander));
+    let body = session.inspect_request(
+        (&session.fixture.kind, &session.fixture.resource_type),
+        from_ref(&bystander),
+    );
     let request = Request::new("POST", "/inspect").with_json(body.to_string());
     session.has_unusual_names = true;
     session.watch_all();
-    session.audit(&Cause { rule: "P-18", event: "the requests of other checks", request: &request });
+    session.audit(&Cause {
+        rule: "P-18",
+        event: "the requests of other checks",
+        request: &request,
+    });
     session.require_inspections()
 }

@@ -11,16 +11,20 @@ use crate::session::{Checked, Session};
 
 /// The limit of changes and resources in a request.
 const MOST_ENTRIES: usize = 1000;
-/// More than a usual page or batch. Each removal can take a while, even if there is nothing to remove.
+/// More than a usual page or batch. Each removal can take a while, even if there is nothing to
+/// remove.
 const APPLIED_ENTRIES: usize = 101;
 
 pub(super) fn accepted(session: &mut Session<'_>) -> Checked {
     session.subject = Some("P-72");
     for (path, case) in variants(session) {
-        // Derived lists have numbered kinds and environments; `long_lists` sends realistic ones. The contract takes any
-        // text for the kind of an inspection, but control planes only send those of change sets.
+        // Derived lists have numbered kinds and environments; `long_lists` sends realistic ones.
+        // The contract takes any text for the kind of an inspection, but control planes only send
+        // those of change sets.
         let is_long = |list: &Value| list.get(1).is_some();
-        let has_odd_kind = case.value["resources"][0]["kind"].as_str().is_some_and(|kind| kind != session.fixture.kind);
+        let has_odd_kind = case.value["resources"][0]["kind"]
+            .as_str()
+            .is_some_and(|kind| kind != session.fixture.kind);
         if path == "/apply"
             || case.fault.is_some()
             || has_odd_kind
@@ -71,10 +75,14 @@ fn long_lists(session: &mut Session<'_>) -> Checked {
     }
     if session.require_inspections().is_ok() && !session.is_violated("P-65") {
         let (request, results) = session.inspect(&resources)?;
-        session.require("P-65", results.last().is_none_or(|last| last["state"] != "absent"), &request, || {
-            format!("a resource that exists is absent at the end of {MOST_ENTRIES} resources")
-        });
+        session.require(
+            "P-65",
+            results.last().is_none_or(|last| last["state"] != "absent"),
+            &request,
+            || format!("a resource that exists is absent at the end of {MOST_ENTRIES} resources"),
+        );
     }
-    let removals: Vec<Change> = resources.iter().skip(MOST_ENTRIES - APPLIED_ENTRIES).map(Change::removed).collect();
+    let removals: Vec<Change> =
+        resources.iter().skip(MOST_ENTRIES - APPLIED_ENTRIES).map(Change::removed).collect();
     session.apply(&removals).map(drop)
 }

@@ -1,10 +1,10 @@
 //! Requests that find out whether a provisioner keeps to a rule.
 //!
-//! A scenario reports violations to the [`Session`]. It ends early if a response is unusable; its rules are then skipped,
-//! because the cause is reported for another one.
+//! A scenario reports violations to the [`Session`]. It ends early if a response is unusable; its
+//! rules are then skipped, because the cause is reported for another one.
 //!
-//! After each plan and apply, the session inspects the resources of the scenario and two bystanders. Many scenarios therefore
-//! only send changes.
+//! After each plan and apply, the session inspects the resources of the scenario and two
+//! bystanders. Many scenarios therefore only send changes.
 
 mod apply;
 mod identity;
@@ -26,7 +26,10 @@ pub(crate) struct Scenario {
     pub(crate) is_basic: bool,
 }
 
-const fn scenario(rules: &'static [&'static str], run: fn(&mut Session<'_>) -> Checked) -> Scenario {
+const fn scenario(
+    rules: &'static [&'static str],
+    run: fn(&mut Session<'_>) -> Checked,
+) -> Scenario {
     Scenario { rules, run, is_basic: false }
 }
 
@@ -34,8 +37,8 @@ const fn basic(rules: &'static [&'static str], run: fn(&mut Session<'_>) -> Chec
     Scenario { rules, run, is_basic: true }
 }
 
-/// The order decides which rule gets the blame: inspections are checked before their results are trusted, and changes of one
-/// resource before those of several.
+/// The order decides which rule gets the blame: inspections are checked before their results are
+/// trusted, and changes of one resource before those of several.
 pub(crate) const SCENARIOS: &[Scenario] = &[
     basic(&["P-01"], plan::paths),
     scenario(&["P-08"], plan::unusual_names),

@@ -16,9 +16,13 @@ pub(super) fn unknown(session: &mut Session<'_>) -> Checked {
     }
     let request = Request::new("GET", format!("/operations/{}", uuid(&mut session.random)));
     let response = session.send(&request)?;
-    session.require("P-56", response.status == 404, &request, || format!("the status is {}", response.status));
+    session.require("P-56", response.status == 404, &request, || {
+        format!("the status is {}", response.status)
+    });
     let count = response.body.len();
-    session.require("P-56", count == 0, &request, || format!("the response has a body of {count} bytes"));
+    session.require("P-56", count == 0, &request, || {
+        format!("the response has a body of {count} bytes")
+    });
     Ok(())
 }
 
@@ -42,6 +46,8 @@ pub(super) fn restart(session: &mut Session<'_>) -> Checked {
     session.forget_all();
     session.watch(from_ref(&resource));
     session.settle(&request, from_ref(&resource), |change| work.change_succeeded(change));
-    session.require("P-59", work.succeeded(), &request, || format!("after the restart, it fails: {}", work.reason()));
+    session.require("P-59", work.succeeded(), &request, || {
+        format!("after the restart, it fails: {}", work.reason())
+    });
     Ok(())
 }

@@ -22,18 +22,21 @@ pub(super) fn other_kind(session: &mut Session<'_>) -> Checked {
 
 fn refuse(session: &mut Session<'_>, id: &'static str, pair: (&str, &str)) -> Checked {
     // A change of another type must not reach the resource with the same id.
-    let [old, doomed] = ["pair-old", "pair-doomed"].map(|name| session.new_resource(&format!("{name}-{}", pair.0)));
+    let [old, doomed] =
+        ["pair-old", "pair-doomed"].map(|name| session.new_resource(&format!("{name}-{}", pair.0)));
     let _ = session.prepare(&[old.clone(), doomed.clone()]);
     let mut resources = vec![session.new_resource("pair"), old.updated(&session.fixture.second)];
     resources.extend((!session.is_violated("P-22")).then(|| doomed.removed()));
     session.watch(&resources);
     session.subject = Some(id);
     for call in Call::BOTH {
-        let request = Request::new("POST", call.path()).with_json(session.change_set(pair, &resources).to_string());
+        let request = Request::new("POST", call.path())
+            .with_json(session.change_set(pair, &resources).to_string());
         let response = session.send(&request)?;
         let work = session.follow(&request, &resources, &response)?;
         session.audit(&Cause { rule: id, event: "a request for another type", request: &request });
-        let is_failed = resources.iter().all(|resource| work.change_succeeded(resource) != Some(true));
+        let is_failed =
+            resources.iter().all(|resource| work.change_succeeded(resource) != Some(true));
         session.require(id, !work.succeeded() && is_failed, &request, || {
             format!("`{}` succeeds for {}/{}", call.path(), pair.0, pair.1)
         });
@@ -48,7 +51,8 @@ pub(super) fn inspection(session: &mut Session<'_>) -> Checked {
     let (request, results) = session.inspect_pair((&kind, UNKNOWN), &[resource])?;
     let state = results.first().map(|result| result["state"].clone()).unwrap_or_default();
     session.require("P-64", state != "present", &request, || {
-        "a resource of an unknown type is present, because one of another type has its id".to_owned()
+        "a resource of an unknown type is present, because one of another type has its id"
+            .to_owned()
     });
     session.require("P-42", state != "absent", &request, || format!("the state is {state}"));
     Ok(())
@@ -58,17 +62,28 @@ pub(super) fn inspection(session: &mut Session<'_>) -> Checked {
 pub(super) fn description(session: &mut Session<'_>) -> Checked {
     let name = format!("\u{1b}[31m{}\r\n\u{202e}", "x".repeat(240));
     let (kind, resources) = (session.fixture.kind.clone(), [session.new_resource("text")]);
-    let request = Request::new("POST", "/plan").with_json(session.change_set((&kind, &name), &resources).to_string());
+    let request = Request::new("POST", "/plan")
+        .with_json(session.change_set((&kind, &name), &resources).to_string());
     session.subject = Some("P-75");
     let response = session.send(&request)?;
     let work = session.follow(&request, &resources, &response)?;
-    let texts: Vec<&str> =
-        work.results().iter().chain([&work.body]).filter_map(|part| part["description"].as_str()).collect();
-    session.require("P-75", !texts.iter().any(|text| text.contains(['\u{1b}', '\r', '\u{202e}'])), &request, || {
-        "a description repeats the control characters of `resourceType`".to_owned()
-    });
-    session.require("P-75", !texts.iter().any(|text| text.contains(&"x".repeat(240))), &request, || {
-        "a description repeats the whole `resourceType`".to_owned()
-    });
+    let texts: Vec<&str> = work
+        .results()
+        .iter()
+        .chain([&work.body])
+        .filter_map(|part| part["description"].as_str())
+        .collect();
+    session.require(
+        "P-75",
+        !texts.iter().any(|text| text.contains(['\u{1b}', '\r', '\u{202e}'])),
+        &request,
+        || "a description repeats the control characters of `resourceType`".to_owned(),
+    );
+    session.require(
+        "P-75",
+        !texts.iter().any(|text| text.contains(&"x".repeat(240))),
+        &request,
+        || "a description repeats the whole `resourceType`".to_owned(),
+    );
     Ok(())
 }

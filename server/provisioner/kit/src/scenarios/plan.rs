@@ -13,7 +13,11 @@ pub(super) fn paths(session: &mut Session<'_>) -> Checked {
         let request = Request::new("POST", call.path()).with_json("{}");
         let response = session.send(&request)?;
         if matches!(response.status, 300..=399 | 404 | 405 | 501) {
-            session.violate("P-01", format!("`{}` is answered with status {}", call.path(), response.status), &request);
+            session.violate(
+                "P-01",
+                format!("`{}` is answered with status {}", call.path(), response.status),
+                &request,
+            );
             let reason = format!("there is no `POST {}`", call.path());
             session.give_up(reason.clone());
             return Err(Blocked(reason));
@@ -25,7 +29,9 @@ pub(super) fn paths(session: &mut Session<'_>) -> Checked {
 /// The names are as different in bytes as they are similar to people.
 pub(super) fn unusual_names(session: &mut Session<'_>) -> Checked {
     let resource = session.new_resource("name");
-    let named = |id: &str, environment: Option<&str>| resource.at(environment, format!("{}{id}", resource.id));
+    let named = |id: &str, environment: Option<&str>| {
+        resource.at(environment, format!("{}{id}", resource.id))
+    };
     let changes = [named(" Cafe\u{301} 😀", Some("Te\u{301}st")), named(" Café 😀", Some("Tést"))];
     let ordinary = [session.new_resource("one"), session.new_resource("two"), named("-tool", None)];
     session.ignore(&[changes.as_slice(), &ordinary].concat());
@@ -52,20 +58,42 @@ pub(super) fn changes_nothing(session: &mut Session<'_>) -> Checked {
         vec![new.clone(), old.updated(second), other.removed()],
         vec![old.removed(), other.removed(), missing.clone()],
     ];
-    sets.extend(session.fixture.failing.iter().map(|failing| vec![other.updated(failing), old.updated(second)]));
+    sets.extend(
+        session
+            .fixture
+            .failing
+            .iter()
+            .map(|failing| vec![other.updated(failing), old.updated(second)]),
+    );
     if !session.is_violated("P-21") {
-        sets.extend([old.updated(second), new].into_iter().filter_map(with_placeholder).map(|change| vec![change]));
+        sets.extend(
+            [old.updated(second), new]
+                .into_iter()
+                .filter_map(with_placeholder)
+                .map(|change| vec![change]),
+        );
     }
     for set in &sets {
-        // The first plan may prepare what the second completes. A plan that is refused must not change anything either.
+        // The first plan may prepare what the second completes. A plan that is refused must not
+        // change anything either.
         if let (Ok(first), Ok(again)) = (session.plan(set), session.plan(set)) {
-            // Not all effects show in an inspection: a plan may also take a lock, or reserve a name.
-            session.require("P-20", again.succeeded() || !first.succeeded(), &again.request, || {
-                format!("a plan that has succeeded fails when it is repeated: {}", again.reason())
-            });
+            // Not all effects show in an inspection: a plan may also take a lock, or reserve a
+            // name.
+            session.require(
+                "P-20",
+                again.succeeded() || !first.succeeded(),
+                &again.request,
+                || {
+                    format!(
+                        "a plan that has succeeded fails when it is repeated: {}",
+                        again.reason()
+                    )
+                },
+            );
         }
     }
-    // What a plan has prepared must not be carried out by the next apply, of another resource or of the same.
+    // What a plan has prepared must not be carried out by the next apply, of another resource or of
+    // the same.
     session.blame("P-20");
     session.apply(&[session.new_resource("plan-later")])?;
     session.plan(&[old.updated(second)])?;
@@ -80,13 +108,15 @@ pub(super) fn changes_nothing(session: &mut Session<'_>) -> Checked {
 /// The change with a placeholder in place of one of its settings.
 fn with_placeholder(change: Change) -> Option<Change> {
     let spec = change.spec.as_ref()?;
-    let name = spec.iter().find(|(_, value)| value.is_string()).or_else(|| spec.iter().next())?.0.clone();
+    let name =
+        spec.iter().find(|(_, value)| value.is_string()).or_else(|| spec.iter().next())?.0.clone();
     Some(change.with_placeholder(&name))
 }
 
 pub(super) fn refused_settings(session: &mut Session<'_>) -> Checked {
     let refused = session.fixture.refused.as_ref();
-    let refused = refused.ok_or_else(|| Blocked("the fixture has no `refused` settings".to_owned()))?;
+    let refused =
+        refused.ok_or_else(|| Blocked("the fixture has no `refused` settings".to_owned()))?;
     let [old, new] = ["refused-update", "refused"].map(|name| session.new_resource(name));
     session.prepare(from_ref(&old))?;
     // A refusal by the status has a rule of its own.
@@ -94,7 +124,10 @@ pub(super) fn refused_settings(session: &mut Session<'_>) -> Checked {
     for change in [new.with("created", Some(refused)), old.updated(refused)] {
         let work = session.plan(from_ref(&change))?;
         session.require("P-25", !work.succeeded(), &work.request, || {
-            format!("the plan succeeds for a resource that is {} with the `refused` settings", change.action)
+            format!(
+                "the plan succeeds for a resource that is {} with the `refused` settings",
+                change.action
+            )
         });
     }
     Ok(())
@@ -117,7 +150,9 @@ pub(super) fn removal(session: &mut Session<'_>) -> Checked {
     session.subject = Some("P-22");
     for resource in existing.into_iter().chain([session.new_resource("removal-missing")]) {
         let work = session.plan(&[resource.removed()])?;
-        session.require("P-22", work.succeeded(), &work.request, || format!("the plan fails: {}", work.reason()));
+        session.require("P-22", work.succeeded(), &work.request, || {
+            format!("the plan fails: {}", work.reason())
+        });
     }
     Ok(())
 }

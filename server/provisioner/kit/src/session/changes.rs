@@ -27,7 +27,10 @@ impl Session<'_> {
 
     /// Applies changes. As a control plane does, it plans new resources first.
     pub(crate) fn apply(&mut self, changes: &[Change]) -> Checked<Work> {
-        if changes.iter().any(|change| !change.is_removal() && !self.planned.contains(&change.identity())) {
+        if changes
+            .iter()
+            .any(|change| !change.is_removal() && !self.planned.contains(&change.identity()))
+        {
             self.plan(changes)?;
         }
         self.run(Call::Apply, changes)
@@ -42,32 +45,38 @@ impl Session<'_> {
         Err(Blocked(format!("a change that the check needs has failed: {}", work.reason())))
     }
 
-    /// Applies changes that may be refused, with a change set for each application. A single unusual name can make a whole
-    /// set fail, so the changes that have not succeeded are then sent one by one.
+    /// Applies changes that may be refused, with a change set for each application. A single
+    /// unusual name can make a whole set fail, so the changes that have not succeeded are then sent
+    /// one by one.
     pub(crate) fn apply_each(&mut self, changes: &[Change]) {
         for set in changes.chunk_by(|one, next| one.application == next.application) {
             let work = self.apply(set).ok();
-            let has_failed =
-                |change: &&Change| work.as_ref().and_then(|work| work.change_succeeded(change)) != Some(true);
+            let has_failed = |change: &&Change| {
+                work.as_ref().and_then(|work| work.change_succeeded(change)) != Some(true)
+            };
             for change in set.iter().filter(|_| set.len() > 1).filter(has_failed) {
                 let _ = self.apply(from_ref(change));
             }
         }
     }
 
-    /// Sends changes, and checks their effect on their resources and on the others that are watched.
+    /// Sends changes, and checks their effect on their resources and on the others that are
+    /// watched.
     pub(crate) fn run(&mut self, call: Call, changes: &[Change]) -> Checked<Work> {
         self.check_running()?;
         self.creation_failure.clone().map_or(Ok(()), Err)?;
-        if call == Call::Plan && self.is_violated("P-22") && changes.iter().any(Change::is_removal) {
+        if call == Call::Plan && self.is_violated("P-22") && changes.iter().any(Change::is_removal)
+        {
             return Err(Blocked("removals cannot be planned; see P-22".to_owned()));
         }
         self.watch(changes);
         let request = self.request(call, changes);
-        let work = self.send(&request).and_then(|response| self.follow(&request, changes, &response));
+        let work =
+            self.send(&request).and_then(|response| self.follow(&request, changes, &response));
         match call {
             Call::Plan => self.audit_plan(&request),
-            Call::Apply => self.settle(&request, changes, |change| work.as_ref().ok()?.change_succeeded(change)),
+            Call::Apply => self
+                .settle(&request, changes, |change| work.as_ref().ok()?.change_succeeded(change)),
         }
         work
     }
@@ -82,8 +91,12 @@ impl Session<'_> {
         for change in changes {
             match (change.action, succeeded(change)) {
                 ("removed", Some(true)) => self.resources.remove(&change.identity()),
-                ("created" | "updated", Some(true)) => self.resources.insert(change.identity(), Existence::Likely),
-                (_, Some(false)) if self.resources.get(&change.identity()) == Some(&Existence::Requested) => {
+                ("created" | "updated", Some(true)) => {
+                    self.resources.insert(change.identity(), Existence::Likely)
+                }
+                (_, Some(false))
+                    if self.resources.get(&change.identity()) == Some(&Existence::Requested) =>
+                {
                     self.resources.insert(change.identity(), Existence::Unlikely)
                 }
                 _ => None,
@@ -92,12 +105,15 @@ impl Session<'_> {
         self.audit_apply(request, changes, succeeded);
     }
 
-    /// The request for changes of the fixture's type. Resources that it may create are removed at the end.
+    /// The request for changes of the fixture's type. Resources that it may create are removed at
+    /// the end.
     pub(crate) fn request(&mut self, call: Call, changes: &[Change]) -> Request {
         for change in changes.iter().filter(|change| !change.is_removal()) {
             match call {
                 Call::Plan => _ = self.planned.insert(change.identity()),
-                Call::Apply => _ = self.resources.entry(change.identity()).or_insert(Existence::Requested),
+                Call::Apply => {
+                    _ = self.resources.entry(change.identity()).or_insert(Existence::Requested)
+                }
             }
         }
         let set = self.change_set((&self.fixture.kind, &self.fixture.resource_type), changes);
@@ -105,7 +121,12 @@ impl Session<'_> {
     }
 
     /// Checks the response of plan or apply, and waits for the end of the work.
-    pub(crate) fn follow(&mut self, request: &Request, changes: &[Change], response: &Response) -> Checked<Work> {
+    pub(crate) fn follow(
+        &mut self,
+        request: &Request,
+        changes: &[Change],
+        response: &Response,
+    ) -> Checked<Work> {
         self.exercise(&["P-02"]);
         match response.status {
             200 => self.check_outcome(request, changes, (request, response), Source::Response),
@@ -113,13 +134,21 @@ impl Session<'_> {
             status => {
                 let text = self.client.redact(&String::from_utf8_lossy(&response.body));
                 let text: String = text.chars().take(300).collect();
-                self.violate("P-02", format!("a valid request is answered with status {status}: {text}"), request);
-                Err(Blocked(format!("`{}` answers a valid request with status {status}", request.path)))
+                self.violate(
+                    "P-02",
+                    format!("a valid request is answered with status {status}: {text}"),
+                    request,
+                );
+                Err(Blocked(format!(
+                    "`{}` answers a valid request with status {status}",
+                    request.path
+                )))
             }
         }
     }
 
-    /// Checks an outcome. `request` has started the work; the last request with its response may be a poll.
+    /// Checks an outcome. `request` has started the work; the last request with its response may be
+    /// a poll.
     pub(super) fn check_outcome(
         &mut self,
         request: &Request,
@@ -129,7 +158,10 @@ impl Session<'_> {
     ) -> Checked<Work> {
         let body = response.json().unwrap_or_default();
         self.exercise(source.rules());
-        match (response_rules::check_outcome(self.fixture, changes, &body, source), self.compare(last, response)) {
+        match (
+            response_rules::check_outcome(self.fixture, changes, &body, source),
+            self.compare(last, response),
+        ) {
             // A warning must not hide a failure.
             (broken, Err(mismatch)) if broken.as_ref().is_none_or(|(id, _)| is_advice(id)) => {
                 self.violate("P-03", mismatch, last);
@@ -143,7 +175,8 @@ impl Session<'_> {
         Ok(Work { request: request.clone(), body })
     }
 
-    /// Removes everything that may exist, even after an interruption. Returns the ids of resources that may be left.
+    /// Removes everything that may exist, even after an interruption. Returns the ids of resources
+    /// that may be left.
     pub(crate) fn clean_up(&mut self) -> Vec<String> {
         if self.broken.take().is_some() {
             self.limit = self.limit.min(Duration::from_mins(1));
@@ -152,10 +185,12 @@ impl Session<'_> {
         self.progress("removing the resources of this run");
         // Violations that occur here have nothing to do with the rule that they break.
         let verdicts = self.verdicts.clone();
-        let removals: Vec<Change> = self.resources.keys().cloned().map(Change::removal_of).collect();
+        let removals: Vec<Change> =
+            self.resources.keys().cloned().map(Change::removal_of).collect();
         self.apply_each(&removals);
         self.verdicts = verdicts;
-        let left = self.resources.iter().filter(|(_, existence)| **existence != Existence::Unlikely);
+        let left =
+            self.resources.iter().filter(|(_, existence)| **existence != Existence::Unlikely);
         left.map(|(identity, _)| identity.id.clone()).collect()
     }
 }

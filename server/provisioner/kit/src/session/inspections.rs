@@ -27,21 +27,33 @@ impl Session<'_> {
         self.inspect_pair((&self.fixture.kind, &self.fixture.resource_type), resources)
     }
 
-    pub(crate) fn inspect_pair(&mut self, pair: (&str, &str), resources: &[Change]) -> Checked<(Request, Vec<Value>)> {
+    pub(crate) fn inspect_pair(
+        &mut self,
+        pair: (&str, &str),
+        resources: &[Change],
+    ) -> Checked<(Request, Vec<Value>)> {
         if !self.has_inspect {
             return Err(Blocked("there is no `POST /inspect`".to_owned()));
         }
-        let request = Request::new("POST", "/inspect").with_json(self.inspect_request(pair, resources).to_string());
+        let request = Request::new("POST", "/inspect")
+            .with_json(self.inspect_request(pair, resources).to_string());
         let response = self.send(&request)?;
         self.exercise(&["P-80"]);
         if matches!(response.status, 404 | 405 | 501) {
             self.has_inspect = false;
-            let message = format!("the status is {}, so this provisioner implements version 0.1.0", response.status);
+            let message = format!(
+                "the status is {}, so this provisioner implements version 0.1.0",
+                response.status
+            );
             self.violate("P-80", message, &request);
             return self.inspect_pair(pair, resources);
         }
         if response.status != 200 {
-            self.violate("P-02", format!("inspect answers a valid request with status {}", response.status), &request);
+            self.violate(
+                "P-02",
+                format!("inspect answers a valid request with status {}", response.status),
+                &request,
+            );
             return Err(Blocked(format!("inspect answers with status {}", response.status)));
         }
         let body = response.json().unwrap_or_default();
@@ -52,19 +64,30 @@ impl Session<'_> {
             self.violate("P-03", mismatch, &request);
         }
         let results = body["results"].as_array().map_or(&[][..], Vec::as_slice);
-        let result = |change: &Change| results.iter().find(|result| result["id"] == *change.id).cloned();
+        let result =
+            |change: &Change| results.iter().find(|result| result["id"] == *change.id).cloned();
         let found: Option<Vec<Value>> = resources.iter().map(result).collect();
-        Ok((request, found.ok_or_else(|| Blocked("inspect returns no result for a resource".to_owned()))?))
+        Ok((
+            request,
+            found.ok_or_else(|| Blocked("inspect returns no result for a resource".to_owned()))?,
+        ))
     }
 
     /// An inspection that a provisioner may refuse; `None` if it does.
-    pub(crate) fn try_inspection(&mut self, resource: &Change) -> Checked<(Request, Option<Value>)> {
-        let body =
-            self.inspect_request((&self.fixture.kind, &self.fixture.resource_type), std::slice::from_ref(resource));
+    pub(crate) fn try_inspection(
+        &mut self,
+        resource: &Change,
+    ) -> Checked<(Request, Option<Value>)> {
+        let body = self.inspect_request(
+            (&self.fixture.kind, &self.fixture.resource_type),
+            std::slice::from_ref(resource),
+        );
         let request = Request::new("POST", "/inspect").with_json(body.to_string());
         let response = self.send(&request)?;
-        let result =
-            response.json().filter(|_| response.status == 200).and_then(|body| body["results"].get(0).cloned());
+        let result = response
+            .json()
+            .filter(|_| response.status == 200)
+            .and_then(|body| body["results"].get(0).cloned());
         Ok((request, result))
     }
 

@@ -56,7 +56,8 @@ pub(crate) struct Session<'s> {
     verdicts: BTreeMap<&'static str, Verdict>,
     /// Rules for which there was a response to check.
     exercised: BTreeSet<&'static str>,
-    /// The rule that a scenario is about. It takes the place of general rules about results and statuses.
+    /// The rule that a scenario is about. It takes the place of general rules about results and
+    /// statuses.
     pub(crate) subject: Option<&'static str>,
     /// Whether the scenario uses names that a provisioner may refuse.
     pub(crate) has_unusual_names: bool,
@@ -130,7 +131,8 @@ impl<'s> Session<'s> {
     }
 
     pub(crate) fn is_violated(&self, id: &str) -> bool {
-        self.verdict(id).is_some_and(|verdict| matches!(verdict.outcome, Outcome::Fail | Outcome::Warn))
+        self.verdict(id)
+            .is_some_and(|verdict| matches!(verdict.outcome, Outcome::Fail | Outcome::Warn))
     }
 
     pub(crate) fn was_exercised(&self, id: &str) -> bool {
@@ -141,20 +143,35 @@ impl<'s> Session<'s> {
         self.exercised.extend(ids);
     }
 
-    pub(crate) fn set_verdict(&mut self, id: &'static str, outcome: Outcome, message: impl Into<String>) {
+    pub(crate) fn set_verdict(
+        &mut self,
+        id: &'static str,
+        outcome: Outcome,
+        message: impl Into<String>,
+    ) {
         let message = self.client.redact(&message.into());
         self.verdicts.entry(id).or_insert(Verdict { outcome, message, curl: None });
     }
 
     /// Records that a rule is broken. Only the first violation of a rule is kept.
-    pub(crate) fn violate(&mut self, id: &'static str, message: impl Into<String>, request: &Request) {
+    pub(crate) fn violate(
+        &mut self,
+        id: &'static str,
+        message: impl Into<String>,
+        request: &Request,
+    ) {
         let id = if id == "P-02" && self.has_unusual_names { "P-77" } else { id };
-        let is_general = matches!((id, self.subject), ("P-02" | "P-07" | "P-53", _) | ("P-51" | "P-58", Some("P-59")));
+        let is_general = matches!(
+            (id, self.subject),
+            ("P-02" | "P-07" | "P-53", _) | ("P-51" | "P-58", Some("P-59"))
+        );
         // If the general rule has failed before, this is the same cause again.
-        let id = self.subject.filter(|_| is_general && !self.verdicts.contains_key(id)).unwrap_or(id);
+        let id =
+            self.subject.filter(|_| is_general && !self.verdicts.contains_key(id)).unwrap_or(id);
         let outcome = if is_advice(id) { Outcome::Warn } else { Outcome::Fail };
         if !matches!(self.verdicts.get(id), Some(known) if known.outcome != Outcome::Skip) {
-            let (message, curl) = (self.client.redact(&message.into()), Some(self.client.curl(request)));
+            let (message, curl) =
+                (self.client.redact(&message.into()), Some(self.client.curl(request)));
             self.verdicts.insert(id, Verdict { outcome, message, curl });
         }
     }
@@ -205,7 +222,11 @@ impl<'s> Session<'s> {
         self.receive(request, response)
     }
 
-    pub(crate) fn receive(&mut self, request: &Request, response: Result<Response, SendError>) -> Checked<Response> {
+    pub(crate) fn receive(
+        &mut self,
+        request: &Request,
+        response: Result<Response, SendError>,
+    ) -> Checked<Response> {
         response.map_err(|error| {
             let message = error.to_string();
             if matches!(error, SendError::Unreachable(_)) {
@@ -225,14 +246,22 @@ impl<'s> Session<'s> {
 
     pub(crate) fn operation(&self, path: &str) -> Option<&'s Operation> {
         let is_this = |operation: &&Operation| {
-            operation.path.text.split('/').nth(1).is_some_and(|first| path.split('/').nth(1) == Some(first))
+            operation
+                .path
+                .text
+                .split('/')
+                .nth(1)
+                .is_some_and(|first| path.split('/').nth(1) == Some(first))
         };
         self.document.contract.operations.iter().find(is_this)
     }
 
     /// Runs a shell command of the fixture.
     pub(crate) fn hook(&mut self, id: &'static str, name: &str, command: &str) -> Checked {
-        let status = std::process::Command::new("sh").args(["-c", command]).stdout(std::io::stderr()).status();
+        let status = std::process::Command::new("sh")
+            .args(["-c", command])
+            .stdout(std::io::stderr())
+            .status();
         let message = match status {
             Ok(status) if status.success() => return Ok(()),
             Ok(status) => format!("the hook `{name}` failed: {status}"),

@@ -14,7 +14,12 @@ const LONGEST_PAUSE: Duration = Duration::from_secs(1);
 
 impl Session<'_> {
     /// Polls an operation until it ends.
-    pub(super) fn wait(&mut self, request: &Request, changes: &[Change], response: &Response) -> Checked<Work> {
+    pub(super) fn wait(
+        &mut self,
+        request: &Request,
+        changes: &[Change],
+        response: &Response,
+    ) -> Checked<Work> {
         let id = self.accepted(request, response)?;
         let poll = Request::new("GET", format!("/operations/{id}"));
         let (started, mut pause, mut is_first) = (Instant::now(), Duration::from_millis(10), true);
@@ -22,10 +27,17 @@ impl Session<'_> {
             let response = self.send(&poll)?;
             self.exercise(&["P-51", "P-55", "P-58"]);
             if response.status == 404 && is_first {
-                self.violate("P-58", "the first request for an accepted operation is answered with status 404", &poll);
+                self.violate(
+                    "P-58",
+                    "the first request for an accepted operation is answered with status 404",
+                    &poll,
+                );
             } else if response.status != 200 {
                 self.violate("P-51", format!("the status is {}", response.status), &poll);
-                return Err(Blocked(format!("an operation is answered with status {}", response.status)));
+                return Err(Blocked(format!(
+                    "an operation is answered with status {}",
+                    response.status
+                )));
             } else if response.json().is_none_or(|body| body["outcome"] != "in_progress") {
                 self.check_final(&poll, &response);
                 return self.check_outcome(request, changes, (&poll, &response), Source::Operation);
@@ -33,7 +45,8 @@ impl Session<'_> {
                 self.check_progress(&poll, &response);
             }
             if started.elapsed() > self.limit {
-                let message = format!("an operation has not ended after {} s", self.limit.as_secs_f32());
+                let message =
+                    format!("an operation has not ended after {} s", self.limit.as_secs_f32());
                 self.violate("P-55", message.clone(), &poll);
                 self.give_up(message.clone());
                 return Err(Blocked(message));
@@ -44,10 +57,13 @@ impl Session<'_> {
         }
     }
 
-    /// The body of a response, or the last one of the operation that it accepts. No rule is checked.
+    /// The body of a response, or the last one of the operation that it accepts. No rule is
+    /// checked.
     pub(crate) fn final_body(&mut self, response: &Response) -> Checked<Value> {
         let body = response.json().unwrap_or_default();
-        let Some(id) = body["operationId"].as_str().filter(|_| response.status == 202) else { return Ok(body) };
+        let Some(id) = body["operationId"].as_str().filter(|_| response.status == 202) else {
+            return Ok(body);
+        };
         let poll = Request::new("GET", format!("/operations/{id}"));
         let (started, mut pause) = (Instant::now(), Duration::from_millis(10));
         loop {
@@ -71,7 +87,8 @@ impl Session<'_> {
             return Err(Blocked("a 202 response has no `operationId`".to_owned()));
         };
         // The same request again may be answered with the operation that it has started before.
-        let is_other = |earlier: Request| (&earlier.path, &earlier.body) != (&request.path, &request.body);
+        let is_other =
+            |earlier: Request| (&earlier.path, &earlier.body) != (&request.path, &request.body);
         if self.operations.insert(id.to_owned(), request.clone()).is_some_and(is_other) {
             self.violate("P-57", "two different requests have the same operation id", request);
             // Work whose end cannot be seen would show up as an effect of later requests.
@@ -92,13 +109,23 @@ impl Session<'_> {
         }
     }
 
-    /// Asks again for an operation that has ended. Control planes do not, so it may be forgotten by now.
+    /// Asks again for an operation that has ended. Control planes do not, so it may be forgotten by
+    /// now.
     fn check_final(&mut self, poll: &Request, response: &Response) {
         self.exercise(&["P-54"]);
-        let essence =
-            |response: &Response| response.json().map(|body| (body["outcome"].clone(), body["results"].clone()));
-        if self.client.send(poll).is_ok_and(|again| again.status == 200 && essence(&again) != essence(response)) {
-            self.violate("P-54", "a second request for an operation that has ended has another outcome", poll);
+        let essence = |response: &Response| {
+            response.json().map(|body| (body["outcome"].clone(), body["results"].clone()))
+        };
+        if self
+            .client
+            .send(poll)
+            .is_ok_and(|again| again.status == 200 && essence(&again) != essence(response))
+        {
+            self.violate(
+                "P-54",
+                "a second request for an operation that has ended has another outcome",
+                poll,
+            );
         }
     }
 }

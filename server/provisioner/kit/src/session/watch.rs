@@ -1,7 +1,8 @@
 //! Inspects resources after each step, and compares them with what the step should have done.
 //!
-//! A resource that a successful change names must agree with that change. Every other must be as it was at the last
-//! inspection. What was found then becomes the new expectation, so that a fault is reported once, at the step that caused it.
+//! A resource that a successful change names must agree with that change. Every other must be as it
+//! was at the last inspection. What was found then becomes the new expectation, so that a fault is
+//! reported once, at the step that caused it.
 
 use std::collections::{BTreeMap, BTreeSet};
 use std::slice::from_ref;
@@ -58,7 +59,11 @@ impl Session<'_> {
 
     /// Watches all resources of the run that should exist.
     pub(crate) fn watch_all(&mut self) {
-        let existing = self.watch.entries.iter().filter(|(_, entry)| matches!(entry.seen, Some(State::Present(_))));
+        let existing = self
+            .watch
+            .entries
+            .iter()
+            .filter(|(_, entry)| matches!(entry.seen, Some(State::Present(_))));
         self.watch.near.extend(existing.map(|(identity, _)| identity.clone()));
     }
 
@@ -72,33 +77,42 @@ impl Session<'_> {
         self.watch.ignored.extend(resources.iter().map(Change::identity));
     }
 
-    /// Inspects these resources after each further step of the scenario. New ones must not be present.
+    /// Inspects these resources after each further step of the scenario. New ones must not be
+    /// present.
     pub(crate) fn watch(&mut self, resources: &[Change]) {
         let mut new = BTreeSet::new();
         // An inspection needs an environment.
-        for identity in resources.iter().filter(|resource| resource.environment.is_some()).map(Change::identity) {
+        for identity in
+            resources.iter().filter(|resource| resource.environment.is_some()).map(Change::identity)
+        {
             if self.watch.ignored.contains(&identity) {
                 continue;
             }
             if !self.watch.entries.contains_key(&identity) {
-                self.watch.entries.insert(identity.clone(), Entry { applied: self.fixture.good.clone(), seen: None });
+                self.watch.entries.insert(
+                    identity.clone(),
+                    Entry { applied: self.fixture.good.clone(), seen: None },
+                );
                 new.insert(identity.clone());
             }
             self.watch.near.insert(identity);
         }
         let (sightings, request) = self.look_at(&new);
-        let is_present = |(_, state): &(&Identity, &Option<State>)| matches!(state, Some(State::Present(_)));
+        let is_present =
+            |(_, state): &(&Identity, &Option<State>)| matches!(state, Some(State::Present(_)));
         if let (Some((identity, _)), Some(request)) = (sightings.iter().find(is_present), request) {
             self.violate("P-64", format!("{identity} is present before it is created"), &request);
         }
         self.remember(sightings);
     }
 
-    /// Creates two resources that no change is meant to reach. Their settings differ, so that any overwriting shows.
+    /// Creates two resources that no change is meant to reach. Their settings differ, so that any
+    /// overwriting shows.
     pub(crate) fn add_bystanders(&mut self) -> Checked {
         let [one, other] = ["bystander", "witness"].map(|name| self.new_resource(name));
         let outputs = self.prepare(from_ref(&one))?.outputs(&one);
-        self.watch.telling_outputs = differing_outputs(&outputs, &self.prepare(from_ref(&other))?.outputs(&other));
+        self.watch.telling_outputs =
+            differing_outputs(&outputs, &self.prepare(from_ref(&other))?.outputs(&other));
         self.watch.bystanders = vec![one.identity(), other.identity()];
         self.apply(&[other.updated(&self.fixture.second)]).map(drop)
     }
@@ -151,7 +165,9 @@ impl Session<'_> {
         succeeded: impl Fn(&Change) -> Option<bool>,
     ) {
         for change in changes.iter().filter(|change| succeeded(change) == Some(true)) {
-            if let (Some(entry), Some(spec)) = (self.watch.entries.get_mut(&change.identity()), &change.spec) {
+            if let (Some(entry), Some(spec)) =
+                (self.watch.entries.get_mut(&change.identity()), &change.spec)
+            {
                 entry.applied.clone_from(spec);
             }
         }
@@ -162,7 +178,9 @@ impl Session<'_> {
         };
         for (identity, state) in &sightings {
             match changes.iter().find(|change| change.identity() == *identity) {
-                Some(change) if succeeded(change) == Some(true) => self.check_made(change, state.as_ref(), request),
+                Some(change) if succeeded(change) == Some(true) => {
+                    self.check_made(change, state.as_ref(), request)
+                }
                 Some(change) => self.check_survived(change, state.as_ref(), request),
                 None => self.check_unchanged(
                     identity,
@@ -178,10 +196,12 @@ impl Session<'_> {
         self.remember(sightings);
     }
 
-    /// Checks that a step does not change the outputs of a resource, which shows what no inspection does: that it was
-    /// replaced, or has a new password. The outputs are read by applying the resource again.
+    /// Checks that a step does not change the outputs of a resource, which shows what no inspection
+    /// does: that it was replaced, or has a new password. The outputs are read by applying the
+    /// resource again.
     ///
-    /// Outputs can also change with each apply or with the time. So they have to change with the step twice, and not without.
+    /// Outputs can also change with each apply or with the time. So they have to change with the
+    /// step twice, and not without.
     pub(crate) fn check_outputs_stay(
         &mut self,
         rule: &'static str,
@@ -189,20 +209,26 @@ impl Session<'_> {
         step: impl Fn(&mut Self) -> Option<Work>,
     ) -> Checked {
         let repeat = resource.with("updated", resource.spec.as_ref());
-        let read = |session: &mut Self| session.prepare(from_ref(&repeat)).map(|work| work.outputs(resource));
+        let read = |session: &mut Self| {
+            session.prepare(from_ref(&repeat)).map(|work| work.outputs(resource))
+        };
         let mut evidence = None;
         for _ in 0..2 {
             let before = read(self)?;
             let Some(work) = step(self) else { return Ok(()) };
             let (after, later) = (read(self)?, read(self)?);
             let unsteady = differing_outputs(&after, &later);
-            let changed = differing_outputs(&before, &after).into_iter().find(|name| !unsteady.contains(name));
+            let changed = differing_outputs(&before, &after)
+                .into_iter()
+                .find(|name| !unsteady.contains(name));
             let Some(name) = changed else { return Ok(()) };
             evidence = Some((name, work.request));
         }
         if let Some((name, request)) = evidence {
-            let message =
-                format!("the output `{name}` of {} changes with such requests, and only then", resource.identity());
+            let message = format!(
+                "the output `{name}` of {} changes with such requests, and only then",
+                resource.identity()
+            );
             self.violate(rule, message, &request);
         }
         Ok(())
@@ -211,8 +237,9 @@ impl Session<'_> {
     fn check_made(&mut self, change: &Change, state: Option<&State>, request: &Request) {
         let subject = format!("after {} was {}", change.identity(), change.action);
         let Some(state) = state else {
-            return self
-                .require("P-69", self.has_unusual_names, request, || format!("{subject}, its state is unknown"));
+            return self.require("P-69", self.has_unusual_names, request, || {
+                format!("{subject}, its state is unknown")
+            });
         };
         // Settings that should have failed have a rule of their own.
         if change.spec.is_some() && change.spec == self.fixture.failing {
@@ -224,7 +251,8 @@ impl Session<'_> {
                 "updated" => "P-33",
                 _ => "P-65",
             };
-            let causes = "the change was not made, or the inspection is out of date or finds another resource";
+            let causes = "the change was not made, or the inspection is out of date or finds \
+                          another resource";
             self.violate(rule, format!("{subject}, it {contradiction}: {causes}"), request);
         }
     }
@@ -232,22 +260,37 @@ impl Session<'_> {
     fn check_survived(&mut self, change: &Change, state: Option<&State>, request: &Request) {
         let was_present = matches!(self.seen(change), Some(State::Present(_)));
         let is_lost = was_present && !change.is_removal() && state == Some(&State::Absent);
-        self.require("P-29", !is_lost, request, || format!("after the failure, {} is absent", change.identity()));
+        self.require("P-29", !is_lost, request, || {
+            format!("after the failure, {} is absent", change.identity())
+        });
         let (Some(State::Present(found)), Some(spec)) = (state, &change.spec) else { return };
         let is_unusable = |name: &String| {
-            [&self.fixture.good, &self.fixture.second].iter().all(|usable| usable.get(name) != spec.get(name))
+            [&self.fixture.good, &self.fixture.second]
+                .iter()
+                .all(|usable| usable.get(name) != spec.get(name))
         };
         let unusable: Vec<&String> = spec.keys().filter(|name| is_unusable(name)).collect();
-        let looks_made = !unusable.is_empty() && unusable.iter().all(|name| found.get(*name) == spec.get(*name));
+        let looks_made =
+            !unusable.is_empty() && unusable.iter().all(|name| found.get(*name) == spec.get(*name));
         self.require("P-29", !looks_made, request, || {
-            format!("{} is reported with the settings with which the work has failed", change.identity())
+            format!(
+                "{} is reported with the settings with which the work has failed",
+                change.identity()
+            )
         });
     }
 
     fn check_unchanged(&mut self, identity: &Identity, state: Option<&State>, cause: &Cause<'_>) {
-        let Some(Entry { applied, seen: Some(before) }) = self.watch.entries.get(identity) else { return };
-        if let Some(difference) = state.and_then(|state| state.change_since(before, Some(applied))) {
-            self.violate(cause.rule, format!("after {}, {identity} {difference}", cause.event), cause.request);
+        let Some(Entry { applied, seen: Some(before) }) = self.watch.entries.get(identity) else {
+            return;
+        };
+        if let Some(difference) = state.and_then(|state| state.change_since(before, Some(applied)))
+        {
+            self.violate(
+                cause.rule,
+                format!("after {}, {identity} {difference}", cause.event),
+                cause.request,
+            );
         }
     }
 
@@ -262,14 +305,15 @@ impl Session<'_> {
         }
     }
 
-    /// Inspects resources, with a request for each application and environment. Also returns the last request in which one
-    /// was present.
+    /// Inspects resources, with a request for each application and environment. Also returns the
+    /// last request in which one was present.
     fn look_at(&mut self, identities: &BTreeSet<Identity>) -> (Sightings, Option<Request>) {
         let (mut sightings, mut witness) = (Sightings::new(), None);
         if self.is_cleaning || self.is_violated("P-66") {
             return (sightings, witness);
         }
-        let resources: Vec<Change> = identities.iter().map(|identity| self.question(identity)).collect();
+        let resources: Vec<Change> =
+            identities.iter().map(|identity| self.question(identity)).collect();
         let is_together = |one: &Change, next: &Change| {
             (&one.application, &one.environment) == (&next.application, &next.environment)
         };
@@ -279,12 +323,20 @@ impl Session<'_> {
         while let Some(group) = groups.pop() {
             match self.inspect(group) {
                 Ok((request, results)) => {
-                    witness = results.iter().any(|result| result["state"] == "present").then_some(request).or(witness);
-                    let read = |(asked, result): (&Change, _)| (asked.identity(), State::read(asked, result));
+                    witness = results
+                        .iter()
+                        .any(|result| result["state"] == "present")
+                        .then_some(request)
+                        .or(witness);
+                    let read = |(asked, result): (&Change, _)| {
+                        (asked.identity(), State::read(asked, result))
+                    };
                     sightings.extend(group.iter().zip(&results).map(read));
                 }
                 // A single unusual name can make the whole request fail.
-                Err(_) if group.len() > 1 && self.has_unusual_names => groups.extend(group.chunks(1)),
+                Err(_) if group.len() > 1 && self.has_unusual_names => {
+                    groups.extend(group.chunks(1))
+                }
                 Err(_) => {}
             }
         }

@@ -18,34 +18,51 @@ pub(super) fn intercept(rule: &str, request: &mut Request, seen: &mut Seen) -> O
         ("P-20", "/plan", "created") if !has_placeholder => "/apply".clone_into(&mut request.path),
         ("P-21", "/plan", _) if has_placeholder => return fail(),
         ("P-22", "/plan", "removed") => return refuse(400),
-        ("P-23", "/plan", _) => seen.extend(request.changes().map(|change| change["id"].to_string())),
-        ("P-23", "/apply", "created") if !seen.contains(&request.change["id"].to_string()) => return fail(),
+        ("P-23", "/plan", _) => {
+            seen.extend(request.changes().map(|change| change["id"].to_string()))
+        }
+        ("P-23", "/apply", "created") if !seen.contains(&request.change["id"].to_string()) => {
+            return fail();
+        }
         ("P-24", "/plan", "updated") => return fail(),
-        ("P-25", "/plan", _) if is_failing(&request.change) => return Some(request.outcome("succeeded")),
-        ("P-30" | "P-34", "/apply", "created") | ("P-31", "/apply", "removed") if !seen.insert(key.clone()) => {
+        ("P-25", "/plan", _) if is_failing(&request.change) => {
+            return Some(request.outcome("succeeded"));
+        }
+        ("P-30" | "P-34", "/apply", "created") | ("P-31", "/apply", "removed")
+            if !seen.insert(key.clone()) =>
+        {
             return fail();
         }
         ("P-32", "/apply", "updated") | ("P-39", "/apply", "removed") => _ = seen.insert(key),
         ("P-32" | "P-39", "/apply", "created") if seen.contains(&key) => return fail(),
-        ("P-30" | "P-32", "/apply", "removed") | ("P-31", "/apply", "created") => _ = seen.remove(&key),
-        ("P-33", "/apply", "updated") | ("P-37", "/apply", "removed") if request.changes().count() == 1 => {
+        ("P-30" | "P-32", "/apply", "removed") | ("P-31", "/apply", "created") => {
+            _ = seen.remove(&key)
+        }
+        ("P-33", "/apply", "updated") | ("P-37", "/apply", "removed")
+            if request.changes().count() == 1 =>
+        {
             return Some(request.outcome("succeeded"));
         }
-        // The resource stays locked until the next inspection, so the fault does not depend on timing.
+        // The resource stays locked until the next inspection, so the fault does not depend on
+        // timing.
         ("P-34", "/inspect", _) => seen.clear(),
         ("P-40", _, "created") if !is_known(&request.body["resourceType"]) => return refuse(400),
         ("P-41", _, "created") if request.body["kind"] != "managed-resource" => return refuse(422),
         ("P-58", path, _) if is_poll(path) && seen.insert(path.to_owned()) => return refuse(404),
         // This process has only seen the operations that were accepted after its start.
         ("P-59", path, _) if is_poll(path) && !seen.contains(path) => return refuse(404),
-        ("P-70", ..) if request.body["changes"] == json!([]) => return Some(request.outcome("succeeded")),
+        ("P-70", ..) if request.body["changes"] == json!([]) => {
+            return Some(request.outcome("succeeded"));
+        }
         ("P-72", ..) if id.len() > 255 => return refuse(400),
         ("P-76", ..) if id.encode_utf16().count() > 255 => return refuse(400),
         ("P-78", ..) if request.body["changes"] == json!([]) => return fail(),
         ("P-79", ..) if request.body["changes"] == json!([]) => return refuse(500),
         // The last of several properties with the same name wins.
         ("P-73", ..) if !request.body.is_null() => request.text = request.body.to_string().into(),
-        ("P-74", ..) if request.text.chunks(1000).any(|part| part == [b'['; 1000]) => std::process::exit(1),
+        ("P-74", ..) if request.text.chunks(1000).any(|part| part == [b'['; 1000]) => {
+            std::process::exit(1)
+        }
         ("P-77", "/apply", "created") if id.contains('/') => return refuse(500),
         _ => {}
     }
@@ -55,14 +72,16 @@ pub(super) fn intercept(rule: &str, request: &mut Request, seen: &mut Seen) -> O
 /// Faults that pass another request on to the provisioner. `body` keeps the original.
 fn rewrite(rule: &str, request: &mut Request, seen: &mut Seen) {
     let mut body = request.body.clone();
-    let is_single_apply = request.path == "/apply" && !request.change.is_null() && request.changes().count() == 1;
+    let is_single_apply =
+        request.path == "/apply" && !request.change.is_null() && request.changes().count() == 1;
     let action = request.change["action"].as_str().filter(|_| is_single_apply).unwrap_or_default();
     match (rule, action) {
         ("P-16", _) if body["applicationId"].as_str().is_some_and(|id| id.len() == 36) => {
             body["applicationId"] = json!("00000000-0000-4000-8000-000000000000");
         }
         ("P-17", _) if request.path == "/inspect" => {
-            let resources = body.get_mut("resources").and_then(Value::as_array_mut).into_iter().flatten();
+            let resources =
+                body.get_mut("resources").and_then(Value::as_array_mut).into_iter().flatten();
             for id in resources.filter_map(|resource| resource.get_mut("id")) {
                 *id = id.as_str().map_or_else(|| id.clone(), |id| json!(id.to_lowercase()));
             }
@@ -77,7 +96,8 @@ fn rewrite(rule: &str, request: &mut Request, seen: &mut Seen) {
             body["changes"] = json!([request.change, other]);
         }
         ("P-29", "updated") if is_failing(&request.change) => {
-            (body["changes"][0]["action"], body["changes"][0]["spec"]) = (json!("removed"), Value::Null);
+            (body["changes"][0]["action"], body["changes"][0]["spec"]) =
+                (json!("removed"), Value::Null);
         }
         _ => {}
     }
@@ -102,11 +122,17 @@ pub(super) fn distort(rule: &str, request: &Request, response: &mut Response, se
             *body = request.outcome("failed").body;
         }
         ("P-11", _, "failed") => body["outcome"] = json!("succeeded"),
-        ("P-35", _, "failed") if count == 1 && is_known(&request.body["resourceType"]) => *status = 500,
+        ("P-35", _, "failed") if count == 1 && is_known(&request.body["resourceType"]) => {
+            *status = 500
+        }
         ("P-51", _, "in_progress") => *status = 202,
         ("P-52", _, "in_progress") => body["results"] = json!([{}]),
-        ("P-54", _, "succeeded") if is_poll(path) && !seen.insert(path.to_owned()) => body["outcome"] = json!("failed"),
-        ("P-55", 200, _) if is_poll(path) => (body["outcome"], body["results"]) = (json!("in_progress"), json!([])),
+        ("P-54", _, "succeeded") if is_poll(path) && !seen.insert(path.to_owned()) => {
+            body["outcome"] = json!("failed")
+        }
+        ("P-55", 200, _) if is_poll(path) => {
+            (body["outcome"], body["results"]) = (json!("in_progress"), json!([]))
+        }
         ("P-56", 404, _) => *body = json!({ "error": "not found" }),
         ("P-57", 202, _) if seen.is_empty() => _ = seen.insert(operation),
         ("P-57", 202, _) => body["operationId"] = json!(seen.first()),
@@ -126,7 +152,9 @@ fn distort_list(rule: &str, request: &Request, results: &mut Vec<Value>) {
         "P-07" | "P-53" if request.path != "/inspect" => results.truncate(2),
         "P-18" if request.path == "/apply" => results.truncate(request.changes().count()),
         "P-17" | "P-81" => {
-            for (result, asked) in results.iter_mut().zip(request.body["resources"].as_array().into_iter().flatten()) {
+            for (result, asked) in
+                results.iter_mut().zip(request.body["resources"].as_array().into_iter().flatten())
+            {
                 result["id"] = asked["id"].clone();
                 if rule == "P-81" && result["state"] == "present" {
                     result["spec"] = asked["spec"].clone();
@@ -153,7 +181,9 @@ fn distort_result(rule: &str, request: &Request, result: &mut Value, seen: &mut 
         ("P-06", "failed") => json!({ "description": "" }),
         ("P-08", _) if request.path == "/plan" => json!({ "id": id.replace("e\u{301}", "é") }),
         ("P-10", "failed") => json!({ "outputs": {} }),
-        ("P-12", "succeeded") => json!({ "outputs": { "path": "/", "key": "https://admin:hunter2@vault.example" } }),
+        ("P-12", "succeeded") => {
+            json!({ "outputs": { "path": "/", "key": "https://admin:hunter2@vault.example" } })
+        }
         ("P-13", "succeeded") => json!({ "outputs": { "path": 7 } }),
         ("P-19", "succeeded") => json!({ "outputs": { "path": id } }),
         ("P-38", "succeeded") => {

@@ -1,6 +1,7 @@
 //! Plants a fault into a provisioner, to test that the conformance kit finds it.
 //!
-//! A layer around the finished service changes requests and responses, so the starter contains no faulty code.
+//! A layer around the finished service changes requests and responses, so the starter contains no
+//! faulty code.
 
 mod faults;
 
@@ -39,16 +40,21 @@ impl Layer {
     async fn handle(self: Arc<Self>, request: http::Request<Body>) -> http::Response<Body> {
         let seen = || self.seen.lock().unwrap_or_else(PoisonError::into_inner);
         let (mut head, body) = request.into_parts();
-        let mut request = Request::new(head.uri.path(), to_bytes(body, MAX_BODY).await.unwrap_or_default());
+        let mut request =
+            Request::new(head.uri.path(), to_bytes(body, MAX_BODY).await.unwrap_or_default());
         if let Some(response) = faults::intercept(self.rule.id, &mut request, &mut seen()) {
             return response.into_http();
         }
         head.uri = request.path.parse().unwrap_or(head.uri);
         head.headers.insert(CONTENT_LENGTH, request.text.len().into());
-        let Ok(correct) = self.service.handle(http::Request::from_parts(head, Body::from(request.text.clone()))).await;
+        let Ok(correct) = self
+            .service
+            .handle(http::Request::from_parts(head, Body::from(request.text.clone())))
+            .await;
         let status = correct.status().as_u16();
         let text = to_bytes(correct.into_body(), MAX_BODY).await.unwrap_or_default();
-        let mut response = Response { status, body: serde_json::from_slice(&text).unwrap_or_default() };
+        let mut response =
+            Response { status, body: serde_json::from_slice(&text).unwrap_or_default() };
         faults::distort(self.rule.id, &request, &mut response, &mut seen());
         response.into_http()
     }
@@ -66,7 +72,8 @@ struct Request {
 impl Request {
     fn new(path: &str, text: Bytes) -> Self {
         let body: Value = serde_json::from_slice(&text).unwrap_or_default();
-        let change = counterpart::decode::<ChangeSet>(&text).map_or(Value::Null, |_| body["changes"][0].clone());
+        let change = counterpart::decode::<ChangeSet>(&text)
+            .map_or(Value::Null, |_| body["changes"][0].clone());
         Self { path: path.to_owned(), text, body, change }
     }
 
@@ -81,7 +88,10 @@ impl Request {
             json!({ "id": id, "environment": environment, "outcome": outcome, "description": "planted", "outputs": null })
         };
         let results: Vec<Value> = self.changes().map(result).collect();
-        Response { status: 200, body: json!({ "outcome": outcome, "description": "planted", "results": results }) }
+        Response {
+            status: 200,
+            body: json!({ "outcome": outcome, "description": "planted", "results": results }),
+        }
     }
 }
 
@@ -100,7 +110,8 @@ impl Response {
         let mut response = http::Response::new(Body::empty());
         *response.status_mut() = StatusCode::from_u16(self.status).unwrap_or_default();
         if !self.body.is_null() {
-            let media_type = if self.status == 400 { "application/problem+json" } else { "application/json" };
+            let media_type =
+                if self.status == 400 { "application/problem+json" } else { "application/json" };
             response.headers_mut().insert(CONTENT_TYPE, HeaderValue::from_static(media_type));
             *response.body_mut() = self.body.to_string().into();
         }

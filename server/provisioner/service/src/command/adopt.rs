@@ -26,7 +26,8 @@ pub(super) struct Flags {
     /// Id of the resource, such as `shop-db`
     #[arg(long, value_name = "ID")]
     id: String,
-    /// Present name of the database, which is renamed [default: the name that the resource's database has]
+    /// Present name of the database, which is renamed [default: the name that the resource's
+    /// database has]
     #[arg(long, value_name = "DATABASE")]
     from: Option<String>,
     #[command(flatten)]
@@ -41,5 +42,8 @@ pub(super) fn run(flags: &Flags) -> CommandResult {
     let target = Target::new(flags.application, Some(&flags.environment), &flags.id);
     let runtime = tokio::runtime::Builder::new_current_thread().enable_all().build()?;
     let name = runtime.block_on(postgres.adopt(&target, flags.from.as_deref()))?;
-    print(&format!("{name} now belongs to {}/{}; removing that resource deletes it\n", flags.environment, flags.id))
+    print(&format!(
+        "{name} now belongs to {}/{}; removing that resource deletes it\n",
+        flags.environment, flags.id
+    ))
 }

@@ -13,18 +13,25 @@ use crate::secrets::Secrets;
 #[derive(Debug, clap::Args)]
 pub(super) struct BackendFlags {
     /// PostgreSQL server for resources of the type `managed-resource/postgres`, such as
-    /// `postgres://admin:password@db.example.com`. The user must be allowed to create databases and roles
+    /// `postgres://admin:password@db.example.com`. The user must be allowed to create databases and
+    /// roles
     #[arg(long, env = "COUNTERPART_POSTGRES_URL", hide_env_values = true, value_name = "URL")]
     postgres: Option<String>,
     /// Folder for generated passwords and keys, one file for each; created if it is missing
-    #[arg(long, env = "COUNTERPART_SECRETS", hide_env_values = true, value_name = "FOLDER", default_value = "secrets")]
+    #[arg(
+        long,
+        env = "COUNTERPART_SECRETS",
+        hide_env_values = true,
+        value_name = "FOLDER",
+        default_value = "secrets"
+    )]
     secrets: PathBuf,
-    /// Address at which you serve that folder, such as `https://vault.example.com/provisioner`. Required for `--postgres`
-    /// and `--module`; without it, directories have no keys
+    /// Address at which you serve that folder, such as `https://vault.example.com/provisioner`.
+    /// Required for `--postgres` and `--module`; without it, directories have no keys
     #[arg(long, env = "COUNTERPART_SECRETS_URL", hide_env_values = true, value_name = "URL")]
     secrets_url: Option<String>,
-    /// Do not log in as the roles of the databases, for a server that only admits the administrator from this machine.
-    /// A changed password is then not noticed
+    /// Do not log in as the roles of the databases, for a server that only admits the administrator
+    /// from this machine. A changed password is then not noticed
     #[arg(long, env = "COUNTERPART_SKIP_LOGIN_CHECK", hide_env_values = true)]
     skip_login_check: bool,
 }
@@ -40,16 +47,20 @@ impl BackendFlags {
         let url = check.take(self.secrets_url.as_deref().map(parse_secrets_url).transpose());
         let address = check.take(self.postgres.as_deref().map(parse_postgres_url).transpose());
         if self.postgres.is_some() && self.secrets_url.is_none() {
-            check.take::<()>(Err("--postgres needs COUNTERPART_SECRETS_URL (--secrets-url)".to_owned()));
+            check.take::<()>(Err(
+                "--postgres needs COUNTERPART_SECRETS_URL (--secrets-url)".to_owned()
+            ));
         }
         let (url, address) = check.finish(url.zip(address))?;
         for warning in address.iter().flat_map(Address::warnings) {
             eprintln!("warning: {warning}");
         }
         let secrets = url.map(|url| Secrets::open(self.secrets.clone(), url)).transpose()?;
-        let login_check = if self.skip_login_check { LoginCheck::Skipped } else { LoginCheck::Made };
-        let postgres =
-            address.zip(secrets.clone()).map(|(address, secrets)| Postgres::new(address, secrets, login_check));
+        let login_check =
+            if self.skip_login_check { LoginCheck::Skipped } else { LoginCheck::Made };
+        let postgres = address
+            .zip(secrets.clone())
+            .map(|(address, secrets)| Postgres::new(address, secrets, login_check));
         Ok(Backend { secrets, postgres })
     }
 }

@@ -64,8 +64,9 @@ pub(super) struct Flags {
 }
 
 fn parse_header(text: &str) -> Result<(String, String), &'static str> {
-    let (name, value) =
-        text.split_once(':').ok_or("expected a name, a colon and a value: `Authorization: Bearer 123`")?;
+    let (name, value) = text
+        .split_once(':')
+        .ok_or("expected a name, a colon and a value: `Authorization: Bearer 123`")?;
     Ok((name.trim().to_owned(), value.trim().to_owned()))
 }
 

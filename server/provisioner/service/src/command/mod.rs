@@ -1,4 +1,5 @@
-//! The commands of `counterpart-provisioner`. The doc comments of flags and commands are the texts of `--help`.
+//! The commands of `counterpart-provisioner`. The doc comments of flags and commands are the texts
+//! of `--help`.
 
 mod adopt;
 mod backend;
@@ -13,7 +14,8 @@ use counterpart_process::command::{CommandResult, exit_code, print};
 use counterpart_process::settings::ConfigFlag;
 use counterpart_provisioner_kit::{RULES, Rule};
 
-/// A provisioner for directories, PostgreSQL databases and OpenTofu modules, and a conformance check for any provisioner
+/// A provisioner for directories, PostgreSQL databases and OpenTofu modules, and a conformance
+/// check for any provisioner
 #[derive(Debug, Parser)]
 #[command(name = "counterpart-provisioner", version, max_term_width = 110)]
 struct CommandLine {
@@ -39,7 +41,8 @@ enum Command {
     },
 }
 
-/// Runs the command of this process. The exit status is 2 for invalid settings and 1 for other errors.
+/// Runs the command of this process. The exit status is 2 for invalid settings and 1 for other
+/// errors.
 pub(crate) fn run() -> ExitCode {
     exit_code(counterpart_provisioner_starter::parse().map_err(Into::into).and_then(run_command))
 }
@@ -50,12 +53,15 @@ fn run_command(CommandLine { config, command }: CommandLine) -> CommandResult {
         Command::Adopt(flags) => adopt::run(&flags),
         Command::Check(flags) => check::run(flags),
         Command::Explain { rule } => {
-            let line = |rule: &Rule| format!("{}  {:6}  {}\n", rule.id, rule.level.as_str(), rule.sentence);
+            let line = |rule: &Rule| {
+                format!("{}  {:6}  {}\n", rule.id, rule.level.as_str(), rule.sentence)
+            };
             print(&rule.map_or_else(|| RULES.iter().map(line).collect(), line))
         }
     }
 }
 
 fn parse_rule(id: &str) -> Result<&'static Rule, &'static str> {
-    Rule::find(id).ok_or("there is no such rule; `counterpart-provisioner explain` lists all of them")
+    Rule::find(id)
+        .ok_or("there is no such rule; `counterpart-provisioner explain` lists all of them")
 }

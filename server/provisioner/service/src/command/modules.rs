@@ -12,14 +12,16 @@ use counterpart_tofu::Tofu;
 use crate::secrets::Secrets;
 use crate::tofu::{Declaration, Instances, Module};
 
-/// As long as an operation may take: the OpenTofu of a killed provisioner first completes the resources that it has begun.
+/// As long as an operation may take: the OpenTofu of a killed provisioner first completes the
+/// resources that it has begun.
 const LOCK_LIMIT: Duration = Duration::from_mins(30);
 
 #[derive(Debug, clap::Args)]
 pub(super) struct ModuleFlags {
-    /// OpenTofu module to serve as a type of resource. Write a table `[[module]]` in the settings file, or the same as
-    /// JSON here: `type`, `folder`, and optionally `kind`, `variables` that users cannot set, and a `name_variable` that
-    /// gets a unique name. Can be repeated. Runs COUNTERPART_TOFU, or else `tofu`
+    /// OpenTofu module to serve as a type of resource. Write a table `[[module]]` in the settings
+    /// file, or the same as JSON here: `type`, `folder`, and optionally `kind`, `variables` that
+    /// users cannot set, and a `name_variable` that gets a unique name. Can be repeated. Runs
+    /// COUNTERPART_TOFU, or else `tofu`
     #[arg(long, value_name = "TABLE")]
     module: Vec<Table>,
     /// Folder for the OpenTofu states of these resources; created if it is missing. Back it up
@@ -28,7 +30,8 @@ pub(super) struct ModuleFlags {
     module_states: PathBuf,
 }
 
-/// A table as JSON. It is parsed later, since the reasons of clap's errors about the settings file are not shown.
+/// A table as JSON. It is parsed later, since the reasons of clap's errors about the settings file
+/// are not shown.
 #[derive(Debug, Clone)]
 struct Table(String);
 
@@ -48,13 +51,19 @@ pub(super) struct Surroundings<'s> {
 }
 
 impl ModuleFlags {
-    pub(super) fn open(&self, surroundings: &Surroundings<'_>) -> Result<Vec<Module>, CommandError> {
+    pub(super) fn open(
+        &self,
+        surroundings: &Surroundings<'_>,
+    ) -> Result<Vec<Module>, CommandError> {
         if self.module.is_empty() {
             return Ok(Vec::new());
         }
         let mut check = SettingsCheck::default();
         let declarations = self.declarations(surroundings, &mut check);
-        let missing = || "--module needs COUNTERPART_SECRETS_URL (--secrets-url), for sensitive outputs".to_owned();
+        let missing = || {
+            "--module needs COUNTERPART_SECRETS_URL (--secrets-url), for sensitive outputs"
+                .to_owned()
+        };
         let secrets = check.take(surroundings.secrets.ok_or_else(missing));
         let tofu = check.take(Tofu::find().map_err(|error| error.to_string()));
         let (secrets, tofu) = check.finish(secrets.zip(tofu))?;
@@ -78,15 +87,22 @@ impl ModuleFlags {
         Ok(check.finish(Some(modules))?)
     }
 
-    fn declarations(&self, surroundings: &Surroundings<'_>, check: &mut SettingsCheck) -> Vec<Declaration> {
+    fn declarations(
+        &self,
+        surroundings: &Surroundings<'_>,
+        check: &mut SettingsCheck,
+    ) -> Vec<Declaration> {
         let base = surroundings.settings_file.and_then(Path::parent).unwrap_or(Path::new(""));
         let mut names = BTreeSet::new();
         let mut parse = |Table(text): &Table| -> Result<Declaration, String> {
             let declaration = Declaration::parse(text, base)?;
             let name = declaration.name.as_str();
-            let is_built_in = declaration.kind == Kind::ManagedResource && surroundings.built_in.contains(&name);
+            let is_built_in =
+                declaration.kind == Kind::ManagedResource && surroundings.built_in.contains(&name);
             if is_built_in || !names.insert(name.to_owned()) {
-                return Err(format!("--module `{name}`: this provisioner already has a type of that name"));
+                return Err(format!(
+                    "--module `{name}`: this provisioner already has a type of that name"
+                ));
             }
             Ok(declaration)
         };

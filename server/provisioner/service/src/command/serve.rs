@@ -25,11 +25,12 @@ pub(super) struct Flags {
     backend: BackendFlags,
     #[command(flatten)]
     modules: ModuleFlags,
-    /// Makes every change set an operation, and each change of a directory take this long [default: 100ms]
+    /// Makes every change set an operation, and each change of a directory take this long [default:
+    /// 100ms]
     #[arg(long, value_name = "DURATION", num_args = 0..=1, require_equals = true, default_missing_value = "100ms")]
     slow: Option<humantime::Duration>,
-    /// Plants the fault that a rule of the conformance kit is about, to test the kit. The rule decides whether
-    /// change sets become operations
+    /// Plants the fault that a rule of the conformance kit is about, to test the kit. The rule
+    /// decides whether change sets become operations
     #[arg(long, value_name = "RULE", value_parser = super::parse_rule)]
     broken: Option<&'static Rule>,
 }
@@ -54,11 +55,20 @@ impl Flags {
             settings_file,
             database: self.server.database(),
             secrets: secrets.as_ref(),
-            built_in: if postgres.is_some() { &[Directory::TYPE, Postgres::TYPE] } else { &[Directory::TYPE] },
+            built_in: if postgres.is_some() {
+                &[Directory::TYPE, Postgres::TYPE]
+            } else {
+                &[Directory::TYPE]
+            },
         })?;
         let is_slow = self.broken.map_or(self.slow.is_some(), Rule::is_about_operations);
-        let pause = if is_slow { self.slow.map_or(Duration::from_millis(100), Into::into) } else { Duration::ZERO };
-        let provisioner = Provisioner::new().with(Directory::open(&self.directories, secrets, pause)?);
+        let pause = if is_slow {
+            self.slow.map_or(Duration::from_millis(100), Into::into)
+        } else {
+            Duration::ZERO
+        };
+        let provisioner =
+            Provisioner::new().with(Directory::open(&self.directories, secrets, pause)?);
         let provisioner = match postgres {
             Some(postgres) => provisioner.with(postgres),
             None => provisioner,

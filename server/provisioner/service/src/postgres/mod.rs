@@ -1,8 +1,10 @@
-//! The type `managed-resource/postgres`: a database on a PostgreSQL server, with a role that owns it.
+//! The type `managed-resource/postgres`: a database on a PostgreSQL server, with a role that owns
+//! it.
 //!
-//! Each call surveys what exists under the name of the resource, refuses what is not ours, and checks everything that could
-//! stop it before it changes anything. The process can be killed between any two statements: each leaves a state that the
-//! next call recognises as ours, and completes.
+//! Each call surveys what exists under the name of the resource, refuses what is not ours, and
+//! checks everything that could stop it before it changes anything. The process can be killed
+//! between any two statements: each leaves a state that the next call recognises as ours, and
+//! completes.
 
 mod adoption;
 mod damage;
@@ -33,14 +35,16 @@ pub(crate) struct Postgres {
     login_check: LoginCheck,
 }
 
-/// Controls whether inspections log in as the role of a database. Only superusers could read its password instead.
+/// Controls whether inspections log in as the role of a database. Only superusers could read its
+/// password instead.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
 pub(crate) enum LoginCheck {
     Made,
     Skipped,
 }
 
-/// `flavor` and `storage-gb` are advisory: databases of one server share its size. They cannot be read back.
+/// `flavor` and `storage-gb` are advisory: databases of one server share its size. They cannot be
+/// read back.
 #[derive(Debug, Serialize, Deserialize)]
 #[serde(rename_all = "kebab-case")]
 pub(crate) struct Settings {
@@ -68,9 +72,15 @@ impl Postgres {
     }
 
     /// The site of a resource, if it can be given these settings.
-    async fn check<'p>(&'p self, target: &'p Target, settings: &Settings) -> Result<Site<'p>, Failure> {
+    async fn check<'p>(
+        &'p self,
+        target: &'p Target,
+        settings: &Settings,
+    ) -> Result<Site<'p>, Failure> {
         if settings.multi_az == Some(true) {
-            return Err(Failure::new("`multi-az` must be false: all databases are on a single server"));
+            return Err(Failure::new(
+                "`multi-az` must be false: all databases are on a single server",
+            ));
         }
         if settings.connection_limit.is_some_and(|limit| limit < NO_LIMIT) {
             return Err(Failure::new("`connection-limit` must be 0 or more, or -1 for no limit"));
@@ -78,7 +88,9 @@ impl Postgres {
         let site = Site::ours(self, target).await?;
         let version = site.survey.version;
         if settings.version != version.to_string() {
-            return Err(Failure::new(format!("`version` must be {version}, which is the version of the server")));
+            return Err(Failure::new(format!(
+                "`version` must be {version}, which is the version of the server"
+            )));
         }
         site.check_repair()?;
         site.check_password_file()?;
@@ -97,20 +109,34 @@ impl Resource for Postgres {
         self.check(target, settings).await.map(drop)
     }
 
-    async fn describe_apply(&self, target: &Target, settings: &Settings) -> Result<Option<String>, Failure> {
+    async fn describe_apply(
+        &self,
+        target: &Target,
+        settings: &Settings,
+    ) -> Result<Option<String>, Failure> {
         let site = Site::ours(self, target).await?;
         if site.survey.database.is_some() {
             let is_closed = settings.connection_limit == Some(0);
-            return Ok(is_closed.then(|| "with the limit 0, the application cannot connect".to_owned()));
+            return Ok(
+                is_closed.then(|| "with the limit 0, the application cannot connect".to_owned())
+            );
         }
         let history = match (&site.password, &site.survey.role) {
             (Stored::Missing, _) => "",
-            (_, Some(_)) => ". Its role exists already: it was dropped or renamed, or its creation was interrupted",
+            (_, Some(_)) => {
+                ". Its role exists already: it was dropped or renamed, or its creation was \
+                 interrupted"
+            }
             (_, None) => {
-                ". It has existed before, since its password file is there: it was dropped, or it is on another server"
+                ". It has existed before, since its password file is there: it was dropped, or it \
+                 is on another server"
             }
         };
-        Ok(Some(format!("an empty database on {}:{}{history}", self.server.host(), self.server.port())))
+        Ok(Some(format!(
+            "an empty database on {}:{}{history}",
+            self.server.host(),
+            self.server.port()
+        )))
     }
 
     async fn plan_removal(&self, target: &Target) -> Result<Option<String>, Failure> {
@@ -150,7 +176,11 @@ impl Resource for Postgres {
         }))
     }
 
-    async fn damage(&self, target: &Target, compared: &BTreeSet<String>) -> Result<Vec<String>, Failure> {
+    async fn damage(
+        &self,
+        target: &Target,
+        compared: &BTreeSet<String>,
+    ) -> Result<Vec<String>, Failure> {
         let site = Site::ours(self, target).await?;
         let mut damage = site.damage().await?;
         if !compared.contains("connection-limit") {

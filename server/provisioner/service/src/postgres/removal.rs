@@ -6,7 +6,8 @@ use super::server::{identifier, literal};
 use super::site::Site;
 
 impl Site<'_> {
-    /// The role can only be dropped after the database, so its obstacles would otherwise show when the data is gone.
+    /// The role can only be dropped after the database, so its obstacles would otherwise show when
+    /// the data is gone.
     pub(super) async fn check_removal(&self) -> Result<(), Failure> {
         if self.is_empty() {
             return Ok(());
@@ -17,18 +18,23 @@ impl Site<'_> {
         if obstacles.is_empty() {
             return Ok(());
         }
-        Err(Failure::new(format!("{} cannot be removed, and stays as it is: {}", self.name, obstacles.join("; "))))
+        Err(Failure::new(format!(
+            "{} cannot be removed, and stays as it is: {}",
+            self.name,
+            obstacles.join("; ")
+        )))
     }
 
     pub(super) fn describe_removal(&self) -> Option<String> {
         let name = &self.name;
         match (&self.survey.database, &self.survey.role) {
             (Some(_), _) => Some(format!(
-                "the database {name} and all its data are deleted, with its role and password; its connections are ended"
+                "the database {name} and all its data are deleted, with its role and password; \
+                 its connections are ended"
             )),
-            (None, Some(_)) => {
-                Some(format!("its database is gone already; the role {name} and its password are deleted"))
-            }
+            (None, Some(_)) => Some(format!(
+                "its database is gone already; the role {name} and its password are deleted"
+            )),
             (None, None) => None,
         }
     }
@@ -39,11 +45,18 @@ impl Site<'_> {
         if self.is_empty() {
             return Ok(());
         }
-        let (server, secrets, name) = (&self.postgres.server, &self.postgres.secrets, identifier(&self.name));
+        let (server, secrets, name) =
+            (&self.postgres.server, &self.postgres.secrets, identifier(&self.name));
         secrets.check_removable(&self.secret_name()).await?;
         self.mark_role().await?;
         if let Some(owner) = self.other_owner().filter(|owner| !owner.is_inherited) {
-            server.execute(&self.survey.acting_for(owner, &format!("ALTER DATABASE {name} OWNER TO {name}"))).await?;
+            server
+                .execute(
+                    &self
+                        .survey
+                        .acting_for(owner, &format!("ALTER DATABASE {name} OWNER TO {name}")),
+                )
+                .await?;
         }
         if self.survey.database.is_some() {
             self.drop_database().await?;
@@ -56,10 +69,13 @@ impl Site<'_> {
 
     async fn drop_database(&self) -> Result<(), Failure> {
         let (server, name) = (&self.postgres.server, identifier(&self.name));
-        let Err(failure) = server.execute(&format!("DROP DATABASE IF EXISTS {name} WITH (FORCE)")).await else {
+        let Err(failure) =
+            server.execute(&format!("DROP DATABASE IF EXISTS {name} WITH (FORCE)")).await
+        else {
             return Ok(());
         };
-        // `FORCE` needs `pg_signal_backend` to end autovacuum, which the plain statement ends without.
+        // `FORCE` needs `pg_signal_backend` to end autovacuum, which the plain statement ends
+        // without.
         server.execute(&format!("DROP DATABASE IF EXISTS {name}")).await.map_err(|_| failure)
     }
 

@@ -17,22 +17,28 @@ impl Site<'_> {
         self.check_rights()?;
         let administrator = &self.survey.administrator;
         // Changing the owner takes the same right.
-        if (self.survey.database.is_none() || self.other_owner().is_some()) && !administrator.creates_databases {
+        if (self.survey.database.is_none() || self.other_owner().is_some())
+            && !administrator.creates_databases
+        {
             let user = identifier(&administrator.name);
-            let reason = format!("the administrator {user} may not create databases; run `ALTER ROLE {user} CREATEDB`");
+            let reason = format!(
+                "the administrator {user} may not create databases; run `ALTER ROLE {user} \
+                 CREATEDB`"
+            );
             return Err(Failure::new(reason));
         }
         Ok(())
     }
 
-    /// The order matters: until it is marked, a new database is only recognised by its owner and the password file.
+    /// The order matters: until it is marked, a new database is only recognised by its owner and
+    /// the password file.
     pub(super) async fn repair(&self, limit: i32) -> Result<(), Failure> {
         self.mark_role().await?;
         self.admit_role().await?;
         let (server, name) = (&self.postgres.server, identifier(&self.name));
         if self.survey.database.is_none() {
-            // Other applications can change `template1`, and block it by connecting. The database stays closed until the
-            // privileges of `PUBLIC` are revoked.
+            // Other applications can change `template1`, and block it by connecting. The database
+            // stays closed until the privileges of `PUBLIC` are revoked.
             let options = "TEMPLATE template0 ALLOW_CONNECTIONS false";
             server.execute(&format!("CREATE DATABASE {name} OWNER {name} {options}")).await?;
         }
@@ -51,7 +57,8 @@ impl Site<'_> {
         self.verify().await
     }
 
-    /// Creates the role unless it exists, marks it, and gives the administrator its privileges, in one transaction.
+    /// Creates the role unless it exists, marks it, and gives the administrator its privileges, in
+    /// one transaction.
     pub(super) async fn mark_role(&self) -> Result<(), Failure> {
         let (name, role) = (identifier(&self.name), self.survey.role.as_ref());
         let comment = with_mark(role.map_or("", |role| &role.comment), &self.name, None);
@@ -60,10 +67,14 @@ impl Site<'_> {
             Some(format!("COMMENT ON ROLE {name} IS {}", literal(&comment))),
             role.is_none_or(|role| !role.is_inherited).then(|| self.survey.join(&self.name)),
         ];
-        self.postgres.server.execute(&statements.into_iter().flatten().collect::<Vec<_>>().join("; ")).await
+        self.postgres
+            .server
+            .execute(&statements.into_iter().flatten().collect::<Vec<_>>().join("; "))
+            .await
     }
 
-    /// Lets the role log in with the stored password. Limits that do not lock it out are left to the operator.
+    /// Lets the role log in with the stored password. Limits that do not lock it out are left to
+    /// the operator.
     async fn admit_role(&self) -> Result<(), Failure> {
         let password = self.postgres.secrets.get_or_create(&self.secret_name()).await?;
         let (name, verifier) = (identifier(&self.name), literal(&scram_verifier(&password)?));
@@ -77,8 +88,8 @@ impl Site<'_> {
         self.postgres.server.execute(&statement).await
     }
 
-    /// Gives the role the database, and what `holders` own in it. Before a role can be dropped, its tables are given to
-    /// another, so owning the database would not let the application read them.
+    /// Gives the role the database, and what `holders` own in it. Before a role can be dropped, its
+    /// tables are given to another, so owning the database would not let the application read them.
     pub(super) async fn take_over(&self, owner: &Role, holders: &[&str]) -> Result<(), Failure> {
         let (server, name) = (&self.postgres.server, identifier(&self.name));
         let open = format!(
@@ -87,8 +98,8 @@ impl Site<'_> {
              ALTER DATABASE {name} ALLOW_CONNECTIONS true CONNECTION LIMIT -1"
         );
         server.execute(&self.survey.acting_for(owner, &open)).await?;
-        // The new owner and the objects are one transaction, so that the next call still knows the old owner. Users of the
-        // database can define functions and set its search path.
+        // The new owner and the objects are one transaction, so that the next call still knows the
+        // old owner. Users of the database can define functions and set its search path.
         let holders = literal(&serde_json::to_string(holders)?);
         let transfer = format!(
             "SET LOCAL search_path = pg_catalog, pg_temp;
@@ -106,6 +117,10 @@ impl Site<'_> {
         if damage.is_empty() {
             return Ok(());
         }
-        Err(Failure::new(format!("the administrator cannot repair this in {}: {}", self.name, damage.join("; "))))
+        Err(Failure::new(format!(
+            "the administrator cannot repair this in {}: {}",
+            self.name,
+            damage.join("; ")
+        )))
     }
 }

@@ -1,7 +1,7 @@
 //! Runs statements as the administrator.
 //!
-//! A pooler may send each query to another session. So nothing is prepared, no query depends on the session of another, and
-//! values are quoted. The statements of one query form a transaction.
+//! A pooler may send each query to another session. So nothing is prepared, no query depends on the
+//! session of another, and values are quoted. The statements of one query form a transaction.
 
 use std::sync::{Mutex, MutexGuard, PoisonError};
 
@@ -18,13 +18,15 @@ const MOST_IDLE: usize = 8;
 #[derive(Debug)]
 pub(super) struct Server {
     address: Address,
-    /// Not a pool of sqlx, which retries a refused connection until its timeout, and then reports no reason.
+    /// Not a pool of sqlx, which retries a refused connection until its timeout, and then reports
+    /// no reason.
     idle: Mutex<Vec<PgConnection>>,
 }
 
 /// The result of an attempt to log in.
 pub(super) enum Login<T> {
-    /// The password is right. The result of the query is missing if the connection was refused afterwards.
+    /// The password is right. The result of the query is missing if the connection was refused
+    /// afterwards.
     Authenticated(Option<T>),
     WrongPassword,
     /// The password was not checked, or the query has failed, for this reason.
@@ -63,10 +65,16 @@ impl Server {
         result.map(drop).map_err(|error| failure(&error))
     }
 
-    /// Connects as the application does: with its role, to the database of the same name. Then runs a query as
-    /// [`Self::fetch`] does.
-    pub(super) async fn log_in<T: DeserializeOwned>(&self, name: &str, password: &str, sql: &str) -> Login<T> {
-        let options = self.address.options().clone().username(name).password(password).database(name);
+    /// Connects as the application does: with its role, to the database of the same name. Then runs
+    /// a query as [`Self::fetch`] does.
+    pub(super) async fn log_in<T: DeserializeOwned>(
+        &self,
+        name: &str,
+        password: &str,
+        sql: &str,
+    ) -> Login<T> {
+        let options =
+            self.address.options().clone().username(name).password(password).database(name);
         let mut connection = match self.connect(options).await {
             Ok(connection) => connection,
             Err(error) => return refused_login(&error),
@@ -124,13 +132,15 @@ pub(super) fn literal(text: &str) -> String {
 /// What a refused connection tells about the password.
 fn refused_login<T>(error: &sqlx::Error) -> Login<T> {
     let reason = explain(error);
-    let refusal = error.as_database_error().and_then(|error| error.try_downcast_ref::<PgDatabaseError>());
+    let refusal =
+        error.as_database_error().and_then(|error| error.try_downcast_ref::<PgDatabaseError>());
     match refusal.map(|refusal| (refusal.code(), refusal.routine())) {
         Some(("28P01", _)) => Login::WrongPassword,
         // PgBouncer has one code for all errors.
         Some(("08P01", _)) if reason.contains("authentication failed") => Login::WrongPassword,
-        // The server checks these after the password: no such database, and the connection limits of database and role.
-        // A full server has the same code before the password. Messages are translated, so the routine tells them apart.
+        // The server checks these after the password: no such database, and the connection limits
+        // of database and role. A full server has the same code before the password. Messages are
+        // translated, so the routine tells them apart.
         Some(("3D000", _) | ("53300", Some("CheckMyDatabase" | "InitializeSessionUserId"))) => {
             Login::Authenticated(None)
         }
@@ -139,7 +149,8 @@ fn refused_login<T>(error: &sqlx::Error) -> Login<T> {
 }
 
 fn parse_json<T: DeserializeOwned>(rows: &[PgRow]) -> Result<T, Failure> {
-    let row = rows.first().ok_or_else(|| Failure::new("the PostgreSQL server returned no result"))?;
+    let row =
+        rows.first().ok_or_else(|| Failure::new("the PostgreSQL server returned no result"))?;
     Ok(serde_json::from_str(row.try_get(0).map_err(|error| failure(&error))?)?)
 }
 

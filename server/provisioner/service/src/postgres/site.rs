@@ -30,7 +30,8 @@ impl<'p> Site<'p> {
             return Ok(site);
         };
         Err(Failure::new(format!(
-            "the {foreign} {} exists, but this provisioner has not created it, and leaves it alone; to hand it over, run {}",
+            "the {foreign} {} exists, but this provisioner has not created it, and leaves it \
+             alone; to hand it over, run {}",
             site.name,
             site.adopt_command()
         )))
@@ -51,7 +52,11 @@ impl<'p> Site<'p> {
 
     /// The owner of the database, unless that is the role of the resource.
     pub(super) fn other_owner(&self) -> Option<&Role> {
-        self.survey.database.as_ref().map(|database| &database.owner).filter(|owner| owner.name != self.name)
+        self.survey
+            .database
+            .as_ref()
+            .map(|database| &database.owner)
+            .filter(|owner| owner.name != self.name)
     }
 
     pub(super) fn check_valid(&self) -> Result<(), Failure> {
@@ -59,21 +64,26 @@ impl<'p> Site<'p> {
             return Ok(());
         }
         Err(Failure::new(format!(
-            "the database {} is invalid, because `DROP DATABASE` was interrupted; run that statement again",
+            "the database {} is invalid, because `DROP DATABASE` was interrupted; run that \
+             statement again",
             self.name
         )))
     }
 
-    /// A new password would lock the application out, and the usual cause is only a wrong `--secrets`.
+    /// A new password would lock the application out, and the usual cause is only a wrong
+    /// `--secrets`.
     ///
-    /// An interrupted creation or removal leaves a role without the file, but without a database and a login too.
+    /// An interrupted creation or removal leaves a role without the file, but without a database
+    /// and a login too.
     pub(super) fn check_password_file(&self) -> Result<(), Failure> {
-        let is_in_use = self.survey.database.is_some() || self.survey.role.as_ref().is_some_and(|role| role.can_log_in);
+        let is_in_use = self.survey.database.is_some()
+            || self.survey.role.as_ref().is_some_and(|role| role.can_log_in);
         if self.has_password_file() || !is_in_use {
             return Ok(());
         }
         Err(Failure::new(format!(
-            "the password file is missing; correct `--secrets`, or write the former or a new password into `{}`",
+            "the password file is missing; correct `--secrets`, or write the former or a new \
+             password into `{}`",
             self.postgres.secrets.path(&self.secret_name()).display()
         )))
     }
@@ -85,30 +95,43 @@ impl<'p> Site<'p> {
         let missing = if !administrator.creates_roles {
             format!("may not create roles; run `ALTER ROLE {user} CREATEROLE`")
         } else if !administrator.inherits {
-            format!("does not inherit the privileges of the roles that it creates; run `ALTER ROLE {user} INHERIT`")
+            format!(
+                "does not inherit the privileges of the roles that it creates; run `ALTER ROLE \
+                 {user} INHERIT`"
+            )
         } else if role.as_ref().is_some_and(|role| !role.is_manageable && role.is_superuser) {
-            format!("may not change the role {name}, a superuser; run `ALTER ROLE {} NOSUPERUSER`", identifier(name))
+            format!(
+                "may not change the role {name}, a superuser; run `ALTER ROLE {} NOSUPERUSER`",
+                identifier(name)
+            )
         } else if role.as_ref().is_some_and(|role| !role.is_manageable) {
             let grant = format!("GRANT {} TO {user} WITH ADMIN OPTION", identifier(name));
             format!("may not change the role {name}; run `{grant}`")
-        } else if let Some(owner) = self.other_owner().filter(|owner| !owner.is_inherited && !owner.is_manageable) {
+        } else if let Some(owner) =
+            self.other_owner().filter(|owner| !owner.is_inherited && !owner.is_manageable)
+        {
             let (owner, command) = (identifier(&owner.name), self.adopt_command());
-            format!("cannot act for {owner}, who owns the database {name}; with the URL of a superuser, run {command}")
+            format!(
+                "cannot act for {owner}, who owns the database {name}; with the URL of a \
+                 superuser, run {command}"
+            )
         } else {
             return Ok(());
         };
         Err(Failure::new(format!("the administrator {user} {missing}")))
     }
 
-    /// `CREATE DATABASE` cannot set a comment, and earlier versions set none. In both cases, the role and the password file
-    /// were there before the database.
+    /// `CREATE DATABASE` cannot set a comment, and earlier versions set none. In both cases, the
+    /// role and the password file were there before the database.
     fn is_database_ours(&self) -> bool {
         self.survey.database.as_ref().is_none_or(|database| {
-            is_marked(&database.comment, &self.name) || (database.owner.name == self.name && self.has_password_file())
+            is_marked(&database.comment, &self.name)
+                || (database.owner.name == self.name && self.has_password_file())
         })
     }
 
-    /// Roles are marked as they are created, except by earlier versions. Requires that the database is ours.
+    /// Roles are marked as they are created, except by earlier versions. Requires that the database
+    /// is ours.
     async fn is_role_ours(&self) -> bool {
         let Some(role) = &self.survey.role else { return true };
         if is_marked(&role.comment, &self.name) {
@@ -127,7 +150,10 @@ impl<'p> Site<'p> {
     pub(super) fn adopt_command(&self) -> String {
         let (application, id) = (self.target.application(), shell_word(self.target.id()));
         let environment = shell_word(self.target.environment().unwrap_or_default());
-        format!("`counterpart-provisioner adopt --application={application} --environment={environment} --id={id}`")
+        format!(
+            "`counterpart-provisioner adopt --application={application} \
+             --environment={environment} --id={id}`"
+        )
     }
 }
 

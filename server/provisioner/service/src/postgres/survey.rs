@@ -51,7 +51,8 @@ pub(super) struct Database {
     /// Whether it is a template, or a database that administrators connect to.
     pub(super) is_system: bool,
     pub(super) owner_has_privileges: bool,
-    /// Whether a setting of the database, or of the role of the same name, makes the transactions of that role read-only.
+    /// Whether a setting of the database, or of the role of the same name, makes the transactions
+    /// of that role read-only.
     pub(super) is_read_only: bool,
 }
 
@@ -67,12 +68,17 @@ impl Survey {
         format!("GRANT {} TO CURRENT_USER{options}", identifier(role))
     }
 
-    /// Makes statements run with the privileges of a role. A membership for that purpose ends within their transaction.
+    /// Makes statements run with the privileges of a role. A membership for that purpose ends
+    /// within their transaction.
     pub(super) fn acting_for(&self, role: &Role, statements: &str) -> String {
         if role.is_inherited {
             return statements.to_owned();
         }
-        format!("{}; {statements}; REVOKE {} FROM CURRENT_USER", self.join(&role.name), identifier(&role.name))
+        format!(
+            "{}; {statements}; REVOKE {} FROM CURRENT_USER",
+            self.join(&role.name),
+            identifier(&role.name)
+        )
     }
 }
 

@@ -33,7 +33,8 @@ struct Table {
 }
 
 impl Declaration {
-    /// Reads the table as JSON. A relative folder that is not in the working directory is looked up in `base`.
+    /// Reads the table as JSON. A relative folder that is not in the working directory is looked up
+    /// in `base`.
     pub(crate) fn parse(text: &str, base: &Path) -> Result<Self, String> {
         let value = serde_json::from_str(text).ok().filter(Value::is_object);
         let value = value.ok_or("--module: expected a table with `type` and `folder`")?;
@@ -44,7 +45,8 @@ impl Declaration {
             return Err(invalid("`type` must be 1 to 64 ASCII letters, digits, `-` and `_`"));
         }
         let kind = kind.map_or(Some(Kind::ManagedResource), |kind| kind.parse().ok());
-        let kind = kind.ok_or_else(|| invalid(&format!("`kind` must be one of {}", Kind::NAMES.join(", "))))?;
+        let kind = kind
+            .ok_or_else(|| invalid(&format!("`kind` must be one of {}", Kind::NAMES.join(", "))))?;
         let variables = match variables {
             None => Variables::new(),
             Some(Value::Object(variables)) => variables,
@@ -54,7 +56,8 @@ impl Declaration {
             return Err(invalid("`variables` must not set the variable in `name_variable`"));
         }
         let found = [folder.clone(), base.join(&folder)].into_iter().find(|path| path.is_dir());
-        let folder = found.ok_or_else(|| invalid(&format!("there is no folder `{}`", folder.display())))?;
+        let folder =
+            found.ok_or_else(|| invalid(&format!("there is no folder `{}`", folder.display())))?;
         Ok(Self { kind, name, folder, name_variable, variables })
     }
 
@@ -64,11 +67,18 @@ impl Declaration {
     }
 
     /// Adds the operator's values to the settings of a user.
-    pub(super) fn complete(&self, target: &Target, mut settings: Variables) -> Result<Variables, Failure> {
-        let fixed: Vec<&str> = settings.keys().map(String::as_str).filter(|name| self.fixes(name)).collect();
+    pub(super) fn complete(
+        &self,
+        target: &Target,
+        mut settings: Variables,
+    ) -> Result<Variables, Failure> {
+        let fixed: Vec<&str> =
+            settings.keys().map(String::as_str).filter(|name| self.fixes(name)).collect();
         if !fixed.is_empty() {
             let fixed = fixed.join("`, `");
-            return Err(Failure::new(format!("the provisioner sets `{fixed}` itself; remove that from the settings")));
+            return Err(Failure::new(format!(
+                "the provisioner sets `{fixed}` itself; remove that from the settings"
+            )));
         }
         settings.extend(self.fixed(&target.safe_name()));
         Ok(settings)
@@ -84,6 +94,9 @@ impl Declaration {
 
 impl fmt::Debug for Declaration {
     fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
-        f.debug_struct("Declaration").field("name", &self.name).field("folder", &self.folder).finish_non_exhaustive()
+        f.debug_struct("Declaration")
+            .field("name", &self.name)
+            .field("folder", &self.folder)
+            .finish_non_exhaustive()
     }
 }

@@ -1,7 +1,8 @@
 //! Where the resources of a module have their states.
 //!
-//! Each resource with a state also has an empty file in a register, which is in another place. Without it, a lost state
-//! would look like a resource that never existed: an apply would make it anew, and a removal would leave it behind.
+//! Each resource with a state also has an empty file in a register, which is in another place.
+//! Without it, a lost state would look like a resource that never existed: an apply would make it
+//! anew, and a removal would leave it behind.
 
 use std::fs::DirBuilder;
 use std::io::ErrorKind;
@@ -38,12 +39,17 @@ impl Instances {
         Ok(Self { states, register })
     }
 
-    /// Without the folder, for example because a disk is not mounted, it is unknown which resources exist.
+    /// Without the folder, for example because a disk is not mounted, it is unknown which resources
+    /// exist.
     pub(super) async fn check_folder(&self) -> Result<(), Failure> {
-        fs::metadata(&self.states).await.map(drop).map_err(|error| Failure::in_file(&self.states, &error))
+        fs::metadata(&self.states)
+            .await
+            .map(drop)
+            .map_err(|error| Failure::in_file(&self.states, &error))
     }
 
-    /// The workspace for plans of new resources, so that those that are never applied leave nothing behind.
+    /// The workspace for plans of new resources, so that those that are never applied leave nothing
+    /// behind.
     pub(super) fn scratch(&self) -> PathBuf {
         self.states.join("plans")
     }
@@ -52,21 +58,30 @@ impl Instances {
     pub(super) async fn find(&self, target: &Target) -> Result<Instance, Failure> {
         self.check_folder().await?;
         let name = target.safe_name();
-        let mut instance = Instance { folder: self.states.join(&name), entry: self.register.join(&name), state: None };
+        let mut instance = Instance {
+            folder: self.states.join(&name),
+            entry: self.register.join(&name),
+            state: None,
+        };
         // In this order, a first apply that ends in between does not look like a loss.
         let is_registered = exists(&instance.entry).await?;
         instance.state = State::read(&instance.workspace())?;
         if is_registered && instance.state.is_none() {
             let (folder, entry) = (instance.folder.display(), instance.entry.display());
             return Err(Failure::new(format!(
-                "its OpenTofu state is missing; restore `{folder}`, or delete `{entry}` to give up what it has created"
+                "its OpenTofu state is missing; restore `{folder}`, or delete `{entry}` to give \
+                 up what it has created"
             )));
         }
         Ok(instance)
     }
 
     /// Also fails for an update without a state, in case the register was lost with it.
-    pub(super) async fn find_for(&self, target: &Target, action: Action) -> Result<Instance, Failure> {
+    pub(super) async fn find_for(
+        &self,
+        target: &Target,
+        action: Action,
+    ) -> Result<Instance, Failure> {
         let instance = self.find(target).await?;
         if action == Action::Updated && instance.state.is_none() {
             let folder = instance.folder.display();
@@ -84,7 +99,9 @@ impl Instance {
     }
 
     pub(super) fn is_empty(&self) -> bool {
-        self.state.as_ref().is_none_or(|state| state.resources().is_empty() && state.outputs().is_empty())
+        self.state
+            .as_ref()
+            .is_none_or(|state| state.resources().is_empty() && state.outputs().is_empty())
     }
 
     pub(super) async fn has_folder(&self) -> Result<bool, Failure> {
@@ -106,7 +123,9 @@ impl Instance {
         {
             return Err(Failure::in_file(&self.entry, &error));
         }
-        fs::remove_dir_all(&self.folder).await.map_err(|error| Failure::in_file(&self.folder, &error))
+        fs::remove_dir_all(&self.folder)
+            .await
+            .map_err(|error| Failure::in_file(&self.folder, &error))
     }
 }
 

@@ -1,7 +1,9 @@
-//! Types of resources that are OpenTofu modules. Settings are the variables of the module, and outputs are its outputs.
+//! Types of resources that are OpenTofu modules. Settings are the variables of the module, and
+//! outputs are its outputs.
 //!
-//! The API has no id that leads from a plan to its apply. So a plan records which of its steps put data at risk, and an
-//! apply plans again, compares the risks with that record, and has OpenTofu apply exactly this second plan.
+//! The API has no id that leads from a plan to its apply. So a plan records which of its steps put
+//! data at risk, and an apply plans again, compares the risks with that record, and has OpenTofu
+//! apply exactly this second plan.
 
 mod declaration;
 mod instance;
@@ -40,11 +42,17 @@ impl DynamicResource for Module {
         &self.declaration.name
     }
 
-    async fn plan(&self, target: &Target, action: Action, settings: Variables) -> Result<Planned, Failure> {
+    async fn plan(
+        &self,
+        target: &Target,
+        action: Action,
+        settings: Variables,
+    ) -> Result<Planned, Failure> {
         let variables = self.declaration.complete(target, settings)?;
         let instance = self.instances.find_for(target, action).await?;
         if instance.state.is_none() {
-            let mut workspace = self.tofu.open(&self.declaration.folder, &self.instances.scratch()).await?;
+            let mut workspace =
+                self.tofu.open(&self.declaration.folder, &self.instances.scratch()).await?;
             return Ok(Review::new(&workspace.plan(&variables).await?, action).planned());
         }
         let mut workspace = self.open(&instance, target).await?;
@@ -58,9 +66,11 @@ impl DynamicResource for Module {
 
     async fn sensitive_settings(&self) -> Result<Vec<String>, Failure> {
         self.instances.check_folder().await?;
-        let mut workspace = self.tofu.open(&self.declaration.folder, &self.instances.scratch()).await?;
+        let mut workspace =
+            self.tofu.open(&self.declaration.folder, &self.instances.scratch()).await?;
         let declared = workspace.variables().await?.into_iter();
-        let sensitive = declared.filter(|variable| variable.sensitive && !self.declaration.fixes(&variable.name));
+        let sensitive = declared
+            .filter(|variable| variable.sensitive && !self.declaration.fixes(&variable.name));
         Ok(sensitive.map(|variable| variable.name).collect())
     }
 
@@ -71,10 +81,18 @@ impl DynamicResource for Module {
         }
         let mut workspace = self.open(&instance, target).await?;
         let variables = self.last_variables(&mut workspace, target).await?;
-        Ok(Some(format!("{}; all their data is deleted", workspace.plan_destroy(&variables).await?.summary())))
+        Ok(Some(format!(
+            "{}; all their data is deleted",
+            workspace.plan_destroy(&variables).await?.summary()
+        )))
     }
 
-    async fn apply(&self, target: &Target, action: Action, settings: Variables) -> Result<Map<String, Value>, Failure> {
+    async fn apply(
+        &self,
+        target: &Target,
+        action: Action,
+        settings: Variables,
+    ) -> Result<Map<String, Value>, Failure> {
         let variables = self.declaration.complete(target, settings)?;
         let instance = self.instances.find_for(target, action).await?;
         let mut workspace = self.open(&instance, target).await?;
@@ -97,10 +115,12 @@ impl DynamicResource for Module {
         if !instance.has_folder().await? {
             return Ok(());
         }
-        // This waits for the OpenTofu of a killed provisioner, which may only now write the first state.
+        // This waits for the OpenTofu of a killed provisioner, which may only now write the first
+        // state.
         let mut workspace = self.open(&instance, target).await?;
         let variables = self.last_variables(&mut workspace, target).await?;
-        // Even without a state: it fails if a killed OpenTofu has left resources that it did not record.
+        // Even without a state: it fails if a killed OpenTofu has left resources that it did not
+        // record.
         workspace.destroy(&variables).await?;
         for name in Record::read(&instance).await?.secrets {
             self.secrets.remove(&name).await?;
@@ -115,16 +135,20 @@ impl DynamicResource for Module {
         }
         let mut workspace = self.open(&instance, target).await?;
         let mut variables = self.last_variables(&mut workspace, target).await?;
-        // Unlike a mere refresh, a plan tells the drift that matters from attributes that the module leaves open.
+        // Unlike a mere refresh, a plan tells the drift that matters from attributes that the
+        // module leaves open.
         let plan = workspace.plan(&variables).await?;
         if plan.changes().is_empty() {
             let declared = workspace.variables().await?;
-            let is_public = |name: &str| declared.iter().any(|variable| variable.name == name && !variable.sensitive);
+            let is_public = |name: &str| {
+                declared.iter().any(|variable| variable.name == name && !variable.sensitive)
+            };
             variables.retain(|name, _| is_public(name) && !self.declaration.fixes(name));
             return Ok(Some(Inspected::new(variables, Vec::new())));
         }
         // No variable can be read from a resource, so it is unknown which of them still hold.
-        Ok((!plan.resources().is_empty()).then(|| Inspected::new(Map::new(), review::damage(&plan))))
+        Ok((!plan.resources().is_empty())
+            .then(|| Inspected::new(Map::new(), review::damage(&plan))))
     }
 
     async fn check_ready(&self) -> Result<(), Failure> {
@@ -135,15 +159,24 @@ impl DynamicResource for Module {
 impl Module {
     /// Compares the operator's values with the module's variables, which needs no network.
     ///
-    /// Any other failure is left to the plans, so that one broken or busy module does not stop the other types.
+    /// Any other failure is left to the plans, so that one broken or busy module does not stop the
+    /// other types.
     pub(crate) async fn check_declaration(&self) -> Result<(), String> {
         let Declaration { name, folder, .. } = &self.declaration;
         let tofu = self.tofu.clone().wait_for_lock(Duration::ZERO);
-        let Ok(mut workspace) = tofu.open(folder, &self.instances.scratch()).await else { return Ok(()) };
+        let Ok(mut workspace) = tofu.open(folder, &self.instances.scratch()).await else {
+            return Ok(());
+        };
         let fixed = self.declaration.fixed("name");
-        let Err(Error::Settings(mut problems)) = workspace.check(&fixed).await else { return Ok(()) };
+        let Err(Error::Settings(mut problems)) = workspace.check(&fixed).await else {
+            return Ok(());
+        };
         problems.retain(|problem| fixed.contains_key(&problem.variable));
-        if problems.is_empty() { Ok(()) } else { Err(format!("--module `{name}`: {}", Error::Settings(problems))) }
+        if problems.is_empty() {
+            Ok(())
+        } else {
+            Err(format!("--module `{name}`: {}", Error::Settings(problems)))
+        }
     }
 
     /// Locks the resource until the workspace is dropped, and reports the progress of OpenTofu.
@@ -160,17 +193,23 @@ impl Module {
         Ok(workspace)
     }
 
-    /// Removals have no settings, and inspections lack those with references. The module and the operator's values, such
-    /// as a password, may have changed since the last apply.
-    async fn last_variables(&self, workspace: &mut Workspace, target: &Target) -> Result<Variables, Failure> {
+    /// Removals have no settings, and inspections lack those with references. The module and the
+    /// operator's values, such as a password, may have changed since the last apply.
+    async fn last_variables(
+        &self,
+        workspace: &mut Workspace,
+        target: &Target,
+    ) -> Result<Variables, Failure> {
         let declared = workspace.variables().await?;
         let mut settings = workspace.applied_variables()?.unwrap_or_default();
-        settings
-            .retain(|name, _| declared.iter().any(|variable| variable.name == *name) && !self.declaration.fixes(name));
+        settings.retain(|name, _| {
+            declared.iter().any(|variable| variable.name == *name) && !self.declaration.fixes(name)
+        });
         self.declaration.complete(target, settings)
     }
 
-    /// Replaces each sensitive output with the address of a file, and deletes the files of outputs that are gone.
+    /// Replaces each sensitive output with the address of a file, and deletes the files of outputs
+    /// that are gone.
     async fn publish(
         &self,
         target: &Target,
@@ -186,7 +225,9 @@ impl Module {
             let secret = self.secret_name(target, &name);
             record.secrets.insert(secret.clone());
             let written = self.secrets.write(&secret, &output.text()).await;
-            written.map_err(|error| Failure::new(format!("the output `{name}` cannot be stored: {error}")))?;
+            written.map_err(|error| {
+                Failure::new(format!("the output `{name}` cannot be stored: {error}"))
+            })?;
             published.insert(name, self.secrets.url(&secret).as_str().into());
             stored.insert(secret);
         }
@@ -197,9 +238,11 @@ impl Module {
         Ok(published)
     }
 
-    /// No part contains a dot, so the names of different outputs differ. A URL has only ASCII, unlike the name of an output.
+    /// No part contains a dot, so the names of different outputs differ. A URL has only ASCII,
+    /// unlike the name of an output.
     fn secret_name(&self, target: &Target, output: &str) -> String {
-        let spell = |c: char| if is_plain(c) { c.to_string() } else { format!(".{:x}.", u32::from(c)) };
+        let spell =
+            |c: char| if is_plain(c) { c.to_string() } else { format!(".{:x}.", u32::from(c)) };
         let output: String = output.chars().map(spell).collect();
         format!("{}.{}.{output}.output", self.declaration.name, target.safe_name())
     }

@@ -1,4 +1,5 @@
-//! What the provisioner remembers of a resource besides its state. Only the holder of the workspace reads and writes it.
+//! What the provisioner remembers of a resource besides its state. Only the holder of the workspace
+//! reads and writes it.
 
 use std::collections::{BTreeMap, BTreeSet};
 use std::io::{self, ErrorKind};
@@ -36,7 +37,9 @@ impl Record {
     pub(super) async fn read(instance: &Instance) -> Result<Self, Failure> {
         let path = instance.folder.join(FILE);
         match fs::read(&path).await {
-            Ok(bytes) => serde_json::from_slice(&bytes).map_err(|error| Failure::in_file(&path, &error)),
+            Ok(bytes) => {
+                serde_json::from_slice(&bytes).map_err(|error| Failure::in_file(&path, &error))
+            }
             Err(error) if error.kind() == ErrorKind::NotFound => Ok(Self::default()),
             Err(error) => Err(Failure::in_file(&path, &error)),
         }
@@ -59,7 +62,8 @@ impl Record {
 
     /// Notes the risks that a plan shows.
     ///
-    /// An apply does not tell which of several plans its caller has seen, so only what all of them have shown counts.
+    /// An apply does not tell which of several plans its caller has seen, so only what all of them
+    /// have shown counts.
     pub(super) fn show(&mut self, variables: &Variables, mut risks: BTreeSet<String>) {
         let key = fingerprint(variables);
         if let Some(earlier) = self.plans.get(&key).filter(|earlier| !earlier.is_started) {
@@ -68,15 +72,20 @@ impl Record {
         self.plans.insert(key, ShownPlan { risks, is_started: false });
     }
 
-    /// Lets an apply begin if all its risks were shown. After a refusal, the next plan counts alone.
-    pub(super) fn admit(&mut self, variables: &Variables, risks: &BTreeSet<String>) -> Result<(), Failure> {
+    /// Lets an apply begin if all its risks were shown. After a refusal, the next plan counts
+    /// alone.
+    pub(super) fn admit(
+        &mut self,
+        variables: &Variables,
+        risks: &BTreeSet<String>,
+    ) -> Result<(), Failure> {
         let key = fingerprint(variables);
         let shown = self.plans.remove(&key).map(|plan| plan.risks).unwrap_or_default();
         let unseen: Vec<&str> = risks.difference(&shown).map(String::as_str).collect();
         if !unseen.is_empty() {
             return Err(Failure::new(format!(
-                "nothing was changed: OpenTofu would now {}, which an earlier plan for these settings did not show, or \
-                 there was none; plan and apply again",
+                "nothing was changed: OpenTofu would now {}, which an earlier plan for these \
+                 settings did not show, or there was none; plan and apply again",
                 unseen.join(", ")
             )));
         }

@@ -1,4 +1,5 @@
-//! What a plan of OpenTofu means for the data of a resource. Texts name resources and attributes, and never values.
+//! What a plan of OpenTofu means for the data of a resource. Texts name resources and attributes,
+//! and never values.
 
 use std::collections::BTreeSet;
 
@@ -19,8 +20,11 @@ impl<'p> Review<'p> {
 
     /// The steps that an apply may only take if a plan has shown them.
     pub(super) fn risks(&self) -> BTreeSet<String> {
-        let losses = self.plan.losses().into_iter().map(|address| format!("delete or replace {address}"));
-        losses.chain(self.made_anew().into_iter().map(|address| format!("make {address} anew"))).collect()
+        let losses =
+            self.plan.losses().into_iter().map(|address| format!("delete or replace {address}"));
+        losses
+            .chain(self.made_anew().into_iter().map(|address| format!("make {address} anew")))
+            .collect()
     }
 
     pub(super) fn planned(&self) -> Planned {
@@ -30,10 +34,17 @@ impl<'p> Review<'p> {
         let verb = if self.is_creation { "will be created" } else { "will change" };
         let (summary, made_anew) = (self.plan.summary(), self.made_anew());
         let (warning, effect) = if !self.plan.losses().is_empty() {
-            (format!("the data of {} is deleted; ", self.plan.losses().join(", ")), Effect::MayDeleteData)
+            (
+                format!("the data of {} is deleted; ", self.plan.losses().join(", ")),
+                Effect::MayDeleteData,
+            )
         } else if !made_anew.is_empty() {
-            // The data may only be out of reach, and the application would go on with an empty resource.
-            (format!("{} is lost, and is made anew without data; ", made_anew.join(", ")), Effect::CreatesMissing)
+            // The data may only be out of reach, and the application would go on with an empty
+            // resource.
+            (
+                format!("{} is lost, and is made anew without data; ", made_anew.join(", ")),
+                Effect::CreatesMissing,
+            )
         } else {
             (String::new(), Effect::KeepsData)
         };
@@ -44,10 +55,16 @@ impl<'p> Review<'p> {
     /// The resources that have vanished, and that the plan creates again.
     fn made_anew(&self) -> Vec<&'p str> {
         let is_made_anew = |change: &&Change| {
-            let has_vanished = drift_of(self.plan, change).is_some_and(|drift| drift.action == Step::Delete);
+            let has_vanished =
+                drift_of(self.plan, change).is_some_and(|drift| drift.action == Step::Delete);
             !self.is_creation && change.action == Step::Create && has_vanished
         };
-        self.plan.changes().iter().filter(is_made_anew).map(|change| change.address.as_str()).collect()
+        self.plan
+            .changes()
+            .iter()
+            .filter(is_made_anew)
+            .map(|change| change.address.as_str())
+            .collect()
     }
 }
 
@@ -55,7 +72,8 @@ impl<'p> Review<'p> {
 pub(super) fn damage(plan: &Plan) -> Vec<String> {
     let describe = |change: &Change| {
         let (address, attributes) = (&change.address, change.attributes.join(", "));
-        let attributes = if attributes.is_empty() { attributes } else { format!(" ({attributes})") };
+        let attributes =
+            if attributes.is_empty() { attributes } else { format!(" ({attributes})") };
         match drift_of(plan, change).map(|drift| drift.action) {
             Some(Step::Delete) => format!("{address} is missing"),
             Some(_) => format!("{address} was changed outside of OpenTofu{attributes}"),

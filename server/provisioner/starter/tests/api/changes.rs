@@ -7,9 +7,19 @@ use crate::support::{Memory, apply, change, change_set, client, inspect, plan};
 #[tokio::test]
 async fn each_change_has_a_result_with_its_id_and_environment() {
     let client = client(&Memory::default()).await;
-    let names =
-        ["shop-db", "\u{e4}", "a\u{308}", "🦀", "", "../../etc/passwd", "a\u{0}b", "'; DROP TABLE x; --", "a/b"];
-    let mut changes: Vec<Value> = names.iter().map(|name| change(name, json!({ "size": 1 }))).collect();
+    let names = [
+        "shop-db",
+        "\u{e4}",
+        "a\u{308}",
+        "🦀",
+        "",
+        "../../etc/passwd",
+        "a\u{0}b",
+        "'; DROP TABLE x; --",
+        "a/b",
+    ];
+    let mut changes: Vec<Value> =
+        names.iter().map(|name| change(name, json!({ "size": 1 }))).collect();
     for environment in [json!(null), json!(""), json!("\u{202e}prod\n")] {
         let mut other = change("shop-db", json!({ "size": 2 }));
         other["environment"] = environment;
@@ -22,11 +32,17 @@ async fn each_change_has_a_result_with_its_id_and_environment() {
     );
     let name = |result: &Value| (result["id"].clone(), result["environment"].clone());
     let results = outcome["results"].as_array().unwrap();
-    assert_eq!(results.iter().map(name).collect::<Vec<_>>(), changes.iter().map(name).collect::<Vec<_>>());
+    assert_eq!(
+        results.iter().map(name).collect::<Vec<_>>(),
+        changes.iter().map(name).collect::<Vec<_>>()
+    );
 
     changes.reverse();
     let reversed = apply(&client, &change_set(&changes)).await;
-    assert!(reversed["results"].as_array().unwrap().iter().eq(results.iter().rev()), "the order has no effect");
+    assert!(
+        reversed["results"].as_array().unwrap().iter().eq(results.iter().rev()),
+        "the order has no effect"
+    );
 }
 
 #[tokio::test]
@@ -45,8 +61,12 @@ async fn a_failure_does_not_stop_other_changes() {
         ]),
     )
     .await;
-    let results: Vec<_> =
-        outcome["results"].as_array().unwrap().iter().map(|r| r["description"].as_str().unwrap()).collect();
+    let results: Vec<_> = outcome["results"]
+        .as_array()
+        .unwrap()
+        .iter()
+        .map(|r| r["description"].as_str().unwrap())
+        .collect();
     assert_eq!(
         results,
         [
@@ -59,19 +79,29 @@ async fn a_failure_does_not_stop_other_changes() {
         ]
     );
     assert_eq!(outcome["outcome"], "failed");
-    assert_eq!(outcome["description"], "4 of 6 changes failed; the first is bad: the quota is  [31mused up");
-    assert!(outcome["results"][1]["outputs"].is_null() && outcome["results"][0]["outputs"].is_object());
+    assert_eq!(
+        outcome["description"],
+        "4 of 6 changes failed; the first is bad: the quota is  [31mused up"
+    );
+    assert!(
+        outcome["results"][1]["outputs"].is_null() && outcome["results"][0]["outputs"].is_object()
+    );
     assert_eq!(memory.resources.lock().unwrap().len(), 2);
 }
 
 #[tokio::test]
 async fn texts_are_shortened() {
     let client = client(&Memory::default()).await;
-    let outcome = apply(&client, &change_set(&[change("a", json!({ "size": 1, "fails": "🦀".repeat(5000) }))])).await;
+    let outcome = apply(
+        &client,
+        &change_set(&[change("a", json!({ "size": 1, "fails": "🦀".repeat(5000) }))]),
+    )
+    .await;
     for text in [&outcome["description"], &outcome["results"][0]["description"]] {
         assert_eq!(text.as_str().unwrap().chars().count(), 4096);
     }
-    let outcome = apply(&client, &change_set(&[change("a", json!({ "size": 1, "fails": "" }))])).await;
+    let outcome =
+        apply(&client, &change_set(&[change("a", json!({ "size": 1, "fails": "" }))])).await;
     assert_eq!(outcome["description"], "no description");
 }
 
@@ -94,7 +124,8 @@ async fn a_plan_describes_what_would_change_and_changes_nothing() {
     let client = client(&memory).await;
     let mut unresolved = change("a", json!({ "size": "${{ other.size }}" }));
     unresolved["unresolvedFields"] = json!(["size"]);
-    let not_known = "a will be checked when it is applied, because these settings are not known yet: size";
+    let not_known =
+        "a will be checked when it is applied, because these settings are not known yet: size";
     let description = async |change: &Value| {
         let outcome = plan(&client, &change_set(std::slice::from_ref(change))).await;
         assert_eq!(outcome["description"], outcome["results"][0]["description"]);
@@ -108,12 +139,24 @@ async fn a_plan_describes_what_would_change_and_changes_nothing() {
     assert_eq!(memory.calls.lock().unwrap().len(), 0);
 
     apply(&client, &change_set(&[change("a", json!({ "size": 1 }))])).await;
-    assert_eq!(description(&change("a", json!({ "size": 1, "secret": "x" }))).await, "a is up to date");
-    assert_eq!(description(&change("a", json!({ "size": 2 }))).await, "a will change: size from 1 to 2");
-    assert_eq!(description(&change("a", json!(null))).await, "a will be removed: all its data is deleted");
+    assert_eq!(
+        description(&change("a", json!({ "size": 1, "secret": "x" }))).await,
+        "a is up to date"
+    );
+    assert_eq!(
+        description(&change("a", json!({ "size": 2 }))).await,
+        "a will change: size from 1 to 2"
+    );
+    assert_eq!(
+        description(&change("a", json!(null))).await,
+        "a will be removed: all its data is deleted"
+    );
 
     let outcome = apply(&client, &change_set(&[unresolved])).await;
-    assert_eq!(outcome["description"], "these settings still have placeholders instead of values: size");
+    assert_eq!(
+        outcome["description"],
+        "these settings still have placeholders instead of values: size"
+    );
     assert_eq!(inspect(&client, "a", json!({ "size": 1 })).await["spec"], json!({ "size": 1 }));
 }
 
@@ -124,10 +167,14 @@ async fn other_types_fail_without_an_error_of_the_call() {
         let mut set = change_set(&[change("a", json!({ "size": 1 })), change("b", json!(null))]);
         (set["kind"], set["resourceType"]) = (json!(kind), json!(name));
         for outcome in [plan(&client, &set).await, apply(&client, &set).await] {
-            let reason = format!("this provisioner handles managed-resource/memory, not {kind}/{name}");
+            let reason =
+                format!("this provisioner handles managed-resource/memory, not {kind}/{name}");
             assert_eq!(outcome["outcome"], "failed");
             for result in outcome["results"].as_array().unwrap() {
-                assert_eq!((&result["outcome"], &result["description"]), (&json!("failed"), &json!(reason)));
+                assert_eq!(
+                    (&result["outcome"], &result["description"]),
+                    (&json!("failed"), &json!(reason))
+                );
             }
             assert_eq!(outcome["results"].as_array().unwrap().len(), 2);
         }

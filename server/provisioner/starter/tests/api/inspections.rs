@@ -26,8 +26,7 @@ async fn the_state_is_present_absent_or_unknown() {
 #[tokio::test]
 async fn errors_are_unknown_states_with_a_reason() {
     let client = client(&Memory::default()).await;
-    let resource =
-        |kind: &str, name: &str, id: &str| json!({ "kind": kind, "resourceType": name, "id": id, "spec": {} });
+    let resource = |kind: &str, name: &str, id: &str| json!({ "kind": kind, "resourceType": name, "id": id, "spec": {} });
     let resources = [
         resource("managed-resource", "memory", "unreachable"),
         resource("managed-resource", "mysql", "a"),
@@ -35,10 +34,14 @@ async fn errors_are_unknown_states_with_a_reason() {
         resource("managed-resource", "memory", "a"),
     ];
     let outcome = inspect_all(&client, &resources).await;
-    let states: Vec<_> = outcome["results"].as_array().unwrap().iter().map(|result| &result["state"]).collect();
+    let states: Vec<_> =
+        outcome["results"].as_array().unwrap().iter().map(|result| &result["state"]).collect();
     assert_eq!(states, ["unknown", "unknown", "unknown", "absent"]);
     let reason = outcome["results"][0]["reason"].as_str().unwrap();
-    assert!(reason.starts_with("the backend does not respond!") && reason.chars().count() == 512, "{reason}");
+    assert!(
+        reason.starts_with("the backend does not respond!") && reason.chars().count() == 512,
+        "{reason}"
+    );
     let handled = "this provisioner handles managed-resource/memory, not";
     assert_eq!(outcome["results"][1]["reason"], format!("{handled} managed-resource/mysql"));
     assert_eq!(outcome["results"][2]["reason"], format!("{handled} no-such-kind /memory"));

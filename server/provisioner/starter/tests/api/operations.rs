@@ -18,19 +18,28 @@ use crate::support::{Memory, apply, change, change_set, end, operation, plan};
 
 /// A client of a provisioner whose change sets become operations after this time.
 async fn client(memory: &Memory, database: &Path, patience: u64) -> Client {
-    let provisioner = Provisioner::new().with(memory.clone()).with_patience(Duration::from_millis(patience));
+    let provisioner =
+        Provisioner::new().with(memory.clone()).with_patience(Duration::from_millis(patience));
     let operations = Operations::open(database).await.unwrap();
     Client::new(provisioner.into_service(operations).await.unwrap(), V0_2_0)
 }
 
-/// Runs a part of a test in a runtime of its own. When it ends, the work of the provisioner ends too, as with a process.
+/// Runs a part of a test in a runtime of its own. When it ends, the work of the provisioner ends
+/// too, as with a process.
 fn process<T>(part: impl Future<Output = T>) -> T {
-    tokio::runtime::Builder::new_multi_thread().worker_threads(2).enable_all().build().unwrap().block_on(part)
+    tokio::runtime::Builder::new_multi_thread()
+        .worker_threads(2)
+        .enable_all()
+        .build()
+        .unwrap()
+        .block_on(part)
 }
 
-/// Runs a statement after a [`process`] has ended. Its connection keeps the lock until a thread of sqlx has closed it.
+/// Runs a statement after a [`process`] has ended. Its connection keeps the lock until a thread of
+/// sqlx has closed it.
 async fn execute_when_unlocked(database: &Path, sql: &'static str) {
-    let options = SqliteConnectOptions::new().filename(database).busy_timeout(Duration::from_mins(2));
+    let options =
+        SqliteConnectOptions::new().filename(database).busy_timeout(Duration::from_mins(2));
     let mut connection = SqliteConnection::connect_with(&options).await.unwrap();
     sqlx::query(sql).execute(&mut connection).await.unwrap();
     connection.close().await.unwrap();
@@ -46,8 +55,7 @@ fn slow(id: &str) -> Value {
 
 /// Waits until only the change `b` of three is left.
 async fn wait_for_b(client: &Client, accepted: &Value) {
-    let expected =
-        json!({ "outcome": "in_progress", "description": "2 changes are complete; b: waiting", "results": [] });
+    let expected = json!({ "outcome": "in_progress", "description": "2 changes are complete; b: waiting", "results": [] });
     let polls = async {
         while operation(client, accepted).await != expected {
             tokio::time::sleep(Duration::from_millis(5)).await;
@@ -66,7 +74,8 @@ async fn slow_change_sets_become_operations() {
     wait_for_b(&client, &accepted).await;
     memory.gate.notify_one();
     let outcome = end(&client, &accepted).await;
-    let outcomes: Vec<_> = outcome["results"].as_array().unwrap().iter().map(|result| &result["outcome"]).collect();
+    let outcomes: Vec<_> =
+        outcome["results"].as_array().unwrap().iter().map(|result| &result["outcome"]).collect();
     assert_eq!(outcomes, ["succeeded", "succeeded", "failed"]);
     assert_eq!(outcome["outcome"], "failed");
     apply(&client, &set).await;
@@ -123,13 +132,17 @@ fn operations_continue_after_a_restart() {
 fn operations_end_after_half_an_hour() {
     let folder = tempfile::tempdir().unwrap();
     let (memory, database) = (Memory::default(), folder.path().join("a.db"));
-    let accepted =
-        process(async { apply(&client(&memory, &database, 0).await, &change_set(&[slow("a"), slow("b")])).await });
+    let accepted = process(async {
+        apply(&client(&memory, &database, 0).await, &change_set(&[slow("a"), slow("b")])).await
+    });
     memory.calls.lock().unwrap().clear();
     process(async {
         execute_when_unlocked(&database, "UPDATE operations SET accepted = accepted - 1801").await;
         let outcome = end(&client(&memory, &database, 0).await, &accepted).await;
-        assert_eq!(outcome["results"][1]["description"], "the change did not end within 30 minutes");
+        assert_eq!(
+            outcome["results"][1]["description"],
+            "the change did not end within 30 minutes"
+        );
         assert_eq!(memory.calls.lock().unwrap().len(), 0, "newer changes could be undone");
     });
 }
@@ -150,7 +163,9 @@ async fn only_one_process_uses_a_database() {
 async fn the_database_of_another_program_is_left_unchanged() {
     let folder = tempfile::tempdir().unwrap();
     let database = folder.path().join("other.db");
-    let mut other = SqliteConnection::connect(&format!("sqlite://{}?mode=rwc", database.display())).await.unwrap();
+    let mut other = SqliteConnection::connect(&format!("sqlite://{}?mode=rwc", database.display()))
+        .await
+        .unwrap();
     sqlx::query("CREATE TABLE song (title TEXT)").execute(&mut other).await.unwrap();
     other.close().await.unwrap();
     let before = std::fs::read(&database).unwrap();

@@ -5,7 +5,9 @@ use std::collections::BTreeSet;
 use counterpart_provisioner_starter::api::client::Client;
 use counterpart_provisioner_starter::api::operations::{PlanRequest, PlanResponse};
 use counterpart_provisioner_starter::api::version::V0_2_0;
-use counterpart_provisioner_starter::{DAMAGE, Effect, Failure, Kind, Operations, Provisioner, Resource, Target};
+use counterpart_provisioner_starter::{
+    DAMAGE, Effect, Failure, Kind, Operations, Provisioner, Resource, Target,
+};
 use serde_json::{Value, json};
 
 use crate::support::{Settings, change, change_set, decode, inspect, plan, to_value};
@@ -19,7 +21,11 @@ impl Resource for Disks {
     type Settings = Settings;
     type Outputs = ();
 
-    async fn describe_apply(&self, _: &Target, settings: &Settings) -> Result<Option<String>, Failure> {
+    async fn describe_apply(
+        &self,
+        _: &Target,
+        settings: &Settings,
+    ) -> Result<Option<String>, Failure> {
         Ok((settings.size < 2).then(|| "the disk is empty afterwards".to_owned()))
     }
 
@@ -43,7 +49,11 @@ impl Resource for Disks {
         Ok((target.id() != "new").then(|| Settings { size: 2, ..Settings::default() }))
     }
 
-    async fn damage(&self, target: &Target, compared: &BTreeSet<String>) -> Result<Vec<String>, Failure> {
+    async fn damage(
+        &self,
+        target: &Target,
+        compared: &BTreeSet<String>,
+    ) -> Result<Vec<String>, Failure> {
         assert!(compared.contains("size"));
         match target.id() {
             "damaged" => Ok(vec!["it is locked".to_owned(), "it has\nno label".to_owned()]),
@@ -54,7 +64,8 @@ impl Resource for Disks {
 }
 
 async fn client() -> Client {
-    let service = Provisioner::new().with(Disks).into_service(Operations::in_memory().await.unwrap());
+    let service =
+        Provisioner::new().with(Disks).into_service(Operations::in_memory().await.unwrap());
     Client::new(service.await.unwrap(), V0_2_0)
 }
 
@@ -65,13 +76,24 @@ async fn plans_contain_the_texts_of_the_resource() {
         ("new", 1, "new will be created: the disk is empty afterwards"),
         ("old", 2, "old is up to date"),
         ("old", 1, "old will change: size from 2 to 1; the disk is empty afterwards"),
-        ("damaged", 3, "damaged will change: size from 2 to 3. It will be repaired: it is locked; it has no label"),
+        (
+            "damaged",
+            3,
+            "damaged will change: size from 2 to 3. It will be repaired: it is locked; it has no \
+             label",
+        ),
         ("silent", 2, "silent may be damaged: it does not respond"),
     ] {
-        assert_eq!(plan(&client, &change_set(&[change(id, json!({ "size": size }))])).await["description"], expected);
+        assert_eq!(
+            plan(&client, &change_set(&[change(id, json!({ "size": size }))])).await["description"],
+            expected
+        );
     }
     let removal = plan(&client, &change_set(&[change("old", Value::Null)])).await;
-    assert_eq!((&removal["outcome"], &removal["description"]), (&json!("failed"), &json!("the disk is mounted")));
+    assert_eq!(
+        (&removal["outcome"], &removal["description"]),
+        (&json!("failed"), &json!("the disk is mounted"))
+    );
 }
 
 #[tokio::test]

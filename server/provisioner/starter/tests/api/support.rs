@@ -7,11 +7,13 @@ use std::time::Duration;
 use counterpart_provisioner_starter::api::client::Client;
 use counterpart_provisioner_starter::api::counterpart::{self, Encode, encode_to_string};
 use counterpart_provisioner_starter::api::operations::{
-    ApplyRequest, ApplyResponse, GetOperationRequest, GetOperationResponse, InspectRequest, InspectResponse,
-    PlanRequest, PlanResponse,
+    ApplyRequest, ApplyResponse, GetOperationRequest, GetOperationResponse, InspectRequest,
+    InspectResponse, PlanRequest, PlanResponse,
 };
 use counterpart_provisioner_starter::api::version::V0_2_0;
-use counterpart_provisioner_starter::{Failure, Kind, Operations, Provisioner, Resource, SecretUrl, Target};
+use counterpart_provisioner_starter::{
+    Failure, Kind, Operations, Provisioner, Resource, SecretUrl, Target,
+};
 use serde::{Deserialize, Serialize};
 use serde_json::{Value, json};
 
@@ -63,7 +65,10 @@ impl Resource for Memory {
         }
         let size = settings.size;
         self.resources.lock().unwrap().insert(target.safe_name(), settings);
-        Ok(Outputs { size, password: SecretUrl::new("https://vault.example.com")?.join(&target.safe_name()) })
+        Ok(Outputs {
+            size,
+            password: SecretUrl::new("https://vault.example.com")?.join(&target.safe_name()),
+        })
     }
 
     async fn remove(&self, target: &Target) -> Result<(), Failure> {
@@ -74,7 +79,9 @@ impl Resource for Memory {
 
     async fn inspect(&self, target: &Target) -> Result<Option<Settings>, Failure> {
         if target.id() == "unreachable" {
-            return Err(Failure::new("the backend\ndoes not respond".to_owned() + &"!".repeat(600)));
+            return Err(Failure::new(
+                "the backend\ndoes not respond".to_owned() + &"!".repeat(600),
+            ));
         }
         let found = self.resources.lock().unwrap().get(&target.safe_name()).cloned();
         Ok(found.map(|settings| Settings { size: settings.size, ..Settings::default() }))
@@ -83,7 +90,10 @@ impl Resource for Memory {
 
 pub(crate) async fn client(memory: &Memory) -> Client {
     let provisioner = Provisioner::new().with(memory.clone());
-    Client::new(provisioner.into_service(Operations::in_memory().await.unwrap()).await.unwrap(), V0_2_0)
+    Client::new(
+        provisioner.into_service(Operations::in_memory().await.unwrap()).await.unwrap(),
+        V0_2_0,
+    )
 }
 
 /// A change set with the changes of the type `memory`.
@@ -95,8 +105,7 @@ pub(crate) fn change_set(changes: &[Value]) -> Value {
 /// A change that creates or updates a resource, or removes it if `settings` is null.
 pub(crate) fn change(id: &str, settings: Value) -> Value {
     let action = if settings.is_null() { "removed" } else { "created" };
-    let mut change =
-        json!({ "id": id, "environment": "test", "action": action, "description": "", "unresolvedFields": [] });
+    let mut change = json!({ "id": id, "environment": "test", "action": action, "description": "", "unresolvedFields": [] });
     change["spec"] = settings;
     change
 }
@@ -126,14 +135,17 @@ pub(crate) async fn plan(client: &Client, set: &Value) -> Value {
 
 /// The result for one resource.
 pub(crate) async fn inspect(client: &Client, id: &str, settings: Value) -> Value {
-    let resource = json!({ "kind": "managed-resource", "resourceType": "memory", "id": id, "spec": settings });
+    let resource =
+        json!({ "kind": "managed-resource", "resourceType": "memory", "id": id, "spec": settings });
     inspect_all(client, &[resource]).await["results"][0].take()
 }
 
 pub(crate) async fn inspect_all(client: &Client, resources: &[Value]) -> Value {
     let application = "3fa85f64-5717-4562-b3fc-2c963f66afa6";
-    let body = json!({ "applicationId": application, "environment": "test", "resources": resources });
-    let InspectResponse::Ok(outcome) = client.inspect(&InspectRequest { body: decode(&body) }).await.unwrap();
+    let body =
+        json!({ "applicationId": application, "environment": "test", "resources": resources });
+    let InspectResponse::Ok(outcome) =
+        client.inspect(&InspectRequest { body: decode(&body) }).await.unwrap();
     to_value(&outcome)
 }
 

@@ -1,7 +1,8 @@
 //! URLs of PostgreSQL servers.
 //!
-//! sqlx ignores the parameters and variables that it does not know. A connection that the operator believes to be encrypted
-//! or verified would then be neither, so each setting is either honoured or refused here.
+//! sqlx ignores the parameters and variables that it does not know. A connection that the operator
+//! believes to be encrypted or verified would then be neither, so each setting is either honoured
+//! or refused here.
 
 use std::fmt;
 use std::path::Path;
@@ -18,8 +19,9 @@ use crate::OpenError;
 
 const DEFAULT_TIMEOUT: Duration = Duration::from_secs(10);
 
-const HOST_LIST: &str = "several hosts must be listed as in `postgres://USER@HOST1:PORT1,HOST2:PORT2/DATABASE`, \
-                         without the parameters `host` and `hostaddr`";
+const HOST_LIST: &str = "several hosts must be listed as in \
+                         `postgres://USER@HOST1:PORT1,HOST2:PORT2/DATABASE`, without the \
+                         parameters `host` and `hostaddr`";
 
 /// The parameters that sqlx honours.
 const PARAMETERS: &[&str] = &[
@@ -43,7 +45,8 @@ const PARAMETERS: &[&str] = &[
     "user",
 ];
 
-/// Variables with which libpq protects a connection, and which sqlx does not read, with the values that ask for nothing.
+/// Variables with which libpq protects a connection, and which sqlx does not read, with the values
+/// that ask for nothing.
 const UNSUPPORTED_VARIABLES: &[(&str, &[&str])] = &[
     ("PGCHANNELBINDING", &["disable", "prefer"]),
     ("PGGSSENCMODE", &["disable", "prefer"]),
@@ -53,10 +56,12 @@ const UNSUPPORTED_VARIABLES: &[(&str, &[&str])] = &[
     ("PGSSLCRLDIR", &[]),
 ];
 
-/// A server with the credentials for it, from a URL such as `postgres://shop@db.example.com/shop?sslmode=verify-full`.
+/// A server with the credentials for it, from a URL such as
+/// `postgres://shop@db.example.com/shop?sslmode=verify-full`.
 ///
-/// The variables `PGPASSWORD`, `PGSSLMODE` and others fill what the URL omits. It is printed without its password.
-/// With several hosts, as in `db1,db2:6432`, a connection goes to one that fits `target_session_attrs`.
+/// The variables `PGPASSWORD`, `PGSSLMODE` and others fill what the URL omits. It is printed
+/// without its password. With several hosts, as in `db1,db2:6432`, a connection goes to one that
+/// fits `target_session_attrs`.
 #[derive(Clone)]
 pub struct Address {
     hosts: Hosts,
@@ -75,10 +80,15 @@ impl Address {
         ["postgres", "postgresql"].iter().any(|known| scheme.eq_ignore_ascii_case(known))
     }
 
-    /// Selects this database unless the URL names one. PostgreSQL's default is the name of the user.
+    /// Selects this database unless the URL names one. PostgreSQL's default is the name of the
+    /// user.
     #[must_use]
     pub fn or_database(self, name: &str) -> Self {
-        if self.options().get_database().is_some() { self } else { self.with_options(|options| options.database(name)) }
+        if self.options().get_database().is_some() {
+            self
+        } else {
+            self.with_options(|options| options.database(name))
+        }
     }
 
     /// Changes the options of all hosts.
@@ -89,7 +99,8 @@ impl Address {
 
     /// The options for a pool, or for a connection as another user. Statements are not logged.
     ///
-    /// Of several hosts, they name the one that this address or a clone has connected to last, or else the first.
+    /// Of several hosts, they name the one that this address or a clone has connected to last, or
+    /// else the first.
     pub fn options(&self) -> &PgConnectOptions {
         self.hosts.current()
     }
@@ -107,12 +118,13 @@ impl Address {
     /// Opens a connection.
     pub async fn connect(&self) -> Result<PgConnection, OpenError> {
         // A difference to `psql` may be the cause.
-        let failed = |error| self.failed([&[explain(&error)][..], self.warnings()].concat().join("; "));
+        let failed =
+            |error| self.failed([&[explain(&error)][..], self.warnings()].concat().join("; "));
         self.connect_sqlx().await.map_err(failed)
     }
 
-    /// Like [`connect`](Self::connect), for a caller that interprets the error. That of several hosts is an I/O error with
-    /// the reason for each.
+    /// Like [`connect`](Self::connect), for a caller that interprets the error. That of several
+    /// hosts is an I/O error with the reason for each.
     pub async fn connect_sqlx(&self) -> Result<PgConnection, sqlx::Error> {
         self.hosts.connect(self.timeout).await
     }
@@ -123,7 +135,9 @@ impl Address {
 
     fn parse(text: &str, variable: &dyn Fn(&str) -> Option<String>) -> Result<Self, AddressError> {
         let urls = split_url(text.trim());
-        let [first, others @ ..] = urls.as_slice() else { return Err(AddressError::new(HOST_LIST)) };
+        let [first, others @ ..] = urls.as_slice() else {
+            return Err(AddressError::new(HOST_LIST));
+        };
         let mut address = Self::parse_host(first, variable)?;
         for url in others {
             let Self { hosts, warnings, timeout: _ } = Self::parse_host(url, variable)?;
@@ -132,32 +146,48 @@ impl Address {
         }
         address.warnings.dedup();
         // A parameter would replace all hosts. An empty host becomes such a parameter.
-        let is_replaced = |url: Url| url.query_pairs().any(|(name, _)| name == "host" || name == "hostaddr");
+        let is_replaced =
+            |url: Url| url.query_pairs().any(|(name, _)| name == "host" || name == "hostaddr");
         let is_unclear = |url: &String| parse_url(url).is_ok_and(is_replaced);
-        if !others.is_empty() && urls.iter().any(is_unclear) { Err(AddressError::new(HOST_LIST)) } else { Ok(address) }
+        if !others.is_empty() && urls.iter().any(is_unclear) {
+            Err(AddressError::new(HOST_LIST))
+        } else {
+            Ok(address)
+        }
     }
 
-    fn parse_host(text: &str, variable: &dyn Fn(&str) -> Option<String>) -> Result<Self, AddressError> {
+    fn parse_host(
+        text: &str,
+        variable: &dyn Fn(&str) -> Option<String>,
+    ) -> Result<Self, AddressError> {
         let mut url = parse_url(text)?;
         let mut parameters = Parameters::read(&url)?;
         check_variables(variable)?;
-        let name = parameters.last("host").or_else(|| url.host_str().map(str::to_owned)).or_else(|| variable("PGHOST"));
+        let name = parameters
+            .last("host")
+            .or_else(|| url.host_str().map(str::to_owned))
+            .or_else(|| variable("PGHOST"));
         let numeric = parameters.last("hostaddr").or_else(|| variable("PGHOSTADDR"));
         url.query_pairs_mut().clear().extend_pairs(&parameters.passed_on);
         let options = PgConnectOptions::from_url(&url);
         // The error could quote a part of a password that contains `&`.
-        let options = options.map_err(|_| AddressError::new("`sslmode`, `port` or `hostaddr` has an invalid value"))?;
+        let options = options.map_err(|_| {
+            AddressError::new("`sslmode`, `port` or `hostaddr` has an invalid value")
+        })?;
         parameters.has_authority |= variable("PGSSLROOTCERT").is_some();
         let mode = parameters.ssl_mode(options.get_ssl_mode())?;
         // PgBouncer refuses `extra_float_digits`.
         let options = options.ssl_mode(mode).extra_float_digits(None).disable_statement_logging();
-        let warning =
-            name.zip(numeric).and_then(|(name, numeric)| differences::name_with_address(&options, &name, &numeric));
+        let warning = name
+            .zip(numeric)
+            .and_then(|(name, numeric)| differences::name_with_address(&options, &name, &numeric));
         let hosts = Hosts::new(options, parameters.target);
-        let address = Self { hosts, timeout: parameters.timeout, warnings: warning.into_iter().collect() };
+        let address =
+            Self { hosts, timeout: parameters.timeout, warnings: warning.into_iter().collect() };
         let names_authority = parameters.has_authority || parameters.uses_public_authorities;
-        let authority =
-            variable("HOME").filter(|_| !names_authority).and_then(|home| differences::default_authority(&home));
+        let authority = variable("HOME")
+            .filter(|_| !names_authority)
+            .and_then(|home| differences::default_authority(&home));
         Ok(match authority {
             Some(authority) => address.with_default_authority(&authority),
             None => address,
@@ -181,15 +211,19 @@ impl FromStr for Address {
 }
 
 fn parse_url(text: &str) -> Result<Url, AddressError> {
-    const EXPECTED: &str = "expected `postgres://USER:PASSWORD@HOST:PORT/DATABASE`; \
-                            characters such as `/`, `?`, `#` and `@` in a password must be percent-encoded";
-    // An unencoded character ends the password early, and its rest would be printed as a host or database.
-    let is_whole = |url: &Url| url.has_authority() && url.fragment().is_none() && !url.path().contains('@');
+    const EXPECTED: &str = "expected `postgres://USER:PASSWORD@HOST:PORT/DATABASE`; characters \
+                            such as `/`, `?`, `#` and `@` in a password must be percent-encoded";
+    // An unencoded character ends the password early, and its rest would be printed as a host or
+    // database.
+    let is_whole =
+        |url: &Url| url.has_authority() && url.fragment().is_none() && !url.path().contains('@');
     let url = Url::parse(text.trim()).ok().or_else(|| parse_without_host(text.trim()));
-    url.filter(|url| Address::is_url(text) && is_whole(url)).ok_or_else(|| AddressError::new(EXPECTED))
+    url.filter(|url| Address::is_url(text) && is_whole(url))
+        .ok_or_else(|| AddressError::new(EXPECTED))
 }
 
-/// Reads a URL such as `postgres://team@/state?host=/run/postgresql`. Only libpq allows a user or a port without a host.
+/// Reads a URL such as `postgres://team@/state?host=/run/postgresql`. Only libpq allows a user or a
+/// port without a host.
 fn parse_without_host(text: &str) -> Option<Url> {
     let (scheme, rest) = text.split_once("://")?;
     let (authority, tail) = rest.split_at(rest.find(['/', '?']).unwrap_or(rest.len()));
@@ -197,10 +231,12 @@ fn parse_without_host(text: &str) -> Option<Url> {
     if !port.is_empty() && !port.starts_with(':') {
         return None;
     }
-    // A parameter replaces this host. For a socket it stays, as the name under which `.pgpass` has the password.
+    // A parameter replaces this host. For a socket it stays, as the name under which `.pgpass` has
+    // the password.
     let mut url = Url::parse(&format!("{scheme}://{credentials}localhost{port}{tail}")).ok()?;
     if !url.query_pairs().any(|(name, _)| name == "host" || name == "hostaddr") {
-        url.query_pairs_mut().append_pair("host", PgConnectOptions::new_without_pgpass().get_host());
+        url.query_pairs_mut()
+            .append_pair("host", PgConnectOptions::new_without_pgpass().get_host());
     }
     Some(url)
 }
@@ -211,7 +247,9 @@ fn check_variables(variable: &dyn Fn(&str) -> Option<String>) -> Result<(), Addr
     }
     for (name, harmless) in UNSUPPORTED_VARIABLES {
         if variable(name).is_some_and(|value| !harmless.contains(&value.as_str())) {
-            return Err(AddressError(format!("the variable {name} is not supported; use `sslmode=verify-full`")));
+            return Err(AddressError(format!(
+                "the variable {name} is not supported; use `sslmode=verify-full`"
+            )));
         }
     }
     Ok(())
@@ -242,17 +280,21 @@ impl Parameters {
         for (name, value) in url.query_pairs() {
             match (&*name, &*value) {
                 ("ssl", "true" | "1") => read.requires_tls = true,
-                ("ssl", "false" | "0") | ("channel_binding" | "gssencmode", "disable" | "prefer") => {}
+                ("ssl", "false" | "0")
+                | ("channel_binding" | "gssencmode", "disable" | "prefer") => {}
                 ("sslrootcert", "system") => read.uses_public_authorities = true,
                 ("connect_timeout", seconds) => read.timeout = parse_timeout(seconds)?,
                 ("target_session_attrs", value) => {
                     read.target = Target::parse(value).ok_or_else(|| unsupported(&name))?;
                 }
-                ("host" | "hostaddr" | "port", list) if list.contains(',') && !list.starts_with('/') => {
+                ("host" | "hostaddr" | "port", list)
+                    if list.contains(',') && !list.starts_with('/') =>
+                {
                     return Err(AddressError::new(HOST_LIST));
                 }
                 (name, value) if PARAMETERS.contains(&name) || name.starts_with("options[") => {
-                    read.has_authority |= ["sslrootcert", "ssl-root-cert", "ssl-ca"].contains(&name);
+                    read.has_authority |=
+                        ["sslrootcert", "ssl-root-cert", "ssl-ca"].contains(&name);
                     read.passed_on.push((name.to_owned(), value.to_owned()));
                 }
                 (name, _) => return Err(unsupported(name)),
@@ -265,15 +307,20 @@ impl Parameters {
         self.passed_on.iter().rfind(|(known, _)| known == name).map(|(_, value)| value.clone())
     }
 
-    /// The mode that libpq would use with these parameters, except that the name of the host is always verified with the
-    /// certificate. sqlx trusts the public authorities next to a private one, so anybody could pass `verify-ca`.
+    /// The mode that libpq would use with these parameters, except that the name of the host is
+    /// always verified with the certificate. sqlx trusts the public authorities next to a private
+    /// one, so anybody could pass `verify-ca`.
     fn ssl_mode(&self, stated: PgSslMode) -> Result<PgSslMode, AddressError> {
         Ok(match stated {
             PgSslMode::Disable if self.requires_tls || self.uses_public_authorities => {
-                return Err(AddressError::new("`sslmode=disable` contradicts another parameter that asks for TLS"));
+                return Err(AddressError::new(
+                    "`sslmode=disable` contradicts another parameter that asks for TLS",
+                ));
             }
             _ if self.uses_public_authorities => PgSslMode::VerifyFull,
-            PgSslMode::Allow | PgSslMode::Prefer if self.requires_tls && self.has_authority => PgSslMode::VerifyFull,
+            PgSslMode::Allow | PgSslMode::Prefer if self.requires_tls && self.has_authority => {
+                PgSslMode::VerifyFull
+            }
             PgSslMode::Allow | PgSslMode::Prefer if self.requires_tls => PgSslMode::Require,
             // With `allow`, sqlx would never try TLS.
             PgSslMode::Allow => PgSslMode::Prefer,
@@ -286,30 +333,37 @@ impl Parameters {
 
 fn parse_timeout(seconds: &str) -> Result<Duration, AddressError> {
     let seconds = seconds.parse().ok().filter(|seconds| (1..=3600).contains(seconds));
-    seconds.map(Duration::from_secs).ok_or_else(|| AddressError::new("`connect_timeout` must be 1 to 3600 seconds"))
+    seconds
+        .map(Duration::from_secs)
+        .ok_or_else(|| AddressError::new("`connect_timeout` must be 1 to 3600 seconds"))
 }
 
 fn unsupported(name: &str) -> AddressError {
     // Anything else may be a part of a password.
-    let is_name = name.len() <= 40 && name.bytes().all(|byte| byte.is_ascii_lowercase() || b"_-".contains(&byte));
-    let subject = if is_name { format!("the parameter `{name}`") } else { "a parameter".to_owned() };
+    let is_name = name.len() <= 40
+        && name.bytes().all(|byte| byte.is_ascii_lowercase() || b"_-".contains(&byte));
+    let subject =
+        if is_name { format!("the parameter `{name}`") } else { "a parameter".to_owned() };
     let is_about = |topics: &[&str]| topics.iter().any(|topic| name.starts_with(topic));
     let limit = if name == "target_session_attrs" {
         " with this value; use `any`, `read-write`, `read-only`, `primary` or `standby`"
     } else if is_about(&["keepalives", "tcp_"]) {
-        "; TCP options cannot be set on this side, but `options=-c%20tcp_keepalives_idle%3D60` sets those of the server"
+        "; TCP options cannot be set on this side, but `options=-c%20tcp_keepalives_idle%3D60` \
+         sets those of the server"
     } else if is_about(&["ssl", "gss", "channel_binding", "require"]) {
         " with this value; TLS is set with `sslmode`, `sslrootcert`, `sslcert` and `sslkey`"
     } else {
-        "; besides those for TLS, the parameters are `application_name`, `connect_timeout`, `dbname`, `host`, `hostaddr`, \
-         `options`, `password`, `port`, `target_session_attrs` and `user`"
+        "; besides those for TLS, the parameters are `application_name`, `connect_timeout`, \
+         `dbname`, `host`, `hostaddr`, `options`, `password`, `port`, `target_session_attrs` and \
+         `user`"
     };
     AddressError(format!("{subject} is not supported{limit}"))
 }
 
 impl fmt::Display for Address {
     fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
-        let (user, database) = (self.options().get_username(), self.options().get_database().unwrap_or_default());
+        let (user, database) =
+            (self.options().get_username(), self.options().get_database().unwrap_or_default());
         write!(f, "postgres://{user}@{}/{database}", self.hosts.names())
     }
 }
@@ -339,7 +393,9 @@ mod tests {
     use super::*;
 
     fn mode(query: &str, variables: &[(&str, &str)]) -> String {
-        let variable = |name: &str| variables.iter().find(|(known, _)| *known == name).map(|(_, v)| (*v).to_owned());
+        let variable = |name: &str| {
+            variables.iter().find(|(known, _)| *known == name).map(|(_, v)| (*v).to_owned())
+        };
         match Address::parse(&format!("postgres://shop@db/shop?{query}"), &variable) {
             Ok(address) => format!("{:?}", address.options().get_ssl_mode()),
             Err(error) => error.0,
@@ -381,7 +437,8 @@ mod tests {
     #[test]
     fn several_hosts_share_the_rest_of_the_url() {
         let parse = |url| Address::parse(url, &|_| None).map(|address| address.to_string());
-        let listed = parse("postgres://shop:a,b@db:1,[::1]:2,%2Frun/shop?target_session_attrs=read-write");
+        let listed =
+            parse("postgres://shop:a,b@db:1,[::1]:2,%2Frun/shop?target_session_attrs=read-write");
         assert_eq!(listed.unwrap(), "postgres://shop@db:1,[::1]:2,%2Frun/shop");
         for url in ["postgres://shop@a,/shop", "postgres://shop@a,b/shop?host=c"] {
             assert_eq!(parse(url), Err(AddressError::new(HOST_LIST)), "{url}");
@@ -394,7 +451,10 @@ mod tests {
         for (url, expected) in [
             ("postgres://team@/state?host=/run/pg", "postgres://team@%2Frun%2Fpg/state"),
             ("postgres://team:p%40ss@:6432/state?host=db", "postgres://team@db:6432/state"),
-            ("postgres://:6432/state?user=team&hostaddr=127.0.0.1", "postgres://team@127.0.0.1:6432/state"),
+            (
+                "postgres://:6432/state?user=team&hostaddr=127.0.0.1",
+                "postgres://team@127.0.0.1:6432/state",
+            ),
         ] {
             assert_eq!(Address::parse(url, &|_| None).unwrap().to_string(), expected);
         }
@@ -403,11 +463,15 @@ mod tests {
     #[test]
     fn a_host_next_to_hostaddr_gets_a_warning_where_psql_differs() {
         for (query, expected) in [
-            ("hostaddr=127.0.0.1&sslmode=verify-full", Some("the certificate is verified for that address")),
+            (
+                "hostaddr=127.0.0.1&sslmode=verify-full",
+                Some("the certificate is verified for that address"),
+            ),
             ("hostaddr=127.0.0.1&host=db", Some("`hostaddr` is ignored")),
             ("hostaddr=127.0.0.1&sslmode=require", None),
         ] {
-            let address = Address::parse(&format!("postgres://shop@db/shop?{query}"), &|_| None).unwrap();
+            let address =
+                Address::parse(&format!("postgres://shop@db/shop?{query}"), &|_| None).unwrap();
             assert_eq!(address.warnings().len(), usize::from(expected.is_some()), "{query}");
             assert!(address.warnings().concat().contains(expected.unwrap_or_default()), "{query}");
         }
@@ -415,13 +479,21 @@ mod tests {
 
     #[test]
     fn no_part_of_a_password_is_printed() {
-        for password in
-            ["Hunter2", "12/Hunter2", "12#Hunter2", "12?Hunter2", "a@Hunter2", "x/Hunter2", "a@/Hunter2", "a@?Hunter2"]
-        {
-            let printed = match Address::parse(&format!("postgres://shop:{password}@db/shop"), &|_| None) {
-                Ok(address) => format!("{address} {address:?}"),
-                Err(error) => error.to_string(),
-            };
+        for password in [
+            "Hunter2",
+            "12/Hunter2",
+            "12#Hunter2",
+            "12?Hunter2",
+            "a@Hunter2",
+            "x/Hunter2",
+            "a@/Hunter2",
+            "a@?Hunter2",
+        ] {
+            let printed =
+                match Address::parse(&format!("postgres://shop:{password}@db/shop"), &|_| None) {
+                    Ok(address) => format!("{address} {address:?}"),
+                    Err(error) => error.to_string(),
+                };
             assert!(!printed.contains("Hunter2"), "{printed}");
         }
     }

@@ -5,24 +5,30 @@ use std::path::{Path, PathBuf};
 
 use sqlx::postgres::{PgConnectOptions, PgSslMode};
 
-/// Parts of the errors of rustls, which sqlx passes on only as text, each with its cause and remedy.
+/// Parts of the errors of rustls, which sqlx passes on only as text, each with its cause and
+/// remedy.
 const CERTIFICATE_PROBLEMS: &[(&str, &str)] = &[
     (
         "UnsupportedCertVersion",
-        "the certificate of the server has X.509 version 1, which this program cannot read in any `sslmode` with TLS; \
-         sign it again with `openssl x509 -req -extfile FILE`, where FILE contains `subjectAltName=DNS:HOST`",
+        "the certificate of the server has X.509 version 1, which this program cannot read in any \
+         `sslmode` with TLS; sign it again with `openssl x509 -req -extfile FILE`, where FILE \
+         contains `subjectAltName=DNS:HOST`",
     ),
     (
         "CaUsedAsEndEntity",
-        "the certificate of the server is marked as an authority, so this program cannot verify it; create it again with \
-         `-addext basicConstraints=critical,CA:FALSE -addext subjectAltName=DNS:HOST`",
+        "the certificate of the server is marked as an authority, so this program cannot verify \
+         it; create it again with `-addext basicConstraints=critical,CA:FALSE -addext \
+         subjectAltName=DNS:HOST`",
     ),
     (
         "not valid for name",
-        "the host must be in the `subjectAltName` of the certificate, and its common name does not count; use a name \
-         from there, or sign the certificate again",
+        "the host must be in the `subjectAltName` of the certificate, and its common name does \
+         not count; use a name from there, or sign the certificate again",
     ),
-    ("UnknownIssuer", "name the authority that has signed the certificate of the server in `sslrootcert`"),
+    (
+        "UnknownIssuer",
+        "name the authority that has signed the certificate of the server in `sslrootcert`",
+    ),
 ];
 
 /// Adds cause and remedy to an error about a certificate.
@@ -36,33 +42,42 @@ pub(super) fn with_remedy(error: String) -> String {
 /// The file with the authorities that libpq trusts if none is named.
 pub(super) fn default_authority(home: &str) -> Option<PathBuf> {
     let path = Path::new(home).join(".postgresql/root.crt");
-    std::fs::read_to_string(&path).is_ok_and(|text| text.contains("BEGIN CERTIFICATE")).then_some(path)
+    std::fs::read_to_string(&path)
+        .is_ok_and(|text| text.contains("BEGIN CERTIFICATE"))
+        .then_some(path)
 }
 
-/// With this file, libpq verifies the server even for `require`. To do so here would end connections that work.
+/// With this file, libpq verifies the server even for `require`. To do so here would end
+/// connections that work.
 pub(super) fn unused_authority(options: &PgConnectOptions, authority: &Path) -> Option<String> {
     matches!(options.get_ssl_mode(), PgSslMode::Require).then(|| {
         format!(
-            "with `sslmode=require`, the server is not verified, although `psql` would verify it with `{}`; \
-             use `sslmode=verify-full`",
+            "with `sslmode=require`, the server is not verified, although `psql` would verify it \
+             with `{}`; use `sslmode=verify-full`",
             authority.display()
         )
     })
 }
 
 /// libpq connects to `hostaddr`, and verifies the name in `host`. sqlx has one setting for both.
-pub(super) fn name_with_address(options: &PgConnectOptions, name: &str, address: &str) -> Option<String> {
+pub(super) fn name_with_address(
+    options: &PgConnectOptions,
+    name: &str,
+    address: &str,
+) -> Option<String> {
     if name == address || address.parse::<IpAddr>().is_err() {
         return None;
     }
     if options.get_host() != address {
         return Some(
-            "`hostaddr` is ignored in favour of the host, unlike in `psql`; specify only one of them".to_owned(),
+            "`hostaddr` is ignored in favour of the host, unlike in `psql`; specify only one of \
+             them"
+                .to_owned(),
         );
     }
     matches!(options.get_ssl_mode(), PgSslMode::VerifyFull).then(|| {
-        "with `hostaddr`, the certificate is verified for that address, and not for the name of the host as in `psql`; \
-         remove `hostaddr`, and let the name resolve to the address"
+        "with `hostaddr`, the certificate is verified for that address, and not for the name of \
+         the host as in `psql`; remove `hostaddr`, and let the name resolve to the address"
             .to_owned()
     })
 }

@@ -1,4 +1,5 @@
-//! Chooses among the hosts of a URL such as `postgres://shop@db1,db2:6432/shop?target_session_attrs=read-write`.
+//! Chooses among the hosts of a URL such as
+//! `postgres://shop@db1,db2:6432/shop?target_session_attrs=read-write`.
 
 use std::io::{self, ErrorKind};
 use std::sync::Arc;
@@ -57,7 +58,8 @@ impl Hosts {
         let mut reasons = Vec::new();
         for index in (first..count).chain(0..first) {
             let host = &self.all[index];
-            let connected = tokio::time::timeout(timeout, Box::pin(self.target.connect(host))).await;
+            let connected =
+                tokio::time::timeout(timeout, Box::pin(self.target.connect(host))).await;
             match connected.unwrap_or_else(|_| Err(no_response(timeout))) {
                 Ok(connection) => {
                     self.current.store(index, Ordering::Relaxed);
@@ -123,5 +125,6 @@ fn name(host: &PgConnectOptions) -> String {
 }
 
 fn no_response(timeout: Duration) -> sqlx::Error {
-    io::Error::new(ErrorKind::TimedOut, format!("no response within {} seconds", timeout.as_secs())).into()
+    io::Error::new(ErrorKind::TimedOut, format!("no response within {} seconds", timeout.as_secs()))
+        .into()
 }

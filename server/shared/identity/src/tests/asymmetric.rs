@@ -3,7 +3,9 @@
 use super::*;
 use ring::rand::SystemRandom;
 use ring::rsa::PublicKeyComponents;
-use ring::signature::{ECDSA_P256_SHA256_FIXED_SIGNING, EcdsaKeyPair, KeyPair, RSA_PKCS1_SHA256, RsaKeyPair};
+use ring::signature::{
+    ECDSA_P256_SHA256_FIXED_SIGNING, EcdsaKeyPair, KeyPair, RSA_PKCS1_SHA256, RsaKeyPair,
+};
 
 /// A private key that was generated for these tests only.
 const RSA: &[u8] = include_bytes!("rsa-2048.pk8");
@@ -49,8 +51,14 @@ fn the_kid_selects_the_key_and_the_key_its_algorithm() {
     let (rsa, p256, foreign) = (rsa(), p256(), p256());
     let verifier = open(&json!({"keys": [rsa_jwk(&rsa), p256_jwk(&p256)], "more": 1})).unwrap();
     let verify = |token: &str| verifier.verify(token, now()).map(|caller| caller.to_string());
-    assert_eq!(verify(&signed(r#"{"alg":"RS256","kid":"r"}"#, with_rsa(&rsa))).unwrap(), "user:alice");
-    assert_eq!(verify(&signed(r#"{"alg":"ES256","kid":"e"}"#, with_p256(&p256))).unwrap(), "user:alice");
+    assert_eq!(
+        verify(&signed(r#"{"alg":"RS256","kid":"r"}"#, with_rsa(&rsa))).unwrap(),
+        "user:alice"
+    );
+    assert_eq!(
+        verify(&signed(r#"{"alg":"ES256","kid":"e"}"#, with_p256(&p256))).unwrap(),
+        "user:alice"
+    );
     for (header, expected_error) in [
         (r#"{"alg":"RS256"}"#, TokenError::KeyId),
         (r#"{"alg":"RS256","kid":"R"}"#, TokenError::UnknownKey),
@@ -65,12 +73,24 @@ fn the_kid_selects_the_key_and_the_key_its_algorithm() {
     // the algorithm confusion attack: HS256 with the public key as the secret
     let public: PublicKeyComponents<Vec<u8>> = rsa.public().into();
     let confused = |text: &[u8]| Secret::parse(&public.n).unwrap().sign(text);
-    assert_eq!(verify(&signed(r#"{"alg":"HS256","kid":"r"}"#, confused)), Err(TokenError::Algorithm));
+    assert_eq!(
+        verify(&signed(r#"{"alg":"HS256","kid":"r"}"#, confused)),
+        Err(TokenError::Algorithm)
+    );
     let confused = |text: &[u8]| Secret::parse(&public.n).unwrap().sign(text);
-    assert_eq!(verify(&signed(r#"{"alg":"RS256","kid":"r"}"#, confused)), Err(TokenError::Signature));
-    assert_eq!(verify(&signed(r#"{"alg":"ES256","kid":"e"}"#, with_p256(&foreign))), Err(TokenError::Signature));
+    assert_eq!(
+        verify(&signed(r#"{"alg":"RS256","kid":"r"}"#, confused)),
+        Err(TokenError::Signature)
+    );
+    assert_eq!(
+        verify(&signed(r#"{"alg":"ES256","kid":"e"}"#, with_p256(&foreign))),
+        Err(TokenError::Signature)
+    );
     for hostile in [vec![0; 64], Vec::new(), vec![0; 256]] {
-        assert_eq!(verify(&signed(r#"{"alg":"ES256","kid":"e"}"#, |_| hostile)), Err(TokenError::Signature));
+        assert_eq!(
+            verify(&signed(r#"{"alg":"ES256","kid":"e"}"#, |_| hostile)),
+            Err(TokenError::Signature)
+        );
     }
 }
 
@@ -135,7 +155,9 @@ fn errors_name_the_invalid_key() {
 
 #[test]
 fn a_key_without_alg_verifies_each_algorithm_of_its_type() {
-    use ring::signature::{ECDSA_P384_SHA384_FIXED_SIGNING as P384, Ed25519KeyPair, RSA_PSS_SHA256};
+    use ring::signature::{
+        ECDSA_P384_SHA384_FIXED_SIGNING as P384, Ed25519KeyPair, RSA_PSS_SHA256,
+    };
     let (random, rsa) = (SystemRandom::new(), rsa());
     let p384 = EcdsaKeyPair::generate_pkcs8(&P384, &random).unwrap();
     let p384 = EcdsaKeyPair::from_pkcs8(&P384, p384.as_ref(), &random).unwrap();
@@ -161,7 +183,9 @@ fn a_key_without_alg_verifies_each_algorithm_of_its_type() {
     ] {
         assert_eq!(verifier.verify(&token, now()).unwrap().subject(), "alice", "{token}");
     }
-    assert!(verifier.verify(&signed(r#"{"alg":"PS256","kid":"r"}"#, with_rsa(&rsa)), now()).is_err());
+    assert!(
+        verifier.verify(&signed(r#"{"alg":"PS256","kid":"r"}"#, with_rsa(&rsa)), now()).is_err()
+    );
 }
 
 #[tokio::test(start_paused = true)]

@@ -66,7 +66,11 @@ fn claims_that_are_not_one_object_without_duplicates_are_rejected() {
         String::new(),
         format!("{}{}", "[".repeat(2000), "]".repeat(2000)),
     ] {
-        assert_eq!(verify(&sign_text(r#"{"alg":"HS256"}"#, &claims)), Err(TokenError::Malformed), "{claims}");
+        assert_eq!(
+            verify(&sign_text(r#"{"alg":"HS256"}"#, &claims)),
+            Err(TokenError::Malformed),
+            "{claims}"
+        );
     }
 }
 

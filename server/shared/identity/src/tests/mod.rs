@@ -35,7 +35,8 @@ struct TestFile(PathBuf);
 impl TestFile {
     fn new(content: &[u8]) -> Self {
         static NEXT: AtomicU32 = AtomicU32::new(0);
-        let name = format!("identity-{}-{}", std::process::id(), NEXT.fetch_add(1, Ordering::Relaxed));
+        let name =
+            format!("identity-{}-{}", std::process::id(), NEXT.fetch_add(1, Ordering::Relaxed));
         let file = Self(std::env::temp_dir().join(name));
         file.write(content);
         file
@@ -91,11 +92,18 @@ fn minted_tokens_are_accepted_until_they_expire() {
     };
     let token = mint(&Secret::parse(SECRET).unwrap(), &expected(), &grant);
     let verifier = verifier_with_secret();
-    let at = |seconds| verifier.verify(&token, now() + Duration::from_secs(seconds)).map(|caller| caller.to_string());
+    let at = |seconds| {
+        verifier
+            .verify(&token, now() + Duration::from_secs(seconds))
+            .map(|caller| caller.to_string())
+    };
     assert_eq!(at(0).unwrap(), "service_identity:reconciler");
     assert_eq!(at(89).unwrap(), "service_identity:reconciler");
     assert_eq!(at(90).unwrap_err(), TokenError::Expired);
-    assert_eq!(verifier.verify(&token, UNIX_EPOCH).map(|caller| caller.to_string()).unwrap(), at(0).unwrap());
+    assert_eq!(
+        verifier.verify(&token, UNIX_EPOCH).map(|caller| caller.to_string()).unwrap(),
+        at(0).unwrap()
+    );
 }
 
 #[test]
@@ -123,10 +131,14 @@ fn another_audience_replaces_the_expected_one() {
 fn the_principal_type_can_be_in_another_claim_or_missing() {
     let file = TestFile::new(SECRET);
     let claim = PrincipalTypeClaim::Optional("kind".to_owned());
-    let verifier = TokenVerifier::open_for(KeySource::Secret(file.0.clone()), expected(), claim).unwrap();
+    let verifier =
+        TokenVerifier::open_for(KeySource::Secret(file.0.clone()), expected(), claim).unwrap();
     let verify = |kind: Value| {
         let mut claims = claims_with("principal_type", Value::Null);
-        claims.as_object_mut().unwrap().extend((!kind.is_null()).then(|| ("kind".to_owned(), kind)));
+        claims
+            .as_object_mut()
+            .unwrap()
+            .extend((!kind.is_null()).then(|| ("kind".to_owned(), kind)));
         let token = sign_text(r#"{"alg":"HS256"}"#, &claims.to_string());
         verifier.verify(&token, now()).map(|caller| caller.to_string())
     };
@@ -140,9 +152,13 @@ fn the_principal_type_can_be_in_another_claim_or_missing() {
 fn subjects_of_common_issuers_are_accepted() {
     let file = TestFile::new(SECRET);
     let claim = PrincipalTypeClaim::Optional("kind".to_owned());
-    let verifier = TokenVerifier::open_for(KeySource::Secret(file.0.clone()), expected(), claim).unwrap();
-    for (subject, is_valid) in [("ada@example.com", true), ("repo:acme/shop", true), ("", false), ("a\nb", false)] {
-        let token = sign_text(r#"{"alg":"HS256"}"#, &claims_with("sub", json!(subject)).to_string());
+    let verifier =
+        TokenVerifier::open_for(KeySource::Secret(file.0.clone()), expected(), claim).unwrap();
+    for (subject, is_valid) in
+        [("ada@example.com", true), ("repo:acme/shop", true), ("", false), ("a\nb", false)]
+    {
+        let token =
+            sign_text(r#"{"alg":"HS256"}"#, &claims_with("sub", json!(subject)).to_string());
         assert_eq!(verifier.verify(&token, now()).is_ok(), is_valid, "{subject:?}");
     }
 }
@@ -186,7 +202,11 @@ fn claims_of_the_wrong_type_or_value_are_rejected() {
         ("principal_type", json!(["user"]), Claim("principal_type")),
     ];
     for (name, value, expected_error) in table {
-        assert_eq!(verify_claims(&claims_with(name, value.clone())), Err(expected_error), "{name} {value}");
+        assert_eq!(
+            verify_claims(&claims_with(name, value.clone())),
+            Err(expected_error),
+            "{name} {value}"
+        );
     }
     let accepted = [
         ("exp", json!(NOW - 29)),
@@ -198,7 +218,11 @@ fn claims_of_the_wrong_type_or_value_are_rejected() {
         ("anything", json!({"else": [1, 2]})),
     ];
     for (name, value) in accepted {
-        assert_eq!(verify_claims(&claims_with(name, value.clone())).unwrap(), "user:alice", "{name} {value}");
+        assert_eq!(
+            verify_claims(&claims_with(name, value.clone())).unwrap(),
+            "user:alice",
+            "{name} {value}"
+        );
     }
     // `null` does not count as a missing claim
     for name in ["nbf", "exp", "iss", "aud", "sub", "principal_type"] {
@@ -211,11 +235,20 @@ fn claims_of_the_wrong_type_or_value_are_rejected() {
 #[test]
 fn subjects_that_cannot_be_object_ids_are_rejected() {
     for subject in ["a", "Alice-1", "idp|00u/1_2=+", &"x".repeat(1024)] {
-        assert_eq!(verify_claims(&claims_with("sub", json!(subject))).unwrap(), format!("user:{subject}"));
+        assert_eq!(
+            verify_claims(&claims_with("sub", json!(subject))).unwrap(),
+            format!("user:{subject}")
+        );
     }
     let long = "x".repeat(1025);
-    for subject in ["", "*", "user:alice", "group#member", "a@b", "a.b", "a b", "é", "a\n", "a\0", &long] {
-        assert_eq!(verify_claims(&claims_with("sub", json!(subject))), Err(TokenError::Claim("sub")), "{subject:?}");
+    for subject in
+        ["", "*", "user:alice", "group#member", "a@b", "a.b", "a b", "é", "a\n", "a\0", &long]
+    {
+        assert_eq!(
+            verify_claims(&claims_with("sub", json!(subject))),
+            Err(TokenError::Claim("sub")),
+            "{subject:?}"
+        );
     }
 }
 
@@ -224,7 +257,8 @@ fn secrets_have_a_minimum_length_and_are_never_printed() {
     assert!(Secret::parse(&[b'x'; 31]).is_err());
     assert!(Secret::parse(b"0123456789012345678901234567890\n").is_err());
     let signature = |bytes: &[u8]| Secret::parse(bytes).unwrap().sign(b"text");
-    let [plain, one, two] = ["", "\n", "\n\n"].map(|end| signature(format!("{}{end}", "x".repeat(32)).as_bytes()));
+    let [plain, one, two] =
+        ["", "\n", "\n\n"].map(|end| signature(format!("{}{end}", "x".repeat(32)).as_bytes()));
     assert!(plain == one && one != two);
     let shown = format!("{:?} {:?}", Secret::parse(SECRET).unwrap(), verifier_with_secret());
     assert!(!shown.contains("thirty"), "{shown}");

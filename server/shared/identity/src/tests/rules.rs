@@ -4,7 +4,8 @@ use super::*;
 
 fn verify_with(rules: TokenRules, header: &str, claims: &Value) -> Result<String, TokenError> {
     let file = TestFile::new(SECRET);
-    let verifier = TokenVerifier::open_with(KeySource::Secret(file.0.clone()), expected(), rules).unwrap();
+    let verifier =
+        TokenVerifier::open_with(KeySource::Secret(file.0.clone()), expected(), rules).unwrap();
     verifier.verify(&sign_text(header, &claims.to_string()), now()).map(|caller| caller.to_string())
 }
 
@@ -19,7 +20,9 @@ fn an_ordinary_token_with_many_groups_names_a_user() {
 #[test]
 fn an_issuer_can_have_another_spelling() {
     let rules = TokenRules { issuer_aliases: vec!["alias".to_owned()], ..TokenRules::default() };
-    let verify = |issuer: &str| verify_with(rules.clone(), r#"{"alg":"HS256"}"#, &claims_with("iss", json!(issuer)));
+    let verify = |issuer: &str| {
+        verify_with(rules.clone(), r#"{"alg":"HS256"}"#, &claims_with("iss", json!(issuer)))
+    };
     assert!(verify("issuer").is_ok() && verify("alias").is_ok());
     assert_eq!(verify("other"), Err(TokenError::Issuer));
 }

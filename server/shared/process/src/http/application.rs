@@ -10,17 +10,19 @@ use axum::body::Body;
 use counterpart::server::{Service, ServiceError};
 use http::{Request, Response};
 
-/// Everything of a system that is not an operator page. Usually this is the generated [`Service`]; a system that also
-/// serves paths outside its contract has a type of its own around it.
+/// Everything of a system that is not an operator page. Usually this is the generated [`Service`];
+/// a system that also serves paths outside its contract has a type of its own around it.
 pub trait Operations: Send + Sync + 'static {
     /// Handles a request.
     fn handle(&self, request: Request<Body>) -> impl Future<Output = Response<Body>> + Send;
 
-    /// The generated service, whose contract defines the responses to requests that reach no operation.
+    /// The generated service, whose contract defines the responses to requests that reach no
+    /// operation.
     fn service(&self) -> &Service;
 
-    /// Whether the handler of a request limits its time and its concurrency itself, so that [`Limits::requests`] and
-    /// [`Limits::request_timeout`] do not apply. By default, this is true of pass-through operations.
+    /// Whether the handler of a request limits its time and its concurrency itself, so that
+    /// [`Limits::requests`] and [`Limits::request_timeout`] do not apply. By default, this is true
+    /// of pass-through operations.
     fn has_own_limits(&self, request: &Request<Body>) -> bool {
         self.service().is_pass_through(request.method(), request.uri())
     }

@@ -13,8 +13,8 @@ use std::sync::atomic::{AtomicBool, Ordering};
 use std::time::{Duration, Instant};
 use tokio::sync::Semaphore;
 
-/// Extra time after the deadline of an operation, in which the operation itself can respond with its problem. A request
-/// that takes even longer has not started to change anything.
+/// Extra time after the deadline of an operation, in which the operation itself can respond with
+/// its problem. A request that takes even longer has not started to change anything.
 const GRACE: Duration = Duration::from_secs(2);
 
 /// What a server serves: a contract with its operator pages, or any router.
@@ -25,7 +25,11 @@ pub(super) trait Site: Send + Sync + 'static {
     fn limits(&self) -> &Limits;
     fn metrics(&self) -> &Metrics;
     fn find_page(path: &str) -> Option<Self::Page>;
-    fn page(&self, page: Self::Page, is_draining: bool) -> impl Future<Output = Response<Body>> + Send;
+    fn page(
+        &self,
+        page: Self::Page,
+        is_draining: bool,
+    ) -> impl Future<Output = Response<Body>> + Send;
     /// Handles a request that is not for a page.
     fn handle(&self, request: Request<Body>) -> impl Future<Output = Response<Body>> + Send;
     fn has_own_limits(&self, _: &Request<Body>) -> bool {
@@ -84,7 +88,11 @@ impl<S: Site> Dispatcher<S> {
 
     async fn dispatch(&self, request: Request<Body>) -> Response<Body> {
         if !self.limits().accept_headers(request.headers()) {
-            return self.error_response(&request, ServiceError::HeadersTooLarge, "the header section is too large");
+            return self.error_response(
+                &request,
+                ServiceError::HeadersTooLarge,
+                "the header section is too large",
+            );
         }
         if let Some(page) = S::find_page(request.uri().path()) {
             return self.page(request, page).await;
@@ -94,9 +102,13 @@ impl<S: Site> Dispatcher<S> {
         if !is_beyond_limit && self.0.site.has_own_limits(&request) {
             return self.0.site.handle(request).await;
         }
-        let Some(_permit) = self.0.operations.try_acquire().ok().filter(|_| !is_beyond_limit) else {
-            let mut response =
-                self.error_response(&request, ServiceError::Overloaded, "the server is overloaded; try again later");
+        let Some(_permit) = self.0.operations.try_acquire().ok().filter(|_| !is_beyond_limit)
+        else {
+            let mut response = self.error_response(
+                &request,
+                ServiceError::Overloaded,
+                "the server is overloaded; try again later",
+            );
             if is_beyond_limit {
                 close_connection(&mut response);
             }
@@ -125,7 +137,8 @@ impl<S: Site> Dispatcher<S> {
     async fn operation(&self, request: Request<Body>) -> Response<Body> {
         let timeout = self.limits().request_timeout.saturating_add(GRACE);
         let path = request.uri().path().to_owned();
-        let Ok(mut response) = tokio::time::timeout(timeout, self.0.site.handle(request)).await else {
+        let Ok(mut response) = tokio::time::timeout(timeout, self.0.site.handle(request)).await
+        else {
             tracing::error!("an operation exceeded its deadline and was cancelled");
             let detail = "the server took too long to respond; try again later";
             return self.0.site.error_response(ServiceError::Overloaded, &path, detail);
@@ -137,7 +150,12 @@ impl<S: Site> Dispatcher<S> {
     }
 
     /// A problem that belongs to no operation.
-    fn error_response(&self, request: &Request<Body>, error: ServiceError, detail: &str) -> Response<Body> {
+    fn error_response(
+        &self,
+        request: &Request<Body>,
+        error: ServiceError,
+        detail: &str,
+    ) -> Response<Body> {
         let mut response = self.0.site.error_response(error, request.uri().path(), detail);
         if has_body(request) {
             close_connection(&mut response);
@@ -146,7 +164,8 @@ impl<S: Site> Dispatcher<S> {
     }
 }
 
-/// Whether a request has a body. If it was not read, the next request on the connection cannot be found.
+/// Whether a request has a body. If it was not read, the next request on the connection cannot be
+/// found.
 fn has_body(request: &Request<Body>) -> bool {
     !http_body::Body::is_end_stream(request.body())
 }

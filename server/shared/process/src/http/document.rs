@@ -18,8 +18,9 @@ impl ApiDocument {
         Self::with_problem_type_base(json, None)
     }
 
-    /// Like [`new`](Self::new). A base replaces `https://errors.example.com/` in the document, and in the `type` of the
-    /// problems that the server sends, so that both agree. The changed document is never freed.
+    /// Like [`new`](Self::new). A base replaces `https://errors.example.com/` in the document, and
+    /// in the `type` of the problems that the server sends, so that both agree. The changed
+    /// document is never freed.
     pub fn with_problem_type_base(
         json: &'static str,
         base: Option<ProblemTypeBase>,
@@ -53,7 +54,11 @@ mod tests {
         let json = r#"{"z":{"b":[1,"2",{"c":null,"d":[]},[true,-2.5,1e30],[],{}],"200":{}},
             "on":"x: \"y\"\n","$ref":"é\u0085","<<":"2026-01-02","2026-01-02":"1:30","":" '"}"#;
         let yaml = to_yaml(json).unwrap();
-        assert_eq!(serde_saphyr::from_str::<Value>(&yaml).unwrap(), json.parse::<Value>().unwrap(), "{yaml}");
+        assert_eq!(
+            serde_saphyr::from_str::<Value>(&yaml).unwrap(),
+            json.parse::<Value>().unwrap(),
+            "{yaml}"
+        );
         assert!(yaml.starts_with("z:\n"), "{yaml}");
         for unquoted in ["200:", "on:", "02:", ": 2026", ": 1:30"] {
             assert!(!yaml.contains(unquoted), "{yaml}");

@@ -7,9 +7,11 @@ use std::time::Duration;
 /// How much work the server accepts before it rejects requests.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
 pub struct Limits {
-    /// Connections served at the same time. The default is below the 1,024 open files that many systems allow a process.
+    /// Connections served at the same time. The default is below the 1,024 open files that many
+    /// systems allow a process.
     pub connections: usize,
-    /// Additional connections on which operations respond with 503. Still more connections wait in the listen queue.
+    /// Additional connections on which operations respond with 503. Still more connections wait in
+    /// the listen queue.
     pub overload_connections: usize,
     /// Operations that run at the same time, over all connections.
     pub requests: usize,
@@ -45,7 +47,8 @@ impl Limits {
         let mut limits = ConnectionLimits::default();
         limits.connections = self.connections;
         limits.overload_connections = self.overload_connections;
-        // The connections have to read more fields than are accepted, so that the refusal can be a problem.
+        // The connections have to read more fields than are accepted, so that the refusal can be a
+        // problem.
         limits.header_fields = limits.header_fields.max(self.header_fields.saturating_add(100));
         limits.header_timeout = self.header_timeout;
         limits.idle_timeout = self.header_timeout;
@@ -54,7 +57,8 @@ impl Limits {
     }
 
     pub(super) fn accept_headers(&self, headers: &HeaderMap) -> bool {
-        let bytes: usize = headers.iter().map(|(name, value)| name.as_str().len() + value.len() + 4).sum();
+        let bytes: usize =
+            headers.iter().map(|(name, value)| name.as_str().len() + value.len() + 4).sum();
         headers.len() <= self.header_fields && bytes <= self.header_bytes
     }
 }

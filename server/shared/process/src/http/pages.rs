@@ -10,10 +10,11 @@ pub(super) const TEXT: &str = "text/plain; charset=utf-8";
 
 /// What the server has to ask the system for its operator pages.
 ///
-/// Implementations limit how long they wait, for example for a database: monitoring needs a response above all when
-/// something hangs.
+/// Implementations limit how long they wait, for example for a database: monitoring needs a
+/// response above all when something hangs.
 pub trait Probe: Send + Sync + 'static {
-    /// Checks that operations can be served. `/readyz` responds with 503 and the reason if they cannot.
+    /// Checks that operations can be served. `/readyz` responds with 503 and the reason if they
+    /// cannot.
     fn check_ready(&self) -> impl Future<Output = Result<(), &'static str>> + Send;
 
     /// Updates gauges that are only measured on demand. Called for each request to `/metrics`.
@@ -48,10 +49,17 @@ impl Page {
         match self {
             Self::Health => response(TEXT, "alive\n"),
             Self::Readiness => {
-                let ready = if is_draining { Err("shutting down") } else { application.probe.check_ready().await };
+                let ready = if is_draining {
+                    Err("shutting down")
+                } else {
+                    application.probe.check_ready().await
+                };
                 match ready {
                     Ok(()) => response(TEXT, "ready\n"),
-                    Err(reason) => with_status(StatusCode::SERVICE_UNAVAILABLE, response(TEXT, format!("{reason}\n"))),
+                    Err(reason) => with_status(
+                        StatusCode::SERVICE_UNAVAILABLE,
+                        response(TEXT, format!("{reason}\n")),
+                    ),
                 }
             }
             Self::Metrics => {

@@ -1,7 +1,8 @@
-//! Moves the `type` of problems from the placeholder in the contracts to an address of the operator.
+//! Moves the `type` of problems from the placeholder in the contracts to an address of the
+//! operator.
 //!
-//! Generated code writes `type` as a constant, so finished responses are changed. Generated clients select a problem by
-//! its `code`, and do not read `type`.
+//! Generated code writes `type` as a constant, so finished responses are changed. Generated clients
+//! select a problem by its `code`, and do not read `type`.
 
 use axum::body::{Body, to_bytes};
 use counterpart::Uri;
@@ -17,10 +18,13 @@ const PLACEHOLDER: &str = "https://errors.example.com/";
 pub struct ProblemTypeBase(String);
 
 impl ProblemTypeBase {
-    /// Parses `COUNTERPART_PROBLEM_TYPE_BASE`, such as `https://docs.example.org/problems/` or `urn:shop:problem:`.
+    /// Parses `COUNTERPART_PROBLEM_TYPE_BASE`, such as `https://docs.example.org/problems/` or
+    /// `urn:shop:problem:`.
     pub fn parse(value: &str) -> Result<Self, String> {
         // A URI has no character that JSON would have to escape.
-        if value.ends_with(['/', '#', ':', '=']) && format!("{value}some-code").parse::<Uri>().is_ok() {
+        if value.ends_with(['/', '#', ':', '='])
+            && format!("{value}some-code").parse::<Uri>().is_ok()
+        {
             return Ok(Self(value.to_owned()));
         }
         Err("COUNTERPART_PROBLEM_TYPE_BASE (--problem-type-base) must be a URI that ends with `/`, `#`, `:` or `=`, such as \
@@ -32,7 +36,8 @@ impl ProblemTypeBase {
         json.replace(&format!("\"{PLACEHOLDER}"), &format!("\"{}", self.0))
     }
 
-    /// Only the problems that the service wrote itself have a [`ProblemCode`], so responses of a backend are not changed.
+    /// Only the problems that the service wrote itself have a [`ProblemCode`], so responses of a
+    /// backend are not changed.
     pub(super) async fn apply_to_response(&self, response: Response<Body>) -> Response<Body> {
         if response.extensions().get::<ProblemCode>().is_none() {
             return response;
@@ -53,13 +58,27 @@ mod tests {
 
     #[test]
     fn a_base_is_a_uri_to_which_a_code_can_be_appended() {
-        for valid in ["https://a.example/problems/", "https://a.example/errors#", "https://a.example/?code=", "urn:a:"]
-        {
+        for valid in [
+            "https://a.example/problems/",
+            "https://a.example/errors#",
+            "https://a.example/?code=",
+            "urn:a:",
+        ] {
             assert!(ProblemTypeBase::parse(valid).is_ok(), "{valid}");
         }
-        for invalid in ["", "/problems/", "https://a.example", "https://a.example:", "urn:a b:", "urn:\"a:", "urn:\\:"]
-        {
-            assert!(ProblemTypeBase::parse(invalid).unwrap_err().contains("--problem-type-base"), "{invalid}");
+        for invalid in [
+            "",
+            "/problems/",
+            "https://a.example",
+            "https://a.example:",
+            "urn:a b:",
+            "urn:\"a:",
+            "urn:\\:",
+        ] {
+            assert!(
+                ProblemTypeBase::parse(invalid).unwrap_err().contains("--problem-type-base"),
+                "{invalid}"
+            );
         }
     }
 

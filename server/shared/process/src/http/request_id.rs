@@ -4,11 +4,13 @@ use counterpart::server::{REQUEST_ID, is_request_id};
 use http::{HeaderMap, HeaderValue};
 use uuid::Uuid;
 
-/// Keeps the id that the caller sent if it is valid, and generates one otherwise. Afterwards the request has exactly one.
+/// Keeps the id that the caller sent if it is valid, and generates one otherwise. Afterwards the
+/// request has exactly one.
 pub(super) fn assign(headers: &mut HeaderMap) -> HeaderValue {
     let id = match headers.get(REQUEST_ID) {
         Some(sent) if is_request_id(sent.as_bytes()) => sent.clone(),
-        _ => HeaderValue::try_from(Uuid::now_v7().simple().to_string()).unwrap_or(HeaderValue::from_static("none")),
+        _ => HeaderValue::try_from(Uuid::now_v7().simple().to_string())
+            .unwrap_or(HeaderValue::from_static("none")),
     };
     headers.insert(REQUEST_ID, id.clone());
     id

@@ -36,8 +36,8 @@ impl Site for Routes {
     }
 
     async fn handle(&self, request: Request<Body>) -> Response<Body> {
-        let is_for_metrics =
-            request.uri().path() == "/metrics" && matches!(*request.method(), Method::GET | Method::HEAD);
+        let is_for_metrics = request.uri().path() == "/metrics"
+            && matches!(*request.method(), Method::GET | Method::HEAD);
         // A router is always ready, so it needs no `poll_ready`.
         let Ok(routed) = self.router.clone().call(request).await;
         if is_for_metrics && routed.status() == StatusCode::NOT_FOUND {
@@ -86,7 +86,8 @@ mod tests {
 
     #[tokio::test]
     async fn a_router_keeps_its_paths() {
-        let cases = [("/docs", "mine"), ("/readyz", "mine"), ("/metrics", "mine"), ("/healthz", "alive")];
+        let cases =
+            [("/docs", "mine"), ("/readyz", "mine"), ("/metrics", "mine"), ("/healthz", "alive")];
         check(Router::new().fallback(get("mine")), Limits::default(), &cases).await;
     }
 
@@ -104,12 +105,19 @@ mod tests {
     async fn limits_are_enforced() {
         let cases = [("/", "503 Service Unavailable"), ("/healthz", "alive")];
         check(Router::new(), Limits { requests: 0, ..Limits::default() }, &cases).await;
-        check(Router::new(), Limits { header_fields: 1, ..Limits::default() }, &[("/", "431 Request")]).await;
+        check(
+            Router::new(),
+            Limits { header_fields: 1, ..Limits::default() },
+            &[("/", "431 Request")],
+        )
+        .await;
     }
 
     #[test]
     fn connections_read_more_header_fields_than_are_accepted() {
-        let read = |header_fields| Limits { header_fields, ..Limits::default() }.of_connections().header_fields;
+        let read = |header_fields| {
+            Limits { header_fields, ..Limits::default() }.of_connections().header_fields
+        };
         assert_eq!([read(100), read(1000)], [400, 1100]);
     }
 

@@ -12,7 +12,8 @@ use tokio::net::TcpListener;
 use tokio::sync::oneshot;
 use tokio::task::JoinHandle;
 
-/// Serves an [`Application`] or a [`Router`] over HTTP/1.1 and HTTP/2. If it is dropped, it drains in the background.
+/// Serves an [`Application`] or a [`Router`] over HTTP/1.1 and HTTP/2. If it is dropped, it drains
+/// in the background.
 #[derive(Debug)]
 pub struct HttpServer {
     drain: oneshot::Sender<()>,
@@ -21,14 +22,24 @@ pub struct HttpServer {
 
 impl HttpServer {
     /// Accepts connections from now on. Must be called within a Tokio runtime.
-    pub fn start<P: Probe, S: Operations>(listener: TcpListener, application: Application<P, S>) -> Self {
+    pub fn start<P: Probe, S: Operations>(
+        listener: TcpListener,
+        application: Application<P, S>,
+    ) -> Self {
         Self::start_site(listener, application)
     }
 
-    /// Like [`start`](Self::start), for routes that have no contract. Requests beyond the limits get plain text.
+    /// Like [`start`](Self::start), for routes that have no contract. Requests beyond the limits
+    /// get plain text.
     ///
-    /// The server responds to `/healthz` itself, and to `/metrics` if the router responds to it with 404.
-    pub fn start_router(listener: TcpListener, router: Router, metrics: Metrics, limits: Limits) -> Self {
+    /// The server responds to `/healthz` itself, and to `/metrics` if the router responds to it
+    /// with 404.
+    pub fn start_router(
+        listener: TcpListener,
+        router: Router,
+        metrics: Metrics,
+        limits: Limits,
+    ) -> Self {
         // `with_state` builds the services of the routes once, instead of for each request.
         Self::start_site(listener, Routes { router: router.with_state(()), metrics, limits })
     }
@@ -43,7 +54,10 @@ impl HttpServer {
             draining.start_draining();
         };
         let respond = move |request| dispatcher.clone().handle(request);
-        Self { drain, acceptor: tokio::spawn(serve_connections(listener, limits, respond, shutdown)) }
+        Self {
+            drain,
+            acceptor: tokio::spawn(serve_connections(listener, limits, respond, shutdown)),
+        }
     }
 
     /// Stops accepting connections, ends event streams, and waits for running requests, up to

@@ -1,4 +1,5 @@
-//! The settings file, and the flags that its keys belong to. Errors name keys and positions, but never values.
+//! The settings file, and the flags that its keys belong to. Errors name keys and positions, but
+//! never values.
 
 use super::{InvalidSettings, SettingsCheck};
 use clap::{Arg, ArgAction, Command};
@@ -11,9 +12,9 @@ use toml::{Table, Value};
 /// The flag `--config`, for [`clap`].
 #[derive(Debug, Clone, clap::Args)]
 pub struct ConfigFlag {
-    /// Settings file (TOML). A key is the name of a flag with `_` for `-`, or that of its variable in lower case without
-    /// COUNTERPART_. Flags override variables, and variables override the file. A relative path is looked up in the
-    /// working directory, then next to the file
+    /// Settings file (TOML). A key is the name of a flag with `_` for `-`, or that of its variable
+    /// in lower case without COUNTERPART_. Flags override variables, and variables override the
+    /// file. A relative path is looked up in the working directory, then next to the file
     #[arg(long, value_name = "FILE", global = true)]
     pub config: Option<PathBuf>,
 }
@@ -23,10 +24,12 @@ impl ConfigFlag {
     pub fn read<T: Default + DeserializeOwned>(&self) -> Result<T, InvalidSettings> {
         let Some(path) = &self.config else { return Ok(T::default()) };
         let text = std::fs::read_to_string(path).map_err(|error| error.to_string());
-        text.and_then(|text| parse_toml(&text)).map_err(|reason| InvalidSettings(vec![self.mistake(&reason)]))
+        text.and_then(|text| parse_toml(&text))
+            .map_err(|reason| InvalidSettings(vec![self.mistake(&reason)]))
     }
 
-    /// Makes the values of the file the defaults of their flags, so that clap decides on precedence and parses them.
+    /// Makes the values of the file the defaults of their flags, so that clap decides on precedence
+    /// and parses them.
     pub(super) fn apply(&self, command: Command) -> Result<Command, InvalidSettings> {
         let flags = all_flags(&command);
         let mut check = SettingsCheck::default();
@@ -34,8 +37,12 @@ impl ConfigFlag {
         for (key, value) in self.read::<Table>()? {
             let added = find_flag(&flags, &key, &value).and_then(|flag| {
                 let name = flag.get_long().unwrap_or_default();
-                match values.insert(name.to_owned(), self.path_next_to_file(flag, &value).unwrap_or(value)) {
-                    Some(_) => Err(format!("`{key}` and another key both set `--{name}`; remove one of them")),
+                match values
+                    .insert(name.to_owned(), self.path_next_to_file(flag, &value).unwrap_or(value))
+                {
+                    Some(_) => Err(format!(
+                        "`{key}` and another key both set `--{name}`; remove one of them"
+                    )),
                     None => Ok(()),
                 }
             });
@@ -44,11 +51,15 @@ impl ConfigFlag {
         check.finish(Some(with_defaults(command, &values)))
     }
 
-    /// A relative path that exists next to the settings file, and not in the working directory, which takes precedence.
+    /// A relative path that exists next to the settings file, and not in the working directory,
+    /// which takes precedence.
     fn path_next_to_file(&self, flag: &Arg, value: &Value) -> Option<Value> {
         const SQLITE: &str = "sqlite://";
         let text = value.as_str()?;
-        let names_file = flag.get_value_names()?.iter().any(|name| ["DIR", "FILE", "FOLDER"].contains(&name.as_str()));
+        let names_file = flag
+            .get_value_names()?
+            .iter()
+            .any(|name| ["DIR", "FILE", "FOLDER"].contains(&name.as_str()));
         let (scheme, path) = match text.strip_prefix(SQLITE) {
             Some(path) => (SQLITE, path),
             None => ("", Some(text).filter(|_| names_file)?),
@@ -70,42 +81,61 @@ fn parse_toml<T: DeserializeOwned>(text: &str) -> Result<T, String> {
         let line = before.split('\n').count();
         let column = before.chars().rev().take_while(|character| *character != '\n').count() + 1;
         // Text from a web page often has these, and they look like spaces.
-        let has_odd_space = text.lines().nth(line - 1).is_some_and(|line| line.contains(['\u{a0}', '\u{202f}']));
+        let has_odd_space =
+            text.lines().nth(line - 1).is_some_and(|line| line.contains(['\u{a0}', '\u{202f}']));
         let hint = if has_odd_space { "; the line contains a no-break space" } else { "" };
         format!("TOML parse error at line {line}, column {column}: {reason}{hint}")
     };
-    let document = toml::Deserializer::parse(text).map_err(|error| describe(&error, error.message()))?;
+    let document =
+        toml::Deserializer::parse(text).map_err(|error| describe(&error, error.message()))?;
     T::deserialize(document).map_err(|error| {
         // The other messages of serde quote the value.
-        let is_about_key = ["unknown field", "missing field"].iter().any(|start| error.message().starts_with(start));
+        let is_about_key = ["unknown field", "missing field"]
+            .iter()
+            .any(|start| error.message().starts_with(start));
         describe(&error, if is_about_key { error.message() } else { "invalid type or value" })
     })
 }
 
 /// Includes those of all subcommands, since they share one file.
 fn all_flags(command: &Command) -> Vec<&Arg> {
-    let own = command.get_arguments().filter(|flag| flag.get_long().is_some_and(|name| name != "config"));
+    let own =
+        command.get_arguments().filter(|flag| flag.get_long().is_some_and(|name| name != "config"));
     own.chain(command.get_subcommands().flat_map(all_flags)).collect()
 }
 
 /// The flag that an entry sets. Names of flags take precedence over names of variables.
 fn find_flag<'c>(flags: &[&'c Arg], key: &str, value: &Value) -> Result<&'c Arg, String> {
-    let find = |spell: fn(&Arg) -> Option<String>| flags.iter().find(|flag| spell(flag).as_deref() == Some(key));
+    let find = |spell: fn(&Arg) -> Option<String>| {
+        flags.iter().find(|flag| spell(flag).as_deref() == Some(key))
+    };
     let Some(flag) = find(flag_key).or_else(|| find(variable_key)) else {
         let mut known: Vec<String> = flags.iter().copied().filter_map(flag_key).collect();
         known.sort();
         known.dedup();
-        return Err(format!("unknown field `{}`, expected one of `{}`", key.escape_debug(), known.join("`, `")));
+        return Err(format!(
+            "unknown field `{}`, expected one of `{}`",
+            key.escape_debug(),
+            known.join("`, `")
+        ));
     };
     // A parser of the program may expect JSON, but these types would take it for a name.
     let parsed = flag.get_value_parser().type_id();
     let is_text = parsed == TypeId::of::<String>() || parsed == TypeId::of::<PathBuf>();
-    match occurrences(flag, value).iter().find(|value| is_text && (value.is_array() || value.is_table())) {
+    match occurrences(flag, value)
+        .iter()
+        .find(|value| is_text && (value.is_array() || value.is_table()))
+    {
         Some(value) => {
             // The program splits such a list itself, so only the help tells.
-            let is_list = flag.get_help().is_some_and(|help| help.to_string().contains("separated by commas"));
+            let is_list = flag
+                .get_help()
+                .is_some_and(|help| help.to_string().contains("separated by commas"));
             let hint = if is_list { ", with the items separated by commas" } else { "" };
-            Err(format!("`{key}` has the invalid type {}; expected a string{hint}", value.type_str()))
+            Err(format!(
+                "`{key}` has the invalid type {}; expected a string{hint}",
+                value.type_str()
+            ))
         }
         None => Ok(flag),
     }

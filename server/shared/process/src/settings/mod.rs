@@ -1,8 +1,9 @@
 //! Settings from flags, environment variables and a file, in this order of precedence.
 //!
-//! Each setting has one name in three spellings: the flag `--log`, the variable `COUNTERPART_LOG`, and the key `log` in the
-//! file. A system declares its flags with clap, and [`parse`] fills them from all three sources. Flags that are text can
-//! then be parsed with [`SettingsCheck`], which collects mistakes so that they are reported together:
+//! Each setting has one name in three spellings: the flag `--log`, the variable `COUNTERPART_LOG`,
+//! and the key `log` in the file. A system declares its flags with clap, and [`parse`] fills them
+//! from all three sources. Flags that are text can then be parsed with [`SettingsCheck`], which
+//! collects mistakes so that they are reported together:
 //!
 //! ```
 //! use counterpart_process::LogFormat;
@@ -51,27 +52,33 @@ impl SettingsCheck {
     }
 }
 
-/// Parses `COUNTERPART_LISTEN`. A host name can have several addresses; the server uses the first that can be bound.
+/// Parses `COUNTERPART_LISTEN`. A host name can have several addresses; the server uses the first
+/// that can be bound.
 pub fn parse_listen(value: &str) -> Result<Vec<SocketAddr>, String> {
     let invalid = |reason: &str| {
         format!(
-            "COUNTERPART_LISTEN (--listen): `{value}` is not an address and a port, such as `127.0.0.1:8080`: {reason}"
+            "COUNTERPART_LISTEN (--listen): `{value}` is not an address and a port, such as \
+             `127.0.0.1:8080`: {reason}"
         )
     };
-    let addresses: Vec<_> = value.to_socket_addrs().map_err(|error| invalid(&error.to_string()))?.collect();
+    let addresses: Vec<_> =
+        value.to_socket_addrs().map_err(|error| invalid(&error.to_string()))?.collect();
     if addresses.is_empty() { Err(invalid("the host name has no address")) } else { Ok(addresses) }
 }
 
-/// Parses the optional path of a file. An empty value is rejected: it is usually a variable that was not expanded.
+/// Parses the optional path of a file. An empty value is rejected: it is usually a variable that
+/// was not expanded.
 pub fn parse_path(variable: &str, value: Option<String>) -> Result<Option<PathBuf>, String> {
     match value {
-        Some(path) if path.is_empty() => Err(format!("{variable} is empty; set it to the path of a file, or unset it")),
+        Some(path) if path.is_empty() => {
+            Err(format!("{variable} is empty; set it to the path of a file, or unset it"))
+        }
         value => Ok(value.map(PathBuf::from)),
     }
 }
 
-/// Logs a warning for each variable that begins with `COUNTERPART_` and belongs to none of the flags, since its name is
-/// probably misspelt.
+/// Logs a warning for each variable that begins with `COUNTERPART_` and belongs to none of the
+/// flags, since its name is probably misspelt.
 pub fn warn_about_unknown_variables<Flags: clap::Args>() {
     for name in unknown_variables::<Flags>(std::env::vars_os().map(|(name, _)| name)) {
         tracing::warn!(variable = %name.to_string_lossy().escape_debug(), "unknown setting");
@@ -104,7 +111,8 @@ mod tests {
 
     #[test]
     fn errors_contain_the_path_of_the_settings_file() {
-        let read = |config: Option<PathBuf>| ConfigFlag { config }.read::<BTreeMap<String, String>>();
+        let read =
+            |config: Option<PathBuf>| ConfigFlag { config }.read::<BTreeMap<String, String>>();
         assert_eq!(read(None), Ok(BTreeMap::new()));
         let error = read(Some("no/such/file.toml".into())).unwrap_err().to_string();
         assert!(error.contains("no/such/file.toml"), "{error}");
@@ -114,7 +122,10 @@ mod tests {
     fn listen_addresses_need_a_port() {
         assert_eq!(parse_listen("[::1]:80").unwrap(), ["[::1]:80".parse::<SocketAddr>().unwrap()]);
         for value in ["", "localhost", "127.0.0.1:99999"] {
-            assert!(parse_listen(value).unwrap_err().contains("not an address and a port"), "{value}");
+            assert!(
+                parse_listen(value).unwrap_err().contains("not an address and a port"),
+                "{value}"
+            );
         }
     }
 }

@@ -29,11 +29,15 @@ async fn apply(workspace: &mut Workspace, script: &str) -> Result<Outputs, Error
 
 /// A script that runs until it is stopped, or until the test has deleted its folder.
 fn endless(scratch: &Path) -> String {
-    format!("cd '{}'; touch started; while [ -e started ]; do echo waiting; sleep 0.1; done", scratch.display())
+    format!(
+        "cd '{}'; touch started; while [ -e started ]; do echo waiting; sleep 0.1; done",
+        scratch.display()
+    )
 }
 
 async fn started(fixture: &Fixture) {
-    eventually("the second resource is being created", async || fixture.path("started").exists()).await;
+    eventually("the second resource is being created", async || fixture.path("started").exists())
+        .await;
 }
 
 fn assert_recorded(workspace: &Workspace) {
@@ -63,8 +67,14 @@ async fn a_killed_caller_loses_no_resource() {
     }
     let Some(fixture) = Fixture::new(MODULE) else { return };
     let mut command = Command::new(std::env::current_exe().unwrap());
-    command.args(["--exact", "interruptions::a_killed_caller_loses_no_resource"]).env(SCRATCH, fixture.scratch.path());
-    let mut caller = command.env("TF_CLI_CONFIG_FILE", fixture.path("tofurc")).stdout(Stdio::null()).spawn().unwrap();
+    command
+        .args(["--exact", "interruptions::a_killed_caller_loses_no_resource"])
+        .env(SCRATCH, fixture.scratch.path());
+    let mut caller = command
+        .env("TF_CLI_CONFIG_FILE", fixture.path("tofurc"))
+        .stdout(Stdio::null())
+        .spawn()
+        .unwrap();
     started(&fixture).await;
     let impatient = fixture.tofu.clone().wait_for_lock(Duration::ZERO);
     let second = impatient.open(&fixture.path("module"), &fixture.path("instance")).await;
@@ -94,12 +104,19 @@ async fn an_emptied_state_file_is_filled_again() {
     fixture.write("instance/previous.tfstate", r#"{"serial": 7, "lineage": "a", "resources": []}"#);
     fixture.write("instance/terraform.tfstate", "");
     fixture.open().await;
-    assert!(std::fs::read_to_string(fixture.path("instance/terraform.tfstate")).unwrap().contains("serial"));
+    assert!(
+        std::fs::read_to_string(fixture.path("instance/terraform.tfstate"))
+            .unwrap()
+            .contains("serial")
+    );
 }
 
 async fn assert_kill_is_noticed(workspace: &mut Workspace) {
     // OpenTofu is the parent of a provisioner. The pause lets it print what it has done.
     assert!(apply(workspace, "sleep 0.2; kill -s KILL $PPID").await.is_err());
     let error = apply(workspace, "true").await.expect_err("changes are refused");
-    assert!(matches!(&error, Error::State(text) if text.contains("terraform_data.first")), "{error}");
+    assert!(
+        matches!(&error, Error::State(text) if text.contains("terraform_data.first")),
+        "{error}"
+    );
 }

@@ -54,7 +54,8 @@ fn a_missing_program_is_explained() {
 async fn wrong_settings_are_reported_by_variable() {
     let Some(fixture) = fixture() else { return };
     let mut workspace = fixture.open().await;
-    let wrong = variables(json!({ "sise": 1, "disk": { "kind": "ssd", "tag": [] }, "password": [SECRET] }));
+    let wrong =
+        variables(json!({ "sise": 1, "disk": { "kind": "ssd", "tag": [] }, "password": [SECRET] }));
     assert_eq!(
         workspace.check(&wrong).await.unwrap_err().to_string(),
         "variable `sise`: the module has no such variable; it has disk, password, size; \
@@ -62,9 +63,16 @@ async fn wrong_settings_are_reported_by_variable() {
          variable `size`: the module requires a value"
     );
     let empty = variables(json!({ "size": null, "disk": null, "password": SECRET }));
-    assert_eq!(workspace.check(&empty).await.unwrap_err().to_string(), "variable `size`: the module requires a value");
-    let error = workspace.plan(&variables(json!({ "size": 0, "password": SECRET }))).await.unwrap_err();
-    assert!(error.to_string().starts_with("variable `size`: The size must be positive."), "{error}");
+    assert_eq!(
+        workspace.check(&empty).await.unwrap_err().to_string(),
+        "variable `size`: the module requires a value"
+    );
+    let error =
+        workspace.plan(&variables(json!({ "size": 0, "password": SECRET }))).await.unwrap_err();
+    assert!(
+        error.to_string().starts_with("variable `size`: The size must be positive."),
+        "{error}"
+    );
 }
 
 #[tokio::test]
@@ -85,10 +93,13 @@ async fn an_instance_is_created_updated_and_destroyed() {
     let events: Vec<Event> = std::iter::from_fn(|| events.try_recv().ok()).collect();
     let shown = format!("{events:?} {plan:?} {outputs:?} {workspace:?}");
     assert!(shown.contains("(local-exec): (sensitive)") && !shown.contains(SECRET), "{shown}");
-    assert!(events.iter().any(|event| matches!(event, Event::Finished { action: Action::Create, .. })));
+    assert!(
+        events.iter().any(|event| matches!(event, Event::Finished { action: Action::Create, .. }))
+    );
     assert!(events.iter().any(|event| matches!(event, Event::State(_))));
 
-    let words = ["sh", "-c", "echo $TOFU_OUTPUT_NAME $TOFU_OUTPUT_PASSWORD >&2; exit 3"].map(str::to_owned);
+    let words =
+        ["sh", "-c", "echo $TOFU_OUTPUT_NAME $TOFU_OUTPUT_PASSWORD >&2; exit 3"].map(str::to_owned);
     let command = workspace.command(&words).unwrap();
     let error = workspace.run(command).await.unwrap_err();
     assert_eq!(error.to_string(), "`sh` failed (exit status: 3): shop (sensitive)");
@@ -121,7 +132,10 @@ async fn a_refresh_finds_a_vanished_resource_and_changes_nothing() {
 
     fs::remove_file(fixture.path("a")).unwrap();
     let refreshed = workspace.refresh(&settings).await.unwrap();
-    assert_eq!(refreshed.drift().iter().map(|change| change.action).collect::<Vec<_>>(), [Action::Delete]);
+    assert_eq!(
+        refreshed.drift().iter().map(|change| change.action).collect::<Vec<_>>(),
+        [Action::Delete]
+    );
     assert!(refreshed.resources().is_empty());
     assert_eq!(workspace.state().unwrap(), state);
 }
@@ -133,7 +147,10 @@ async fn a_backend_is_refused_until_it_is_removed() {
     let error = fixture.open().await.plan(&Variables::new()).await.unwrap_err();
     assert!(matches!(&error, Error::Module(text) if text.contains("`backend`")), "{error}");
     fs::remove_file(fixture.path("module/backend.tf")).unwrap();
-    assert_eq!(fixture.open().await.plan(&Variables::new()).await.unwrap().effect(), Effect::Nothing);
+    assert_eq!(
+        fixture.open().await.plan(&Variables::new()).await.unwrap().effect(),
+        Effect::Nothing
+    );
 }
 
 #[tokio::test]

@@ -1,7 +1,8 @@
-//! Executes `docs/hub/access.md` with an issuer that signs with ES256: the settings, the roles and the kubeconfigs.
+//! Executes `docs/hub/access.md` with an issuer that signs with ES256: the settings, the roles and
+//! the kubeconfigs.
 //!
-//! With `KCP_BIN`, the test starts a kcp of its own with the settings of the page. The embedded control plane knows no
-//! issuer, so `kubectl` gets the administrator's token there.
+//! With `KCP_BIN`, the test starts a kcp of its own with the settings of the page. The embedded
+//! control plane knows no issuer, so `kubectl` gets the administrator's token there.
 
 use super::{MANUAL, SHOP, tls};
 use crate::browser::Browser;
@@ -39,7 +40,12 @@ async fn the_page_leads_from_the_issuer_to_kubectl() {
     let mut shell = Shell { folder: tempfile::tempdir().unwrap(), kubectl, variables: Vec::new() };
     let authority = shell.write("authority.pem", &identity.authority.pem());
     let flags = Flags::from_table(&issuer_url, &authority);
-    assert!(flags.kcp.iter().any(|flag| flag.starts_with("--oidc-signing-algs=") && flag.contains("ES256")));
+    assert!(
+        flags
+            .kcp
+            .iter()
+            .any(|flag| flag.starts_with("--oidc-signing-algs=") && flag.contains("ES256"))
+    );
 
     let plane = ControlPlane::start(&shell, &flags.kcp).await;
     let mut world = World::on_control_plane(&plane.kubeconfig()).await;
@@ -51,19 +57,22 @@ async fn the_page_leads_from_the_issuer_to_kubectl() {
     apply_roles(&shell, &plane, &cluster).await;
 
     let mut command = Command::new(program("counterpart-hub"));
-    command.args(["serve", "--listen", "127.0.0.1:0", "--kubeconfig"]).arg(&world.kubeconfig).args(&flags.hub);
+    command
+        .args(["serve", "--listen", "127.0.0.1:0", "--kubeconfig"])
+        .arg(&world.kubeconfig)
+        .args(&flags.hub);
     let hub = Program::start(command.env("SSL_CERT_FILE", &authority));
     world.url.clone_from(&hub.url);
     world.wait_until_ready().await;
     let token = |name: &str, teams: &[&str]| {
         let expiry = UNIX_EPOCH.elapsed().unwrap().as_secs() + 3600;
-        let claims =
-            json!({ "iss": issuer_url, "aud": "hub", "exp": expiry, "sub": "u1", "login": name, "teams": teams });
+        let claims = json!({ "iss": issuer_url, "aud": "hub", "exp": expiry, "sub": "u1", "login": name, "teams": teams });
         issuer.sign(&claims)
     };
     let linus = token("linus", &[]);
     for (token, may_enable) in [(&linus, true), (&token("grace", &["staff"]), false)] {
-        let list = async || world.get(&format!("{}/enabled", super::PROVIDERS), Some(token)).await.json();
+        let list =
+            async || world.get(&format!("{}/enabled", super::PROVIDERS), Some(token)).await.json();
         eventually("the role is in force", async || list().await["mayEnable"] == may_enable).await;
     }
 
@@ -71,34 +80,50 @@ async fn the_page_leads_from_the_issuer_to_kubectl() {
     shell.variables = vec![("HUB", hub_url.clone()), ("TOKEN", plane.token_for(&linus))];
     // kcp reads the keys of the issuer some seconds after its start.
     let script = block("export KUBECONFIG");
-    eventually("kubectl sees the kind", async || shell.try_run(&script).await.is_some_and(|text| text.contains(KIND)))
-        .await;
+    eventually("kubectl sees the kind", async || {
+        shell.try_run(&script).await.is_some_and(|text| text.contains(KIND))
+    })
+    .await;
     let Some(browser) = Browser::start().await else { return };
     browser.open(&format!("{hub_url}/#token={linus}&org=acme&workspace=shop")).await;
     use_kubeconfigs_of_portal(&browser, &shell, &plane, &issuer_url).await;
 }
 
 async fn apply_roles(shell: &Shell, plane: &ControlPlane, cluster: &str) {
-    shell.write("admin", &plane.kubeconfig().replace("/clusters/root", &format!("/clusters/{cluster}")));
+    shell.write(
+        "admin",
+        &plane.kubeconfig().replace("/clusters/root", &format!("/clusters/{cluster}")),
+    );
     shell.write("roles.yaml", &block("apiVersion: rbac"));
     let prelude = if matches!(plane, ControlPlane::Embedded(_)) { CREATE_AS_JSON } else { "" };
     shell.run(&format!("export KUBECONFIG=admin\n{prelude}\n{}", block("kubectl apply"))).await;
 }
 
-async fn use_kubeconfigs_of_portal(browser: &Browser, shell: &Shell, plane: &ControlPlane, issuer: &str) {
+async fn use_kubeconfigs_of_portal(
+    browser: &Browser,
+    shell: &Shell,
+    plane: &ControlPlane,
+    issuer: &str,
+) {
     browser.sees("#kubectl .names code", "linus").await;
     browser.sees("#kinds", "greetings.quickstart.example.com").await;
     shell.install("kubectl-oidc_login", PLUGIN).await;
     shell.write("plugin", &browser.download("#with-kubelogin", "acme-shop.kubeconfig").await);
     assert!(shell.run("kubectl --kubeconfig plugin api-resources").await.contains(KIND));
-    let arguments = format!("get-token --oidc-issuer-url={issuer} --oidc-client-id=hub --oidc-extra-scope=email\n");
+    let arguments = format!(
+        "get-token --oidc-issuer-url={issuer} --oidc-client-id=hub --oidc-extra-scope=email\n"
+    );
     assert_eq!(shell.run("cat plugin-arguments").await, arguments);
 
     shell.write("own", &browser.download("#with-own-token", "acme-shop.kubeconfig").await);
     if matches!(plane, ControlPlane::Embedded(_)) {
-        shell.run(r#"kubectl --kubeconfig own config set-credentials acme:shop --token="$TOKEN""#).await;
+        shell
+            .run(r#"kubectl --kubeconfig own config set-credentials acme:shop --token="$TOKEN""#)
+            .await;
     } else {
-        let name = shell.run("kubectl --kubeconfig own auth whoami -o 'jsonpath={.status.userInfo.username}'").await;
+        let name = shell
+            .run("kubectl --kubeconfig own auth whoami -o 'jsonpath={.status.userInfo.username}'")
+            .await;
         assert_eq!(name, "linus", "kcp reads the same name as the hub");
     }
     assert!(shell.run("kubectl --kubeconfig own api-resources").await.contains(KIND));
@@ -132,7 +157,13 @@ impl Flags {
             pairs.map(|(flag, value)| format!("{flag}={}", fill(value))).collect()
         };
         let mut flags = Self::default();
-        for row in MANUAL.split_once("| hub | kcp |\n").unwrap().1.lines().take_while(|line| !line.is_empty()) {
+        for row in MANUAL
+            .split_once("| hub | kcp |\n")
+            .unwrap()
+            .1
+            .lines()
+            .take_while(|line| !line.is_empty())
+        {
             let cells: Vec<_> = row.split('|').collect();
             flags.hub.extend(flags_in(cells[1]));
             flags.kcp.extend(flags_in(cells[2]));
@@ -149,10 +180,14 @@ enum ControlPlane {
 impl ControlPlane {
     async fn start(shell: &Shell, flags: &[String]) -> Self {
         let Some(kcp) = kcp::program() else {
-            return Self::Embedded(Box::new(Plane::start(counterpart_plane::Settings::default()).await.unwrap()));
+            return Self::Embedded(Box::new(
+                Plane::start(counterpart_plane::Settings::default()).await.unwrap(),
+            ));
         };
         let (kcp, flags) = (kcp.display(), flags.join("' '"));
-        let script = format!("#!/bin/sh\n[ \"$1\" = start ] && set -- \"$@\" '{flags}'\nexec '{kcp}' \"$@\"\n");
+        let script = format!(
+            "#!/bin/sh\n[ \"$1\" = start ] && set -- \"$@\" '{flags}'\nexec '{kcp}' \"$@\"\n"
+        );
         let wrapper = shell.install("kcp-with-issuer", &script).await;
         Self::Kcp(Box::new(Box::pin(Kcp::start(&wrapper)).await.unwrap()))
     }
@@ -185,7 +220,8 @@ impl Shell {
         path
     }
 
-    /// Another process writes the program, since a child of a parallel test could inherit the open file.
+    /// Another process writes the program, since a child of a parallel test could inherit the open
+    /// file.
     async fn install(&self, name: &str, script: &str) -> PathBuf {
         self.write("script", script);
         self.run(&format!("install script {name}")).await;

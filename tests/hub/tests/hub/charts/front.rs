@@ -1,7 +1,8 @@
-//! The two servers that the pod of a hub reaches over TLS, on one port and with a private authority.
+//! The two servers that the pod of a hub reaches over TLS, on one port and with a private
+//! authority.
 //!
-//! The issuer publishes a key. The API server of the cluster enforces the Role of a release, and passes what that allows on
-//! to the workspace that stands in for the cluster.
+//! The issuer publishes a key. The API server of the cluster enforces the Role of a release, and
+//! passes what that allows on to the workspace that stands in for the cluster.
 
 use axum::body::Body;
 use axum::extract::{Request, State};
@@ -46,7 +47,8 @@ struct TlsListener(TcpListener, TlsAcceptor);
 impl Front {
     pub(crate) async fn start(cluster: kube::Client) -> Self {
         let identity = rcgen::generate_simple_self_signed(["127.0.0.1".to_owned()]).unwrap();
-        let tls = ServerConfig::builder_with_provider(Arc::new(crypto::aws_lc_rs::default_provider()));
+        let tls =
+            ServerConfig::builder_with_provider(Arc::new(crypto::aws_lc_rs::default_provider()));
         let tls = tls.with_safe_default_protocol_versions().unwrap().with_no_client_auth();
         let private = PrivatePkcs8KeyDer::from(identity.signing_key.serialize_der());
         let tls = tls.with_single_cert(vec![identity.cert.der().clone()], private.into()).unwrap();
@@ -60,7 +62,8 @@ impl Front {
         let keys = json!({ "keys": [{ "kty": "EC", "crv": "P-256", "kid": "1", "x": encode(x), "y": encode(y) }] });
         let configuration = json!({ "issuer": issuer, "jwks_uri": format!("{issuer}/keys") });
 
-        let api = Arc::new(ApiServer { cluster, release: Mutex::default(), verbs: Mutex::default() });
+        let api =
+            Arc::new(ApiServer { cluster, release: Mutex::default(), verbs: Mutex::default() });
         let router = Router::new()
             .route("/.well-known/openid-configuration", get(Json(configuration)))
             .route("/keys", get(Json(keys)))
@@ -75,8 +78,12 @@ impl Front {
     pub(crate) fn token(&self, user: &str) -> String {
         let expiry = UNIX_EPOCH.elapsed().unwrap().as_secs() + 600;
         let claims = json!({ "iss": self.issuer, "aud": "hub", "sub": user, "exp": expiry });
-        let signed = format!("{}.{}", encode(r#"{"alg":"ES256","kid":"1"}"#), encode(claims.to_string()));
-        format!("{signed}.{}", encode(self.key.sign(&SystemRandom::new(), signed.as_bytes()).unwrap()))
+        let signed =
+            format!("{}.{}", encode(r#"{"alg":"ES256","kid":"1"}"#), encode(claims.to_string()));
+        format!(
+            "{signed}.{}",
+            encode(self.key.sign(&SystemRandom::new(), signed.as_bytes()).unwrap())
+        )
     }
 
     pub(crate) fn enforce_role_of(&self, release: &Release) {
@@ -92,10 +99,14 @@ impl Front {
 impl ApiServer {
     /// The token of an account is its namespace and its name.
     fn allows(&self, request: &Request) -> bool {
-        let Some(path) = request.uri().path().strip_prefix("/api/v1/namespaces/") else { return false };
+        let Some(path) = request.uri().path().strip_prefix("/api/v1/namespaces/") else {
+            return false;
+        };
         let parts: Vec<_> = path.split('/').collect();
         let verb = match request.method().as_str() {
-            "GET" if request.uri().query().is_some_and(|query| query.contains("watch=true")) => "watch".to_owned(),
+            "GET" if request.uri().query().is_some_and(|query| query.contains("watch=true")) => {
+                "watch".to_owned()
+            }
             "GET" if parts.len() == 2 => "list".to_owned(),
             "POST" => "create".to_owned(),
             "PUT" => "update".to_owned(),

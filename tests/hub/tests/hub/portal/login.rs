@@ -23,7 +23,11 @@ async fn a_user_signs_in_at_the_issuer_and_works_with_the_rights_of_a_group() {
     browser.click("#at-issuer").await;
     log_in(&browser, "ada").await;
     browser.sees("#user", "Ada Lovelace").await;
-    assert_eq!(browser.value("location.href").await, format!("{}/", hub.url), "the code leaves the address bar");
+    assert_eq!(
+        browser.value("location.href").await,
+        format!("{}/", hub.url),
+        "the code leaves the address bar"
+    );
     choose_workspace(&browser).await;
     twelve_providers_fit(&browser).await;
     the_session_goes_on(&browser).await;
@@ -42,7 +46,8 @@ async fn a_user_signs_in_at_the_issuer_and_works_with_the_rights_of_a_group() {
 
 async fn add_providers(world: &World) {
     let backend = Backend::start().await;
-    let entries: Map<String, Value> = serde_saphyr::from_str(include_str!("catalogue.yaml")).unwrap();
+    let entries: Map<String, Value> =
+        serde_saphyr::from_str(include_str!("catalogue.yaml")).unwrap();
     join_all(entries.iter().map(|(name, texts)| {
         let mut spec = catalogue_entry(name, &backend.url);
         spec.as_object_mut().unwrap().extend(texts.as_object().unwrap().clone());
@@ -62,13 +67,18 @@ async fn add_workspaces(world: &World) {
             "roleRef": { "apiGroup": "rbac.authorization.k8s.io", "kind": "ClusterRole", "name": role },
             "subjects": [{ "apiGroup": "rbac.authorization.k8s.io", "kind": "Group", "name": "shopkeepers" }],
         });
-        let list = format!("/clusters/{cluster}/apis/rbac.authorization.k8s.io/v1/clusterrolebindings");
+        let list =
+            format!("/clusters/{cluster}/apis/rbac.authorization.k8s.io/v1/clusterrolebindings");
         world.admin.create(&list, &binding).await;
     }
     world.add_tenant(("acme", "vault"), "grace").await;
     for provider in ["infrastructure", "postgres", "monitoring"] {
-        let (path, body) = (format!("{provider}/enable"), json!({ "acceptedClaims": [{ "resource": "configmaps" }] }));
-        let is_enabled = async || world.tenant("grace", SHOP, &path, Some(body.clone())).await.status == 200;
+        let (path, body) = (
+            format!("{provider}/enable"),
+            json!({ "acceptedClaims": [{ "resource": "configmaps" }] }),
+        );
+        let is_enabled =
+            async || world.tenant("grace", SHOP, &path, Some(body.clone())).await.status == 200;
         eventually("the provider is enabled", is_enabled).await;
     }
 }
@@ -79,7 +89,10 @@ async fn foreign_responses_are_refused(browser: &Browser, hub: &str, issuer: &Is
     for (query, message) in [
         ("code=c&state=other".to_owned(), "did not begin in this tab"),
         ("code=c&state=own&iss=https://else.example".to_owned(), "another issuer"),
-        (format!("error=e&error_description=<i>no</i>&state=own&iss={}", issuer.url), "(e: <i>no</i>)"),
+        (
+            format!("error=e&error_description=<i>no</i>&state=own&iss={}", issuer.url),
+            "(e: <i>no</i>)",
+        ),
     ] {
         browser.value(attempt).await;
         browser.open(&format!("{hub}/?{query}")).await;
@@ -103,11 +116,17 @@ async fn log_in(browser: &Browser, user: &str) {
 
 async fn choose_workspace(browser: &Browser) {
     // On kcp, the role bindings take a moment.
-    let names = "[...document.querySelectorAll('#workspace-list button')].map(button => button.value)";
+    let names =
+        "[...document.querySelectorAll('#workspace-list button')].map(button => button.value)";
     browser.value("location.hash = '#/workspaces'").await;
     eventually("Ada's workspaces are listed, and no other", async || {
         browser.reload().await;
-        browser.holds("document.querySelector('#workspace-note').innerText.match(/Choose|You have no/) != null").await;
+        browser
+            .holds(
+                "document.querySelector('#workspace-note').innerText.match(/Choose|You have no/) \
+                 != null",
+            )
+            .await;
         browser.value(names).await == json!(["acme/lab", "acme/shop"])
     })
     .await;
@@ -131,7 +150,8 @@ async fn twelve_providers_fit(browser: &Browser) {
     assert!(height <= 2 * 800, "the page is {height} pixels high");
     let picture = browser.screenshot("catalogue").await;
     if std::env::var_os("COUNTERPART_UPDATE_SCREENSHOT").is_some() {
-        std::fs::copy(picture, counterpart_test_support::root().join("docs/hub/portal.png")).unwrap();
+        std::fs::copy(picture, counterpart_test_support::root().join("docs/hub/portal.png"))
+            .unwrap();
     }
     browser.resize(360, 740).await;
     browser.screenshot("narrow").await;
@@ -144,11 +164,13 @@ async fn twelve_providers_fit(browser: &Browser) {
 
 async fn the_session_goes_on(browser: &Browser) {
     let change = async |fields: &str| {
-        let script = format!("JSON.stringify({{ ...JSON.parse(sessionStorage.session), {fields} }})");
+        let script =
+            format!("JSON.stringify({{ ...JSON.parse(sessionStorage.session), {fields} }})");
         browser.value(&format!("sessionStorage.session = {script}")).await;
         browser.reload().await;
     };
-    let refresh_token = async || browser.value("JSON.parse(sessionStorage.session).refreshToken").await;
+    let refresh_token =
+        async || browser.value("JSON.parse(sessionStorage.session).refreshToken").await;
     // The issuer replaces the refresh token at each use, and ends the session if one is used twice.
     for fields in ["renewAt: 0", "token: 'expired'"] {
         let before = refresh_token().await;
@@ -157,7 +179,8 @@ async fn the_session_goes_on(browser: &Browser) {
         let after = refresh_token().await;
         assert!(after.is_string() && after != before, "{fields}");
     }
-    // Without a valid refresh token, the way leads through the issuer, and back into the same workspace.
+    // Without a valid refresh token, the way leads through the issuer, and back into the same
+    // workspace.
     change("token: 'expired', refreshToken: 'revoked', obtainedAt: 0").await;
     browser.sees("#summary", "4 of 12 enabled").await;
     assert_ne!(refresh_token().await, "revoked");
@@ -170,14 +193,17 @@ async fn secrets_stay_out_of_kubeconfigs(browser: &Browser) {
     assert!(!file.contains(session["refreshToken"].as_str().unwrap()));
     let cluster = "fetch('/api/portal/orgs/acme/workspaces/shop/cluster', \
                    { headers: { authorization: `Bearer ${JSON.parse(sessionStorage.session).token}` } })";
-    let properties = browser.value(&format!("{cluster}.then(response => response.json()).then(Object.keys)")).await;
+    let properties = browser
+        .value(&format!("{cluster}.then(response => response.json()).then(Object.keys)"))
+        .await;
     assert_eq!(properties, json!(["id"]), "a confidential client is not offered to kubelogin");
 }
 
 async fn a_guest_cannot_change_anything(browser: &Browser) {
     // A real list is only incomplete with hundreds of workspaces, so the page gets one from here.
-    let incomplete = "(real => fetch = (path, options) => path == '/api/workspaces' \
-                      ? Promise.resolve(Response.json({ items: [], complete: false })) : real(path, options))(fetch)";
+    let incomplete = "(real => fetch = (path, options) => path == '/api/workspaces' ? \
+                      Promise.resolve(Response.json({ items: [], complete: false })) : real(path, \
+                      options))(fetch)";
     browser.value(&format!("void {incomplete}")).await;
     browser.click("#workspace").await;
     browser.sees("#workspace-note", "too many workspaces").await;
@@ -190,5 +216,8 @@ async fn a_guest_cannot_change_anything(browser: &Browser) {
     browser.sees("#workspace", "acme / shop").await;
     browser.click("[value='acme/lab']").await;
     browser.sees("#summary", "0 of 12 enabled. You may not enable providers here").await;
-    assert_eq!(browser.value("document.querySelectorAll('article button, #pages a').length").await, 0);
+    assert_eq!(
+        browser.value("document.querySelectorAll('article button, #pages a').length").await,
+        0
+    );
 }

@@ -8,7 +8,9 @@ use crate::sdk::{SHOP, start_quickstart};
 use axum::Router;
 use axum::response::Html;
 use axum::routing::get;
-use counterpart_hub_tests::{Backend, ENTRIES, ProviderAccess, World, catalogue_entry, eventually, token};
+use counterpart_hub_tests::{
+    Backend, ENTRIES, ProviderAccess, World, catalogue_entry, eventually, token,
+};
 use serde_json::{Value, json};
 
 /// WebDriver's code of the key.
@@ -26,7 +28,10 @@ async fn a_tenant_enables_uses_and_disables_a_provider() {
     world.add_provider("hostile", hostile).await;
     let reports = add_reports(&world).await;
     let cluster = world.add_tenant(SHOP, "ada").await;
-    eventually("Ada has her rights", async || world.tenant("ada", SHOP, "enabled", None).await.status == 200).await;
+    eventually("Ada has her rights", async || {
+        world.tenant("ada", SHOP, "enabled", None).await.status == 200
+    })
+    .await;
 
     sign_in(&browser, &world).await;
     enable(&browser).await;
@@ -38,7 +43,8 @@ async fn a_tenant_enables_uses_and_disables_a_provider() {
     only_broken_bindings_look_deleted(&browser).await;
 }
 
-/// The catalogue also lacks the providers of a broken shard. The page gets such responses from here.
+/// The catalogue also lacks the providers of a broken shard. The page gets such responses from
+/// here.
 async fn only_broken_bindings_look_deleted(browser: &Browser) {
     let items = json!([{ "provider": "away", "state": "enabled" }, { "provider": "gone", "state": "broken" }]);
     let list = format!("{{ items: path.endsWith('/enabled') ? {items} : [], usable: [] }}");
@@ -49,7 +55,9 @@ async fn only_broken_bindings_look_deleted(browser: &Browser) {
 }
 
 async fn add_reports(world: &World) -> ProviderAccess {
-    let backend = Backend::serve(Router::new().route("/index.html", get(Html("<p>The index page</p>")))).await;
+    let backend =
+        Backend::serve(Router::new().route("/index.html", get(Html("<p>The index page</p>"))))
+            .await;
     let mut spec = catalogue_entry("reports", &backend.url);
     spec["displayName"] = json!("Sales Reports");
     spec["ui"]["children"] = json!([{ "displayName": "Daily", "builtinRoute": "reports.daily" }]);
@@ -57,7 +65,9 @@ async fn add_reports(world: &World) -> ProviderAccess {
 }
 
 async fn sign_in(browser: &Browser, world: &World) {
-    let link = |workspace: &str| format!("{}/#token={}&org=acme&workspace={workspace}", world.url, token("ada"));
+    let link = |workspace: &str| {
+        format!("{}/#token={}&org=acme&workspace={workspace}", world.url, token("ada"))
+    };
     browser.open(&world.url).await;
     browser.type_into("[name=token]", &format!("forged{ENTER}")).await;
     browser.sees("#error", "Your token is invalid").await;
@@ -69,7 +79,12 @@ async fn sign_in(browser: &Browser, world: &World) {
 
     browser.open(&format!("{}/#token={}", world.url, token("<i>eve</i>"))).await;
     browser.sees("#workspace-note", "Ask an administrator for access").await;
-    browser.sees("#workspaces .names", "you are the user <i>eve</i> in the groups system:authenticated").await;
+    browser
+        .sees(
+            "#workspaces .names",
+            "you are the user <i>eve</i> in the groups system:authenticated",
+        )
+        .await;
     browser.click("#sign-out").await;
 
     // Her only workspace opens by itself.
@@ -87,20 +102,32 @@ async fn sign_in(browser: &Browser, world: &World) {
 
 async fn enable(browser: &Browser) {
     // A card is replaced when its icon fails to load, which would end a click on it.
-    browser.holds("document.querySelector('#provider-hostile img, #provider-reports img') == null").await;
+    browser
+        .holds("document.querySelector('#provider-hostile img, #provider-reports img') == null")
+        .await;
     browser.sees("#provider-hostile", "Enable Sales Reports first.").await;
     browser.click("#provider-hostile .enable").await;
     browser.sees("#error", "<i>Hostile</i> requires Sales Reports").await;
-    assert_eq!(browser.value("document.querySelector('dialog') == null").await, true, "nothing is asked in vain");
+    assert_eq!(
+        browser.value("document.querySelector('dialog') == null").await,
+        true,
+        "nothing is asked in vain"
+    );
 
     browser.type_into("#provider-quickstart .enable", ENTER).await;
     browser.sees("dialog", "configmaps: get, list, watch").await;
-    browser.sees("dialog", "It adds these kinds: greetings.quickstart.providers.kedge.faros.sh").await;
+    browser
+        .sees("dialog", "It adds these kinds: greetings.quickstart.providers.kedge.faros.sh")
+        .await;
     assert_eq!(browser.value(TICKED).await, json!([]));
     browser.type_into("#confirm", ENTER).await;
     browser.sees("#provider-quickstart", "No access to configmaps").await;
     browser.sees("#provider-quickstart", "Enabled").await;
-    assert_eq!(browser.value("document.activeElement.id").await, "provider-quickstart", "the focus stays nearby");
+    assert_eq!(
+        browser.value("document.activeElement.id").await,
+        "provider-quickstart",
+        "the focus stays nearby"
+    );
 }
 
 async fn download_kubeconfig(browser: &Browser, world: &World, cluster: &str) {
@@ -122,7 +149,9 @@ async fn decide_about_new_claims(browser: &Browser, reports: &ProviderAccess) {
     browser.sees("#provider-reports", "Enabled").await;
 
     declare_claims(reports, &["get", "list"]).await;
-    browser.sees("#provider-reports", "A decision is needed: it asks for new access to secrets").await;
+    browser
+        .sees("#provider-reports", "A decision is needed: it asks for new access to secrets")
+        .await;
     browser.click("#provider-reports .permissions").await;
     browser.sees("dialog label:has([value=secrets])", "New").await;
     browser.screenshot("permissions").await;
@@ -179,8 +208,12 @@ async fn use_page(browser: &Browser) {
     browser.type_into("input", &format!("Grace{ENTER}")).await;
     browser.sees("ul", "Hello, Grace!").await;
     browser.screenshot("page").await;
-    for theft in ["parent.document.title", "parent.sessionStorage.session", "sessionStorage.session"] {
-        let attempt = format!("(() => {{ try {{ return {theft} }} catch (error) {{ return error.name }} }})()");
+    for theft in
+        ["parent.document.title", "parent.sessionStorage.session", "sessionStorage.session"]
+    {
+        let attempt = format!(
+            "(() => {{ try {{ return {theft} }} catch (error) {{ return error.name }} }})()"
+        );
         assert_eq!(browser.value(&attempt).await, "SecurityError", "{theft}");
     }
     browser.select_frame(None).await;
@@ -188,12 +221,14 @@ async fn use_page(browser: &Browser) {
 }
 
 async fn disable(browser: &Browser, world: &World) {
-    let enabled = async || world.tenant("ada", SHOP, "enabled", None).await.json()["items"].as_array().unwrap().len();
+    let enabled = async || {
+        world.tenant("ada", SHOP, "enabled", None).await.json()["items"].as_array().unwrap().len()
+    };
     browser.click("#provider-reports .disable").await;
     browser.sees("dialog", "All objects of this provider in acme / shop will be deleted").await;
     // Within one script, the second dialog opens before the event `close` of the first.
-    let clicks =
-        "['#cancel', '#provider-quickstart .disable'].forEach(button => document.querySelector(button).click())";
+    let clicks = "['#cancel', '#provider-quickstart .disable'].forEach(button => \
+                  document.querySelector(button).click())";
     browser.value(clicks).await;
     browser.sees("dialog", "Disable Quickstart?").await;
     assert_eq!(enabled().await, 2);

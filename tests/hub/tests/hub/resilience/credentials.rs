@@ -1,4 +1,5 @@
-//! Which credentials a [`ControlPlane`] sends to which host, on small servers that demand a certificate and a token.
+//! Which credentials a [`ControlPlane`] sends to which host, on small servers that demand a
+//! certificate and a token.
 
 use axum::Router;
 use axum::extract::Request;
@@ -26,7 +27,8 @@ struct Demands {
     token: &'static str,
 }
 
-/// Responds with its name, the path and the body of the request. The one named `sharded` lists two shards.
+/// Responds with its name, the path and the body of the request. The one named `sharded` lists two
+/// shards.
 struct Server {
     url: String,
     demands: Arc<Mutex<Demands>>,
@@ -38,9 +40,13 @@ impl Demands {
     fn new(server: &Identity, clients: &Identity, token: &'static str) -> Self {
         let (provider, mut roots) = (Arc::new(default_provider()), RootCertStore::empty());
         roots.add(clients.authority.der().clone()).unwrap();
-        let verifier = WebPkiClientVerifier::builder_with_provider(roots.into(), provider.clone()).build().unwrap();
+        let verifier = WebPkiClientVerifier::builder_with_provider(roots.into(), provider.clone())
+            .build()
+            .unwrap();
         let key = PrivatePkcs8KeyDer::from(server.key.serialize_der());
-        let config = ServerConfig::builder_with_provider(provider).with_safe_default_protocol_versions().unwrap();
+        let config = ServerConfig::builder_with_provider(provider)
+            .with_safe_default_protocol_versions()
+            .unwrap();
         let config = config
             .with_client_cert_verifier(verifier)
             .with_single_cert(vec![server.certificate.der().clone()], key.into());
@@ -51,14 +57,16 @@ impl Demands {
 impl Server {
     async fn start(name: &'static str, demands: Demands) -> Self {
         let listener = TcpListener::bind("127.0.0.1:0").await.unwrap();
-        let (url, demands) = (format!("https://{}", listener.local_addr().unwrap()), Arc::new(Mutex::new(demands)));
+        let (url, demands) =
+            (format!("https://{}", listener.local_addr().unwrap()), Arc::new(Mutex::new(demands)));
         let expected = demands.clone();
         let router = Router::new().fallback(move |request: Request| {
             let authorization = format!("Bearer {}", expected.lock().unwrap().token);
             let is_known = request.headers()["authorization"] == authorization;
             let status = if is_known { StatusCode::OK } else { StatusCode::UNAUTHORIZED };
             let start = if name == "sharded" && request.uri().path().ends_with("/shards") {
-                json!({ "metadata": {}, "items": [{ "metadata": {} }, { "metadata": {} }] }).to_string()
+                json!({ "metadata": {}, "items": [{ "metadata": {} }, { "metadata": {} }] })
+                    .to_string()
             } else {
                 format!("{name} {} ", request.uri())
             };
@@ -88,9 +96,12 @@ impl Listener for TlsListener {
             let acceptor = self.1.lock().unwrap().acceptor.clone();
             match acceptor.accept(stream).into_fallible().await {
                 Ok(stream) => return (stream, address),
-                // Closing a connection with unread data could destroy the alert before the client has read it.
+                // Closing a connection with unread data could destroy the alert before the client
+                // has read it.
                 Err((_, mut stream)) => {
-                    tokio::spawn(async move { tokio::io::copy(&mut stream, &mut tokio::io::sink()).await });
+                    tokio::spawn(async move {
+                        tokio::io::copy(&mut stream, &mut tokio::io::sink()).await
+                    });
                 }
             }
         }
@@ -110,7 +121,8 @@ fn kubeconfig(url: &str, token: &str) -> String {
     )
 }
 
-/// Replaces the files in `folder/data` as Kubernetes does for a Secret: by swapping a symbolic link.
+/// Replaces the files in `folder/data` as Kubernetes does for a Secret: by swapping a symbolic
+/// link.
 fn mount(folder: &Path, kubeconfig: &str, server: &Identity, client: &Identity) {
     let version = tempfile::tempdir_in(folder).unwrap().keep();
     for (name, text) in [
@@ -135,7 +147,8 @@ async fn post(client: &kube::Client) -> Result<String, String> {
 
 #[tokio::test(flavor = "multi_thread")]
 async fn replaced_files_take_effect_without_a_failed_request() {
-    let (first, second, folder) = (Identity::generate(), Identity::generate(), tempfile::tempdir().unwrap());
+    let (first, second, folder) =
+        (Identity::generate(), Identity::generate(), tempfile::tempdir().unwrap());
     let server = Server::start("kcp", Demands::new(&first, &first, "one")).await;
     let file = folder.path().join("data/kubeconfig");
     mount(folder.path(), &kubeconfig(&server.url, "one"), &first, &first);
@@ -159,19 +172,29 @@ async fn replaced_files_take_effect_without_a_failed_request() {
         &|| std::fs::write(&file, without_user),
         &|| std::fs::write(&file, &complete[..complete.len() - 9]),
         &|| std::fs::remove_file(&file),
-        &|| std::fs::write(&file, &complete).and_then(|()| std::fs::write(file.with_file_name("hub.key"), "-----BEG")),
+        &|| {
+            std::fs::write(&file, &complete)
+                .and_then(|()| std::fs::write(file.with_file_name("hub.key"), "-----BEG"))
+        },
     ];
     for (number, damage) in damages.into_iter().enumerate() {
         damage().unwrap();
         // The 401 lets the client read the file.
         server.demand(Demands::new(&second, &second, "three"));
-        assert_eq!(post(&client).await, Err("the control plane rejects the credentials (401)".to_owned()), "{number}");
+        assert_eq!(
+            post(&client).await,
+            Err("the control plane rejects the credentials (401)".to_owned()),
+            "{number}"
+        );
         server.demand(Demands::new(&second, &second, "two"));
         assert_eq!(post(&client).await, expected, "{number}");
     }
 
     mount(folder.path(), &complete.replace("home", "moved"), &second, &second);
-    eventually("the file is read without a request", async || plane.kubeconfig_workspace().unwrap() == "moved").await;
+    eventually("the file is read without a request", async || {
+        plane.kubeconfig_workspace().unwrap() == "moved"
+    })
+    .await;
     assert_eq!(plane.present_certificate_authority().unwrap(), [second.authority.der().to_vec()]);
 }
 
@@ -181,19 +204,29 @@ async fn errors_do_not_quote_the_kubeconfig() {
     let (identity, valid) = (Identity::generate(), kubeconfig("https://127.0.0.1", "hunter2"));
     for (text, fault) in [
         (valid.replace("hunter2,", "hunter2],"), "is not a kubeconfig; check line 4"),
-        (valid.replace("current-context: kcp", "current-context: hunter2"), "has no context with the name"),
-        (valid.replace("client-key: hub.key", "client-key-data: hunter2"), "invalid certificate or key"),
+        (
+            valid.replace("current-context: kcp", "current-context: hunter2"),
+            "has no context with the name",
+        ),
+        (
+            valid.replace("client-key: hub.key", "client-key-data: hunter2"),
+            "invalid certificate or key",
+        ),
         (valid.replace("hub.key", "missing.key"), "missing.key`, which cannot be read"),
     ] {
         mount(folder.path(), &text, &identity, &identity);
-        let error = ControlPlane::open(&folder.path().join("data/kubeconfig")).map(drop).unwrap_err().to_string();
+        let error = ControlPlane::open(&folder.path().join("data/kubeconfig"))
+            .map(drop)
+            .unwrap_err()
+            .to_string();
         assert!(error.contains(fault) && !error.contains("hunter2"), "{error}");
     }
 }
 
 #[tokio::test(flavor = "multi_thread")]
 async fn endpoints_are_reached_at_their_own_hosts_unless_the_only_one_is_useless() {
-    let (own, foreign, folder) = (Identity::generate(), Identity::generate(), tempfile::tempdir().unwrap());
+    let (own, foreign, folder) =
+        (Identity::generate(), Identity::generate(), tempfile::tempdir().unwrap());
     let front = Server::start("front", Demands::new(&own, &own, "one")).await;
     let shard = Server::start("shard", Demands::new(&own, &own, "one")).await;
     let unverified = Server::start("unverified", Demands::new(&foreign, &own, "one")).await;
@@ -202,9 +235,12 @@ async fn endpoints_are_reached_at_their_own_hosts_unless_the_only_one_is_useless
     mount(folder.path(), &kubeconfig(&front.url, "one"), &own, &own);
     let plane = ControlPlane::open(&folder.path().join("data/kubeconfig")).unwrap();
     let reach = async |hosts: &[&String]| {
-        let endpoints: Vec<_> = hosts.iter().map(|host| json!({ "url": format!("{host}/services/e") })).collect();
-        let mut slice =
-            APIExportEndpointSlice::new("e", serde_json::from_value(json!({ "export": { "name": "e" } })).unwrap());
+        let endpoints: Vec<_> =
+            hosts.iter().map(|host| json!({ "url": format!("{host}/services/e") })).collect();
+        let mut slice = APIExportEndpointSlice::new(
+            "e",
+            serde_json::from_value(json!({ "export": { "name": "e" } })).unwrap(),
+        );
         slice.status = serde_json::from_value(json!({ "endpoints": endpoints })).unwrap();
         let mut responses = Vec::new();
         for workspace in plane.virtual_workspaces(&slice).await {
@@ -215,12 +251,19 @@ async fn endpoints_are_reached_at_their_own_hosts_unless_the_only_one_is_useless
     let from = |name: &str| Ok(format!("{name} /services/e/clusters/c/x body"));
 
     // On a busy machine, the first probe can take too long.
-    eventually("the only endpoint is reached directly", async || reach(&[&shard.url]).await == [from("shard")]).await;
+    eventually("the only endpoint is reached directly", async || {
+        reach(&[&shard.url]).await == [from("shard")]
+    })
+    .await;
     for useless in [&unverified.url, &rejecting.url, &plain.url] {
         assert_eq!(reach(&[useless]).await, [from("front")], "{useless}");
     }
-    let refusal = format!("the endpoint at {} does not use TLS, so it gets no credentials", plain.url);
-    assert_eq!(reach(&[&front.url, &shard.url, &plain.url]).await, [from("front"), from("shard"), Err(refusal)]);
+    let refusal =
+        format!("the endpoint at {} does not use TLS, so it gets no credentials", plain.url);
+    assert_eq!(
+        reach(&[&front.url, &shard.url, &plain.url]).await,
+        [from("front"), from("shard"), Err(refusal)]
+    );
 
     // The front would show another shard.
     shard.demand(Demands::new(&foreign, &own, "one"));
@@ -239,5 +282,8 @@ async fn the_only_endpoint_is_not_bypassed_if_there_are_other_shards() {
     let endpoint = json!({ "url": format!("{}/services/e", broken.url) });
     slice.status = serde_json::from_value(json!({ "endpoints": [endpoint] })).unwrap();
     let client = plane.virtual_workspaces(&slice).await[0].client("c");
-    assert_eq!(post(&client).await, Err("the control plane rejects the credentials (401)".to_owned()));
+    assert_eq!(
+        post(&client).await,
+        Err("the control plane rejects the credentials (401)".to_owned())
+    );
 }

@@ -19,21 +19,28 @@ pub(crate) async fn start_quickstart(world: &World) -> String {
     let access = world.provision("quickstart").await;
     let listener = TcpListener::bind("127.0.0.1:0").await.unwrap();
     let url = format!("http://{}", listener.local_addr().unwrap());
-    let provider = init(&access, Manifest { url: Some(url.clone()), ..quickstart::manifest() }).await.unwrap();
+    let provider =
+        init(&access, Manifest { url: Some(url.clone()), ..quickstart::manifest() }).await.unwrap();
     world.listed("quickstart").await;
     let hub = world.url.clone();
     tokio::spawn(async move {
-        provider.serve(listener, quickstart::start(&provider), Some(&hub), std::future::pending()).await
+        provider
+            .serve(listener, quickstart::start(&provider), Some(&hub), std::future::pending())
+            .await
     });
     eventually("the first heartbeat has arrived", async || {
         let entry = access.account.get(&format!("{ENTRIES}/quickstart")).await?;
-        (entry["status"]["reportedVersion"] == "0.1.0" && entry["status"]["backendHealthy"] == true).then_some(())
+        (entry["status"]["reportedVersion"] == "0.1.0" && entry["status"]["backendHealthy"] == true)
+            .then_some(())
     })
     .await;
     url
 }
 
-pub(crate) async fn init(access: &ProviderAccess, manifest: Manifest) -> Result<Provider, counterpart_provider::Error> {
+pub(crate) async fn init(
+    access: &ProviderAccess,
+    manifest: Manifest,
+) -> Result<Provider, counterpart_provider::Error> {
     let provider = Provider::open(manifest, &access.kubeconfig).await?;
     provider.bootstrap_with(&patient(), |_, _| ()).await.map(|()| provider)
 }
@@ -57,9 +64,14 @@ async fn objects_of_the_same_name_are_reconciled_with_the_claims_of_their_tenant
             "metadata": { "name": "greetings" },
             "data": { "signature": name },
         });
-        world.admin.create(&format!("/clusters/{cluster}/api/v1/namespaces/default/configmaps"), &settings).await;
+        world
+            .admin
+            .create(&format!("/clusters/{cluster}/api/v1/namespaces/default/configmaps"), &settings)
+            .await;
         let body = json!({ "acceptedClaims": claims });
-        let enable = async || world.tenant("ada", ("acme", name), "quickstart/enable", Some(body.clone())).await;
+        let enable = async || {
+            world.tenant("ada", ("acme", name), "quickstart/enable", Some(body.clone())).await
+        };
         eventually("the provider is enabled", async || enable().await.status == 200).await;
         clusters.push(cluster);
     }
@@ -81,7 +93,8 @@ async fn a_controller_outlasts_times_without_tenants() {
         world.enable(SHOP, "quickstart").await;
         assert_eq!(world.greet(&cluster, GROUP, recipient).await, format!("Hello, {recipient}!"));
         eventually("the provider is disabled", async || {
-            (world.tenant("ada", SHOP, "quickstart/disable", None).await.status == 204).then_some(())
+            (world.tenant("ada", SHOP, "quickstart/disable", None).await.status == 204)
+                .then_some(())
         })
         .await;
     }
@@ -95,15 +108,24 @@ async fn a_backend_only_believes_tokens_that_the_hub_made_for_it() {
     world.enable(SHOP, "quickstart").await;
     world.add_provider("thief", json!({ "displayName": "Thief", "backend": { "url": url } })).await;
     let request = |path: &str| {
-        let request = Request::get(path).header("authorization", format!("Bearer {}", token("ada")));
+        let request =
+            Request::get(path).header("authorization", format!("Bearer {}", token("ada")));
         let request = request.header("x-kedge-org", "acme").header("x-kedge-workspace", "shop");
-        request.header("x-kedge-user", "ada").header("x-kedge-cluster", &cluster).body(String::new()).unwrap()
+        request
+            .header("x-kedge-user", "ada")
+            .header("x-kedge-cluster", &cluster)
+            .body(String::new())
+            .unwrap()
     };
     let list = async || world.send(request("/services/providers/quickstart/greetings")).await;
     eventually("the backend lists the greetings", async || list().await.text == "[]").await;
     assert_eq!(world.send(request("/services/providers/thief/greetings")).await.status, 401);
     world.url = url;
-    assert_eq!(world.send(request("/greetings")).await.status, 401, "the request has bypassed the hub");
+    assert_eq!(
+        world.send(request("/greetings")).await.status,
+        401,
+        "the request has bypassed the hub"
+    );
 }
 
 #[tokio::test(flavor = "multi_thread")]
@@ -114,13 +136,17 @@ async fn init_replaces_a_slice_without_a_path() {
     let path = json!({ "spec": { "export": { "path": "root:kedge:providers:quickstart" } } });
     assert_eq!(access.account.request(Method::PATCH, &slice, Some(&path)).await.0, 422);
     start_quickstart(&world).await;
-    assert_eq!(access.account.get(&slice).await.unwrap()["spec"]["export"]["path"], path["spec"]["export"]["path"]);
+    assert_eq!(
+        access.account.get(&slice).await.unwrap()["spec"]["export"]["path"],
+        path["spec"]["export"]["path"]
+    );
     let cluster = world.add_tenant(SHOP, "ada").await;
     world.enable(SHOP, "quickstart").await;
     assert_eq!(world.greet(&cluster, GROUP, "Grace").await, "Hello, Grace!");
 }
 
-/// Creates the slice as earlier releases did, and returns its address. Once the export exists, it has a correct one.
+/// Creates the slice as earlier releases did, and returns its address. Once the export exists, it
+/// has a correct one.
 pub(crate) async fn create_slice_without_path(access: &ProviderAccess, export: &str) -> String {
     let slice = json!({
         "apiVersion": "apis.kcp.io/v1alpha1",
@@ -142,7 +168,9 @@ async fn created(access: &ProviderAccess) -> Vec<Value> {
         format!("{KCP}/v1alpha1/apiresourceschemas/{}", schemas[0]),
         format!("{KCP}/v1alpha2/apiexports/{GROUP}"),
         format!("{KCP}/v1alpha1/apiexportendpointslices/{GROUP}"),
-        format!("/apis/rbac.authorization.k8s.io/v1/clusterrolebindings/kedge:providers:bind:{GROUP}"),
+        format!(
+            "/apis/rbac.authorization.k8s.io/v1/clusterrolebindings/kedge:providers:bind:{GROUP}"
+        ),
         format!("{ENTRIES}/{}", access.name),
     ] {
         objects.push(access.account.get(&path).await.unwrap());
@@ -153,10 +181,16 @@ async fn created(access: &ProviderAccess) -> Vec<Value> {
 #[tokio::test(flavor = "multi_thread")]
 async fn init_survives_a_fault_at_every_request_and_then_changes_nothing() {
     let world = World::start().await;
-    for (number, trouble) in [Trouble::NewRequestsLost, Trouble::NewResponsesLost].into_iter().enumerate() {
+    for (number, trouble) in
+        [Trouble::NewRequestsLost, Trouble::NewResponsesLost].into_iter().enumerate()
+    {
         let access = world.provision(&format!("p{number}")).await;
         let relay = Relay::start(&std::fs::read_to_string(&access.kubeconfig).unwrap()).await;
-        std::fs::write(&access.kubeconfig, relay.kubeconfig(&format!("/clusters/{}", access.cluster))).unwrap();
+        std::fs::write(
+            &access.kubeconfig,
+            relay.kubeconfig(&format!("/clusters/{}", access.cluster)),
+        )
+        .unwrap();
         relay.cause(trouble);
         let mut manifest = quickstart::manifest();
         manifest.catalog_entry =
@@ -185,8 +219,7 @@ async fn a_changed_definition_replaces_its_schema_and_keeps_resources_of_others(
     let export = format!("{KCP}/v1alpha2/apiexports/{GROUP}");
     let resources = async || access.account.get(&export).await.unwrap()["spec"]["resources"].take();
     let own = resources().await[0].take();
-    let other =
-        json!({ "group": GROUP, "name": "waves", "schema": format!("v1.waves.{GROUP}"), "storage": { "crd": {} } });
+    let other = json!({ "group": GROUP, "name": "waves", "schema": format!("v1.waves.{GROUP}"), "storage": { "crd": {} } });
     access.account.patch(&export, &json!({ "spec": { "resources": [own, other] } })).await;
     manifest.schemas[0] = manifest.schemas[0].replace("maxLength: 80", "maxLength: 90");
     init(&access, manifest).await.unwrap();
@@ -199,8 +232,11 @@ async fn init_explains_a_bad_schema_and_a_wrong_kubeconfig() {
     let world = World::start().await;
     let access = world.provision("quickstart").await;
     init(&access, quickstart::manifest()).await.unwrap();
-    let schema = created(&access).await[0].to_string().replace(r#""maxLength":80"#, r#""maxLength":90"#);
-    let error = init(&access, Manifest { schemas: vec![schema], ..quickstart::manifest() }).await.unwrap_err();
+    let schema =
+        created(&access).await[0].to_string().replace(r#""maxLength":80"#, r#""maxLength":90"#);
+    let error = init(&access, Manifest { schemas: vec![schema], ..quickstart::manifest() })
+        .await
+        .unwrap_err();
     assert!(error.to_string().contains("exists with different content"), "{error}");
 
     // These get 403, like a role that is not in force yet.
@@ -208,13 +244,20 @@ async fn init_explains_a_bad_schema_and_a_wrong_kubeconfig() {
         let mut manifest = quickstart::manifest();
         manifest.schemas[0] = manifest.schemas[0].replace(valid, invalid);
         let provider = Provider::open(manifest, &access.kubeconfig).await.unwrap();
-        let error = provider.bootstrap_with(&patient().allow_data_loss(), |_, _| ()).await.unwrap_err().to_string();
+        let error = provider
+            .bootstrap_with(&patient().allow_data_loss(), |_, _| ())
+            .await
+            .unwrap_err()
+            .to_string();
         assert!(error.starts_with(&format!("the definition of `greetings.{GROUP}`: ")), "{error}");
     }
 
     let entry = "{ metadata: { name: other }, spec: { displayName: Other } }";
     let error = init(&access, Manifest::new(entry, &[])).await.unwrap_err().to_string();
-    assert!(error.contains("`root:kedge:providers:quickstart`, but the provider `other`"), "{error}");
+    assert!(
+        error.contains("`root:kedge:providers:quickstart`, but the provider `other`"),
+        "{error}"
+    );
     assert_eq!(access.account.names(ENTRIES).await, ["quickstart"]);
     assert_eq!(access.account.names(&format!("{KCP}/v1alpha2/apiexports")).await, [GROUP]);
 
@@ -222,9 +265,15 @@ async fn init_explains_a_bad_schema_and_a_wrong_kubeconfig() {
     let relay = Relay::start(&world.admin_kubeconfig()).await;
     std::fs::write(&admin, relay.kubeconfig("/clusters/root")).unwrap();
     let provider = Provider::open(quickstart::manifest(), &admin).await.unwrap();
-    let error =
-        provider.bootstrap_with(&patient(), |kind, _| panic!("{kind} was written")).await.unwrap_err().to_string();
-    assert!(error.contains("the workspace `root`, but") && error.contains("counterpart-hub kubeconfig"), "{error}");
+    let error = provider
+        .bootstrap_with(&patient(), |kind, _| panic!("{kind} was written"))
+        .await
+        .unwrap_err()
+        .to_string();
+    assert!(
+        error.contains("the workspace `root`, but") && error.contains("counterpart-hub kubeconfig"),
+        "{error}"
+    );
 
     let text = std::fs::read_to_string(&access.kubeconfig).unwrap();
     std::fs::write(&access.kubeconfig, text.replace(&access.token, "revoked")).unwrap();
@@ -236,7 +285,8 @@ async fn init_explains_a_bad_schema_and_a_wrong_kubeconfig() {
 #[tokio::test(flavor = "multi_thread")]
 async fn binding_past_the_hub_needs_an_explicit_grant() {
     let world = World::start().await;
-    let (access, stranger) = (world.provision("quickstart").await, world.provision("stranger").await);
+    let (access, stranger) =
+        (world.provision("quickstart").await, world.provision("stranger").await);
     let binding = json!({
         "apiVersion": "apis.kcp.io/v1alpha2",
         "kind": "APIBinding",

@@ -13,9 +13,10 @@ use tokio_rustls::TlsAcceptor;
 use tokio_rustls::rustls::pki_types::PrivateKeyDer;
 use tokio_rustls::rustls::{ServerConfig, crypto};
 
-const VARIABLES: &str = "KEDGE_PROVIDER_KUBECONFIG KEDGE_CATALOGENTRY_FILE KEDGE_PROVIDER_NAME KEDGE_SCHEMAS_DIR \
-    KEDGE_PROVIDER_URL KEDGE_BIND_GROUPS KEDGE_INIT_WAIT KEDGE_ALLOW_DATA_LOSS KEDGE_HUB_URL KEDGE_HUB_TOKEN \
-    KEDGE_HUB_CA_FILE KEDGE_HUB_INSECURE";
+const VARIABLES: &str = "KEDGE_PROVIDER_KUBECONFIG KEDGE_CATALOGENTRY_FILE KEDGE_PROVIDER_NAME \
+                         KEDGE_SCHEMAS_DIR KEDGE_PROVIDER_URL KEDGE_BIND_GROUPS KEDGE_INIT_WAIT \
+                         KEDGE_ALLOW_DATA_LOSS KEDGE_HUB_URL KEDGE_HUB_TOKEN KEDGE_HUB_CA_FILE \
+                         KEDGE_HUB_INSECURE";
 
 /// The program with all variables empty, as a chart renders values that are not set.
 pub(super) fn quickstart() -> Command {
@@ -36,7 +37,8 @@ async fn run(mut command: Command) -> Output {
     tokio::task::spawn_blocking(move || command.output().unwrap()).await.unwrap()
 }
 
-/// A server with a certificate of its own. It reports the head of each request, or that the client refused the certificate.
+/// A server with a certificate of its own. It reports the head of each request, or that the client
+/// refused the certificate.
 struct TlsHub {
     url: String,
     certificate: String,
@@ -47,10 +49,12 @@ impl TlsHub {
     async fn start() -> Self {
         let identity = rcgen::generate_simple_self_signed(["127.0.0.1".to_owned()]).unwrap();
         let key = PrivateKeyDer::Pkcs8(identity.signing_key.serialize_der().into());
-        let config = ServerConfig::builder_with_provider(Arc::new(crypto::aws_lc_rs::default_provider()));
+        let config =
+            ServerConfig::builder_with_provider(Arc::new(crypto::aws_lc_rs::default_provider()));
         let config = config.with_safe_default_protocol_versions().unwrap().with_no_client_auth();
-        let acceptor =
-            TlsAcceptor::from(Arc::new(config.with_single_cert(vec![identity.cert.der().clone()], key).unwrap()));
+        let acceptor = TlsAcceptor::from(Arc::new(
+            config.with_single_cert(vec![identity.cert.der().clone()], key).unwrap(),
+        ));
         let listener = TcpListener::bind("127.0.0.1:0").await.unwrap();
         let url = format!("https://{}", listener.local_addr().unwrap());
         let (sender, connections) = mpsc::unbounded_channel();
@@ -69,8 +73,8 @@ impl TlsHub {
         Self { url, certificate: identity.cert.pem(), connections }
     }
 
-    /// The report of the next connection. If the certificate is trusted, those without a request are skipped: on a busy
-    /// machine, the provider gives up during a handshake and tries again.
+    /// The report of the next connection. If the certificate is trusted, those without a request
+    /// are skipped: on a busy machine, the provider gives up during a handshake and tries again.
     async fn next_connection(&mut self, is_trusted: bool) -> String {
         loop {
             let connection = self.connections.recv().await.unwrap();
@@ -100,10 +104,19 @@ async fn without_arguments_and_kubeconfig_it_serves_pages_and_sends_heartbeats()
             ("KEDGE_PROVIDER_NAME", "other"),
         ]);
         let provider = Program::start(command.env(variable, value).current_dir(&folder));
-        let connection = tokio::time::timeout(super::PATIENCE, hub.next_connection(is_trusted)).await.unwrap();
-        let expected = ["POST /api/providers/other/heartbeat ", "authorization: Bearer hub-token\r\n"];
-        assert_eq!(expected.iter().all(|part| connection.contains(part)), is_trusted, "{variable}: {connection}");
-        eventually("a refusal names the flag", async || is_trusted || provider.log().contains("--hub-ca-file")).await;
+        let connection =
+            tokio::time::timeout(super::PATIENCE, hub.next_connection(is_trusted)).await.unwrap();
+        let expected =
+            ["POST /api/providers/other/heartbeat ", "authorization: Bearer hub-token\r\n"];
+        assert_eq!(
+            expected.iter().all(|part| connection.contains(part)),
+            is_trusted,
+            "{variable}: {connection}"
+        );
+        eventually("a refusal names the flag", async || {
+            is_trusted || provider.log().contains("--hub-ca-file")
+        })
+        .await;
 
         for (path, status, text) in [
             ("/", 200, "<"),
@@ -127,12 +140,27 @@ async fn a_mistake_in_a_file_is_reported_with_its_name() {
             definition.as_bytes(),
             "b.yml: `greetings.quickstart.providers.kedge.faros.sh` is defined twice",
         ),
-        ("init --schemas .", "b.yaml", b"kind: Kustomization", "b.yaml: expected a CustomResourceDefinition"),
-        ("init --schemas .", "b.yaml", b"# caf\xe9", "b.yaml: the encoding of the file is not supported"),
+        (
+            "init --schemas .",
+            "b.yaml",
+            b"kind: Kustomization",
+            "b.yaml: expected a CustomResourceDefinition",
+        ),
+        (
+            "init --schemas .",
+            "b.yaml",
+            b"# caf\xe9",
+            "b.yaml: the encoding of the file is not supported",
+        ),
         ("init --schemas missing", "b", b"", "missing: "),
         ("init --catalog-entry b", "b", b"# nothing", "b: expected a YAML document"),
         ("init --catalog-entry b", "b", b"spec:\n  a: 1\n  a: 2", "b: line 3"),
-        ("init --catalog-entry b", "b", b"{ metadata: { name: a }, spec: {} }", "b: /spec/displayName is required"),
+        (
+            "init --catalog-entry b",
+            "b",
+            b"{ metadata: { name: a }, spec: {} }",
+            "b: /spec/displayName is required",
+        ),
         ("serve --kubeconfig missing", "b", b"", "missing"),
     ];
     for (arguments, name, content, expected) in cases {
@@ -143,7 +171,10 @@ async fn a_mistake_in_a_file_is_reported_with_its_name() {
         command.args(arguments.split(' ')).current_dir(&folder);
         let output = run(command).await;
         let message = String::from_utf8_lossy(&output.stderr);
-        assert!(output.status.code() == Some(2) && message.contains(expected), "{arguments}: {message}");
+        assert!(
+            output.status.code() == Some(2) && message.contains(expected),
+            "{arguments}: {message}"
+        );
     }
 }
 
@@ -176,8 +207,11 @@ async fn init_waits_reads_files_from_windows_and_names_what_it_skips() {
     let greetings = quickstart::manifest().schemas.remove(0);
     let waves = greetings.replace("greeting", "wave").replace("Greeting", "Wave");
     let schemas = format!("\u{feff}---\n{greetings}\n---\n{waves}\n---\n").replace('\n', "\r\n");
-    let entry: Vec<_> = format!("\u{feff}{ENTRY}").encode_utf16().flat_map(u16::to_le_bytes).collect();
-    for (name, content) in [("kinds.yml", schemas.as_bytes()), ("._kinds.yml", b"\0"), ("entry", &entry)] {
+    let entry: Vec<_> =
+        format!("\u{feff}{ENTRY}").encode_utf16().flat_map(u16::to_le_bytes).collect();
+    for (name, content) in
+        [("kinds.yml", schemas.as_bytes()), ("._kinds.yml", b"\0"), ("entry", &entry)]
+    {
         std::fs::write(folder.path().join(name), content).unwrap();
     }
     let mut command = quickstart();
@@ -211,9 +245,15 @@ async fn init_waits_reads_files_from_windows_and_names_what_it_skips() {
     let entry = access.account.get(&format!("{ENTRIES}/renamed")).await.unwrap();
     let count = |list: &serde_json::Value| list.as_array().unwrap().len();
     let claims = &entry["spec"]["apiExport"]["permissionClaims"];
-    assert_eq!([&export["spec"]["resources"], &export["spec"]["permissionClaims"], claims].map(count), [2, 1, 3]);
+    assert_eq!(
+        [&export["spec"]["resources"], &export["spec"]["permissionClaims"], claims].map(count),
+        [2, 1, 3]
+    );
     assert_eq!(entry["spec"]["displayName"], "Grüße");
-    assert_eq!(entry["metadata"]["annotations"]["providers.kedge.faros.sh/public-paths"], json!(""));
+    assert_eq!(
+        entry["metadata"]["annotations"]["providers.kedge.faros.sh/public-paths"],
+        json!("")
+    );
 }
 
 #[tokio::test(flavor = "multi_thread")]
@@ -226,10 +266,16 @@ async fn init_warns_about_a_backend_without_public_paths() {
     for (entry, warnings) in [(open, 1), (closed, 0)] {
         std::fs::write(&file, entry).unwrap();
         let mut command = quickstart();
-        command.arg("init").env("KEDGE_PROVIDER_KUBECONFIG", &access.kubeconfig).env("KEDGE_CATALOGENTRY_FILE", &file);
+        command
+            .arg("init")
+            .env("KEDGE_PROVIDER_KUBECONFIG", &access.kubeconfig)
+            .env("KEDGE_CATALOGENTRY_FILE", &file);
         let output = run(command).await;
         let log = String::from_utf8_lossy(&output.stderr);
-        assert!(output.status.success() && log.matches("lists no public paths").count() == warnings, "{log}");
+        assert!(
+            output.status.success() && log.matches("lists no public paths").count() == warnings,
+            "{log}"
+        );
     }
 }
 
@@ -239,7 +285,9 @@ async fn init_names_the_groups_that_lose_their_grant() {
     let access = world.provision("quickstart").await;
     for (groups, warnings) in [("a,b", 0), ("a", 1)] {
         let mut command = quickstart();
-        command.args(["init", "--bind-groups", groups]).env("KEDGE_PROVIDER_KUBECONFIG", &access.kubeconfig);
+        command
+            .args(["init", "--bind-groups", groups])
+            .env("KEDGE_PROVIDER_KUBECONFIG", &access.kubeconfig);
         let log = String::from_utf8(run(command).await.stderr).unwrap();
         assert_eq!(
             ["loses the right", "Group `b` loses"].map(|text| log.matches(text).count()),

@@ -15,12 +15,22 @@ use tokio::net::TcpListener;
 
 /// A token as the hub signs it for a user of a cluster.
 fn signed(key: &str, cluster: &str) -> String {
-    let tenant = Tenant { org: "acme".to_owned(), workspace: "shop".to_owned(), cluster: cluster.to_owned() };
-    SigningKey::new(key.as_bytes()).sign(&Claims::new("ada", "quickstart", Some(tenant), Duration::from_hours(1)))
+    let tenant = Tenant {
+        org: "acme".to_owned(),
+        workspace: "shop".to_owned(),
+        cluster: cluster.to_owned(),
+    };
+    SigningKey::new(key.as_bytes()).sign(&Claims::new(
+        "ada",
+        "quickstart",
+        Some(tenant),
+        Duration::from_hours(1),
+    ))
 }
 
 async fn wait_for_status(url: &str, status: u16) {
-    eventually(&format!("{url} responds with {status}"), async || get(url, "").await.0 == status).await;
+    eventually(&format!("{url} responds with {status}"), async || get(url, "").await.0 == status)
+        .await;
 }
 
 /// Changes the greeting that `World::greet` has created, and waits for its message.
@@ -29,7 +39,8 @@ async fn greet_again(world: &World, cluster: &str, recipient: &str) {
     eventually("the greeting can be read", async || world.admin.get(&path).await).await;
     world.admin.patch(&path, &json!({ "spec": { "recipient": recipient } })).await;
     let message = async || Some(world.admin.get(&path).await?["status"]["message"].take());
-    eventually(recipient, async || message().await == Some(json!(format!("Hello, {recipient}!")))).await;
+    eventually(recipient, async || message().await == Some(json!(format!("Hello, {recipient}!"))))
+        .await;
 }
 
 fn write_kubeconfig(path: &Path, server: &str, token: &str) {
@@ -61,15 +72,27 @@ async fn heartbeats_and_callers_follow_the_token_of_the_kubeconfig() {
     let routes = Router::new().route("/", axum::routing::get(async |caller: Caller| caller.user));
     let routes = routes.route("/readyz", axum::routing::get("mine"));
     let stale = Hub::new(&hub.url).with_token("stale");
-    tokio::spawn(async move { provider.serve_with(listener, routes, Some(stale), std::future::pending()).await });
+    tokio::spawn(async move {
+        provider.serve_with(listener, routes, Some(stale), std::future::pending()).await
+    });
     assert_eq!(get(&format!("{url}/readyz"), "").await, (200, "mine".to_owned()));
 
-    for (token, expected) in [("first", [200, 401, 401]), ("second", [200, 200, 401]), ("third", [401, 200, 200])] {
+    for (token, expected) in
+        [("first", [200, 401, 401]), ("second", [200, 200, 401]), ("third", [401, 200, 200])]
+    {
         write_kubeconfig(&kubeconfig, &hub.url, token);
-        eventually("a heartbeat has the token", async || seen.lock().unwrap().contains(&format!("Bearer {token}")))
-            .await;
-        for (key, status) in ["first", "second", "third", "stale"].into_iter().zip(expected.into_iter().chain([401])) {
-            assert_eq!(get(&url, &signed(key, "tenant")).await.0, status, "{key} while the token is {token}");
+        eventually("a heartbeat has the token", async || {
+            seen.lock().unwrap().contains(&format!("Bearer {token}"))
+        })
+        .await;
+        for (key, status) in
+            ["first", "second", "third", "stale"].into_iter().zip(expected.into_iter().chain([401]))
+        {
+            assert_eq!(
+                get(&url, &signed(key, "tenant")).await.0,
+                status,
+                "{key} while the token is {token}"
+            );
         }
     }
     assert_eq!(seen.lock().unwrap()[0], "Bearer stale");
@@ -80,7 +103,8 @@ async fn a_provider_outlasts_an_expired_watch_a_restart_and_a_new_token() {
     let Some(mut world) = World::start_restartable().await else { return };
     let access = world.provision("quickstart").await;
     init(&access, quickstart::manifest()).await.unwrap();
-    let provider = Program::start(quickstart().env("KEDGE_PROVIDER_KUBECONFIG", &access.kubeconfig));
+    let provider =
+        Program::start(quickstart().env("KEDGE_PROVIDER_KUBECONFIG", &access.kubeconfig));
     let readiness = format!("{}/readyz", provider.url);
     world.listed("quickstart").await;
     let cluster = world.add_tenant(SHOP, "ada").await;
@@ -98,7 +122,8 @@ async fn a_provider_outlasts_an_expired_watch_a_restart_and_a_new_token() {
     wait_for_status(&readiness, 200).await;
     greet_again(&world, &cluster, "Edsger").await;
 
-    let secret = format!("/clusters/{}/api/v1/namespaces/default/secrets/provider-token", access.cluster);
+    let secret =
+        format!("/clusters/{}/api/v1/namespaces/default/secrets/provider-token", access.cluster);
     world.admin.delete(&secret).await;
     let renewed = eventually("the kubeconfig has a new token", async || {
         Some(world.provision("quickstart").await.token).filter(|token| *token != access.token)
@@ -107,7 +132,8 @@ async fn a_provider_outlasts_an_expired_watch_a_restart_and_a_new_token() {
     world.provider_relay().expire_watches();
     greet_again(&world, &cluster, "Barbara").await;
     let (url, token) = (format!("{}/greetings", provider.url), signed(&renewed, &cluster));
-    eventually("the backend works", async || get(&url, &token).await.1 == r#"["Hello, Barbara!"]"#).await;
+    eventually("the backend works", async || get(&url, &token).await.1 == r#"["Hello, Barbara!"]"#)
+        .await;
 }
 
 #[tokio::test(flavor = "multi_thread")]
@@ -116,17 +142,22 @@ async fn controllers_and_backends_follow_the_shards_of_their_tenants() {
     let access = world.provision("quickstart").await;
     init(&access, quickstart::manifest()).await.unwrap();
     world.listed("quickstart").await;
-    let (shop, bank) = (world.add_tenant(SHOP, "ada").await, world.add_tenant(("acme", "bank"), "ada").await);
+    let (shop, bank) =
+        (world.add_tenant(SHOP, "ada").await, world.add_tenant(("acme", "bank"), "ada").await);
     let text = std::fs::read_to_string(&access.kubeconfig).unwrap();
     let shards = Shards::start(&text).await;
     shards.place(&bank, 1);
     shards.announce(&[0]);
     std::fs::write(&access.kubeconfig, shards.kubeconfig(&text)).unwrap();
-    let provider = Program::start(quickstart().env("KEDGE_PROVIDER_KUBECONFIG", &access.kubeconfig));
+    let provider =
+        Program::start(quickstart().env("KEDGE_PROVIDER_KUBECONFIG", &access.kubeconfig));
     let readiness = format!("{}/readyz", provider.url);
     let backend_lists = async |cluster: &str, recipient: &str| {
         let (url, token) = (format!("{}/greetings", provider.url), signed(&access.token, cluster));
-        eventually(recipient, async || get(&url, &token).await.1 == format!(r#"["Hello, {recipient}!"]"#)).await;
+        eventually(recipient, async || {
+            get(&url, &token).await.1 == format!(r#"["Hello, {recipient}!"]"#)
+        })
+        .await;
     };
     world.enable(SHOP, "quickstart").await;
     world.enable(("acme", "bank"), "quickstart").await;
@@ -136,7 +167,12 @@ async fn controllers_and_backends_follow_the_shards_of_their_tenants() {
     world.greet(&bank, GROUP, "Alan").await;
     backend_lists(&shop, "Grace").await;
     backend_lists(&bank, "Alan").await;
-    assert_eq!(get(&format!("{}/greetings", provider.url), &signed(&access.token, &access.cluster)).await.0, 403);
+    assert_eq!(
+        get(&format!("{}/greetings", provider.url), &signed(&access.token, &access.cluster))
+            .await
+            .0,
+        403
+    );
 
     shards.fail(0, Some(503));
     shards.announce(&[0]);
@@ -149,7 +185,8 @@ async fn controllers_and_backends_follow_the_shards_of_their_tenants() {
 
     shards.fail(1, Some(503));
     wait_for_status(&readiness, 503).await;
-    // A broken watch ends with its endpoint, so the readiness shows that the provider has seen the empty slice.
+    // A broken watch ends with its endpoint, so the readiness shows that the provider has seen the
+    // empty slice.
     shards.announce(&[]);
     wait_for_status(&readiness, 200).await;
     shards.fail(1, None);

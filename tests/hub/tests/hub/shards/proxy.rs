@@ -1,7 +1,8 @@
 //! Two shards and a front proxy, made of one control plane.
 //!
-//! Each shard shows the virtual workspaces of a part of the logical clusters. The front names the shards in all endpoint
-//! slices, and like kcp's, it passes everything below `/services` to the first one.
+//! Each shard shows the virtual workspaces of a part of the logical clusters. The front names the
+//! shards in all endpoint slices, and like kcp's, it passes everything below `/services` to the
+//! first one.
 
 use axum::Router;
 use axum::body::{Body, Bytes};
@@ -71,8 +72,12 @@ impl Shards {
             let listener = TcpListener::bind("127.0.0.1:0").await.unwrap();
             urls.push(format!("http://{}", listener.local_addr().unwrap()));
             let listener = listener.tap_io(|stream| drop(stream.set_nodelay(true)));
-            let server =
-                Server { role, upstream: upstream.clone(), client: client.clone(), layout: layout.subscribe() };
+            let server = Server {
+                role,
+                upstream: upstream.clone(),
+                client: client.clone(),
+                layout: layout.subscribe(),
+            };
             let router = Router::new().fallback(respond).with_state(server);
             tokio::spawn(async move { axum::serve(listener, router).await });
         }
@@ -100,14 +105,16 @@ impl Shards {
         self.layout.send_modify(|layout| layout.announced = shards.to_vec());
     }
 
-    /// Ends the watches of a shard, and lets it answer each request with this status. `None` repairs it.
+    /// Ends the watches of a shard, and lets it answer each request with this status. `None`
+    /// repairs it.
     pub(crate) fn fail(&self, shard: usize, status: Option<u16>) {
         self.set_failure(Role::Shard(shard), status);
     }
 
     /// Like [`fail`](Self::fail), but the shard accepts requests and never responds.
     pub(crate) fn hang(&self, shard: usize) {
-        self.layout.send_modify(|layout| layout.failures.extend([(Role::Shard(shard), Failure::Hang)]));
+        self.layout
+            .send_modify(|layout| layout.failures.extend([(Role::Shard(shard), Failure::Hang)]));
     }
 
     /// The number of requests for this resource that got the status of a failure.
@@ -121,15 +128,19 @@ impl Shards {
         self.set_failure(Role::Front, status);
     }
 
-    /// The open watches of a shard neither send anything again nor end, like connections that a firewall has forgotten.
+    /// The open watches of a shard neither send anything again nor end, like connections that a
+    /// firewall has forgotten.
     pub(crate) fn silence(&self, shard: usize) {
-        self.layout.send_modify(|layout| *layout.silences.entry(Role::Shard(shard)).or_default() += 1);
+        self.layout
+            .send_modify(|layout| *layout.silences.entry(Role::Shard(shard)).or_default() += 1);
     }
 
     fn set_failure(&self, role: Role, status: Option<u16>) {
         self.layout.send_modify(|layout| {
             layout.failures.remove(&role);
-            layout.failures.extend(status.map(|status| (role, Failure::Status(StatusCode::from_u16(status).unwrap()))));
+            layout.failures.extend(
+                status.map(|status| (role, Failure::Status(StatusCode::from_u16(status).unwrap()))),
+            );
         });
     }
 }
@@ -137,7 +148,8 @@ impl Shards {
 async fn respond(State(server): State<Server>, request: Request) -> Response {
     let (head, body) = request.into_parts();
     let path = head.uri.path();
-    let cluster = path.split("/clusters/").nth(1).and_then(|rest| rest.split('/').next()).unwrap_or_default();
+    let cluster =
+        path.split("/clusters/").nth(1).and_then(|rest| rest.split('/').next()).unwrap_or_default();
     let is_virtual = path.starts_with("/services/");
     match server.failure() {
         Some(Failure::Status(status)) => {
@@ -180,7 +192,10 @@ impl Server {
         head.uri = format!("{}{}", self.upstream, head.uri).parse().unwrap();
         head.headers.remove("host");
         let response = self.client.request(Request::from_parts(head, body)).await;
-        response.map_or_else(|_| StatusCode::BAD_GATEWAY.into_response(), |response| response.map(Body::new))
+        response.map_or_else(
+            |_| StatusCode::BAD_GATEWAY.into_response(),
+            |response| response.map(Body::new),
+        )
     }
 
     fn failure(&self) -> Option<Failure> {
@@ -198,14 +213,17 @@ impl Server {
 
     /// Bookmarks and errors belong to no cluster.
     fn shows(&self, object: &Value) -> bool {
-        object["metadata"]["annotations"]["kcp.io/cluster"].as_str().is_none_or(|cluster| self.has(cluster))
+        object["metadata"]["annotations"]["kcp.io/cluster"]
+            .as_str()
+            .is_none_or(|cluster| self.has(cluster))
     }
 
     /// Replaces the endpoint of a slice.
     fn name_shards(&self, object: &mut Value) {
         let Some(url) = object["status"]["endpoints"][0]["url"].as_str() else { return };
         let (url, layout) = (url.parse::<Uri>().unwrap(), self.layout.borrow());
-        let endpoint = |shard: &usize| json!({ "url": format!("{}{}", layout.urls[*shard], url.path()) });
+        let endpoint =
+            |shard: &usize| json!({ "url": format!("{}{}", layout.urls[*shard], url.path()) });
         object["status"]["endpoints"] = layout.announced.iter().map(endpoint).collect();
     }
 }
@@ -249,7 +267,8 @@ impl Watch {
         if !self.head.uri.path().ends_with("/apiexportendpointslices") {
             return;
         }
-        let selector = parameters(&self.head).find(|parameter| parameter.starts_with("fieldSelector="));
+        let selector =
+            parameters(&self.head).find(|parameter| parameter.starts_with("fieldSelector="));
         let mut head = self.head.clone();
         head.uri = format!("{}?{}", head.uri.path(), selector.unwrap_or_default()).parse().unwrap();
         let list = read_json(self.server.pass_on(head, Body::empty()).await).await;

@@ -1,7 +1,8 @@
 //! An issuer that sends whatever tokens a test orders, and fails on request.
 //!
-//! Codes and refresh tokens are the orders, as JSON: `id` and `access` are the claims of the tokens, `refresh` is the next
-//! refresh token, and `challenge` and `redirect` are what the request has to match.
+//! Codes and refresh tokens are the orders, as JSON: `id` and `access` are the claims of the
+//! tokens, `refresh` is the next refresh token, and `challenge` and `redirect` are what the request
+//! has to match.
 
 use axum::Router;
 use axum::extract::State;
@@ -47,7 +48,13 @@ type Shared = Arc<Mutex<IssuerState>>;
 
 impl Issuer {
     pub(crate) async fn start() -> Self {
-        let state = IssuerState { fault: Fault::None, client: "hub", discoveries: 0, public_url: None, key: new_key() };
+        let state = IssuerState {
+            fault: Fault::None,
+            client: "hub",
+            discoveries: 0,
+            public_url: None,
+            key: new_key(),
+        };
         let state = Arc::new(Mutex::new(state));
         let routes = Router::new()
             .route("/.well-known/openid-configuration", get(configuration))
@@ -83,7 +90,10 @@ async fn configuration(State(state): State<Shared>, headers: HeaderMap) -> Respo
         return StatusCode::SERVICE_UNAVAILABLE.into_response();
     }
     state.discoveries += 1;
-    let url = state.public_url.clone().unwrap_or_else(|| format!("http://{}", headers["host"].to_str().unwrap()));
+    let url = state
+        .public_url
+        .clone()
+        .unwrap_or_else(|| format!("http://{}", headers["host"].to_str().unwrap()));
     let configuration = json!({
         "issuer": url,
         "authorization_endpoint": format!("{url}/authorize"),
@@ -101,7 +111,9 @@ async fn keys(State(state): State<Shared>) -> Response {
 async fn faulty_token(State(state): State<Shared>, headers: HeaderMap, body: String) -> Response {
     let fault = state.lock().unwrap().fault;
     match fault {
-        Fault::Down => respond(StatusCode::SERVICE_UNAVAILABLE, json!({ "error": "server_error" }).to_string()),
+        Fault::Down => {
+            respond(StatusCode::SERVICE_UNAVAILABLE, json!({ "error": "server_error" }).to_string())
+        }
         Fault::Redirect => Redirect::temporary("/moved").into_response(),
         Fault::Garbage => respond(StatusCode::OK, "[]".to_owned()),
         Fault::None | Fault::Oversized => token(State(state), headers, body).await,
@@ -112,13 +124,19 @@ async fn token(State(state): State<Shared>, headers: HeaderMap, body: String) ->
     let (state, form) = (state.lock().unwrap(), parse_query(&body));
     let field = |name: &str| form.get(name).map(String::as_str);
     let basic = format!("Basic {}", BASE64_STANDARD.encode(state.client));
-    if field("client_id") != Some(state.client) && headers.get("authorization").is_none_or(|own| own != &basic) {
+    if field("client_id") != Some(state.client)
+        && headers.get("authorization").is_none_or(|own| own != &basic)
+    {
         return respond(StatusCode::UNAUTHORIZED, json!({ "error": "invalid_client" }).to_string());
     }
     let order = field("code").or(field("refresh_token")).unwrap();
     let order: Value = serde_json::from_str(order).unwrap_or_default();
-    let challenge = field("code_verifier").map(|verifier| BASE64_URL.encode(digest(&SHA256, verifier.as_bytes())));
-    if order.is_null() || order["challenge"] != json!(challenge) || order["redirect"] != json!(field("redirect_uri")) {
+    let challenge = field("code_verifier")
+        .map(|verifier| BASE64_URL.encode(digest(&SHA256, verifier.as_bytes())));
+    if order.is_null()
+        || order["challenge"] != json!(challenge)
+        || order["redirect"] != json!(field("redirect_uri"))
+    {
         return respond(
             StatusCode::BAD_REQUEST,
             json!({ "error": "invalid_grant", "error_description": body }).to_string(),
@@ -147,7 +165,8 @@ fn new_key() -> EcdsaKeyPair {
 fn key_set(key: &EcdsaKeyPair) -> String {
     let (x, y) = key.public_key().as_ref()[1..].split_at(32);
     let (x, y) = (BASE64_URL.encode(x), BASE64_URL.encode(y));
-    json!({ "keys": [{ "kty": "EC", "crv": "P-256", "kid": key_id(key), "x": x, "y": y }] }).to_string()
+    json!({ "keys": [{ "kty": "EC", "crv": "P-256", "kid": key_id(key), "x": x, "y": y }] })
+        .to_string()
 }
 
 fn key_id(key: &EcdsaKeyPair) -> String {
@@ -156,7 +175,11 @@ fn key_id(key: &EcdsaKeyPair) -> String {
 
 fn sign(key: &EcdsaKeyPair, claims: &Value) -> String {
     let header = json!({ "alg": "ES256", "kid": key_id(key) });
-    let signed = format!("{}.{}", BASE64_URL.encode(header.to_string()), BASE64_URL.encode(claims.to_string()));
+    let signed = format!(
+        "{}.{}",
+        BASE64_URL.encode(header.to_string()),
+        BASE64_URL.encode(claims.to_string())
+    );
     let signature = key.sign(&SystemRandom::new(), signed.as_bytes()).unwrap();
     format!("{signed}.{}", BASE64_URL.encode(signature))
 }

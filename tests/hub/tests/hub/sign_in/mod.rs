@@ -22,14 +22,16 @@ use tempfile::TempDir;
 const BEGIN: &str = "/api/sign-in";
 const COMPLETE: &str = "/api/sign-in/complete";
 const RENEW: &str = "/api/sign-in/renew";
-const OPERATIONS: [(&str, &str); 3] = [("BeginSignIn", BEGIN), ("CompleteSignIn", COMPLETE), ("RenewSignIn", RENEW)];
+const OPERATIONS: [(&str, &str); 3] =
+    [("BeginSignIn", BEGIN), ("CompleteSignIn", COMPLETE), ("RenewSignIn", RENEW)];
 
 #[tokio::test(flavor = "multi_thread")]
 async fn a_replica_loads_the_key_that_a_token_names() {
     let setup = Setup::new().await;
     let hub = setup.hub(&Options::default()).await;
     let status = async |token: &str| {
-        let request = Request::get("/api/providers").header("authorization", format!("Bearer {token}"));
+        let request =
+            Request::get("/api/providers").header("authorization", format!("Bearer {token}"));
         send(&hub, request, String::new()).await.status
     };
     let old = setup.issuer.sign(&setup.claims("hub"));
@@ -52,14 +54,21 @@ async fn any_replica_serves_any_step() {
 
     setup.rotate_key();
     let session = attempt.with("/refresh", json!("next")).complete(&second).await.json();
-    assert_eq!((&session["user"], &session["refreshToken"]), (&json!("ada@example.com"), &json!("next")), "{session}");
+    assert_eq!(
+        (&session["user"], &session["refreshToken"]),
+        (&json!("ada@example.com"), &json!("next")),
+        "{session}"
+    );
     assert_eq!(claims(&session)["nonce"], attempt.body["nonce"]);
     assert!((3000..=3600).contains(&session["expiresIn"].as_u64().unwrap()), "{session}");
 
     let order = json!({ "id": setup.claims("hub") }).to_string();
     let renewed = post(&first, RENEW, &json!({ "refreshToken": order })).await.json();
     assert_eq!(claims(&renewed)["sub"], "ada");
-    assert_eq!(renewed["refreshToken"], order, "it stays valid unless the issuer sends another one");
+    assert_eq!(
+        renewed["refreshToken"], order,
+        "it stays valid unless the issuer sends another one"
+    );
 }
 
 #[tokio::test(flavor = "multi_thread")]
@@ -80,8 +89,14 @@ async fn only_the_tokens_of_the_attempt_begin_a_session() {
         (attempt.with("/id", Value::Null).with("/access", setup.claims("hub")), "no ID token"),
     ] {
         let reply = attempt.complete(&hub).await;
-        assert!(reply.code() == "sign_in_rejected" && reply.text.contains(reason), "{reason}: {reply:?}");
-        assert!(!reply.text.contains("code_verifier"), "the issuer's description can repeat secrets");
+        assert!(
+            reply.code() == "sign_in_rejected" && reply.text.contains(reason),
+            "{reason}: {reply:?}"
+        );
+        assert!(
+            !reply.text.contains("code_verifier"),
+            "the issuer's description can repeat secrets"
+        );
     }
     assert_eq!(attempt.complete(&hub).await.status, 200);
 }
@@ -92,7 +107,14 @@ async fn a_confidential_client_of_another_name_uses_the_access_token() {
     let mut options = Options::default();
     options.oidc_client_id = Some("portal".to_owned());
     options.oidc_client_secret_file = Some(setup.write("secret", " \n"));
-    assert!(setup.start(&setup.issuer.url, &options).await.unwrap_err().to_string().contains("is empty"));
+    assert!(
+        setup
+            .start(&setup.issuer.url, &options)
+            .await
+            .unwrap_err()
+            .to_string()
+            .contains("is empty")
+    );
     setup.write("secret", "old\n");
     assert!(setup.start("tests", &options).await.unwrap_err().to_string().contains("--jwt-issuer"));
 
@@ -104,7 +126,10 @@ async fn a_confidential_client_of_another_name_uses_the_access_token() {
     assert!(attempt.complete(&hub).await.text.contains("the access token is invalid"));
     let attempt = attempt.with("/access", setup.claims("hub"));
     assert_eq!(claims(&attempt.complete(&hub).await.json())["aud"], "hub");
-    assert_eq!(attempt.with("/id/nonce", json!("other")).complete(&hub).await.code(), "sign_in_rejected");
+    assert_eq!(
+        attempt.with("/id/nonce", json!("other")).complete(&hub).await.code(),
+        "sign_in_rejected"
+    );
 }
 
 #[tokio::test(flavor = "multi_thread")]
@@ -131,7 +156,14 @@ async fn a_session_needs_a_user_name() {
     let hub = setup.hub(&options).await;
     let mut attempt = Attempt::begin(&setup, &hub).await;
     assert_eq!(attempt.complete(&hub).await.status, 200);
-    assert!(attempt.with("/id/email", Value::Null).complete(&hub).await.text.contains("the claim `email`"));
+    assert!(
+        attempt
+            .with("/id/email", Value::Null)
+            .complete(&hub)
+            .await
+            .text
+            .contains("the claim `email`")
+    );
     attempt.order["id"]["email_verified"] = json!(false);
     assert!(attempt.complete(&hub).await.text.contains("has not verified"));
 }
@@ -140,11 +172,27 @@ async fn a_session_needs_a_user_name() {
 async fn an_issuer_on_loopback_needs_no_key_file() {
     let setup = Setup::new().await;
     let mut command = Command::new(program("counterpart-hub"));
-    command.args(["serve", "--listen", "127.0.0.1:0", "--jwt-issuer", &setup.issuer.url, "--username-claim", "sub"]);
+    command.args([
+        "serve",
+        "--listen",
+        "127.0.0.1:0",
+        "--jwt-issuer",
+        &setup.issuer.url,
+        "--username-claim",
+        "sub",
+    ]);
     let hub = Program::start(command.arg("--kubeconfig").arg(setup.kubeconfig()));
-    let request = reqwest::Client::builder().no_proxy().build().unwrap().get(format!("{}/api/portal/user", hub.url));
-    let response = request.bearer_auth(setup.issuer.sign(&setup.claims("hub"))).send().await.unwrap();
-    assert_eq!(response.json::<Value>().await.unwrap()["name"], format!("{}#ada", setup.issuer.url));
+    let request = reqwest::Client::builder()
+        .no_proxy()
+        .build()
+        .unwrap()
+        .get(format!("{}/api/portal/user", hub.url));
+    let response =
+        request.bearer_auth(setup.issuer.sign(&setup.claims("hub"))).send().await.unwrap();
+    assert_eq!(
+        response.json::<Value>().await.unwrap()["name"],
+        format!("{}#ada", setup.issuer.url)
+    );
 }
 
 /// A response for each problem of the three operations, with the id of its operation.
@@ -161,7 +209,11 @@ pub(crate) async fn problems() -> Vec<(&'static str, Reply)> {
     };
     setup.issuer.state().fault = Fault::Down;
     for (operation, path) in OPERATIONS {
-        note(operation, "sign_in_not_configured", post(&without_issuer, path, &valid_body(path)).await);
+        note(
+            operation,
+            "sign_in_not_configured",
+            post(&without_issuer, path, &valid_body(path)).await,
+        );
         note(operation, "issuer_unavailable", post(&hub, path, &valid_body(path)).await);
     }
     setup.issuer.state().fault = Fault::None;
@@ -169,8 +221,13 @@ pub(crate) async fn problems() -> Vec<(&'static str, Reply)> {
         note(operation, "sign_in_rejected", post(&hub, path, &valid_body(path)).await);
         note(operation, "invalid_body", post(&hub, path, &json!({})).await);
         let request = |media_type| Request::post(path).header("content-type", media_type);
-        note(operation, "unsupported_media_type", send(&hub, request("text/plain"), "{}".to_owned()).await);
-        // The body is only announced, because the hub would close the connection while it is being sent.
+        note(
+            operation,
+            "unsupported_media_type",
+            send(&hub, request("text/plain"), "{}".to_owned()).await,
+        );
+        // The body is only announced, because the hub would close the connection while it is being
+        // sent.
         let large = request("application/json").header("content-length", "20000");
         note(operation, "body_too_large", send(&hub, large, String::new()).await);
     }
@@ -260,7 +317,8 @@ struct Attempt {
 impl Attempt {
     async fn begin(setup: &Setup, hub: &RunningServer) -> Self {
         let attempt = post(hub, BEGIN, &Value::Null).await.json();
-        let (endpoint, query) = attempt["authorizationURL"].as_str().unwrap().split_once('?').unwrap();
+        let (endpoint, query) =
+            attempt["authorizationURL"].as_str().unwrap().split_once('?').unwrap();
         let query = parse_query(query);
         assert_eq!(endpoint, format!("{}/authorize", setup.issuer.url));
         assert_eq!((&*query["response_type"], &*query["code_challenge_method"]), ("code", "S256"));

@@ -1,8 +1,10 @@
-//! A provider with real data and no scruples: it deletes whatever a host asks for, so only the host protects the data.
+//! A provider with real data and no scruples: it deletes whatever a host asks for, so only the host
+//! protects the data.
 //!
-//! A stack consists of volumes, which are the files `CLOUD_ROOT/REGION/STACK/volumes/NAME.KIND`. The settings map names to
-//! kinds, and a new kind or region replaces a volume. Like a real cloud, it finds resources only in the region of a request.
-//! It writes the ownership in a request to `CLOUD_ROOT/ownership`.
+//! A stack consists of volumes, which are the files `CLOUD_ROOT/REGION/STACK/volumes/NAME.KIND`.
+//! The settings map names to kinds, and a new kind or region replaces a volume. Like a real cloud,
+//! it finds resources only in the region of a request. It writes the ownership in a request to
+//! `CLOUD_ROOT/ownership`.
 //!
 //! | variable | effect |
 //! |---|---|

@@ -9,11 +9,14 @@ use counterpart_plugin_sdk::types::exec_input::Input;
 use counterpart_plugin_sdk::types::progress::Action;
 use counterpart_plugin_sdk::types::{self, Health, Tier};
 use counterpart_plugin_sdk::{
-    Call, Outcome, Profile, Provider, Receiver, State, events, method, operations, output, settings, version,
+    Call, Outcome, Profile, Provider, Receiver, State, events, method, operations, output,
+    settings, version,
 };
 use serde::Deserialize;
 
-use crate::volumes::{Stack, Step, begin, copy_all, delete, files, folder, halfway, sign_in, variable, write};
+use crate::volumes::{
+    Stack, Step, begin, copy_all, delete, files, folder, halfway, sign_in, variable, write,
+};
 
 pub(crate) struct Cloud;
 
@@ -48,7 +51,8 @@ macro_rules! start {
 }
 
 fn note_ownership(request: &types::StackRequest) -> Result<(), Upstream> {
-    let Some(types::PreviewOwnership { owner, generation, change_reference }) = &request.ownership else {
+    let Some(types::PreviewOwnership { owner, generation, change_reference }) = &request.ownership
+    else {
         return Ok(());
     };
     let text = format!("{owner} {generation} {change_reference}");
@@ -57,7 +61,8 @@ fn note_ownership(request: &types::StackRequest) -> Result<(), Upstream> {
 
 fn counts(steps: &[Step]) -> types::ChangeCounts {
     let count = |action| steps.iter().map(|step| u32::from(step.action == action)).sum();
-    let [create, delete, replace, same] = [Action::Create, Action::Delete, Action::Replace, Action::Same].map(count);
+    let [create, delete, replace, same] =
+        [Action::Create, Action::Delete, Action::Replace, Action::Same].map(count);
     types::ChangeCounts { create, update: 0, delete, replace, same }
 }
 
@@ -66,7 +71,11 @@ fn name(path: &Path) -> String {
 }
 
 fn backup(id: String) -> types::BackupItem {
-    types::BackupItem { id, data_class: types::DataClass::Database.into(), ..types::BackupItem::default() }
+    types::BackupItem {
+        id,
+        data_class: types::DataClass::Database.into(),
+        ..types::BackupItem::default()
+    }
 }
 
 fn unsupported() -> Invalid {
@@ -82,9 +91,9 @@ impl Provider for Cloud {
         request: types::DescribeRequest,
     ) -> Result<types::DescribeResponse, operations::DescribeError> {
         let mut description = PROFILE.describe::<Stack>(&request)?;
-        description
-            .operations
-            .retain(|operation| operation.name != "preview" || variable("CLOUD_NO_PREVIEW").is_empty());
+        description.operations.retain(|operation| {
+            operation.name != "preview" || variable("CLOUD_NO_PREVIEW").is_empty()
+        });
         Ok(description)
     }
 
@@ -93,23 +102,35 @@ impl Provider for Cloud {
         _: Call,
         request: types::ValidateConfigRequest,
     ) -> Result<types::ValidateConfigResponse, operations::ValidateConfigError> {
-        let _ = VALIDATED_TOKEN.set(settings::read::<Settings>(request.target.as_ref()).unwrap_or_default().token);
+        let _ = VALIDATED_TOKEN
+            .set(settings::read::<Settings>(request.target.as_ref()).unwrap_or_default().token);
         Ok(types::ValidateConfigResponse::default())
     }
 
-    async fn plan(&self, _: Call, request: types::PlanRequest) -> Result<types::PlanResponse, operations::PlanError> {
+    async fn plan(
+        &self,
+        _: Call,
+        request: types::PlanRequest,
+    ) -> Result<types::PlanResponse, operations::PlanError> {
         begin("plan")?;
-        let Settings { volumes, token } =
-            settings::read(request.target.as_ref()).map_err(|error| settings::invalid(vec![error]))?;
-        let types::Envelope { stack: name, region, expires_at, .. } = request.envelope.clone().unwrap_or_default();
+        let Settings { volumes, token } = settings::read(request.target.as_ref())
+            .map_err(|error| settings::invalid(vec![error]))?;
+        let types::Envelope { stack: name, region, expires_at, .. } =
+            request.envelope.clone().unwrap_or_default();
         // Tests use only times in the past.
         if expires_at.is_some() && !request.allow_expired_preview {
-            return Err(Invalid::new(Outcome::NothingChanged, "the preview environment has expired").into());
+            return Err(Invalid::new(
+                Outcome::NothingChanged,
+                "the preview environment has expired",
+            )
+            .into());
         }
-        let prior = request.prior_state.as_ref().map(|state| Stack::load(Some(state))).transpose()?;
+        let prior =
+            request.prior_state.as_ref().map(|state| Stack::load(Some(state))).transpose()?;
         let serial = prior.as_ref().map_or(0, |prior| prior.serial);
         let leaves = prior.map(|prior| prior.region).filter(|old| *old != region);
-        let plan = PROFILE.plan(request, &Stack { name, region, leaves, volumes, serial, token })?;
+        let plan =
+            PROFILE.plan(request, &Stack { name, region, leaves, volumes, serial, token })?;
         Ok(types::PlanResponse { plan: Some(plan), ..types::PlanResponse::default() })
     }
 
@@ -152,10 +173,15 @@ impl Provider for Cloud {
         stack.serial += 1;
         counterpart_plugin_sdk::checkpoint(&call, &stack).await?;
         halfway(&call).await?;
-        let old = steps.iter().filter(|step| matches!(step.action, Action::Delete | Action::Replace));
+        let old =
+            steps.iter().filter(|step| matches!(step.action, Action::Delete | Action::Replace));
         delete(&old.map(|step| step.file.clone()).collect::<Vec<_>>())?;
         let state = Stack { leaves: None, serial: stack.serial + 1, ..stack }.store()?;
-        Ok(types::StackResult { counts: Some(counts(&steps)), state: Some(state), warnings: Vec::new() })
+        Ok(types::StackResult {
+            counts: Some(counts(&steps)),
+            state: Some(state),
+            warnings: Vec::new(),
+        })
     }
 
     async fn destroy(
@@ -213,7 +239,11 @@ impl Provider for Cloud {
         };
         let detail = format!("serial {} in {}", stack.serial, stack.region);
         let check = types::Check { health: health.into(), detail, ..types::Check::default() };
-        Ok(types::StatusResponse { overall: health.into(), checks: vec![check], ..types::StatusResponse::default() })
+        Ok(types::StatusResponse {
+            overall: health.into(),
+            checks: vec![check],
+            ..types::StatusResponse::default()
+        })
     }
 
     async fn backup(
@@ -247,7 +277,10 @@ impl Provider for Cloud {
         } else if !source.exists() {
             return Err(NotFound::new(Outcome::NothingChanged, "there is no such backup").into());
         }
-        Ok(types::RestoreResult { restored: request.backup_ids.into_iter().map(backup).collect(), state: None })
+        Ok(types::RestoreResult {
+            restored: request.backup_ids.into_iter().map(backup).collect(),
+            state: None,
+        })
     }
 
     async fn teardown(
@@ -260,7 +293,8 @@ impl Provider for Cloud {
         begin(if request.dry_run { "check" } else { "teardown" })?;
         sign_in(VALIDATED_TOKEN.get().map_or("", String::as_str))?;
         let folder = folder(&request.region, &request.marker);
-        let (mut deleted, mut left) = (files(&folder.join("volumes")), files(&folder.join("backups")));
+        let (mut deleted, mut left) =
+            (files(&folder.join("volumes")), files(&folder.join("backups")));
         if request.delete_backups {
             deleted.append(&mut left);
         }

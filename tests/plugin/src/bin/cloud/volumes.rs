@@ -44,7 +44,11 @@ impl Stack {
         let file = |(name, kind)| self.volume_folder().join(format!("{name}.{kind}"));
         let wanted: Vec<PathBuf> = self.volumes.iter().map(file).collect();
         let mut present = files(&self.volume_folder());
-        present.extend(self.leaves.iter().flat_map(|region| files(&folder(region, &self.name).join("volumes"))));
+        present.extend(
+            self.leaves
+                .iter()
+                .flat_map(|region| files(&folder(region, &self.name).join("volumes"))),
+        );
         let old = present.into_iter().filter(|file| !wanted.contains(file)).map(|file| {
             let stays = wanted.iter().any(|new| new.file_stem() == file.file_stem());
             Step { action: if stays { Action::Replace } else { Action::Delete }, file }
@@ -82,13 +86,16 @@ pub(crate) fn write(file: &Path, content: &[u8]) -> Result<(), Upstream> {
 pub(crate) fn copy_all(from: &Path, to: &Path) -> Result<(), Upstream> {
     fs::create_dir_all(to).map_err(|error| failed(&error))?;
     for file in files(from) {
-        fs::copy(&file, to.join(file.file_name().unwrap_or_default())).map_err(|error| failed(&error))?;
+        fs::copy(&file, to.join(file.file_name().unwrap_or_default()))
+            .map_err(|error| failed(&error))?;
     }
     Ok(())
 }
 
 pub(crate) fn delete(paths: &[PathBuf]) -> Result<(), Upstream> {
-    let remove = |path: &PathBuf| if path.is_dir() { fs::remove_dir_all(path) } else { fs::remove_file(path) };
+    let remove = |path: &PathBuf| {
+        if path.is_dir() { fs::remove_dir_all(path) } else { fs::remove_file(path) }
+    };
     paths.iter().try_for_each(remove).map_err(|error| failed(&error))
 }
 
@@ -107,7 +114,8 @@ pub(crate) fn begin(operation: &str) -> Result<(), Upstream> {
     Ok(())
 }
 
-/// The fault in the middle of an operation. The file `CLOUD_ROOT/halfway` tells that an operation has come this far.
+/// The fault in the middle of an operation. The file `CLOUD_ROOT/halfway` tells that an operation
+/// has come this far.
 pub(crate) async fn halfway(call: &Call) -> Result<(), Upstream> {
     write(&Path::new(&variable("CLOUD_ROOT")).join("halfway"), b"")?;
     let broken = Upstream::new(Outcome::PartlyChanged, "the cloud has failed");

@@ -30,7 +30,10 @@ use tower_service::Service;
 async fn main() -> Result<(), Box<dyn std::error::Error>> {
     let text = appended::appended_text()?;
     let (fault, record) = text.split_once('@').unwrap_or((&text, "/dev/null"));
-    std::fs::write(record, format!("{} {}", std::process::id(), env::var(environment::SOCKET_FOLDER)?))?;
+    std::fs::write(
+        record,
+        format!("{} {}", std::process::id(), env::var(environment::SOCKET_FOLDER)?),
+    )?;
     let fault = fault.to_owned();
     start_badly(&fault);
 
@@ -43,13 +46,16 @@ async fn main() -> Result<(), Box<dyn std::error::Error>> {
         "foreign certificate" => Some(Identity::generate()?.certificate().clone()),
         _ => Some(identity.certificate().clone()),
     };
-    let address = Address::Unix(if fault == "no socket" { socket.with_file_name("other") } else { socket });
+    let address =
+        Address::Unix(if fault == "no socket" { socket.with_file_name("other") } else { socket });
     let protocol_version = if fault == "interface 7" { 7 } else { 1 };
-    // After a wrong first line, the host closes the pipe. `println!` would then add a panic to the log.
+    // After a wrong first line, the host closes the pipe. `println!` would then add a panic to the
+    // log.
     let _ = writeln!(std::io::stdout(), "{}", Handshake { protocol_version, address, certificate });
 
     let (connection, _) = listener.accept().await?;
-    let connection = TlsAcceptor::from(Arc::new(identity.server_config(&host)?)).accept(connection).await?;
+    let connection =
+        TlsAcceptor::from(Arc::new(identity.server_config(&host)?)).accept(connection).await?;
     let script = Arc::new(Script::default());
     prepare(&fault, &script);
     let provider = Routes::new(plugin::server::provider(Scripted { script: Arc::clone(&script) }));
@@ -59,7 +65,9 @@ async fn main() -> Result<(), Box<dyn std::error::Error>> {
         let mut routes = routes.clone();
         async move { routes.call(request).await }
     });
-    http2::Builder::new(TokioExecutor::new()).serve_connection(TokioIo::new(connection), service).await?;
+    http2::Builder::new(TokioExecutor::new())
+        .serve_connection(TokioIo::new(connection), service)
+        .await?;
     Ok(())
 }
 
@@ -95,7 +103,9 @@ fn prepare(fault: &str, script: &Script) {
         "many events" => {
             for _ in 0..100_000 {
                 let event = apply_event::Event::Progress(Progress::default());
-                script.prepare(ApplyEvent { event: Some(event), ..ApplyEvent::default() }.encode_to_vec());
+                script.prepare(
+                    ApplyEvent { event: Some(event), ..ApplyEvent::default() }.encode_to_vec(),
+                );
             }
         }
         _ => {}
@@ -104,7 +114,9 @@ fn prepare(fault: &str, script: &Script) {
 
 /// Faults during operations.
 fn misbehave(fault: &str, path: &str, script: &Arc<Script>) {
-    let Some(method) = path.strip_prefix("/provider.v1.Provider/").filter(|method| *method != "Describe") else {
+    let Some(method) =
+        path.strip_prefix("/provider.v1.Provider/").filter(|method| *method != "Describe")
+    else {
         return;
     };
     eprintln!("called {method}");
@@ -127,10 +139,13 @@ fn misbehave(fault: &str, path: &str, script: &Arc<Script>) {
             });
         }
         "endless log" => {
-            for (text, mut stream) in
-                [("out", Box::new(std::io::stdout()) as Box<dyn Write + Send>), ("err", Box::new(std::io::stderr()))]
-            {
-                thread::spawn(move || while writeln!(stream, "{text} {}", "x".repeat(500)).is_ok() {});
+            for (text, mut stream) in [
+                ("out", Box::new(std::io::stdout()) as Box<dyn Write + Send>),
+                ("err", Box::new(std::io::stderr())),
+            ] {
+                thread::spawn(
+                    move || while writeln!(stream, "{text} {}", "x".repeat(500)).is_ok() {},
+                );
             }
         }
         "children" => {

@@ -41,7 +41,10 @@ fn record(line: &str) {
 }
 
 /// Waits or fails, if the environment demands it.
-pub(crate) async fn obey<E: MethodError<Detail = OperationError>>(call: &Call, password: &str) -> Result<(), E> {
+pub(crate) async fn obey<E: MethodError<Detail = OperationError>>(
+    call: &Call,
+    password: &str,
+) -> Result<(), E> {
     let operation = call.method().operation;
     record(&format!("{operation} {}", std::process::id()));
     if variable("EXAMPLE_WAIT") == operation {
@@ -77,14 +80,18 @@ pub(crate) async fn obey<E: MethodError<Detail = OperationError>>(call: &Call, p
         reference: "request-7".to_owned(),
         ..OperationError::default()
     };
-    let error = detail.take_fields().zip(code).and_then(|(fields, code)| E::from_detail(code, fields, detail));
+    let error = detail
+        .take_fields()
+        .zip(code)
+        .and_then(|(fields, code)| E::from_detail(code, fields, detail));
     error.map_or(Ok(()), Err)
 }
 
 /// Sends a checkpoint with a higher revision, if the environment demands it.
 pub(crate) async fn save(call: &Call, site: &Site, increase: u32) -> Result<(), Internal> {
     if variable("EXAMPLE_CHECKPOINT") == call.method().operation {
-        let result = checkpoint(call, &Site { revision: site.revision + increase, ..site.clone() }).await?;
+        let result =
+            checkpoint(call, &Site { revision: site.revision + increase, ..site.clone() }).await?;
         record(&format!("checkpoint {increase} {result:?}"));
     }
     Ok(())
@@ -108,5 +115,10 @@ pub(crate) fn log(password: &str) -> LogLine {
     tracing::debug!("a detail of the provider");
     tracing::debug!(target: "library", "a detail of a library");
     let message = format!("signed in with {password}");
-    LogLine { level: log_line::Level::Info.into(), source: "cloud".to_owned(), message, ..LogLine::default() }
+    LogLine {
+        level: log_line::Level::Info.into(),
+        source: "cloud".to_owned(),
+        message,
+        ..LogLine::default()
+    }
 }

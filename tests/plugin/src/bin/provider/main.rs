@@ -13,8 +13,9 @@
 //! | `EXAMPLE_FORMAT=2` | it declares that it reads and writes only this format of states |
 //! | `EXAMPLE_RECORD=FILE` | a line for each call with the ID of the process, and for each cancellation |
 //!
-//! It repeats the password in its settings in every message, as a careless provider would. The host has to remove
-//! that. It also puts a key from its state into its log and its errors, which the SDK has to remove.
+//! It repeats the password in its settings in every message, as a careless provider would. The host
+//! has to remove that. It also puts a key from its state into its log and its errors, which the SDK
+//! has to remove.
 
 mod behavior;
 mod operations;

@@ -5,7 +5,8 @@ use counterpart_plugin_sdk::types::progress::Action;
 use counterpart_plugin_sdk::types::value::Kind;
 use counterpart_plugin_sdk::types::{self, Health, Tier, output, redacted_output};
 use counterpart_plugin_sdk::{
-    Call, Profile, Provider, Receiver, Secret, State, Timestamp, events, operations, settings, version,
+    Call, Profile, Provider, Receiver, Secret, State, Timestamp, events, operations, settings,
+    version,
 };
 use serde::Deserialize;
 
@@ -91,7 +92,10 @@ impl Provider for Example {
     ) -> Result<types::DescribeResponse, operations::DescribeError> {
         let mut description = PROFILE.describe::<Site>(&request)?;
         if variable("EXAMPLE_TIER") == "experimental" {
-            description.runtimes.iter_mut().for_each(|runtime| runtime.tier = Tier::Experimental.into());
+            description
+                .runtimes
+                .iter_mut()
+                .for_each(|runtime| runtime.tier = Tier::Experimental.into());
         }
         if let Ok(format) = variable("EXAMPLE_FORMAT").parse() {
             description.state = Some(types::StateSupport { writes: format, reads_from: format });
@@ -109,7 +113,11 @@ impl Provider for Example {
             Ok(Settings { password, size }) => {
                 obey::<operations::ValidateConfigError>(&call, &password).await?;
                 let is_small = size.is_some_and(|size| size < 2);
-                let small = settings::warning("/size", "size", &format!("{password} protects a small site"));
+                let small = settings::warning(
+                    "/size",
+                    "size",
+                    &format!("{password} protects a small site"),
+                );
                 is_small.then_some(small).into_iter().collect()
             }
         };
@@ -121,12 +129,16 @@ impl Provider for Example {
         call: Call,
         request: types::PlanRequest,
     ) -> Result<types::PlanResponse, operations::PlanError> {
-        let Settings { password, .. } =
-            settings::read(request.target.as_ref()).map_err(|error| settings::invalid(vec![error]))?;
+        let Settings { password, .. } = settings::read(request.target.as_ref())
+            .map_err(|error| settings::invalid(vec![error]))?;
         let key = Some(Secret::new(KEY));
         obey::<operations::PlanError>(&call, &password).await?;
-        let present =
-            request.prior_state.as_ref().map(|state| Site::load(Some(state))).transpose()?.unwrap_or_default();
+        let present = request
+            .prior_state
+            .as_ref()
+            .map(|state| Site::load(Some(state)))
+            .transpose()?
+            .unwrap_or_default();
         let padding = "x".repeat(variable("EXAMPLE_PADDING").parse().unwrap_or_default());
         let site = Site { password, key, padding, ..present };
         let cost = types::CostInput {
@@ -193,9 +205,12 @@ impl Provider for Example {
     ) -> Result<types::OutputsResponse, operations::OutputsError> {
         let site = open!(call, request, OutputsError);
         let secret = types::SecretOutput { value: site.key.map(|key| text(key.reveal())) };
+        let outputs = [
+            ("url", output::Value::Plain(text("https://moon.example"))),
+            ("key", output::Value::Secret(secret)),
+        ];
         let outputs =
-            [("url", output::Value::Plain(text("https://moon.example"))), ("key", output::Value::Secret(secret))];
-        let outputs = outputs.map(|(name, value)| (name.to_owned(), types::Output { value: Some(value) }));
+            outputs.map(|(name, value)| (name.to_owned(), types::Output { value: Some(value) }));
         Ok(types::OutputsResponse { outputs: outputs.into() })
     }
 
@@ -210,7 +225,8 @@ impl Provider for Example {
             ("url", redacted_output::Value::Plain(text("https://moon.example"))),
             ("key", redacted_output::Value::Redacted(secret)),
         ];
-        let outputs = outputs.map(|(name, value)| (name.to_owned(), types::RedactedOutput { value: Some(value) }));
+        let outputs = outputs
+            .map(|(name, value)| (name.to_owned(), types::RedactedOutput { value: Some(value) }));
         Ok(types::RedactedOutputsResponse { outputs: outputs.into() })
     }
 
@@ -228,8 +244,11 @@ impl Provider for Example {
             health: health.into(),
             detail: format!("revision {} with {}", site.revision, site.password),
         };
-        let status =
-            types::StatusResponse { overall: health.into(), checks: vec![check], ..types::StatusResponse::default() };
+        let status = types::StatusResponse {
+            overall: health.into(),
+            checks: vec![check],
+            ..types::StatusResponse::default()
+        };
         Ok(status)
     }
 
@@ -247,13 +266,19 @@ impl Provider for Example {
             returned += 1;
             let message = format!("GET /{returned}?key={}", site.password);
             let at = Some(Timestamp { seconds: i64::from(returned), nanos: 0 });
-            let entry = types::WorkloadLog { at, workload: "web".to_owned(), message, ..types::WorkloadLog::default() };
+            let entry = types::WorkloadLog {
+                at,
+                workload: "web".to_owned(),
+                message,
+                ..types::WorkloadLog::default()
+            };
             events.entry(entry).await?;
         }
         Ok(types::LogsDone { returned, failures: Vec::new(), truncated: true })
     }
 
-    /// Writes the command and its input to both outputs. The length of the command is the exit code.
+    /// Writes the command and its input to both outputs. The length of the command is the exit
+    /// code.
     async fn exec(
         &self,
         call: Call,
@@ -307,8 +332,14 @@ impl Provider for Example {
         events.started(PROFILE.started(request.context.as_ref())).await?;
         obey::<operations::TeardownError>(&call, "").await?;
         let id = format!("disk-of-{}", request.marker);
-        let disk = types::OwnedResource { id, r#type: "disk".to_owned(), location: request.region, protected: false };
-        let (deleted, left) = if request.dry_run { (vec![], vec![disk]) } else { (vec![disk], vec![]) };
+        let disk = types::OwnedResource {
+            id,
+            r#type: "disk".to_owned(),
+            location: request.region,
+            protected: false,
+        };
+        let (deleted, left) =
+            if request.dry_run { (vec![], vec![disk]) } else { (vec![disk], vec![]) };
         Ok(types::TeardownResult { deleted, left })
     }
 

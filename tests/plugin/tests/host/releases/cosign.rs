@@ -16,7 +16,8 @@ use super::{Checkout, build, entry_for};
 const OFFLINE_2: &str = "--key cosign.key --tlog-upload=false";
 const OFFLINE_3: &str = "--key cosign.key --tlog-upload=false --use-signing-config=false";
 
-/// Runs a script in which `$COSIGN` is the program. All its requests would go to a proxy, and none may arrive.
+/// Runs a script in which `$COSIGN` is the program. All its requests would go to a proxy, and none
+/// may arrive.
 #[track_caller]
 fn run(checkout: &Checkout, cosign: &Path, script: &str) {
     let proxy = Server::start();
@@ -41,7 +42,8 @@ fn locked_with_key(cosign: &Path) -> Checkout {
 fn lock_key(checkout: &Checkout, name: &str) {
     let key = fs::read_to_string(checkout.path(name)).unwrap();
     let mut entry = entry_for(&fs::read(checkout.path("example")).unwrap());
-    entry["signer"] = json!({ "key": key.lines().filter(|line| !line.starts_with('-')).collect::<String>() });
+    entry["signer"] =
+        json!({ "key": key.lines().filter(|line| !line.starts_with('-')).collect::<String>() });
     entry.as_object_mut().unwrap().remove("trust_root");
     checkout.lock(&entry);
 }
@@ -62,13 +64,23 @@ fn every_form_of_cosign_2() {
     let Some(cosign) = component("COUNTERPART_COSIGN_2") else { return };
     let checkout = locked_with_key(&cosign);
     check_form(&checkout, &cosign, &format!("{OFFLINE_2} --bundle"), "example.bundle");
-    check_form(&checkout, &cosign, &format!("{OFFLINE_2} --new-bundle-format --bundle"), "example.sigstore.json");
+    check_form(
+        &checkout,
+        &cosign,
+        &format!("{OFFLINE_2} --new-bundle-format --bundle"),
+        "example.sigstore.json",
+    );
     check_form(&checkout, &cosign, &format!("{OFFLINE_2} --output-signature"), "example.sig");
     checkout.write("statement.json", "{}");
     for format in ["", "--new-bundle-format"] {
-        let options = format!("{OFFLINE_2} {format} --predicate statement.json --bundle example.bundle");
+        let options =
+            format!("{OFFLINE_2} {format} --predicate statement.json --bundle example.bundle");
         run(&checkout, &cosign, &format!(r#""$COSIGN" attest-blob {options} example"#));
-        checkout.prints(1, "install example --key cosign.pub", &["the bundle contains an attestation"]);
+        checkout.prints(
+            1,
+            "install example --key cosign.pub",
+            &["the bundle contains an attestation"],
+        );
     }
 }
 
@@ -77,18 +89,33 @@ fn a_bundle_of_cosign_3_needs_the_locked_key() {
     let Some(cosign) = component("COUNTERPART_COSIGN") else { return };
     let checkout = locked_with_key(&cosign);
     check_form(&checkout, &cosign, &format!("{OFFLINE_3} --bundle"), "example.sigstore.json");
-    checkout.prints(2, "install example --key cosign.key", &["it is a private key; pass the public one"]);
+    checkout.prints(
+        2,
+        "install example --key cosign.key",
+        &["it is a private key; pass the public one"],
+    );
 
     let sign = format!(r#""$COSIGN" sign-blob {OFFLINE_3} --bundle example.sigstore.json example"#);
     run(&checkout, &cosign, &format!(r#"rm cosign.*; "$COSIGN" generate-key-pair; {sign}"#));
-    checkout.prints(2, "install example", &["it was made with a key pair; name the public key with `--key`"]);
-    let saved_on_windows = fs::read_to_string(checkout.path("cosign.pub")).unwrap().replace('\n', "\r\n");
+    checkout.prints(
+        2,
+        "install example",
+        &["it was made with a key pair; name the public key with `--key`"],
+    );
+    let saved_on_windows =
+        fs::read_to_string(checkout.path("cosign.pub")).unwrap().replace('\n', "\r\n");
     checkout.write("cosign.pub", format!("\u{feff}{saved_on_windows}"));
-    checkout.prints(1, "install example --key cosign.pub", &["signer: the key `", "` -> the key `"]);
+    checkout.prints(
+        1,
+        "install example --key cosign.pub",
+        &["signer: the key `", "` -> the key `"],
+    );
 
     // The same check precedes each start.
-    let installed =
-        format!(".counterpart/providers/example/{}/provider.sigstore.json", digest(&for_linux("cannot run")));
+    let installed = format!(
+        ".counterpart/providers/example/{}/provider.sigstore.json",
+        digest(&for_linux("cannot run"))
+    );
     fs::copy(checkout.path("example.sigstore.json"), checkout.path(&installed)).unwrap();
     checkout.prints(1, "validate", &["does not prove a signature by the key `"]);
 }
@@ -98,8 +125,12 @@ fn a_signed_checksum_file_of_goreleaser_is_installed_and_reproduced() {
     let Some(cosign) = component("COUNTERPART_COSIGN_2") else { return };
     let (checkout, server, program) = (Checkout::new(), Server::start(), build(""));
     let name = format!("example_1.2.3_{}", PLATFORM.replace('/', "_"));
-    checkout.write("example_1.2.3_checksums.txt", checksums(&[(&name, &program), (&format!("{name}.deb"), b"")]));
-    let sign = format!("sign-blob {OFFLINE_2} --output-signature signature example_1.2.3_checksums.txt");
+    checkout.write(
+        "example_1.2.3_checksums.txt",
+        checksums(&[(&name, &program), (&format!("{name}.deb"), b"")]),
+    );
+    let sign =
+        format!("sign-blob {OFFLINE_2} --output-signature signature example_1.2.3_checksums.txt");
     run(&checkout, &cosign, &format!(r#""$COSIGN" generate-key-pair; "$COSIGN" {sign}"#));
     let read = |name| fs::read(checkout.path(name)).unwrap();
     server.publish("example_1.2.3_checksums.txt", read("example_1.2.3_checksums.txt"));
@@ -114,7 +145,8 @@ fn a_signed_checksum_file_of_goreleaser_is_installed_and_reproduced() {
 
 /// The script of a step of the template's release workflow.
 fn step(name: &str) -> String {
-    let workflow = fs::read_to_string(root().join("codegen/cli/templates/plugin/release.yml")).unwrap();
+    let workflow =
+        fs::read_to_string(root().join("codegen/cli/templates/plugin/release.yml")).unwrap();
     let lines = workflow.lines().skip_while(|line| line.trim() != format!("- name: {name}"));
     let script = lines.skip_while(|line| line.trim() != "run: |").skip(1);
     script.take_while(|line| line.starts_with("          ")).collect::<Vec<_>>().join("\n")
@@ -131,15 +163,26 @@ fn the_release_workflow_of_the_template_makes_what_install_accepts() {
         let variables = format!("GITHUB_REF_NAME=v1.2.3 PLATFORM={}", platform.replace('/', "_"));
         run(&checkout, &cosign, &format!("{variables}\n{}", step("Pack")));
     }
-    let with_key = format!(r#"cosign() {{ "$COSIGN" "$@" {}; }}"#, OFFLINE_3.replace("cosign.key", "../cosign.key"));
-    run(&checkout, &cosign, &format!("\"$COSIGN\" generate-key-pair\n{with_key}\n{}", step("Sign")));
+    let with_key = format!(
+        r#"cosign() {{ "$COSIGN" "$@" {}; }}"#,
+        OFFLINE_3.replace("cosign.key", "../cosign.key")
+    );
+    run(
+        &checkout,
+        &cosign,
+        &format!("\"$COSIGN\" generate-key-pair\n{with_key}\n{}", step("Sign")),
+    );
     for file in fs::read_dir(checkout.path("dist")).unwrap().flatten() {
         server.publish(file.file_name().to_str().unwrap(), fs::read(file.path()).unwrap());
     }
 
-    let line = format!("install {} --key cosign.pub --platform darwin/arm64", server.url("checksums.txt"));
+    let line =
+        format!("install {} --key cosign.pub --platform darwin/arm64", server.url("checksums.txt"));
     checkout.prints(0, &line, &["installed `example` 1.2.3"]);
-    assert_eq!(checkout.entry()["sha256"], json!({ PLATFORM: digest(&build("")), "darwin/arm64": digest(&foreign) }));
+    assert_eq!(
+        checkout.entry()["sha256"],
+        json!({ PLATFORM: digest(&build("")), "darwin/arm64": digest(&foreign) })
+    );
     let clone = checkout.fresh_clone();
     clone.expect(0, "install");
     clone.prints(0, "apply staging", &["applied `shop.staging`"]);

@@ -37,7 +37,8 @@ impl Checkout {
 
     pub(super) async fn install(&self) -> Result<Reproduction, String> {
         let locked = fs::read(self.folder.lock_file()).unwrap();
-        let result = self.folder.launcher.install_locked(&"faulty".to_owned().try_into().unwrap()).await;
+        let result =
+            self.folder.launcher.install_locked(&"faulty".to_owned().try_into().unwrap()).await;
         assert_eq!(fs::read(self.folder.lock_file()).unwrap(), locked);
         result.map_err(|error| error.to_string())
     }
@@ -56,7 +57,12 @@ async fn the_locked_release_is_downloaded_once_and_not_started() {
     let (mut checkout, reports) = (Checkout::new(&program), Arc::new(Mutex::new(Vec::new())));
     let seen = Arc::clone(&reports);
     checkout.folder.launcher = checkout.folder.launcher.with_download_progress(move |progress| {
-        seen.lock().unwrap().push((progress.name.to_owned(), progress.received, progress.total, progress.is_complete));
+        seen.lock().unwrap().push((
+            progress.name.to_owned(),
+            progress.received,
+            progress.total,
+            progress.is_complete,
+        ));
     });
     assert_eq!(checkout.install().await, Ok(Reproduction::Installed));
     assert_eq!(checkout.install().await, Ok(Reproduction::AlreadyInstalled));
@@ -74,9 +80,18 @@ async fn another_digest_or_signer_is_refused_and_not_started() {
     checkout.server.publish("provider", &other);
     checkout.is_refused("artifact does not match").await;
     checkout.server.publish("bundle", AUTHORITY.sign(&other, SIGNER));
-    checkout.is_refused(&format!("digest {}, but the lock file requires {}", sha256(&other), sha256(&locked))).await;
+    checkout
+        .is_refused(&format!(
+            "digest {}, but the lock file requires {}",
+            sha256(&other),
+            sha256(&locked)
+        ))
+        .await;
     checkout.server.publish("provider", &locked);
-    checkout.server.publish("bundle", AUTHORITY.sign(&locked, Signer { identity: "other@example.com", ..SIGNER }));
+    checkout.server.publish(
+        "bundle",
+        AUTHORITY.sign(&locked, Signer { identity: "other@example.com", ..SIGNER }),
+    );
     checkout.is_refused("identity mismatch").await;
     assert!(!evidence.path().join("it-ran").exists());
 }
@@ -88,7 +103,9 @@ async fn sizes_are_limited_whether_or_not_they_are_announced() {
     checkout.is_refused("larger than the limit of 2147483648 bytes").await;
     checkout.server.publish("provider", for_linux(""));
     checkout.server.script("bundle", "200 OK", &vec![b' '; (1 << 20) + 1]);
-    checkout.is_refused("/bundle` cannot be used: it is larger than the limit of 1048576 bytes").await;
+    checkout
+        .is_refused("/bundle` cannot be used: it is larger than the limit of 1048576 bytes")
+        .await;
     let checkout = checkout.with_limits(DownloadLimits::default().with_size(10));
     checkout.server.script("provider", "200 OK", &[0; 11]);
     checkout.is_refused("/provider` cannot be used: it is larger than the limit of 10 bytes").await;
@@ -113,17 +130,26 @@ async fn passing_failures_are_retried_and_others_are_not() {
     checkout.server.fail_once("400 Bad Request");
     checkout.is_refused("400 Bad Request").await;
     assert_eq!(checkout.server.requests(), ["/provider"]);
-    for head in ["502 Bad Gateway", "429 Too Many Requests\r\nretry-after: 1", "200 OK\r\ncontent-length: 4"] {
+    for head in [
+        "502 Bad Gateway",
+        "429 Too Many Requests\r\nretry-after: 1",
+        "200 OK\r\ncontent-length: 4",
+    ] {
         checkout.server.fail_once(head);
     }
     assert_eq!(checkout.install().await, Ok(Reproduction::Installed));
-    assert_eq!(checkout.server.requests(), ["/provider", "/provider", "/provider", "/provider", "/bundle"]);
+    assert_eq!(
+        checkout.server.requests(),
+        ["/provider", "/provider", "/provider", "/provider", "/bundle"]
+    );
 }
 
 #[tokio::test]
 async fn redirects_are_limited_and_checked() {
     let checkout = Checkout::new(&for_linux(""));
-    let redirect = |target: &str| checkout.server.script("provider", &format!("302 Found\r\nlocation: {target}"), b"");
+    let redirect = |target: &str| {
+        checkout.server.script("provider", &format!("302 Found\r\nlocation: {target}"), b"")
+    };
     redirect("/provider");
     checkout.is_refused("there are more than 10 redirects").await;
     assert_eq!(checkout.server.requests().len(), 11);

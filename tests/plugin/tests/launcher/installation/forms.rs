@@ -1,4 +1,5 @@
-//! Executables, archives and checksum files. The lock file knows the tiny executables here, so none has to run.
+//! Executables, archives and checksum files. The lock file knows the tiny executables here, so none
+//! has to run.
 
 use std::fs;
 use std::path::PathBuf;
@@ -32,7 +33,11 @@ impl Folder {
     }
 
     async fn try_install(&self, request: InstallRequest) -> Result<(), String> {
-        self.launcher.install_release(request, |_| false).await.map(drop).map_err(|error| error.to_string())
+        self.launcher
+            .install_release(request, |_| false)
+            .await
+            .map(drop)
+            .map_err(|error| error.to_string())
     }
 
     async fn refuses(&self, request: InstallRequest, expected: &str) {
@@ -64,12 +69,21 @@ async fn each_start_verifies_the_whole_chain_of_each_form() {
         for has_checksums in [true, false] {
             folder.write(&name, &file);
             let list = checksums(&[(&name, &file)]);
-            let request = if has_checksums { folder.signed("sums", list) } else { folder.signed(&name, &file) };
+            let request = if has_checksums {
+                folder.signed("sums", list)
+            } else {
+                folder.signed(&name, &file)
+            };
             folder.try_install(request).await.unwrap();
             assert!(folder.is_verified().await);
 
             let stranger = Signer { identity: "other@example.com", ..SIGNER };
-            let signed = fs::read(folder.installed(if has_checksums { "checksums.txt" } else { "provider" })).unwrap();
+            let signed = fs::read(folder.installed(if has_checksums {
+                "checksums.txt"
+            } else {
+                "provider"
+            }))
+            .unwrap();
             let mut changes = vec![
                 ("provider", packed(&for_linux("other"), b"read me")[form].clone()),
                 ("provider.sigstore.json", AUTHORITY.sign(&signed, stranger).into_bytes()),
@@ -77,7 +91,10 @@ async fn each_start_verifies_the_whole_chain_of_each_form() {
             ];
             if form > 0 {
                 // These have the locked executable, but are not what was signed.
-                changes.extend([("provider", program()), ("provider", packed(&program(), b"new")[form].clone())]);
+                changes.extend([
+                    ("provider", program()),
+                    ("provider", packed(&program(), b"new")[form].clone()),
+                ]);
             }
             for (name, changed) in changes {
                 let original = fs::read(folder.installed(name));
@@ -122,9 +139,13 @@ async fn the_checksum_file_next_to_an_archive_is_found() {
     let (folder, archive) = (locked(), tar_gz(&[("faulty", &program())]));
     let request = InstallRequest::new(folder.write("faulty_1.0.0_Linux_x86_64.tar.gz", &archive));
     folder.refuses(request.clone(), "it has no signature of Cosign next to it").await;
-    folder.signed("checksums.txt", checksums(&[("faulty_1.0.0_Linux_x86_64.tar.gz", b"another build")]));
+    folder.signed(
+        "checksums.txt",
+        checksums(&[("faulty_1.0.0_Linux_x86_64.tar.gz", b"another build")]),
+    );
     folder.refuses(request.clone(), "is not listed in").await;
-    let saved_on_windows = format!("\u{feff}{}", checksums(&[("any", &archive)])).replace('\n', "\r\n");
+    let saved_on_windows =
+        format!("\u{feff}{}", checksums(&[("any", &archive)])).replace('\n', "\r\n");
     folder.signed("faulty_1.0.0_checksums.txt", saved_on_windows);
     folder.try_install(request).await.unwrap();
 }
@@ -135,18 +156,30 @@ async fn an_archive_must_have_one_executable_or_a_name() {
     let files = [("tools/helper", &for_linux("helper")[..]), ("bin/faulty", &program())];
     for archive in [tar_gz(&files), zip(&files)] {
         let request = folder.signed("archive", archive);
-        let expected =
-            "it contains the executables `tools/helper`, `bin/faulty`; name the provider with `--executable`";
+        let expected = "it contains the executables `tools/helper`, `bin/faulty`; name the \
+                        provider with `--executable`";
         folder.refuses(request.clone(), expected).await;
-        folder.refuses(request.clone().with_executable("aulty"), "it contains no `aulty`, only `tools/helper`").await;
+        folder
+            .refuses(
+                request.clone().with_executable("aulty"),
+                "it contains no `aulty`, only `tools/helper`",
+            )
+            .await;
         folder.try_install(request.with_executable("faulty")).await.unwrap();
         assert!(folder.is_verified().await);
     }
     let link = format!("faulty -> {}", folder.write("target", program()).display());
     let archive = tar_gz(&[(&link, b""), ("run", b"#!/bin/sh")]);
     folder.refuses(folder.signed("archive", archive), "it contains no native executable").await;
-    folder.refuses(folder.signed("archive", &tar_gz(&files)[..20]), "it is not a valid `.tar.gz` archive").await;
-    folder.refuses(folder.signed("archive", &zip(&files)[..60]), "it is not a valid `.zip` archive").await;
+    folder
+        .refuses(
+            folder.signed("archive", &tar_gz(&files)[..20]),
+            "it is not a valid `.tar.gz` archive",
+        )
+        .await;
+    folder
+        .refuses(folder.signed("archive", &zip(&files)[..60]), "it is not a valid `.zip` archive")
+        .await;
 }
 
 #[tokio::test]
@@ -166,12 +199,23 @@ async fn other_forms_are_named() {
         folder.refuses(folder.signed("file", content), expected).await;
     }
     for (signature, expected) in [
-        (&b"\x89\x01\x33\x04\0\x01\x08"[..], "signatures of GnuPG, minisign and SSH are not supported"),
-        (b"-----BEGIN PGP SIGNATURE-----\n", "signatures of GnuPG, minisign and SSH are not supported"),
+        (
+            &b"\x89\x01\x33\x04\0\x01\x08"[..],
+            "signatures of GnuPG, minisign and SSH are not supported",
+        ),
+        (
+            b"-----BEGIN PGP SIGNATURE-----\n",
+            "signatures of GnuPG, minisign and SSH are not supported",
+        ),
         (b"MAYCAQECAQE=", "a bare signature can only be verified with `--key`"),
-        (br#"{"payloadType": "application/vnd.in-toto+json"}"#, "the bundle contains an attestation"),
+        (
+            br#"{"payloadType": "application/vnd.in-toto+json"}"#,
+            "the bundle contains an attestation",
+        ),
     ] {
         let request = InstallRequest::new(folder.write("faulty", program()));
-        folder.refuses(request.with_signature(folder.write("signature", signature)), expected).await;
+        folder
+            .refuses(request.with_signature(folder.write("signature", signature)), expected)
+            .await;
     }
 }

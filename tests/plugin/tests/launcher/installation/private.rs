@@ -25,10 +25,15 @@ async fn a_lock_file_cannot_send_a_token_to_another_server() {
 async fn a_token_follows_redirects_until_they_leave_its_origin() {
     let (checkout, storage) = (Checkout::new(&for_linux("")), Server::start());
     let server = checkout.server.clone();
-    let redirect =
-        |from: &Server, path: &str, to: &str| from.script(path, &format!("302 Found\r\nlocation: {to}"), b"");
+    let redirect = |from: &Server, path: &str, to: &str| {
+        from.script(path, &format!("302 Found\r\nlocation: {to}"), b"")
+    };
     redirect(&server, "provider", "/moved");
-    redirect(&server, "moved", &redirect(&storage, "stored", &server.publish("back", for_linux(""))));
+    redirect(
+        &server,
+        "moved",
+        &redirect(&storage, "stored", &server.publish("back", for_linux(""))),
+    );
     assert_eq!(with_token(checkout, &server.url("")).install().await, Ok(Reproduction::Installed));
     let expected = ["/provider", "/moved", "/bundle"].map(|path| format!("{path} Bearer hunter2"));
     assert_eq!(server.headers("authorization"), expected);
@@ -45,14 +50,20 @@ async fn assets_on_github_are_fetched_through_its_api() {
     server.publish(&format!("{API}/tags/aws/v1"), listing.to_string());
     server.publish(&format!("{API}/assets/7"), AUTHORITY.sign(&program, SIGNER));
     server.publish(&format!("{API}/assets/8"), &program);
-    let (mut locked, file) = (entry(&sha256(&program)), server.url("team/aws/releases/download/aws/v1/aws"));
+    let (mut locked, file) =
+        (entry(&sha256(&program)), server.url("team/aws/releases/download/aws/v1/aws"));
     locked["sources"] = json!({ platform(): { "file": file, "signature": format!("{file}.sig") } });
     checkout.folder.lock(&locked);
 
     checkout.is_refused("404 Not Found; a private release needs a token for this server").await;
-    assert_eq!(with_token(checkout, &server.url("api/v3")).install().await, Ok(Reproduction::Installed));
+    assert_eq!(
+        with_token(checkout, &server.url("api/v3")).install().await,
+        Ok(Reproduction::Installed)
+    );
     assert_eq!(server.headers("authorization").len(), 4);
-    assert!(server.headers("accept").contains(&format!("/{API}/assets/8 application/octet-stream")));
+    assert!(
+        server.headers("accept").contains(&format!("/{API}/assets/8 application/octet-stream"))
+    );
 }
 
 #[tokio::test]
@@ -60,7 +71,8 @@ async fn credentials_that_an_earlier_host_has_locked_are_used_but_not_shown() {
     let program = for_linux("");
     let (checkout, mut locked) = (Checkout::new(&program), entry(&sha256(&program)));
     let file = checkout.server.url("private?private_token=hunter2");
-    locked["sources"] = json!({ platform(): { "file": file, "signature": checkout.server.url("bundle") } });
+    locked["sources"] =
+        json!({ platform(): { "file": file, "signature": checkout.server.url("bundle") } });
     checkout.folder.lock(&locked);
     checkout.is_refused("/private` cannot be used").await;
     checkout.server.publish("private?private_token=hunter2", &program);

@@ -23,7 +23,9 @@ impl AuditLog {
             while receiver.recv_many(&mut group, GROUP).await > 0 {
                 // If writing fails, the channels of the waiting requests are closed.
                 match write(&database, &group).await {
-                    Ok(()) => group.drain(..).for_each(|(_, done)| done.send(()).unwrap_or_default()),
+                    Ok(()) => {
+                        group.drain(..).for_each(|(_, done)| done.send(()).unwrap_or_default())
+                    }
                     Err(_) => group.clear(),
                 }
             }

@@ -24,9 +24,9 @@ struct Bundle {
 
 impl Held {
     fn may_manage(&self, user: &str, id: Uuid) -> bool {
-        self.bundles
-            .get(&id)
-            .is_some_and(|bundle| bundle.admins.contains(user) || bundle.of_platform && self.admins.contains(user))
+        self.bundles.get(&id).is_some_and(|bundle| {
+            bundle.admins.contains(user) || bundle.of_platform && self.admins.contains(user)
+        })
     }
     fn may_observe(&self, user: &str, id: Uuid) -> bool {
         self.may_manage(user, id)

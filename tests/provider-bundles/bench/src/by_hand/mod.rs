@@ -1,7 +1,8 @@
 //! The handwritten server, as one would write it with axum, sqlx and serde.
 //!
-//! It has the same tables, SQLite settings, tokens and in-memory permissions as the service. It validates only what
-//! serde's derive validates, its cursors are readable, and its audit log has no hash chain.
+//! It has the same tables, SQLite settings, tokens and in-memory permissions as the service. It
+//! validates only what serde's derive validates, its cursors are readable, and its audit log has no
+//! hash chain.
 
 mod audit;
 mod database;

@@ -25,7 +25,10 @@ impl FromRequestParts<Arc<Server>> for Caller {
 
     async fn from_request_parts(parts: &mut Parts, server: &Arc<Server>) -> Result<Self, Fault> {
         let header = parts.headers.get(AUTHORIZATION).and_then(|value| value.to_str().ok());
-        header.and_then(|header| token::caller(&server.key, header)).map(Self).ok_or(Fault::Unauthenticated)
+        header
+            .and_then(|header| token::caller(&server.key, header))
+            .map(Self)
+            .ok_or(Fault::Unauthenticated)
     }
 }
 
@@ -36,7 +39,11 @@ pub(super) fn router(server: Arc<Server>) -> Router {
         .with_state(server)
 }
 
-async fn get(State(server): Shared, Caller(user): Caller, Path(id): Path<Uuid>) -> Result<Json<Bundle>, Fault> {
+async fn get(
+    State(server): Shared,
+    Caller(user): Caller,
+    Path(id): Path<Uuid>,
+) -> Result<Json<Bundle>, Fault> {
     if !server.grants.may_observe(&user, id) {
         return Err(Fault::Denied);
     }
@@ -46,9 +53,17 @@ async fn get(State(server): Shared, Caller(user): Caller, Path(id): Path<Uuid>) 
     Ok(Json(bundle))
 }
 
-async fn list(State(server): Shared, Caller(user): Caller, Query(page): Query<Page>) -> Result<Json<Bundles>, Fault> {
+async fn list(
+    State(server): Shared,
+    Caller(user): Caller,
+    Query(page): Query<Page>,
+) -> Result<Json<Bundles>, Fault> {
     let limit = page.limit.unwrap_or(50).clamp(1, 200);
-    let after = page.cursor.map(|cursor| URL_SAFE_NO_PAD.decode(cursor)).transpose().map_err(|_| Fault::Cursor)?;
+    let after = page
+        .cursor
+        .map(|cursor| URL_SAFE_NO_PAD.decode(cursor))
+        .transpose()
+        .map_err(|_| Fault::Cursor)?;
     let after = String::from_utf8(after.unwrap_or_default()).map_err(|_| Fault::Cursor)?;
     let mut rows = server.database.list(&after, limit + 1).await?;
     let more = rows.len() > limit as usize;
@@ -56,7 +71,8 @@ async fn list(State(server): Shared, Caller(user): Caller, Query(page): Query<Pa
     let next_cursor = rows.last().filter(|_| more).map(|row| URL_SAFE_NO_PAD.encode(&row.slug));
     server.grants.keep_observed(&user, &mut rows, |row| row.id);
     let items = rows.into_iter().map(database::Row::bundle).collect::<Result<Vec<_>, _>>()?;
-    let entry = Entry { relation: "provider_bundle.read", user, object: None, items: Some(items.len()) };
+    let entry =
+        Entry { relation: "provider_bundle.read", user, object: None, items: Some(items.len()) };
     server.audit_read(entry).await?;
     Ok(Json(Bundles { items, next_cursor }))
 }
@@ -73,7 +89,12 @@ async fn create(
     let bundle = database::insert(&mut change, &user, new).await?.bundle()?;
     let relationships = database::relationships(bundle.id, &user);
     if server.audit.is_some() {
-        let entry = Entry { relation: "provider_bundle.create", user, object: Some(bundle.id), items: None };
+        let entry = Entry {
+            relation: "provider_bundle.create",
+            user,
+            object: Some(bundle.id),
+            items: None,
+        };
         database::audit(&mut change, &entry).await?;
     }
     change.commit().await?;
@@ -98,7 +119,8 @@ async fn patch(
     let mut change = server.database.begin().await?;
     let bundle = database::update(&mut change, &user, &old, patch).await?.bundle()?;
     if server.audit.is_some() {
-        let entry = Entry { relation: "provider_bundle.update", user, object: Some(id), items: None };
+        let entry =
+            Entry { relation: "provider_bundle.update", user, object: Some(id), items: None };
         database::audit(&mut change, &entry).await?;
     }
     change.commit().await?;

@@ -28,6 +28,7 @@ pub(super) fn caller(key: &hmac::Key, header: &str) -> Option<String> {
     hmac::verify(key, signed.as_bytes(), &URL_SAFE_NO_PAD.decode(signature).ok()?).ok()?;
     let claims: Claims = serde_json::from_slice(&URL_SAFE_NO_PAD.decode(claims).ok()?).ok()?;
     let now = SystemTime::now().duration_since(UNIX_EPOCH).ok()?.as_secs();
-    let ours = head.alg == "HS256" && claims.iss == "counterpart" && claims.aud == "provider-bundles";
+    let ours =
+        head.alg == "HS256" && claims.iss == "counterpart" && claims.aud == "provider-bundles";
     (ours && claims.exp > now).then_some(claims.sub)
 }

@@ -4,5 +4,9 @@ use counterpart_provider_bundles_tests::process::World;
 use serde_json::Value;
 
 pub(super) fn rows(world: &World) -> Vec<Value> {
-    world.done(&["audit", "export"]).lines().map(|line| serde_json::from_str(line).unwrap()).collect()
+    world
+        .done(&["audit", "export"])
+        .lines()
+        .map(|line| serde_json::from_str(line).unwrap())
+        .collect()
 }

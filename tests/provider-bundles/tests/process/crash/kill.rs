@@ -13,7 +13,8 @@ use super::worker::Worker;
 use super::writers::versions;
 
 const KILLS: u64 = 20;
-/// A busy machine does less between two kills, and needs more of them to reach this number of changes.
+/// A busy machine does less between two kills, and needs more of them to reach this number of
+/// changes.
 const CHANGES: usize = 100;
 const WORKERS: usize = 8;
 
@@ -22,7 +23,9 @@ async fn acknowledged_changes_survive_kills() {
     let world = World::new();
     let mut workers: Vec<_> = (0..WORKERS).map(Worker::new).collect();
     for round in 0..KILLS * 10 {
-        if round >= KILLS && workers.iter().map(|worker| acknowledged(&worker.entries)).sum::<usize>() > CHANGES {
+        if round >= KILLS
+            && workers.iter().map(|worker| acknowledged(&worker.entries)).sum::<usize>() > CHANGES
+        {
             break;
         }
         let server = world.serve();
@@ -105,17 +108,22 @@ struct Model {
 
 impl Model {
     fn of(rows: &[Value], entries: &[Entry], ids: &BTreeMap<String, String>) -> Self {
-        let entries: BTreeMap<_, _> = entries.iter().map(|entry| (&*entry.request, entry)).collect();
+        let entries: BTreeMap<_, _> =
+            entries.iter().map(|entry| (&*entry.request, entry)).collect();
         let mut model = Self::default();
         for row in rows.iter().filter(|row| is_deed(row)) {
             let entry = entries[row["request_id"].as_str().unwrap()];
             let object = entry.object(ids);
             match entry.deed {
                 Deed::CreateBundle | Deed::CreateCloud => {
-                    assert!(model.live.insert(object, (format!("user:{}", entry.subject), 0)).is_none());
+                    assert!(
+                        model.live.insert(object, (format!("user:{}", entry.subject), 0)).is_none()
+                    );
                 }
                 Deed::Publish(_) | Deed::Pin(_) => model.live.get_mut(&object).unwrap().1 += 1,
-                Deed::DeleteBundle | Deed::DeleteCloud => assert!(model.live.remove(&object).is_some()),
+                Deed::DeleteBundle | Deed::DeleteCloud => {
+                    assert!(model.live.remove(&object).is_some())
+                }
             }
         }
         model
@@ -135,7 +143,9 @@ impl Model {
         // The memory is freed when the test process ends.
         let leak = |text: String| &*text.leak();
         let mut lines = BTreeSet::from(["relationships: |-"]);
-        lines.extend(["ada", "zoe"].map(|name| leak(format!("platform:plexsphere#admin@user:{name}"))));
+        lines.extend(
+            ["ada", "zoe"].map(|name| leak(format!("platform:plexsphere#admin@user:{name}"))),
+        );
         lines.insert("platform:plexsphere#auditor@user:oscar");
         for (object, (creator, _)) in &self.live {
             if object.starts_with("cloud:") {
@@ -160,12 +170,15 @@ fn ids(bundles: &[Value], clouds: &[Value]) -> BTreeMap<String, String> {
 }
 
 fn what_is_there_is_what_happened(bundles: &[Value], clouds: &[Value], model: &Model) {
-    let found: BTreeMap<_, _> =
-        bundles.iter().map(|row| (row["id"].as_str().unwrap(), row["latest_version"].as_u64().unwrap() - 1)).collect();
+    let found: BTreeMap<_, _> = bundles
+        .iter()
+        .map(|row| (row["id"].as_str().unwrap(), row["latest_version"].as_u64().unwrap() - 1))
+        .collect();
     assert_eq!(found, model.live("provider_bundle"));
     // The only change of a Cloud is that it is pinned to version 2.
     let is_pinned = |row: &Value| u64::from(row["provider_bundle_version"] == 2);
-    let found: BTreeMap<_, _> = clouds.iter().map(|row| (row["id"].as_str().unwrap(), is_pinned(row))).collect();
+    let found: BTreeMap<_, _> =
+        clouds.iter().map(|row| (row["id"].as_str().unwrap(), is_pinned(row))).collect();
     assert_eq!(found, model.live("cloud"));
 }
 
@@ -193,6 +206,9 @@ async fn contents_are_what_was_acknowledged(ada: &Caller, entries: &[Entry], mod
     }
     for (id, acknowledged) in published.into_iter().filter(|(id, _)| live.contains_key(id)) {
         let found = versions(ada, id).await;
-        assert!(acknowledged.iter().all(|(version, content)| found.get(version) == Some(content)), "{id}: {found:?}");
+        assert!(
+            acknowledged.iter().all(|(version, content)| found.get(version) == Some(content)),
+            "{id}: {found:?}"
+        );
     }
 }

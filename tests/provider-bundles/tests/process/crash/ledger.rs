@@ -56,11 +56,16 @@ pub(super) struct Entry {
 }
 
 impl Entry {
-    /// The object as it is named in the graph. If a creation had no response, its ID is looked up by slug.
+    /// The object as it is named in the graph. If a creation had no response, its ID is looked up
+    /// by slug.
     pub(super) fn object(&self, ids: &BTreeMap<String, String>) -> String {
         let id = match (&self.deed, &self.fate) {
-            (Deed::CreateBundle | Deed::CreateCloud, Fate::Acknowledged(answer)) => answer["id"].as_str().unwrap(),
-            (Deed::CreateBundle | Deed::CreateCloud, _) => &ids[&format!("{}:{}", self.deed.kind(), self.object)],
+            (Deed::CreateBundle | Deed::CreateCloud, Fate::Acknowledged(answer)) => {
+                answer["id"].as_str().unwrap()
+            }
+            (Deed::CreateBundle | Deed::CreateCloud, _) => {
+                &ids[&format!("{}:{}", self.deed.kind(), self.object)]
+            }
             _ => &self.object,
         };
         format!("{}:{id}", self.deed.kind())

@@ -1,4 +1,5 @@
-//! Concurrent writes, racing deletions and killed processes: all acknowledged changes last, and no others happen.
+//! Concurrent writes, racing deletions and killed processes: all acknowledged changes last, and no
+//! others happen.
 
 mod audit;
 mod kill;

@@ -17,11 +17,18 @@ async fn references_of_clouds_are_never_broken() {
     for round in 0..ROUNDS {
         let id = ada.create("/v1/provider-bundles", bundle(&format!("raced-{round}"), 0)).await;
         let (gone, attached) = race(&ada, round, &id).await;
-        assert!(!(gone && attached > 0), "round {round}: {attached} Clouds attached, and the bundle is gone");
+        assert!(
+            !(gone && attached > 0),
+            "round {round}: {attached} Clouds attached, and the bundle is gone"
+        );
         assert!(gone || attached > 0, "round {round}: nothing attached, and the bundle was kept");
         *(if gone { &mut deleted } else { &mut refused }) += 1;
         let clouds = ada.get("/v1/clouds?limit=200").await.json();
-        let pointing = clouds["items"].as_array().unwrap().iter().filter(|cloud| cloud["provider_bundle_id"] == *id);
+        let pointing = clouds["items"]
+            .as_array()
+            .unwrap()
+            .iter()
+            .filter(|cloud| cloud["provider_bundle_id"] == *id);
         assert!(pointing.count() <= attached);
     }
     assert_eq!(deleted + refused, ROUNDS);
@@ -47,7 +54,9 @@ async fn race(ada: &Caller, round: usize, id: &str) -> (bool, usize) {
         match (answer.status, &*answer.code()) {
             (204, _) => gone = true,
             (201, _) => attached += 1,
-            (409, "provider_bundle_referenced") => assert!(answer.json()["referencing_clouds"].as_u64() >= Some(1)),
+            (409, "provider_bundle_referenced") => {
+                assert!(answer.json()["referencing_clouds"].as_u64() >= Some(1))
+            }
             (409, "provider_bundle_unavailable") | (403, "permission_denied") => {}
             _ => panic!("{answer:?}"),
         }
@@ -57,8 +66,9 @@ async fn race(ada: &Caller, round: usize, id: &str) -> (bool, usize) {
 
 /// Counts Clouds in the database file whose bundle or version does not exist.
 async fn broken_references(world: &World) -> i64 {
-    const SQL: &str = "SELECT count(*) FROM clouds WHERE bundle_id IS NOT NULL AND NOT EXISTS (SELECT 1 FROM versions \
-                       WHERE versions.bundle_id = clouds.bundle_id AND versions.version = clouds.bundle_version)";
+    const SQL: &str = "SELECT count(*) FROM clouds WHERE bundle_id IS NOT NULL AND NOT EXISTS \
+                       (SELECT 1 FROM versions WHERE versions.bundle_id = clouds.bundle_id AND \
+                       versions.version = clouds.bundle_version)";
     let url = format!("sqlite://{}", world.file("bundles.db").display());
     let mut connection = SqliteConnection::connect(&url).await.unwrap();
     let broken = sqlx::query_scalar(SQL).fetch_one(&mut connection).await.unwrap();

@@ -12,10 +12,15 @@ const TAMPERINGS: &[(&str, &str, i64)] = &[
     ("a changed time", "UPDATE audit SET at = at + 1 WHERE sequence = 1", 1),
     (
         "a changed decision",
-        "UPDATE audit SET decision = iif(decision = 'denied', 'granted', 'denied') WHERE sequence = 5",
+        "UPDATE audit SET decision = iif(decision = 'denied', 'granted', 'denied') WHERE sequence \
+         = 5",
         5,
     ),
-    ("a changed count", "UPDATE audit SET item_count = coalesce(item_count, 0) + 1 WHERE sequence = 6", 6),
+    (
+        "a changed count",
+        "UPDATE audit SET item_count = coalesce(item_count, 0) + 1 WHERE sequence = 6",
+        6,
+    ),
     ("changed members", "UPDATE audit SET fields = fields || ' slug' WHERE sequence = 7", 7),
     ("a changed object", "UPDATE audit SET object = object || '0' WHERE sequence = 2", 2),
     ("a changed relation", "UPDATE audit SET relation = relation || '.x' WHERE sequence = 2", 2),
@@ -29,17 +34,21 @@ const TAMPERINGS: &[(&str, &str, i64)] = &[
     ("everything cut", "DELETE FROM audit", 1),
     (
         "two swapped rows",
-        "UPDATE audit SET sequence = -3 WHERE sequence = 3; UPDATE audit SET sequence = 3 WHERE sequence = 4; \
-         UPDATE audit SET sequence = 4 WHERE sequence = -3",
+        "UPDATE audit SET sequence = -3 WHERE sequence = 3; UPDATE audit SET sequence = 3 WHERE \
+         sequence = 4; UPDATE audit SET sequence = 4 WHERE sequence = -3",
         3,
     ),
     (
         "an inserted row",
-        "INSERT INTO audit SELECT 11, at, relation, operation, subject, object, decision, item_count, fields, \
-         correlation_id, request_id, hash FROM audit WHERE sequence = 10",
+        "INSERT INTO audit SELECT 11, at, relation, operation, subject, object, decision, \
+         item_count, fields, correlation_id, request_id, hash FROM audit WHERE sequence = 10",
         11,
     ),
-    ("a head put back", "UPDATE audit_head SET sequence = 6, hash = (SELECT hash FROM audit WHERE sequence = 6)", 7),
+    (
+        "a head put back",
+        "UPDATE audit_head SET sequence = 6, hash = (SELECT hash FROM audit WHERE sequence = 6)",
+        7,
+    ),
     ("a removed head", "DELETE FROM audit_head", 1),
 ];
 
@@ -50,7 +59,8 @@ async fn every_change_of_the_audit_log_is_detected() {
     let ada = world.caller(&server, "ada");
     let id = ada.create("/v1/provider-bundles", bundle("watched", 0)).await;
     let target = format!("/v1/provider-bundles/{id}");
-    // The log also contains denials from before the relationships were written, so there are at least ten entries.
+    // The log also contains denials from before the relationships were written, so there are at
+    // least ten entries.
     for number in 1..8 {
         assert_eq!(ada.ask("PATCH", &target, content(number)).await.status, 200);
     }
@@ -63,7 +73,8 @@ async fn every_change_of_the_audit_log_is_detected() {
     for (what, sql, bad) in TAMPERINGS {
         std::fs::copy(world.file("ten.db"), world.file("tampered.db")).unwrap();
         change(&world, "tampered.db", &format!("{UNLOCK} {sql}")).await;
-        let (code, text) = world.run(&["audit", "verify", "--database-url", "sqlite://tampered.db"]);
+        let (code, text) =
+            world.run(&["audit", "verify", "--database-url", "sqlite://tampered.db"]);
         assert_eq!(code, Some(1), "{what}: {text}");
         assert!(text.starts_with(&format!("broken at {bad}: ")), "{what}: {text}");
     }
@@ -74,15 +85,16 @@ async fn every_change_of_the_audit_log_is_detected() {
     assert_eq!(code, Some(2), "{text}");
 }
 
-/// Copies the database, and keeps the first ten entries with the hash that the log had at that time. This copy is
-/// valid.
+/// Copies the database, and keeps the first ten entries with the hash that the log had at that
+/// time. This copy is valid.
 async fn cut(world: &World, rows: usize) {
     std::fs::copy(world.file("whole.db"), world.file("ten.db")).unwrap();
     if rows > 10 {
         let back = "DELETE FROM audit WHERE sequence > 10; UPDATE audit_head SET sequence = 10, \
                     hash = (SELECT hash FROM audit WHERE sequence = 10);";
-        let lock = "CREATE TRIGGER audit_keeps_rows BEFORE DELETE ON audit BEGIN SELECT raise(ABORT, 'no'); END; \
-                    CREATE TRIGGER audit_keeps_columns BEFORE UPDATE ON audit BEGIN SELECT raise(ABORT, 'no'); END;";
+        let lock = "CREATE TRIGGER audit_keeps_rows BEFORE DELETE ON audit BEGIN SELECT \
+                    raise(ABORT, 'no'); END; CREATE TRIGGER audit_keeps_columns BEFORE UPDATE ON \
+                    audit BEGIN SELECT raise(ABORT, 'no'); END;";
         change(world, "ten.db", &format!("{UNLOCK} {back} {lock}")).await;
     }
 }

@@ -33,13 +33,18 @@ impl Worker {
     async fn live_once(&mut self, caller: &Caller) -> Result<(), Gone> {
         self.bundles += 1;
         let slug = format!("w{}-{}", self.number, self.bundles);
-        let created = self.insist(caller, "/v1/provider-bundles", &Deed::CreateBundle, &slug, bundle(&slug, 0)).await?;
+        let created = self
+            .insist(caller, "/v1/provider-bundles", &Deed::CreateBundle, &slug, bundle(&slug, 0))
+            .await?;
         let id = created["id"].as_str().unwrap().to_owned();
         for number in 1..=3 {
             let deed = Deed::Publish(number);
-            self.insist(caller, &format!("/v1/provider-bundles/{id}"), &deed, &id, content(number)).await?;
+            self.insist(caller, &format!("/v1/provider-bundles/{id}"), &deed, &id, content(number))
+                .await?;
         }
-        let created = self.insist(caller, "/v1/clouds", &Deed::CreateCloud, &slug, attached(&slug, &id)).await?;
+        let created = self
+            .insist(caller, "/v1/clouds", &Deed::CreateCloud, &slug, attached(&slug, &id))
+            .await?;
         let cloud = created["id"].as_str().unwrap().to_owned();
         let target = format!("/v1/clouds/{cloud}");
         let pin = json!({ "provider_bundle_id": id, "provider_bundle_version": 2 });
@@ -52,7 +57,8 @@ impl Worker {
         Ok(())
     }
 
-    /// Repeats a request while it is denied: the relationships of a new object are written a moment after the object.
+    /// Repeats a request while it is denied: the relationships of a new object are written a moment
+    /// after the object.
     async fn insist(
         &mut self,
         caller: &Caller,
@@ -79,7 +85,13 @@ impl Worker {
                 Err(_) => Fate::Unknown,
             };
             let (subject, object) = (self.subject, object.to_owned());
-            self.entries.push(Entry { request, subject, deed: deed.clone(), object, fate: fate.clone() });
+            self.entries.push(Entry {
+                request,
+                subject,
+                deed: deed.clone(),
+                object,
+                fate: fate.clone(),
+            });
             match fate {
                 Fate::Acknowledged(answer) => return Ok(answer),
                 Fate::Refused => tokio::time::sleep(std::time::Duration::from_millis(10)).await,

@@ -25,7 +25,10 @@ async fn every_successful_patch_is_one_version_and_others_are_conflicts() {
     while let Some(written) = writers.join_next().await {
         let (own, lost) = written.unwrap();
         for (version, content) in own {
-            assert!(accepted.insert(version, content).is_none(), "version {version} was answered twice");
+            assert!(
+                accepted.insert(version, content).is_none(),
+                "version {version} was answered twice"
+            );
         }
         stale += lost;
     }
@@ -38,7 +41,8 @@ async fn every_successful_patch_is_one_version_and_others_are_conflicts() {
     server.stop().await;
 }
 
-/// Patches until enough requests have succeeded. Returns their content by version, and the number of conflicts.
+/// Patches until enough requests have succeeded. Returns their content by version, and the number
+/// of conflicts.
 async fn write(caller: Caller, target: String, writer: usize) -> (Vec<(u64, Value)>, usize) {
     let (mut accepted, mut stale) = (Vec::new(), 0);
     while accepted.len() < ACCEPTED {
@@ -60,7 +64,10 @@ async fn write(caller: Caller, target: String, writer: usize) -> (Vec<(u64, Valu
 pub(super) async fn versions(caller: &Caller, id: &str) -> BTreeMap<u64, Value> {
     let (mut all, mut cursor) = (BTreeMap::new(), String::new());
     loop {
-        let page = caller.get(&format!("/v1/provider-bundles/{id}/versions?limit=200{cursor}")).await.json();
+        let page = caller
+            .get(&format!("/v1/provider-bundles/{id}/versions?limit=200{cursor}"))
+            .await
+            .json();
         for row in page["items"].as_array().unwrap() {
             let mut content = row.clone();
             let version = row["version"].as_u64().unwrap();

@@ -13,7 +13,10 @@ async fn an_id_in_upper_case_has_effect_and_a_slug_is_reported() {
     let id = world.caller(&server, "ada").create(BUNDLES, bundle("shared", 0)).await;
     let eve = world.caller(&server, "eve");
     let viewer = format!("provider_bundle:{}#viewer@user:eve", id.to_uppercase());
-    world.write("relationships.yaml", format!("relationships: |-\n  {viewer}\n  cloud:shared#viewer@user:eve\n"));
+    world.write(
+        "relationships.yaml",
+        format!("relationships: |-\n  {viewer}\n  cloud:shared#viewer@user:eve\n"),
+    );
     reload(&server).await;
     assert_eq!(read_status(&eve, &id).await, 200);
     let reason = "line 3: `shared` is not the id of a cloud";
@@ -29,7 +32,10 @@ async fn an_id_in_upper_case_has_effect_and_a_slug_is_reported() {
 #[tokio::test(flavor = "multi_thread")]
 async fn ids_without_effect_that_an_earlier_version_stored_can_be_deleted() {
     let world = World::new();
-    let stored = ["cloud:shared#viewer@user:eve", "cloud:0198C2F4-7A10-7C3E-9B2A-4F1D2E3C5A60#viewer@user:eve"];
+    let stored = [
+        "cloud:shared#viewer@user:eve",
+        "cloud:0198C2F4-7A10-7C3E-9B2A-4F1D2E3C5A60#viewer@user:eve",
+    ];
     let store = Sqlite::open(world.file("bundles.db")).await.unwrap();
     store.touch(stored.map(str::to_owned).to_vec()).await.unwrap();
     store.close().await;
@@ -54,9 +60,16 @@ async fn the_error_for_an_address_names_the_id_that_has_effect() {
 fn a_schema_file_is_found_next_to_the_document() {
     let world = World::new();
     std::fs::create_dir(world.file("access")).unwrap();
-    world.write("access/all.yaml", "schemaFile: authz.zed\nrelationships: platform:plexsphere#admin@user:ada\n");
+    world.write(
+        "access/all.yaml",
+        "schemaFile: authz.zed\nrelationships: platform:plexsphere#admin@user:ada\n",
+    );
     let (code, text) = world.run(&["relationships", "touch", "access/all.yaml"]);
     assert!(code == Some(1) && text.contains("line 1: `authz.zed`"), "{text}");
-    std::fs::copy(root().join("contracts/provider-bundles/authz.zed"), world.file("access/authz.zed")).unwrap();
+    std::fs::copy(
+        root().join("contracts/provider-bundles/authz.zed"),
+        world.file("access/authz.zed"),
+    )
+    .unwrap();
     world.done(&["relationships", "touch", "access/all.yaml"]);
 }

@@ -2,29 +2,44 @@
 
 use std::fs;
 
-use counterpart_provider_bundles_tests::process::{Caller, Engines, Server, World, bundle, eventually, run};
+use counterpart_provider_bundles_tests::process::{
+    Caller, Engines, Server, World, bundle, eventually, run,
+};
 use counterpart_test_support::root;
 use serde_json::Value;
 
 use super::{BUNDLES, change, read_status};
 
 /// The settings that the stored data of the releases was recorded with.
-const TOKENS: [(&str, &str); 2] = [("JWT_ISSUER", "https://id.example.com"), ("JWT_AUDIENCE", "bundles")];
+const TOKENS: [(&str, &str); 2] =
+    [("JWT_ISSUER", "https://id.example.com"), ("JWT_AUDIENCE", "bundles")];
 
 #[tokio::test(flavor = "multi_thread")]
 async fn databases_of_the_releases_move_with_identical_responses() {
     let Some(world) = World::on(Engines::POSTGRES_AND_SPICEDB) else { return };
     world.write("relationships.yaml", "relationships:");
-    let token = world.done(&["token", "--subject", "ada", "--jwt-issuer", TOKENS[0].1, "--jwt-audience", TOKENS[1].1]);
+    let token = world.done(&[
+        "token",
+        "--subject",
+        "ada",
+        "--jwt-issuer",
+        TOKENS[0].1,
+        "--jwt-audience",
+        TOKENS[1].1,
+    ]);
     for release in ["58d03e5", "f3c8d93"] {
         let sample = root().join(format!("tests/compatibility/fixtures/{release}/data/bundles"));
         let read = |name: &str| fs::read_to_string(sample.join(name)).unwrap();
         fs::copy(sample.join("bundles.db"), world.file(&format!("{release}.db"))).unwrap();
         world.write(&format!("{release}.db.cursor-keys"), read("bundles.db.cursor-keys"));
-        let (from, to) = (format!("sqlite://{release}.db"), world.create_database(&format!("of_{release}")));
+        let (from, to) =
+            (format!("sqlite://{release}.db"), world.create_database(&format!("of_{release}")));
 
         let output = world.done(&["migrate-data", "--from", &from, "--to", &to]);
-        assert!(output.contains("bundles: 3 of 3 rows") && !output.contains("the-password"), "{output}");
+        assert!(
+            output.contains("bundles: 3 of 3 rows") && !output.contains("the-password"),
+            "{output}"
+        );
         for command in [["audit", "export"], ["audit", "verify"], ["relationships", "export"]] {
             let print = |url: &str| world.done(&[command[0], command[1], "--database-url", url]);
             let of_file = print(&from);
@@ -36,9 +51,15 @@ async fn databases_of_the_releases_move_with_identical_responses() {
         world.spicedb().restart();
         let server = world.serve_with(&[TOKENS[0], TOKENS[1], ("DATABASE_URL", &to)]);
         let ada = server.caller().with_token(token.trim());
-        for (target, recorded) in read("responses.tsv").lines().map(|line| line.split_once('\t').unwrap()) {
+        for (target, recorded) in
+            read("responses.tsv").lines().map(|line| line.split_once('\t').unwrap())
+        {
             let recorded: Value = serde_json::from_str(recorded).unwrap();
-            assert_eq!(without_cursor(ada.get(target).await.json()), without_cursor(recorded), "{target}");
+            assert_eq!(
+                without_cursor(ada.get(target).await.json()),
+                without_cursor(recorded),
+                "{target}"
+            );
         }
         ada.create(BUNDLES, bundle("later", 0)).await;
         server.stop().await;
@@ -81,7 +102,8 @@ async fn cursors_revocations_and_denials_survive_both_moves() {
     const FILE: &str = "sqlite://bundles.db";
     let Some(world) = World::on(Engines::POSTGRES_AND_SPICEDB) else { return };
     let embedded = |url: &str| {
-        let mut command = world.command(&["serve", "--listen", "127.0.0.1:0", "--database-url", url]);
+        let mut command =
+            world.command(&["serve", "--listen", "127.0.0.1:0", "--database-url", url]);
         command.env("COUNTERPART_RELATIONSHIPS_FILE", "relationships.yaml");
         world.start(command)
     };
@@ -89,7 +111,10 @@ async fn cursors_revocations_and_denials_survive_both_moves() {
     let ada = world.caller(&server, "ada");
     let id = ada.create(BUNDLES, bundle("amber", 0)).await;
     ada.create(BUNDLES, bundle("birch", 0)).await;
-    let cursor = ada.get(&format!("{BUNDLES}?limit=1")).await.json()["next_cursor"].as_str().unwrap().to_owned();
+    let cursor = ada.get(&format!("{BUNDLES}?limit=1")).await.json()["next_cursor"]
+        .as_str()
+        .unwrap()
+        .to_owned();
     world.write("zoe.txt", "platform:plexsphere#admin@user:zoe");
     world.done(&["relationships", "delete", "zoe.txt", "--database-url", FILE]);
     let observe = async |server: &Server| {
@@ -129,9 +154,18 @@ async fn spicedb_follows_its_database_and_refuses_another() {
     // The operator has forgotten `migrate-data`, or sets up a second installation.
     world.write("other.txt", "platform:plexsphere#admin@user:eve");
     let (code, text) = run(world.serving().env("COUNTERPART_RELATIONSHIPS_FILE", "other.txt"));
-    assert!(code == Some(1) && text.contains("has the relationships of another database"), "{text}");
+    assert!(
+        code == Some(1) && text.contains("has the relationships of another database"),
+        "{text}"
+    );
 
-    let output = world.done(&["migrate-data", "--from", "sqlite://bundles.db", "--to", world.database_url()]);
+    let output = world.done(&[
+        "migrate-data",
+        "--from",
+        "sqlite://bundles.db",
+        "--to",
+        world.database_url(),
+    ]);
     assert!(output.contains("a revocation in `bundles.db` no longer has effect"), "{output}");
     let server = world.serve();
     assert_eq!(read_status(&world.caller(&server, "ada"), &id).await, 200);
@@ -142,7 +176,10 @@ async fn spicedb_follows_its_database_and_refuses_another() {
     let ada = world.caller(&server, "ada");
     eventually("SpiceDB is filled again", async || read_status(&ada, &id).await == 200).await;
     let (code, text) = run(world.serving().env("COUNTERPART_DATABASE_URL", "sqlite://other.db"));
-    assert!(code == Some(1) && text.contains("has the relationships of another database"), "{text}");
+    assert!(
+        code == Some(1) && text.contains("has the relationships of another database"),
+        "{text}"
+    );
 }
 
 async fn explanation(caller: &Caller, id: &str) -> Value {
@@ -162,9 +199,14 @@ async fn a_running_server_leaves_a_spicedb_alone_that_another_has_claimed() {
     server.signal(Signal::SIGSTOP);
     world.spicedb().restart();
     world.write("other.txt", "platform:plexsphere#admin@user:eve");
-    let other = world.serve_with(&[("DATABASE_URL", "sqlite://other.db"), ("RELATIONSHIPS_FILE", "other.txt")]);
+    let other = world
+        .serve_with(&[("DATABASE_URL", "sqlite://other.db"), ("RELATIONSHIPS_FILE", "other.txt")]);
     server.signal(Signal::SIGCONT);
-    eventually("the server notices it", async || server.said().contains("of another database")).await;
+    eventually("the server notices it", async || server.said().contains("of another database"))
+        .await;
     assert_eq!(read_status(&world.caller(&server, "eve"), &id).await, 503);
-    assert_eq!(world.caller(&other, "ada").ask("POST", BUNDLES, bundle("birch", 0)).await.status, 403);
+    assert_eq!(
+        world.caller(&other, "ada").ask("POST", BUNDLES, bundle("birch", 0)).await.status,
+        403
+    );
 }

@@ -2,13 +2,17 @@
 
 use std::process::Stdio;
 
-use counterpart_provider_bundles_tests::process::{Caller, Engines, World, bundle, eventually, run};
+use counterpart_provider_bundles_tests::process::{
+    Caller, Engines, World, bundle, eventually, run,
+};
 
 use super::{BUNDLES, change, is_ready, read_status, reload};
 
 /// Waits until a caller gets a decision again, which has to be the right one.
 async fn recovers_to(caller: &Caller, id: &str, expected: u16) {
-    let status = eventually("a decision", async || Some(read_status(caller, id).await).filter(|status| *status < 500));
+    let status = eventually("a decision", async || {
+        Some(read_status(caller, id).await).filter(|status| *status < 500)
+    });
     assert_eq!(status.await, expected);
 }
 
@@ -60,8 +64,10 @@ async fn without_postgres_requests_fail_until_it_returns() {
         assert!(!ready);
 
         world.postgres().restart();
-        eventually("the server has its lock", async || server.said().contains("took the lock on the database again"))
-            .await;
+        eventually("the server has its lock", async || {
+            server.said().contains("took the lock on the database again")
+        })
+        .await;
         eventually("the server is ready", async || is_ready(&server).await).await;
         recovers_to(&ada, &id, 200).await;
         recovers_to(&eve, &id, 403).await;
@@ -71,7 +77,10 @@ async fn without_postgres_requests_fail_until_it_returns() {
         world.postgres().query(world.database_url(), refuse).unwrap();
         ada.get(BUNDLES).await.check(500, "internal");
         let log = server.said();
-        assert!(log.contains("the response cannot be completed") && !log.contains("Panic"), "{log}");
+        assert!(
+            log.contains("the response cannot be completed") && !log.contains("Panic"),
+            "{log}"
+        );
         server.stop().await;
         assert!(world.done(&["audit", "verify"]).starts_with("sound: "));
     }
@@ -108,14 +117,22 @@ async fn a_restored_database_serves_again_after_a_take_over() {
     assert_eq!(world.run(&["relationships", "compare"]).0, Some(2));
     assert_eq!([read_status(&ada, &id).await, read_status(&eve, &id).await], [503; 2]);
     let ready = server.caller().get("/readyz").await;
-    assert!(ready.status == 503 && ready.text.contains("relationships take-over"), "{}", ready.text);
+    assert!(
+        ready.status == 503 && ready.text.contains("relationships take-over"),
+        "{}",
+        ready.text
+    );
     assert!(server.said().contains("relationships take-over"));
 
-    let (code, text) = relationships(&world, RESTORED, &["take-over", "--yes", "--author", "grace"]);
+    let (code, text) =
+        relationships(&world, RESTORED, &["take-over", "--yes", "--author", "grace"]);
     assert!(code == Some(0) && text.starts_with(DIFFERENCES), "{text}");
     let log = world.done(&["audit", "list", "--database-url", RESTORED]);
     assert!(log.contains("relationship.take_over\toperator:grace\tspicedb\t"), "{log}");
-    assert!(log.contains("relationship.revoke\toperator:grace\tplatform:plexsphere#admin@user:eve\t"), "{log}");
+    assert!(
+        log.contains("relationship.revoke\toperator:grace\tplatform:plexsphere#admin@user:eve\t"),
+        "{log}"
+    );
     assert_eq!(log.matches("operator:grace").count(), 2, "{log}");
     recovers_to(&eve, &id, 403).await;
     recovers_to(&ada, &id, 200).await;
@@ -129,19 +146,26 @@ async fn wrong_credentials_stop_the_start_and_are_not_printed() {
     let Some(world) = World::on(Engines::POSTGRES_AND_SPICEDB) else { return };
     let refusal = |variable: &str, value: &str| {
         let (code, text) = run(world.serving().env(variable, value));
-        assert!(code == Some(1) && !text.contains("hunter22") && !text.contains("the-password"), "{text}");
+        assert!(
+            code == Some(1) && !text.contains("hunter22") && !text.contains("the-password"),
+            "{text}"
+        );
         text
     };
     let url = world.database_url().replace("the-password-for-postgres", "hunter22");
     assert!(refusal("COUNTERPART_DATABASE_URL", &url).contains("password authentication failed"));
-    for (content, reason) in [("hunter22", "PermissionDenied"), ("\n", "one line"), ("hunter22\nhunter22", "one line")]
+    for (content, reason) in
+        [("hunter22", "PermissionDenied"), ("\n", "one line"), ("hunter22\nhunter22", "one line")]
     {
         world.write("wrong", content);
         assert!(refusal("COUNTERPART_SPICEDB_TOKEN_FILE", "wrong").contains(reason));
     }
     assert!(refusal("COUNTERPART_SPICEDB_CA_FILE", "wrong").contains("no certificate"));
     let other_authority = world.postgres().authority();
-    assert!(refusal("COUNTERPART_SPICEDB_CA_FILE", other_authority.to_str().unwrap()).contains("certificate"));
+    assert!(
+        refusal("COUNTERPART_SPICEDB_CA_FILE", other_authority.to_str().unwrap())
+            .contains("certificate")
+    );
     assert!(!world.done(&["serve", "--help"]).contains("the-password"));
     assert!(!world.done(&["migrate"]).contains("the-password"));
 
@@ -156,8 +180,10 @@ async fn wrong_credentials_stop_the_start_and_are_not_printed() {
 async fn the_embedded_checker_follows_a_standby_that_has_other_relationships() {
     let Some(world) = World::on(Engines::POSTGRES) else { return };
     let server = world.serve();
-    let (id, zoe) =
-        (world.caller(&server, "ada").create(BUNDLES, bundle("kept", 0)).await, world.caller(&server, "zoe"));
+    let (id, zoe) = (
+        world.caller(&server, "ada").create(BUNDLES, bundle("kept", 0)).await,
+        world.caller(&server, "zoe"),
+    );
     assert_eq!(read_status(&zoe, &id).await, 200);
 
     // The number of the last change stays the same.
@@ -165,7 +191,8 @@ async fn the_embedded_checker_follows_a_standby_that_has_other_relationships() {
     world.postgres().query(world.database_url(), sql).unwrap();
     world.postgres().crash();
     world.postgres().restart();
-    eventually("the server has its lock again", async || server.said().contains("took the lock")).await;
+    eventually("the server has its lock again", async || server.said().contains("took the lock"))
+        .await;
     recovers_to(&zoe, &id, 403).await;
     server.stop().await;
 }

@@ -41,7 +41,10 @@ async fn only_one_server_with_the_embedded_checker_serves() {
     let ada = world.caller(&first, "ada");
     let id = ada.create(BUNDLES, bundle("kept", 0)).await;
     let (code, text) = run(&mut world.serving());
-    assert!(code == Some(1) && text.contains("in use by another server") && text.contains("SpiceDB"), "{text}");
+    assert!(
+        code == Some(1) && text.contains("in use by another server") && text.contains("SpiceDB"),
+        "{text}"
+    );
 
     // The first one loses its lock, and is too slow to take it again.
     first.signal(Signal::SIGSTOP);
@@ -49,7 +52,8 @@ async fn only_one_server_with_the_embedded_checker_serves() {
     world.postgres().restart();
     let second = world.serve();
     first.signal(Signal::SIGCONT);
-    eventually("it notices the other", async || first.said().contains("in use by another server")).await;
+    eventually("it notices the other", async || first.said().contains("in use by another server"))
+        .await;
     ada.get(&format!("{BUNDLES}/{id}")).await.check(503, "authz_unavailable");
     assert!(!is_ready(&first).await);
     let later = world.caller(&second, "ada").create(BUNDLES, bundle("later", 0)).await;
@@ -72,7 +76,9 @@ async fn behind_a_pooler_a_successor_waits_for_the_lease_of_a_killed_server() {
     first.kill();
     let successor = std::thread::scope(|scope| {
         let (starting, log) = (scope.spawn(|| world.serve()), world.logs().join("1.json"));
-        let is_waiting = || std::fs::read_to_string(&log).is_ok_and(|log| log.contains("waiting until the lock"));
+        let is_waiting = || {
+            std::fs::read_to_string(&log).is_ok_and(|log| log.contains("waiting until the lock"))
+        };
         eventually_blocking("it waits", || is_waiting() || starting.is_finished());
         assert!(!starting.is_finished());
         set_lease("0");

@@ -1,6 +1,8 @@
 //! A revocation is in force when its command returns, and only `touch` undoes it.
 
-use counterpart_provider_bundles_tests::process::{Engines, Server, World, bundle, eventually, own, run};
+use counterpart_provider_bundles_tests::process::{
+    Engines, Server, World, bundle, eventually, own, run,
+};
 
 use super::{BUNDLES, change, read_status, reload};
 
@@ -45,7 +47,9 @@ async fn revoke_and_grant<const N: usize>(engines: Engines) {
 
     let servers = world.replicas::<N>(&[]);
     expect(&servers, 403).await;
-    assert!(servers[0].said().lines().any(|line| line.contains("stays revoked") && line.contains(ZOE)));
+    assert!(
+        servers[0].said().lines().any(|line| line.contains("stays revoked") && line.contains(ZOE))
+    );
     assert_eq!(world.done(&["relationships", "revoked"]), format!("relationships: |-\n  {ZOE}\n"));
     assert!(change(&world, "touch", ZOE).contains(&format!("no longer revoked: {ZOE}")));
     expect(&servers, 200).await;
@@ -53,9 +57,16 @@ async fn revoke_and_grant<const N: usize>(engines: Engines) {
 
     // Replicas, reloads and restarts have added no rows.
     let by_file = "file:relationships.yaml LoadRelationshipsFile relationship.grant";
-    let expected = [by_file, "DeleteRelationships relationship.revoke", "TouchRelationships relationship.grant"];
+    let expected = [
+        by_file,
+        "DeleteRelationships relationship.revoke",
+        "TouchRelationships relationship.grant",
+    ];
     let history = audited(&world, ZOE);
-    assert!(history.len() == 3 && history.iter().zip(expected).all(|(row, end)| row.ends_with(end)), "{history:?}");
+    assert!(
+        history.len() == 3 && history.iter().zip(expected).all(|(row, end)| row.ends_with(end)),
+        "{history:?}"
+    );
 
     world.done(&["relationships", "remove-subject", "user:ada", "--author", "grace"]);
     for server in &servers {
@@ -70,8 +81,9 @@ async fn revoke_and_grant<const N: usize>(engines: Engines) {
 fn audited(world: &World, relationship: &str) -> Vec<String> {
     let export = world.done(&["audit", "export"]);
     let rows = export.lines().map(|line| serde_json::from_str::<serde_json::Value>(line).unwrap());
-    let describe =
-        |row: serde_json::Value| ["subject", "operation", "relation"].map(|name| row[name].as_str().unwrap()).join(" ");
+    let describe = |row: serde_json::Value| {
+        ["subject", "operation", "relation"].map(|name| row[name].as_str().unwrap()).join(" ")
+    };
     rows.filter(|row| row["object"] == relationship).map(describe).collect()
 }
 
@@ -94,12 +106,21 @@ async fn a_late_event_does_not_restore_a_creator() {
         })
         .await;
         world.write("late.txt", format!("cloud:{late}#cloud_admin@user:ada"));
-        world.done(&["relationships", command, if command == "delete" { "late.txt" } else { "user:ada" }]);
+        world.done(&[
+            "relationships",
+            command,
+            if command == "delete" { "late.txt" } else { "user:ada" },
+        ]);
         server.stop().await;
 
         let server = world.serve();
-        eventually("the event is delivered", async || world.done(&["outbox", "list"]).is_empty()).await;
-        world.caller(&server, "ada").get(&format!("/v1/clouds/{late}")).await.check(403, "permission_denied");
+        eventually("the event is delivered", async || world.done(&["outbox", "list"]).is_empty())
+            .await;
+        world
+            .caller(&server, "ada")
+            .get(&format!("/v1/clouds/{late}"))
+            .await
+            .check(403, "permission_denied");
     }
 }
 
@@ -120,7 +141,11 @@ fn a_mistake_does_not_look_like_a_revocation() {
         let (code, text) = world.run(&["relationships", "remove-subject", subject]);
         assert!(code == Some(2) && text.contains(message), "{text}");
     }
-    assert!(world.done(&["relationships", "remove-subject", "user:Zoe"]).contains("warning: `user:Zoe` has no"));
+    assert!(
+        world
+            .done(&["relationships", "remove-subject", "user:Zoe"])
+            .contains("warning: `user:Zoe` has no")
+    );
     world.write("slug.txt", format!("{ZOE}\nprovider_bundle:aws-core#viewer@user:eve"));
     let (code, text) = world.run(&["relationships", "delete", "slug.txt"]);
     assert!(code == Some(1) && text.contains("line 2: `aws-core` is not the id"), "{text}");
@@ -141,13 +166,17 @@ fn a_misspelled_subject_is_reported() {
         let Some(world) = World::on(engines) else { return };
         change(&world, "touch", ZOE);
         let output = change(&world, "delete", &format!("{TYPO}\n{ZOE}"));
-        assert!(output.contains(&format!("warning: `{TYPO}` was not granted")) && !output.contains(ZOE), "{output}");
+        assert!(
+            output.contains(&format!("warning: `{TYPO}` was not granted")) && !output.contains(ZOE),
+            "{output}"
+        );
     }
 }
 
 #[test]
 fn a_pipe_without_lines_is_reported() {
     let world = World::new();
-    let (code, text) = run(world.command(&["relationships", "delete", "-"]).stdin(std::process::Stdio::null()));
+    let (code, text) =
+        run(world.command(&["relationships", "delete", "-"]).stdin(std::process::Stdio::null()));
     assert!(code == Some(1) && text.contains("standard input contains no relationships"), "{text}");
 }

@@ -36,13 +36,18 @@ async fn the_service_survives_clock_jumps() {
     let world = Within::with_clock(off.clock()).await;
     let mut last = String::new();
     for (round, seconds) in [0, HOUR, -HOUR, 365 * 24 * HOUR, 0].into_iter().enumerate() {
-        let created = world.create("/v1/provider-bundles", bundle(&format!("jumped-{round}"), 0)).await;
+        let created =
+            world.create("/v1/provider-bundles", bundle(&format!("jumped-{round}"), 0)).await;
         let id = created.json()["id"].as_str().unwrap().to_owned();
         // The clock jumps between an event and its delivery.
         off.jump(seconds);
         world.drain().await;
         let target = format!("/v1/provider-bundles/{id}");
-        assert_eq!(world.get("ada", &target).await.status(), 200, "grants wait for no clock: {seconds}");
+        assert_eq!(
+            world.get("ada", &target).await.status(),
+            200,
+            "grants wait for no clock: {seconds}"
+        );
         for target in [target, last] {
             if !target.is_empty() {
                 let patched = world.ask("ada", "PATCH", &target, content(round)).await;

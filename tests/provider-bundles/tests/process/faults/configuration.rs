@@ -33,7 +33,10 @@ fn each_invalid_setting_is_named() {
         let refused = |command: &mut Command, how: &str| {
             let (code, text) = run(command);
             assert_eq!(code, Some(2), "{name}={value} {how}: {text}");
-            assert!(text.starts_with("error: ") && text.contains(says), "{name}={value} {how}: {text}");
+            assert!(
+                text.starts_with("error: ") && text.contains(says),
+                "{name}={value} {how}: {text}"
+            );
             assert!(text.contains(&format!("COUNTERPART_{name}")), "{name}={value} {how}: {text}");
         };
         let flag = format!("--{}", name.to_lowercase().replace('_', "-"));
@@ -54,9 +57,11 @@ fn each_invalid_setting_is_named() {
 #[test]
 fn all_violations_are_reported_at_once() {
     let world = World::new();
-    let (code, text) = run(&mut world.bare(&["serve", "--listen", "x", "--log", "y", "--outbox-interval", "z"]));
+    let (code, text) =
+        run(&mut world.bare(&["serve", "--listen", "x", "--log", "y", "--outbox-interval", "z"]));
     assert_eq!(code, Some(2), "{text}");
-    for name in ["LISTEN", "DATABASE_URL", "JWT_SECRET_FILE", "JWKS_FILE", "OUTBOX_INTERVAL", "LOG"] {
+    for name in ["LISTEN", "DATABASE_URL", "JWT_SECRET_FILE", "JWKS_FILE", "OUTBOX_INTERVAL", "LOG"]
+    {
         assert!(text.contains(&format!("COUNTERPART_{name}")), "{name}: {text}");
     }
 }

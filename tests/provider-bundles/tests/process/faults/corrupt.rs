@@ -13,7 +13,10 @@ async fn used() -> (World, String) {
     let ada = world.caller(&server, "ada");
     let id = ada.create("/v1/provider-bundles", bundle("kept", 0)).await;
     for number in 1..30 {
-        assert_eq!(ada.ask("PATCH", &format!("/v1/provider-bundles/{id}"), content(number)).await.status, 200);
+        assert_eq!(
+            ada.ask("PATCH", &format!("/v1/provider-bundles/{id}"), content(number)).await.status,
+            200
+        );
     }
     server.stop().await;
     world.done(&["backup", "copy.db"]);
@@ -52,7 +55,10 @@ async fn a_damaged_file_header_prevents_the_start() {
     overwrite(&world, 0, &[0x55; 100]);
     let damaged = std::fs::read(world.file("bundles.db")).unwrap();
     let text = failed(&world);
-    assert!(text.contains("damaged or not a database") && text.contains("restore the latest backup"), "{text}");
+    assert!(
+        text.contains("damaged or not a database") && text.contains("restore the latest backup"),
+        "{text}"
+    );
     assert_eq!(std::fs::read(world.file("bundles.db")).unwrap(), damaged, "it is left as it is");
     let (code, text) = world.run(&["audit", "verify"]);
     assert_eq!(code, Some(2), "{text}");
@@ -70,7 +76,11 @@ async fn a_damaged_page_is_a_documented_problem() {
         ada.get(&format!("/v1/provider-bundles/{id}{path}")).await.check(500, "internal");
         let patched = ada.ask("PATCH", &format!("/v1/provider-bundles/{id}"), content(9)).await;
         patched.check(500, "internal");
-        assert!(!patched.text.contains("malformed"), "what is wrong is the operator's affair: {}", patched.text);
+        assert!(
+            !patched.text.contains("malformed"),
+            "what is wrong is the operator's affair: {}",
+            patched.text
+        );
         assert_eq!(ada.get("/healthz").await.status, 200);
         let said = server.stop().await;
         assert!(said.contains("malformed"), "{said}");
@@ -86,7 +96,11 @@ async fn a_damaged_audit_log_is_detected_and_stops_responses() {
     let (code, text) = world.run(&["audit", "verify"]);
     assert_eq!(code, Some(2), "{text}");
     let server = world.serve();
-    world.caller(&server, "ada").get(&format!("/v1/provider-bundles/{id}")).await.check(500, "internal");
+    world
+        .caller(&server, "ada")
+        .get(&format!("/v1/provider-bundles/{id}"))
+        .await
+        .check(500, "internal");
     server.stop().await;
     put_back(&world, &id).await;
 }
@@ -104,14 +118,17 @@ async fn damaged_relationships_prevent_the_start() {
 #[tokio::test(flavor = "multi_thread")]
 async fn databases_of_other_programs_and_newer_versions_are_not_changed() {
     let (world, id) = used().await;
-    for (pragma, says) in
-        [("user_version = 99", "schema version 99"), ("application_id = 7", "belongs to another program")]
-    {
+    for (pragma, says) in [
+        ("user_version = 99", "schema version 99"),
+        ("application_id = 7", "belongs to another program"),
+    ] {
         change(&world, &format!("PRAGMA {pragma}")).await;
         let before = std::fs::read(world.file("bundles.db")).unwrap();
         let text = failed(&world);
         assert!(text.contains(says), "{text}");
-        for arguments in [&["migrate"][..], &["audit", "verify"], &["backup", "never.db"], &["outbox", "list"]] {
+        for arguments in
+            [&["migrate"][..], &["audit", "verify"], &["backup", "never.db"], &["outbox", "list"]]
+        {
             let (code, text) = world.run(arguments);
             assert_ne!(code, Some(0), "{arguments:?}: {text}");
             assert!(text.contains(says), "{arguments:?}: {text}");
@@ -126,7 +143,12 @@ async fn databases_of_other_programs_and_newer_versions_are_not_changed() {
 async fn truncated_files_are_detected() {
     let (world, id) = used().await;
     let length = std::fs::metadata(world.file("bundles.db")).unwrap().len();
-    OpenOptions::new().write(true).open(world.file("bundles.db")).unwrap().set_len(length / 2 / 4096 * 4096).unwrap();
+    OpenOptions::new()
+        .write(true)
+        .open(world.file("bundles.db"))
+        .unwrap()
+        .set_len(length / 2 / 4096 * 4096)
+        .unwrap();
     let (code, text) = run(&mut world.serving());
     assert_eq!(code, Some(1), "{text}");
     assert!(text.contains("error: "), "{text}");
@@ -136,7 +158,9 @@ async fn truncated_files_are_detected() {
 }
 
 async fn connect(world: &World) -> SqliteConnection {
-    SqliteConnection::connect(&format!("sqlite://{}", world.file("bundles.db").display())).await.unwrap()
+    SqliteConnection::connect(&format!("sqlite://{}", world.file("bundles.db").display()))
+        .await
+        .unwrap()
 }
 
 /// The first page of a table in the file.

@@ -2,7 +2,9 @@
 
 use std::process::Command;
 
-use counterpart_provider_bundles_tests::process::{Caller, Namespace, Server, World, binary, bundle, eventually, run};
+use counterpart_provider_bundles_tests::process::{
+    Caller, Namespace, Server, World, binary, bundle, eventually, run,
+};
 use counterpart_test_support::components::skip;
 use serde_json::Value;
 
@@ -10,7 +12,8 @@ use serde_json::Value;
 async fn fill(ada: &Caller) -> Vec<String> {
     let mut acknowledged = Vec::new();
     for number in 0..2_000 {
-        let answer = ada.ask("POST", "/v1/provider-bundles", bundle(&format!("filling-{number}"), 0)).await;
+        let answer =
+            ada.ask("POST", "/v1/provider-bundles", bundle(&format!("filling-{number}"), 0)).await;
         if answer.status != 201 {
             answer.check(500, "internal");
             return acknowledged;
@@ -26,9 +29,17 @@ async fn is_full(server: &Server, ada: &Caller, id: &str) {
         let target = format!("/v1/provider-bundles/{id}");
         ada.ask("POST", "/v1/provider-bundles", bundle("beyond", 0)).await.check(500, "internal");
         let read = ada.get(&target).await;
-        assert!(matches!((read.status, &*read.code()), (200, "") | (500, "internal") | (403, _)), "{}", read.text);
+        assert!(
+            matches!((read.status, &*read.code()), (200, "") | (500, "internal") | (403, _)),
+            "{}",
+            read.text
+        );
         let deleted = ada.ask("DELETE", &target, Value::Null).await;
-        assert!(matches!((deleted.status, &*deleted.code()), (500, "internal") | (403, _)), "{}", deleted.text);
+        assert!(
+            matches!((deleted.status, &*deleted.code()), (500, "internal") | (403, _)),
+            "{}",
+            deleted.text
+        );
     }
     assert_eq!(ada.get("/healthz").await.status, 200);
     assert!(matches!(ada.get("/readyz").await.status, 200 | 503));
@@ -106,7 +117,10 @@ async fn a_full_disk_is_a_documented_problem() {
     is_full(&server, &ada, &acknowledged[0]).await;
     let (code, text) = on.run(&["backup", "disk/copy.db"]);
     assert_eq!(code, Some(1), "{text}");
-    assert!(on.disk.run("test ! -e disk/copy.db -a ! -e disk/copy.db.partial"), "no part of a copy is left");
+    assert!(
+        on.disk.run("test ! -e disk/copy.db -a ! -e disk/copy.db.partial"),
+        "no part of a copy is left"
+    );
     assert!(on.disk.run("mount -o remount,size=16m disk"));
     is_whole(&ada, &acknowledged).await;
     server.stop().await;
@@ -120,7 +134,11 @@ async fn a_full_disk_is_a_documented_problem() {
     assert!(text.contains("full"), "{text}");
     assert!(on.disk.run("rm disk/ballast"));
     let server = on.serve();
-    let read = on.world.caller(&server, "ada").get(&format!("/v1/provider-bundles/{}", acknowledged[0])).await;
+    let read = on
+        .world
+        .caller(&server, "ada")
+        .get(&format!("/v1/provider-bundles/{}", acknowledged[0]))
+        .await;
     assert_eq!(read.status, 200, "{}", read.text);
     server.stop().await;
 }
@@ -129,10 +147,13 @@ async fn a_full_disk_is_a_documented_problem() {
 async fn a_read_only_disk_prevents_the_start() {
     let Some(mut on) = OnDisk::new(8192) else { return };
     let server = on.serve();
-    let id = on.world.caller(&server, "ada").create("/v1/provider-bundles", bundle("kept", 0)).await;
+    let id =
+        on.world.caller(&server, "ada").create("/v1/provider-bundles", bundle("kept", 0)).await;
     server.stop().await;
     assert!(on.disk.run("mount -o remount,ro disk"));
-    for arguments in [&["serve"][..], &["migrate"], &["relationships", "touch", "relationships.yaml"]] {
+    for arguments in
+        [&["serve"][..], &["migrate"], &["relationships", "touch", "relationships.yaml"]]
+    {
         let (code, text) = on.run(arguments);
         assert_eq!(code, Some(1), "{arguments:?}: {text}");
         assert!(text.contains("cannot be written"), "{arguments:?}: {text}");
@@ -148,7 +169,8 @@ async fn a_read_only_disk_prevents_the_start() {
 fn a_read_only_folder_prevents_the_start() {
     let world = World::new();
     // No user can create files in `/proc`.
-    let (code, text) = run(world.serving().env("COUNTERPART_DATABASE_URL", "sqlite:///proc/bundles.db"));
+    let (code, text) =
+        run(world.serving().env("COUNTERPART_DATABASE_URL", "sqlite:///proc/bundles.db"));
     assert_eq!(code, Some(1), "{text}");
     assert!(text.contains("error: ") && text.contains("/proc/bundles.db"), "{text}");
 }

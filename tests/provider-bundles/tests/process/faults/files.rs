@@ -10,7 +10,10 @@ fn failed(world: &World, settings: &[(&str, &str)]) -> String {
     assert_eq!(code, Some(1), "{settings:?}: {text}");
     assert!(!text.contains("listening"), "{settings:?}: {text}");
     // A message about an invalid secret must not contain the secret.
-    assert!(["xxxx", "AAECAwQ", "AAAA", "no key at all"].iter().all(|own| !text.contains(own)), "{settings:?}: {text}");
+    assert!(
+        ["xxxx", "AAECAwQ", "AAAA", "no key at all"].iter().all(|own| !text.contains(own)),
+        "{settings:?}: {text}"
+    );
     text
 }
 
@@ -32,7 +35,10 @@ async fn a_missing_or_invalid_key_prevents_the_start() {
         "wrong.yaml",
         "relationships: |-\n  platform:plexsphere#admin@user:eve\n\n  platform:x#owner@user:eve\n",
     );
-    world.write("other-schema.yaml", "schema: definition user {}\nrelationships: |-\n  platform:x#admin@user:eve\n");
+    world.write(
+        "other-schema.yaml",
+        "schema: definition user {}\nrelationships: |-\n  platform:x#admin@user:eve\n",
+    );
     for (setting, value, says) in [
         ("JWT_SECRET_FILE", "missing", "missing"),
         ("JWT_SECRET_FILE", "short", "31 bytes"),
@@ -56,7 +62,10 @@ async fn a_missing_or_invalid_key_prevents_the_start() {
             "{setting}={value}: {text}"
         );
     }
-    assert!(!world.done(&["relationships", "export"]).contains("eve"), "a file that is wrong in a line is not used");
+    assert!(
+        !world.done(&["relationships", "export"]).contains("eve"),
+        "a file that is wrong in a line is not used"
+    );
 
     let server = world.serve();
     let ada = world.caller(&server, "ada");
@@ -72,7 +81,10 @@ fn a_missing_or_invalid_key_set_prevents_the_start() {
         (Some("{}"), "jwks.json"),
         (Some(r#"{"keys": []}"#), "jwks.json"),
         (Some("nonsense"), "jwks.json"),
-        (Some(r#"{"keys": [{"kty": "EC", "crv": "P-256", "kid": "a", "x": "AA", "y": "AA"}]}"#), "jwks.json"),
+        (
+            Some(r#"{"keys": [{"kty": "EC", "crv": "P-256", "kid": "a", "x": "AA", "y": "AA"}]}"#),
+            "jwks.json",
+        ),
     ] {
         if let Some(content) = content {
             world.write("jwks.json", content);
@@ -89,7 +101,8 @@ fn a_missing_or_invalid_key_set_prevents_the_start() {
 async fn an_address_in_use_prevents_the_start() {
     let world = World::new();
     let server = world.serve();
-    let text = failed(&world, &[("LISTEN", server.address()), ("DATABASE_URL", "sqlite://other.db")]);
+    let text =
+        failed(&world, &[("LISTEN", server.address()), ("DATABASE_URL", "sqlite://other.db")]);
     assert!(text.contains("cannot listen on"), "{text}");
     let text = failed(&world, &[]);
     assert!(text.contains("in use by another process"), "{text}");

@@ -15,7 +15,8 @@ use super::raw::{check, connect, creation, head, send, some};
 const CONNECTIONS: usize = 800;
 const REQUESTS: usize = 256;
 const MORE: usize = 32;
-/// Fits into the listen queue of 128. Each overflow would cost a second, and idle connections are closed after ten.
+/// Fits into the listen queue of 128. Each overflow would cost a second, and idle connections are
+/// closed after ten.
 const BATCH: usize = 100;
 
 /// Raises the limit of open files to the highest value that the system allows.
@@ -49,17 +50,30 @@ async fn excess_connections_get_a_response() {
     for _ in 0..20 {
         let answer = send(&server, &request).await;
         check(&answer, 503, "overloaded");
-        assert!(answer.contains("\r\nretry-after: 1\r\n") && answer.contains("connection: close\r\n"), "{answer}");
+        assert!(
+            answer.contains("\r\nretry-after: 1\r\n") && answer.contains("connection: close\r\n"),
+            "{answer}"
+        );
     }
     let health = send(&server, &head(&world, "GET /healthz", "Connection: close\r\n")).await;
     assert!(health.starts_with("HTTP/1.1 200 "), "{health}");
     // Further connections wait in the backlog of the system.
     let beyond = self::crowd(&server, 300).await;
     drop((crowd, beyond));
-    let again =
-        async || send(&server, &head(&world, "GET /v1/clouds", "Connection: close\r\n")).await.contains(" 200 OK");
+    let again = async || {
+        send(&server, &head(&world, "GET /v1/clouds", "Connection: close\r\n"))
+            .await
+            .contains(" 200 OK")
+    };
     eventually("everybody is served again", again).await;
-    assert!(server.caller().get("/metrics").await.text.contains(r#"status="503",code="overloaded"} 20"#));
+    assert!(
+        server
+            .caller()
+            .get("/metrics")
+            .await
+            .text
+            .contains(r#"status="503",code="overloaded"} 20"#)
+    );
     server.stop().await;
 }
 
@@ -69,25 +83,32 @@ async fn excess_requests_are_rejected_and_running_ones_finish() {
     let world = World::new();
     let server = world.serve();
     let mut waiting = Vec::new();
-    // More requests than allowed. As soon as the excess is rejected, the others are being processed.
+    // More requests than allowed. As soon as the excess is rejected, the others are being
+    // processed.
     for number in 0..REQUESTS + MORE {
         let body = bundle(&format!("crowded-{number}"), 0).to_string();
         let (early, late) = body.split_at(10);
         let mut stream = connect(&server).await;
-        stream.write_all(format!("{}{early}", creation(&world, body.len())).as_bytes()).await.unwrap();
+        stream
+            .write_all(format!("{}{early}", creation(&world, body.len())).as_bytes())
+            .await
+            .unwrap();
         waiting.push((stream, late.to_owned()));
     }
     let close = "Connection: close\r\n";
     let shed = format!(r#"status="503",code="overloaded"}} {MORE}"#);
     let nobody = server.caller();
-    eventually("as many are under way as there may be", async || nobody.get("/metrics").await.text.contains(&shed))
-        .await;
+    eventually("as many are under way as there may be", async || {
+        nobody.get("/metrics").await.text.contains(&shed)
+    })
+    .await;
     let answer = send(&server, &head(&world, "GET /v1/clouds", close)).await;
     check(&answer, 503, "overloaded");
     assert!(answer.contains("\r\nretry-after: 1\r\n"), "{answer}");
     assert_eq!(server.caller().get("/readyz").await.status, 200);
     let mut finishing = JoinSet::new();
-    // A few at a time: on a busy machine, the last of all would wait longer for the database than the store allows.
+    // A few at a time: on a busy machine, the last of all would wait longer for the database than
+    // the store allows.
     let turns = Arc::new(Semaphore::new(16));
     for (mut stream, late) in waiting {
         let turn = Arc::clone(&turns).acquire_owned().await.unwrap();
@@ -106,6 +127,8 @@ async fn excess_requests_are_rejected_and_running_ones_finish() {
     }
     let created = finishing.join_all().await.into_iter().filter(|created| *created).count();
     assert_eq!(created, REQUESTS);
-    assert!(send(&server, &head(&world, "GET /v1/clouds", close)).await.starts_with("HTTP/1.1 200 "));
+    assert!(
+        send(&server, &head(&world, "GET /v1/clouds", close)).await.starts_with("HTTP/1.1 200 ")
+    );
     server.stop().await;
 }

@@ -31,14 +31,17 @@ pub(super) async fn connect(server: &Server) -> TcpStream {
 pub(super) async fn rest(stream: &mut TcpStream) -> String {
     let mut bytes = Vec::new();
     // After a reset, the bytes that have arrived before it are returned.
-    let _ = timeout(PATIENCE, stream.read_to_end(&mut bytes)).await.expect("the connection is never closed");
+    let _ = timeout(PATIENCE, stream.read_to_end(&mut bytes))
+        .await
+        .expect("the connection is never closed");
     String::from_utf8_lossy(&bytes).into_owned()
 }
 
 /// Reads the bytes that arrive first.
 pub(super) async fn some(stream: &mut TcpStream) -> String {
     let mut bytes = vec![0; 64 << 10];
-    let length = timeout(PATIENCE, stream.read(&mut bytes)).await.expect("there is no answer").unwrap();
+    let length =
+        timeout(PATIENCE, stream.read(&mut bytes)).await.expect("there is no answer").unwrap();
     String::from_utf8_lossy(&bytes[..length]).into_owned()
 }
 

@@ -11,7 +11,11 @@ async fn heads_and_targets_are_limited() {
     let world = World::new();
     let server = world.serve();
     let sized = |length| format!("X-Long: {}\r\n{CLOSE}", "x".repeat(length));
-    check(&send(&server, &head(&world, "GET /v1/clouds", &sized(20_000))).await, 431, "headers_too_large");
+    check(
+        &send(&server, &head(&world, "GET /v1/clouds", &sized(20_000))).await,
+        431,
+        "headers_too_large",
+    );
     let answer = send(&server, &head(&world, "GET /v1/clouds", &sized(100_000))).await;
     assert!(answer.starts_with("HTTP/1.1 431 "), "{answer}");
     let many = format!("{}{CLOSE}", "X-Many: x\r\n".repeat(200));
@@ -22,7 +26,8 @@ async fn heads_and_targets_are_limited() {
     let answer = send(&server, &head(&world, &target, CLOSE)).await;
     assert!(answer.starts_with("HTTP/1.1 414 ") || answer.starts_with("HTTP/1.1 431 "), "{answer}");
     let body = "x".repeat(8_193);
-    let fields = format!("Content-Type: application/json\r\nContent-Length: {}\r\n{CLOSE}", body.len());
+    let fields =
+        format!("Content-Type: application/json\r\nContent-Length: {}\r\n{CLOSE}", body.len());
     let whole = format!("{}{body}", head(&world, "POST /v1/provider-bundles", &fields));
     check(&send(&server, &whole).await, 413, "request_body_too_large");
     assert_eq!(server.caller().get("/readyz").await.status, 200);
@@ -33,7 +38,8 @@ async fn heads_and_targets_are_limited() {
 async fn request_smuggling_is_rejected() {
     let world = World::new();
     let server = world.serve();
-    let (body, smuggled) = (bundle("framed", 0).to_string(), "GET /healthz HTTP/1.1\r\nHost: test\r\n\r\n");
+    let (body, smuggled) =
+        (bundle("framed", 0).to_string(), "GET /healthz HTTP/1.1\r\nHost: test\r\n\r\n");
     let chunked = format!("{:x}\r\n{body}\r\n0\r\n\r\n{smuggled}", body.len());
     let json = "Content-Type: application/json\r\n";
     for framing in [
@@ -41,7 +47,8 @@ async fn request_smuggling_is_rejected() {
         "Transfer-Encoding: chunked\r\nContent-Length: 5\r\n",
         "Content-Length: 5\r\nTransfer-Encoding: gzip, chunked\r\n",
     ] {
-        let whole = head(&world, "POST /v1/provider-bundles", &format!("{framing}{json}")) + &chunked;
+        let whole =
+            head(&world, "POST /v1/provider-bundles", &format!("{framing}{json}")) + &chunked;
         let answer = send(&server, &whole).await;
         assert_eq!(answer.matches("HTTP/1.1 ").count(), 1, "{framing}: {answer}");
         assert!(answer.contains("connection: close\r\n"), "{framing}: {answer}");
@@ -55,12 +62,18 @@ async fn request_smuggling_is_rejected() {
         "Transfer-Encoding: chunked, identity\r\n",
         "Transfer-Encoding : chunked\r\n",
     ] {
-        let whole = head(&world, "POST /v1/provider-bundles", &format!("{framing}{json}")) + &chunked;
+        let whole =
+            head(&world, "POST /v1/provider-bundles", &format!("{framing}{json}")) + &chunked;
         let answer = send(&server, &whole).await;
         assert!(answer.starts_with("HTTP/1.1 400 "), "{framing}: {answer}");
         assert_eq!(answer.matches("HTTP/1.1 ").count(), 1, "{framing}: {answer}");
     }
-    for line in ["GET /v1/clouds\r\nX: y", "GET  /v1/clouds", "\0", "GET /v1/clouds HTTP/9.9\r\nHost: x\r\n\r\n"] {
+    for line in [
+        "GET /v1/clouds\r\nX: y",
+        "GET  /v1/clouds",
+        "\0",
+        "GET /v1/clouds HTTP/9.9\r\nHost: x\r\n\r\n",
+    ] {
         let answer = send(&server, &head(&world, line, CLOSE)).await;
         assert!(!answer.contains(" 200 "), "{line:?}: {answer}");
     }

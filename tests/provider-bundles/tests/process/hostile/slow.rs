@@ -41,7 +41,8 @@ async fn a_body_byte_by_byte(world: &World, server: &Server) {
     stream.write_all(creation(world, body.len()).as_bytes()).await.unwrap();
     send_slowly_until_closed(&mut stream, &body).await;
     let answer = rest(&mut stream).await;
-    // If the server has closed the connection, a further byte may cause a reset that discards the response.
+    // If the server has closed the connection, a further byte may cause a reset that discards the
+    // response.
     if !answer.is_empty() {
         check(&answer, 408, "request_timeout");
     }
@@ -55,7 +56,8 @@ async fn a_body_that_never_comes(world: &World, server: &Server) {
     assert!(answer.contains("connection: close\r\n"), "{answer}");
 }
 
-/// Sends two bytes a second. The server must accept the first few, and close the connection before the last.
+/// Sends two bytes a second. The server must accept the first few, and close the connection before
+/// the last.
 async fn send_slowly_until_closed(stream: &mut TcpStream, text: &str) {
     let mut sent = 0;
     for byte in text.bytes() {

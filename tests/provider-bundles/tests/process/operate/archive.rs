@@ -16,27 +16,65 @@ async fn archives_continue_one_another_while_a_server_runs() {
         let server = world.serve();
         let ada = world.caller(&server, "ada");
         ada.get("/v1/clouds").await.check(200, "");
-        assert_eq!(world.done(&["audit", "archive", "--older-than", "1d", "a"]), "no rows to archive\n");
-        assert_fails(&world, &["audit", "archive", "--through", "5", "a"], 1, "past the last row, which is 4");
-        assert!(world.done(&["audit", "archive", "--through", "2", "a"]).contains("rows 1 to 2, head "));
+        assert_eq!(
+            world.done(&["audit", "archive", "--older-than", "1d", "a"]),
+            "no rows to archive\n"
+        );
+        assert_fails(
+            &world,
+            &["audit", "archive", "--through", "5", "a"],
+            1,
+            "past the last row, which is 4",
+        );
+        assert!(
+            world.done(&["audit", "archive", "--through", "2", "a"]).contains("rows 1 to 2, head ")
+        );
         assert_fails(&world, &["audit", "archive", "--through", "3", "a"], 1, "already exists");
         let list = world.done(&["audit", "list"]);
-        assert!(list.starts_with("3\t") && list.contains("warning: the rows up to 2 are archived"), "{list}");
+        assert!(
+            list.starts_with("3\t") && list.contains("warning: the rows up to 2 are archived"),
+            "{list}"
+        );
         assert!(!world.done(&["audit", "list", "--after", "2"]).contains("warning"));
-        assert!(world.done(&["audit", "archive", "--older-than", "0s", "b"]).contains("rows 3 to 5, head "));
+        assert!(
+            world
+                .done(&["audit", "archive", "--older-than", "0s", "b"])
+                .contains("rows 3 to 5, head ")
+        );
         ada.get("/v1/clouds").await.check(200, "");
 
         let verdict = world.done(&["audit", "verify", "a", "b"]);
-        assert!(verdict.starts_with("sound: 7 rows") && verdict.contains("\narchived: 5 rows"), "{verdict}");
+        assert!(
+            verdict.starts_with("sound: 7 rows") && verdict.contains("\narchived: 5 rows"),
+            "{verdict}"
+        );
         let export = world.done(&["audit", "export"]);
-        assert!(export.lines().count() == 3 && export.contains("the rows up to 5 are archived"), "{export}");
+        assert!(
+            export.lines().count() == 3 && export.contains("the rows up to 5 are archived"),
+            "{export}"
+        );
         assert!(world.done(&["audit", "verify-archives", "b"]).starts_with("sound: rows 3 to 5"));
-        assert!(world.done(&["audit", "verify-archives", "a", "b"]).starts_with("sound: rows 1 to 5"));
-        assert_fails(&world, &["audit", "verify-archives", "b", "a"], 1, "broken at 6: `a`: it does not continue");
-        assert_fails(&world, &["audit", "verify", "a"], 1, "archived the rows up to 5; name the later archives");
+        assert!(
+            world.done(&["audit", "verify-archives", "a", "b"]).starts_with("sound: rows 1 to 5")
+        );
+        assert_fails(
+            &world,
+            &["audit", "verify-archives", "b", "a"],
+            1,
+            "broken at 6: `a`: it does not continue",
+        );
+        assert_fails(
+            &world,
+            &["audit", "verify", "a"],
+            1,
+            "archived the rows up to 5; name the later archives",
+        );
         if engines == Engines::EMBEDDED {
             world.done(&["backup", "copy.db"]);
-            assert_eq!(world.done(&["audit", "verify", "--database-url", "sqlite://copy.db"]), verdict);
+            assert_eq!(
+                world.done(&["audit", "verify", "--database-url", "sqlite://copy.db"]),
+                verdict
+            );
         }
         server.stop().await;
     }
@@ -64,7 +102,11 @@ fn changes_of_an_archive_are_found() {
             1,
             "broken at 1: `changed`: the row was changed",
         ),
-        (whole.replace("user:zoe", r"user:\u007aoe"), 1, "broken at 2: `changed`: the row was changed"),
+        (
+            whole.replace("user:zoe", r"user:\u007aoe"),
+            1,
+            "broken at 2: `changed`: the row was changed",
+        ),
         (whole.replace(r#"{"start""#, r#"{"note":1,"start""#), 1, "the first line was changed"),
         (whole.replace(r#"{"end""#, r#"{"end":1,"end""#), 1, "broken at 4: "),
         (whole.replace('\n', "\r\n") + "\n \n", 0, "sound: rows 1 to 3"),
@@ -87,13 +129,19 @@ async fn nothing_is_removed_without_a_sound_archive() {
     assert_fails(&world, &["audit", "archive", "--through", "1", "a"], 1, "does not exist");
     world.done(&["relationships", "touch", "relationships.yaml"]);
     assert_fails(&world, &["audit", "archive", "a"], 2, "--older-than");
-    assert_fails(&world, &["audit", "archive", "--through", "1", "nowhere/a"], 1, "nothing was archived");
+    assert_fails(
+        &world,
+        &["audit", "archive", "--through", "1", "nowhere/a"],
+        1,
+        "nothing was archived",
+    );
     world.write("killed.partial", "");
     assert_fails(&world, &["audit", "archive", "--through", "1", "killed"], 1, "delete it unless");
 
     let url = format!("sqlite://{}", world.file("bundles.db").display());
     let mut file = sqlx::SqliteConnection::connect(&url).await.unwrap();
-    let change = "DROP TRIGGER audit_keeps_columns; UPDATE audit SET subject = 'user:eve' WHERE sequence = 1";
+    let change = "DROP TRIGGER audit_keeps_columns; UPDATE audit SET subject = 'user:eve' WHERE \
+                  sequence = 1";
     sqlx::raw_sql(change).execute(&mut file).await.unwrap();
     file.close().await.unwrap();
     assert_fails(&world, &["audit", "archive", "--through", "2", "a"], 1, "the log is broken at 1");

@@ -28,7 +28,8 @@ async fn cursor_keys_can_be_rotated() {
         page.json()["next_cursor"].as_str().unwrap().to_owned()
     };
     let follow = async |server: &Server, cursor: &str| {
-        let page = world.caller(server, "ada").get(&format!("/v1/provider-bundles?cursor={cursor}")).await;
+        let page =
+            world.caller(server, "ada").get(&format!("/v1/provider-bundles?cursor={cursor}")).await;
         if page.status == 200 {
             assert!(page.text.contains("second-"), "{}", page.text);
         } else {

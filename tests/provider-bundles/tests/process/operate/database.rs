@@ -6,7 +6,10 @@ use counterpart_provider_bundles_tests::process::{World, bundle};
 async fn a_backup_restores_the_database() {
     let world = World::new();
     assert!(world.done(&["migrate"]).contains("current schema version"));
-    assert!(world.done(&["migrate"]).contains("current schema version"), "again, and nothing to do");
+    assert!(
+        world.done(&["migrate"]).contains("current schema version"),
+        "again, and nothing to do"
+    );
     let server = world.serve();
     let ada = world.caller(&server, "ada");
     let kept = ada.create("/v1/provider-bundles", bundle("kept", 0)).await;
@@ -16,7 +19,11 @@ async fn a_backup_restores_the_database() {
     assert_eq!(code, Some(1), "{text}");
     assert!(text.contains("already exists"), "{text}");
     server.stop().await;
-    assert!(world.done(&["audit", "verify", "--database-url", "sqlite://copy.db"]).starts_with("sound: "));
+    assert!(
+        world
+            .done(&["audit", "verify", "--database-url", "sqlite://copy.db"])
+            .starts_with("sound: ")
+    );
 
     let keys = std::fs::read(world.file("bundles.db.cursor-keys")).unwrap();
     world.write("copy.db.cursor-keys", keys);
@@ -26,5 +33,9 @@ async fn a_backup_restores_the_database() {
     ada.get(&format!("/v1/provider-bundles/{lost}")).await.check(403, "permission_denied");
     ada.create("/v1/provider-bundles", bundle("lost", 0)).await;
     server.stop().await;
-    assert!(world.done(&["audit", "verify", "--database-url", "sqlite://copy.db"]).starts_with("sound: "));
+    assert!(
+        world
+            .done(&["audit", "verify", "--database-url", "sqlite://copy.db"])
+            .starts_with("sound: ")
+    );
 }

@@ -12,7 +12,11 @@ async fn token(issuer: &Issuer, audience: &str) -> String {
     let client = reqwest::Client::builder().tls_certs_only([]).no_proxy().build().unwrap();
     let request = client.post(issuer.token_url()).basic_auth(CLIENT, Some(SECRET));
     let request = request.header("Content-Type", "application/x-www-form-urlencoded");
-    let response = request.body(format!("grant_type=client_credentials&resource=api:{audience}")).send().await.unwrap();
+    let response = request
+        .body(format!("grant_type=client_credentials&resource=api:{audience}"))
+        .send()
+        .await
+        .unwrap();
     let body: Value = serde_json::from_str(&response.text().await.unwrap()).unwrap();
     assert!(body["access_token"].is_string(), "{body}");
     body["access_token"].as_str().unwrap().to_owned()
@@ -23,11 +27,17 @@ async fn the_url_of_an_issuer_suffices_and_its_new_key_works_at_once() {
     let Some(modules) = component("COUNTERPART_OIDC_PROVIDER") else { return };
     let (world, address) = (World::new(), reserve_address());
     let issuer = Issuer::start(&modules, address, "PS256");
-    let (first, foreign) = (token(&issuer, "provider-bundles").await, token(&issuer, "another-api").await);
+    let (first, foreign) =
+        (token(&issuer, "provider-bundles").await, token(&issuer, "another-api").await);
     let id = world.done(&["subject", CLIENT]);
-    world.write("relationships.yaml", format!("relationships: |-\n  platform:plexsphere#admin@user:{id}"));
+    world.write(
+        "relationships.yaml",
+        format!("relationships: |-\n  platform:plexsphere#admin@user:{id}"),
+    );
     let mut command = world.serving();
-    command.env_remove("COUNTERPART_JWT_SECRET_FILE").env("COUNTERPART_JWT_ISSUER", format!("http://{address}"));
+    command
+        .env_remove("COUNTERPART_JWT_SECRET_FILE")
+        .env("COUNTERPART_JWT_ISSUER", format!("http://{address}"));
     command.env("COUNTERPART_JWT_TYPE", "at+jwt");
     let server = world.start(command);
 
@@ -44,5 +54,8 @@ async fn the_url_of_an_issuer_suffices_and_its_new_key_works_at_once() {
     assert_eq!(server.caller().with_token(&first).get(&target).await.status, 401);
 
     let log = server.stop().await;
-    assert!(log.contains("the token is for another audience") && log.contains("no key has the token's"), "{log}");
+    assert!(
+        log.contains("the token is for another audience") && log.contains("no key has the token's"),
+        "{log}"
+    );
 }

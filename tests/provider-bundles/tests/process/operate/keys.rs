@@ -16,10 +16,12 @@ async fn a_new_secret_is_used_within_seconds() {
     let old = world.caller(&server, "ada");
     assert_eq!(old.get("/v1/clouds").await.status, 200);
     world.write("secret", "short\n");
-    eventually("it is in the log", async || server.said().contains("token keys not reloaded")).await;
+    eventually("it is in the log", async || server.said().contains("token keys not reloaded"))
+        .await;
     assert_eq!(old.get("/v1/clouds").await.status, 200);
     world.secret("another-secret-of-more-than-thirty-two-bytes");
-    eventually("the old token is refused", async || old.get("/v1/clouds").await.status == 401).await;
+    eventually("the old token is refused", async || old.get("/v1/clouds").await.status == 401)
+        .await;
     assert_eq!(world.caller(&server, "ada").get("/v1/clouds").await.status, 200);
     std::fs::remove_file(world.file("secret")).unwrap();
     let kept = async || server.said().matches("token keys not reloaded").count() == 2;
@@ -33,8 +35,10 @@ struct Pair(&'static str, EcdsaKeyPair);
 impl Pair {
     fn new(name: &'static str) -> Self {
         let random = SystemRandom::new();
-        let document = EcdsaKeyPair::generate_pkcs8(&ECDSA_P256_SHA256_FIXED_SIGNING, &random).unwrap();
-        let pair = EcdsaKeyPair::from_pkcs8(&ECDSA_P256_SHA256_FIXED_SIGNING, document.as_ref(), &random);
+        let document =
+            EcdsaKeyPair::generate_pkcs8(&ECDSA_P256_SHA256_FIXED_SIGNING, &random).unwrap();
+        let pair =
+            EcdsaKeyPair::from_pkcs8(&ECDSA_P256_SHA256_FIXED_SIGNING, document.as_ref(), &random);
         Self(name, pair.unwrap())
     }
     fn public(&self) -> Value {
@@ -73,7 +77,9 @@ async fn a_new_key_set_is_used_within_seconds() {
     publish(&world, &[&first]);
     let mut command = world.serving();
     command.env_remove("COUNTERPART_JWT_SECRET_FILE").env("COUNTERPART_JWKS_FILE", "jwks.json");
-    command.env("COUNTERPART_JWT_ISSUER", "https://id.example.org").env("COUNTERPART_JWT_AUDIENCE", "bundles");
+    command
+        .env("COUNTERPART_JWT_ISSUER", "https://id.example.org")
+        .env("COUNTERPART_JWT_AUDIENCE", "bundles");
     let server = world.start(command);
     let (old, new) = (first.token("ada"), second.token("ada"));
     assert_eq!((status(&server, &old).await, status(&server, &new).await), (200, 401));
@@ -82,7 +88,8 @@ async fn a_new_key_set_is_used_within_seconds() {
     eventually("the new key counts", async || status(&server, &new).await == 200).await;
     assert_eq!(status(&server, &old).await, 200);
     world.write("jwks.json", "{}");
-    eventually("it is in the log", async || server.said().contains("token keys not reloaded")).await;
+    eventually("it is in the log", async || server.said().contains("token keys not reloaded"))
+        .await;
     assert_eq!(status(&server, &new).await, 200);
     publish(&world, &[&second]);
     eventually("the old key is gone", async || status(&server, &old).await == 401).await;

@@ -15,8 +15,9 @@ async fn change(world: &World, sql: &str) {
 /// Creates bundles and marks their events as undeliverable. Returns the IDs.
 async fn dead(world: &World, slugs: [&str; 2]) -> Vec<String> {
     // Each event is dead when its transaction commits, so the consumer cannot deliver it.
-    const TRIGGER: &str = "CREATE TRIGGER refuse AFTER INSERT ON outbox BEGIN UPDATE outbox \
-                           SET state = 'dead', attempts = 10, last_error = 'it was refused' WHERE id = NEW.id; END";
+    const TRIGGER: &str = "CREATE TRIGGER refuse AFTER INSERT ON outbox BEGIN UPDATE outbox SET \
+                           state = 'dead', attempts = 10, last_error = 'it was refused' WHERE id \
+                           = NEW.id; END";
     world.done(&["migrate"]);
     change(world, TRIGGER).await;
     let server = world.serve();
@@ -44,7 +45,8 @@ async fn undeliverable_events_can_be_retried() {
     assert!(listed.contains("it was refused") && listed.contains(&ids[1]), "{listed}");
     assert!(ada.get("/metrics").await.text.contains("counterpart_outbox_dead 2\n"));
     server.signal(Signal::SIGUSR1);
-    eventually("grants arrive", async || read(&ids[0]).await == 200 && read(&ids[1]).await == 200).await;
+    eventually("grants arrive", async || read(&ids[0]).await == 200 && read(&ids[1]).await == 200)
+        .await;
     server.stop().await;
 
     let ids = dead(&world, ["third", "fourth"]).await;
@@ -64,11 +66,14 @@ async fn undeliverable_events_can_be_retried() {
 async fn an_invalid_event_is_set_aside_and_others_are_delivered() {
     let world = World::new();
     world.done(&["migrate"]);
-    let event = "INSERT INTO outbox (name, aggregate, body, request_id, at, next_at, attempts, state) \
-                 VALUES ('Renamed', 'x', '{}', 'own-id', 1, 1, 9, 'pending')";
+    let event = "INSERT INTO outbox (name, aggregate, body, request_id, at, next_at, attempts, \
+                 state) VALUES ('Renamed', 'x', '{}', 'own-id', 1, 1, 9, 'pending')";
     change(&world, event).await;
     let server = world.serve();
-    eventually("it is dead", async || world.done(&["outbox", "list", "--dead"]).contains("unknown event")).await;
+    eventually("it is dead", async || {
+        world.done(&["outbox", "list", "--dead"]).contains("unknown event")
+    })
+    .await;
     assert!(server.said().contains("Renamed"), "{}", server.said());
     world.caller(&server, "ada").create("/v1/provider-bundles", bundle("lively", 0)).await;
     server.stop().await;

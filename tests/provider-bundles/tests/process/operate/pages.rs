@@ -41,7 +41,8 @@ async fn the_service_publishes_the_contract() {
     let world = World::new();
     let server = world.serve();
     let nobody = server.caller();
-    let published = std::fs::read_to_string(root().join("generated/provider-bundles/openapi.json")).unwrap();
+    let published =
+        std::fs::read_to_string(root().join("generated/provider-bundles/openapi.json")).unwrap();
     assert_eq!(nobody.get("/openapi.json").await.text, published);
     let answer = nobody.get("/openapi.yaml").await;
     assert_eq!(answer.header("content-type"), Some("application/yaml"));
@@ -52,10 +53,17 @@ async fn the_service_publishes_the_contract() {
     let operations = |document: &Value| -> Vec<_> {
         let paths = document["paths"].as_object().unwrap().iter();
         let operations = paths.flat_map(|(path, item)| {
-            item.as_object().unwrap().iter().map(move |(method, operation)| (path, method, operation))
+            item.as_object()
+                .unwrap()
+                .iter()
+                .map(move |(method, operation)| (path, method, operation))
         });
         let named = operations.filter(|(.., operation)| operation["operationId"].is_string());
-        named.map(|(path, method, operation)| format!("{method} {path} {}", operation["operationId"])).collect()
+        named
+            .map(|(path, method, operation)| {
+                format!("{method} {path} {}", operation["operationId"])
+            })
+            .collect()
     };
     assert_eq!(operations(&document), operations(&contract));
     assert_eq!(operations(&document).len(), 12);
@@ -68,20 +76,31 @@ async fn responses_and_audit_entries_have_the_request_id() {
     let world = World::new();
     let server = world.serve();
     let (ada, eve) = (world.caller(&server, "ada"), world.caller(&server, "eve"));
-    let created = ada.send("POST", "/v1/provider-bundles", "own-id:1", &bundle("named", 0)).await.unwrap();
+    let created =
+        ada.send("POST", "/v1/provider-bundles", "own-id:1", &bundle("named", 0)).await.unwrap();
     assert_eq!((created.status, created.header("x-request-id")), (201, Some("own-id:1")));
-    let denied = eve.send("GET", &format!("/v1/provider-bundles/{}", created.id()), "own-id:2", &Value::Null).await;
+    let denied = eve
+        .send("GET", &format!("/v1/provider-bundles/{}", created.id()), "own-id:2", &Value::Null)
+        .await;
     let denied = denied.unwrap();
     denied.check(403, "permission_denied");
     assert_eq!(denied.header("x-request-id"), Some("own-id:2"));
     let given = eve.send("GET", "/v1/clouds", "not an id", &Value::Null).await.unwrap();
     let given = given.header("x-request-id").unwrap().to_owned();
     assert_eq!(given.len(), 32);
-    let rows: Vec<Value> =
-        world.done(&["audit", "export"]).lines().map(|row| serde_json::from_str(row).unwrap()).collect();
-    let of = |id: &str| rows.iter().find(|row| row["request_id"] == id).unwrap_or_else(|| panic!("{id}: {rows:?}"));
+    let rows: Vec<Value> = world
+        .done(&["audit", "export"])
+        .lines()
+        .map(|row| serde_json::from_str(row).unwrap())
+        .collect();
+    let of = |id: &str| {
+        rows.iter().find(|row| row["request_id"] == id).unwrap_or_else(|| panic!("{id}: {rows:?}"))
+    };
     assert_eq!(of("own-id:1")["relation"], "provider_bundle.create");
-    assert_eq!((&of("own-id:2")["decision"], &of("own-id:2")["subject"]), (&"denied".into(), &"user:eve".into()));
+    assert_eq!(
+        (&of("own-id:2")["decision"], &of("own-id:2")["subject"]),
+        (&"denied".into(), &"user:eve".into())
+    );
     assert_eq!(of("own-id:2")["correlation_id"], denied.json()["correlation_id"]);
     assert_eq!(of(&given)["item_count"], 0);
     let said = server.stop().await;
@@ -100,7 +119,9 @@ async fn disabled_operations_have_a_documented_problem_and_keep_their_data() {
     let dark = ada.get(&format!("/v1/provider-bundles/{id}")).await;
     dark.check(501, "provider_bundles_not_provisioned");
     assert!(dark.text.contains("GetProviderBundle"), "{}", dark.text);
-    ada.get("/v1/provider-bundles/no-id?limit=0").await.check(501, "provider_bundles_not_provisioned");
+    ada.get("/v1/provider-bundles/no-id?limit=0")
+        .await
+        .check(501, "provider_bundles_not_provisioned");
     ada.ask("POST", "/v1/clouds", bundle("dark", 1)).await.check(501, "clouds_not_provisioned");
     nobody.get("/v1/clouds").await.check(401, "unauthenticated");
     assert_eq!(nobody.get("/healthz").await.status, 200);
@@ -108,6 +129,9 @@ async fn disabled_operations_have_a_documented_problem_and_keep_their_data() {
     server.stop().await;
 
     let server = world.serve();
-    assert_eq!(world.caller(&server, "ada").get(&format!("/v1/provider-bundles/{id}")).await.status, 200);
+    assert_eq!(
+        world.caller(&server, "ada").get(&format!("/v1/provider-bundles/{id}")).await.status,
+        200
+    );
     server.stop().await;
 }

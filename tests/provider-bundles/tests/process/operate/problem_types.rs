@@ -14,7 +14,8 @@ async fn problems_and_documents_have_the_base_of_the_operator() {
     let world = World::new();
     let server = world.serve_with(&[("PROBLEM_TYPE_BASE", BASE)]);
     let (anonymous, eve) = (server.caller(), world.caller(&server, "eve"));
-    let documents = [anonymous.get("/openapi.json").await.text, anonymous.get("/openapi.yaml").await.text];
+    let documents =
+        [anonymous.get("/openapi.json").await.text, anonymous.get("/openapi.yaml").await.text];
     assert!(documents.iter().all(|document| !document.contains("errors.example.com")));
     for (answer, name) in [
         (anonymous.get("/v1/clouds").await, "unauthenticated"),
@@ -23,11 +24,16 @@ async fn problems_and_documents_have_the_base_of_the_operator() {
     ] {
         assert_eq!(answer.json()["type"], format!("{BASE}{name}"));
     }
-    assert!(documents.iter().all(|document| document.contains(&format!("{BASE}permission-denied"))));
+    assert!(
+        documents.iter().all(|document| document.contains(&format!("{BASE}permission-denied")))
+    );
 
     let transport = ReqwestTransport::new(format!("http://{}", server.address()));
     let client = Client::new(transport, V1_0_0).with_bearer("not-a-token");
     let outcome = client.list_clouds(&ListCloudsRequest { limit: None, cursor: None }).await;
-    assert!(matches!(outcome, Err(CallError::Problem(ListCloudsError::Unauthenticated(_)))), "{outcome:?}");
+    assert!(
+        matches!(outcome, Err(CallError::Problem(ListCloudsError::Unauthenticated(_)))),
+        "{outcome:?}"
+    );
     server.stop().await;
 }

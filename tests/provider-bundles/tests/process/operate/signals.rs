@@ -18,7 +18,10 @@ async fn sighup_reloads_relationships() {
     let granted = "relationships: |-\n  platform:plexsphere#admin@user:eve\n";
     world.write("relationships.yaml", format!("{granted}  nonsense\n"));
     server.signal(Signal::SIGHUP);
-    eventually("the mistake is in the log", async || server.said().contains("relationships file not loaded")).await;
+    eventually("the mistake is in the log", async || {
+        server.said().contains("relationships file not loaded")
+    })
+    .await;
     assert!(server.said().contains("line 3"), "{}", server.said());
     create().await.check(403, "permission_denied");
     world.write("relationships.yaml", granted);
@@ -56,18 +59,25 @@ async fn running_requests_finish_before_the_server_stops() {
         slow.read_exact(&mut interim).await.unwrap();
         assert_eq!(&interim, b"HTTP/1.1 100 Continue\r\n\r\n");
         server.signal(signal);
-        eventually("nobody else is let in", async || TcpStream::connect(&address).await.is_err()).await;
+        eventually("nobody else is let in", async || TcpStream::connect(&address).await.is_err())
+            .await;
         tokio::time::sleep(Duration::from_millis(300)).await;
         slow.write_all(late.as_bytes()).await.unwrap();
         let mut answer = String::new();
         slow.read_to_string(&mut answer).await.unwrap();
-        assert!(answer.starts_with("HTTP/1.1 201 ") && answer.contains("connection: close\r\n"), "{answer}");
+        assert!(
+            answer.starts_with("HTTP/1.1 201 ") && answer.contains("connection: close\r\n"),
+            "{answer}"
+        );
         let status = server.ended().await;
         assert!(status.success(), "{status}");
 
         let server = world.serve();
         let ada = world.caller(&server, "ada");
-        eventually("it is listed", async || ada.get("/v1/provider-bundles").await.text.contains("late-")).await;
+        eventually("it is listed", async || {
+            ada.get("/v1/provider-bundles").await.text.contains("late-")
+        })
+        .await;
         server.stop().await;
     }
 }
@@ -77,13 +87,15 @@ async fn a_signal_during_startup_stops_the_server() {
     let world = World::new();
     for pause in [0, 5, 20, 60] {
         let log = std::fs::File::create(world.file("logs/early.text")).unwrap();
-        let mut child = world.serving().stderr(log).stdout(std::process::Stdio::null()).spawn().unwrap();
+        let mut child =
+            world.serving().stderr(log).stdout(std::process::Stdio::null()).spawn().unwrap();
         tokio::time::sleep(Duration::from_millis(pause)).await;
         let id = nix::unistd::Pid::from_raw(i32::try_from(child.id()).unwrap());
         nix::sys::signal::kill(id, Signal::SIGTERM).unwrap();
         let status = wait(&mut child).await;
         // Before the program has installed its signal handlers, the signal kills it.
-        let by_system = std::os::unix::process::ExitStatusExt::signal(&status) == Some(Signal::SIGTERM as i32);
+        let by_system =
+            std::os::unix::process::ExitStatusExt::signal(&status) == Some(Signal::SIGTERM as i32);
         assert!(status.success() || by_system, "{status}");
     }
     world.serve().stop().await;

@@ -13,7 +13,8 @@ pub(crate) struct Tale<V> {
     oscar: V,
     eve: V,
     stranger: V,
-    /// How often a permission was observed before it was granted, or after it should have been removed.
+    /// How often a permission was observed before it was granted, or after it should have been
+    /// removed.
     early: Cell<usize>,
     late: Cell<usize>,
 }
@@ -30,7 +31,8 @@ impl<V: Voice> Tale<V> {
         for slug in ["amber", "birch", "cedar"] {
             bundles.push(self.created(slug).await);
         }
-        let [amber, birch, cedar] = [&bundles[0], &bundles[1], &bundles[2]].map(|bundle| &*bundle.id);
+        let [amber, birch, cedar] =
+            [&bundles[0], &bundles[1], &bundles[2]].map(|bundle| &*bundle.id);
         self.content_becomes_versions(amber, birch).await;
         self.listings_come_in_pages().await;
         let clouds = self.clouds_pin_what_they_want(amber).await;
@@ -66,7 +68,10 @@ impl<V: Voice> Tale<V> {
         assert_eq!((&renamed.display_name, renamed.latest_version), (&name, 1));
         for number in 2..=3 {
             let published = self.zoe.publish(amber, number).await.unwrap();
-            assert_eq!((published.latest_version, published.package), (number as u64, package(number)));
+            assert_eq!(
+                (published.latest_version, published.package),
+                (number as u64, package(number))
+            );
         }
         assert_eq!(self.oscar.publish(amber, 9).await, Err(Refusal::Denied));
         let versions = Listing::Versions(amber);
@@ -76,9 +81,15 @@ impl<V: Voice> Tale<V> {
         let second = self.ada.page(versions, 2, cursor).await.unwrap();
         assert_eq!((second.rows, second.next), (vec!["1".to_owned()], None));
         assert_eq!(self.zoe.page(versions, 2, cursor).await, Err(Refusal::ForeignCursor));
-        assert_eq!(self.ada.page(Listing::Versions(birch), 2, cursor).await, Err(Refusal::InvalidCursor));
+        assert_eq!(
+            self.ada.page(Listing::Versions(birch), 2, cursor).await,
+            Err(Refusal::InvalidCursor)
+        );
         assert_eq!(self.ada.page(Listing::Bundles, 2, cursor).await, Err(Refusal::InvalidCursor));
-        assert_eq!(self.ada.page(versions, 200, cursor).await.map(|page| page.rows), Ok(vec!["1".to_owned()]));
+        assert_eq!(
+            self.ada.page(versions, 200, cursor).await.map(|page| page.rows),
+            Ok(vec!["1".to_owned()])
+        );
     }
 
     async fn listings_come_in_pages(&self) {
@@ -88,10 +99,16 @@ impl<V: Voice> Tale<V> {
             assert_eq!(first.rows, slugs[..2]);
             let second = voice.page(Listing::Bundles, 2, first.next.as_deref()).await.unwrap();
             assert_eq!((&*second.rows, second.next), (&slugs[2..], None));
-            assert_eq!(self.eve.page(Listing::Bundles, 2, first.next.as_deref()).await, Err(Refusal::ForeignCursor));
+            assert_eq!(
+                self.eve.page(Listing::Bundles, 2, first.next.as_deref()).await,
+                Err(Refusal::ForeignCursor)
+            );
         }
         let nothing = self.eve.page(Listing::Bundles, 2, None).await.unwrap();
-        assert!(nothing.rows.is_empty() && nothing.next.is_some(), "a thin page names the next one: {nothing:?}");
+        assert!(
+            nothing.rows.is_empty() && nothing.next.is_some(),
+            "a thin page names the next one: {nothing:?}"
+        );
         let end = self.eve.page(Listing::Bundles, 2, nothing.next.as_deref()).await.unwrap();
         assert_eq!((end.rows.len(), end.next), (0, None));
     }
@@ -101,7 +118,10 @@ impl<V: Voice> Tale<V> {
         assert_eq!(self.eve.create_cloud("xenon", Some(amber)).await, Err(Refusal::Denied));
         let xenon = self.ada.create_cloud("xenon", Some(amber)).await.unwrap();
         assert_eq!(xenon.pin, Some((amber.to_owned(), 3)));
-        assert_eq!(arrived(&self.early, "xenon", async || self.ada.cloud(&xenon.id).await).await, xenon);
+        assert_eq!(
+            arrived(&self.early, "xenon", async || self.ada.cloud(&xenon.id).await).await,
+            xenon
+        );
         assert_eq!(self.zoe.cloud(&xenon.id).await, Err(Refusal::Denied));
         let zinc = self.ada.create_cloud("zinc", Some(amber)).await.unwrap();
         let ytterbium = self.ada.create_cloud("ytterbium", None).await.unwrap();
@@ -112,7 +132,10 @@ impl<V: Voice> Tale<V> {
         for version in [1, 2, 3, 2] {
             let moved = self.ada.pin(&xenon.id, amber, version).await.unwrap();
             let number = usize::try_from(version).unwrap();
-            assert_eq!((moved.pin.clone(), &moved.package), (Some((amber.to_owned(), version)), &package(number)));
+            assert_eq!(
+                (moved.pin.clone(), &moved.package),
+                (Some((amber.to_owned(), version)), &package(number))
+            );
             assert_eq!(self.ada.cloud(&xenon.id).await, Ok(moved));
         }
         assert_eq!(self.ada.pin(&xenon.id, amber, 9).await, Err(Refusal::NoSuchVersion));
@@ -142,7 +165,8 @@ impl<V: Voice> Tale<V> {
         assert_eq!(self.ada.page(roster, 1, None).await, Err(Refusal::Denied));
     }
 
-    /// A deleted object does not exist until its relationships have been deleted, and access is denied from then on.
+    /// A deleted object does not exist until its relationships have been deleted, and access is
+    /// denied from then on.
     async fn gone<T: std::fmt::Debug>(&self, what: &str, read: impl AsyncFn() -> Answered<T>) {
         let is_denied = async || match read().await {
             Err(Refusal::Missing) => {
@@ -157,7 +181,11 @@ impl<V: Voice> Tale<V> {
 }
 
 /// Access to a new object is denied until its relationships have been written.
-async fn arrived<T: std::fmt::Debug>(early: &Cell<usize>, what: &str, read: impl AsyncFn() -> Answered<T>) -> T {
+async fn arrived<T: std::fmt::Debug>(
+    early: &Cell<usize>,
+    what: &str,
+    read: impl AsyncFn() -> Answered<T>,
+) -> T {
     let attempt = async || match read().await {
         Ok(read) => Some(read),
         Err(Refusal::Denied) => {

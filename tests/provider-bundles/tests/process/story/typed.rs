@@ -21,7 +21,13 @@ pub(crate) struct Typed {
 impl Typed {
     pub(crate) fn new(server: &Server, known: Known, token: &str) -> Self {
         known.token(token);
-        Self { portal: Portal::connect(ReqwestTransport::new(format!("http://{}", server.address())), token), known }
+        Self {
+            portal: Portal::connect(
+                ReqwestTransport::new(format!("http://{}", server.address())),
+                token,
+            ),
+            known,
+        }
     }
     fn client(&self) -> &Client {
         self.portal.client()
@@ -43,7 +49,8 @@ impl Voice for Typed {
     }
     async fn bundle(&self, id: &str) -> Answered<Bundle> {
         let request = GetProviderBundleRequest { id: typed(&json!(id)) };
-        let GetProviderBundleResponse::Ok(bundle) = self.client().get_provider_bundle(&request).await?;
+        let GetProviderBundleResponse::Ok(bundle) =
+            self.client().get_provider_bundle(&request).await?;
         Ok(bundle.into())
     }
     async fn rename(&self, id: &str, display_name: &str) -> Answered<Bundle> {
@@ -53,28 +60,33 @@ impl Voice for Typed {
             provider_config_api_version: None,
         };
         let request = PatchProviderBundleRequest { id: typed(&json!(id)), body: body.into() };
-        let PatchProviderBundleResponse::Ok(bundle) = self.client().patch_provider_bundle(&request).await?;
+        let PatchProviderBundleResponse::Ok(bundle) =
+            self.client().patch_provider_bundle(&request).await?;
         Ok(bundle.into())
     }
     async fn publish(&self, id: &str, number: usize) -> Answered<Bundle> {
         let body: ProviderBundlePatchRequest = typed(&content(number));
         let request = PatchProviderBundleRequest { id: typed(&json!(id)), body: body.into() };
-        let PatchProviderBundleResponse::Ok(bundle) = self.client().patch_provider_bundle(&request).await?;
+        let PatchProviderBundleResponse::Ok(bundle) =
+            self.client().patch_provider_bundle(&request).await?;
         Ok(bundle.into())
     }
     async fn delete_bundle(&self, id: &str) -> Answered<()> {
         let request = DeleteProviderBundleRequest { id: typed(&json!(id)) };
-        let DeleteProviderBundleResponse::NoContent = self.client().delete_provider_bundle(&request).await?;
+        let DeleteProviderBundleResponse::NoContent =
+            self.client().delete_provider_bundle(&request).await?;
         Ok(())
     }
     async fn create_cloud(&self, slug: &str, bundle: Option<&str>) -> Answered<Cloud> {
         let body = bundle.map_or_else(|| own(slug), |bundle| attached(slug, bundle));
         let request = CreateCloudRequest { body: typed(&body) };
-        let CreateCloudResponse::Created { location: _, body } = self.client().create_cloud(&request).await?;
+        let CreateCloudResponse::Created { location: _, body } =
+            self.client().create_cloud(&request).await?;
         Ok(body.into())
     }
     async fn cloud(&self, id: &str) -> Answered<Cloud> {
-        let GetCloudResponse::Ok(cloud) = self.client().get_cloud(&GetCloudRequest { id: typed(&json!(id)) }).await?;
+        let GetCloudResponse::Ok(cloud) =
+            self.client().get_cloud(&GetCloudRequest { id: typed(&json!(id)) }).await?;
         Ok(cloud.into())
     }
     async fn pin(&self, id: &str, bundle: &str, version: u64) -> Answered<Cloud> {
@@ -92,7 +104,8 @@ impl Voice for Typed {
     async fn page(&self, listing: Listing<'_>, limit: u32, cursor: Option<&str>) -> Answered<Page> {
         cursor.into_iter().for_each(|cursor| self.known.secret(cursor));
         let limit = Some(limit);
-        /// Requests a page. A macro, because each listing has its own types for requests and cursors.
+        /// Requests a page. A macro, because each listing has its own types for requests and
+        /// cursors.
         macro_rules! page {
             ($request:ident $({ $id:ident })?, $call:ident, $response:ident, $row:expr) => {{
                 let cursor = cursor.map(counterpart::Cursor::from_text);
@@ -104,13 +117,18 @@ impl Voice for Typed {
         }
         match listing {
             Listing::Bundles => {
-                page!(ListProviderBundlesRequest, list_provider_bundles, ListProviderBundlesResponse, |row| row
+                page!(
+                    ListProviderBundlesRequest,
+                    list_provider_bundles,
+                    ListProviderBundlesResponse,
+                    |row| row.slug.as_str().to_owned()
+                )
+            }
+            Listing::Clouds => {
+                page!(ListCloudsRequest, list_clouds, ListCloudsResponse, |row| row
                     .slug
                     .as_str()
                     .to_owned())
-            }
-            Listing::Clouds => {
-                page!(ListCloudsRequest, list_clouds, ListCloudsResponse, |row| row.slug.as_str().to_owned())
             }
             Listing::Versions(id) => page!(
                 ListProviderBundleVersionsRequest { id },
@@ -144,7 +162,8 @@ impl From<CloudResponse> for Cloud {
         let bundle = cloud.provider_bundle_id.map(|id| id.get().to_string());
         Self {
             id: cloud.id.get().to_string(),
-            pin: bundle.zip(cloud.provider_bundle_version.map(|version: VersionNumber| *version.get())),
+            pin: bundle
+                .zip(cloud.provider_bundle_version.map(|version: VersionNumber| *version.get())),
             package: cloud.provider_packages.get()[0].version.as_str().to_owned(),
         }
     }
@@ -187,7 +206,9 @@ impl From<CallError<DeleteProviderBundleError>> for Refusal {
     fn from(error: CallError<DeleteProviderBundleError>) -> Self {
         match error {
             CallError::Problem(DeleteProviderBundleError::PermissionDenied(_)) => Self::Denied,
-            CallError::Problem(DeleteProviderBundleError::ProviderBundleNotFound(_)) => Self::Missing,
+            CallError::Problem(DeleteProviderBundleError::ProviderBundleNotFound(_)) => {
+                Self::Missing
+            }
             CallError::Problem(DeleteProviderBundleError::ProviderBundleReferenced(problem)) => {
                 Self::Referenced(problem.referencing_clouds)
             }

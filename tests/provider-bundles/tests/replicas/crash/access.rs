@@ -11,7 +11,8 @@ pub(super) struct Rules<'a> {
     periods: &'a [Period],
     /// The bundle that is first in every list.
     first_bundle: &'a str,
-    /// When a request for an object first succeeded. Its relationships are written a moment after its creation.
+    /// When a request for an object first succeeded. Its relationships are written a moment after
+    /// its creation.
     in_force: BTreeMap<&'a str, Instant>,
     /// When the request began that deleted an object.
     deleted: BTreeMap<&'a str, Instant>,
@@ -31,7 +32,8 @@ impl<'a> Rules<'a> {
             if exchange.succeeded() {
                 in_force.entry(target).or_insert(exchange.end);
             }
-            if exchange.request.action == Action::Delete && audit.changed_object(exchange).is_some() {
+            if exchange.request.action == Action::Delete && audit.changed_object(exchange).is_some()
+            {
                 deleted.insert(target, exchange.start);
             }
         }
@@ -40,8 +42,12 @@ impl<'a> Rules<'a> {
 
     pub(super) fn assert_kept(&self, exchange: &Exchange) {
         match self.access(exchange) {
-            Some(Access::Revoked) => assert!(!self.has_passed(exchange), "access without a grant: {exchange:?}"),
-            Some(Access::Granted) => assert!(!self.is_wrongly_denied(exchange), "denied despite a grant: {exchange:?}"),
+            Some(Access::Revoked) => {
+                assert!(!self.has_passed(exchange), "access without a grant: {exchange:?}")
+            }
+            Some(Access::Granted) => {
+                assert!(!self.is_wrongly_denied(exchange), "denied despite a grant: {exchange:?}")
+            }
             None => {}
         }
     }
@@ -67,9 +73,13 @@ impl<'a> Rules<'a> {
     /// A 404 or a 409 counts too, since it tells something about the object.
     fn has_passed(&self, exchange: &Exchange) -> bool {
         match exchange.outcome() {
-            Outcome::Success if exchange.request.action == Action::List => !exchange.items().is_empty(),
+            Outcome::Success if exchange.request.action == Action::List => {
+                !exchange.items().is_empty()
+            }
             Outcome::Success | Outcome::Refused => true,
-            Outcome::Denied | Outcome::Failed | Outcome::Lost => self.audit.changed_object(exchange).is_some(),
+            Outcome::Denied | Outcome::Failed | Outcome::Lost => {
+                self.audit.changed_object(exchange).is_some()
+            }
         }
     }
 

@@ -1,7 +1,8 @@
 //! The audit log, compared with the responses.
 //!
-//! A change and its row are one transaction. So the log tells whether a request without a clear response was committed.
-//! If it were wrong about one, the history of the object would not be linearizable.
+//! A change and its row are one transaction. So the log tells whether a request without a clear
+//! response was committed. If it were wrong about one, the history of the object would not be
+//! linearizable.
 
 use std::collections::BTreeMap;
 use std::time::Instant;
@@ -50,7 +51,10 @@ impl AuditLog {
                 Outcome::Refused => self.changed_object(exchange).is_none(),
                 Outcome::Failed | Outcome::Lost => true,
             };
-            assert!(is_right && row.is_none_or(|row| describes(row, exchange)), "{exchange:?} has the row {row:?}");
+            assert!(
+                is_right && row.is_none_or(|row| describes(row, exchange)),
+                "{exchange:?} has the row {row:?}"
+            );
         }
         let requested = exchanges.iter().filter(|exchange| self.rows.contains_key(&exchange.id));
         assert_eq!(requested.count(), self.rows.len(), "some rows belong to no request");
@@ -59,7 +63,11 @@ impl AuditLog {
 
 fn describes(row: &Value, exchange: &Exchange) -> bool {
     let request = &exchange.request;
-    let id = if request.action == Action::Create { exchange.object() } else { request.target.as_deref() };
+    let id = if request.action == Action::Create {
+        exchange.object()
+    } else {
+        request.target.as_deref()
+    };
     row["subject"] == format!("user:{}", request.subject)
         && row["operation"] == request.operation()
         && id.is_none_or(|id| row["object"] == format!("{}:{id}", request.kind.name()))

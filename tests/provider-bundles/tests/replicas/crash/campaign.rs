@@ -32,9 +32,16 @@ impl Campaign {
     pub(super) async fn start(cluster: &Arc<Cluster>, random: &mut Random) -> Self {
         operator::create_group(&cluster.world);
         let first_bundle = create_bundle(cluster, "first").await;
-        let (load, periods, mut tasks) = (Arc::<Load>::default(), Arc::<Mutex<Vec<Period>>>::default(), JoinSet::new());
-        for replica in cluster.replicas().cycle().take(CLIENTS_PER_REPLICA * cluster.replicas().len()) {
-            tasks.spawn(load.clone().run_client(cluster.clone(), replica, Random::new(random.number())));
+        let (load, periods, mut tasks) =
+            (Arc::<Load>::default(), Arc::<Mutex<Vec<Period>>>::default(), JoinSet::new());
+        for replica in
+            cluster.replicas().cycle().take(CLIENTS_PER_REPLICA * cluster.replicas().len())
+        {
+            tasks.spawn(load.clone().run_client(
+                cluster.clone(),
+                replica,
+                Random::new(random.number()),
+            ));
         }
         for grant in operator::GRANTS {
             let (cluster, load, periods) = (cluster.clone(), load.clone(), periods.clone());
@@ -46,8 +53,13 @@ impl Campaign {
     /// Waits until each operation has succeeded, and grants and revocations have decided requests.
     pub(super) async fn await_coverage(&self) {
         let exchanges = || self.cluster.exchanges();
-        eventually("each operation succeeds", async || coverage::has_enough_successes(&exchanges())).await;
-        let has_decisions = async || coverage::has_enough_decisions(&exchanges(), &self.periods.lock().unwrap());
+        eventually(
+            "each operation succeeds",
+            async || coverage::has_enough_successes(&exchanges()),
+        )
+        .await;
+        let has_decisions =
+            async || coverage::has_enough_decisions(&exchanges(), &self.periods.lock().unwrap());
         eventually("decisions follow the commands", has_decisions).await;
     }
 
@@ -56,9 +68,13 @@ impl Campaign {
         std::mem::take(&mut self.tasks).join_all().await;
     }
 
-    /// Asserts that nothing acknowledged is lost, that no caller has gained access, and that the audit chain is sound.
-    /// `may_be_lost` selects the requests that need no response.
-    pub(super) async fn verify(&self, porcupine: &Porcupine, may_be_lost: impl Fn(&Exchange) -> bool) -> AuditLog {
+    /// Asserts that nothing acknowledged is lost, that no caller has gained access, and that the
+    /// audit chain is sound. `may_be_lost` selects the requests that need no response.
+    pub(super) async fn verify(
+        &self,
+        porcupine: &Porcupine,
+        may_be_lost: impl Fn(&Exchange) -> bool,
+    ) -> AuditLog {
         let (cluster, world) = (&*self.cluster, &self.cluster.world);
         eventually("the outbox drains", async || world.done(&["outbox", "list"]).is_empty()).await;
         let audit = AuditLog::read(world);
@@ -71,7 +87,11 @@ impl Campaign {
         coverage::print_counts(&exchanges, &audit, &periods);
         let rules = Rules::new(&exchanges, &audit, &periods, &self.first_bundle);
         for exchange in &exchanges {
-            let is_expected = if exchange.response.is_some() { is_declared(exchange) } else { may_be_lost(exchange) };
+            let is_expected = if exchange.response.is_some() {
+                is_declared(exchange)
+            } else {
+                may_be_lost(exchange)
+            };
             assert!(is_expected, "unexpected response: {exchange:?}");
             rules.assert_kept(exchange);
         }

@@ -31,11 +31,19 @@ impl Cluster {
         let callers = addresses.iter().map(|address| {
             // With the values of the world, each log would be searched for thousands of cursors.
             let caller = Caller::new(address, Known::default());
-            BTreeMap::from(SUBJECTS.map(|subject| (subject, caller.with_token(&world.token(subject)))))
+            BTreeMap::from(
+                SUBJECTS.map(|subject| (subject, caller.with_token(&world.token(subject)))),
+            )
         });
         let callers = callers.collect();
         SUBJECTS.iter().for_each(|subject| world.known().token(&world.token(subject)));
-        Self { world, addresses, callers, requests: AtomicUsize::new(0), exchanges: Mutex::default() }
+        Self {
+            world,
+            addresses,
+            callers,
+            requests: AtomicUsize::new(0),
+            exchanges: Mutex::default(),
+        }
     }
 
     pub(super) fn replicas(&self) -> Range<usize> {
@@ -44,7 +52,9 @@ impl Cluster {
 
     pub(super) fn start(&self, replica: usize) -> Server {
         let mut command = self.world.serving();
-        command.env("COUNTERPART_LISTEN", &self.addresses[replica]).env("PGAPPNAME", format!("replica-{replica}"));
+        command
+            .env("COUNTERPART_LISTEN", &self.addresses[replica])
+            .env("PGAPPNAME", format!("replica-{replica}"));
         command.env("COUNTERPART_DATABASE_CONNECTIONS", CONNECTIONS.to_string());
         if command.get_envs().any(|(name, _)| name == "COUNTERPART_SPICEDB_URL") {
             // A pause of SpiceDB lasts until checks have timed out.
@@ -53,9 +63,12 @@ impl Cluster {
         self.world.start(command)
     }
 
-    /// The sessions that PostgreSQL has for a replica, including those that the replica has abandoned.
+    /// The sessions that PostgreSQL has for a replica, including those that the replica has
+    /// abandoned.
     pub(super) fn sessions(&self, replica: usize) -> usize {
-        let sql = format!("SELECT count(*) FROM pg_stat_activity WHERE application_name = 'replica-{replica}'");
+        let sql = format!(
+            "SELECT count(*) FROM pg_stat_activity WHERE application_name = 'replica-{replica}'"
+        );
         let postgres = self.world.postgres();
         postgres.query(&postgres.url(), &sql).unwrap().parse().unwrap()
     }
@@ -80,7 +93,11 @@ impl Cluster {
     pub(super) async fn send(&self, replica: usize, request: Request) -> Exchange {
         let id = format!("request-{}", self.requests.fetch_add(1, Ordering::Relaxed));
         let (caller, start) = (&self.callers[replica][request.subject], Instant::now());
-        let response = caller.send(request.method(), &request.path(), &id, &request.body).await.ok().map(Into::into);
+        let response = caller
+            .send(request.method(), &request.path(), &id, &request.body)
+            .await
+            .ok()
+            .map(Into::into);
         let mut exchanges = self.exchanges.lock().unwrap();
         let exchange = Exchange { id, replica, request, start, end: Instant::now(), response };
         exchanges.push(exchange.clone());
@@ -88,21 +105,37 @@ impl Cluster {
     }
 
     /// Repeats a request until it has this outcome.
-    pub(super) async fn insist(&self, replica: usize, request: Request, outcome: Outcome) -> Exchange {
-        let attempt = async || Some(self.send(replica, request.clone()).await).filter(|sent| sent.outcome() == outcome);
+    pub(super) async fn insist(
+        &self,
+        replica: usize,
+        request: Request,
+        outcome: Outcome,
+    ) -> Exchange {
+        let attempt = async || {
+            Some(self.send(replica, request.clone()).await).filter(|sent| sent.outcome() == outcome)
+        };
         eventually(&format!("{outcome:?} of {request:?}"), attempt).await
     }
 
     /// Counts among the requests that have ended after a moment.
     pub(super) fn count_since(&self, moment: Instant, counts: impl Fn(&Exchange) -> bool) -> usize {
         let exchanges = self.exchanges.lock().unwrap();
-        exchanges.iter().rev().take_while(|exchange| exchange.end > moment).filter(|exchange| counts(exchange)).count()
+        exchanges
+            .iter()
+            .rev()
+            .take_while(|exchange| exchange.end > moment)
+            .filter(|exchange| counts(exchange))
+            .count()
     }
 
-    /// Treats the requests that have ended after a moment as unanswered, so that only the audit log tells their effect.
+    /// Treats the requests that have ended after a moment as unanswered, so that only the audit log
+    /// tells their effect.
     pub(super) fn forget_responses_since(&self, moment: Instant) {
         let mut exchanges = self.exchanges.lock().unwrap();
-        exchanges.iter_mut().filter(|exchange| exchange.end > moment).for_each(|exchange| exchange.response = None);
+        exchanges
+            .iter_mut()
+            .filter(|exchange| exchange.end > moment)
+            .for_each(|exchange| exchange.response = None);
     }
 
     pub(super) fn exchanges(&self) -> Vec<Exchange> {

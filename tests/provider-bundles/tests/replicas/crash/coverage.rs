@@ -13,15 +13,20 @@ const DECISIONS: usize = 20;
 
 pub(super) fn has_enough_successes(exchanges: &[Exchange]) -> bool {
     let actions = [Action::Create, Action::Patch, Action::Delete, Action::Read, Action::List];
-    let operations = actions.into_iter().flat_map(|action| [(Kind::Bundle, action), (Kind::Cloud, action)]);
+    let operations =
+        actions.into_iter().flat_map(|action| [(Kind::Bundle, action), (Kind::Cloud, action)]);
     operations.chain([(Kind::Bundle, Action::Versions)]).all(|operation| {
-        let is_success = |sent: &&Exchange| (sent.request.kind, sent.request.action) == operation && sent.succeeded();
+        let is_success = |sent: &&Exchange| {
+            (sent.request.kind, sent.request.action) == operation && sent.succeeded()
+        };
         exchanges.iter().filter(is_success).count() >= SUCCESSES
     })
 }
 
 pub(super) fn has_enough_decisions(exchanges: &[Exchange], periods: &[Period]) -> bool {
-    [Access::Revoked, Access::Granted].into_iter().all(|access| decisions(exchanges, periods, access) >= DECISIONS)
+    [Access::Revoked, Access::Granted]
+        .into_iter()
+        .all(|access| decisions(exchanges, periods, access) >= DECISIONS)
 }
 
 pub(super) fn print_counts(exchanges: &[Exchange], audit: &AuditLog, periods: &[Period]) {
@@ -31,14 +36,20 @@ pub(super) fn print_counts(exchanges: &[Exchange], audit: &AuditLog, periods: &[
     let unacknowledged = changes().filter(|sent| !sent.succeeded()).count();
     println!("{} requests: {outcomes:?}", exchanges.len());
     println!("{} changes, {unacknowledged} of them without an acknowledgement", changes().count());
-    let [denials, successes] = [Access::Revoked, Access::Granted].map(|access| decisions(exchanges, periods, access));
-    println!("{} commands, {denials} denials after a revocation, {successes} successes after a grant", periods.len());
+    let [denials, successes] =
+        [Access::Revoked, Access::Granted].map(|access| decisions(exchanges, periods, access));
+    println!(
+        "{} commands, {denials} denials after a revocation, {successes} successes after a grant",
+        periods.len()
+    );
 }
 
 /// The number of requests that a revocation has stopped, or that a grant has let pass.
 fn decisions(exchanges: &[Exchange], periods: &[Period], access: Access) -> usize {
     let outcome = if access == Access::Revoked { Outcome::Denied } else { Outcome::Success };
-    let follows = |sent: &&Exchange| periods.iter().any(|period| period.access == access && period.contains(sent));
+    let follows = |sent: &&Exchange| {
+        periods.iter().any(|period| period.access == access && period.contains(sent))
+    };
     exchanges
         .iter()
         .filter(|sent| sent.request.kind == Kind::Bundle && sent.outcome() == outcome)

@@ -1,4 +1,5 @@
-//! A failover, a paused PgBouncer and a restore, each under load. The servers have to respond to every request.
+//! A failover, a paused PgBouncer and a restore, each under load. The servers have to respond to
+//! every request.
 
 use std::sync::Arc;
 use std::time::{Duration, Instant};
@@ -16,7 +17,8 @@ use super::exchange::{Action, Exchange, Kind, Outcome, Request};
 use super::faults::Injector;
 use super::history::Porcupine;
 
-/// Longer than the 10 seconds after which a server gives up on a statement, and could open another session.
+/// Longer than the 10 seconds after which a server gives up on a statement, and could open another
+/// session.
 const BEYOND_TIMEOUT: Duration = Duration::from_secs(12);
 const LATER_GRANT: &str = "platform:plexsphere#admin@user:eve";
 
@@ -26,8 +28,10 @@ struct Installation {
     replicas: usize,
 }
 
-const WITH_SPICEDB: Installation = Installation { engines: Engines::POSTGRES_AND_SPICEDB, replicas: 2 };
-const WITH_EMBEDDED_CHECKER: Installation = Installation { engines: Engines::POSTGRES, replicas: 1 };
+const WITH_SPICEDB: Installation =
+    Installation { engines: Engines::POSTGRES_AND_SPICEDB, replicas: 2 };
+const WITH_EMBEDDED_CHECKER: Installation =
+    Installation { engines: Engines::POSTGRES, replicas: 1 };
 
 fn installations() -> Vec<Installation> {
     sample_or_all(vec![WITH_SPICEDB], vec![WITH_SPICEDB, WITH_EMBEDDED_CHECKER])
@@ -61,7 +65,12 @@ async fn a_failover_loses_nothing_and_grants_nothing() {
     }
 }
 
-async fn interrupt_standby(cluster: &Cluster, servers: &Injector<'_>, standby: &mut Postgres, outage: Duration) {
+async fn interrupt_standby(
+    cluster: &Cluster,
+    servers: &Injector<'_>,
+    standby: &mut Postgres,
+    outage: Duration,
+) {
     standby.crash();
     let start = Instant::now();
     cluster.await_readiness(503, "synchronous standby").await;
@@ -70,12 +79,19 @@ async fn interrupt_standby(cluster: &Cluster, servers: &Injector<'_>, standby: &
         for replica in cluster.replicas() {
             // The lock of the server has a connection beyond the limit.
             let sessions = cluster.sessions(replica);
-            assert!((1..=CONNECTIONS + 1).contains(&sessions), "replica {replica} has {sessions} sessions");
+            assert!(
+                (1..=CONNECTIONS + 1).contains(&sessions),
+                "replica {replica} has {sessions} sessions"
+            );
         }
     }
     servers.await_failures(start);
     let is_acknowledged = |sent: &Exchange| sent.start > start && sent.succeeded();
-    assert_eq!(cluster.count_since(start, is_acknowledged), 0, "requests succeeded without the standby");
+    assert_eq!(
+        cluster.count_since(start, is_acknowledged),
+        0,
+        "requests succeeded without the standby"
+    );
 
     standby.restart();
     cluster.world.postgres().await_standby();
@@ -101,8 +117,8 @@ async fn await_recovery(cluster: &Cluster, servers: &Injector<'_>) {
 
 #[tokio::test(flavor = "multi_thread")]
 async fn a_grant_that_the_standby_lacks_lets_no_caller_in() {
-    const WAITING: &str =
-        "SELECT count(*) FROM pg_stat_activity WHERE application_name = 'grant' AND wait_event = 'SyncRep'";
+    const WAITING: &str = "SELECT count(*) FROM pg_stat_activity WHERE application_name = 'grant' \
+                           AND wait_event = 'SyncRep'";
     if !slow_tests() {
         return;
     }
@@ -115,14 +131,18 @@ async fn a_grant_that_the_standby_lacks_lets_no_caller_in() {
 
         standby.crash();
         world.write("later.txt", LATER_GRANT);
-        let grant = Program::start(world.command(&["relationships", "touch", "later.txt"]).env("PGAPPNAME", "grant"));
+        let grant = Program::start(
+            world.command(&["relationships", "touch", "later.txt"]).env("PGAPPNAME", "grant"),
+        );
         eventually_blocking("the grant waits for the standby", || cluster.query(WAITING) == "1");
         // Recovery makes a commit visible without waiting for the standby.
         world.postgres().crash();
         drop(grant);
         world.postgres().restart();
         assert_eq!(
-            cluster.query(&format!("SELECT count(*) FROM relationships WHERE relationship = '{LATER_GRANT}'")),
+            cluster.query(&format!(
+                "SELECT count(*) FROM relationships WHERE relationship = '{LATER_GRANT}'"
+            )),
             "1"
         );
         cluster.await_readiness(503, "synchronous standby").await;
@@ -134,7 +154,9 @@ async fn a_grant_that_the_standby_lacks_lets_no_caller_in() {
         std::mem::swap(&mut *world.postgres(), &mut standby);
         cluster.await_readiness(200, "ready").await;
         for replica in cluster.replicas() {
-            cluster.insist(replica, creation_by("eve", &format!("lost-{replica}")), Outcome::Denied).await;
+            cluster
+                .insist(replica, creation_by("eve", &format!("lost-{replica}")), Outcome::Denied)
+                .await;
         }
         assert_eq!(cluster.query("SELECT count(*) FROM bundles"), "0");
         servers.stop().await;
@@ -151,7 +173,8 @@ async fn a_pooler_can_be_paused_for_a_restart() {
         let servers = Injector::start(&cluster);
         let mut campaign = Campaign::start(&cluster, &mut Random::new(seed())).await;
         servers.await_changes(None);
-        // Later pauses outlast the timeout of statements, and the leases of events and of the servers' locks.
+        // Later pauses outlast the timeout of statements, and the leases of events and of the
+        // servers' locks.
         for round in 0..sample_or_all(1, 3) {
             pooler.command("PAUSE");
             cluster.await_readiness(503, "database").await;
@@ -198,7 +221,10 @@ async fn a_restore_keeps_what_preceded_the_dump_and_no_later_grant() {
     cluster.await_readiness(503, "relationships take-over").await;
     for replica in cluster.replicas() {
         for subject in ["ada", "eve"] {
-            assert_eq!(cluster.send(replica, creation_by(subject, "too-early")).await.status(), Some(503));
+            assert_eq!(
+                cluster.send(replica, creation_by(subject, "too-early")).await.status(),
+                Some(503)
+            );
         }
     }
     let differences = take_over(world);
@@ -206,14 +232,21 @@ async fn a_restore_keeps_what_preceded_the_dump_and_no_later_grant() {
     cluster.await_readiness(200, "ready").await;
     for replica in cluster.replicas() {
         cluster.insist(replica, creation_by("eve", "lost"), Outcome::Denied).await;
-        cluster.insist(replica, creation_by("ada", &format!("later-{replica}")), Outcome::Success).await;
+        cluster
+            .insist(replica, creation_by("ada", &format!("later-{replica}")), Outcome::Success)
+            .await;
     }
-    campaign.verify(&porcupine, |exchange| dump_start < exchange.end && exchange.end < restored).await;
+    campaign
+        .verify(&porcupine, |exchange| dump_start < exchange.end && exchange.end < restored)
+        .await;
     servers.stop().await;
 }
 
 fn creation_by(subject: &'static str, slug: &str) -> Request {
-    Request { subject, ..Request::new(Action::Create, Kind::Bundle, None).with_body(bundle(slug, 0)) }
+    Request {
+        subject,
+        ..Request::new(Action::Create, Kind::Bundle, None).with_body(bundle(slug, 0))
+    }
 }
 
 fn restore(world: &World) {
@@ -225,8 +258,10 @@ fn restore(world: &World) {
 
 /// Runs the command with the settings of the servers, and returns its output.
 fn take_over(world: &World) -> String {
-    let (serving, mut command) = (world.serving(), world.bare(&["relationships", "take-over", "--yes"]));
-    let (code, text) = run(command.envs(serving.get_envs().filter_map(|(name, value)| Some((name, value?)))));
+    let (serving, mut command) =
+        (world.serving(), world.bare(&["relationships", "take-over", "--yes"]));
+    let (code, text) =
+        run(command.envs(serving.get_envs().filter_map(|(name, value)| Some((name, value?)))));
     assert_eq!(code, Some(0), "{text}");
     text
 }

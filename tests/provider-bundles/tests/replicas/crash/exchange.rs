@@ -70,7 +70,8 @@ impl Request {
     }
 
     pub(super) fn path(&self) -> String {
-        let collection = if self.kind == Kind::Bundle { "/v1/provider-bundles" } else { "/v1/clouds" };
+        let collection =
+            if self.kind == Kind::Bundle { "/v1/provider-bundles" } else { "/v1/clouds" };
         let id = self.target.as_deref().unwrap_or_default();
         match self.action {
             Action::Create => collection.to_owned(),

@@ -1,4 +1,5 @@
-//! Breaks replicas and engines, and repairs them. Each step lasts until the clients have done a number of requests.
+//! Breaks replicas and engines, and repairs them. Each step lasts until the clients have done a
+//! number of requests.
 
 use std::time::{Duration, Instant};
 
@@ -11,7 +12,8 @@ use super::REPLICAS;
 use super::cluster::Cluster;
 use super::exchange::{Exchange, Outcome};
 
-/// The changes that each replica has to acknowledge after a fault, and the others during the fault of one.
+/// The changes that each replica has to acknowledge after a fault, and the others during the fault
+/// of one.
 const CHANGES: usize = 6;
 /// Longer than the lease of an event, and than the life of an idle transaction.
 const LONG_PAUSE: Duration = Duration::from_secs(17);
@@ -39,7 +41,8 @@ impl Fault {
     }
 }
 
-/// Groups of faults that overlap. An engine comes last and is repaired first, since a replica needs it to start.
+/// Groups of faults that overlap. An engine comes last and is repaired first, since a replica needs
+/// it to start.
 pub(super) fn plan(random: &mut Random) -> Vec<Vec<Fault>> {
     let mut plan = Vec::new();
     for _ in 0..sample_or_all(1, 3) {
@@ -56,7 +59,8 @@ pub(super) fn plan(random: &mut Random) -> Vec<Vec<Fault>> {
     }
     random.shuffle(&mut plan);
     if sample_or_all(true, false) {
-        // The leases of killed replicas then run out during the other faults, and not while the test waits for them.
+        // The leases of killed replicas then run out during the other faults, and not while the
+        // test waits for them.
         plan.sort_by_key(|faults| !matches!(faults[0], Fault::Kill(_)));
     }
     plan
@@ -76,18 +80,24 @@ impl Outage {
     /// Whether the request was running when the fault began, and was affected.
     pub(super) fn interrupted(&self, exchange: &Exchange) -> bool {
         let is_affected = match self.fault {
-            Fault::Kill(replica) => exchange.replica == replica && exchange.outcome() == Outcome::Lost,
+            Fault::Kill(replica) => {
+                exchange.replica == replica && exchange.outcome() == Outcome::Lost
+            }
             Fault::Pause(replica) | Fault::LongPause(replica) => {
                 exchange.replica == replica && exchange.end > self.repair
             }
-            Fault::CrashPostgres | Fault::PauseSpiceDb | Fault::EmptySpiceDb => exchange.outcome() == Outcome::Failed,
+            Fault::CrashPostgres | Fault::PauseSpiceDb | Fault::EmptySpiceDb => {
+                exchange.outcome() == Outcome::Failed
+            }
         };
         exchange.start < self.start && self.start < exchange.end && is_affected
     }
 
     /// Only a replica that is itself killed or paused may leave a request without a response.
     pub(super) fn explains_loss(&self, exchange: &Exchange) -> bool {
-        self.fault.replica() == Some(exchange.replica) && exchange.start < self.end && self.start < exchange.end
+        self.fault.replica() == Some(exchange.replica)
+            && exchange.start < self.end
+            && self.start < exchange.end
     }
 }
 
@@ -101,8 +111,10 @@ impl<'a> Injector<'a> {
     /// Starts all replicas at once.
     pub(super) fn start(cluster: &'a Cluster) -> Self {
         let servers = std::thread::scope(|scope| {
-            let starting: Vec<_> =
-                cluster.replicas().map(|replica| scope.spawn(move || cluster.start(replica))).collect();
+            let starting: Vec<_> = cluster
+                .replicas()
+                .map(|replica| scope.spawn(move || cluster.start(replica)))
+                .collect();
             starting.into_iter().map(|thread| Some(thread.join().unwrap())).collect()
         });
         Self { cluster, servers, outages: Vec::new() }
@@ -114,7 +126,9 @@ impl<'a> Injector<'a> {
             let earlier = self.outages.len();
             self.overlap(faults);
             self.await_changes(None);
-            let has_hit = |outage: &Outage| self.cluster.count_since(outage.start, |sent| outage.interrupted(sent)) > 0;
+            let has_hit = |outage: &Outage| {
+                self.cluster.count_since(outage.start, |sent| outage.interrupted(sent)) > 0
+            };
             if self.outages[earlier..].iter().all(has_hit) {
                 return;
             }
@@ -127,7 +141,10 @@ impl<'a> Injector<'a> {
         let since = Instant::now();
         for replica in self.cluster.replicas().filter(|replica| Some(*replica) != except) {
             let is_change = |sent: &Exchange| {
-                sent.replica == replica && sent.start > since && sent.request.action.is_change() && sent.succeeded()
+                sent.replica == replica
+                    && sent.start > since
+                    && sent.request.action.is_change()
+                    && sent.succeeded()
             };
             let claim = format!("replica {replica} acknowledges changes");
             eventually_blocking(&claim, || self.cluster.count_since(since, is_change) >= CHANGES);
@@ -137,7 +154,9 @@ impl<'a> Injector<'a> {
     pub(super) fn await_failures(&self, since: Instant) {
         let has_failed = |sent: &Exchange| sent.outcome() == Outcome::Failed;
         let enough = self.cluster.replicas().len();
-        eventually_blocking("requests fail", || self.cluster.count_since(since, has_failed) >= enough);
+        eventually_blocking("requests fail", || {
+            self.cluster.count_since(since, has_failed) >= enough
+        });
     }
 
     pub(super) async fn stop(self) {
@@ -168,7 +187,9 @@ impl<'a> Injector<'a> {
         let world = &self.cluster.world;
         match fault {
             Fault::Kill(replica) => self.servers[replica].take().unwrap().kill(),
-            Fault::Pause(replica) | Fault::LongPause(replica) => self.signal(replica, Signal::SIGSTOP),
+            Fault::Pause(replica) | Fault::LongPause(replica) => {
+                self.signal(replica, Signal::SIGSTOP)
+            }
             Fault::CrashPostgres => world.postgres().crash(),
             Fault::PauseSpiceDb => world.spicedb().pause(),
             Fault::EmptySpiceDb => world.spicedb().crash(),
@@ -179,7 +200,9 @@ impl<'a> Injector<'a> {
         let world = &self.cluster.world;
         match fault {
             Fault::Kill(replica) => self.servers[replica] = Some(self.cluster.start(replica)),
-            Fault::Pause(replica) | Fault::LongPause(replica) => self.signal(replica, Signal::SIGCONT),
+            Fault::Pause(replica) | Fault::LongPause(replica) => {
+                self.signal(replica, Signal::SIGCONT)
+            }
             Fault::CrashPostgres => world.postgres().restart(),
             Fault::PauseSpiceDb => world.spicedb().resume(),
             Fault::EmptySpiceDb => world.spicedb().restart(),

@@ -1,4 +1,5 @@
-//! Gives the history of each object to Porcupine. `porcupine/model.go` states what the operations mean.
+//! Gives the history of each object to Porcupine. `porcupine/model.go` states what the operations
+//! mean.
 
 use std::collections::BTreeMap;
 use std::path::{Path, PathBuf};
@@ -31,8 +32,13 @@ impl Histories {
                 Some(_) => audit.read_at,
                 None => continue,
             };
-            let action = if is_missing { "missing".to_owned() } else { format!("{:?}", request.action).to_lowercase() };
-            let versions: Vec<_> = exchange.items().iter().map(|row| properties(request.kind, row)).collect();
+            let action = if is_missing {
+                "missing".to_owned()
+            } else {
+                format!("{:?}", request.action).to_lowercase()
+            };
+            let versions: Vec<_> =
+                exchange.items().iter().map(|row| properties(request.kind, row)).collect();
             histories.entry(id.to_owned()).or_default().push(json!({
                 "request": exchange.id,
                 "action": action,
@@ -69,7 +75,8 @@ impl Porcupine {
         static BUILD: Once = Once::new();
         let mut build = Command::new(component("COUNTERPART_GO")?);
         let program = Path::new(env!("CARGO_TARGET_TMPDIR")).join("porcupine");
-        build.current_dir(counterpart_test_support::root().join("tests/provider-bundles/porcupine"));
+        build
+            .current_dir(counterpart_test_support::root().join("tests/provider-bundles/porcupine"));
         build.args(["build", "-buildvcs=false", "-o"]).arg(&program);
         // Another test may be running the program.
         BUILD.call_once(|| assert!(build.status().unwrap().success()));

@@ -26,8 +26,14 @@ pub(super) struct Load {
 }
 
 impl Load {
-    /// A client stays with its replica. Otherwise all of them would soon wait for one that is paused.
-    pub(super) async fn run_client(self: Arc<Self>, cluster: Arc<Cluster>, replica: usize, mut random: Random) {
+    /// A client stays with its replica. Otherwise all of them would soon wait for one that is
+    /// paused.
+    pub(super) async fn run_client(
+        self: Arc<Self>,
+        cluster: Arc<Cluster>,
+        replica: usize,
+        mut random: Random,
+    ) {
         while !self.has_ended() {
             let exchange = cluster.send(replica, self.draw(&mut random)).await;
             self.update_objects(&exchange);
@@ -53,7 +59,12 @@ impl Load {
         }
         let target = random.pick(&objects).map(String::as_str);
         let request = match random.below(100) {
-            0..2 => return Request { subject: random.one_of(&["eve", "oscar", "ida"]), ..self.create(kind, random) },
+            0..2 => {
+                return Request {
+                    subject: random.one_of(&["eve", "oscar", "ida"]),
+                    ..self.create(kind, random)
+                };
+            }
             _ if target.is_none() => Request::new(Action::List, kind, None),
             2..12 => Request::new(Action::List, kind, None),
             12..18 => Request::new(Action::Delete, kind, target),
@@ -61,7 +72,11 @@ impl Load {
             18..60 => Request::new(Action::Read, kind, target),
             _ => Request::new(Action::Patch, kind, target).with_body(self.patch(kind, random)),
         };
-        let subject = if random.percent(50) { "ada" } else { random.one_of(&["zoe", "zoe", "ida", "oscar", "eve"]) };
+        let subject = if random.percent(50) {
+            "ada"
+        } else {
+            random.one_of(&["zoe", "zoe", "ida", "oscar", "eve"])
+        };
         Request { subject, ..request }
     }
 
@@ -69,16 +84,23 @@ impl Load {
         let number = self.values.fetch_add(1, Ordering::Relaxed);
         let slug = format!("object-{number}");
         match random.pick(&self.bundles.lock().unwrap()).filter(|_| kind == Kind::Cloud) {
-            Some(id) => Request::new(Action::Create, Kind::Cloud, Some(id)).with_body(attached(&slug, id)),
-            None => Request::new(Action::Create, Kind::Bundle, None).with_body(bundle(&slug, number)),
+            Some(id) => {
+                Request::new(Action::Create, Kind::Cloud, Some(id)).with_body(attached(&slug, id))
+            }
+            None => {
+                Request::new(Action::Create, Kind::Bundle, None).with_body(bundle(&slug, number))
+            }
         }
     }
 
-    /// Sets a single property. The service reads the others and writes them back, which is how updates get lost.
+    /// Sets a single property. The service reads the others and writes them back, which is how
+    /// updates get lost.
     fn patch(&self, kind: Kind, random: &mut Random) -> Value {
         let number = self.values.fetch_add(1, Ordering::Relaxed);
         match (kind, random.below(3)) {
-            (Kind::Bundle, 0) => json!({ "provider_packages": content(number)["provider_packages"] }),
+            (Kind::Bundle, 0) => {
+                json!({ "provider_packages": content(number)["provider_packages"] })
+            }
             (Kind::Bundle, 1) => {
                 json!({ "provider_config_api_version": format!("{MARK}.example.org/v{}", number + 2) })
             }
@@ -86,13 +108,16 @@ impl Load {
         }
     }
 
-    /// A bundle whose deletion was refused is replaced too, so that some objects are left to be examined at the end.
+    /// A bundle whose deletion was refused is replaced too, so that some objects are left to be
+    /// examined at the end.
     fn update_objects(&self, exchange: &Exchange) {
         let Request { action, kind, target, .. } = &exchange.request;
         let mut objects = self.objects(*kind).lock().unwrap();
         match action {
             Action::Create => objects.extend(exchange.object().map(str::to_owned)),
-            Action::Delete if exchange.outcome() != Outcome::Denied => objects.retain(|id| Some(id) != target.as_ref()),
+            Action::Delete if exchange.outcome() != Outcome::Denied => {
+                objects.retain(|id| Some(id) != target.as_ref())
+            }
             _ => {}
         }
     }

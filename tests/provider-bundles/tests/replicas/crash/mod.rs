@@ -1,5 +1,6 @@
-//! Clients and an operator use three replicas, while replicas and engines fail. Afterwards everything that they have
-//! seen is compared with the audit log, the relationships, the database, and a model that Porcupine checks.
+//! Clients and an operator use three replicas, while replicas and engines fail. Afterwards
+//! everything that they have seen is compared with the audit log, the relationships, the database,
+//! and a model that Porcupine checks.
 //!
 //! The seed determines the faults and the choices of each client, but not their timing.
 
@@ -52,7 +53,8 @@ async fn faults_lose_nothing_and_grant_nothing() {
     println!("{} faults", injector.outages.len());
     campaign.await_coverage().await;
     campaign.end().await;
-    let may_be_lost = |exchange: &Exchange| injector.outages.iter().any(|outage| outage.explains_loss(exchange));
+    let may_be_lost =
+        |exchange: &Exchange| injector.outages.iter().any(|outage| outage.explains_loss(exchange));
     let audit = campaign.verify(&porcupine, may_be_lost).await;
 
     let uncertain = Histories::new(&without_some_acknowledgements(cluster.exchanges()), &audit);
@@ -66,9 +68,12 @@ async fn faults_lose_nothing_and_grant_nothing() {
     assert!(world.done(&["audit", "verify"]).starts_with("sound: "));
 }
 
-/// A fault rarely falls between a commit and its response, so most campaigns would not try the checker on that case.
+/// A fault rarely falls between a commit and its response, so most campaigns would not try the
+/// checker on that case.
 fn without_some_acknowledgements(mut exchanges: Vec<Exchange>) -> Vec<Exchange> {
-    let changes = exchanges.iter_mut().filter(|exchange| exchange.request.action.is_change() && exchange.succeeded());
+    let changes = exchanges
+        .iter_mut()
+        .filter(|exchange| exchange.request.action.is_change() && exchange.succeeded());
     changes.step_by(20).for_each(|exchange| exchange.response = None);
     exchanges
 }
@@ -81,10 +86,12 @@ async fn create_bundle(cluster: &Cluster, slug: &str) -> String {
     id
 }
 
-/// Undoes an acknowledged patch in the database, and lets another replica patch the bundle. Returns its id.
+/// Undoes an acknowledged patch in the database, and lets another replica patch the bundle. Returns
+/// its id.
 async fn lose_an_update(cluster: &Cluster) -> String {
     let id = create_bundle(cluster, "damaged").await;
-    let patch = |number| Request::new(Action::Patch, Kind::Bundle, Some(&id)).with_body(content(number));
+    let patch =
+        |number| Request::new(Action::Patch, Kind::Bundle, Some(&id)).with_body(content(number));
     cluster.insist(1, patch(1), Outcome::Success).await;
     let undo = format!(
         "DELETE FROM versions WHERE bundle_id = '{id}' AND version > 1; \

@@ -42,25 +42,36 @@ pub(super) struct Period {
 
 impl Period {
     pub(super) fn contains(&self, exchange: &Exchange) -> bool {
-        self.subject == exchange.request.subject && self.start < exchange.start && exchange.end < self.end
+        self.subject == exchange.request.subject
+            && self.start < exchange.start
+            && exchange.end < self.end
     }
 }
 
 pub(super) fn create_group(world: &World) {
     set(
         world,
-        Grant { subject: "auditors", relationship: "platform:plexsphere#auditor@group:auditors#member" },
+        Grant {
+            subject: "auditors",
+            relationship: "platform:plexsphere#auditor@group:auditors#member",
+        },
         "touch",
     );
 }
 
 /// Runs until the load ends.
-pub(super) fn alternate(cluster: &Cluster, load: &Load, grant: Grant, periods: &Mutex<Vec<Period>>) {
+pub(super) fn alternate(
+    cluster: &Cluster,
+    load: &Load,
+    grant: Grant,
+    periods: &Mutex<Vec<Period>>,
+) {
     while !load.has_ended() {
         for (command, access) in [("delete", Access::Revoked), ("touch", Access::Granted)] {
             set(&cluster.world, grant, command);
             let (subject, start) = (grant.subject, Instant::now());
-            let is_later = |exchange: &Exchange| exchange.request.subject == subject && exchange.start > start;
+            let is_later =
+                |exchange: &Exchange| exchange.request.subject == subject && exchange.start > start;
             eventually_blocking("requests end", || {
                 load.has_ended() || cluster.count_since(start, is_later) >= REQUESTS
             });
@@ -73,5 +84,7 @@ pub(super) fn alternate(cluster: &Cluster, load: &Load, grant: Grant, periods: &
 fn set(world: &World, grant: Grant, command: &str) {
     let file = format!("{}.txt", grant.subject);
     world.write(&file, grant.relationship);
-    eventually_blocking("the command succeeds", || world.run(&["relationships", command, &file]).0 == Some(0));
+    eventually_blocking("the command succeeds", || {
+        world.run(&["relationships", command, &file]).0 == Some(0)
+    });
 }

@@ -1,4 +1,5 @@
-//! What is left when the load has ended: exactly the objects of the audit log, each with its relationships.
+//! What is left when the load has ended: exactly the objects of the audit log, each with its
+//! relationships.
 
 use std::collections::{BTreeMap, BTreeSet};
 
@@ -33,30 +34,50 @@ impl Survivors {
     pub(super) async fn assert_stored(&self, cluster: &Cluster) {
         let world = &cluster.world;
         let ids = cluster.query("SELECT id FROM bundles UNION SELECT id FROM clouds");
-        assert_eq!(ids.lines().collect::<BTreeSet<_>>(), self.live.keys().map(String::as_str).collect());
+        assert_eq!(
+            ids.lines().collect::<BTreeSet<_>>(),
+            self.live.keys().map(String::as_str).collect()
+        );
 
-        // A replica that wakes up late may write the relationships of a deleted object, until the next cleanup.
+        // A replica that wakes up late may write the relationships of a deleted object, until the
+        // next cleanup.
         let stored = eventually("deleted objects have no relationships", async || {
             let export = world.done(&["relationships", "export"]);
             (!self.deleted.keys().any(|id| export.contains(id))).then_some(export)
         });
         let stored = stored.await;
-        let is_of_object = |line: &&str| line.starts_with("cloud:") || line.starts_with("provider_bundle:");
-        let stored: BTreeSet<_> = stored.lines().map(str::trim).filter(is_of_object).map(str::to_owned).collect();
-        assert_eq!(stored, self.live.iter().flat_map(|(id, kind)| relationships(*kind, id)).collect());
+        let is_of_object =
+            |line: &&str| line.starts_with("cloud:") || line.starts_with("provider_bundle:");
+        let stored: BTreeSet<_> =
+            stored.lines().map(str::trim).filter(is_of_object).map(str::to_owned).collect();
+        assert_eq!(
+            stored,
+            self.live.iter().flat_map(|(id, kind)| relationships(*kind, id)).collect()
+        );
     }
 
-    /// These reads end the histories, so that the last change of an object cannot be lost unnoticed.
+    /// These reads end the histories, so that the last change of an object cannot be lost
+    /// unnoticed.
     pub(super) async fn read_all(&self, cluster: &Cluster) {
         for (replica, (id, kind)) in cluster.replicas().cycle().zip(&self.live) {
-            cluster.insist(replica, Request::new(Action::Read, *kind, Some(id)), Outcome::Success).await;
+            cluster
+                .insist(replica, Request::new(Action::Read, *kind, Some(id)), Outcome::Success)
+                .await;
             if *kind == Kind::Bundle {
-                cluster.insist(replica, Request::new(Action::Versions, *kind, Some(id)), Outcome::Success).await;
+                cluster
+                    .insist(
+                        replica,
+                        Request::new(Action::Versions, *kind, Some(id)),
+                        Outcome::Success,
+                    )
+                    .await;
             }
         }
         // If SpiceDB still had a relationship, the response would be 404.
         for (replica, (id, kind)) in cluster.replicas().cycle().zip(&self.deleted) {
-            cluster.insist(replica, Request::new(Action::Read, *kind, Some(id)), Outcome::Denied).await;
+            cluster
+                .insist(replica, Request::new(Action::Read, *kind, Some(id)), Outcome::Denied)
+                .await;
         }
     }
 }

@@ -1,4 +1,5 @@
-//! A database and a SpiceDB that differ: after a restore of either, a failover, or a start from a copy.
+//! A database and a SpiceDB that differ: after a restore of either, a failover, or a start from a
+//! copy.
 
 use std::sync::atomic::Ordering;
 
@@ -39,7 +40,11 @@ fn stored(object: &str, name: &str, subject: &str) -> Question {
 /// Leaves SpiceDB with this marker in place of the recorded one.
 async fn set_marker(world: &mut World, marker: &str) {
     world.server.clear(&["counterpart_copy"]).await;
-    let marker = stored("counterpart_copy:relationships", "last_write", &format!("counterpart_copy:{marker}"));
+    let marker = stored(
+        "counterpart_copy:relationships",
+        "last_write",
+        &format!("counterpart_copy:{marker}"),
+    );
     world.server.touch(&[marker]).await.unwrap();
 }
 
@@ -58,7 +63,10 @@ async fn a_database_that_lacks_a_single_grant_waits_for_a_take_over() {
     assert!(replica.touch(parsed([viewer(2)])).await.is_err());
     let comparison = replica.compare().await.unwrap();
     assert!(comparison.is_behind);
-    assert_eq!((comparison.only_in_spicedb, comparison.only_in_database), (vec![viewer(1)], vec![viewer(2)]));
+    assert_eq!(
+        (comparison.only_in_spicedb, comparison.only_in_database),
+        (vec![viewer(1)], vec![viewer(2)])
+    );
     assert!(!is_stored(&mut world.server, 2).await && observes(&original, 1).await);
 
     take_over(&world.options(), &restored, &replica.compare().await.unwrap()).await.unwrap();
@@ -87,7 +95,8 @@ async fn a_grant_in_a_copy_is_never_in_force_for_the_original() {
     let Some(world) = World::start().await else { return };
     let original = world.replica().await;
     // Without a token, checks see the grant at once.
-    let progress = CopyProgress { token: String::new(), ..world.store.log_state().await.unwrap().copy };
+    let progress =
+        CopyProgress { token: String::new(), ..world.store.log_state().await.unwrap().copy };
     world.store.record_copy(&progress.marker, &progress).await.unwrap();
     let copy = world.connect(backup(&world, "copy.db").await).await.unwrap();
     copy.touch(parsed([viewer(1)])).await.unwrap();
@@ -113,7 +122,8 @@ async fn a_standby_with_only_the_announcement_goes_on() {
     assert!(is_stored(&mut world.server, 1).await);
     let standby = backup(&world, "standby.db").await;
 
-    // The standby is gone. The next grant is visible on the primary, but no later commit is acknowledged.
+    // The standby is gone. The next grant is visible on the primary, but no later commit is
+    // acknowledged.
     log.control.fail_from.store(0, Ordering::SeqCst);
     log.control.fail_announcements.store(true, Ordering::SeqCst);
     world.store.grant(vec![viewer(2)]).await.unwrap();
@@ -152,15 +162,23 @@ async fn what_a_release_left_serves_and_its_lost_grants_can_be_deleted() {
     let recorded = world.store.log_state().await.unwrap().copy;
     let marker = "0123456789abcdef-fedcba9876543210";
     set_marker(&mut world, marker).await;
-    let released = CopyProgress { position: recorded.position, marker: marker.to_owned(), token: String::new() };
+    let released = CopyProgress {
+        position: recorded.position,
+        marker: marker.to_owned(),
+        token: String::new(),
+    };
     assert!(world.store.record_copy(&recorded.marker, &released).await.unwrap());
     let replica = world.replica().await;
     assert!(observes(&replica, 0).await);
 
-    let shared = format!("{}\ndefinition order {{ relation buyer: user; }}", world.server.read_schema().await);
+    let shared = format!(
+        "{}\ndefinition order {{ relation buyer: user; }}",
+        world.server.read_schema().await
+    );
     world.server.schema(&shared).await.unwrap();
     // More than one read or write of SpiceDB takes.
-    let mut lost: Vec<_> = (1..=1001).map(|id| stored(&format!("cloud:{id}"), "viewer", "group:a#member")).collect();
+    let mut lost: Vec<_> =
+        (1..=1001).map(|id| stored(&format!("cloud:{id}"), "viewer", "group:a#member")).collect();
     let order = stored("order:1", "buyer", "user:ada");
     lost.extend([stored("group:a", "member", "user:ada"), order.clone()]);
     world.server.touch(&lost).await.unwrap();
@@ -181,9 +199,15 @@ async fn the_spicedb_of_another_installation_is_not_taken_over() {
     let options = world.options().installation("other");
     let other = SpiceDb::new(&options, store.clone(), schema()).unwrap();
     let agreed = other.compare().await.unwrap();
-    let owner = SpiceDb::connect(&world.options().installation("owner"), world.store.clone(), schema()).await.unwrap();
+    let owner =
+        SpiceDb::connect(&world.options().installation("owner"), world.store.clone(), schema())
+            .await
+            .unwrap();
     owner.touch(parsed([viewer(1)])).await.unwrap();
-    for error in [other.compare().await.unwrap_err(), take_over(&options, &store, &agreed).await.unwrap_err()] {
+    for error in [
+        other.compare().await.unwrap_err(),
+        take_over(&options, &store, &agreed).await.unwrap_err(),
+    ] {
         assert!(error.to_string().contains("of another database"), "{error}");
     }
     assert!(is_stored(&mut world.server, 1).await);

@@ -13,8 +13,11 @@ use tokio::task::JoinSet;
 
 use super::{World, ada, cloud, observes, parsed, schema, viewer};
 
-const CYCLE: [&str; 3] =
-    ["cloud:deep#viewer@group:a#member", "group:a#member@group:b#member", "group:b#member@group:a#member"];
+const CYCLE: [&str; 3] = [
+    "cloud:deep#viewer@group:a#member",
+    "group:a#member@group:b#member",
+    "group:b#member@group:a#member",
+];
 
 #[tokio::test]
 async fn more_checks_than_a_request_allows_keep_their_order() {
@@ -24,7 +27,10 @@ async fn more_checks_than_a_request_allows_keep_their_order() {
     replica.touch(parsed(held.map(viewer))).await.unwrap();
     let clouds: Vec<_> = (0..=10_000).map(cloud).collect();
     let decisions = replica.check_bulk(&ada(), &clouds, "observe").await.unwrap();
-    assert_eq!((0..clouds.len()).filter(|id| decisions[*id] == Decision::Held).collect::<Vec<_>>(), held);
+    assert_eq!(
+        (0..clouds.len()).filter(|id| decisions[*id] == Decision::Held).collect::<Vec<_>>(),
+        held
+    );
     assert_eq!(replica.check_bulk(&ada(), &[], "observe").await, Ok(Vec::new()));
     assert!(matches!(replica.check(&ada(), &cloud(0), "fly").await, Err(CheckError::Invalid(_))));
 }
@@ -51,7 +57,8 @@ async fn a_refused_token_is_dropped() {
     replica.touch(parsed([viewer(1)])).await.unwrap();
     // A malformed token, one with a snapshot of PostgreSQL, and a revision of the year 2255.
     for token in ["no token", "GgYKBENBaz0=", "GhUKEzkwMDAwMDAwMDAwMDAwMDAwMDA="] {
-        let copy = CopyProgress { token: token.to_owned(), ..world.store.log_state().await.unwrap().copy };
+        let copy =
+            CopyProgress { token: token.to_owned(), ..world.store.log_state().await.unwrap().copy };
         assert!(world.store.record_copy(&copy.marker, &copy).await.unwrap());
         assert!(observes(&replica, 1).await && !observes(&replica, 2).await, "{token}");
         assert_eq!(world.store.log_state().await.unwrap().copy.token, "", "{token}");
@@ -63,7 +70,8 @@ async fn a_cycle_is_too_deep_and_hides_no_neighbour() {
     let Some(world) = World::start().await else { return };
     let replica = world.replica().await;
     replica.touch(parsed(CYCLE.into_iter().chain([&*viewer("own")]))).await.unwrap();
-    let decisions = replica.check_bulk(&ada(), &["own", "deep", "other"].map(cloud), "observe").await;
+    let decisions =
+        replica.check_bulk(&ada(), &["own", "deep", "other"].map(cloud), "observe").await;
     assert_eq!(decisions, Ok(vec![Decision::Held, Decision::TooDeep, Decision::NotHeld]));
 }
 
@@ -80,7 +88,10 @@ async fn concurrent_checks_of_a_cycle_end_without_a_grant() {
         checks.spawn(async move { replica.check(&ada(), &cloud("deep"), "observe").await });
     }
     for decision in checks.join_all().await {
-        assert!(matches!(decision, Ok(Decision::TooDeep) | Err(CheckError::Unavailable(_))), "{decision:?}");
+        assert!(
+            matches!(decision, Ok(Decision::TooDeep) | Err(CheckError::Unavailable(_))),
+            "{decision:?}"
+        );
     }
     assert!(observes(&patient, "own").await);
 }
@@ -88,8 +99,10 @@ async fn concurrent_checks_of_a_cycle_end_without_a_grant() {
 #[tokio::test(flavor = "multi_thread")]
 async fn connections_that_spicedb_retires_fail_no_call() {
     let Some(program) = component("COUNTERPART_SPICEDB") else { return };
-    let world =
-        World::on(Server::connect(spicedb::SpiceDb::start(&program, &["--grpc-max-conn-age=200ms"])).await).await;
+    let world = World::on(
+        Server::connect(spicedb::SpiceDb::start(&program, &["--grpc-max-conn-age=200ms"])).await,
+    )
+    .await;
     let mut callers = JoinSet::new();
     for (id, replica) in std::iter::repeat_n(world.replica().await, 16).enumerate() {
         callers.spawn(async move {

@@ -19,7 +19,11 @@ use super::{World, ada, cloud, observes, parsed, schema, viewer};
 
 /// Asks SpiceDB itself for its newest state.
 pub(super) async fn is_stored(server: &mut Server, id: usize) -> bool {
-    let question = Question { object: cloud(id).to_string(), name: "viewer".to_owned(), subject: ada().to_string() };
+    let question = Question {
+        object: cloud(id).to_string(),
+        name: "viewer".to_owned(),
+        subject: ada().to_string(),
+    };
     server.ask(&question).await == Answer::Yes
 }
 
@@ -32,7 +36,10 @@ async fn writes_and_deletions_beyond_the_limit_of_a_request_are_complete() {
     assert!(observes(&replica, "big").await);
     replica.delete_object(&cloud("big")).await.unwrap();
     for user in ["user:0", "user:999", "user:1499", "user:ada"] {
-        assert_eq!(replica.check(&user.parse().unwrap(), &cloud("big"), "observe").await, Ok(Decision::NotHeld));
+        assert_eq!(
+            replica.check(&user.parse().unwrap(), &cloud("big"), "observe").await,
+            Ok(Decision::NotHeld)
+        );
     }
 }
 
@@ -57,8 +64,15 @@ async fn an_interrupted_move_continues_without_what_was_revoked() {
     world.store.revoke(vec![viewer(0)]).await.unwrap();
     let log = SlowLog::new(&world.store);
     let replica = world.connect(log.clone()).await.unwrap();
-    assert_eq!(log.control.changes_read.load(Ordering::SeqCst), 2500 - 998 + 1, "only the first batch was recorded");
-    let decisions = replica.check_bulk(&ada(), &(0..2500).map(cloud).collect::<Vec<_>>(), "observe").await.unwrap();
+    assert_eq!(
+        log.control.changes_read.load(Ordering::SeqCst),
+        2500 - 998 + 1,
+        "only the first batch was recorded"
+    );
+    let decisions = replica
+        .check_bulk(&ada(), &(0..2500).map(cloud).collect::<Vec<_>>(), "observe")
+        .await
+        .unwrap();
     assert_eq!((0..2500).filter(|id| decisions[*id] != Decision::Held).collect::<Vec<_>>(), [0, 1]);
 }
 
@@ -110,10 +124,13 @@ async fn a_check_that_reaches_an_emptied_spicedb_is_not_denied() {
     assert!(observes(&replica, "kept").await);
 }
 
-/// The datastore in memory runs one write at a time, so only a real one shows that conditions and retries hold.
+/// The datastore in memory runs one write at a time, so only a real one shows that conditions and
+/// retries hold.
 #[tokio::test(flavor = "multi_thread")]
 async fn replicas_write_at_once_to_a_spicedb_on_postgres() {
-    let (Some(program), Some(postgres)) = (component("COUNTERPART_SPICEDB"), Postgres::start_with_tls()) else {
+    let (Some(program), Some(postgres)) =
+        (component("COUNTERPART_SPICEDB"), Postgres::start_with_tls())
+    else {
         return;
     };
     for sql in ["CREATE USER spicedb PASSWORD 'spicedb'", "CREATE DATABASE spicedb OWNER spicedb"] {
@@ -121,7 +138,9 @@ async fn replicas_write_at_once_to_a_spicedb_on_postgres() {
     }
     let url = postgres.tls_url_for("spicedb", "spicedb", "spicedb");
     let few = ["--datastore-conn-pool-read-min-open=1", "--datastore-conn-pool-write-min-open=1"];
-    let mut world = World::on(Server::connect(spicedb::SpiceDb::start_on_postgres(&program, &url, &few)).await).await;
+    let mut world =
+        World::on(Server::connect(spicedb::SpiceDb::start_on_postgres(&program, &url, &few)).await)
+            .await;
 
     let mut replicas = JoinSet::new();
     for first in [0, 10, 20, 30] {
@@ -141,6 +160,10 @@ async fn replicas_write_at_once_to_a_spicedb_on_postgres() {
     replicas.join_all().await;
     let embedded = LiveGraph::load(world.store.clone(), schema()).await.unwrap();
     for id in 0..40 {
-        assert_eq!([is_stored(&mut world.server, id).await, observes(&embedded, id).await], [id % 2 == 0; 2], "{id}");
+        assert_eq!(
+            [is_stored(&mut world.server, id).await, observes(&embedded, id).await],
+            [id % 2 == 0; 2],
+            "{id}"
+        );
     }
 }

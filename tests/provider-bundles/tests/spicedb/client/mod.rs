@@ -35,11 +35,17 @@ impl World {
     async fn on(server: Server) -> Self {
         let folder = tempfile::tempdir().unwrap();
         std::fs::write(folder.path().join("token"), KEY).unwrap();
-        Self { server, store: Sqlite::open(folder.path().join("bundles.db")).await.unwrap(), folder }
+        Self {
+            server,
+            store: Sqlite::open(folder.path().join("bundles.db")).await.unwrap(),
+            folder,
+        }
     }
 
     fn options(&self) -> Options {
-        Options::new(&self.server.url(), self.folder.path().join("token")).unwrap().timeout(PATIENCE)
+        Options::new(&self.server.url(), self.folder.path().join("token"))
+            .unwrap()
+            .timeout(PATIENCE)
     }
 
     async fn connect<R: RelationshipLog>(&self, log: R) -> Result<SpiceDb<R>, Error> {
@@ -55,8 +61,14 @@ impl World {
 #[tokio::test]
 async fn tls_to_a_server_without_it_names_the_other_scheme() {
     let Some(world) = World::start().await else { return };
-    let options = Options::new(&world.server.url().replace("http:", "https:"), world.folder.path().join("token"));
-    let error = SpiceDb::connect(&options.unwrap().timeout(PATIENCE), world.store.clone(), schema()).await.unwrap_err();
+    let options = Options::new(
+        &world.server.url().replace("http:", "https:"),
+        world.folder.path().join("token"),
+    );
+    let error =
+        SpiceDb::connect(&options.unwrap().timeout(PATIENCE), world.store.clone(), schema())
+            .await
+            .unwrap_err();
     assert!(error.to_string().ends_with("begins with `http://`"), "{error}");
 }
 

@@ -20,7 +20,11 @@ definition shop/order {
 async fn definitions_of_other_applications_are_left_alone() {
     let Some(mut world) = World::start().await else { return };
     world.server.schema(FOREIGN).await.unwrap();
-    let order = Question { object: "shop/order:1".into(), name: "buyer".into(), subject: "user:ada".into() };
+    let order = Question {
+        object: "shop/order:1".into(),
+        name: "buyer".into(),
+        subject: "user:ada".into(),
+    };
     world.server.touch(std::slice::from_ref(&order)).await.unwrap();
     let before = world.server.read_schema().await;
 
@@ -34,10 +38,18 @@ async fn definitions_of_other_applications_are_left_alone() {
 #[tokio::test]
 async fn a_schema_is_compared_by_its_meaning() {
     let Some(mut world) = World::start().await else { return };
-    world.server.schema(&SCHEMA.replace("read = admin + auditor\n", "read = auditor + admin\n")).await.unwrap();
+    world
+        .server
+        .schema(&SCHEMA.replace("read = admin + auditor\n", "read = auditor + admin\n"))
+        .await
+        .unwrap();
     world.replica().await;
 
-    let wider = world.server.read_schema().await.replace("manage = cloud_admin", "manage = cloud_admin + viewer");
+    let wider = world
+        .server
+        .read_schema()
+        .await
+        .replace("manage = cloud_admin", "manage = cloud_admin + viewer");
     world.server.schema(&wider).await.unwrap();
     let refusal = world.connect(world.store.clone()).await.unwrap_err().to_string();
     assert!(refusal.contains("`cloud` has another definition"), "{refusal}");

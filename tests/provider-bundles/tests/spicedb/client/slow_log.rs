@@ -50,8 +50,14 @@ impl RelationshipLog for SlowLog {
         self.control.stall_if(&self.control.stall).await;
         Ok(changes)
     }
-    async fn record_copy(&self, expected: &str, progress: &CopyProgress) -> Result<bool, StoreError> {
-        if (1..=usize::try_from(progress.position).unwrap()).contains(&self.control.fail_from.load(Ordering::SeqCst)) {
+    async fn record_copy(
+        &self,
+        expected: &str,
+        progress: &CopyProgress,
+    ) -> Result<bool, StoreError> {
+        if (1..=usize::try_from(progress.position).unwrap())
+            .contains(&self.control.fail_from.load(Ordering::SeqCst))
+        {
             return Err(StoreError::Unavailable("as the test wants".to_owned()));
         }
         self.store.record_copy(expected, progress).await

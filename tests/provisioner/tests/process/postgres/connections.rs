@@ -34,13 +34,21 @@ fn tls_is_used_and_verified_as_the_url_says() {
     scene.sql(&end);
     assert_eq!(scene.inspect("shop-db"), "absent");
 
-    scene.serve(&format!("{url}?sslmode=verify-ca&sslrootcert={}", scene.postgres.authority().display()), &[]);
+    scene.serve(
+        &format!("{url}?sslmode=verify-ca&sslrootcert={}", scene.postgres.authority().display()),
+        &[],
+    );
     assert_eq!(readiness(&scene), 200);
     scene.world.write("other.pem", &Identity::generate().authority.pem());
     scene.serve(&format!("{url}?sslmode=require&sslrootcert=other.pem"), &[]);
     assert_eq!(readiness(&scene), 503);
     let (state, log) = (scene.inspect("shop-db"), scene.world.read("serve.log"));
-    assert!(state.starts_with("unknown: ") && state.contains("certificate") && log.contains("certificate"), "{state}");
+    assert!(
+        state.starts_with("unknown: ")
+            && state.contains("certificate")
+            && log.contains("certificate"),
+        "{state}"
+    );
     assert!(!state.contains(PASSWORD) && !log.contains(PASSWORD));
 }
 
@@ -48,7 +56,8 @@ fn tls_is_used_and_verified_as_the_url_says() {
 fn everything_works_through_a_pooler_of_transactions() {
     let Some(program) = component("COUNTERPART_PGBOUNCER") else { return };
     let Some(mut scene) = Scene::start() else { return };
-    let (server, address, finder) = (scene.postgres.address(), reserve_address(), scene.role("finder"));
+    let (server, address, finder) =
+        (scene.postgres.address(), reserve_address(), scene.role("finder"));
     scene.sql(&format!("ALTER ROLE {finder} SUPERUSER"));
     let folder = tempfile::tempdir().unwrap();
     std::fs::set_permissions(&folder, PermissionsExt::from_mode(0o755)).unwrap();
@@ -68,7 +77,11 @@ fn everything_works_through_a_pooler_of_transactions() {
     let mut command = Command::new(program);
     // It refuses to run as root.
     let is_root = folder.path().metadata().unwrap().uid() == 0;
-    command.args(is_root.then_some("--user=nobody")).arg("pgbouncer.ini").current_dir(&folder).stderr(Stdio::null());
+    command
+        .args(is_root.then_some("--user=nobody"))
+        .arg("pgbouncer.ini")
+        .current_dir(&folder)
+        .stderr(Stdio::null());
     let _pooler = Program::start(&mut command);
 
     scene.serve(&format!("postgres://{administrator}:{PASSWORD}@{address}"), &[]);
@@ -84,8 +97,13 @@ fn everything_works_through_a_pooler_of_transactions() {
     scene.assert_usable(&name);
 
     // The pooler keeps the session in which it has looked up the password.
-    assert_contains(&scene.remove("shop-db").unwrap_err(), &format!("the superuser {finder} is connected"));
-    scene.sql(&format!("ALTER ROLE {finder} NOSUPERUSER; GRANT pg_signal_backend TO {administrator}"));
+    assert_contains(
+        &scene.remove("shop-db").unwrap_err(),
+        &format!("the superuser {finder} is connected"),
+    );
+    scene.sql(&format!(
+        "ALTER ROLE {finder} NOSUPERUSER; GRANT pg_signal_backend TO {administrator}"
+    ));
     scene.remove("shop-db").unwrap();
     assert_eq!(scene.parts(&name), "");
 }

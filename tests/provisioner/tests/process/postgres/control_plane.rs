@@ -30,7 +30,10 @@ const CATALOGUE: &str = "types:
 fn declare(scene: &Scene, id: &str, version: &str, limit: &str) {
     scene.world.write("catalogue.yaml", &CATALOGUE.replace("ADDRESS", &scene.address()));
     let application = APPLICATION.replace("APPLICATION", &scene.application).replace("shop-db", id);
-    scene.world.write("application.yaml", &application.replace("VERSION", version).replace("LIMIT", limit));
+    scene.world.write(
+        "application.yaml",
+        &application.replace("VERSION", version).replace("LIMIT", limit),
+    );
 }
 
 #[test]
@@ -41,8 +44,14 @@ fn a_database_is_created_changed_repaired_and_removed() {
     assert_eq!(world.json(&["apply"])["outcomes"][0]["result"], json!({"outcome": "succeeded"}));
     let status = world.json(&["status"]);
     let name = status[0]["outputs"]["database"].as_str().unwrap();
-    assert!(status[0]["outputs"]["password"].as_str().unwrap().starts_with("https://vault.example.com/"));
-    let limit = || scene.sql(&format!("SELECT datconnlimit FROM pg_database WHERE datname = '{name}'"));
+    assert!(
+        status[0]["outputs"]["password"]
+            .as_str()
+            .unwrap()
+            .starts_with("https://vault.example.com/")
+    );
+    let limit =
+        || scene.sql(&format!("SELECT datconnlimit FROM pg_database WHERE datname = '{name}'"));
     assert_eq!(limit(), "10");
     let password = world.read(&password_file(name));
     assert!(scene.psql(&scene.postgres.tls_url_for(name, "wrong", name), "SELECT 1").is_err());
@@ -52,13 +61,17 @@ fn a_database_is_created_changed_repaired_and_removed() {
     assert_eq!(world.run(&["apply"]).0, 0);
     assert_eq!(limit(), "20");
 
-    for (sql, expected) in
-        [("DATABASE NAME CONNECTION LIMIT 3", "connection-limit"), ("ROLE NAME NOLOGIN", "may not log in")]
-    {
+    for (sql, expected) in [
+        ("DATABASE NAME CONNECTION LIMIT 3", "connection-limit"),
+        ("ROLE NAME NOLOGIN", "may not log in"),
+    ] {
         scene.sql(&format!("ALTER {}", sql.replace("NAME", name)));
         assert_contains(&world.run(&["drift"]).1, expected);
         assert_eq!(world.run(&["apply"]).0, 0);
-        assert_eq!((limit(), scene.as_application(name, "SELECT 1")), ("20".to_owned(), Ok("1".to_owned())));
+        assert_eq!(
+            (limit(), scene.as_application(name, "SELECT 1")),
+            ("20".to_owned(), Ok("1".to_owned()))
+        );
     }
 
     scene.sql(&format!("DROP DATABASE {name} WITH (FORCE)"));
@@ -66,14 +79,25 @@ fn a_database_is_created_changed_repaired_and_removed() {
     assert_eq!(world.run(&["apply", "--yes"]).0, 0);
     assert_eq!(scene.as_application(name, "SELECT current_user").as_deref(), Ok(name));
 
-    world.write("application.yaml", &format!("id: {}\nenvironments: [test]\nresources: []\n", scene.application));
+    world.write(
+        "application.yaml",
+        &format!("id: {}\nenvironments: [test]\nresources: []\n", scene.application),
+    );
     assert_contains(&world.run(&["plan"]).1, "all its data are deleted");
     let (code, _, errors) = world.run(&["apply"]);
-    assert!(code == 2 && errors.contains("`--yes`"), "without a terminal, nothing is removed unasked: {errors}");
+    assert!(
+        code == 2 && errors.contains("`--yes`"),
+        "without a terminal, nothing is removed unasked: {errors}"
+    );
     assert_eq!(limit(), "20");
     assert_eq!(world.run(&["apply", "--yes"]).0, 0);
     assert_eq!(scene.parts(name), "");
-    for text in [status.to_string(), world.run(&["history"]).1, world.read("serve.log"), scene.postgres.log()] {
+    for text in [
+        status.to_string(),
+        world.run(&["history"]).1,
+        world.read("serve.log"),
+        scene.postgres.log(),
+    ] {
         assert!(!text.contains(&password), "{text}");
     }
 }
@@ -84,7 +108,8 @@ fn a_protected_database_is_updated_without_a_flag_but_not_made_anew() {
     let world = &scene.world;
     for limit in ["10", "20"] {
         declare(&scene, "shop-db", &scene.version, limit);
-        let application = world.read("application.yaml").replace("settings:", "protected: true, settings:");
+        let application =
+            world.read("application.yaml").replace("settings:", "protected: true, settings:");
         world.write("application.yaml", &format!("{application}unknown-effects: stop\n"));
         assert_eq!(world.json(&["apply"])["changes"][0]["effect"], "keep-data");
     }
@@ -93,7 +118,10 @@ fn a_protected_database_is_updated_without_a_flag_but_not_made_anew() {
     scene.sql(&format!("ALTER DATABASE {name} RENAME TO {name}_old"));
     let (code, output, _) = world.run(&["apply", "--yes"]);
     assert!(code == 1 && output.contains("`--allow-missing`"), "{output}");
-    assert_eq!(scene.sql(&format!("SELECT count(*) FROM pg_database WHERE datname = '{name}'")), "0");
+    assert_eq!(
+        scene.sql(&format!("SELECT count(*) FROM pg_database WHERE datname = '{name}'")),
+        "0"
+    );
 }
 
 #[test]
@@ -139,8 +167,15 @@ fn databases_pass_the_kit() {
     });
     scene.world.write("fixture.yaml", &fixture.to_string());
     // All rules need more than a hundred databases.
-    let rules = sample_or_all(&["--rule=P-12", "--rule=P-20", "--rule=P-35", "--rule=P-39", "--rule=P-81"][..], &[]);
-    Report::run(scene.world.kit(scene.address()).arg("--fixture=fixture.yaml").args(rules)).assert_findings(0, &[]);
-    let left = format!("SELECT count(*) FROM pg_auth_members WHERE member = '{}'::regrole", scene.administrator);
+    let rules = sample_or_all(
+        &["--rule=P-12", "--rule=P-20", "--rule=P-35", "--rule=P-39", "--rule=P-81"][..],
+        &[],
+    );
+    Report::run(scene.world.kit(scene.address()).arg("--fixture=fixture.yaml").args(rules))
+        .assert_findings(0, &[]);
+    let left = format!(
+        "SELECT count(*) FROM pg_auth_members WHERE member = '{}'::regrole",
+        scene.administrator
+    );
     assert_eq!((scene.sql(&left).as_str(), scene.world.count("secrets")), ("0", 0));
 }

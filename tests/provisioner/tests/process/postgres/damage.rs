@@ -24,7 +24,10 @@ fn each_lock_out_is_reported_and_repaired() {
         ("ALTER DATABASE NAME CONNECTION LIMIT 0", "the connection limit was changed to 0"),
         ("REVOKE CONNECT ON DATABASE NAME FROM NAME", "the owner lacks privileges"),
         ("GRANT CONNECT ON DATABASE NAME TO PUBLIC", "every role has privileges"),
-        ("ALTER DATABASE NAME OWNER TO OTHER; ALTER DATABASE NAME ALLOW_CONNECTIONS false", "belongs to"),
+        (
+            "ALTER DATABASE NAME OWNER TO OTHER; ALTER DATABASE NAME ALLOW_CONNECTIONS false",
+            "belongs to",
+        ),
     ] {
         scene.sql(&sql.replace("NAME", &name).replace("OTHER", &other));
         let state = scene.inspect("shop-db");
@@ -33,10 +36,19 @@ fn each_lock_out_is_reported_and_repaired() {
         scene.assert_usable(&name);
     }
     assert_eq!(scene.inspect("shop-db"), "present");
-    assert_contains(&scene.psql(&scene.postgres.tls_url_for(&other, PASSWORD, &name), "").unwrap_err(), "denied");
+    assert_contains(
+        &scene.psql(&scene.postgres.tls_url_for(&other, PASSWORD, &name), "").unwrap_err(),
+        "denied",
+    );
 
-    scene.sql_in(&name, &format!("REASSIGN OWNED BY {name} TO {other}; DROP OWNED BY {name}; DROP ROLE {name}"));
-    assert_contains(&scene.plan("shop-db").unwrap(), "shop-db will be repaired: the role does not exist");
+    scene.sql_in(
+        &name,
+        &format!("REASSIGN OWNED BY {name} TO {other}; DROP OWNED BY {name}; DROP ROLE {name}"),
+    );
+    assert_contains(
+        &scene.plan("shop-db").unwrap(),
+        "shop-db will be repaired: the role does not exist",
+    );
     scene.apply("shop-db").unwrap();
     scene.assert_usable(&name);
     let has_borrowed = format!("SELECT pg_has_role('{}', '{other}', 'USAGE')", scene.administrator);
@@ -68,22 +80,32 @@ fn password_files_are_checked() {
     let Some(scene) = Scene::start() else { return };
     let name = scene.create("shop-db");
     let file = password_file(&name);
-    let log_in = |password: &str| scene.psql(&scene.postgres.tls_url_for(&name, password, &name), "SELECT 1");
-    for (text, password) in
-        [("rotated\n", "rotated"), ("\u{feff}saved\r\n\r\n", "saved"), ("a\u{308}\u{a0}b", "a%CC%88%C2%A0b")]
-    {
+    let log_in = |password: &str| {
+        scene.psql(&scene.postgres.tls_url_for(&name, password, &name), "SELECT 1")
+    };
+    for (text, password) in [
+        ("rotated\n", "rotated"),
+        ("\u{feff}saved\r\n\r\n", "saved"),
+        ("a\u{308}\u{a0}b", "a%CC%88%C2%A0b"),
+    ] {
         scene.world.write(&file, text);
         assert_contains(&scene.inspect("shop-db"), "present: the role cannot log in");
         scene.apply("shop-db").unwrap();
         assert_eq!(log_in(password).as_deref(), Ok("1"), "{text:?}");
     }
     assert_eq!(scene.inspect("shop-db"), "present");
-    for (bytes, expected) in
-        [(&b""[..], "is empty"), (b" \r\n", "is empty"), (b"Hunter2\nb", "several lines"), (b"\xff\xfea\0", "UTF-8")]
-    {
+    for (bytes, expected) in [
+        (&b""[..], "is empty"),
+        (b" \r\n", "is empty"),
+        (b"Hunter2\nb", "several lines"),
+        (b"\xff\xfea\0", "UTF-8"),
+    ] {
         std::fs::write(scene.world.file(&file), bytes).unwrap();
-        for text in [scene.inspect("shop-db"), scene.plan("shop-db").unwrap_err(), scene.apply("shop-db").unwrap_err()]
-        {
+        for text in [
+            scene.inspect("shop-db"),
+            scene.plan("shop-db").unwrap_err(),
+            scene.apply("shop-db").unwrap_err(),
+        ] {
             assert!(text.contains(expected) && !text.contains("Hunter2"), "{text}");
         }
     }
@@ -103,13 +125,27 @@ fn a_superuser_and_a_frozen_database_are_reported_and_stay() {
     scene.serve(&scene.postgres.url(), &[]);
     for (sql, undo, expected) in [
         ("ROLE NAME SUPERUSER", "ROLE NAME NOSUPERUSER", "is a superuser"),
-        ("DATABASE NAME SET default_transaction_read_only = on", "DATABASE NAME RESET ALL", "cannot write"),
-        ("ROLE NAME SET default_transaction_read_only = 'yes'", "ROLE NAME RESET ALL", "cannot write"),
+        (
+            "DATABASE NAME SET default_transaction_read_only = on",
+            "DATABASE NAME RESET ALL",
+            "cannot write",
+        ),
+        (
+            "ROLE NAME SET default_transaction_read_only = 'yes'",
+            "ROLE NAME RESET ALL",
+            "cannot write",
+        ),
     ] {
-        scene.sql(&format!("ALTER {}; ALTER ROLE {name} PASSWORD 'another'", sql.replace("NAME", &name)));
+        scene.sql(&format!(
+            "ALTER {}; ALTER ROLE {name} PASSWORD 'another'",
+            sql.replace("NAME", &name)
+        ));
         assert_contains(&scene.inspect("shop-db"), "cannot log in with the password");
         scene.apply("shop-db").unwrap();
-        assert_contains(&scene.inspect("shop-db"), &format!("present: the role {expected} (`apply` leaves this"));
+        assert_contains(
+            &scene.inspect("shop-db"),
+            &format!("present: the role {expected} (`apply` leaves this"),
+        );
         scene.sql(&format!("ALTER {}", undo.replace("NAME", &name)));
     }
     assert_eq!(scene.inspect("shop-db"), "present");
@@ -120,10 +156,15 @@ fn tables_that_the_role_may_not_use_are_reported_and_only_adopted_on_request() {
     let Some(scene) = Scene::start() else { return };
     let (name, auditor) = (scene.apply("shop-db").unwrap(), scene.role("auditor"));
     let as_administrator = scene.postgres.tls_url_for(&scene.administrator, PASSWORD, &name);
-    scene.psql(&as_administrator, "CREATE TABLE orders (id serial); INSERT INTO orders VALUES (7)").unwrap();
+    scene
+        .psql(&as_administrator, "CREATE TABLE orders (id serial); INSERT INTO orders VALUES (7)")
+        .unwrap();
     scene.apply("shop-db").unwrap();
     let state = scene.inspect("shop-db");
-    assert_contains(&state, &format!("may not use public.orders of \"{}\" and 1 more", scene.administrator));
+    assert_contains(
+        &state,
+        &format!("may not use public.orders of \"{}\" and 1 more", scene.administrator),
+    );
     assert_contains(&state, "run `counterpart-provisioner adopt");
     scene.adopt(&scene.url(), "shop-db", &[]).unwrap();
     scene.assert_usable(&name);
@@ -131,7 +172,10 @@ fn tables_that_the_role_may_not_use_are_reported_and_only_adopted_on_request() {
     // Closed schemas of others are no damage.
     let tables = "CREATE TABLE audit.log (); CREATE TABLE public.prices (cents int)";
     scene.sql_in(&name, &format!("CREATE SCHEMA audit AUTHORIZATION {auditor}; {tables}"));
-    assert_contains(&scene.inspect("shop-db"), "present: the role may not use public.prices of \"admin\" (`apply`");
+    assert_contains(
+        &scene.inspect("shop-db"),
+        "present: the role may not use public.prices of \"admin\" (`apply`",
+    );
     scene.sql_in(&name, &format!("GRANT SELECT ON prices TO {name}"));
     assert_eq!(scene.inspect("shop-db"), "present");
 }
@@ -145,11 +189,13 @@ fn a_full_server_proves_no_password() {
     let scene = Scene::on(Arc::new(postgres));
     let name = scene.apply("shop-db").unwrap();
     scene.sql(&format!("ALTER ROLE {name} PASSWORD 'another'"));
-    // The provisioner keeps its own connection. Each of the others takes a place while the server waits for its password.
+    // The provisioner keeps its own connection. Each of the others takes a place while the server
+    // waits for its password.
     let mut waiting = Vec::new();
     let state = eventually_blocking("the server is full", || {
         waiting.push(begin_login(&scene, &name));
-        Some(scene.inspect("shop-db")).filter(|state| !state.contains("cannot log in with the password"))
+        Some(scene.inspect("shop-db"))
+            .filter(|state| !state.contains("cannot log in with the password"))
     });
     assert!(state.starts_with("unknown: ") && state.contains("too many clients"), "{state}");
 }

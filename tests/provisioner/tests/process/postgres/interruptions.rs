@@ -1,6 +1,7 @@
 //! A change can end between any two queries, and the next one completes it.
 //!
-//! The provisioner does nothing after a query has failed, so a connection that is cut leaves what a kill would leave.
+//! The provisioner does nothing after a query has failed, so a connection that is cut leaves what a
+//! kill would leave.
 
 use std::io::{self, Read, Write};
 use std::net::{Shutdown, SocketAddr, TcpListener, TcpStream};
@@ -20,7 +21,10 @@ struct Cutter {
 impl Cutter {
     fn start(server: SocketAddr) -> Self {
         let listener = TcpListener::bind("127.0.0.1:0").unwrap();
-        let cutter = Self { address: listener.local_addr().unwrap(), allowed: Arc::new(AtomicIsize::new(-1)) };
+        let cutter = Self {
+            address: listener.local_addr().unwrap(),
+            allowed: Arc::new(AtomicIsize::new(-1)),
+        };
         let allowed = cutter.allowed.clone();
         thread::spawn(move || {
             for client in listener.incoming().flatten() {
@@ -56,7 +60,11 @@ fn pass_connection(client: &TcpStream, server: &TcpStream, allowed: &AtomicIsize
 }
 
 /// A message has a letter, except for the first, and a length that counts its own four bytes.
-fn pass_messages(mut client: &TcpStream, mut server: &TcpStream, allowed: &AtomicIsize) -> io::Result<()> {
+fn pass_messages(
+    mut client: &TcpStream,
+    mut server: &TcpStream,
+    allowed: &AtomicIsize,
+) -> io::Result<()> {
     let mut letter = Vec::new();
     loop {
         let mut length = [0; 4];
@@ -75,7 +83,13 @@ fn pass_messages(mut client: &TcpStream, mut server: &TcpStream, allowed: &Atomi
 fn start() -> Option<(Scene, Cutter)> {
     let mut scene = Scene::start()?;
     let cutter = Cutter::start(scene.postgres.address());
-    scene.serve(&format!("postgres://{}:{PASSWORD}@{}?sslmode=disable", scene.administrator, cutter.address), &[]);
+    scene.serve(
+        &format!(
+            "postgres://{}:{PASSWORD}@{}?sslmode=disable",
+            scene.administrator, cutter.address
+        ),
+        &[],
+    );
     Some((scene, cutter))
 }
 
@@ -84,14 +98,19 @@ fn an_interrupted_creation_is_never_open_and_is_completed() {
     let Some((scene, cutter)) = start() else { return };
     let name = scene.apply("shop-db").unwrap();
     let is_open = format!(
-        "SELECT FROM pg_database WHERE datname = '{name}' AND datallowconn AND has_database_privilege('public', oid, 'CONNECT')"
+        "SELECT FROM pg_database WHERE datname = '{name}' AND datallowconn AND \
+         has_database_privilege('public', oid, 'CONNECT')"
     );
     let check = || {
         assert_eq!(scene.sql(&format!("SELECT EXISTS ({is_open})")), "f");
         scene.apply("shop-db").unwrap();
         scene.as_application(&name, "SELECT 1").unwrap();
     };
-    cutter.cut_everywhere(|| drop(scene.apply("shop-db")), || scene.remove("shop-db").unwrap(), check);
+    cutter.cut_everywhere(
+        || drop(scene.apply("shop-db")),
+        || scene.remove("shop-db").unwrap(),
+        check,
+    );
 }
 
 #[test]
@@ -116,7 +135,8 @@ fn an_interrupted_removal_is_completed() {
 fn an_interrupted_repair_is_completed() {
     let Some((scene, cutter)) = start() else { return };
     let (name, other) = (scene.create("shop-db"), scene.role("other"));
-    let sql = format!("REASSIGN OWNED BY {name} TO {other}; DROP OWNED BY {name}; DROP ROLE {name}");
+    let sql =
+        format!("REASSIGN OWNED BY {name} TO {other}; DROP OWNED BY {name}; DROP ROLE {name}");
     cutter.cut_everywhere(
         || drop(scene.apply("shop-db")),
         || drop(scene.sql_in(&name, &sql)),

@@ -13,12 +13,22 @@ fn derived_name(scene: &Scene, id: &str) -> String {
 fn assert_foreign(scene: &Scene, id: &str, name: &str, kind: &str) {
     let before = scene.parts(name);
     let state = scene.inspect(id).strip_prefix("unknown: ").map(str::to_owned);
-    for reason in
-        [state, scene.plan(id).err(), scene.apply(id).err(), scene.plan_removal(id).err(), scene.remove(id).err()]
-    {
+    for reason in [
+        state,
+        scene.plan(id).err(),
+        scene.apply(id).err(),
+        scene.plan_removal(id).err(),
+        scene.remove(id).err(),
+    ] {
         let reason = reason.unwrap();
-        assert_contains(&reason, &format!("the {kind} {name} exists, but this provisioner has not created it"));
-        assert_contains(&reason, &format!("adopt --application={} --environment=test --id={id}`", scene.application));
+        assert_contains(
+            &reason,
+            &format!("the {kind} {name} exists, but this provisioner has not created it"),
+        );
+        assert_contains(
+            &reason,
+            &format!("adopt --application={} --environment=test --id={id}`", scene.application),
+        );
     }
     assert_eq!(scene.parts(name), before);
 }
@@ -26,7 +36,9 @@ fn assert_foreign(scene: &Scene, id: &str, name: &str, kind: &str) {
 #[test]
 fn ids_that_begin_like_the_roles_of_the_system_work() {
     let Some(scene) = Scene::start() else { return };
-    for (id, start) in [("pg", "db_pg_"), ("pg-shop", "db_pg_shop_"), ("PG.main", "db_pg_main_"), ("pgx", "pgx_")] {
+    for (id, start) in
+        [("pg", "db_pg_"), ("pg-shop", "db_pg_shop_"), ("PG.main", "db_pg_main_"), ("pgx", "pgx_")]
+    {
         let name = scene.apply(id).unwrap();
         assert!(name.starts_with(start), "{name}");
     }
@@ -42,11 +54,15 @@ fn a_database_or_role_of_somebody_else_is_never_changed() {
     // Neither a password file nor the mark of another database is enough.
     scene.world.write(&password_file(&name), "left");
     scene.sql(&format!("ALTER DATABASE {name} OWNER TO {other}"));
-    scene.sql(&format!("COMMENT ON DATABASE {name} IS 'Managed by counterpart-provisioner as {name}2'"));
+    scene.sql(&format!(
+        "COMMENT ON DATABASE {name} IS 'Managed by counterpart-provisioner as {name}2'"
+    ));
     assert_foreign(&scene, "shop-db", &name, "database");
 
     std::fs::remove_file(scene.world.file(&password_file(&name))).unwrap();
-    scene.sql(&format!("CREATE ROLE {name} LOGIN PASSWORD 'theirs'; ALTER DATABASE {name} OWNER TO {name}"));
+    scene.sql(&format!(
+        "CREATE ROLE {name} LOGIN PASSWORD 'theirs'; ALTER DATABASE {name} OWNER TO {name}"
+    ));
     assert_foreign(&scene, "shop-db", &name, "database");
 
     scene.sql(&format!("DROP DATABASE {name}"));
@@ -72,14 +88,18 @@ fn databases_of_earlier_versions_are_ours_and_get_a_mark() {
 
     create_role();
     run("CREATE DATABASE NAME OWNER NAME TEMPLATE template0");
-    run("REVOKE ALL ON DATABASE NAME FROM PUBLIC; COMMENT ON DATABASE NAME IS 'The shop''s \\ data'");
+    run("REVOKE ALL ON DATABASE NAME FROM PUBLIC; COMMENT ON DATABASE NAME IS 'The shop''s \\ \
+         data'");
     scene.as_application(&name, "CREATE TABLE orders AS SELECT 7 AS id").unwrap();
     assert_eq!(scene.inspect("shop-db"), "present");
     scene.apply("shop-db").unwrap();
-    let comment = run("SELECT shobj_description(oid, 'pg_database') FROM pg_database WHERE datname = 'NAME'");
+    let comment =
+        run("SELECT shobj_description(oid, 'pg_database') FROM pg_database WHERE datname = 'NAME'");
     assert_eq!(
         comment,
-        format!("The shop's \\ data\nManaged by counterpart-provisioner as {name}; connection limit -1")
+        format!(
+            "The shop's \\ data\nManaged by counterpart-provisioner as {name}; connection limit -1"
+        )
     );
     assert_eq!(scene.world.read(&password_file(&name)), "old");
     scene.assert_usable(&name);
@@ -90,7 +110,9 @@ fn a_restored_database_is_adopted_with_its_objects() {
     let Some(scene) = Scene::start() else { return };
     let (restorer, neighbour) = (scene.role("restorer"), scene.apply("neighbour").unwrap());
     let (copy, kept) = (format!("{restorer} \"copy'"), format!("{restorer}_kept"));
-    scene.sql(&format!("CREATE DATABASE \"{restorer} \"\"copy'\" OWNER {restorer} TEMPLATE template0"));
+    scene.sql(&format!(
+        "CREATE DATABASE \"{restorer} \"\"copy'\" OWNER {restorer} TEMPLATE template0"
+    ));
     scene.sql(&format!("CREATE DATABASE {kept} OWNER {restorer} TEMPLATE template0"));
     let objects = "CREATE TABLE orders (id serial PRIMARY KEY, number int GENERATED ALWAYS AS IDENTITY);
         INSERT INTO orders VALUES (7); CREATE SCHEMA \"a b\"; CREATE VIEW \"a b\".latest AS TABLE orders;
@@ -104,9 +126,11 @@ fn a_restored_database_is_adopted_with_its_objects() {
 
     let adopt = |flags: &[&str]| scene.adopt(&scene.url(), "shop-db", flags);
     assert_contains(&adopt(&[]).unwrap_err(), "there is no database shop_db_");
-    for (source, expected) in
-        [("typo", "does not exist"), ("postgres", "administration"), (&neighbour, "another resource")]
-    {
+    for (source, expected) in [
+        ("typo", "does not exist"),
+        ("postgres", "administration"),
+        (&neighbour, "another resource"),
+    ] {
         assert_contains(&adopt(&["--from", source]).unwrap_err(), expected);
     }
     adopt(&["--from", &copy]).unwrap();
@@ -118,7 +142,10 @@ fn a_restored_database_is_adopted_with_its_objects() {
         DROP STATISTICS related; SELECT lo_unlink(5)";
     scene.as_application(&name, changes).unwrap();
     assert_contains(&adopt(&["--from", &kept]).unwrap_err(), "cannot be renamed");
-    assert_eq!(scene.sql(&format!("SELECT datdba::regrole FROM pg_database WHERE datname = '{kept}'")), restorer);
+    assert_eq!(
+        scene.sql(&format!("SELECT datdba::regrole FROM pg_database WHERE datname = '{kept}'")),
+        restorer
+    );
 
     // A restore by the administrator, under the name of the resource.
     scene.sql(&format!("DROP DATABASE {name} WITH (FORCE)"));
@@ -181,7 +208,10 @@ fn mistakes_in_a_restore_get_advice_that_works() {
     assert_contains(&adopt(&[]).unwrap_err(), "`--from` selects one");
 
     scene.sql(&format!("ALTER DATABASE {boss} OWNER TO {boss}"));
-    assert_contains(&adopt(&["--from", &boss]).unwrap_err(), "repeat this command with the URL of a superuser");
+    assert_contains(
+        &adopt(&["--from", &boss]).unwrap_err(),
+        "repeat this command with the URL of a superuser",
+    );
 
     scene.sql(&format!("ALTER DATABASE {boss} OWNER TO {name}; ALTER ROLE {name} SUPERUSER"));
     let advice = format!("ALTER ROLE \"{name}\" NOSUPERUSER");

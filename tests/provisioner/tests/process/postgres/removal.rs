@@ -12,7 +12,9 @@ fn with_session(scene: &Scene, url: &str, during: impl FnOnce()) -> bool {
     let sessions = format!("FROM pg_stat_activity WHERE query = $${sql}$$");
     thread::scope(|scope| {
         scope.spawn(|| scene.psql(url, &sql));
-        eventually_blocking("the session is open", || scene.sql(&format!("SELECT count(*) {sessions}")) == "1");
+        eventually_blocking("the session is open", || {
+            scene.sql(&format!("SELECT count(*) {sessions}")) == "1"
+        });
         during();
         scene.sql(&format!("SELECT pg_terminate_backend(pid, 60000) {sessions}")).is_empty()
     })
@@ -32,7 +34,10 @@ fn obstacles_are_named_before_any_data_is_deleted() {
     let (name, other) = (scene.create("shop-db"), scene.create("other"));
     scene.sql(&format!("GRANT CONNECT ON DATABASE {other} TO {name}"));
     assert_refused(&scene, &name, &format!("privileges for database {other}"));
-    scene.sql_in(&other, &format!("REVOKE ALL ON DATABASE {other} FROM {name}; GRANT SELECT ON orders TO {name}"));
+    scene.sql_in(
+        &other,
+        &format!("REVOKE ALL ON DATABASE {other} FROM {name}; GRANT SELECT ON orders TO {name}"),
+    );
     assert_refused(&scene, &name, &format!("privileges in database {other}"));
     scene.sql_in(&other, &format!("REVOKE ALL ON orders FROM {name}"));
     scene.as_application(&name, "BEGIN; PREPARE TRANSACTION 'payment'").unwrap();
@@ -43,8 +48,13 @@ fn obstacles_are_named_before_any_data_is_deleted() {
     scene.sql(&format!("ALTER DATABASE {name} IS_TEMPLATE false"));
 
     scene.sql(&format!("ALTER DATABASE {name} OWNER TO {}", scene.role("owner")));
-    let plan = eventually_blocking("the sessions of this test have ended", || scene.plan_removal("shop-db").ok());
-    assert_contains(&plan, &format!("shop-db will be removed: the database {name} and all its data are deleted"));
+    let plan = eventually_blocking("the sessions of this test have ended", || {
+        scene.plan_removal("shop-db").ok()
+    });
+    assert_contains(
+        &plan,
+        &format!("shop-db will be removed: the database {name} and all its data are deleted"),
+    );
     scene.remove("shop-db").unwrap();
     assert_eq!(scene.parts(&name), "");
     assert_eq!(scene.plan_removal("shop-db").as_deref(), Ok("shop-db does not exist"));
@@ -59,12 +69,13 @@ fn sessions_are_ended_or_named() {
     with_session(&scene, &scene.postgres.url_for("admin", "", &name), || {
         assert_refused(&scene, &name, "the superuser admin is connected");
     });
-    let has_ended = with_session(&scene, &scene.postgres.tls_url_for(&monitor, PASSWORD, &name), || {
-        let grant = format!("GRANT pg_signal_backend TO {}", scene.administrator);
-        assert_refused(&scene, &name, &grant);
-        scene.sql(&grant);
-        scene.remove("shop-db").unwrap();
-    });
+    let has_ended =
+        with_session(&scene, &scene.postgres.tls_url_for(&monitor, PASSWORD, &name), || {
+            let grant = format!("GRANT pg_signal_backend TO {}", scene.administrator);
+            assert_refused(&scene, &name, &grant);
+            scene.sql(&grant);
+            scene.remove("shop-db").unwrap();
+        });
     assert!(has_ended && scene.parts(&name).is_empty());
 }
 
@@ -74,7 +85,10 @@ fn template1_neither_blocks_a_creation_nor_reaches_the_new_database() {
     scene.sql_in("template1", "CREATE TABLE left_behind ()");
     with_session(&scene, &scene.postgres.url_for("admin", "", "template1"), || {
         let name = scene.apply("shop-db").unwrap();
-        assert_eq!(scene.as_application(&name, "SELECT to_regclass('left_behind')").as_deref(), Ok(""));
+        assert_eq!(
+            scene.as_application(&name, "SELECT to_regclass('left_behind')").as_deref(),
+            Ok("")
+        );
     });
 }
 
@@ -86,7 +100,10 @@ fn the_password_of_a_database_that_may_be_on_another_server_is_kept() {
     scene.sql(&format!("DROP ROLE {name}"));
     assert_eq!(scene.inspect("shop-db"), "absent");
     let plan = scene.plan("shop-db").unwrap();
-    assert_contains(&plan, &format!("will be created: an empty database on {}", scene.postgres.address()));
+    assert_contains(
+        &plan,
+        &format!("will be created: an empty database on {}", scene.postgres.address()),
+    );
     assert_contains(&plan, "it is on another server");
     scene.remove("shop-db").unwrap();
     assert!(scene.world.file(&password_file(&name)).exists());
@@ -96,7 +113,9 @@ fn the_password_of_a_database_that_may_be_on_another_server_is_kept() {
 fn errors_of_the_server_appear_once_and_with_their_detail() {
     let Some(scene) = Scene::start() else { return };
     let (name, holder) = (scene.create("shop-db"), scene.role("holder"));
-    scene.sql(&format!("COMMENT ON DATABASE {name} IS NULL; ALTER DATABASE {name} RENAME TO {holder}"));
+    scene.sql(&format!(
+        "COMMENT ON DATABASE {name} IS NULL; ALTER DATABASE {name} RENAME TO {holder}"
+    ));
     std::fs::remove_file(scene.world.file(&password_file(&name))).unwrap();
     with_session(&scene, &scene.postgres.url_for("admin", "", &holder), || {
         let expected = format!(

@@ -1,4 +1,5 @@
-//! A provisioner with an administrator and an application of its own, on a server that the tests share.
+//! A provisioner with an administrator and an application of its own, on a server that the tests
+//! share.
 
 use std::sync::atomic::{AtomicUsize, Ordering};
 use std::sync::{Arc, Mutex, PoisonError, Weak};
@@ -112,7 +113,11 @@ impl Scene {
     /// Creates a resource with a table, and returns the name of its database.
     pub(super) fn create(&self, id: &str) -> String {
         let name = self.apply(id).unwrap();
-        self.as_application(&name, "CREATE TABLE orders (id serial); INSERT INTO orders VALUES (7)").unwrap();
+        self.as_application(
+            &name,
+            "CREATE TABLE orders (id serial); INSERT INTO orders VALUES (7)",
+        )
+        .unwrap();
         name
     }
 
@@ -142,7 +147,8 @@ impl Scene {
 
     /// Returns the name of the database.
     pub(super) fn apply(&self, id: &str) -> Result<String, String> {
-        self.change("/apply", id, &self.settings()).map(|result| text(&result["outputs"]["database"]))
+        self.change("/apply", id, &self.settings())
+            .map(|result| text(&result["outputs"]["database"]))
     }
 
     pub(super) fn plan_removal(&self, id: &str) -> Result<String, String> {
@@ -165,19 +171,26 @@ impl Scene {
         let mut outcome = self.send(&Request::new("POST", path).with_json(set.to_string())).1;
         if let Some(operation) = outcome["operationId"].as_str() {
             let poll = Request::new("GET", format!("/operations/{operation}"));
-            let end = || Some(self.send(&poll).1).filter(|outcome| outcome["outcome"] != "in_progress");
+            let end =
+                || Some(self.send(&poll).1).filter(|outcome| outcome["outcome"] != "in_progress");
             outcome = eventually_blocking("the operation ends", end);
         }
         let result = outcome["results"][0].take();
-        if result["outcome"] == "succeeded" { Ok(result) } else { Err(text(&result["description"])) }
+        if result["outcome"] == "succeeded" {
+            Ok(result)
+        } else {
+            Err(text(&result["description"]))
+        }
     }
 
     /// The state, followed by its reason or the damage.
     pub(super) fn inspect(&self, id: &str) -> String {
-        let resource =
-            json!({ "kind": "managed-resource", "resourceType": "postgres", "id": id, "spec": self.settings() });
+        let resource = json!({ "kind": "managed-resource", "resourceType": "postgres", "id": id, "spec": self.settings() });
         let body = json!({ "applicationId": self.application, "environment": "test", "resources": [resource] });
-        let result = self.send(&Request::new("POST", "/inspect").with_json(body.to_string())).1["results"][0].take();
+        let result =
+            self.send(&Request::new("POST", "/inspect").with_json(body.to_string())).1["results"]
+                [0]
+            .take();
         match result["reason"].as_str().or(result["spec"]["x-damage"].as_str()) {
             Some(detail) => format!("{}: {detail}", text(&result["state"])),
             None => text(&result["state"]),
@@ -185,19 +198,37 @@ impl Scene {
     }
 
     pub(super) fn send(&self, request: &Request) -> (u16, Value) {
-        let client = Client::new(&format!("http://{}", self.address()), Vec::new(), PATIENCE).unwrap();
+        let client =
+            Client::new(&format!("http://{}", self.address()), Vec::new(), PATIENCE).unwrap();
         let response = client.send(request).unwrap();
         (response.status, response.json().unwrap_or_default())
     }
 
     /// Runs `counterpart-provisioner adopt` with a settings file that `serve` could use too.
     pub(super) fn adopt(&self, url: &str, id: &str, flags: &[&str]) -> Result<(), String> {
-        let settings = format!("postgres = '{url}'\nsecrets_url = 'https://vault.example.com'\nlisten = '127.0.0.1:0'");
+        let settings = format!(
+            "postgres = '{url}'\nsecrets_url = 'https://vault.example.com'\nlisten = '127.0.0.1:0'"
+        );
         self.world.write("settings.toml", &settings);
         let mut command = std::process::Command::new(provisioner());
-        command.args(["adopt", "--config=settings.toml", "--environment=test", "--application", &self.application]);
-        let output = command.args(["--id", id]).args(flags).current_dir(self.world.file("")).output().unwrap();
-        if output.status.success() { Ok(()) } else { Err(String::from_utf8_lossy(&output.stderr).into_owned()) }
+        command.args([
+            "adopt",
+            "--config=settings.toml",
+            "--environment=test",
+            "--application",
+            &self.application,
+        ]);
+        let output = command
+            .args(["--id", id])
+            .args(flags)
+            .current_dir(self.world.file(""))
+            .output()
+            .unwrap();
+        if output.status.success() {
+            Ok(())
+        } else {
+            Err(String::from_utf8_lossy(&output.stderr).into_owned())
+        }
     }
 }
 

@@ -59,18 +59,26 @@ fn assert_removal_leaves_nothing(scene: &Scene, postgres: &Postgres) {
     expect(scene, &["apply", "--yes"], 0, "delete postgresql_database.this");
     assert_eq!(column(postgres, "oid"), "");
     assert_eq!(sql(postgres, "SELECT rolname FROM pg_roles WHERE rolname = 'shop'"), "");
-    assert_eq!((scene.world.count("secrets"), scene.world.count("provisioner.db.modules/module")), (0, 0));
+    assert_eq!(
+        (scene.world.count("secrets"), scene.world.count("provisioner.db.modules/module")),
+        (0, 0)
+    );
 }
 
 #[test]
 fn a_database_is_created_updated_protected_repaired_and_destroyed() {
-    let (Some(mut scene), Some(postgres)) = (Scene::new(), Postgres::start_with_tls()) else { return };
+    let (Some(mut scene), Some(postgres)) = (Scene::new(), Postgres::start_with_tls()) else {
+        return;
+    };
     serve(&mut scene, &postgres, &database_module());
     let protected = |settings: Value| with_protection(shop(&settings), &json!(true));
     scene.declare(&[protected(json!({ "name": "shop" }))]);
     expect(&scene, &["apply"], 0, "create postgresql_database.this");
     let (oid, status) = (column(&postgres, "oid"), scene.world.json(&["status"]));
-    let file = status[0]["outputs"]["password"].as_str().unwrap().replace("https://vault.example.com", "secrets");
+    let file = status[0]["outputs"]["password"]
+        .as_str()
+        .unwrap()
+        .replace("https://vault.example.com", "secrets");
     let as_owner = postgres.url_for("shop", &scene.world.read(&file), "shop");
     postgres.query(&as_owner, "CREATE TABLE orders AS SELECT 7 AS id").unwrap();
 
@@ -79,22 +87,45 @@ fn a_database_is_created_updated_protected_repaired_and_destroyed() {
     expect(&scene, &["apply"], 0, "update postgresql_database.this");
     assert_eq!(column(&postgres, "datconnlimit"), "5");
 
-    scene.declare(&[protected(json!({ "name": "shop", "connection_limit": 5, "encoding": "SQL_ASCII" }))]);
-    expect(&scene, &["apply", "--yes", "--allow-unknown-effect"], 1, "replace postgresql_database.this");
+    scene.declare(&[protected(
+        json!({ "name": "shop", "connection_limit": 5, "encoding": "SQL_ASCII" }),
+    )]);
+    expect(
+        &scene,
+        &["apply", "--yes", "--allow-unknown-effect"],
+        1,
+        "replace postgresql_database.this",
+    );
 
     scene.declare(&[with_protection(shop(&limited), &json!(false))]);
     sql(&postgres, "ALTER DATABASE shop CONNECTION LIMIT 3");
-    expect(&scene, &["drift"], 0, "postgresql_database.this was changed outside of OpenTofu (connection_limit)");
+    expect(
+        &scene,
+        &["drift"],
+        0,
+        "postgresql_database.this was changed outside of OpenTofu (connection_limit)",
+    );
     expect(&scene, &["apply"], 0, "update postgresql_database.this");
-    assert_eq!((column(&postgres, "datconnlimit"), column(&postgres, "oid")), ("5".to_owned(), oid));
+    assert_eq!(
+        (column(&postgres, "datconnlimit"), column(&postgres, "oid")),
+        ("5".to_owned(), oid)
+    );
     assert_eq!(postgres.query(&as_owner, "SELECT id FROM orders").as_deref(), Ok("7"));
 
     sql(&postgres, "DROP DATABASE shop WITH (FORCE)");
     expect(&scene, &["apply"], 2, "postgresql_database.this is lost");
     scene.declare(&[protected(limited.clone())]);
-    let catalogue = scene.world.read("catalogue.yaml").replace(r#""kind":"#, r#""updates":"keep-data","kind":"#);
+    let catalogue = scene
+        .world
+        .read("catalogue.yaml")
+        .replace(r#""kind":"#, r#""updates":"keep-data","kind":"#);
     scene.world.write("catalogue.yaml", &catalogue);
-    expect(&scene, &["apply", "--yes", "--allow-unknown-effect"], 1, "it is protected, and was not found");
+    expect(
+        &scene,
+        &["apply", "--yes", "--allow-unknown-effect"],
+        1,
+        "it is protected, and was not found",
+    );
     scene.declare(&[with_protection(shop(&limited), &json!(false))]);
     expect(&scene, &["apply", "--allow-missing"], 0, "whose missing parts will be empty");
     assert_ne!(column(&postgres, "oid"), "");
@@ -108,13 +139,18 @@ fn a_database_is_created_updated_protected_repaired_and_destroyed() {
 
 #[test]
 fn a_kill_during_apply_orphans_nothing() {
-    let (Some(mut scene), Some(postgres)) = (Scene::new(), Postgres::start_with_tls()) else { return };
+    let (Some(mut scene), Some(postgres)) = (Scene::new(), Postgres::start_with_tls()) else {
+        return;
+    };
     for entry in std::fs::read_dir(database_module()).unwrap().map(Result::unwrap) {
         if entry.path().is_file() {
-            std::fs::copy(entry.path(), scene.world.file("module").join(entry.file_name())).unwrap();
+            std::fs::copy(entry.path(), scene.world.file("module").join(entry.file_name()))
+                .unwrap();
         }
     }
-    scene.world.write("module/gate.tf", &GATE.replace("WORLD", scene.world.file("").to_str().unwrap()));
+    scene
+        .world
+        .write("module/gate.tf", &GATE.replace("WORLD", scene.world.file("").to_str().unwrap()));
     scene.world.write("closed", "");
     serve(&mut scene, &postgres, Path::new("module"));
     scene.declare(&[shop(&json!({ "name": "shop" }))]);
@@ -126,11 +162,15 @@ fn a_kill_during_apply_orphans_nothing() {
     scene.restart();
     std::fs::remove_file(scene.world.file("closed")).unwrap();
 
-    // The operation that continues is refused if the interruption has tainted the gate, since no plan has shown that.
+    // The operation that continues is refused if the interruption has tainted the gate, since no
+    // plan has shown that.
     if scene.control(&["apply", "--yes"]).0 != 0 {
         expect(&scene, &["apply", "--yes"], 0, "");
     }
     assert!(!oid.is_empty() && column(&postgres, "oid") == oid);
-    assert_contains(&scene.world.json(&["status"])[0]["outputs"].to_string(), r#""database":"shop""#);
+    assert_contains(
+        &scene.world.json(&["status"])[0]["outputs"].to_string(),
+        r#""database":"shop""#,
+    );
     assert_removal_leaves_nothing(&scene, &postgres);
 }

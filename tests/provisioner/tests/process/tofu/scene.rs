@@ -11,7 +11,8 @@ use serde_json::{Map, Value, json};
 
 const APPLICATION: &str = "3fa85f64-5717-4562-b3fc-2c963f66afa6";
 
-/// It needs no provider, which makes a run of OpenTofu cheap. `note` is updated in place, and `disk` forces a replacement.
+/// It needs no provider, which makes a run of OpenTofu cheap. `note` is updated in place, and
+/// `disk` forces a replacement.
 pub(super) const NOTE: &str = r#"
 variable "name" { type = string }
 variable "note" { type = string }
@@ -56,17 +57,24 @@ impl Scene {
 
     /// Writes the settings file, and starts a provisioner with it.
     pub(super) fn configure(&mut self, folder: &Path, lines: &str, fixed: &Map<String, Value>) {
-        let fixed: Vec<String> = fixed.iter().map(|(name, value)| format!("{name} = {value}")).collect();
+        let fixed: Vec<String> =
+            fixed.iter().map(|(name, value)| format!("{name} = {value}")).collect();
         let (folder, fixed) = (folder.display(), fixed.join(", "));
-        let module = format!("[[module]]\ntype = 'module'\nfolder = '{folder}'\n{lines}\nvariables = {{ {fixed} }}");
-        self.world.write("provisioner.toml", &format!("secrets_url = 'https://vault.example.com'\n{module}\n"));
+        let module = format!(
+            "[[module]]\ntype = 'module'\nfolder = '{folder}'\n{lines}\nvariables = {{ {fixed} }}"
+        );
+        self.world.write(
+            "provisioner.toml",
+            &format!("secrets_url = 'https://vault.example.com'\n{module}\n"),
+        );
         self.restart();
     }
 
     /// Kills the provisioner, and starts another.
     pub(super) fn restart(&mut self) {
         self.provisioner = None;
-        self.provisioner = Some(Provisioner::start(&mut self.serve(), &self.world.file("serve.log")));
+        self.provisioner =
+            Some(Provisioner::start(&mut self.serve(), &self.world.file("serve.log")));
         let entry = json!({
             "kind": "managed-resource", "type": "module", "provisioner": format!("http://{}", self.address()),
             "settings": { "type": "object" },
@@ -88,19 +96,24 @@ impl Scene {
     }
 
     pub(super) fn declare(&self, resources: &[Value]) {
-        let application =
-            json!({ "id": APPLICATION, "unknown-effects": "stop", "environments": ["test"], "resources": resources });
+        let application = json!({ "id": APPLICATION, "unknown-effects": "stop", "environments": ["test"], "resources": resources });
         self.world.write("application.yaml", &application.to_string());
     }
 
     /// Runs `counterpart-control`, and returns its exit code and all that it prints.
     pub(super) fn control(&self, arguments: &[&str]) -> (i32, String) {
-        let (code, output, errors) = self.world.run(&[arguments, &["--poll-interval=20ms"]].concat());
+        let (code, output, errors) =
+            self.world.run(&[arguments, &["--poll-interval=20ms"]].concat());
         (code, output + &errors)
     }
 
     /// Sends a change of the resource `one`, and returns its result or the reason of its failure.
-    pub(super) fn change(&self, path: &str, action: &str, settings: &Value) -> Result<Value, String> {
+    pub(super) fn change(
+        &self,
+        path: &str,
+        action: &str,
+        settings: &Value,
+    ) -> Result<Value, String> {
         let change = json!({
             "id": "one", "environment": "test", "action": action, "description": "", "spec": settings, "unresolvedFields": [],
         });
@@ -108,16 +121,25 @@ impl Scene {
             "applicationId": APPLICATION, "kind": "managed-resource", "resourceType": "module", "changes": [change],
         });
         let accepted = self.send(&Request::new("POST", path).with_json(set.to_string()));
-        let poll = Request::new("GET", format!("/operations/{}", accepted["operationId"].as_str().unwrap()));
+        let poll = Request::new(
+            "GET",
+            format!("/operations/{}", accepted["operationId"].as_str().unwrap()),
+        );
         let end = || Some(self.send(&poll)).filter(|outcome| outcome["outcome"] != "in_progress");
         let result = eventually_blocking("the operation ends", end)["results"][0].clone();
-        if result["outcome"] == "succeeded" { Ok(result) } else { Err(result["description"].to_string()) }
+        if result["outcome"] == "succeeded" {
+            Ok(result)
+        } else {
+            Err(result["description"].to_string())
+        }
     }
 
     pub(super) fn inspect(&self, settings: &Value) -> Value {
         let resource = json!({ "kind": "managed-resource", "resourceType": "module", "id": "one", "spec": settings });
-        let body = json!({ "applicationId": APPLICATION, "environment": "test", "resources": [resource] });
-        self.send(&Request::new("POST", "/inspect").with_json(body.to_string()))["results"][0].clone()
+        let body =
+            json!({ "applicationId": APPLICATION, "environment": "test", "resources": [resource] });
+        self.send(&Request::new("POST", "/inspect").with_json(body.to_string()))["results"][0]
+            .clone()
     }
 
     fn send(&self, request: &Request) -> Value {

@@ -1,4 +1,5 @@
-//! Generates Temporal's API with both generators. protox compiles the protos for tonic's too, so `protoc` is not measured.
+//! Generates Temporal's API with both generators. protox compiles the protos for tonic's too, so
+//! `protoc` is not measured.
 
 use std::path::{Path, PathBuf};
 use std::time::Duration;
@@ -26,7 +27,11 @@ pub(super) fn case() -> Option<Case> {
         };
         compare_rounds(budget.rounds, 1, &mut side(with_counterpart), &mut side(with_tonic))
     };
-    Some(("gRPC code for Temporal, against tonic-prost-build".to_owned(), Some(1.0), Box::new(measure)))
+    Some((
+        "gRPC code for Temporal, against tonic-prost-build".to_owned(),
+        Some(1.0),
+        Box::new(measure),
+    ))
 }
 
 fn in_empty_folder(folder: &Path, generate: impl FnOnce() -> Fallible) -> Outcome<Duration> {
@@ -50,5 +55,8 @@ fn with_counterpart(protos: &Path, output: &Path) -> Fallible {
 
 fn with_tonic(protos: &Path, output: &Path) -> Fallible {
     let descriptors = protox::compile(ENTRIES, [protos])?;
-    Ok(tonic_prost_build::configure().out_dir(output).emit_rerun_if_changed(false).compile_fds(descriptors)?)
+    Ok(tonic_prost_build::configure()
+        .out_dir(output)
+        .emit_rerun_if_changed(false)
+        .compile_fds(descriptors)?)
 }

@@ -16,14 +16,23 @@ impl plain::Handlers for Echo {
         Ok(order)
     }
 
-    async fn down(&self, _: Call, order: Order, responses: Sender<Order>) -> Result<(), Failure<StatusError>> {
+    async fn down(
+        &self,
+        _: Call,
+        order: Order,
+        responses: Sender<Order>,
+    ) -> Result<(), Failure<StatusError>> {
         for _ in 0..order.count {
             responses.send(order.clone()).await?;
         }
         Ok(())
     }
 
-    async fn up(&self, _: Call, mut requests: Receiver<Order>) -> Result<Order, Failure<StatusError>> {
+    async fn up(
+        &self,
+        _: Call,
+        mut requests: Receiver<Order>,
+    ) -> Result<Order, Failure<StatusError>> {
         let mut count = 0;
         while requests.message().await?.is_some() {
             count += 1;
@@ -33,7 +42,11 @@ impl plain::Handlers for Echo {
 }
 
 impl checked::Handlers for Echo {
-    async fn one(&self, _: Call, order: CheckedOrder) -> Result<CheckedOrder, Failure<StatusError>> {
+    async fn one(
+        &self,
+        _: Call,
+        order: CheckedOrder,
+    ) -> Result<CheckedOrder, Failure<StatusError>> {
         Ok(order)
     }
 }

@@ -1,7 +1,7 @@
 //! Measures generated gRPC code against that of tonic's generator.
 //!
-//! Client and server share one thread and talk over a socket, so the CPU time is that of both. The connections of both
-//! sides have the same settings.
+//! Client and server share one thread and talk over a socket, so the CPU time is that of both. The
+//! connections of both sides have the same settings.
 
 mod generation;
 mod handlers;
@@ -52,7 +52,9 @@ pub(crate) fn cases() -> Vec<Case> {
         (Kind::Validated, "gRPC call with 8 rules, against tonic without any", None),
     ];
     let case = |(kind, name, aim): (Kind, &str, _)| -> Case {
-        let measure = move |budget| typical(budget, |budget| measure(kind, budget).map_err(|error| error.to_string()));
+        let measure = move |budget| {
+            typical(budget, |budget| measure(kind, budget).map_err(|error| error.to_string()))
+        };
         (name.to_owned(), aim, Box::new(measure))
     };
     kinds.into_iter().map(case).chain(generation::case()).collect()
@@ -60,7 +62,8 @@ pub(crate) fn cases() -> Vec<Case> {
 
 fn measure(kind: Kind, budget: Budget) -> Fallible<Comparison> {
     let runtime = tokio::runtime::Builder::new_current_thread().enable_all().build()?;
-    let ours = runtime.block_on(serve(Routes::new(plain::service(Echo)).add_service(checked::service(Echo))))?;
+    let ours = runtime
+        .block_on(serve(Routes::new(plain::service(Echo)).add_service(checked::service(Echo))))?;
     let theirs = runtime.block_on(serve(Routes::new(PlainServer::new(Echo))))?;
     let (plain, checked) = (plain::Client::new(ours.clone()), checked::Client::new(ours));
     let mut tonic = PlainClient::new(theirs);
@@ -79,7 +82,11 @@ async fn serve(routes: Routes) -> Fallible<Channel> {
 }
 
 /// `call` returns the `count` of a response, or the number of responses.
-fn repeat(runtime: &Runtime, times: u32, mut call: impl AsyncFnMut() -> Fallible<i32>) -> Outcome<Duration> {
+fn repeat(
+    runtime: &Runtime,
+    times: u32,
+    mut call: impl AsyncFnMut() -> Fallible<i32>,
+) -> Outcome<Duration> {
     let before = cpu()?;
     runtime.block_on(async {
         for _ in 0..times {

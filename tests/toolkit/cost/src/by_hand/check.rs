@@ -89,7 +89,9 @@ impl Violations {
             Payment::Card(card) if !(12..=19).contains(&card.number.chars().count()) => {
                 self.add(at() + "/payment/number", "length");
             }
-            Payment::Bank(bank) if bank.iban.chars().count() < 15 => self.add(at() + "/payment/iban", "minLength"),
+            Payment::Bank(bank) if bank.iban.chars().count() < 15 => {
+                self.add(at() + "/payment/iban", "minLength")
+            }
             Payment::Card(_) | Payment::Bank(_) => {}
         }
     }

@@ -1,4 +1,5 @@
-//! The baseline: axum, `serde_json::from_slice`, and the validation of `contracts/orders.yaml` written by hand.
+//! The baseline: axum, `serde_json::from_slice`, and the validation of `contracts/orders.yaml`
+//! written by hand.
 
 mod check;
 pub mod types;
@@ -19,7 +20,9 @@ use check::Violations;
 use types::{Bulk, BulkResult, Order, OrderPut, PutQuery};
 
 pub fn router() -> Router {
-    Router::new().route("/tenants/{tenantId}/orders/{orderNo}", put(put_order)).route("/bulk", post(bulk))
+    Router::new()
+        .route("/tenants/{tenantId}/orders/{orderNo}", put(put_order))
+        .route("/bulk", post(bulk))
 }
 
 async fn put_order(
@@ -64,19 +67,24 @@ fn reject(violations: Violations) -> Response {
     (StatusCode::UNPROCESSABLE_ENTITY, Json(problem)).into_response()
 }
 
-/// A JSON body. It costs less than `axum::Json`, which tracks the path to each value for its error messages.
+/// A JSON body. It costs less than `axum::Json`, which tracks the path to each value for its error
+/// messages.
 struct Body<T>(T);
 
 impl<S: Send + Sync, T: DeserializeOwned> FromRequest<S> for Body<T> {
     type Rejection = Response;
 
     async fn from_request(request: Request, state: &S) -> Result<Self, Response> {
-        let content_type = request.headers().get("content-type").and_then(|value| value.to_str().ok());
+        let content_type =
+            request.headers().get("content-type").and_then(|value| value.to_str().ok());
         let media_type = content_type.and_then(|value| value.split(';').next());
-        if !media_type.is_some_and(|media_type| media_type.trim().eq_ignore_ascii_case("application/json")) {
+        if !media_type
+            .is_some_and(|media_type| media_type.trim().eq_ignore_ascii_case("application/json"))
+        {
             return Err(StatusCode::UNSUPPORTED_MEDIA_TYPE.into_response());
         }
-        let bytes = Bytes::from_request(request, state).await.map_err(IntoResponse::into_response)?;
+        let bytes =
+            Bytes::from_request(request, state).await.map_err(IntoResponse::into_response)?;
         let body = serde_json::from_slice(&bytes);
         body.map(Body).map_err(|error| (StatusCode::BAD_REQUEST, error.to_string()).into_response())
     }

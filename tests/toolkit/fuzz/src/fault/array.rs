@@ -16,7 +16,11 @@ pub(super) const FAULTS: &[Fault] = &[
 /// Faults that need more items than this are generated rarely.
 const MANY: usize = 64;
 
-fn of_length(case: &mut Case<'_, '_>, keyword: &str, length: fn(usize) -> Option<usize>) -> Option<String> {
+fn of_length(
+    case: &mut Case<'_, '_>,
+    keyword: &str,
+    length: fn(usize) -> Option<usize>,
+) -> Option<String> {
     let count = length(case.held.length(keyword)?)?;
     if !case.value.is_array() || count > MANY && !case.bodies.random.once_in(count / 40) {
         return None;
@@ -24,7 +28,8 @@ fn of_length(case: &mut Case<'_, '_>, keyword: &str, length: fn(usize) -> Option
     case.bodies.items(case.held, count).map(json)
 }
 
-/// Repeats an item, sometimes with another value in one property: `unique-by` decides which properties count.
+/// Repeats an item, sometimes with another value in one property: `unique-by` decides which
+/// properties count.
 fn repeated(case: &mut Case<'_, '_>) -> Option<String> {
     let mut items = case.value.as_array()?.clone();
     let mut again = case.bodies.random.pick(&items)?.clone();
@@ -33,7 +38,8 @@ fn repeated(case: &mut Case<'_, '_>) -> Option<String> {
     {
         let item = crate::Conjunction::certain(case.all.document(), &case.all.items());
         let name = *case.bodies.random.pick(&item.members())?;
-        members.insert(name.to_owned(), case.bodies.value(case.all.document(), &item.member(name))?);
+        members
+            .insert(name.to_owned(), case.bodies.value(case.all.document(), &item.member(name))?);
     }
     items.push(again);
     Some(json(items))

@@ -23,7 +23,18 @@ fn missing(case: &mut Case<'_, '_>) -> Option<String> {
 
 fn unknown(case: &mut Case<'_, '_>) -> Option<String> {
     let mut members = case.value.as_object()?.clone();
-    let names = ["unknown", "", "__proto__", "constructor", "$ref", "\u{0}", "ü", "additional", "type_", "r#type"];
+    let names = [
+        "unknown",
+        "",
+        "__proto__",
+        "constructor",
+        "$ref",
+        "\u{0}",
+        "ü",
+        "additional",
+        "type_",
+        "r#type",
+    ];
     let name = case.bodies.random.word(&names);
     let value = case.bodies.anything(2);
     members.insert(name.to_owned(), value).is_none().then(|| json(members))
@@ -41,11 +52,19 @@ fn duplicate_escaped(case: &mut Case<'_, '_>) -> Option<String> {
 fn twice(case: &mut Case<'_, '_>, spell: fn(&str, &mut Case<'_, '_>) -> String) -> Option<String> {
     let members = case.value.as_object()?;
     let name = name(case)?;
-    let value = if case.bodies.random.once_in(2) { members.get(&name)?.clone() } else { case.bodies.anything(1) };
+    let value = if case.bodies.random.once_in(2) {
+        members.get(&name)?.clone()
+    } else {
+        case.bodies.anything(1)
+    };
     let again = format!("{}:{value}", spell(&name, case));
     let text = json(members.clone());
     let inner = text.get(1..text.len() - 1)?;
-    Some(if case.bodies.random.once_in(2) { format!("{{{again},{inner}}}") } else { format!("{{{inner},{again}}}") })
+    Some(if case.bodies.random.once_in(2) {
+        format!("{{{again},{inner}}}")
+    } else {
+        format!("{{{inner},{again}}}")
+    })
 }
 
 fn renamed(case: &mut Case<'_, '_>) -> Option<String> {
@@ -67,7 +86,8 @@ fn renamed(case: &mut Case<'_, '_>) -> Option<String> {
 /// Adds an optional property that the body does not have. Some conditions forbid that.
 fn added(case: &mut Case<'_, '_>) -> Option<String> {
     let mut members = case.value.as_object()?.clone();
-    let absent: Vec<&str> = case.all.members().into_iter().filter(|name| !members.contains_key(*name)).collect();
+    let absent: Vec<&str> =
+        case.all.members().into_iter().filter(|name| !members.contains_key(*name)).collect();
     let name = *case.bodies.random.pick(&absent)?;
     let value = case.bodies.value(case.all.document(), &case.all.member(name))?;
     members.insert(name.to_owned(), value);

@@ -41,7 +41,8 @@ pub struct Case<'c, 'd> {
 
 /// All faults.
 pub fn faults() -> Vec<Fault> {
-    [shape::FAULTS, member::FAULTS, number::FAULTS, text::FAULTS, array::FAULTS, syntax::FAULTS].concat()
+    [shape::FAULTS, member::FAULTS, number::FAULTS, text::FAULTS, array::FAULTS, syntax::FAULTS]
+        .concat()
 }
 
 const fn value(name: &'static str, apply: fn(&mut Case<'_, '_>) -> Option<String>) -> Fault {

@@ -3,8 +3,12 @@
 use super::{Case, Fault, value};
 
 pub(super) const FAULTS: &[Fault] = &[
-    value("below the minimum", |case| case.held.min("minimum").map(|limit| (i128::from(limit) - 1).to_string())),
-    value("above the maximum", |case| case.held.max("maximum").map(|limit| (i128::from(limit) + 1).to_string())),
+    value("below the minimum", |case| {
+        case.held.min("minimum").map(|limit| (i128::from(limit) - 1).to_string())
+    }),
+    value("above the maximum", |case| {
+        case.held.max("maximum").map(|limit| (i128::from(limit) + 1).to_string())
+    }),
     value("far out of range", far),
     value("fraction for an integer", fraction),
     value("integer spelled as a float", spelled_as_float),
@@ -62,9 +66,9 @@ fn number(case: &mut Case<'_, '_>, texts: &[&str]) -> Option<String> {
 }
 
 fn far(case: &mut Case<'_, '_>) -> Option<String> {
-    case.value
-        .is_number()
-        .then(|| case.bodies.random.word(&["0", "-1", "399", "600", "2147483648", "-2147483649"]).to_owned())
+    case.value.is_number().then(|| {
+        case.bodies.random.word(&["0", "-1", "399", "600", "2147483648", "-2147483649"]).to_owned()
+    })
 }
 
 fn fraction(case: &mut Case<'_, '_>) -> Option<String> {

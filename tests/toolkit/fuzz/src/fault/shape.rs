@@ -17,8 +17,16 @@ pub(super) const FAULTS: &[Fault] = &[
 ];
 
 fn another_type(case: &mut Case<'_, '_>) -> Option<String> {
-    let others =
-        [json!(true), json!(7), json!(0.5), json!("text"), json!([]), json!({}), json!([{}]), json!({ "a": 1 })];
+    let others = [
+        json!(true),
+        json!(7),
+        json!(0.5),
+        json!("text"),
+        json!([]),
+        json!({}),
+        json!([{}]),
+        json!({ "a": 1 }),
+    ];
     let other = case.bodies.random.pick(&others)?;
     (std::mem::discriminant(other) != std::mem::discriminant(case.value)).then(|| other.to_string())
 }
@@ -26,8 +34,10 @@ fn another_type(case: &mut Case<'_, '_>) -> Option<String> {
 /// serde's derive accepts an array for a struct.
 fn array_for_object(case: &mut Case<'_, '_>) -> Option<String> {
     let members = case.value.as_object()?;
-    let declared: Vec<_> = case.all.members().into_iter().filter_map(|name| members.get(name).cloned()).collect();
-    let positions = if declared.is_empty() { members.values().cloned().collect() } else { declared };
+    let declared: Vec<_> =
+        case.all.members().into_iter().filter_map(|name| members.get(name).cloned()).collect();
+    let positions =
+        if declared.is_empty() { members.values().cloned().collect() } else { declared };
     Some(json(positions))
 }
 
@@ -61,7 +71,9 @@ fn scalar_as_text(case: &mut Case<'_, '_>) -> Option<String> {
 }
 
 fn text_as_scalar(case: &mut Case<'_, '_>) -> Option<String> {
-    case.value.is_string().then(|| case.bodies.random.word(&["0", "1", "true", "false", "-1.5", "1e3"]).to_owned())
+    case.value
+        .is_string()
+        .then(|| case.bodies.random.word(&["0", "1", "true", "false", "-1.5", "1e3"]).to_owned())
 }
 
 fn emptied(case: &mut Case<'_, '_>) -> Option<String> {

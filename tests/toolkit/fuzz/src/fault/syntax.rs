@@ -13,29 +13,40 @@ pub(super) const FAULTS: &[Fault] = &[
     }),
     value("leading comma", |case| opened(case, |open, inner| format!("{open},{inner}"))),
     value("name without quotes", |case| opened(case, |open, inner| format!("{open}a:1,{inner}"))),
-    value("name that is no string", |case| opened(case, |open, inner| format!("{open}1:1,{inner}"))),
-    value("member without value", |case| opened(case, |open, inner| format!("{open}\"a\",{inner}"))),
-    value("comment", |case| Some(format!("{}{}", case.value, case.bodies.random.word(&["/**/", "//\n", "#\n"])))),
+    value("name that is no string", |case| {
+        opened(case, |open, inner| format!("{open}1:1,{inner}"))
+    }),
+    value("member without value", |case| {
+        opened(case, |open, inner| format!("{open}\"a\",{inner}"))
+    }),
+    value("comment", |case| {
+        Some(format!("{}{}", case.value, case.bodies.random.word(&["/**/", "//\n", "#\n"])))
+    }),
     value("other quotes", |case| case.value.as_str().map(|text| format!("'{text}'"))),
     value("bare word", |case| Some(case.bodies.random.word(WORDS).to_owned())),
     value("nothing", |_| Some(String::new())),
     value("deep nesting", deep),
     text("byte order mark", |body, _| Some([b"\xEF\xBB\xBF", body].concat())),
-    text("more behind the end", |body, random| Some([body, random.word(BEHIND).as_bytes()].concat())),
+    text("more behind the end", |body, random| {
+        Some([body, random.word(BEHIND).as_bytes()].concat())
+    }),
     text("other white space", |body, random| Some([random.word(SPACES).as_bytes(), body].concat())),
     text("cut off", |body, random| body.get(..random.below(body.len())).map(<[u8]>::to_vec)),
     text("byte less", |body, random| edited(body, random, 1, &[])),
     text("byte more", |body, random| with_byte(body, random, 0)),
     text("another byte", |body, random| with_byte(body, random, 1)),
     text("no UTF-8", |body, random| {
-        let broken: [&[u8]; 6] = [b"\xFF", b"\xC0\x80", b"\xED\xA0\x80", b"\xE2\x82", b"\xF4\x90\x80\x80", b"\x80"];
+        let broken: [&[u8]; 6] =
+            [b"\xFF", b"\xC0\x80", b"\xED\xA0\x80", b"\xE2\x82", b"\xF4\x90\x80\x80", b"\x80"];
         edited(body, random, 0, random.clone().pick(&broken)?)
     }),
     text("UTF-16", |body, _| Some(body.iter().flat_map(|byte| [*byte, 0]).collect())),
 ];
 
-const WORDS: &[&str] = &["True", "nul", "nulll", "undefined", "NULL", "tru", "truefalse", "None", "nan", "\\u0031"];
-const BEHIND: &[&str] = &[" x", "{}", "\u{0}", ",", "]", "}", "null", "\u{feff}", " \n\t\r ", "\"\"", "//"];
+const WORDS: &[&str] =
+    &["True", "nul", "nulll", "undefined", "NULL", "tru", "truefalse", "None", "nan", "\\u0031"];
+const BEHIND: &[&str] =
+    &[" x", "{}", "\u{0}", ",", "]", "}", "null", "\u{feff}", " \n\t\r ", "\"\"", "//"];
 const SPACES: &[&str] = &["\u{a0}", "\u{b}", "\u{c}", "\u{2028}", " \n", "\u{0}", "\u{85}"];
 
 /// Changes the end of an array or object.

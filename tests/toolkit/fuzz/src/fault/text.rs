@@ -1,4 +1,5 @@
-//! Faults of strings: wrong length, pattern, format or value, and bytes that JSON strings must not contain.
+//! Faults of strings: wrong length, pattern, format or value, and bytes that JSON strings must not
+//! contain.
 
 use serde_json::Value;
 
@@ -22,17 +23,29 @@ pub(super) const FAULTS: &[Fault] = &[
     value("half a surrogate pair", |case| {
         with_raw(case, &["\\ud800", "\\udc00", "\\ud800\\u0041", "\\udfff\\ud800", "\\uDBFFx"])
     }),
-    value("control character", |case| with_raw(case, &["\u{0}", "\u{1}", "\n", "\t", "\u{1f}", "\r", "\u{8}"])),
+    value("control character", |case| {
+        with_raw(case, &["\u{0}", "\u{1}", "\n", "\t", "\u{1f}", "\r", "\u{8}"])
+    }),
     value("broken escape", |case| {
-        with_raw(case, &["\\x41", "\\'", "\\u12", "\\u{41}", "\\uZZZZ", "\\0", "\\U00000041", "\\u 041"])
+        with_raw(
+            case,
+            &["\\x41", "\\'", "\\u12", "\\u{41}", "\\uZZZZ", "\\0", "\\U00000041", "\\u 041"],
+        )
     }),
     value("unusual escape", |case| {
-        with_raw(case, &["\\/", "\\u0000", "\\b\\f", "\\ud83d\\ude00", "\\u00e9", "\\u2028", "\u{7f}"])
+        with_raw(
+            case,
+            &["\\/", "\\u0000", "\\b\\f", "\\ud83d\\ude00", "\\u00e9", "\\u2028", "\u{7f}"],
+        )
     }),
 ];
 
 /// A string of another length that still matches the pattern, if possible.
-fn of_length(case: &mut Case<'_, '_>, keyword: &str, length: fn(usize) -> Option<usize>) -> Option<String> {
+fn of_length(
+    case: &mut Case<'_, '_>,
+    keyword: &str,
+    length: fn(usize) -> Option<usize>,
+) -> Option<String> {
     let (text, limit) = (case.value.as_str()?, case.held.length(keyword)?);
     let length = length(limit)?;
     let matching = case.bodies.text_of_length(case.held, length);
@@ -70,14 +83,22 @@ fn edited(case: &mut Case<'_, '_>, left_out: usize, written: bool) -> Option<Str
 
 fn another_case(case: &mut Case<'_, '_>) -> Option<String> {
     let text = case.value.as_str()?;
-    let changed = if case.bodies.random.once_in(2) { text.to_uppercase() } else { text.to_lowercase() };
+    let changed =
+        if case.bodies.random.once_in(2) { text.to_uppercase() } else { text.to_lowercase() };
     (changed != text).then(|| json(changed))
 }
 
 fn white_space(case: &mut Case<'_, '_>) -> Option<String> {
     let text = case.value.as_str()?;
-    let space = case.bodies.random.word(&[" ", "\n", "\t", "\u{a0}", "\u{85}", "\u{feff}", "\u{3000}", "\u{200b}"]);
-    Some(json(if case.bodies.random.once_in(2) { format!("{text}{space}") } else { format!("{space}{text}") }))
+    let space = case
+        .bodies
+        .random
+        .word(&[" ", "\n", "\t", "\u{a0}", "\u{85}", "\u{feff}", "\u{3000}", "\u{200b}"]);
+    Some(json(if case.bodies.random.once_in(2) {
+        format!("{text}{space}")
+    } else {
+        format!("{space}{text}")
+    }))
 }
 
 fn broken_format(case: &mut Case<'_, '_>) -> Option<String> {
@@ -111,7 +132,8 @@ fn with_raw(case: &mut Case<'_, '_>, raw: &[&str]) -> Option<String> {
     let text = case.value.as_str()?;
     let characters = text.chars().count();
     let at = case.bodies.random.below(characters + 1);
-    let (ahead, behind): (String, String) = (text.chars().take(at).collect(), text.chars().skip(at).collect());
+    let (ahead, behind): (String, String) =
+        (text.chars().take(at).collect(), text.chars().skip(at).collect());
     let (ahead, behind) = (json(ahead), json(behind));
     let raw = case.bodies.random.word(raw);
     Some(format!("{}{raw}{}", ahead.get(..ahead.len() - 1)?, behind.get(1..)?))

@@ -1,8 +1,11 @@
-//! Generated objects and enums are closed: they reject everything that a lenient decoder would accept.
+//! Generated objects and enums are closed: they reject everything that a lenient decoder would
+//! accept.
 
 use std::collections::{BTreeMap, BTreeSet};
 
-use counterpart_fuzz::{Bodies, Conjunction, Document, Instead, Oracle, Place, Type, places, write};
+use counterpart_fuzz::{
+    Bodies, Conjunction, Document, Instead, Oracle, Place, Type, places, write,
+};
 use counterpart_test_support::random::sample_or_all;
 use serde_json::{Map, Value, json};
 
@@ -42,7 +45,8 @@ fn try_all(contract: Contract) -> Tried {
         for _ in 0..sample_or_all(4, 60) {
             let body = bodies.valid(&document, one.schema, &oracle);
             for place in places(&document, document.schema(one.schema), &body, &mut bodies.judge) {
-                Attempt { one, body: &body, place: &place, bodies: &mut bodies, tried: &mut tried }.all();
+                Attempt { one, body: &body, place: &place, bodies: &mut bodies, tried: &mut tried }
+                    .all();
             }
         }
     }
@@ -63,29 +67,43 @@ impl Attempt<'_> {
         let all = self.place.all.clone();
         match value {
             Value::Object(members) if !all.members().is_empty() => self.object(members, &all),
-            Value::String(name) if all.values().is_some_and(|values| values.len() > 1) => self.choice(name),
+            Value::String(name) if all.values().is_some_and(|values| values.len() > 1) => {
+                self.choice(name)
+            }
             _ => {}
         }
     }
 
     fn object(&mut self, members: &Map<String, Value>, all: &Conjunction<'_>) {
-        let positions: Vec<&Value> = all.members().into_iter().filter_map(|name| members.get(name)).collect();
+        let positions: Vec<&Value> =
+            all.members().into_iter().filter_map(|name| members.get(name)).collect();
         self.refused("array for an object", &json!(positions).to_string());
         self.refused("null for an object", "null");
-        let inner: Vec<String> = members.iter().map(|(name, value)| format!("{}:{value}", json!(name))).collect();
+        let inner: Vec<String> =
+            members.iter().map(|(name, value)| format!("{}:{value}", json!(name))).collect();
         for (at, (name, value)) in members.iter().enumerate() {
-            let without: Vec<_> =
-                inner.iter().enumerate().filter(|(other, _)| *other != at).map(|(_, one)| one.clone()).collect();
+            let without: Vec<_> = inner
+                .iter()
+                .enumerate()
+                .filter(|(other, _)| *other != at)
+                .map(|(_, one)| one.clone())
+                .collect();
             if all.requires(name) {
                 self.refused("missing member", &object(&without));
             }
             let nullable = Conjunction::certain(all.document(), &all.member(name)).allows("null");
             if !nullable {
-                self.refused("null member", &object(&[&without[..], &[format!("{}:null", json!(name))]].concat()));
+                self.refused(
+                    "null member",
+                    &object(&[&without[..], &[format!("{}:null", json!(name))]].concat()),
+                );
             }
             for again in [json!(name).to_string(), format!("\"{}\"", unicode(name))] {
                 let again = format!("{again}:{value}");
-                self.refused("duplicate member", &object(&[&inner[..], std::slice::from_ref(&again)].concat()));
+                self.refused(
+                    "duplicate member",
+                    &object(&[&inner[..], std::slice::from_ref(&again)].concat()),
+                );
                 self.refused("duplicate member", &object(&[&[again], &inner[..]].concat()));
             }
         }

@@ -1,4 +1,5 @@
-//! String formats against independent validators, and defaults in the generator against the same strings in generated code.
+//! String formats against independent validators, and defaults in the generator against the same
+//! strings in generated code.
 
 use std::collections::BTreeMap;
 use std::path::{Path, PathBuf};
@@ -149,7 +150,8 @@ const TEXTS: &[&str] = &[
     "\\1",
 ];
 
-/// For each of the strings, whether the generator accepts it as the default of a property with this format.
+/// For each of the strings, whether the generator accepts it as the default of a property with this
+/// format.
 fn accepted_defaults(format: &str) -> Vec<bool> {
     let schema = |text| json!({ "type": "string", "format": format, "default": text });
     let members: serde_json::Map<_, _> =
@@ -164,15 +166,18 @@ fn accepted_defaults(format: &str) -> Vec<bool> {
         } } },
         "components": { "schemas": { "All": { "type": "object", "properties": members } } },
     });
-    let files = BTreeMap::from([(PathBuf::from("formats.json"), document.to_string().into_bytes())]);
+    let files =
+        BTreeMap::from([(PathBuf::from("formats.json"), document.to_string().into_bytes())]);
     let (mut sources, mut diagnostics) = (Sources::default(), Diagnostics::default());
-    let workspace = Workspace::load(Path::new("formats.json"), &files, &mut sources, &mut diagnostics);
+    let workspace =
+        Workspace::load(Path::new("formats.json"), &files, &mut sources, &mut diagnostics);
     let workspace = workspace.expect("the document is JSON");
     let resolver = Resolver::new(&workspace, Version::V3_1);
     let (lowered, _) = lower(&resolver, &Settings { name: "formats".to_owned(), version: None });
     let contract = lowered.expect("the document has a model").contract;
     let shapes = contract.types.iter().map(|(_, definition)| &definition.shape);
-    let mut objects = shapes.filter_map(|shape| if let Shape::Object(object) = shape { Some(object) } else { None });
+    let mut objects = shapes
+        .filter_map(|shape| if let Shape::Object(object) = shape { Some(object) } else { None });
     let members = objects.next().map(|object| &object.members).expect("one object");
     members.iter().map(|member| matches!(member.presence, Presence::Defaulted(_))).collect()
 }
@@ -198,7 +203,9 @@ fn formats_agree_with_jsonschema() {
     let others = [Format::Base64, Format::IdnEmail];
     for format in Format::ALL.iter().filter(|format| !others.contains(format)) {
         let name = format.name();
-        let judge = jsonschema::draft202012::options().should_validate_formats(true).build(&json!({ "format": name }));
+        let judge = jsonschema::draft202012::options()
+            .should_validate_formats(true)
+            .build(&json!({ "format": name }));
         let judge = judge.expect("a schema");
         for text in TEXTS {
             match (judge.is_valid(&json!(text)), format.is_match(text)) {
@@ -208,12 +215,19 @@ fn formats_agree_with_jsonschema() {
             }
         }
     }
-    assert!(accepted.is_empty() && stricter.is_empty(), "accepted: {accepted:#?}, stricter: {stricter:#?}");
+    assert!(
+        accepted.is_empty() && stricter.is_empty(),
+        "accepted: {accepted:#?}, stricter: {stricter:#?}"
+    );
 }
 
 #[test]
 fn regular_expressions_agree_with_regress() {
     for text in TEXTS {
-        assert_eq!(Format::Regex.is_match(text), regress::Regex::with_flags(text, "u").is_ok(), "{text:?}");
+        assert_eq!(
+            Format::Regex.is_match(text),
+            regress::Regex::with_flags(text, "u").is_ok(),
+            "{text:?}"
+        );
     }
 }

@@ -1,4 +1,5 @@
-//! Compares generated types with the `jsonschema` crate on bodies with one fault each: 300,000 in a soak test.
+//! Compares generated types with the `jsonschema` crate on bodies with one fault each: 300,000 in a
+//! soak test.
 
 use counterpart_fuzz::{Amount, Document, Report, Stricter, compare, faults};
 use counterpart_test_support::random::sample_or_all;
@@ -7,7 +8,12 @@ use crate::tables::{Contract, PROVIDER_BUNDLES, PROVISIONER};
 
 fn run(contract: Contract, seed: u64) -> Report {
     let faulty = sample_or_all(10_000, 150_000);
-    let report = compare((contract.types)(), &Document::of_contract(contract.name), &faults(), Amount { faulty, seed });
+    let report = compare(
+        (contract.types)(),
+        &Document::of_contract(contract.name),
+        &faults(),
+        Amount { faulty, seed },
+    );
     println!("{}\n{report}", contract.name);
     assert!(report.differences().next().is_none(), "{}\n{report}", contract.name);
     assert!(report.faulty() >= faulty);
@@ -18,7 +24,8 @@ fn run(contract: Contract, seed: u64) -> Report {
 fn types_of_bundles_agree_with_their_schemas() {
     let report = run(PROVIDER_BUNDLES, 1);
     assert!(report.reasons().keys().copied().eq(Stricter::ALL), "{report}");
-    let unmade: Vec<_> = faults().into_iter().filter(|fault| !report.answers().contains_key(fault.name)).collect();
+    let unmade: Vec<_> =
+        faults().into_iter().filter(|fault| !report.answers().contains_key(fault.name)).collect();
     assert!(unmade.is_empty(), "{unmade:?}");
 }
 

@@ -1,7 +1,10 @@
-//! Tests of the comparison itself: it reports nothing for matching types, and every planted difference.
+//! Tests of the comparison itself: it reports nothing for matching types, and every planted
+//! difference.
 
 use counterpart::{Assertion, DateTime};
-use counterpart::{Items, JsonObject, Pattern, Text, Unique, Uuid, newtype, object, string_enum, text_type};
+use counterpart::{
+    Items, JsonObject, Pattern, Text, Unique, Uuid, newtype, object, string_enum, text_type,
+};
 use counterpart_fuzz::{Amount, Document, Kind, Report, Stricter, Type, compare, faults, types};
 use serde_json::json;
 
@@ -47,7 +50,8 @@ object! {
     }
 }
 
-const TYPES: fn() -> &'static [Type] = || types!(crate::harness { Slug, DisplayName, Action, Change, Changes, Cloud });
+const TYPES: fn() -> &'static [Type] =
+    || types!(crate::harness { Slug, DisplayName, Action, Change, Changes, Cloud });
 
 fn run(document: &Document) -> Report {
     compare(TYPES(), document, &faults(), Amount { faulty: 20_000, seed: 1 })
@@ -69,8 +73,11 @@ fn matching_types_have_no_differences() {
 #[test]
 fn every_fault_is_made() {
     let report = run(&Document::parse(DOCUMENT));
-    let made: Vec<&str> =
-        faults().iter().map(|fault| fault.name).filter(|name| !report.answers().contains_key(name)).collect();
+    let made: Vec<&str> = faults()
+        .iter()
+        .map(|fault| fault.name)
+        .filter(|name| !report.answers().contains_key(name))
+        .collect();
     let elsewhere = ["broken format"];
     assert!(made.iter().all(|name| elsewhere.contains(name)), "{made:?}");
 }
@@ -94,10 +101,17 @@ fn planted_differences_are_found() {
         (format!("{cloud}/properties/version/maximum"), json!(201), Kind::FalseReject),
         ("/components/schemas/DisplayName/x-counterpart".to_owned(), json!({}), Kind::FalseAccept),
         ("/components/schemas/Change/allOf".to_owned(), json!([{}]), Kind::FalseReject),
-        ("/components/schemas/Action/enum".to_owned(), json!(["created", "removed", "moved"]), Kind::FalseReject),
+        (
+            "/components/schemas/Action/enum".to_owned(),
+            json!(["created", "removed", "moved"]),
+            Kind::FalseReject,
+        ),
     ] {
         let schema = pointer.split('/').nth(3).expect("every pointer leads into a schema");
         let report = run_one(&Document::parse(DOCUMENT).with(&pointer, value), schema);
-        assert!(report.differences().any(|difference| difference.kind == kind), "{pointer}: {report}");
+        assert!(
+            report.differences().any(|difference| difference.kind == kind),
+            "{pointer}: {report}"
+        );
     }
 }

@@ -1,15 +1,18 @@
 //! The comparison finds wrong limits.
 //!
-//! Each limit in the documents is raised and lowered by one, and each pattern and list of values is widened. The
-//! comparison must report every such change.
+//! Each limit in the documents is raised and lowered by one, and each pattern and list of values is
+//! widened. The comparison must report every such change.
 
-use counterpart_fuzz::{Amount, Difference, Document, Fault, Kind, Regular, Report, Type, compare, faults};
+use counterpart_fuzz::{
+    Amount, Difference, Document, Fault, Kind, Regular, Report, Type, compare, faults,
+};
 use counterpart_test_support::random::{Random, sample_or_all};
 use serde_json::{Value, json};
 
 use crate::tables::{Contract, PROVIDER_BUNDLES, PROVISIONER};
 
-/// The numbers of faulty bodies that are tried, one after the other. The first suffices for most limits.
+/// The numbers of faulty bodies that are tried, one after the other. The first suffices for most
+/// limits.
 const FAULTY: [usize; 3] = [8, 60, 400];
 
 /// Limits that no body can show to be wrong, because a pattern next to them is as narrow.
@@ -32,8 +35,10 @@ fn a_wrong_length_limit_is_found_at_its_place() {
     let slug = "/components/schemas/Slug/maxLength";
     for (wrong, kind) in [(62, Kind::FalseAccept), (64, Kind::FalseReject)] {
         let document = document.with(slug, json!(wrong));
-        let report = compare_one(PROVIDER_BUNDLES, &document, "ProviderBundleCloudRef", &faults(), 400);
-        let found: Vec<&Difference> = report.differences().filter(|difference| difference.kind == kind).collect();
+        let report =
+            compare_one(PROVIDER_BUNDLES, &document, "ProviderBundleCloudRef", &faults(), 400);
+        let found: Vec<&Difference> =
+            report.differences().filter(|difference| difference.kind == kind).collect();
         assert!(found.iter().any(|difference| difference.place == "/slug"), "{wrong}: {report}");
     }
 }
@@ -47,7 +52,8 @@ fn wrong_limits_are_found() {
             find(document.schema(schema), &format!("/components/schemas/{schema}"), &mut plants);
         }
         assert!(plants.len() > 30, "{plants:?}");
-        let mut silent: Vec<&str> = SILENT.iter().copied().filter(|place| exists(&document, place)).collect();
+        let mut silent: Vec<&str> =
+            SILENT.iter().copied().filter(|place| exists(&document, place)).collect();
         let (mut random, share) = (Random::new(1), sample_or_all(15, 100));
         for (pointer, wrong) in plants.extract_if(.., |_| !random.percent(share)) {
             silent.retain(|place| *place != format!("{pointer} {wrong}"));
@@ -68,9 +74,12 @@ fn exists(document: &Document, place: &str) -> bool {
 
 fn is_found(contract: Contract, document: &Document, pointer: &str, wrong: &Value) -> bool {
     let schema = pointer.split('/').nth(3).expect("every limit stands in a schema");
-    let faults: Vec<Fault> = faults().into_iter().filter(|fault| is_about(fault, pointer)).collect();
+    let faults: Vec<Fault> =
+        faults().into_iter().filter(|fault| is_about(fault, pointer)).collect();
     let document = document.with(pointer, wrong.clone());
-    let found = |faulty| compare_one(contract, &document, schema, &faults, faulty).differences().next().is_some();
+    let found = |faulty| {
+        compare_one(contract, &document, schema, &faults, faulty).differences().next().is_some()
+    };
     FAULTY.into_iter().any(found)
 }
 
@@ -88,12 +97,20 @@ fn is_about(fault: &Fault, pointer: &str) -> bool {
     words.iter().any(|word| fault.name.contains(word))
 }
 
-fn compare_one(contract: Contract, document: &Document, schema: &str, faults: &[Fault], bodies: usize) -> Report {
-    let types: Vec<Type> = (contract.types)().iter().copied().filter(|one| one.schema == schema).collect();
+fn compare_one(
+    contract: Contract,
+    document: &Document,
+    schema: &str,
+    faults: &[Fault],
+    bodies: usize,
+) -> Report {
+    let types: Vec<Type> =
+        (contract.types)().iter().copied().filter(|one| one.schema == schema).collect();
     compare(&types, document, faults, Amount { faulty: bodies, seed: 3 })
 }
 
-/// Collects wrong values for the keywords of a schema. Lengths of UUIDs are skipped, because their format implies them.
+/// Collects wrong values for the keywords of a schema. Lengths of UUIDs are skipped, because their
+/// format implies them.
 fn find(schema: &Value, pointer: &str, plants: &mut Vec<(String, Value)>) {
     match schema {
         Value::Object(members) if members.get("format") == Some(&json!("uuid")) => {}
@@ -132,7 +149,9 @@ fn wrong(keyword: &str, value: &Value) -> Vec<Value> {
             let other = ["!", "\u{1}", "! !"].into_iter().find(|text| !regular.is_match(text));
             other.map(|text| json!(format!("{pattern}|^{text}$"))).into_iter().collect()
         }
-        ("enum", Value::Array(values)) => vec![values.iter().cloned().chain([json!("planted")]).collect()],
+        ("enum", Value::Array(values)) => {
+            vec![values.iter().cloned().chain([json!("planted")]).collect()]
+        }
         _ => Vec::new(),
     }
 }

@@ -1,6 +1,7 @@
 //! All named types of two contracts.
 //!
-//! The plugin contract is missing because its messages are Protocol Buffers, which have no JSON form here.
+//! The plugin contract is missing because its messages are Protocol Buffers, which have no JSON
+//! form here.
 
 use counterpart_fuzz::{Document, Type, types};
 
@@ -89,7 +90,12 @@ fn every_schema_is_tested() {
     for contract in [PROVIDER_BUNDLES, PROVISIONER] {
         let document = Document::of_contract(contract.name);
         let listed: Vec<&str> = (contract.types)().iter().map(|one| one.schema).collect();
-        let missing: Vec<&str> = document.schemas().into_iter().filter(|name| !listed.contains(name)).collect();
-        assert!(missing.is_empty() && listed.len() == document.schemas().len(), "{}: {missing:?}", contract.name);
+        let missing: Vec<&str> =
+            document.schemas().into_iter().filter(|name| !listed.contains(name)).collect();
+        assert!(
+            missing.is_empty() && listed.len() == document.schemas().len(),
+            "{}: {missing:?}",
+            contract.name
+        );
     }
 }

@@ -1,8 +1,10 @@
-//! Compares recursive, overlapping and wide unions with the `jsonschema` crate, also on large bodies.
+//! Compares recursive, overlapping and wide unions with the `jsonschema` crate, also on large
+//! bodies.
 
 use counterpart::{object, untagged_union};
 use counterpart_fuzz::{
-    Amount, Difference, Document, Extent, Kind, Report, Stricter, Type, compare, compare_large, faults, recode, types,
+    Amount, Difference, Document, Extent, Kind, Report, Stricter, Type, compare, compare_large,
+    faults, recode, types,
 };
 use counterpart_test_support::random::{sample_or_all, seed};
 use serde_json::{Value, json};
@@ -106,20 +108,30 @@ fn assert_no_difference(report: &Report) {
 #[test]
 fn small_bodies_agree_with_their_schemas() {
     let amount = Amount { faulty: sample_or_all(2_000, 50_000), seed: seed() };
-    let report = compare(&[trees(), types!(crate::unions { Wide })].concat(), &document(), &faults(), amount);
+    let report = compare(
+        &[trees(), types!(crate::unions { Wide })].concat(),
+        &document(),
+        &faults(),
+        amount,
+    );
     assert!(report.differences().all(is_beyond_the_oracle), "{report}");
 }
 
-/// The oracle takes `2.00000000000000000001` for an integer, and so expects a variant that does not match.
+/// The oracle takes `2.00000000000000000001` for an integer, and so expects a variant that does not
+/// match.
 fn is_beyond_the_oracle(difference: &Difference) -> bool {
-    difference.kind == Kind::Altered && Stricter::of(difference.body.as_bytes()) == Some(Stricter::FineFraction)
+    difference.kind == Kind::Altered
+        && Stricter::of(difference.body.as_bytes()) == Some(Stricter::FineFraction)
 }
 
 #[test]
 fn a_value_that_matches_more_variants_after_a_round_trip_keeps_its_properties() {
-    // Only `Label` accepts the second item, and drops its `children`. That makes the enclosing object a `Section`.
-    let body = br#"{"children":[{"text":"a","children":[{"text":"b","columns":1},{"children":[1]}]}]}"#;
-    let expected = json!({ "children": [{ "text": "a", "children": [{ "text": "b", "columns": 1 }, {}] }] });
+    // Only `Label` accepts the second item, and drops its `children`. That makes the enclosing
+    // object a `Section`.
+    let body =
+        br#"{"children":[{"text":"a","children":[{"text":"b","columns":1},{"children":[1]}]}]}"#;
+    let expected =
+        json!({ "children": [{ "text": "a", "children": [{ "text": "b", "columns": 1 }, {}] }] });
     let once = recode::<Mixed>(body).unwrap();
     let twice = recode::<Mixed>(&once).unwrap();
     for written in [once, twice] {
@@ -129,8 +141,13 @@ fn a_value_that_matches_more_variants_after_a_round_trip_keeps_its_properties() 
 
 #[test]
 fn large_trees_keep_their_properties() {
-    // The time of the oracle doubles with each level of a `oneOf`, so the tests of the runtime have the deeper trees.
-    let extents = [Extent { depth: 12, width: 1 }, Extent { depth: 5, width: 3 }, Extent { depth: 1, width: 500 }];
+    // The time of the oracle doubles with each level of a `oneOf`, so the tests of the runtime have
+    // the deeper trees.
+    let extents = [
+        Extent { depth: 12, width: 1 },
+        Extent { depth: 5, width: 3 },
+        Extent { depth: 1, width: 500 },
+    ];
     for tree in trees() {
         assert_no_difference(&compare_large(tree, &document(), &extents, seed()));
     }
@@ -153,6 +170,8 @@ fn the_last_of_many_variants_is_found_for_each_item() {
 fn lost_properties_are_found() {
     let types = types!(crate::unions { Lossy = "Layout" });
     let report = compare(types, &document(), &faults(), Amount { faulty: 2_000, seed: 1 });
-    let is_loss = |difference: &Difference| difference.kind == Kind::Altered && !is_beyond_the_oracle(difference);
+    let is_loss = |difference: &Difference| {
+        difference.kind == Kind::Altered && !is_beyond_the_oracle(difference)
+    };
     assert!(report.differences().any(is_loss), "{report}");
 }

@@ -19,20 +19,26 @@ pub(crate) enum Kind {
 
 pub(crate) struct Cases {
     contract: Contract,
-    /// The full names of messages for which the generator reports an error. The suite expects one for them too.
+    /// The full names of messages for which the generator reports an error. The suite expects one
+    /// for them too.
     rejected: BTreeSet<String>,
 }
 
 impl Cases {
-    /// Writes the protos that can be generated to `folder`: those without editions, and without rejected messages.
+    /// Writes the protos that can be generated to `folder`: those without editions, and without
+    /// rejected messages.
     pub(crate) fn prepare(source: &Path, folder: &Path) -> Self {
         let mut files = protos_in(&source.join("protovalidate-testing"));
         files.retain(|(name, text)| {
-            name.contains("/cases/") && !name.contains("editions") && !text.contains("editions.proto")
+            name.contains("/cases/")
+                && !name.contains("editions")
+                && !text.contains("editions.proto")
         });
         let options = protos_in(&source.join("protovalidate"));
         let mut rejected = BTreeSet::new();
-        for (name, position) in load(&files, &options).expect_err("the suite has wrong rules").into_iter().rev() {
+        for (name, position) in
+            load(&files, &options).expect_err("the suite has wrong rules").into_iter().rev()
+        {
             let (_, text) = files.iter_mut().find(|(other, _)| *other == name).unwrap();
             rejected.extend(remove_message(text, position));
         }
@@ -42,9 +48,13 @@ impl Cases {
 
     pub(crate) fn kind(&self, type_url: &str) -> Kind {
         let name = type_url.rsplit('/').next().unwrap();
-        if name.contains("Predefined") && !name.contains("Edition") || self.uses_cel(name, &mut BTreeSet::new()) {
+        if name.contains("Predefined") && !name.contains("Edition")
+            || self.uses_cel(name, &mut BTreeSet::new())
+        {
             Kind::Cel
-        } else if self.contract.message(name).is_some() || self.rejected.contains(name) || name == "google.protobuf.Any"
+        } else if self.contract.message(name).is_some()
+            || self.rejected.contains(name)
+            || name == "google.protobuf.Any"
         {
             Kind::Standard
         } else {
@@ -58,16 +68,23 @@ impl Cases {
         let mut arms = String::new();
         for name in self.contract.messages.iter().map(|message| &message.name) {
             let function = if self.contract.has_rules(&name.wire) { "validate" } else { "accept" };
-            arms.push_str(&format!("        {:?} => {function}::<types::{}>(bytes),\n", name.wire, name.rust));
+            arms.push_str(&format!(
+                "        {:?} => {function}::<types::{}>(bytes),\n",
+                name.wire, name.rust
+            ));
         }
         for name in &self.rejected {
-            arms.push_str(&format!("        {name:?} => Outcome::CompilationError(String::new()),\n"));
+            arms.push_str(&format!(
+                "        {name:?} => Outcome::CompilationError(String::new()),\n"
+            ));
         }
         include_str!("executor.rs.in").replace("        // ARMS\n", &arms)
     }
 
     fn uses_cel<'c>(&'c self, name: &'c str, seen: &mut BTreeSet<&'c str>) -> bool {
-        let Some(message) = self.contract.message(name).filter(|_| seen.insert(name)) else { return false };
+        let Some(message) = self.contract.message(name).filter(|_| seen.insert(name)) else {
+            return false;
+        };
         let expressions = &self.contract.rules.expressions;
         expressions.contains_key(name)
             || message.fields.iter().any(|field| {
@@ -78,7 +95,10 @@ impl Cases {
 }
 
 /// Returns the contract, or the file and the position of each error, in order.
-fn load(files: &[(String, String)], options: &[(String, String)]) -> Result<Contract, Vec<(String, usize)>> {
+fn load(
+    files: &[(String, String)],
+    options: &[(String, String)],
+) -> Result<Contract, Vec<(String, usize)>> {
     let roots: Vec<String> = files.iter().map(|(name, _)| name.clone()).collect();
     let documents = Documents::texts(files.iter().chain(options).cloned());
     let (mut sources, mut diagnostics) = (Sources::default(), Diagnostics::default());
@@ -88,19 +108,28 @@ fn load(files: &[(String, String)], options: &[(String, String)]) -> Result<Cont
         let errors = diagnostics.iter().filter(|one| one.severity == Severity::Error);
         let errors = errors.inspect(|one| assert!(one.code.id.starts_with("CP506"), "{one:?}"));
         let spans = errors.map(|one| one.labels[0].span);
-        spans.map(|span| (sources.get(span.source).name().to_owned(), span.start as usize)).collect()
+        spans
+            .map(|span| (sources.get(span.source).name().to_owned(), span.start as usize))
+            .collect()
     })
 }
 
-/// Replaces the outermost message around a position by spaces. Returns its full name, unless that was done before.
+/// Replaces the outermost message around a position by spaces. Returns its full name, unless that
+/// was done before.
 fn remove_message(text: &mut String, position: usize) -> Option<String> {
     if text[position..].starts_with(' ') {
         return None;
     }
     let start = text[..position].rfind("\nmessage ").unwrap();
     let end = position + text[position..].find("\n}").unwrap() + "\n}".len();
-    let word_after = |keyword: &str, text: &str| Some(text.split_once(keyword)?.1.split([' ', ';']).next()?.to_owned());
-    let name = format!("{}.{}", word_after("\npackage ", text)?, word_after("\nmessage ", &text[start..])?);
+    let word_after = |keyword: &str, text: &str| {
+        Some(text.split_once(keyword)?.1.split([' ', ';']).next()?.to_owned())
+    };
+    let name = format!(
+        "{}.{}",
+        word_after("\npackage ", text)?,
+        word_after("\nmessage ", &text[start..])?
+    );
     text.replace_range(start..end, &" ".repeat(end - start));
     Some(name)
 }

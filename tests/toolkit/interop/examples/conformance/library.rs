@@ -1,5 +1,5 @@
-//! The suite tests formats mostly through CEL functions such as `isUri()`. Rules such as `string.uri` are defined by these
-//! functions, so the same inputs test the code behind the rules.
+//! The suite tests formats mostly through CEL functions such as `isUri()`. Rules such as
+//! `string.uri` are defined by these functions, so the same inputs test the code behind the rules.
 
 use counterpart_formats::ip_address::is_ipv4;
 use counterpart_formats::protovalidate::{self as formats, IpNetwork};
@@ -31,7 +31,8 @@ pub(crate) fn is_valid(case: &prost_types::Any) -> Option<bool> {
         ("Ip", 4) => is_ipv4(&text),
         ("Ip", 6) => formats::is_ipv6(&text),
         ("IpPrefix", 0 | 4 | 6) => IpNetwork::parse(&text).is_some_and(|network| {
-            (variant == 0 || network.is_ipv4() == (variant == 4)) && (!is_strict || network.is_prefix())
+            (variant == 0 || network.is_ipv4() == (variant == 4))
+                && (!is_strict || network.is_prefix())
         }),
         _ => return None,
     })

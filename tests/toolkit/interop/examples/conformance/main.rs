@@ -2,8 +2,8 @@
 //!
 //! `cargo run -p counterpart-interop-tests --example conformance`
 //!
-//! Needs Go, which downloads the suite and builds its program. That takes minutes, so this is not a test. Fails if a case
-//! with only standard rules fails, except for the difference in `KNOWN`.
+//! Needs Go, which downloads the suite and builds its program. That takes minutes, so this is not a
+//! test. Fails if a case with only standard rules fails, except for the difference in `KNOWN`.
 
 #![expect(clippy::unwrap_used, reason = "a measurement fails by a panic")]
 
@@ -78,12 +78,17 @@ fn main() -> ExitCode {
     let suite = install(&folder);
     let source = download(MODULE).join("proto");
     let cases = Cases::prepare(&source, &folder.join("cases"));
-    let build = Build::new(folder.join("cases")).include(folder.join("cases")).include(source.join("protovalidate"));
+    let build = Build::new(folder.join("cases"))
+        .include(folder.join("cases"))
+        .include(source.join("protovalidate"));
     let executor = program::build("conformance-executor", &cases.executor(), &[("cases", build)]);
 
     let mut command = Command::new(&suite);
-    let output =
-        command.args(["--strict_message", "--strict_error", "--verbose", "--proto"]).arg(&executor).output().unwrap();
+    let output = command
+        .args(["--strict_message", "--strict_error", "--verbose", "--proto"])
+        .arg(&executor)
+        .output()
+        .unwrap();
     let results = ResultSet::decode(output.stdout.as_slice()).unwrap();
     assert!(!results.suites.is_empty(), "{}", String::from_utf8_lossy(&output.stderr));
     let failures = print_score(&results, &cases);
@@ -96,26 +101,36 @@ fn main() -> ExitCode {
 
 /// Returns the failures that are not due to CEL or editions.
 fn print_score(results: &ResultSet, cases: &Cases) -> Vec<String> {
-    let (mut total, mut formats, mut kinds) = (Score::default(), Score::default(), BTreeMap::<Kind, Score>::new());
+    let (mut total, mut formats, mut kinds) =
+        (Score::default(), Score::default(), BTreeMap::<Kind, Score>::new());
     let mut failures = Vec::new();
-    for (suite, case) in results.suites.iter().flat_map(|suite| suite.cases.iter().map(move |case| (suite, case))) {
+    for (suite, case) in
+        results.suites.iter().flat_map(|suite| suite.cases.iter().map(move |case| (suite, case)))
+    {
         let kind = cases.kind(&case.input.type_url);
         total.add(case.passed);
         kinds.entry(kind).or_default().add(case.passed);
-        let format_agrees = library::is_valid(&case.input).map(|is_valid| is_valid == case.wanted.is_valid);
+        let format_agrees =
+            library::is_valid(&case.input).map(|is_valid| is_valid == case.wanted.is_valid);
         format_agrees.inspect(|agrees| formats.add(*agrees));
         if kind == Kind::Standard && !case.passed || format_agrees == Some(false) {
             failures.push(format!("{} {}", suite.name, case.name));
         }
     }
     println!("protovalidate {VERSION}: {} of {} cases pass", total.passed, total.all);
-    kinds.iter().for_each(|(kind, score)| println!("  {kind:?}: {} of {}", score.passed, score.all));
-    println!("formats, on the inputs of their CEL functions: {} of {}", formats.passed, formats.all);
+    kinds
+        .iter()
+        .for_each(|(kind, score)| println!("  {kind:?}: {} of {}", score.passed, score.all));
+    println!(
+        "formats, on the inputs of their CEL functions: {} of {}",
+        formats.passed, formats.all
+    );
     failures.iter().for_each(|name| println!("failed: {name}"));
     failures
 }
 
-/// Builds the suite's program. `go install PACKAGE@VERSION` also needs the list of versions, which not every proxy has.
+/// Builds the suite's program. `go install PACKAGE@VERSION` also needs the list of versions, which
+/// not every proxy has.
 fn install(folder: &Path) -> PathBuf {
     let mut command = Command::new("go");
     command.current_dir(download(&format!("{MODULE}/tools"))).env("GOBIN", folder);
@@ -125,7 +140,10 @@ fn install(folder: &Path) -> PathBuf {
 
 /// Returns the folder of a Go module.
 fn download(module: &str) -> PathBuf {
-    let output = Command::new("go").args(["mod", "download", "-json", &format!("{module}@{VERSION}")]).output();
-    let answer: serde_json::Value = serde_json::from_slice(&output.expect("Go is installed").stdout).unwrap();
+    let output = Command::new("go")
+        .args(["mod", "download", "-json", &format!("{module}@{VERSION}")])
+        .output();
+    let answer: serde_json::Value =
+        serde_json::from_slice(&output.expect("Go is installed").stdout).unwrap();
     answer["Dir"].as_str().ok_or(&answer).unwrap().into()
 }

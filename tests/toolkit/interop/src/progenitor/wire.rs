@@ -41,7 +41,8 @@ pub fn sent() -> Vec<Sent> {
 /// Records a request and returns the prepared response.
 pub fn exchange(request: &reqwest::Request, _: &OperationInfo) -> reqwest::Response {
     let text = |bytes: &[u8]| String::from_utf8_lossy(bytes).into_owned();
-    let headers = request.headers().iter().map(|(name, value)| (name.to_string(), text(value.as_bytes())));
+    let headers =
+        request.headers().iter().map(|(name, value)| (name.to_string(), text(value.as_bytes())));
     let mut headers: Vec<(String, String)> = headers.collect();
     headers.sort();
     let sent = Sent {

@@ -59,8 +59,10 @@ impl Document {
     #[must_use]
     pub fn generate(set: &'static str, name: &str, build: Build) -> Self {
         let name = crate_name(name);
-        let package = Package { name: name.clone(), runtime: runtime(), membership: Membership::Plain };
-        let build = build.name(&name).shown("openapi.json").published(Vec::new()).command("cargo test");
+        let package =
+            Package { name: name.clone(), runtime: runtime(), membership: Membership::Plain };
+        let build =
+            build.name(&name).shown("openapi.json").published(Vec::new()).command("cargo test");
         let generation = build.layout(Layout::Crate(package)).generate(&mut |_| ());
         let product = generation.expect("the options are valid").into_product();
         assert!(!product.files.is_empty(), "nothing is generated for {name}");
@@ -75,5 +77,7 @@ fn runtime() -> Runtime {
 
 /// `versioning_madeOptional.v1` → `versioning-madeoptional-v1`
 fn crate_name(name: &str) -> String {
-    name.chars().map(|c| if c.is_ascii_alphanumeric() { c.to_ascii_lowercase() } else { '-' }).collect()
+    name.chars()
+        .map(|c| if c.is_ascii_alphanumeric() { c.to_ascii_lowercase() } else { '-' })
+        .collect()
 }

@@ -8,16 +8,23 @@ use crate::spector::documents::Document;
 #[must_use]
 pub fn text(document: &Document) -> String {
     let contract = &document.contract;
-    let authenticates = document.files.iter().any(|file| file.text.contains("pub trait Authenticator"));
-    let services = contract.services.iter().enumerate().map(|(index, service)| bodies(contract, index, service));
+    let authenticates =
+        document.files.iter().any(|file| file.text.contains("pub trait Authenticator"));
+    let services = contract
+        .services
+        .iter()
+        .enumerate()
+        .map(|(index, service)| bodies(contract, index, service));
     let services: String = services.collect();
-    let mut fields: Vec<&str> = contract.services.iter().map(|service| service.field.as_str()).collect();
+    let mut fields: Vec<&str> =
+        contract.services.iter().map(|service| service.field.as_str()).collect();
     if authenticates {
         fields.push("authenticator");
     }
     let fields = fields.iter().fold(String::new(), |all, field| all + field + ": relay.clone(), ");
     let authenticator = if authenticates { authenticator(contract) } else { String::new() };
-    let credentials: String = if authenticates { tokens(contract).map(credential).collect() } else { String::new() };
+    let credentials: String =
+        if authenticates { tokens(contract).map(credential).collect() } else { String::new() };
     format!(
         "//! The server of `{name}`, whose bodies call the client.
 
@@ -59,7 +66,8 @@ impl crate::server::{rust} for Relay {{
 
 fn method(operation: &Operation) -> String {
     let names = &operation.names;
-    let (method, request, response, error) = (&names.method, &names.request, &names.response, &names.error);
+    let (method, request, response, error) =
+        (&names.method, &names.request, &names.response, &names.error);
     format!(
         "    async fn {method}(
         &self,

@@ -25,27 +25,33 @@ pub struct Run {
 /// Stands for the document of scenarios that no document describes.
 const NO_DOCUMENT: &str = "no document";
 
-/// The rows of an OpenAPI version: the total, each document, and each scenario that fails. The reasons for failures are
-/// copied from the existing table.
+/// The rows of an OpenAPI version: the total, each document, and each scenario that fails. The
+/// reasons for failures are copied from the existing table.
 #[must_use]
 pub fn rows(set: &str, documents: &[&str], run: &Run, table: &str) -> Vec<String> {
     let mut all: BTreeMap<&str, BTreeMap<&str, Count>> = BTreeMap::new();
     let homes = homes(run);
     for (scenario, passed) in scenarios(&run.said) {
-        let home = homes.get(scenario).copied().flatten().unwrap_or_else(|| by_name(documents, scenario));
+        let home =
+            homes.get(scenario).copied().flatten().unwrap_or_else(|| by_name(documents, scenario));
         let count = all.entry(home).or_default().entry(scenario).or_default();
         count.of += 1;
         count.passed += usize::from(passed);
     }
     let sum = |counts: &mut dyn Iterator<Item = Count>| {
-        counts.fold(Count::default(), |all, count| Count { passed: all.passed + count.passed, of: all.of + count.of })
+        counts.fold(Count::default(), |all, count| Count {
+            passed: all.passed + count.passed,
+            of: all.of + count.of,
+        })
     };
     let whole = sum(&mut all.values().flat_map(BTreeMap::values).copied());
     let mut rows = vec![row(set, "*", "*", whole, "")];
     for (document, scenarios) in &all {
         rows.push(row(set, document, "*", sum(&mut scenarios.values().copied()), ""));
         let failed = scenarios.iter().filter(|(_, count)| count.passed < count.of);
-        rows.extend(failed.map(|(scenario, count)| row(set, document, scenario, *count, why(table, set, scenario))));
+        rows.extend(failed.map(|(scenario, count)| {
+            row(set, document, scenario, *count, why(table, set, scenario))
+        }));
     }
     rows
 }
@@ -63,7 +69,13 @@ pub fn difference(expected: &str, found: &str) -> Vec<String> {
     gone.map(|line| format!("- {line}")).chain(new.map(|line| format!("+ {line}"))).collect()
 }
 
-fn row(set: &str, document: &str, scenario: &str, Count { passed, of }: Count, why: &str) -> String {
+fn row(
+    set: &str,
+    document: &str,
+    scenario: &str,
+    Count { passed, of }: Count,
+    why: &str,
+) -> String {
     format!("{set}\t{document}\t{scenario}\t{passed}\t{of}\t{why}").trim_end().to_owned()
 }
 
@@ -82,16 +94,18 @@ fn scenarios(said: &str) -> impl Iterator<Item = (&str, bool)> {
     })
 }
 
-/// The document of each scenario. The mock client sends one request after another, so the n-th request of its output is
-/// the n-th of the relay's log. The first line of the log is skipped: it belongs to the check whether the relay is
-/// running.
+/// The document of each scenario. The mock client sends one request after another, so the n-th
+/// request of its output is the n-th of the relay's log. The first line of the log is skipped: it
+/// belongs to the check whether the relay is running.
 fn homes(run: &Run) -> BTreeMap<&str, Option<&str>> {
-    let asked = run.said.lines().filter_map(|line| line.strip_prefix("Executing ")?.split(' ').next());
+    let asked =
+        run.said.lines().filter_map(|line| line.strip_prefix("Executing ")?.split(' ').next());
     let relayed = run.log.lines().filter(|line| !line.starts_with(' ')).skip(1);
     asked.zip(relayed.map(|line| Some(line.rsplit_once(RELAYED)?.1))).collect()
 }
 
-/// The document whose name begins the name of the scenario. Used if nothing is generated from the document.
+/// The document whose name begins the name of the scenario. Used if nothing is generated from the
+/// document.
 fn by_name<'a>(documents: &[&'a str], scenario: &str) -> &'a str {
     let plain = |text: &str| text.replace(['_', '-'], "").to_lowercase();
     let own = plain(scenario);

@@ -10,8 +10,8 @@ use counterpart_test_support::programs::Program;
 
 use crate::spector::score::Run;
 
-/// The address of the relay. The mock server uses the same port of another address, so that the links in its responses
-/// are those that the mock client expects.
+/// The address of the relay. The mock server uses the same port of another address, so that the
+/// links in its responses are those that the mock client expects.
 const RELAY: Ipv4Addr = Ipv4Addr::new(127, 0, 0, 2);
 
 /// Makes `localhost` the address of the relay for the mock client.
@@ -39,7 +39,10 @@ impl Spector {
         std::fs::create_dir_all(folder).expect("the folder can be made");
         let port = reserve_address().port();
         let mut command = program(tools, "serve");
-        command.args(["--port", &port.to_string()]).arg("--coverageFile").arg(folder.join("coverage.json"));
+        command
+            .args(["--port", &port.to_string()])
+            .arg("--coverageFile")
+            .arg(folder.join("coverage.json"));
         let server = start(&mut command, &folder.join("serve.log"));
         reached((Ipv4Addr::LOCALHOST, port).into());
         Self { tools: tools.to_owned(), folder: folder.to_owned(), port, _server: server }
@@ -52,7 +55,8 @@ impl Spector {
     /// If a program cannot be started.
     #[must_use]
     pub fn knock(&self, relay: &Path, set: &str) -> Run {
-        let (address, mock) = (SocketAddr::from((RELAY, self.port)), format!("http://127.0.0.1:{}", self.port));
+        let (address, mock) =
+            (SocketAddr::from((RELAY, self.port)), format!("http://127.0.0.1:{}", self.port));
         let mut command = Command::new(relay);
         command.args([set, &address.to_string(), &mock]);
         let log = self.folder.join(format!("relay-{set}.log"));
@@ -66,7 +70,8 @@ impl Spector {
         let output = command.output().expect("the mock client can be started");
         drop(running);
         let said = String::from_utf8_lossy(&output.stdout).into_owned();
-        std::fs::write(self.folder.join(format!("knock-{set}.log")), &said).expect("it can be written");
+        std::fs::write(self.folder.join(format!("knock-{set}.log")), &said)
+            .expect("it can be written");
         assert!(said.contains(" passed"), "{said}{}", String::from_utf8_lossy(&output.stderr));
         Run { said, log: std::fs::read_to_string(log).expect("the log can be read") }
     }
@@ -76,7 +81,8 @@ impl Spector {
 fn program(tools: &Path, command: &str) -> Command {
     let programs = tools.join("node_modules/.bin");
     let own = std::env::var_os("PATH").unwrap_or_default();
-    let path = std::env::join_paths(std::iter::once(programs.clone()).chain(std::env::split_paths(&own)));
+    let path =
+        std::env::join_paths(std::iter::once(programs.clone()).chain(std::env::split_paths(&own)));
     let mut program = Command::new(programs.join("tsp-spector"));
     program.args([command, "node_modules/@typespec/http-specs/specs"]).current_dir(tools);
     program.env("PATH", path.expect("the path can be longer")).env("NO_COLOR", "1");

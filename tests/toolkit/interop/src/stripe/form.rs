@@ -18,10 +18,15 @@ pub(crate) fn text(value: &Value) -> String {
 fn push(name: &str, value: &Value, pairs: &mut Vec<String>) {
     match value {
         Value::Array(items) => {
-            items.iter().enumerate().for_each(|(index, item)| push(&format!("{name}[{index}]"), item, pairs));
+            items
+                .iter()
+                .enumerate()
+                .for_each(|(index, item)| push(&format!("{name}[{index}]"), item, pairs));
         }
         Value::Object(fields) => {
-            fields.iter().for_each(|(field, value)| push(&format!("{name}[{field}]"), value, pairs));
+            fields
+                .iter()
+                .for_each(|(field, value)| push(&format!("{name}[{field}]"), value, pairs));
         }
         _ => pairs.push(format!("{name}={}", utf8_percent_encode(&text(value), NON_ALPHANUMERIC))),
     }

@@ -32,10 +32,13 @@ pub enum Body {
 pub fn sample_requests(document: &Value) -> Vec<SampleRequest> {
     let paths = document["paths"].as_object().into_iter().flatten();
     let operations = paths.flat_map(|(path, item)| {
-        let operations = item.as_object().into_iter().flatten().filter(|(_, operation)| operation.is_object());
+        let operations =
+            item.as_object().into_iter().flatten().filter(|(_, operation)| operation.is_object());
         operations.map(move |(method, operation)| (path, method, operation))
     });
-    operations.map(|(path, method, operation)| Sampler { document }.request(path, method, operation)).collect()
+    operations
+        .map(|(path, method, operation)| Sampler { document }.request(path, method, operation))
+        .collect()
 }
 
 struct Sampler<'d> {
@@ -50,8 +53,8 @@ impl<'d> Sampler<'d> {
             let name = parameter["name"].as_str().unwrap_or_default();
             let value = || self.value(&parameter["schema"]);
             match (parameter["in"].as_str(), parameter["required"].as_bool()) {
-                // The mock server replaces any text in its response that equals the parameter's name, such as `invoice`, by
-                // this value. Therefore it is the name.
+                // The mock server replaces any text in its response that equals the parameter's
+                // name, such as `invoice`, by this value. Therefore it is the name.
                 (Some("path"), _) => target = target.replace(&format!("{{{name}}}"), name),
                 (Some("query"), Some(true)) => drop(query.insert(name.to_owned(), value())),
                 _ => {}
@@ -61,7 +64,11 @@ impl<'d> Sampler<'d> {
             target = format!("{target}?{}", form::encode(&query));
         }
         let operation_id = operation["operationId"].as_str().unwrap_or_default().to_owned();
-        let body = if method == "get" { Body::None } else { self.body(&operation["requestBody"]["content"]) };
+        let body = if method == "get" {
+            Body::None
+        } else {
+            self.body(&operation["requestBody"]["content"])
+        };
         SampleRequest { operation: operation_id, method: method.to_uppercase(), target, body }
     }
 
@@ -77,7 +84,8 @@ impl<'d> Sampler<'d> {
 
     fn multipart(&self, schema: &'d Value) -> Body {
         let is_file = |name: &str| schema["properties"][name]["format"] == "binary";
-        let (files, texts): (Vec<_>, Vec<_>) = self.object(schema).into_iter().partition(|(name, _)| is_file(name));
+        let (files, texts): (Vec<_>, Vec<_>) =
+            self.object(schema).into_iter().partition(|(name, _)| is_file(name));
         Body::Multipart {
             texts: texts.into_iter().map(|(name, value)| (name, form::text(&value))).collect(),
             files: files.into_iter().map(|(name, _)| name).collect(),
@@ -87,7 +95,9 @@ impl<'d> Sampler<'d> {
     /// The smallest value of a schema that a form can contain.
     fn value(&self, schema: &'d Value) -> Value {
         if let Some(reference) = schema["$ref"].as_str() {
-            return self.value(self.document.pointer(reference.trim_start_matches('#')).unwrap_or(&Value::Null));
+            return self.value(
+                self.document.pointer(reference.trim_start_matches('#')).unwrap_or(&Value::Null),
+            );
         }
         if let Some(first) = schema["enum"].as_array().and_then(|values| values.first()) {
             return first.clone();
@@ -106,7 +116,8 @@ impl<'d> Sampler<'d> {
 
     /// The required properties.
     fn object(&self, schema: &'d Value) -> Map<String, Value> {
-        let required = schema["required"].as_array().into_iter().flatten().filter_map(Value::as_str);
+        let required =
+            schema["required"].as_array().into_iter().flatten().filter_map(Value::as_str);
         required.map(|name| (name.to_owned(), self.value(&schema["properties"][name]))).collect()
     }
 
@@ -114,9 +125,11 @@ impl<'d> Sampler<'d> {
     fn nested_object(&self, schema: &'d Value) -> Value {
         let mut properties = self.object(schema);
         if properties.is_empty() {
-            let declared = schema["properties"].as_object().and_then(|properties| properties.iter().next());
+            let declared =
+                schema["properties"].as_object().and_then(|properties| properties.iter().next());
             let declared = declared.map(|(name, schema)| (name.clone(), schema));
-            let (name, schema) = declared.unwrap_or_else(|| ("sample".to_owned(), &schema["additionalProperties"]));
+            let (name, schema) =
+                declared.unwrap_or_else(|| ("sample".to_owned(), &schema["additionalProperties"]));
             properties.insert(name, self.value(schema));
         }
         Value::Object(properties)

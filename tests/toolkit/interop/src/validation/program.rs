@@ -8,7 +8,8 @@ use counterpart_test_support::dependencies::{manifest_table, reusing_cargo};
 use counterpart_test_support::drift::write_if_changed;
 use counterpart_test_support::root;
 
-/// Builds `main` with a module for each contract, and returns the path of the program. Warnings are errors.
+/// Builds `main` with a module for each contract, and returns the path of the program. Warnings are
+/// errors.
 ///
 /// # Panics
 ///
@@ -28,8 +29,12 @@ pub fn build(name: &str, main: &str, modules: &[(&str, Build)]) -> PathBuf {
     write_if_changed(&folder.join("src/lib.rs"), &library);
     write_if_changed(&folder.join("src/main.rs"), main);
     write_if_changed(&folder.join("Cargo.toml"), &manifest(name));
-    std::fs::copy(root().join("Cargo.lock"), folder.join("Cargo.lock")).expect("the folder is writable");
-    let output = reusing_cargo(&folder).args(["build", "--quiet", "--offline"]).output().expect("cargo can be started");
+    std::fs::copy(root().join("Cargo.lock"), folder.join("Cargo.lock"))
+        .expect("the folder is writable");
+    let output = reusing_cargo(&folder)
+        .args(["build", "--quiet", "--offline"])
+        .output()
+        .expect("cargo can be started");
     assert!(output.status.success(), "{}", String::from_utf8_lossy(&output.stderr));
     shared_target().join("debug").join(name)
 }
@@ -57,9 +62,14 @@ pub fn protos_in(folder: &Path) -> Vec<(String, String)> {
         let path = entry.expect("the folder is readable").path();
         let name = path.file_name().unwrap_or_default().to_string_lossy();
         if path.is_dir() {
-            found.extend(protos_in(&path).into_iter().map(|(inner, text)| (format!("{name}/{inner}"), text)));
+            found.extend(
+                protos_in(&path).into_iter().map(|(inner, text)| (format!("{name}/{inner}"), text)),
+            );
         } else if path.extension().is_some_and(|extension| extension == "proto") {
-            found.push((name.into_owned(), std::fs::read_to_string(&path).expect("a proto is text")));
+            found.push((
+                name.into_owned(),
+                std::fs::read_to_string(&path).expect("a proto is text"),
+            ));
         }
     }
     found.sort();

@@ -1,6 +1,8 @@
 //! What callers and logs see of an error that a handler got from another call.
 
-use counterpart_interop_tests::services::grpc::{self, Call, CallError, Code, Failure, Sender, Status};
+use counterpart_interop_tests::services::grpc::{
+    self, Call, CallError, Code, Failure, Sender, Status,
+};
 use counterpart_interop_tests::services::shop::{self, GetError, ListError};
 use counterpart_interop_tests::services::types::shop::v1::Item;
 use http::uri::PathAndQuery;
@@ -24,7 +26,12 @@ impl shop::PartialHandlers for Backend {
         Err(refusal().into())
     }
 
-    async fn list(&self, _: Call, request: Item, responses: Sender<Item>) -> Result<(), Failure<ListError>> {
+    async fn list(
+        &self,
+        _: Call,
+        request: Item,
+        responses: Sender<Item>,
+    ) -> Result<(), Failure<ListError>> {
         responses.send(Item::default()).await?;
         let mut closed = Status::failed_precondition("the shop is closed");
         if request.name != "no trailers" {
@@ -39,16 +46,24 @@ struct Front(Channel);
 
 impl shop::PartialHandlers for Front {
     async fn get(&self, _: Call, request: Item) -> Result<Item, Failure<GetError>> {
-        let (ours, mut plain) = (shop::Client::new(self.0.clone()), tonic::client::Grpc::new(self.0.clone()));
+        let (ours, mut plain) =
+            (shop::Client::new(self.0.clone()), tonic::client::Grpc::new(self.0.clone()));
         let (path, codec) = (PathAndQuery::from_static, ProstCodec::<Item, Item>::default());
         match request.count {
             TONIC => {
                 plain.ready().await?;
-                Ok(plain.unary(Request::new(request), path("/shop.v1.Shop/Get"), codec).await?.into_inner())
+                Ok(plain
+                    .unary(Request::new(request), path("/shop.v1.Shop/Get"), codec)
+                    .await?
+                    .into_inner())
             }
             TONIC_STREAM => {
                 plain.ready().await?;
-                let call = plain.server_streaming(Request::new(request), path("/shop.v1.Shop/List"), codec);
+                let call = plain.server_streaming(
+                    Request::new(request),
+                    path("/shop.v1.Shop/List"),
+                    codec,
+                );
                 let mut items = call.await?.into_inner();
                 while items.message().await?.is_some() {}
                 Ok(Item::default())
@@ -61,7 +76,9 @@ impl shop::PartialHandlers for Front {
                 Err(CallError::Problem(ListError::Closed(closed))) => Err(closed.into()),
                 other => Ok(other.map(|_| Item::default())?),
             },
-            BROKEN_CONNECTION => Err(Status::from_error(Box::new(std::io::Error::other("10.0.0.7 is down"))).into()),
+            BROKEN_CONNECTION => {
+                Err(Status::from_error(Box::new(std::io::Error::other("10.0.0.7 is down"))).into())
+            }
             OWN_METADATA => Err(refusal().into()),
             _ => Err(Status::not_found("no tea").into()),
         }
@@ -83,7 +100,9 @@ async fn backend() -> Channel {
 /// The code, and whether the trailer of the backend has arrived.
 async fn outcome(front: &grpc::Server<shop::Routes<Front>>, name: &str, way: i32) -> (Code, bool) {
     match shop::Client::new(front.clone()).get(item(name, way)).await {
-        Err(CallError::Problem(error)) => (error.code(), error.metadata().contains_key("x-session")),
+        Err(CallError::Problem(error)) => {
+            (error.code(), error.metadata().contains_key("x-session"))
+        }
         other => panic!("{other:?}"),
     }
 }
@@ -117,6 +136,11 @@ async fn debug_output_of_errors_has_no_values_of_metadata() {
         format!("{:?}", Failure::<GetError>::from(refusal())),
     ];
     for text in texts {
-        assert!(text.contains("session has ended") && text.contains("x-session") && !text.contains("s3cret"), "{text}");
+        assert!(
+            text.contains("session has ended")
+                && text.contains("x-session")
+                && !text.contains("s3cret"),
+            "{text}"
+        );
     }
 }

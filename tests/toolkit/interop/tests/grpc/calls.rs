@@ -3,7 +3,9 @@
 use std::time::Duration;
 
 use counterpart_interop_tests::services::grpc::details::BadRequest;
-use counterpart_interop_tests::services::grpc::{Call, Code, CompressionEncoding, Failure, Request, StatusError};
+use counterpart_interop_tests::services::grpc::{
+    Call, Code, CompressionEncoding, Failure, Request, StatusError,
+};
 use counterpart_interop_tests::services::shop::{self, GetError};
 use counterpart_interop_tests::services::types::shop::v1::{Item, Order};
 use tonic::service::Routes;
@@ -35,8 +37,13 @@ async fn interceptors_wrap_clients_and_servers() {
             Ok(request)
         }
     };
-    let address = serve(Routes::new(InterceptedService::new(shop::service(Shop::default()), adding("server"))));
-    let channel = counterpart_interop_tests::services::grpc::connect(format!("http://{address}")).await.unwrap();
+    let address = serve(Routes::new(InterceptedService::new(
+        shop::service(Shop::default()),
+        adding("server"),
+    )));
+    let channel = counterpart_interop_tests::services::grpc::connect(format!("http://{address}"))
+        .await
+        .unwrap();
     let client = shop::Client::new(InterceptedService::new(channel, adding("client")));
     for key in ["client", "server"] {
         // Calls can move to other threads.
@@ -50,15 +57,22 @@ async fn interceptors_wrap_clients_and_servers() {
 async fn the_authenticator_runs_before_validation_and_hands_over_the_caller() {
     let service = shop::service(Shop::default()).authenticate(async |call: Call| {
         tokio::task::yield_now().await;
-        let token = call.metadata().get("token").ok_or(StatusError::Unauthenticated("log in".into()))?;
+        let token =
+            call.metadata().get("token").ok_or(StatusError::Unauthenticated("log in".into()))?;
         Ok(format!("{} {}", token.to_str()?, call.method()))
     });
     let client = shop::Client::new(service);
     assert_eq!(client.get(item("invalid", -1)).await.unwrap_err().code(), Code::Unauthenticated);
     assert_eq!(client.buy(order("a")).await.unwrap_err().code(), Code::Unauthenticated);
     assert_eq!(client.list(item("a", 1)).await.unwrap_err().code(), Code::Unauthenticated);
-    assert_eq!(client.stock(tokio_stream::empty()).await.unwrap_err().code(), Code::Unauthenticated);
-    assert_eq!(client.trade(tokio_stream::empty()).await.unwrap_err().code(), Code::Unauthenticated);
+    assert_eq!(
+        client.stock(tokio_stream::empty()).await.unwrap_err().code(),
+        Code::Unauthenticated
+    );
+    assert_eq!(
+        client.trade(tokio_stream::empty()).await.unwrap_err().code(),
+        Code::Unauthenticated
+    );
     let known = client.with_metadata("token", "ada").unwrap();
     assert_eq!(known.get(item("caller", 0)).await.unwrap().into_inner().name, "ada Get");
 }
@@ -69,7 +83,10 @@ async fn all_violations_arrive_in_one_status() {
     let error = client.get(item(&"x".repeat(21), -1)).await.unwrap_err();
     assert_eq!(error.code(), Code::InvalidArgument);
     let violations = error.find_detail::<BadRequest>().unwrap().field_violations;
-    assert_eq!(violations.iter().map(|violation| violation.field.as_str()).collect::<Vec<_>>(), ["name", "count"]);
+    assert_eq!(
+        violations.iter().map(|violation| violation.field.as_str()).collect::<Vec<_>>(),
+        ["name", "count"]
+    );
     // The declarations require the field.
     assert_eq!(client.buy(order("")).await.unwrap_err().code(), Code::InvalidArgument);
 }
@@ -112,15 +129,23 @@ async fn both_sides_compress_and_limit_messages() {
     let gzip = CompressionEncoding::Gzip;
     let large = |size: usize| Item { picture: vec![0; size], ..Item::default() };
     let plain = Shop::default().client();
-    assert_eq!(plain.clone().send_compressed(gzip).get(large(9)).await.unwrap_err().code(), Code::Unimplemented);
+    assert_eq!(
+        plain.clone().send_compressed(gzip).get(large(9)).await.unwrap_err().code(),
+        Code::Unimplemented
+    );
     assert_eq!(plain.get(large(5 << 20)).await.unwrap_err().code(), Code::OutOfRange);
 
     let service = shop::service(Shop::default()).accept_compressed(gzip).send_compressed(gzip);
     let client = connect(serve(Routes::new(service.max_decoding_message_size(6 << 20)))).await;
-    assert_eq!(client.get(large(5 << 20)).await.unwrap_err().code(), Code::OutOfRange, "the limit of the client");
+    assert_eq!(
+        client.get(large(5 << 20)).await.unwrap_err().code(),
+        Code::OutOfRange,
+        "the limit of the client"
+    );
     let client = client.max_decoding_message_size(6 << 20);
     assert_eq!(client.get(large(5 << 20)).await.unwrap().into_inner().picture.len(), 5 << 20);
-    let response = client.send_compressed(gzip).accept_compressed(gzip).get(large(900)).await.unwrap();
+    let response =
+        client.send_compressed(gzip).accept_compressed(gzip).get(large(900)).await.unwrap();
     assert_eq!(response.metadata().get("grpc-encoding").unwrap(), "gzip");
 
     let limited = shop::Client::new(shop::service(Shop::default()).max_encoding_message_size(100));

@@ -25,11 +25,15 @@ fn large(size: usize) -> Item {
 async fn a_response_that_is_too_large_is_no_error_of_the_server() {
     let client = Shop::default().connect().await.max_decoding_message_size(100);
     let error = client.get(large(900)).await.unwrap_err();
-    assert!(matches!(&error, CallError::Status(status) if status.code() == Code::OutOfRange), "{error:?}");
+    assert!(
+        matches!(&error, CallError::Status(status) if status.code() == Code::OutOfRange),
+        "{error:?}"
+    );
     let mut responses = client.trade(tokio_stream::once(large(900))).await.unwrap().into_inner();
     assert!(matches!(responses.message().await, Err(CallError::Status(_))));
 
-    let Err(CallError::Problem(sent)) = client.get(item("code", Code::OutOfRange.into())).await else {
+    let Err(CallError::Problem(sent)) = client.get(item("code", Code::OutOfRange.into())).await
+    else {
         panic!("the error of the server is not recognized")
     };
     assert!(!format!("{sent:?}").contains("counterpart"), "{sent:?}");
@@ -39,7 +43,8 @@ async fn a_response_that_is_too_large_is_no_error_of_the_server() {
 async fn a_request_that_is_too_large_fails_with_both_sizes() {
     let client = Shop::default().connect().await.max_encoding_message_size(100);
     let without_socket = Shop::default().client().max_encoding_message_size(100);
-    let trade = async { client.trade(tokio_stream::once(large(900))).await?.into_inner().message().await };
+    let trade =
+        async { client.trade(tokio_stream::once(large(900))).await?.into_inner().message().await };
     let errors = [
         client.get(large(900)).await.unwrap_err(),
         without_socket.get(large(900)).await.unwrap_err(),
@@ -48,7 +53,10 @@ async fn a_request_that_is_too_large_fails_with_both_sizes() {
     for error in errors {
         let CallError::Status(status) = error else { panic!("{error:?}") };
         assert_eq!(status.code(), Code::OutOfRange);
-        assert!(status.message().contains("903 bytes") && status.message().contains("100 bytes"), "{status}");
+        assert!(
+            status.message().contains("903 bytes") && status.message().contains("100 bytes"),
+            "{status}"
+        );
     }
     assert_eq!(client.get(large(9)).await.unwrap().into_inner(), large(9));
 }
@@ -97,23 +105,33 @@ async fn only_a_status_that_was_sent_is_a_problem() {
         assert!(matches!(&error, CallError::Status(status) if status.code() == code), "{error:?}");
     }
     // The message is one that tonic also has for a failure of its own.
-    let server = Fixed { trailers: status_with("grpc-message", "Unexpected EOF decoding stream."), ..Fixed::default() };
+    let server = Fixed {
+        trailers: status_with("grpc-message", "Unexpected EOF decoding stream."),
+        ..Fixed::default()
+    };
     assert!(matches!(Client::new(server).get(Item::default()).await, Err(CallError::Problem(_))));
 }
 
 #[tokio::test]
 async fn details_that_are_not_base64_are_an_error() {
     let status = status_with("grpc-status-details-bin", "not base64!");
-    let servers =
-        [Fixed { headers: status.clone(), ..Fixed::default() }, Fixed { trailers: status, ..Fixed::default() }];
+    let servers = [
+        Fixed { headers: status.clone(), ..Fixed::default() },
+        Fixed { trailers: status, ..Fixed::default() },
+    ];
     for server in servers {
         let error = Client::new(server.clone()).get(Item::default()).await.unwrap_err();
-        assert!(matches!(&error, CallError::Status(status) if status.code() == Code::NotFound), "{error:?}");
+        assert!(
+            matches!(&error, CallError::Status(status) if status.code() == Code::NotFound),
+            "{error:?}"
+        );
 
         let strict = ledger::client::Client::from_tonic_client(LedgerClient::new(server));
         let error = strict.book(Entry::default()).await.unwrap_err();
-        let is_violation =
-            matches!(error, counterpart_grpc::CallError::Violation(ContractViolation::InvalidDetails(_)));
+        let is_violation = matches!(
+            error,
+            counterpart_grpc::CallError::Violation(ContractViolation::InvalidDetails(_))
+        );
         assert!(is_violation, "{error:?}");
     }
 }

@@ -15,7 +15,8 @@ use tonic::transport::{Certificate, ClientTlsConfig, Identity, ServerTlsConfig};
 
 use crate::shop::{Shop, connect, item, serve, serve_with};
 
-/// An empty message in a frame of its own, as grpc-go sends it. tonic would put many into one frame.
+/// An empty message in a frame of its own, as grpc-go sends it. tonic would put many into one
+/// frame.
 const SMALLEST_FRAME: Bytes = Bytes::from_static(&[0; 5]);
 
 /// More of them than the window of a stream admits.
@@ -63,7 +64,9 @@ async fn a_slow_handler_makes_the_caller_wait() {
 async fn a_slow_caller_makes_the_server_wait() {
     let listener = TcpListener::bind("127.0.0.1:0").await.unwrap();
     let address = listener.local_addr().unwrap();
-    let calling = tokio::spawn(async move { connect(address).await.list(item("", 0)).await.unwrap().into_inner() });
+    let calling = tokio::spawn(async move {
+        connect(address).await.list(item("", 0)).await.unwrap().into_inner()
+    });
     let mut connection = h2::server::handshake(listener.accept().await.unwrap().0).await.unwrap();
     let (_request, mut respond) = connection.accept().await.unwrap().unwrap();
     let mut ping = connection.ping_pong().unwrap();
@@ -82,7 +85,8 @@ async fn a_slow_caller_makes_the_server_wait() {
 
 #[tokio::test]
 async fn handlers_see_the_address_and_the_certificate_of_the_peer() {
-    // The command enables a second provider in this workspace, and rustls does not choose between two.
+    // The command enables a second provider in this workspace, and rustls does not choose between
+    // two.
     let _ = rustls::crypto::aws_lc_rs::default_provider().install_default();
     let certified = rcgen::generate_simple_self_signed(["localhost".to_owned()]).unwrap();
     let pem = |label: &str, der: &[u8]| {
@@ -90,13 +94,20 @@ async fn handlers_see_the_address_and_the_certificate_of_the_peer() {
     };
     let certificate = pem("CERTIFICATE", certified.cert.der());
     let authority = Certificate::from_pem(&certificate);
-    let identity = Identity::from_pem(certificate, pem("PRIVATE KEY", &certified.signing_key.serialize_der()));
+    let identity =
+        Identity::from_pem(certificate, pem("PRIVATE KEY", &certified.signing_key.serialize_der()));
     let tls = ServerTlsConfig::new().identity(identity.clone()).client_ca_root(authority.clone());
-    let address = serve_with(grpc::server().tls_config(tls).unwrap(), Routes::new(shop::service(Shop::default())));
+    let address = serve_with(
+        grpc::server().tls_config(tls).unwrap(),
+        Routes::new(shop::service(Shop::default())),
+    );
 
     let url = format!("https://{address}");
     assert!(grpc::connect(&url).await.is_err(), "the certificate is not trusted");
-    let tls = ClientTlsConfig::new().domain_name("localhost").ca_certificate(authority).identity(identity);
+    let tls = ClientTlsConfig::new()
+        .domain_name("localhost")
+        .ca_certificate(authority)
+        .identity(identity);
     let channel = grpc::endpoint(url).unwrap().tls_config(tls).unwrap().connect().await.unwrap();
     let response = shop::Client::new(channel).get(item("peer", 0)).await.unwrap();
     assert_eq!(response.into_inner().name, "127.0.0.1 Some(1)");
@@ -107,10 +118,17 @@ async fn a_failed_connection_is_no_error_of_the_method() {
     let socket = tokio::net::TcpSocket::new_v4().unwrap();
     // Bound, so that no other test gets the port, and not listening.
     socket.bind(([127, 0, 0, 1], 0).into()).unwrap();
-    let channel = grpc::endpoint(format!("http://{}", socket.local_addr().unwrap())).unwrap().connect_lazy();
+    let channel =
+        grpc::endpoint(format!("http://{}", socket.local_addr().unwrap())).unwrap().connect_lazy();
     let error = shop::Client::new(channel).get(item("a", 0)).await.unwrap_err();
-    assert!(matches!(&error, CallError::Transport(status) if status.code() == Code::Unavailable), "{error:?}");
+    assert!(
+        matches!(&error, CallError::Transport(status) if status.code() == Code::Unavailable),
+        "{error:?}"
+    );
 
     let without_scheme = grpc::endpoint("localhost:50051").unwrap_err();
-    assert_eq!(without_scheme.to_string(), "the URL must begin with `http://`, `https://` or `unix:`");
+    assert_eq!(
+        without_scheme.to_string(),
+        "the URL must begin with `http://`, `https://` or `unix:`"
+    );
 }

@@ -33,7 +33,8 @@ async fn provoke() {
     let mut items = shop.list(item("closed", 1)).await.unwrap().into_inner();
     while let Ok(Some(_)) = items.message().await {}
 
-    let channel = grpc::connect(format!("http://{}", serve(Routes::new(ledger(Broken))))).await.unwrap();
+    let channel =
+        grpc::connect(format!("http://{}", serve(Routes::new(ledger(Broken))))).await.unwrap();
     // The first entry is invalid, and does not reach the handler.
     for text in ["", "tea"] {
         Client::new(channel.clone()).book(Entry { text: text.to_owned() }).await.unwrap_err();
@@ -42,10 +43,14 @@ async fn provoke() {
 
 #[tokio::test]
 async fn missing_errors_are_named() {
-    let Some(records) = Records::of("coverage::missing_errors_are_named", provoke).await else { return };
+    let Some(records) = Records::of("coverage::missing_errors_are_named", provoke).await else {
+        return;
+    };
     let protos = root().join("tests/toolkit/grpc/protos");
-    let build = Build::new(protos.join("shop.proto")).input(protos.join("ledger.proto")).include(&protos);
-    let coverage = Coverage::default().contract(&build.include(root().join("tests/toolkit/protos"))).unwrap();
+    let build =
+        Build::new(protos.join("shop.proto")).input(protos.join("ledger.proto")).include(&protos);
+    let coverage =
+        Coverage::default().contract(&build.include(root().join("tests/toolkit/protos"))).unwrap();
 
     let report = coverage.clone().handlers("grpc").report(records.folder()).unwrap();
     let mut missing = report.lines(State::Missing);

@@ -33,8 +33,14 @@ fn each_mistake_is_reported_once_with_its_remedy() {
         ("[errors]\nGone = { status = \"OK\" }", "the codes are CANCELLED"),
         ("[errors]\nnot_there = { status = \"NOT_FOUND\" }", "begin with a capital"),
         ("[errors]\nGone = { status = \"NOT_FOUND\", domain = \"a\" }", "add `reason`"),
-        ("[errors]\nGone = { status = \"NOT_FOUND\", detail = \"Item\" }", "did you mean `shop.v1.Item`?"),
-        ("[fields]\n\"shop.v1.Item.nmae\" = { secret = true }", "did you mean `shop.v1.Item.name`?"),
+        (
+            "[errors]\nGone = { status = \"NOT_FOUND\", detail = \"Item\" }",
+            "did you mean `shop.v1.Item`?",
+        ),
+        (
+            "[fields]\n\"shop.v1.Item.nmae\" = { secret = true }",
+            "did you mean `shop.v1.Item.name`?",
+        ),
         ("[fields]\n\"shop.v1.Item.name\" = { secrett = true }", "unknown field `secrett`"),
         (
             "[errors]\nGone = { status = \"NOT_FOUND\" }\n[services.\"shop.v1.Shop\"]\nerrors = [\"Gone\", \"NotFound\"]",
@@ -44,7 +50,10 @@ fn each_mistake_is_reported_once_with_its_remedy() {
     for (index, (text, expected)) in cases.into_iter().enumerate() {
         let product = with_declarations(&format!("mistake-{index}"), text);
         let shown = diagnostics(&product);
-        assert!(product.has_errors() && product.diagnostics.len() == 1 && shown.contains(expected), "{text}\n{shown}");
+        assert!(
+            product.has_errors() && product.diagnostics.len() == 1 && shown.contains(expected),
+            "{text}\n{shown}"
+        );
     }
 }
 
@@ -55,7 +64,8 @@ fn a_method_has_the_errors_of_its_service_and_its_own() {
     let errors = text_of(&clean, "shop/mod.rs");
     assert_eq!(errors.matches("super::problem::Unavailable").count(), 2, "{errors}");
     assert_eq!(errors.matches("super::problem::NotFound").count(), 1, "{errors}");
-    let from_windows = with_declarations("lists", &format!("\u{feff}{}", text.replace('\n', "\r\n")));
+    let from_windows =
+        with_declarations("lists", &format!("\u{feff}{}", text.replace('\n', "\r\n")));
     assert_eq!(from_windows.files, clean.files);
 }
 
@@ -72,12 +82,17 @@ fn imported_files_contribute_no_services_and_can_come_from_another_crate() {
     let product = generate(&build);
     let types = text_of(&product, "types/b.rs");
     assert!(
-        types.contains("pub struct Inner") && types.contains("pub enum Kind") && !types.contains("Unused"),
+        types.contains("pub struct Inner")
+            && types.contains("pub enum Kind")
+            && !types.contains("Unused"),
         "{types}"
     );
     assert!(product.files.iter().all(|file| !file.path.starts_with("b/")));
     let shown = diagnostics(&product);
-    assert!(shown.contains("`b.B` is not generated, because `b.proto` is only imported"), "{shown}");
+    assert!(
+        shown.contains("`b.B` is not generated, because `b.proto` is only imported"),
+        "{shown}"
+    );
     assert!(text_of(&product, "a/client.rs").contains("#[deprecated]\n    pub async fn old("));
 
     let product = generate(&build.extern_package("b", "::other::b"));
@@ -89,14 +104,20 @@ fn imported_files_contribute_no_services_and_can_come_from_another_crate() {
 #[test]
 fn the_fields_of_an_imported_proto_stay_secret_also_in_a_published_version() {
     let folder = folder("declarations").join("imported");
-    let common =
-        "version = \"9\"\n[services.\"c.Other\"]\nerrors = []\n[fields]\n\"c.Login.password\" = { secret = true }";
-    let service = "syntax = 'proto3'; import 'common/c.proto'; service S { rpc In(c.Login) returns (c.Login); }";
+    let common = "version = \"9\"\n[services.\"c.Other\"]\nerrors = []\n[fields]\n\"c.Login.password\" = { secret = true }";
+    let service = "syntax = 'proto3'; import 'common/c.proto'; service S { rpc In(c.Login) \
+                   returns (c.Login); }";
     let login = |default: u8| {
-        format!("syntax = 'proto2'; package c; message Login {{ optional int32 password = 1 [default = {default}]; }}")
+        format!(
+            "syntax = 'proto2'; package c; message Login {{ optional int32 password = 1 [default \
+             = {default}]; }}"
+        )
     };
-    let files =
-        [("common/c.counterpart.toml", common), ("s/s.proto", service), ("s/s.counterpart.toml", "version = \"1\"")];
+    let files = [
+        ("common/c.counterpart.toml", common),
+        ("s/s.proto", service),
+        ("s/s.counterpart.toml", "version = \"1\""),
+    ];
     write_files(&folder, files.into_iter().chain([("common/c.proto", login(1).as_str())]));
     let build = Build::new(folder.join("s/s.proto")).include(&folder);
     build.generate(&mut |_| ()).unwrap().publish().unwrap();
@@ -113,14 +134,26 @@ fn the_fields_of_an_imported_proto_stay_secret_also_in_a_published_version() {
 
 #[test]
 fn declarations_under_another_name_are_reported() {
-    for name in ["shop.counterpart.toml.txt", "counterpart.toml", "shop.toml", "shop.conterpart.toml"] {
+    for name in
+        ["shop.counterpart.toml.txt", "counterpart.toml", "shop.toml", "shop.conterpart.toml"]
+    {
         let folder = folder("declarations").join("misnamed");
         let other_tool = ("compose.toml", "[services.web]\nport = 80");
-        write_files(&folder, [("shop.proto", SHOP), (name, "[fields]\n'shop.v1.Item.name'.secret = true"), other_tool]);
+        write_files(
+            &folder,
+            [
+                ("shop.proto", SHOP),
+                (name, "[fields]\n'shop.v1.Item.name'.secret = true"),
+                other_tool,
+            ],
+        );
         for input in [folder.join("shop.proto"), folder] {
             let product = generate(&Build::new(input));
             let shown = diagnostics(&product);
-            assert!(product.diagnostics.len() == 1 && shown.contains(&format!("{name}` is not read")), "{shown}");
+            assert!(
+                product.diagnostics.len() == 1 && shown.contains(&format!("{name}` is not read")),
+                "{shown}"
+            );
         }
     }
 }
@@ -134,7 +167,10 @@ fn a_forgotten_import_is_named() {
     ];
     for (field, file) in cases {
         let folder = folder("declarations").join("forgotten");
-        write_files(&folder, [("a.proto", format!("syntax = 'proto3'; message A {{ {field} }}").as_str())]);
+        write_files(
+            &folder,
+            [("a.proto", format!("syntax = 'proto3'; message A {{ {field} }}").as_str())],
+        );
         let shown = diagnostics(&generate(&Build::new(folder)));
         assert!(shown.contains(&format!("add `import \"{file}\";`")), "{shown}");
     }
@@ -143,7 +179,11 @@ fn a_forgotten_import_is_named() {
 #[test]
 fn a_forgotten_import_is_told_from_a_shadowed_name() {
     let cases = [
-        ("option (google.api.http).get = '/a';", "", "add `import \"google/api/annotations.proto\";`"),
+        (
+            "option (google.api.http).get = '/a';",
+            "",
+            "add `import \"google/api/annotations.proto\";`",
+        ),
         ("", "message google {}", "leading `.`"),
     ];
     for (option, shadow, help) in cases {

@@ -3,7 +3,9 @@
 use std::sync::Arc;
 
 use counterpart_interop_tests::office::desk::{self, AskError, ReadError};
-use counterpart_interop_tests::office::grpc::{Call, CallError, Code, Failure, SharedHandlers, Status};
+use counterpart_interop_tests::office::grpc::{
+    Call, CallError, Code, Failure, SharedHandlers, Status,
+};
 use counterpart_interop_tests::office::types::desk::v1::Note;
 use counterpart_interop_tests::services::shop;
 
@@ -35,13 +37,23 @@ fn note(text: &str, data: &[u8]) -> Note {
 async fn a_status_keeps_details_of_any_form() {
     let client = desk::Client::new(desk::service(Arc::new(Desk)));
     let json: &[u8] = br#"{"id":7}"#;
-    let Err(CallError::Status(asked)) = client.ask(note("gone", json)).await else { panic!("another variant") };
-    let Err(CallError::Status(read)) = client.read(note("gone", json)).await else { panic!("another variant") };
+    let Err(CallError::Status(asked)) = client.ask(note("gone", json)).await else {
+        panic!("another variant")
+    };
+    let Err(CallError::Status(read)) = client.read(note("gone", json)).await else {
+        panic!("another variant")
+    };
     for status in [asked, read] {
-        assert_eq!((status.code(), status.message(), status.details()), (Code::NotFound, "gone", json));
+        assert_eq!(
+            (status.code(), status.message(), status.details()),
+            (Code::NotFound, "gone", json)
+        );
     }
     assert_eq!(client.read(note("undeclared", json)).await.unwrap_err().code(), Code::Internal);
-    assert_eq!(client.ask(note("gone", &vec![0xff; 50_000])).await.unwrap_err().code(), Code::NotFound);
+    assert_eq!(
+        client.ask(note("gone", &vec![0xff; 50_000])).await.unwrap_err().code(),
+        Code::NotFound
+    );
 }
 
 #[tokio::test]
@@ -49,8 +61,10 @@ async fn details_that_resemble_a_standard_status_are_kept_too() {
     // A message with the number 7 in its first field also decodes as a `google.rpc.Status`.
     let own: &[u8] = &[8, 7];
     let mut plain = tonic::client::Grpc::new(desk::service(Desk));
-    let (path, codec) = ("/desk.v1.Desk/Ask".parse().unwrap(), tonic_prost::ProstCodec::<Note, Note>::default());
-    let status = plain.unary(tonic::Request::new(note("gone", own)), path, codec).await.unwrap_err();
+    let (path, codec) =
+        ("/desk.v1.Desk/Ask".parse().unwrap(), tonic_prost::ProstCodec::<Note, Note>::default());
+    let status =
+        plain.unary(tonic::Request::new(note("gone", own)), path, codec).await.unwrap_err();
     assert_eq!(status.details(), own);
 }
 

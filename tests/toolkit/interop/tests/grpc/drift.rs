@@ -1,4 +1,5 @@
-//! A change of a proto or of its declarations stops the compilation of the code that it concerns, and of no other.
+//! A change of a proto or of its declarations stops the compilation of the code that it concerns,
+//! and of no other.
 
 use counterpart_build::Build;
 use counterpart_test_support::drift::Expected::{Code, Nothing};
@@ -36,7 +37,10 @@ const ROWS: &[Row] = &[
     },
     Row {
         name: "a removed error",
-        edits: &[(", \"PermissionDenied\"]", "]\n[methods.\"vault.Vault/Lock\"]\nerrors = [\"PermissionDenied\"]")],
+        edits: &[(
+            ", \"PermissionDenied\"]",
+            "]\n[methods.\"vault.Vault/Lock\"]\nerrors = [\"PermissionDenied\"]",
+        )],
         server: &[Code("E0277", "PermissionDenied", "fn open")],
         client: &[Code("E0599", "PermissionDenied", "fn coins")],
     },
@@ -63,7 +67,10 @@ fn changes_break_the_code_that_uses_them_and_no_other() {
         let protos = folder("drift-protos").join(index.to_string());
         write_files(&protos, [("vault.proto", proto), ("vault.counterpart.toml", declarations)]);
         let package = workspace.package(index, "vault");
-        write_generated(&as_crate(Build::new(protos.join("vault.proto")), &package), &workspace.folder.join(&package));
+        write_generated(
+            &as_crate(Build::new(protos.join("vault.proto")), &package),
+            &workspace.folder.join(&package),
+        );
         workspace.write_sides(
             index,
             include_str!("../../../grpc/drift/server.rs"),

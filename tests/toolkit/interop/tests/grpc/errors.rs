@@ -25,11 +25,17 @@ async fn declared_errors_arrive_as_their_variants() {
     assert_eq!(sold_out.message(), "none left");
     assert_eq!(sold_out.find_detail::<RetryInfo>(), Some(RETRY));
     assert_eq!(sold_out.find_detail::<ErrorInfo>().unwrap().metadata["stock"], "0");
-    assert!(matches!(refusal("declined").await, BuyError::Declined(error) if error.detail().bank == "Central"));
-    assert!(matches!(refusal("closed").await, BuyError::Closed(error) if error.message() == "the shop is closed"));
+    assert!(
+        matches!(refusal("declined").await, BuyError::Declined(error) if error.detail().bank == "Central")
+    );
+    assert!(
+        matches!(refusal("closed").await, BuyError::Closed(error) if error.message() == "the shop is closed")
+    );
     assert!(matches!(refusal("busy").await, BuyError::Busy(error) if *error.detail() == RETRY));
     assert!(matches!(refusal("other").await, BuyError::FailedPrecondition(_)));
-    assert!(matches!(refusal("listed status").await, BuyError::NotFound(error) if error.message() == "as in tonic"));
+    assert!(
+        matches!(refusal("listed status").await, BuyError::NotFound(error) if error.message() == "as in tonic")
+    );
 }
 
 #[test]
@@ -41,14 +47,19 @@ fn other_libraries_read_declared_errors() {
     assert_eq!(busy.get_details_error_info().unwrap().domain, "shop.v1.Shop");
     assert_eq!(busy.get_details_retry_info().unwrap().retry_delay.unwrap().as_secs(), 3);
     let plain = status(problem::NotFound::new("no tea").into());
-    assert_eq!((plain.code(), plain.message(), plain.details()), (Code::NotFound, "no tea", &[][..]));
+    assert_eq!(
+        (plain.code(), plain.message(), plain.details()),
+        (Code::NotFound, "no tea", &[][..])
+    );
 }
 
 #[tokio::test]
 async fn a_method_without_declarations_has_every_status() {
     let client = Shop::default().connect().await;
     for number in 1..=16 {
-        let Err(CallError::Problem(error)) = client.get(item("code", number)).await else { panic!("{number}") };
+        let Err(CallError::Problem(error)) = client.get(item("code", number)).await else {
+            panic!("{number}")
+        };
         assert_eq!(error.code(), Code::from_i32(number));
         assert_eq!(error.find_detail::<RetryInfo>(), Some(RETRY));
         assert_eq!(error.metadata().get("trailer").unwrap(), "last");
@@ -108,7 +119,8 @@ fn with_details(code: Code, message: &str, reason: &str, domain: &str) -> Status
 #[tokio::test]
 async fn the_most_specific_error_is_chosen_whatever_else_a_status_has() {
     let closed = "the shop is closed";
-    let precondition = |message, reason, domain| with_details(Code::FailedPrecondition, message, reason, domain);
+    let precondition =
+        |message, reason, domain| with_details(Code::FailedPrecondition, message, reason, domain);
     let cases = [
         (precondition(closed, "SOLD_OUT", "shop.example"), "SoldOut"),
         (precondition(closed, "SOLD_OUT", "other.example"), "Closed"),
@@ -117,18 +129,32 @@ async fn the_most_specific_error_is_chosen_whatever_else_a_status_has() {
         (Status::not_found(closed), "NotFound"),
     ];
     for (status, expected) in cases {
-        let CallError::Problem(error) = received(status).await else { panic!("{expected} was not recognized") };
-        assert!(error.to_string().starts_with(&format!("{expected}: ")), "{error} is not {expected}");
+        let CallError::Problem(error) = received(status).await else {
+            panic!("{expected} was not recognized")
+        };
+        assert!(
+            error.to_string().starts_with(&format!("{expected}: ")),
+            "{error} is not {expected}"
+        );
     }
 }
 
 #[tokio::test]
 async fn any_other_status_reaches_the_caller_whole() {
     let malformed = Status::with_details(Code::NotFound, "odd", vec![0xff].into());
-    for mut sent in [Status::unavailable("no upstream"), with_details(Code::Aborted, "a", "SOLD_OUT", "b"), malformed] {
+    for mut sent in [
+        Status::unavailable("no upstream"),
+        with_details(Code::Aborted, "a", "SOLD_OUT", "b"),
+        malformed,
+    ] {
         sent.metadata_mut().insert("via", "proxy".parse().unwrap());
-        let CallError::Status(status) = received(sent.clone()).await else { panic!("{sent:?} was recognized") };
-        assert_eq!((status.code(), status.message(), status.details()), (sent.code(), sent.message(), sent.details()));
+        let CallError::Status(status) = received(sent.clone()).await else {
+            panic!("{sent:?} was recognized")
+        };
+        assert_eq!(
+            (status.code(), status.message(), status.details()),
+            (sent.code(), sent.message(), sent.details())
+        );
         assert_eq!(status.metadata().get("via").unwrap(), "proxy");
     }
 }

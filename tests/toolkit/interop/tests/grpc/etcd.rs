@@ -1,4 +1,5 @@
-//! The main job on real input: outside the clone, the command generates a client from etcd's protos, which calls etcd.
+//! The main job on real input: outside the clone, the command generates a client from etcd's
+//! protos, which calls etcd.
 
 use std::net::TcpStream;
 use std::process::{Command, Stdio};
@@ -11,7 +12,11 @@ use counterpart_test_support::wait::eventually_blocking;
 
 #[test]
 fn a_client_from_the_unchanged_protos_calls_etcd() {
-    let (Some(protos), Some(etcd)) = (component("COUNTERPART_PROTOS"), component("COUNTERPART_ETCD")) else { return };
+    let (Some(protos), Some(etcd)) =
+        (component("COUNTERPART_PROTOS"), component("COUNTERPART_ETCD"))
+    else {
+        return;
+    };
     let sandbox = Sandbox::with_counterpart();
     sandbox.run(&format!("cp -R '{0}/etcd' '{0}/imports' . && chmod -R u+w .", protos.display()));
     sandbox.write(
@@ -20,8 +25,8 @@ fn a_client_from_the_unchanged_protos_calls_etcd() {
     );
     sandbox.run("cargo new --vcs none --quiet etcd-user");
     sandbox.run(
-        "counterpart generate etcd/etcd/api/etcdserverpb/rpc.proto -I etcd -I imports/grpc-gateway -I imports/googleapis \
-         --only client --output etcd-user/etcd-api",
+        "counterpart generate etcd/etcd/api/etcdserverpb/rpc.proto -I etcd -I \
+         imports/grpc-gateway -I imports/googleapis --only client --output etcd-user/etcd-api",
     );
     let dependencies = "etcd-api = { path = \"etcd-api\" }\ntokio-stream = \"0.1\"\n\
         tokio = { version = \"1\", features = [\"macros\", \"rt-multi-thread\"] }\n";
@@ -34,8 +39,18 @@ fn a_client_from_the_unchanged_protos_calls_etcd() {
     let peers = format!("http://{}", reserve_address());
     let url = format!("http://127.0.0.1:{port}");
     let mut command = Command::new(etcd);
-    command.args(["--listen-client-urls", &url, "--advertise-client-urls", &url, "--listen-peer-urls", &peers]);
-    command.args(["--bcrypt-cost", "4", "--data-dir"]).arg(sandbox.folder().join("data")).stderr(Stdio::null());
+    command.args([
+        "--listen-client-urls",
+        &url,
+        "--advertise-client-urls",
+        &url,
+        "--listen-peer-urls",
+        &peers,
+    ]);
+    command
+        .args(["--bcrypt-cost", "4", "--data-dir"])
+        .arg(sandbox.folder().join("data"))
+        .stderr(Stdio::null());
     let _etcd = Program::start(&mut command);
     eventually_blocking("etcd listens", || TcpStream::connect(("127.0.0.1", port)).is_ok());
 

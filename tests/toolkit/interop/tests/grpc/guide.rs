@@ -1,4 +1,5 @@
-//! The page of the guide: its command generates a crate, its build script runs, and its tests pass without warnings.
+//! The page of the guide: its command generates a crate, its build script runs, and its tests pass
+//! without warnings.
 
 use std::process::Command;
 
@@ -23,10 +24,15 @@ fn the_code_of_the_page_works() {
     let rules = include_str!("../../../protos/buf/validate/validate.proto");
     write_if_changed(&project.join("imports/buf/validate/validate.proto"), rules);
 
-    let arguments = page.lines().find_map(|line| line.strip_prefix("counterpart generate ")).unwrap();
+    let arguments =
+        page.lines().find_map(|line| line.strip_prefix("counterpart generate ")).unwrap();
     let mut generate = Command::new(program("counterpart"));
     // Other tests have packages named `api` in the same build folder.
-    generate.arg("generate").args(arguments.split(' ')).args(["--name", "grpc-guide-api", "--runtime"]);
+    generate.arg("generate").args(arguments.split(' ')).args([
+        "--name",
+        "grpc-guide-api",
+        "--runtime",
+    ]);
     let output = generate.arg(codegen.join("runtime")).current_dir(&project).output().unwrap();
     assert!(output.status.success(), "{}", String::from_utf8_lossy(&output.stderr));
 

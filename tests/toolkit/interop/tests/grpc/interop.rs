@@ -32,20 +32,32 @@ const CASES: [&str; 14] = [
 
 #[test]
 fn generated_code_and_grpc_go_pass_all_cases_in_both_directions() {
-    let (Some(protos), Some(go)) = (component("COUNTERPART_PROTOS"), component("COUNTERPART_GRPC_GO")) else { return };
+    let (Some(protos), Some(go)) =
+        (component("COUNTERPART_PROTOS"), component("COUNTERPART_GRPC_GO"))
+    else {
+        return;
+    };
     let ours = build_program("interop", api(&protos, "grpc-interop"));
 
     let mut server = Program::start(Command::new(&ours).arg("serve").stdout(Stdio::piped()));
     let address = server.read_address().unwrap();
     let port = address.rsplit(':').next().unwrap();
     run_cases(&go.join("client"), |case| {
-        ["--server_host=127.0.0.1".to_owned(), format!("--server_port={port}"), format!("--test_case={case}")]
+        [
+            "--server_host=127.0.0.1".to_owned(),
+            format!("--server_port={port}"),
+            format!("--test_case={case}"),
+        ]
     });
 
     let port = reserve_address().port();
     let _server = Program::start(Command::new(go.join("server")).arg(format!("--port={port}")));
-    eventually_blocking("the server of grpc-go listens", || TcpStream::connect(("127.0.0.1", port)).is_ok());
-    run_cases(&ours, |case| ["call".to_owned(), format!("http://127.0.0.1:{port}"), case.to_owned()]);
+    eventually_blocking("the server of grpc-go listens", || {
+        TcpStream::connect(("127.0.0.1", port)).is_ok()
+    });
+    run_cases(&ours, |case| {
+        ["call".to_owned(), format!("http://127.0.0.1:{port}"), case.to_owned()]
+    });
 }
 
 fn run_cases(client: &Path, arguments: impl Fn(&str) -> [String; 3]) {

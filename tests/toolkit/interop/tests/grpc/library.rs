@@ -1,17 +1,21 @@
-//! Handlers of `tests/toolkit/grpc/rest/library.proto`, and a server that offers them as gRPC and REST.
+//! Handlers of `tests/toolkit/grpc/rest/library.proto`, and a server that offers them as gRPC and
+//! REST.
 //!
-//! They store nothing. Most return what they have received, and the last segment of a name selects an error.
+//! They store nothing. Most return what they have received, and the last segment of a name selects
+//! an error.
 
 use std::net::SocketAddr;
 
-use counterpart_interop_tests::library::grpc::{self, Call, Failure, Receiver, Sender, Status, StatusError};
+use counterpart_interop_tests::library::grpc::{
+    self, Call, Failure, Receiver, Sender, Status, StatusError,
+};
 use counterpart_interop_tests::library::library::{
     self, CreateBookError, GetBookError, LendBookError, WatchBooksError,
 };
 use counterpart_interop_tests::library::types::google::api::HttpBody;
 use counterpart_interop_tests::library::types::library::v1::{
-    Book, BookName, Count, CreateBookRequest, FilePath, Fine, ListBooksRequest, ListBooksResponse, Loan, Page,
-    TagBookRequest, Update, UpdateBookRequest, WatchBooksRequest, WriteFileRequest,
+    Book, BookName, Count, CreateBookRequest, FilePath, Fine, ListBooksRequest, ListBooksResponse,
+    Loan, Page, TagBookRequest, Update, UpdateBookRequest, WatchBooksRequest, WriteFileRequest,
 };
 use counterpart_interop_tests::library::{REST_BINDINGS, problem};
 use tonic::transport::server::TcpIncoming;
@@ -26,7 +30,9 @@ pub(crate) fn serve() -> SocketAddr {
 pub(crate) fn serve_service(service: grpc::Server<library::Routes<Library>>) -> SocketAddr {
     let incoming = TcpIncoming::bind(([127, 0, 0, 1], 0).into()).unwrap().with_nodelay(Some(true));
     let address = incoming.local_addr().unwrap();
-    tokio::spawn(grpc::rest::server(REST_BINDINGS).add_service(service).serve_with_incoming(incoming));
+    tokio::spawn(
+        grpc::rest::server(REST_BINDINGS).add_service(service).serve_with_incoming(incoming),
+    );
     address
 }
 
@@ -51,29 +57,57 @@ impl library::Handlers for Library {
         Ok(Book { name: request.name, title, ..Book::default() })
     }
 
-    async fn list_books(&self, _: Call, request: ListBooksRequest) -> Result<ListBooksResponse, Failure<StatusError>> {
-        Ok(ListBooksResponse { titles: vec!["Emma".to_owned(), "Ulysses".to_owned()], request: Some(request) })
+    async fn list_books(
+        &self,
+        _: Call,
+        request: ListBooksRequest,
+    ) -> Result<ListBooksResponse, Failure<StatusError>> {
+        Ok(ListBooksResponse {
+            titles: vec!["Emma".to_owned(), "Ulysses".to_owned()],
+            request: Some(request),
+        })
     }
 
-    async fn create_book(&self, _: Call, request: CreateBookRequest) -> Result<Book, Failure<CreateBookError>> {
+    async fn create_book(
+        &self,
+        _: Call,
+        request: CreateBookRequest,
+    ) -> Result<Book, Failure<CreateBookError>> {
         if request.book_id == "taken" {
             return Err(problem::AlreadyExists::new("the ID is taken").into());
         }
-        Ok(Book { name: format!("{}/books/{}", request.parent, request.book_id), ..request.book.unwrap_or_default() })
+        Ok(Book {
+            name: format!("{}/books/{}", request.parent, request.book_id),
+            ..request.book.unwrap_or_default()
+        })
     }
 
-    async fn update_book(&self, _: Call, request: UpdateBookRequest) -> Result<Update, Failure<StatusError>> {
-        Ok(Update { book: request.book, changed_fields: request.update_mask.unwrap_or_default().paths })
+    async fn update_book(
+        &self,
+        _: Call,
+        request: UpdateBookRequest,
+    ) -> Result<Update, Failure<StatusError>> {
+        Ok(Update {
+            book: request.book,
+            changed_fields: request.update_mask.unwrap_or_default().paths,
+        })
     }
 
-    async fn tag_book(&self, _: Call, request: TagBookRequest) -> Result<Update, Failure<StatusError>> {
+    async fn tag_book(
+        &self,
+        _: Call,
+        request: TagBookRequest,
+    ) -> Result<Update, Failure<StatusError>> {
         let book = Book { name: request.name, tags: request.tags, ..Book::default() };
         Ok(Update { book: Some(book), changed_fields: vec!["tags".to_owned()] })
     }
 
     /// The ID `code-5` fails with the status 5.
     async fn delete_book(&self, _: Call, request: BookName) -> Result<(), Failure<StatusError>> {
-        match last_segment(&request.name).strip_prefix("code-").and_then(|code| code.parse::<i32>().ok()) {
+        match last_segment(&request.name)
+            .strip_prefix("code-")
+            .and_then(|code| code.parse::<i32>().ok())
+        {
             Some(code) => Err(Status::new(code.into(), "refused").into()),
             None => Ok(()),
         }
@@ -100,7 +134,12 @@ impl library::Handlers for Library {
         responses: Sender<Book>,
     ) -> Result<(), Failure<WatchBooksError>> {
         for number in 0..request.count {
-            responses.send(Book { name: format!("{}/books/{number}", request.parent), ..Book::default() }).await?;
+            responses
+                .send(Book {
+                    name: format!("{}/books/{number}", request.parent),
+                    ..Book::default()
+                })
+                .await?;
         }
         match last_segment(&request.parent) {
             "closed" => Err(problem::Closed::new().into()),
@@ -109,7 +148,11 @@ impl library::Handlers for Library {
         }
     }
 
-    async fn import_books(&self, _: Call, mut requests: Receiver<Book>) -> Result<Count, Failure<StatusError>> {
+    async fn import_books(
+        &self,
+        _: Call,
+        mut requests: Receiver<Book>,
+    ) -> Result<Count, Failure<StatusError>> {
         let mut books = 0;
         while requests.message().await?.is_some() {
             books += 1;
@@ -117,7 +160,11 @@ impl library::Handlers for Library {
         Ok(Count { books })
     }
 
-    async fn read_file(&self, _: Call, request: FilePath) -> Result<HttpBody, Failure<StatusError>> {
+    async fn read_file(
+        &self,
+        _: Call,
+        request: FilePath,
+    ) -> Result<HttpBody, Failure<StatusError>> {
         Ok(text(&request.path))
     }
 
@@ -136,7 +183,11 @@ impl library::Handlers for Library {
         Ok(())
     }
 
-    async fn write_file(&self, _: Call, request: WriteFileRequest) -> Result<HttpBody, Failure<StatusError>> {
+    async fn write_file(
+        &self,
+        _: Call,
+        request: WriteFileRequest,
+    ) -> Result<HttpBody, Failure<StatusError>> {
         Ok(request.content.unwrap_or_default())
     }
 

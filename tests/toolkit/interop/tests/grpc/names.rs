@@ -1,4 +1,5 @@
-//! Whatever the names in a valid proto are, its code compiles without warnings, or a diagnostic names the clash.
+//! Whatever the names in a valid proto are, its code compiles without warnings, or a diagnostic
+//! names the clash.
 
 use std::collections::BTreeSet;
 
@@ -6,19 +7,25 @@ use counterpart_build::{Build, Severity};
 use counterpart_test_support::drift::write_if_changed;
 use counterpart_test_support::random::{Random, sample_or_all, seed};
 
-use crate::projects::{check_without_warnings, diagnostics, folder, generate, runtime_folder, write_files};
+use crate::projects::{
+    check_without_warnings, diagnostics, folder, generate, runtime_folder, write_files,
+};
 
 /// Keywords of Rust, and names that its prelude, prost, tonic or our own code use.
-const NAMES: &str = "type mod self Self super crate async await gen try fn impl loop match ref use where extern Box Option \
-    Result Some None Ok Err String Vec Default Clone Copy Debug From Into Send Sync Future Drop Iterator i32 u8 str bool \
-    std core prost prost_types tonic grpc types Types problem lib version transport validation redacted descriptors \
-    Client Server Service Handlers PartialHandlers Routes Call Status Request Response Streaming Receiver Sender Error \
-    Failure Message Inner Value Code Method Channel Tonic Arc Body Context Pin Poll Bytes Connect New new clone into from \
-    to_owned as_ref borrow eq fmt drop default encode clear merge validate with_timeout with_metadata route service Methods Taxonomy \
-    Bin V1 FromTonicClient H T E S R E_ _1 a_1 HTTPProxy getURL GetWorkflowExecutionHistoryReverseWithAVeryLongNameThatNeedsALineOfItsOwn";
+const NAMES: &str = "type mod self Self super crate async await gen try fn impl loop match ref use where extern \
+     Box Option Result Some None Ok Err String Vec Default Clone Copy Debug From Into Send Sync \
+     Future Drop Iterator i32 u8 str bool std core prost prost_types tonic grpc types Types \
+     problem lib version transport validation redacted descriptors Client Server Service Handlers \
+     PartialHandlers Routes Call Status Request Response Streaming Receiver Sender Error Failure \
+     Message Inner Value Code Method Channel Tonic Arc Body Context Pin Poll Bytes Connect New \
+     new clone into from to_owned as_ref borrow eq fmt drop default encode clear merge validate \
+     with_timeout with_metadata route service Methods Taxonomy Bin V1 FromTonicClient H T E S R \
+     E_ _1 a_1 HTTPProxy getURL \
+     GetWorkflowExecutionHistoryReverseWithAVeryLongNameThatNeedsALineOfItsOwn";
 
 /// Text that is harmless in a proto, and not in a doc comment.
-const COMMENT: &str = "// [a] <b> `c \u{202e} https://example.com\n//\n//     indented\n/// ```\n/* block */\n";
+const COMMENT: &str =
+    "// [a] <b> `c \u{202e} https://example.com\n//\n//     indented\n/// ```\n/* block */\n";
 
 /// The declarations that a strict service needs.
 const STRICT_TYPES: &str = "enum ZCode { Z_CODE_UNSPECIFIED = 0;
@@ -49,14 +56,18 @@ impl Package<'_> {
         }
     }
 
-    /// An enum and a message that refer to `other`. Returns the full name of the message, and their text.
+    /// An enum and a message that refer to `other`. Returns the full name of the message, and their
+    /// text.
     fn types(&mut self, other: &str) -> (String, String) {
-        let [enumeration, first, second, alias, message, nested, oneof] = [(); 7].map(|()| self.fresh_name());
-        let (own, kind) = (format!(".{}.{message}", self.name), format!(".{}.{enumeration}", self.name));
+        let [enumeration, first, second, alias, message, nested, oneof] =
+            [(); 7].map(|()| self.fresh_name());
+        let (own, kind) =
+            (format!(".{}.{message}", self.name), format!(".{}.{enumeration}", self.name));
         let single = if self.is_proto2 { "optional " } else { "" };
         let secret = if self.random.percent(50) { " [debug_redact = true]" } else { "" };
-        let mut field =
-            |kind: String, number: u32, options: &str| format!("{kind} {} = {number}{options};", self.fresh_name());
+        let mut field = |kind: String, number: u32, options: &str| {
+            format!("{kind} {} = {number}{options};", self.fresh_name())
+        };
         let fields = [
             field(format!("{single}{kind}"), 1, ""),
             field(format!("repeated {kind}"), 2, " [deprecated = true]"),
@@ -90,11 +101,14 @@ impl Package<'_> {
             let method = self.fresh_name();
             let [request, response] = [(); 2].map(|()| {
                 let stream = self.random.one_of(&["", "stream "]);
-                format!("{stream}{}", self.random.one_of(&[message, message, ".google.protobuf.Empty"]))
+                format!(
+                    "{stream}{}",
+                    self.random.one_of(&[message, message, ".google.protobuf.Empty"])
+                )
             });
             let strict = format!(
-                "option (.counterpart.v1.method) = {{ operation: '{method}' effect: EFFECT_READ timeout_seconds: 1 \
-                 error: ['TIMEOUT', 'CANCELLED', 'INTERNAL'] }};"
+                "option (.counterpart.v1.method) = {{ operation: '{method}' effect: EFFECT_READ \
+                 timeout_seconds: 1 error: ['TIMEOUT', 'CANCELLED', 'INTERNAL'] }};"
             );
             text += &format!(
                 "{COMMENT}rpc {method}({request}) returns ({response}) {{ {} }}\n",
@@ -116,15 +130,27 @@ fn contract(random: &mut Random) -> Vec<(String, String)> {
         let is_proto2 = !is_strict && random.percent(30);
         let mut package = Package { random, name: String::new(), used: BTreeSet::new(), is_proto2 };
         package.name = format!("{}.p{index}.{}", package.fresh_name(), package.fresh_name());
-        let reused = service.filter(|name: &&str| package.used.insert(name.to_lowercase().replace('_', "")));
-        let name = reused.filter(|_| package.random.percent(50)).unwrap_or_else(|| package.fresh_name());
+        let reused =
+            service.filter(|name: &&str| package.used.insert(name.to_lowercase().replace('_', "")));
+        let name =
+            reused.filter(|_| package.random.percent(50)).unwrap_or_else(|| package.fresh_name());
         let (message, types) = package.types(&imported);
-        let imports =
-            ["google/protobuf/duration", "google/protobuf/empty", "counterpart/v1/options", "buf/validate/validate"];
-        let imports =
-            imports.into_iter().chain((index == 1).then_some("p0")).map(|name| format!("import '{name}.proto';\n"));
+        let imports = [
+            "google/protobuf/duration",
+            "google/protobuf/empty",
+            "counterpart/v1/options",
+            "buf/validate/validate",
+        ];
+        let imports = imports
+            .into_iter()
+            .chain((index == 1).then_some("p0"))
+            .map(|name| format!("import '{name}.proto';\n"));
         let text = [
-            format!("syntax = 'proto{}';\npackage {};\n", if is_proto2 { 2 } else { 3 }, package.name),
+            format!(
+                "syntax = 'proto{}';\npackage {};\n",
+                if is_proto2 { 2 } else { 3 },
+                package.name
+            ),
             imports.collect(),
             types,
             if is_strict { STRICT_TYPES.to_owned() } else { String::new() },
@@ -132,8 +158,9 @@ fn contract(random: &mut Random) -> Vec<(String, String)> {
         ];
         files.push((format!("p{index}.proto"), text.concat()));
         if !is_strict {
-            let error =
-                package.random.one_of(&["Result", "Option", "Box", "String", "Error", "E", "Problem", "Some", "From"]);
+            let error = package.random.one_of(&[
+                "Result", "Option", "Box", "String", "Error", "E", "Problem", "Some", "From",
+            ]);
             let declarations = format!(
                 "[errors]\n{error}{suffix} = {{ status = 'ABORTED', reason = '\"#\\', detail = '{}' }}\n\
                  [services.'{}.{name}']\nerrors = ['{error}{suffix}', 'NotFound']\n",
@@ -155,22 +182,36 @@ fn valid_protos_compile_whatever_their_names_are() {
     let mut modules = Vec::new();
     for round in 0..rounds {
         let protos = workspace.join(format!("protos/{round}"));
-        write_files(&protos, contract(&mut random).iter().map(|(name, text)| (name.as_str(), text.as_str())));
+        write_files(
+            &protos,
+            contract(&mut random).iter().map(|(name, text)| (name.as_str(), text.as_str())),
+        );
         let options = counterpart_test_support::root().join("tests/toolkit/protos");
-        let build =
-            Build::new(protos.join("p0.proto")).input(protos.join("p1.proto")).include(&protos).include(options);
+        let build = Build::new(protos.join("p0.proto"))
+            .input(protos.join("p1.proto"))
+            .include(&protos)
+            .include(options);
         let product = generate(&build);
         if product.has_errors() {
-            let mut errors = product.diagnostics.iter().filter(|found| found.severity == Severity::Error);
+            let mut errors =
+                product.diagnostics.iter().filter(|found| found.severity == Severity::Error);
             let is_clash = errors.all(|found| ["CP5005", "CP5090"].contains(&found.code.id));
             assert!(is_clash, "{}", diagnostics(&product));
             continue;
         }
-        counterpart_build::write::write(&workspace.join(format!("all/src/c{round}")), &product.files).unwrap();
+        counterpart_build::write::write(
+            &workspace.join(format!("all/src/c{round}")),
+            &product.files,
+        )
+        .unwrap();
         // Private modules of a crate with an older edition, as in a program with a build script.
         modules.push(format!("mod c{round} {{ include!(\"c{round}/mod.rs\"); }}\n"));
     }
-    assert!(modules.len() * 10 >= rounds * 9, "only {} of {rounds} contracts are generated", modules.len());
+    assert!(
+        modules.len() * 10 >= rounds * 9,
+        "only {} of {rounds} contracts are generated",
+        modules.len()
+    );
     let manifest = format!(
         "[package]\nname = \"grpc-names\"\nedition = \"2021\"\n[dependencies]\nprost = \"0.14\"\nprost-types = \"0.14\"\n\
          tonic = {{ version = \"0.14\", default-features = false, features = [\"codegen\"] }}\n\
@@ -187,14 +228,30 @@ fn names_that_prost_cannot_generate_are_reported() {
     let cases = [
         ("message _1 { message A {} }", "`a._1.*` and `a._1` are both named `a::_1`"),
         ("message B { message A {} }", "the package `a.b` needs the module `a::b`"),
-        ("enum E { X = 0; } message M { E kind = 1; optional bool set_kind = 2; }", "are both named `set_kind`"),
-        ("enum E { X = 0; } message M { map<string, E> type = 1; }", "prost cannot generate the field `a.M.type`"),
+        (
+            "enum E { X = 0; } message M { E kind = 1; optional bool set_kind = 2; }",
+            "are both named `set_kind`",
+        ),
+        (
+            "enum E { X = 0; } message M { map<string, E> type = 1; }",
+            "prost cannot generate the field `a.M.type`",
+        ),
         ("enum Inner { X = 0; } message M { Inner kind = 1; }", "rename `a.Inner`"),
     ];
     for (types, expected) in cases {
         let (protos, text) = (folder("clashes"), format!("syntax = 'proto3'; package a; {types}"));
-        write_files(&protos, [("a.proto", text.as_str()), ("b.proto", "syntax = 'proto3'; package a.b; message C {}")]);
+        write_files(
+            &protos,
+            [
+                ("a.proto", text.as_str()),
+                ("b.proto", "syntax = 'proto3'; package a.b; message C {}"),
+            ],
+        );
         let product = generate(&Build::new(protos));
-        assert!(product.has_errors() && diagnostics(&product).contains(expected), "{types}: {}", diagnostics(&product));
+        assert!(
+            product.has_errors() && diagnostics(&product).contains(expected),
+            "{types}: {}",
+            diagnostics(&product)
+        );
     }
 }

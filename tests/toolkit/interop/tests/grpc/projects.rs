@@ -25,7 +25,11 @@ pub(crate) fn runtime_folder() -> String {
 
 pub(crate) fn as_crate(build: Build, name: &str) -> Build {
     let runtime = Runtime::Path(root().join("codegen/runtime").display().to_string());
-    build.layout(Layout::Crate(Package { name: name.to_owned(), runtime, membership: Membership::Plain }))
+    build.layout(Layout::Crate(Package {
+        name: name.to_owned(),
+        runtime,
+        membership: Membership::Plain,
+    }))
 }
 
 pub(crate) fn generate(build: &Build) -> Product {
@@ -44,21 +48,29 @@ pub(crate) fn write_generated(build: &Build, folder: &Path) {
 
 /// Checks the packages in these folders. Fails on errors and on warnings.
 pub(crate) fn check_without_warnings(workspace: &Path, members: &[String]) {
-    write_if_changed(&workspace.join("Cargo.toml"), &format!("[workspace]\nresolver = \"3\"\nmembers = {members:?}\n"));
+    write_if_changed(
+        &workspace.join("Cargo.toml"),
+        &format!("[workspace]\nresolver = \"3\"\nmembers = {members:?}\n"),
+    );
     std::fs::copy(root().join("Cargo.lock"), workspace.join("Cargo.lock")).unwrap();
     let output = cargo::nested_cargo(workspace)
         .args(["check", "--workspace", "--quiet", "--keep-going", "--message-format=short"])
         .output()
         .unwrap();
     let text = String::from_utf8_lossy(&output.stderr);
-    assert!(output.status.success() && !text.contains("warning"), "in {}:\n{text}", workspace.display());
+    assert!(
+        output.status.success() && !text.contains("warning"),
+        "in {}:\n{text}",
+        workspace.display()
+    );
 }
 
 /// Builds a program of `programs/` that depends on the generated crate `api`, and returns its path.
 pub(crate) fn build_program(name: &str, build: Build) -> PathBuf {
     let project = folder(name);
     write_generated(&as_crate(build, &format!("{name}-api")), &project.join("api"));
-    let source = Path::new(env!("CARGO_MANIFEST_DIR")).join("../grpc/programs").join(name).join("main.rs");
+    let source =
+        Path::new(env!("CARGO_MANIFEST_DIR")).join("../grpc/programs").join(name).join("main.rs");
     let manifest = format!(
         "[package]\nname = \"grpc-{name}\"\nedition = \"2024\"\n[workspace]\n\
          [[bin]]\nname = \"grpc-{name}\"\npath = '{}'\n\

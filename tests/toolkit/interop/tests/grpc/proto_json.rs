@@ -22,7 +22,10 @@ use crate::projects::{folder, generate};
 use crate::public::apis;
 
 #[track_caller]
-fn assert_json<T: Serialize + DeserializeOwned + PartialEq + std::fmt::Debug>(value: &T, text: &str) {
+fn assert_json<T: Serialize + DeserializeOwned + PartialEq + std::fmt::Debug>(
+    value: &T,
+    text: &str,
+) {
     assert_eq!(serde_json::to_string(value).unwrap(), text);
     assert_eq!(&serde_json::from_str::<T>(text).unwrap(), value);
 }
@@ -33,8 +36,12 @@ fn messages_enums_and_well_known_types_have_canonical_json() {
     assert_json(&book, r#"{"pageCount":7,"genre":"GENRE_NOVEL"}"#);
     assert_json(&Genre::Poetry, r#""GENRE_POETRY""#);
     assert_json(&WellKnown(()), "{}");
-    assert_json(&WellKnown(Timestamp { seconds: 1, nanos: 500_000_000 }), r#""1970-01-01T00:00:01.500Z""#);
-    let any = Any { type_url: "/library.v1.Fine".to_owned(), value: Fine { cents: 5 }.encode_to_vec() };
+    assert_json(
+        &WellKnown(Timestamp { seconds: 1, nanos: 500_000_000 }),
+        r#""1970-01-01T00:00:01.500Z""#,
+    );
+    let any =
+        Any { type_url: "/library.v1.Fine".to_owned(), value: Fine { cents: 5 }.encode_to_vec() };
     assert_json(&WellKnown(any), r#"{"@type":"/library.v1.Fine","cents":"5"}"#);
 
     assert_eq!(serde_json::from_str::<Book>(r#"{"page_count":"7","genre":1}"#).unwrap(), book);
@@ -44,9 +51,15 @@ fn messages_enums_and_well_known_types_have_canonical_json() {
 
 #[test]
 fn the_modules_of_a_build_script_leave_serde_to_the_program() {
-    let product = generate(&Build::new("../grpc/rest/library.proto").include("../grpc/rest").include("../protos"));
+    let product = generate(
+        &Build::new("../grpc/rest/library.proto").include("../grpc/rest").include("../protos"),
+    );
     for file in product.files.iter().filter(|file| file.path != "proto-json.rs") {
-        assert!(!file.text.contains("serde") && !file.text.contains("proto-json.rs"), "{}", file.path);
+        assert!(
+            !file.text.contains("serde") && !file.text.contains("proto-json.rs"),
+            "{}",
+            file.path
+        );
     }
 }
 
@@ -56,7 +69,8 @@ fn run(command: &mut Command) -> String {
     String::from_utf8(output.stdout).unwrap()
 }
 
-/// Returns two lines for Go to check: its JSON with our encoding of that, and its encoding with our JSON.
+/// Returns two lines for Go to check: its JSON with our encoding of that, and its encoding with our
+/// JSON.
 fn converted(line: &str, types: &DescriptorPool) -> String {
     let theirs: Value = serde_json::from_str(line).unwrap();
     let (name, encoded) = (&theirs["type"], &theirs["encoded"]);
@@ -74,21 +88,36 @@ fn converted(line: &str, types: &DescriptorPool) -> String {
 
 #[test]
 fn go_and_we_read_each_others_json_for_random_messages_of_public_apis() {
-    let (Some(protos), Some(go)) = (component("COUNTERPART_PROTOS"), component("COUNTERPART_GO")) else { return };
+    let (Some(protos), Some(go)) = (component("COUNTERPART_PROTOS"), component("COUNTERPART_GO"))
+    else {
+        return;
+    };
     let folder = folder("protojson");
     std::fs::create_dir_all(&folder).unwrap();
-    let (program, set, lines) = (folder.join("protojson"), folder.join("set.binpb"), folder.join("lines.json"));
+    let (program, set, lines) =
+        (folder.join("protojson"), folder.join("set.binpb"), folder.join("lines.json"));
     let source = Path::new(env!("CARGO_MANIFEST_DIR")).join("../grpc/protojson");
-    run(Command::new(go).current_dir(source).args(["build", "-buildvcs=false", "-o"]).arg(&program));
+    run(Command::new(go)
+        .current_dir(source)
+        .args(["build", "-buildvcs=false", "-o"])
+        .arg(&program));
 
     for api in apis(&protos).iter().filter(|api| api.name != "editions-tour") {
         let descriptors = api.descriptors();
         std::fs::write(&set, &descriptors).unwrap();
         let (seed, rounds) = ((seed() % 1_000_000).to_string(), sample_or_all("1", "100"));
-        let theirs = run(Command::new(&program).arg("write").arg(&set).args([seed.as_str(), rounds]));
+        let theirs =
+            run(Command::new(&program).arg("write").arg(&set).args([seed.as_str(), rounds]));
         let types = pool(&descriptors).unwrap();
-        std::fs::write(&lines, theirs.lines().map(|line| converted(line, &types)).collect::<String>()).unwrap();
-        let checked = run(Command::new(&program).arg("check").arg(&set).stdin(std::fs::File::open(&lines).unwrap()));
+        std::fs::write(
+            &lines,
+            theirs.lines().map(|line| converted(line, &types)).collect::<String>(),
+        )
+        .unwrap();
+        let checked = run(Command::new(&program)
+            .arg("check")
+            .arg(&set)
+            .stdin(std::fs::File::open(&lines).unwrap()));
         assert_eq!(checked.trim(), (2 * theirs.lines().count().max(1)).to_string(), "{}", api.name);
     }
 }

@@ -7,7 +7,9 @@ use counterpart_proto::{Request, Search};
 use counterpart_test_support::components::component;
 use counterpart_test_support::random::{folder_size, sample_within};
 
-use crate::projects::{as_crate, check_without_warnings, diagnostics, folder, generate, write_generated};
+use crate::projects::{
+    as_crate, check_without_warnings, diagnostics, folder, generate, write_generated,
+};
 
 /// The size of the protos that are compiled in each run. All are generated.
 const COMPILED_BYTES: u64 = 400_000;
@@ -24,7 +26,12 @@ impl Api {
     pub(crate) fn descriptors(&self) -> Vec<u8> {
         let (mut sources, mut diagnostics) = (Sources::default(), Diagnostics::default());
         let input = self.search.run(&mut sources, &mut diagnostics);
-        let request = Request { name: &self.name, version: "1.0.0", roots: &input.roots, documents: input.documents };
+        let request = Request {
+            name: &self.name,
+            version: "1.0.0",
+            roots: &input.roots,
+            documents: input.documents,
+        };
         counterpart_proto::load(&request, &mut sources, &mut diagnostics).unwrap().descriptors
     }
 }
@@ -32,9 +39,11 @@ impl Api {
 pub(crate) fn apis(protos: &Path) -> Vec<Api> {
     let index = std::fs::read_to_string(protos.join("INDEX.tsv")).unwrap();
     let api = |row: &str| {
-        let [name, .., entries, includes] = row.split('\t').collect::<Vec<_>>()[..] else { panic!("{row}") };
-        let [entries, includes] =
-            [entries, includes].map(|list| list.split(' ').map(|path| protos.join(path)).collect::<Vec<_>>());
+        let [name, .., entries, includes] = row.split('\t').collect::<Vec<_>>()[..] else {
+            panic!("{row}")
+        };
+        let [entries, includes] = [entries, includes]
+            .map(|list| list.split(' ').map(|path| protos.join(path)).collect::<Vec<_>>());
         let build = entries[1..].iter().fold(Build::new(&entries[0]).name(name), Build::input);
         let build = includes.iter().fold(build, Build::include);
         Api { name: name.to_owned(), build, search: Search::new(entries, includes) }
@@ -51,7 +60,9 @@ fn all_apis_without_editions_compile_without_warnings() {
     let Some(protos) = component("COUNTERPART_PROTOS") else { return };
     let workspace = folder("public");
     let mut members = Vec::new();
-    for Api { name, build, .. } in apis(&protos).into_iter().filter(|api| api.name != "editions-tour") {
+    for Api { name, build, .. } in
+        apis(&protos).into_iter().filter(|api| api.name != "editions-tour")
+    {
         write_generated(&as_crate(build, &format!("public-{name}")), &workspace.join(&name));
         members.push(name);
     }
@@ -64,7 +75,8 @@ fn all_apis_without_editions_compile_without_warnings() {
 fn imports_contribute_only_the_types_that_are_used() {
     let Some(protos) = component("COUNTERPART_PROTOS") else { return };
     let product = generate(&api(&protos, "etcd"));
-    let types: Vec<&str> = product.files.iter().filter_map(|file| file.path.strip_prefix("types/")).collect();
+    let types: Vec<&str> =
+        product.files.iter().filter_map(|file| file.path.strip_prefix("types/")).collect();
     assert_eq!(types, ["authpb.rs", "etcdserverpb.rs", "mod.rs", "mvccpb.rs"]);
 }
 

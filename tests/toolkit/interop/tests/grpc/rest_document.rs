@@ -1,4 +1,5 @@
-//! The OpenAPI document of the REST interface: its schemas, a client that is generated from it, and `conform`.
+//! The OpenAPI document of the REST interface: its schemas, a client that is generated from it, and
+//! `conform`.
 
 use std::path::PathBuf;
 use std::process::Command;
@@ -6,7 +7,9 @@ use std::time::Duration;
 
 use counterpart::client::{CallError, ReqwestTransport};
 use counterpart_build::{Build, LoadedDocument, Severity};
-use counterpart_conform::http::{self as conform, Calls, Document, Format, Options, Outcome, Plan, Report, Topic};
+use counterpart_conform::http::{
+    self as conform, Calls, Document, Format, Options, Outcome, Plan, Report, Topic,
+};
 use counterpart_document::load::Disk;
 use counterpart_interop_tests::library_client::client::Client;
 use counterpart_interop_tests::library_client::operations::{LendBookError, LendBookRequest};
@@ -29,7 +32,10 @@ fn rules_become_keywords_of_requests_but_not_of_responses() {
     let schemas = &document["components"]["schemas"];
     let pages = json!({ "type": "integer", "format": "int32", "minimum": 0, "maximum": 10000 });
     assert_eq!(schemas["Book-Input"]["properties"]["pageCount"], pages);
-    assert_eq!(schemas["Book-Input"]["properties"]["title"], json!({ "type": "string", "maxLength": 40 }));
+    assert_eq!(
+        schemas["Book-Input"]["properties"]["title"],
+        json!({ "type": "string", "maxLength": 40 })
+    );
     assert_eq!(schemas["Book"]["properties"]["title"], json!({ "type": "string" }));
 
     let id = json!({ "type": "string", "minLength": 1, "pattern": "^[a-z0-9]*$" });
@@ -42,16 +48,20 @@ fn rules_become_keywords_of_requests_but_not_of_responses() {
     assert_eq!(statuses, ["200", "400", "401", "403", "404", "500", "501", "504"]);
     assert_eq!(document["paths"]["/v1/books/{booksId}"]["get"]["operationId"], "GetBook-2");
     let about = document["info"]["description"].as_str().unwrap();
-    assert!(about.ends_with("- `REPORT /v1/{parent=shelves/*}` of `library.v1.Library.ListBooks`"), "{about}");
+    assert!(
+        about.ends_with("- `REPORT /v1/{parent=shelves/*}` of `library.v1.Library.ListBooks`"),
+        "{about}"
+    );
 }
 
 #[test]
 fn the_details_of_errors_have_examples_for_mocks() {
     let text = INCLUDES.iter().fold(Build::new(LIBRARY), Build::include).rest_document().unwrap();
     let document: Value = serde_json::from_str(&text).unwrap();
-    let examples = |error: &str| &document["components"]["schemas"][error]["properties"]["details"]["examples"];
-    let info =
-        json!({ "@type": "type.googleapis.com/google.rpc.ErrorInfo", "reason": "LENT", "domain": "library.example" });
+    let examples = |error: &str| {
+        &document["components"]["schemas"][error]["properties"]["details"]["examples"]
+    };
+    let info = json!({ "@type": "type.googleapis.com/google.rpc.ErrorInfo", "reason": "LENT", "domain": "library.example" });
     assert_eq!(*examples("Lent"), json!([[info]]));
     assert_eq!(*examples("Internal"), json!([[]]));
 }
@@ -61,7 +71,13 @@ async fn a_generated_client_receives_each_declared_error_as_its_own_variant() {
     let client = Client::new(ReqwestTransport::new(format!("http://{}", serve())));
     let lend = async |book: &str| {
         let body = LendBookBody::new("Ada".to_owned());
-        client.lend_book(&LendBookRequest { shelves_id: "1".to_owned(), books_id: book.to_owned(), body }).await
+        client
+            .lend_book(&LendBookRequest {
+                shelves_id: "1".to_owned(),
+                books_id: book.to_owned(),
+                body,
+            })
+            .await
     };
     assert_eq!(lend("a b:c").await.unwrap().into_inner().name, "shelves/1/books/a b:c");
     let error = async |book: &str| match lend(book).await {
@@ -70,7 +86,10 @@ async fn a_generated_client_receives_each_declared_error_as_its_own_variant() {
     };
     // The first two have the same HTTP status, and the same code of gRPC.
     assert!(matches!(error("lent").await, LendBookError::BadRequest(LendBookBadRequest::Lent(_))));
-    assert!(matches!(error("overdue").await, LendBookError::BadRequest(LendBookBadRequest::Overdue(_))));
+    assert!(matches!(
+        error("overdue").await,
+        LendBookError::BadRequest(LendBookBadRequest::Overdue(_))
+    ));
     assert!(matches!(error("closed").await, LendBookError::ServiceUnavailable(_)));
     assert!(matches!(error("missing").await, LendBookError::NotFound(_)));
 }
@@ -79,20 +98,36 @@ async fn a_generated_client_receives_each_declared_error_as_its_own_variant() {
 fn conform_finds_no_difference_between_the_proto_and_its_server() {
     let runtime = tokio::runtime::Runtime::new().unwrap();
     let url = format!("http://{}", runtime.block_on(async { serve() }));
-    let (document, hints) = Document::read_with_includes(LIBRARY.as_ref(), &INCLUDES.map(PathBuf::from), &[]).unwrap();
+    let (document, hints) =
+        Document::read_with_includes(LIBRARY.as_ref(), &INCLUDES.map(PathBuf::from), &[]).unwrap();
     assert_eq!(document.skipped, [""; 0]);
     let client = conform::Client::new(&url, Vec::new(), Duration::from_secs(30)).unwrap();
-    let options = Options { calls: Calls::All, seed: seed(), requests: sample_or_all(150, 1000), ..Options::default() };
+    let options = Options {
+        calls: Calls::All,
+        seed: seed(),
+        requests: sample_or_all(150, 1000),
+        ..Options::default()
+    };
     let mut report = Report::new(Format::Json);
     // The handlers store nothing.
-    Plan::new(options).hints(hints).skip(Topic::LifeCycle).check_server(&client, &document, &mut report).unwrap();
-    assert!(report.count(Outcome::Fail) == 0 && report.count(Outcome::Pass) > 0, "{}", report.json());
+    Plan::new(options)
+        .hints(hints)
+        .skip(Topic::LifeCycle)
+        .check_server(&client, &document, &mut report)
+        .unwrap();
+    assert!(
+        report.count(Outcome::Fail) == 0 && report.count(Outcome::Pass) > 0,
+        "{}",
+        report.json()
+    );
 }
 
 #[test]
 fn the_documents_of_public_apis_are_valid_and_have_only_supported_operations() {
     let validator = component("COUNTERPART_OPENAPI_SPEC_VALIDATOR");
-    let (Some(protos), Some(validator)) = (component("COUNTERPART_PROTOS"), validator) else { return };
+    let (Some(protos), Some(validator)) = (component("COUNTERPART_PROTOS"), validator) else {
+        return;
+    };
     let has_annotations = |name: &str| ["authzed", "etcd", "pubsub", "temporal"].contains(&name);
     let chosen = |name: &str| sample_or_all(has_annotations(name), name != "editions-tour");
     for api in apis(&protos).iter().filter(|api| chosen(&api.name)) {
@@ -105,7 +140,8 @@ fn the_documents_of_public_apis_are_valid_and_have_only_supported_operations() {
 
         let loaded = LoadedDocument::read(&path, &[], &Disk).unwrap();
         let mut found = loaded.diagnostics.iter();
-        let lost = found.find(|found| matches!(found.severity, Severity::Error | Severity::Skipped));
+        let lost =
+            found.find(|found| matches!(found.severity, Severity::Error | Severity::Skipped));
         assert_eq!(lost.map(|found| &found.message), None, "{}", api.name);
     }
 }

@@ -5,15 +5,20 @@ use std::sync::Arc;
 use std::sync::atomic::{AtomicUsize, Ordering};
 
 use counterpart_interop_tests::services::grpc::details::{Duration, ErrorInfo, Help, RetryInfo};
-use counterpart_interop_tests::services::grpc::{self, Call, Failure, Problem, Receiver, Sender, Status, StatusError};
+use counterpart_interop_tests::services::grpc::{
+    self, Call, Failure, Problem, Receiver, Sender, Status, StatusError,
+};
 use counterpart_interop_tests::services::problem;
-use counterpart_interop_tests::services::shop::{self, BuyError, GetError, ListError, StockError, TradeError};
+use counterpart_interop_tests::services::shop::{
+    self, BuyError, GetError, ListError, StockError, TradeError,
+};
 use counterpart_interop_tests::services::types::shop::v1::{Decline, Item, Order};
 use tokio::sync::Notify;
 use tonic::service::Routes;
 use tonic::transport::server::TcpIncoming;
 
-pub(crate) const RETRY: RetryInfo = RetryInfo { retry_delay: Some(Duration { seconds: 3, nanos: 0 }) };
+pub(crate) const RETRY: RetryInfo =
+    RetryInfo { retry_delay: Some(Duration { seconds: 3, nanos: 0 }) };
 
 /// Clones share what the handlers record.
 #[derive(Clone, Default)]
@@ -95,7 +100,13 @@ impl shop::Handlers for Shop {
     async fn get(&self, call: Call, request: Item) -> Result<Item, Failure<GetError>> {
         mark(&call);
         let name = match request.name.as_str() {
-            "code" => return Err(StatusError::new(request.count.into(), Problem::new("so").with_detail(&RETRY)).into()),
+            "code" => {
+                return Err(StatusError::new(
+                    request.count.into(),
+                    Problem::new("so").with_detail(&RETRY),
+                )
+                .into());
+            }
             "declared" => return Err(problem::SoldOut::new("gone").into()),
             "huge" => return Err(StatusError::Aborted(huge_problem()).into()),
             "io" => std::fs::read_to_string("/no/such/secret-file")?,
@@ -103,17 +114,28 @@ impl shop::Handlers for Shop {
             "forever" => std::future::pending().await,
             "caller" => call.caller::<String>().cloned().unwrap_or_default(),
             "deadline" => call.deadline().is_some().to_string(),
-            "peer" => format!("{} {:?}", call.remote_addr().unwrap().ip(), call.peer_certs().map(|chain| chain.len())),
+            "peer" => format!(
+                "{} {:?}",
+                call.remote_addr().unwrap().ip(),
+                call.peer_certs().map(|chain| chain.len())
+            ),
             key => call.metadata().get(key).map_or(key, |value| value.to_str().unwrap()).to_owned(),
         };
         Ok(Item { name, ..request })
     }
 
     async fn buy(&self, _: Call, request: Order) -> Result<(), Failure<BuyError>> {
-        let stock = ErrorInfo { metadata: [("stock".to_owned(), "0".to_owned())].into(), ..ErrorInfo::default() };
+        let stock = ErrorInfo {
+            metadata: [("stock".to_owned(), "0".to_owned())].into(),
+            ..ErrorInfo::default()
+        };
         Err(match request.item.as_str() {
-            "sold out" => problem::SoldOut::new("none left").with_detail(&RETRY).with_detail(&stock).into(),
-            "declined" => problem::Declined::new("no credit", Decline { bank: "Central".to_owned() }).into(),
+            "sold out" => {
+                problem::SoldOut::new("none left").with_detail(&RETRY).with_detail(&stock).into()
+            }
+            "declined" => {
+                problem::Declined::new("no credit", Decline { bank: "Central".to_owned() }).into()
+            }
             "closed" => problem::Closed::new().into(),
             "busy" => problem::Busy::new("later", RETRY).into(),
             "other" => problem::FailedPrecondition::new("something else").into(),
@@ -123,7 +145,12 @@ impl shop::Handlers for Shop {
         })
     }
 
-    async fn list(&self, call: Call, request: Item, responses: Sender<Item>) -> Result<(), Failure<ListError>> {
+    async fn list(
+        &self,
+        call: Call,
+        request: Item,
+        responses: Sender<Item>,
+    ) -> Result<(), Failure<ListError>> {
         let _end = CountEnd(&self.0);
         if request.name == "late" {
             call.delay_headers();
@@ -142,7 +169,11 @@ impl shop::Handlers for Shop {
         }
     }
 
-    async fn stock(&self, _: Call, mut requests: Receiver<Item>) -> Result<Item, Failure<StockError>> {
+    async fn stock(
+        &self,
+        _: Call,
+        mut requests: Receiver<Item>,
+    ) -> Result<Item, Failure<StockError>> {
         let _end = CountEnd(&self.0);
         let mut total = 0;
         loop {

@@ -28,9 +28,11 @@ async fn a_response_stream_has_headers_messages_and_trailers() {
     let client = Shop::default().connect().await;
     for name in ["early", "late"] {
         for count in [0, 1, 100] {
-            let (headers, mut messages, _) = client.list(item(name, count)).await.unwrap().into_parts();
+            let (headers, mut messages, _) =
+                client.list(item(name, count)).await.unwrap().into_parts();
             assert_eq!(headers.get("header").unwrap(), "first", "{name} {count}");
-            let counts: Vec<i32> = (&mut messages).map(|message| message.unwrap().count).collect().await;
+            let counts: Vec<i32> =
+                (&mut messages).map(|message| message.unwrap().count).collect().await;
             assert_eq!(counts, (0..count).collect::<Vec<_>>());
             assert_eq!(messages.trailers().await.unwrap().unwrap().get("trailer").unwrap(), "last");
         }
@@ -40,13 +42,18 @@ async fn a_response_stream_has_headers_messages_and_trailers() {
 #[tokio::test]
 async fn an_error_follows_the_messages_before_it() {
     let client = Shop::default().connect().await;
-    assert!(matches!(client.list(item("closed", 0)).await, Err(CallError::Problem(ListError::Closed(_)))));
+    assert!(matches!(
+        client.list(item("closed", 0)).await,
+        Err(CallError::Problem(ListError::Closed(_)))
+    ));
     for count in [1, 100] {
-        let (received, error) = until_error(client.list(item("closed", count)).await.unwrap().into_inner()).await;
+        let (received, error) =
+            until_error(client.list(item("closed", count)).await.unwrap().into_inner()).await;
         assert!(matches!(error, CallError::Problem(ListError::Closed(_))));
         assert_eq!(i32::try_from(received), Ok(count));
     }
-    let (received, error) = until_error(client.list(item("panic", 100)).await.unwrap().into_inner()).await;
+    let (received, error) =
+        until_error(client.list(item("panic", 100)).await.unwrap().into_inner()).await;
     assert_eq!((received, error.code()), (100, Code::Internal));
 }
 
@@ -63,7 +70,8 @@ async fn a_deadline_ends_a_stream_on_both_sides() {
 async fn a_duplex_call_begins_before_its_first_message() {
     let shop = Shop::default();
     let (requests, sent) = mpsc::channel(1);
-    let mut responses = shop.connect().await.trade(ReceiverStream::new(sent)).await.unwrap().into_inner();
+    let mut responses =
+        shop.connect().await.trade(ReceiverStream::new(sent)).await.unwrap().into_inner();
     for count in 0..3 {
         requests.send(item("a", count)).await.unwrap();
         assert_eq!(responses.message().await.unwrap(), Some(item("a", count)));
@@ -100,7 +108,8 @@ async fn a_cancelled_upload_is_never_taken_for_a_complete_one() {
     let shop = Shop::default();
     let client = shop.connect().await;
     for round in 1..=20 {
-        let upload = client.stock(tokio_stream::iter([item("a", 1)]).chain(tokio_stream::pending()));
+        let upload =
+            client.stock(tokio_stream::iter([item("a", 1)]).chain(tokio_stream::pending()));
         tokio::select! {
             response = upload => panic!("{response:?}"),
             () = eventually("the first message arrives", async || shop.messages() == round) => {}

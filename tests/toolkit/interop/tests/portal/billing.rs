@@ -1,4 +1,5 @@
-//! A billing service that asks the issuer about each token, and has the faults that a client must survive.
+//! A billing service that asks the issuer about each token, and has the faults that a client must
+//! survive.
 
 use std::collections::BTreeMap;
 use std::sync::{Arc, Mutex};
@@ -57,7 +58,13 @@ impl Billing {
     async fn introspect(&self, token: &str) -> Option<Value> {
         let request = http_client().post(&self.introspection_url).basic_auth(CLIENT, Some(SECRET));
         let request = request.header("Content-Type", "application/x-www-form-urlencoded");
-        let response = request.body(format!("token={token}")).send().await.unwrap().error_for_status().unwrap();
+        let response = request
+            .body(format!("token={token}"))
+            .send()
+            .await
+            .unwrap()
+            .error_for_status()
+            .unwrap();
         let description: Value = serde_json::from_str(&response.text().await.unwrap()).unwrap();
         (description["active"] == true).then_some(description)
     }
@@ -70,7 +77,8 @@ impl Authenticator for Billing {
         _: SecurityRequirement,
     ) -> Result<Caller, Failure<Unauthenticated>> {
         let token = credentials.login.ok_or_else(|| Unauthenticated::new("no token"))?;
-        // A client renews its token in time. So the first request is held up until its short token has expired.
+        // A client renews its token in time. So the first request is held up until its short token
+        // has expired.
         let is_first = self.ledger().events.is_empty();
         while is_first && self.introspect(token.reveal()).await.is_some() {
             tokio::time::sleep(std::time::Duration::from_millis(100)).await;

@@ -1,4 +1,5 @@
-//! The example `portal`, with a real Gitea, and a billing service that checks tokens with oidc-provider.
+//! The example `portal`, with a real Gitea, and a billing service that checks tokens with
+//! oidc-provider.
 
 #![expect(clippy::unwrap_used, reason = "a test fails by a panic")]
 
@@ -29,7 +30,9 @@ async fn the_portal_works_with_our_document_of_gitea_and_with_the_served_one() {
 
     let response = http_client().get(gitea.url() + "/swagger.v1.json").send().await.unwrap();
     let document = response.error_for_status().unwrap().text().await.unwrap();
-    for (label, program) in [("own", program("team-portal")), ("served", served::compile_portal(&document))] {
+    for (label, program) in
+        [("own", program("team-portal")), ("served", served::compile_portal(&document))]
+    {
         let issuer = Issuer::start_with_short_first_token(&modules, reserve_address());
         let portal = Portal::start(&program, &gitea, &issuer).await;
         assert_eq!(portal.names().await, names, "{label}");
@@ -63,7 +66,10 @@ impl Portal {
     }
 
     async fn shows_the_messages_of_gitea(&self, taken: &str) {
-        assert_eq!(self.order("no spaces").await, (422, json!({ "message": "[Name]: AlphaDashDot" })));
+        assert_eq!(
+            self.order("no spaces").await,
+            (422, json!({ "message": "[Name]: AlphaDashDot" }))
+        );
         let message = "The repository with the same name already exists.";
         assert_eq!(self.order(taken).await, (422, json!({ "message": message })));
         assert_eq!(self.billing.ledger().events, []);
@@ -72,7 +78,10 @@ impl Portal {
     async fn charges_each_order_once(&self, gitea: &Gitea, names: &[String; 2]) {
         for name in names {
             let clone_url = format!("{}/{USER}/{name}.git", gitea.url());
-            assert_eq!(self.order(name).await, (201, json!({ "name": name, "clone_url": clone_url })));
+            assert_eq!(
+                self.order(name).await,
+                (201, json!({ "name": name, "clone_url": clone_url }))
+            );
         }
         let ledger = self.billing.ledger();
         let first = [Event::ExpiredToken, Event::Throttled, Event::Charged];
@@ -117,7 +126,10 @@ fn with_name(request: reqwest::RequestBuilder, name: &str) -> reqwest::RequestBu
 /// Returns the status and the body, which is `null` if it is no JSON.
 async fn send(request: reqwest::RequestBuilder) -> (u16, Value) {
     let response = request.send().await.unwrap();
-    (response.status().as_u16(), serde_json::from_str(&response.text().await.unwrap()).unwrap_or_default())
+    (
+        response.status().as_u16(),
+        serde_json::from_str(&response.text().await.unwrap()).unwrap_or_default(),
+    )
 }
 
 fn http_client() -> reqwest::Client {

@@ -1,4 +1,5 @@
-//! Gitea's document declares no bodies for errors. The overlay from a run of `conform` gives a strict client their types.
+//! Gitea's document declares no bodies for errors. The overlay from a run of `conform` gives a
+//! strict client their types.
 
 use std::fs;
 use std::path::{Path, PathBuf};
@@ -6,7 +7,9 @@ use std::process::Command;
 use std::time::Duration;
 
 use counterpart_build::{Build, Interface, Sides};
-use counterpart_conform::http::{Calls, Client, Document, Format, Options, Overlay, Plan, Report, Request, Selection};
+use counterpart_conform::http::{
+    Calls, Client, Document, Format, Options, Overlay, Plan, Report, Request, Selection,
+};
 use counterpart_test_support::cargo::shared_target;
 use counterpart_test_support::components::component;
 use counterpart_test_support::dependencies::{manifest_table, reusing_cargo};
@@ -16,7 +19,8 @@ use counterpart_test_support::random::sample_or_all;
 use counterpart_test_support::root;
 
 /// None of them makes the server contact another address.
-const OPERATIONS: [&str; 4] = ["createCurrentUserRepo", "userCurrentListRepos", "repoGet", "repoDelete"];
+const OPERATIONS: [&str; 4] =
+    ["createCurrentUserRepo", "userCurrentListRepos", "repoGet", "repoDelete"];
 
 const PROGRAM: &str = "gitea-with-overlay";
 
@@ -43,8 +47,11 @@ async fn main() {
 
 #[test]
 fn a_strict_client_has_the_message_of_a_422_as_a_field() {
-    // This takes minutes. Other runs have the same round trip with a small server, in the tests of `counterpart-conform`.
-    let Some(program) = sample_or_all(None, Some("COUNTERPART_GITEA")).and_then(component) else { return };
+    // This takes minutes. Other runs have the same round trip with a small server, in the tests of
+    // `counterpart-conform`.
+    let Some(program) = sample_or_all(None, Some("COUNTERPART_GITEA")).and_then(component) else {
+        return;
+    };
     let folders = [(); 3].map(|()| tempfile::tempdir().unwrap());
     let [document, overlay, rest] =
         ["gitea.json", "observed.yaml", "rest.yaml"].map(|file| folders[0].path().join(file));
@@ -53,7 +60,10 @@ fn a_strict_client_has_the_message_of_a_422_as_a_field() {
     fs::write(&document, served.body).unwrap();
 
     let (differences, _) = conform(&gitea, &document, &[], &overlay);
-    assert!(differences.iter().any(|line| line.contains("status 422 has a body")), "{differences:?}");
+    assert!(
+        differences.iter().any(|line| line.contains("status 422 has a body")),
+        "{differences:?}"
+    );
 
     // With the same data as before, the server gets the same requests.
     let gitea = Gitea::start(&program, folders[2].path());
@@ -62,7 +72,8 @@ fn a_strict_client_has_the_message_of_a_422_as_a_field() {
     assert_eq!(actions, 0, "{}", fs::read_to_string(&rest).unwrap());
 
     let mut command = Command::new(compile_client(&document, &overlay));
-    let output = command.env("GITEA_URL", gitea.url()).env("GITEA_TOKEN", gitea.token()).output().unwrap();
+    let output =
+        command.env("GITEA_URL", gitea.url()).env("GITEA_TOKEN", gitea.token()).output().unwrap();
     assert_eq!(String::from_utf8_lossy(&output.stdout), "[Name]: AlphaDashDot", "{output:?}");
 }
 
@@ -71,18 +82,32 @@ fn client(gitea: &Gitea, path: &str) -> Client {
     Client::new(&(gitea.url() + path), headers, Duration::from_mins(2)).unwrap()
 }
 
-/// Returns the responses that differ from the document, and the number of actions in the new overlay.
-fn conform(gitea: &Gitea, path: &Path, overlays: &[PathBuf], output: &Path) -> (Vec<String>, usize) {
+/// Returns the responses that differ from the document, and the number of actions in the new
+/// overlay.
+fn conform(
+    gitea: &Gitea,
+    path: &Path,
+    overlays: &[PathBuf],
+    output: &Path,
+) -> (Vec<String>, usize) {
     let (document, hints) = Document::read_with_overlays(path, overlays).unwrap();
     let selection = Selection::new(&document, &hints, &OPERATIONS.map(String::from), &[]).unwrap();
     let overlay = Overlay::open(output, &hints, overlays).unwrap();
-    let options = Options { calls: Calls::All, requests: 150, time: Duration::from_mins(9), ..Options::default() };
+    let options = Options {
+        calls: Calls::All,
+        requests: 150,
+        time: Duration::from_mins(9),
+        ..Options::default()
+    };
     let plan = Plan::new(options).select(selection).hints(hints).record(&overlay);
     let mut report = Report::new(Format::Json);
     plan.check_server(&client(gitea, "/api/v1"), &document, &mut report).unwrap();
     let signs = ["response with status", "is not declared", "selects nothing"];
     let lines = report.checks().iter().flat_map(|check| check.message.lines());
-    let differences = lines.filter(|line| signs.iter().any(|sign| line.contains(sign))).map(str::to_owned).collect();
+    let differences = lines
+        .filter(|line| signs.iter().any(|sign| line.contains(sign)))
+        .map(str::to_owned)
+        .collect();
     (differences, overlay.write().unwrap().actions)
 }
 
@@ -93,7 +118,10 @@ fn compile_client(document: &Path, overlay: &Path) -> PathBuf {
     let build = Build::new(document).overlay(overlay).interface(Interface::V3).sides(Sides::Client);
     OPERATIONS.into_iter().fold(build, Build::operation).compile_into(&generated).unwrap();
     let instruction = format!("cargo::rustc-env=OUT_DIR={}", generated.display());
-    write_if_changed(&project.join("build.rs"), &format!("fn main() {{ println!(\"{{}}\", {instruction:?}); }}\n"));
+    write_if_changed(
+        &project.join("build.rs"),
+        &format!("fn main() {{ println!(\"{{}}\", {instruction:?}); }}\n"),
+    );
     write_if_changed(&project.join("src/main.rs"), MAIN);
     let manifest = format!(
         "[package]\nname = \"{PROGRAM}\"\nedition = \"2024\"\n[workspace]\n[dependencies]\n\

@@ -20,7 +20,13 @@ const PROGRAM: &str = "portal-with-served-document";
 pub(crate) fn compile_portal(document: &str) -> PathBuf {
     let example = root().join("examples/portal");
     let project = Path::new(env!("CARGO_TARGET_TMPDIR")).join(PROGRAM);
-    for file in ["contracts/portal.yaml", "contracts/billing.yaml", "src/handlers.rs", "src/lib.rs", "src/main.rs"] {
+    for file in [
+        "contracts/portal.yaml",
+        "contracts/billing.yaml",
+        "src/handlers.rs",
+        "src/lib.rs",
+        "src/main.rs",
+    ] {
         write_if_changed(&project.join(file), &fs::read_to_string(example.join(file)).unwrap());
     }
     write_if_changed(&project.join("contracts/gitea.yaml"), document);
@@ -39,13 +45,17 @@ fn generate(project: &Path) {
     let product = whole.generate(&mut |_| ()).unwrap().into_product();
     assert!(!product.has_errors() && product.count(Severity::Skipped) == 0);
 
-    let selected = whole.clone().operation("userCurrentListRepos").operation("createCurrentUserRepo");
+    let selected =
+        whole.clone().operation("userCurrentListRepos").operation("createCurrentUserRepo");
     let folder = project.join("generated");
     for build in [portal, billing, sample_or_all(selected, whole)] {
         build.compile_into(&folder).unwrap();
     }
     let instruction = format!("cargo::rustc-env=OUT_DIR={}", folder.display());
-    write_if_changed(&project.join("build.rs"), &format!("fn main() {{ println!(\"{{}}\", {instruction:?}); }}\n"));
+    write_if_changed(
+        &project.join("build.rs"),
+        &format!("fn main() {{ println!(\"{{}}\", {instruction:?}); }}\n"),
+    );
 }
 
 /// The manifest of the example without the generator, and with another name for its program.

@@ -18,7 +18,10 @@ async fn positional_arguments() {
 
     let requests = sent();
     assert_eq!(requests[0].header("authorization"), Some("Bearer t"));
-    assert_eq!((requests[0].path.as_str(), requests[0].body.as_str()), ("/enrol", r#"{"host":"ada","key":"secret"}"#));
+    assert_eq!(
+        (requests[0].path.as_str(), requests[0].body.as_str()),
+        ("/enrol", r#"{"host":"ada","key":"secret"}"#)
+    );
     assert_eq!(requests[1].path, "/global/jobs");
 }
 
@@ -26,11 +29,18 @@ async fn positional_arguments() {
 async fn builders() {
     let client = keeper_builder::Client::new(BASE).expect("a client");
     answer(201, "");
-    let body = keeper_builder::types::EnrolBody { host: "ada".to_owned(), key: "secret".to_owned() };
+    let body =
+        keeper_builder::types::EnrolBody { host: "ada".to_owned(), key: "secret".to_owned() };
     client.enrol().authorization("Bearer t").body(body).send().await.expect("201 is documented");
     let client = workers_builder::Client::new(BASE).expect("a client");
     answer(201, r#"{"id":"c1"}"#);
-    let chunk = client.worker_task_upload_chunk().task("t 1").body(vec![0]).send().await.expect("201 is documented");
+    let chunk = client
+        .worker_task_upload_chunk()
+        .task("t 1")
+        .body(vec![0])
+        .send()
+        .await
+        .expect("201 is documented");
     assert_eq!(chunk.id, "c1");
     assert_eq!(sent()[1].path, "/v1/worker/task/t%201/chunk");
 }
@@ -39,7 +49,10 @@ async fn builders() {
 async fn uploads_and_errors() {
     let client = workers::Client::new(BASE).expect("a client");
     answer(201, r#"{"id":"c1"}"#);
-    assert_eq!(client.worker_task_upload_chunk("t1", vec![0]).await.expect("201 is documented").id, "c1");
+    assert_eq!(
+        client.worker_task_upload_chunk("t1", vec![0]).await.expect("201 is documented").id,
+        "c1"
+    );
     client.whoami_put_name("ada".to_owned()).await.expect_err("201 is not documented");
     answer(404, r#"{"message":"no such task","request_id":"r1"}"#);
     let error = client.task_events_get("t1", Some(3)).await.expect_err("404 is an error");

@@ -4,9 +4,10 @@ use counterpart::Cursor;
 use counterpart_interop_tests::progenitor::provider_bundles::Client as Theirs;
 use provider_bundles::client::Client as Ours;
 use provider_bundles::operations::{
-    CreateCloudRequest, CreateProviderBundleRequest, DeleteCloudRequest, DeleteProviderBundleRequest, GetCloudRequest,
-    GetProviderBundleRequest, ListCloudsRequest, ListProviderBundleCloudsRequest, ListProviderBundleVersionsRequest,
-    ListProviderBundlesRequest, PatchCloudRequest, PatchProviderBundleRequest,
+    CreateCloudRequest, CreateProviderBundleRequest, DeleteCloudRequest,
+    DeleteProviderBundleRequest, GetCloudRequest, GetProviderBundleRequest, ListCloudsRequest,
+    ListProviderBundleCloudsRequest, ListProviderBundleVersionsRequest, ListProviderBundlesRequest,
+    PatchCloudRequest, PatchProviderBundleRequest,
 };
 use provider_bundles::version;
 use std::fmt::Debug;
@@ -55,9 +56,14 @@ async fn bundles(ours: &Ours, theirs: &Theirs, comparison: &mut Comparison) {
 
     for (limit, cursor) in pages() {
         let _ = ours
-            .list_provider_bundles(&ListProviderBundlesRequest { limit, cursor: cursor.map(Cursor::from_text) })
+            .list_provider_bundles(&ListProviderBundlesRequest {
+                limit,
+                cursor: cursor.map(Cursor::from_text),
+            })
             .await;
-        let _ = theirs.list_provider_bundles(their_cursor(cursor).as_ref(), limit.and_then(NonZeroU32::new)).await;
+        let _ = theirs
+            .list_provider_bundles(their_cursor(cursor).as_ref(), limit.and_then(NonZeroU32::new))
+            .await;
         comparison.asked("ListProviderBundles");
     }
 
@@ -66,9 +72,13 @@ async fn bundles(ours: &Ours, theirs: &Theirs, comparison: &mut Comparison) {
     let _ = theirs.get_provider_bundle(&their_id).await;
     comparison.asked("GetProviderBundle");
 
-    for patch in ["{}", r#"{"display_name":"Amazon"}"#, &format!(r#"{{"provider_packages":{PACKAGES}}}"#)] {
-        let (body, their_body) = both::<provider_bundles::types::ProviderBundlePatchRequest, _>(patch);
-        let _ = ours.patch_provider_bundle(&PatchProviderBundleRequest { id, body: body.into() }).await;
+    for patch in
+        ["{}", r#"{"display_name":"Amazon"}"#, &format!(r#"{{"provider_packages":{PACKAGES}}}"#)]
+    {
+        let (body, their_body) =
+            both::<provider_bundles::types::ProviderBundlePatchRequest, _>(patch);
+        let _ =
+            ours.patch_provider_bundle(&PatchProviderBundleRequest { id, body: body.into() }).await;
         let _ = theirs.patch_provider_bundle(&their_id, &their_body).await;
         comparison.asked("PatchProviderBundle");
     }
@@ -82,13 +92,19 @@ async fn rosters(ours: &Ours, theirs: &Theirs, comparison: &mut Comparison) {
     let (id, their_id) = both(ID);
     for (limit, cursor) in pages() {
         let their_limit = limit.and_then(NonZeroU32::new);
-        let request = ListProviderBundleCloudsRequest { id, limit, cursor: cursor.map(Cursor::from_text) };
+        let request =
+            ListProviderBundleCloudsRequest { id, limit, cursor: cursor.map(Cursor::from_text) };
         let _ = ours.list_provider_bundle_clouds(&request).await;
-        let _ = theirs.list_provider_bundle_clouds(&their_id, their_cursor(cursor).as_ref(), their_limit).await;
+        let _ = theirs
+            .list_provider_bundle_clouds(&their_id, their_cursor(cursor).as_ref(), their_limit)
+            .await;
         comparison.asked("ListProviderBundleClouds");
-        let request = ListProviderBundleVersionsRequest { id, limit, cursor: cursor.map(Cursor::from_text) };
+        let request =
+            ListProviderBundleVersionsRequest { id, limit, cursor: cursor.map(Cursor::from_text) };
         let _ = ours.list_provider_bundle_versions(&request).await;
-        let _ = theirs.list_provider_bundle_versions(&their_id, their_cursor(cursor).as_ref(), their_limit).await;
+        let _ = theirs
+            .list_provider_bundle_versions(&their_id, their_cursor(cursor).as_ref(), their_limit)
+            .await;
         comparison.asked("ListProviderBundleVersions");
     }
 }
@@ -108,8 +124,12 @@ async fn clouds(ours: &Ours, theirs: &Theirs, comparison: &mut Comparison) {
         comparison.asked("CreateCloud");
     }
     for (limit, cursor) in pages() {
-        let _ = ours.list_clouds(&ListCloudsRequest { limit, cursor: cursor.map(Cursor::from_text) }).await;
-        let _ = theirs.list_clouds(their_cursor(cursor).as_ref(), limit.and_then(NonZeroU32::new)).await;
+        let _ = ours
+            .list_clouds(&ListCloudsRequest { limit, cursor: cursor.map(Cursor::from_text) })
+            .await;
+        let _ = theirs
+            .list_clouds(their_cursor(cursor).as_ref(), limit.and_then(NonZeroU32::new))
+            .await;
         comparison.asked("ListClouds");
     }
     let (id, their_id) = both(ID);

@@ -22,7 +22,8 @@ async fn the_same_is_sent() {
     comparison.asked("GetOperation");
 
     let resource = r#"{"kind":"managed-resource","resourceType":"postgres","id":"orders-db","spec":{"flavor":"small","storage-gb":40}}"#;
-    let resources = format!(r#"{{"applicationId":"{ID}","environment":"staging","resources":[{resource}]}}"#);
+    let resources =
+        format!(r#"{{"applicationId":"{ID}","environment":"staging","resources":[{resource}]}}"#);
     let (body, their_body) = both(&resources);
     let _ = ours.inspect(&InspectRequest { body }).await;
     let _ = theirs.inspect(&their_body).await;

@@ -1,7 +1,9 @@
 //! Requests that progenitor's clients of the sample contracts send, and how they read responses.
 
 use counterpart_interop_tests::progenitor::wire::{Sent, answer, sent};
-use counterpart_interop_tests::progenitor::{bare, bodies, objects, operations, problems, unions, values};
+use counterpart_interop_tests::progenitor::{
+    bare, bodies, objects, operations, problems, unions, values,
+};
 use progenitor_client::Error;
 
 const BASE: &str = "http://things.test";
@@ -20,13 +22,18 @@ async fn parameters() {
     let limit = std::num::NonZeroU32::new(5);
     let tags = vec!["a b".to_owned(), "c".to_owned()];
     let trace = "t1".parse().expect("short enough");
-    let things =
-        client.list_things(limit, Some(types::Order::Desc), Some(&tags), Some(&trace)).await.expect("answered");
+    let things = client
+        .list_things(limit, Some(types::Order::Desc), Some(&tags), Some(&trace))
+        .await
+        .expect("answered");
     assert_eq!(things.name, None);
     let request = only();
     assert_eq!((request.method.as_str(), request.path.as_str()), ("GET", "/things"));
     assert_eq!(request.query, "limit=5&order=desc&tag=a+b&tag=c");
-    assert_eq!((request.header("x-trace"), request.header("accept")), (Some("t1"), Some("application/json")));
+    assert_eq!(
+        (request.header("x-trace"), request.header("accept")),
+        (Some("t1"), Some("application/json"))
+    );
 
     answer(204, "");
     client.move_thing(&things.id, &things).await.expect("answered");
@@ -50,10 +57,14 @@ async fn a_problem_is_told_by_its_code() {
 async fn a_bare_status_is_told_from_a_body() {
     let client = bare::positional::Client::new(BASE).expect("a client");
     answer(400, r#"{"violations":"name: too long"}"#);
-    let Err(Error::ErrorResponse(violations)) = client.get_things().await else { panic!("a body is documented") };
+    let Err(Error::ErrorResponse(violations)) = client.get_things().await else {
+        panic!("a body is documented")
+    };
     assert_eq!(violations.violations, "name: too long");
     answer(404, "");
-    let Err(Error::UnexpectedResponse(response)) = client.get_things().await else { panic!("no body is documented") };
+    let Err(Error::UnexpectedResponse(response)) = client.get_things().await else {
+        panic!("no body is documented")
+    };
     assert_eq!(response.status(), 404);
 }
 
@@ -62,7 +73,10 @@ async fn bodies_of_every_media_type() {
     use bodies::positional::{Client, types};
     answer(204, "");
     let client = Client::new(BASE).expect("a client");
-    client.send_form(&types::Form { name: "a&b".to_owned(), size: Some(3) }).await.expect("answered");
+    client
+        .send_form(&types::Form { name: "a&b".to_owned(), size: Some(3) })
+        .await
+        .expect("answered");
     let form = only();
     assert_eq!(
         (form.body.as_str(), form.header("content-type")),
@@ -82,8 +96,7 @@ async fn bodies_of_every_media_type() {
 
 #[test]
 fn decoded_values_are_encoded_unchanged() {
-    let text =
-        r#"{"kind":"thing","slug":"abc","described":{},"none":null,"any":[1],"size":3,"word":"abc","other":"x"}"#;
+    let text = r#"{"kind":"thing","slug":"abc","described":{},"none":null,"any":[1],"size":3,"word":"abc","other":"x"}"#;
     let thing: objects::positional::types::Thing = serde_json::from_str(text).expect("decodes");
     let expected: serde_json::Value = serde_json::from_str(text).expect("JSON");
     assert_eq!(serde_json::to_value(&thing).expect("encodes"), expected);
@@ -106,8 +119,10 @@ fn every_format() {
     let expected: serde_json::Value = serde_json::from_str(text).expect("JSON");
     assert_eq!(serde_json::to_value(&all).expect("encodes"), expected);
     assert!(
-        serde_json::from_str::<values::positional::types::Values>(&text.replace("\"seven\": 7", "\"seven\": 8"))
-            .is_err()
+        serde_json::from_str::<values::positional::types::Values>(
+            &text.replace("\"seven\": 7", "\"seven\": 8")
+        )
+        .is_err()
     );
 }
 

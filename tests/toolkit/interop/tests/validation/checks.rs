@@ -12,8 +12,10 @@ use prost_types::{Any, Duration, FieldMask, Timestamp};
 /// A line for each violation.
 fn check(message: &impl Validate) -> String {
     let violations = message.validate().err();
-    let lines =
-        violations.iter().flatten().map(|one| format!("{} {}: {}\n", one.field(), one.rule_id(), one.message()));
+    let lines = violations
+        .iter()
+        .flatten()
+        .map(|one| format!("{} {}: {}\n", one.field(), one.rule_id(), one.message()));
     lines.collect()
 }
 
@@ -62,11 +64,21 @@ fn strings_and_bytes() {
 
 #[test]
 fn numbers() {
-    let accepted =
-        |with: fn(i32) -> Numbers| (0..7).filter(|number| with(*number).validate().is_ok()).collect::<Vec<_>>();
-    assert_eq!(accepted(|number| Numbers { inside: Some(number), ..Numbers::default() }), [1, 2, 3, 4]);
-    assert_eq!(accepted(|number| Numbers { outside: Some(number), ..Numbers::default() }), [0, 1, 6]);
-    assert_eq!(accepted(|number| Numbers { color: Some(number - 2), ..Numbers::default() }), [1, 3]);
+    let accepted = |with: fn(i32) -> Numbers| {
+        (0..7).filter(|number| with(*number).validate().is_ok()).collect::<Vec<_>>()
+    };
+    assert_eq!(
+        accepted(|number| Numbers { inside: Some(number), ..Numbers::default() }),
+        [1, 2, 3, 4]
+    );
+    assert_eq!(
+        accepted(|number| Numbers { outside: Some(number), ..Numbers::default() }),
+        [0, 1, 6]
+    );
+    assert_eq!(
+        accepted(|number| Numbers { color: Some(number - 2), ..Numbers::default() }),
+        [1, 3]
+    );
     let invalid = Numbers {
         inside: Some(5),
         outside: Some(5),
@@ -159,8 +171,10 @@ fn oneofs() {
 #[test]
 fn rules_are_found_through_cycles() {
     let inner = Branch { tag: Some(tag("")), ..Branch::default() };
-    let inner = Tree { branch: Some(Branch { side: Some(inner.into()), ..Branch::default() }.into()) };
-    let branch = Branch { next: Some(types::branch::Next::Tree(inner.into())), ..Branch::default() };
+    let inner =
+        Tree { branch: Some(Branch { side: Some(inner.into()), ..Branch::default() }.into()) };
+    let branch =
+        Branch { next: Some(types::branch::Next::Tree(inner.into())), ..Branch::default() };
     assert_eq!(
         check(&Tree { branch: Some(branch.into()) }),
         "branch.tree.branch.side.tag.name required: value is required\n"
@@ -177,7 +191,17 @@ fn required_fields_of_a_resource() {
     ");
     let source = Some(types::book::Source::Url(String::new()));
     let sequel = Some(Box::default());
-    assert_eq!(check(&Book { title: "a".into(), year: Some(0), color: 1, source, sequel, ..Book::default() }), "");
+    assert_eq!(
+        check(&Book {
+            title: "a".into(),
+            year: Some(0),
+            color: 1,
+            source,
+            sequel,
+            ..Book::default()
+        }),
+        ""
+    );
 }
 
 #[test]
@@ -191,7 +215,11 @@ fn a_partial_update_needs_the_resource_but_not_its_required_fields() {
 
 #[test]
 fn proto2() {
-    let invalid = Old { count: 0, name: Some(String::new()), inner: types::old::Inner { accepted: Some(false) } };
+    let invalid = Old {
+        count: 0,
+        name: Some(String::new()),
+        inner: types::old::Inner { accepted: Some(false) },
+    };
     assert_snapshot!(check(&invalid), @r"
     count int32.gte: must be greater than or equal to 1
     name string.min_len: must be at least 1 characters

@@ -1,7 +1,9 @@
 //! Messages of another crate are checked like the contract's own.
 
 use counterpart_grpc::standard::{Call, Code, Failure};
-use counterpart_interop_tests::validation::rules::types::rules::{Branch, Choice, Tag, Tree, choice};
+use counterpart_interop_tests::validation::rules::types::rules::{
+    Branch, Choice, Tag, Tree, choice,
+};
 use tonic::service::Routes;
 
 use self::front::types::front::{Everything, everything};
@@ -42,7 +44,11 @@ impl desk::Handlers for Echo {
 }
 
 impl strict::server::Strict for Echo {
-    async fn put(&self, _: counterpart_grpc::Call, tag: Tag) -> Result<Tag, strict::operations::PutError> {
+    async fn put(
+        &self,
+        _: counterpart_grpc::Call,
+        tag: Tag,
+    ) -> Result<Tag, strict::operations::PutError> {
         Ok(tag)
     }
 }
@@ -56,9 +62,14 @@ async fn servers_refuse_an_invalid_request_of_an_extern_type() {
     let client = desk::Client::new(desk::service(Echo));
     assert_eq!(client.put(tag()).await.unwrap().into_inner(), tag());
     let error = client.put(Tag::default()).await.unwrap_err();
-    assert_eq!((error.code(), error.message()), (Code::InvalidArgument, "invalid request: name: value is required"));
+    assert_eq!(
+        (error.code(), error.message()),
+        (Code::InvalidArgument, "invalid request: name: value is required")
+    );
 
-    let mut client = front::transport::strict_client::StrictClient::new(Routes::new(strict::server::strict(Echo)));
+    let mut client = front::transport::strict_client::StrictClient::new(Routes::new(
+        strict::server::strict(Echo),
+    ));
     assert_eq!(client.put(tag()).await.unwrap().into_inner(), tag());
     assert_eq!(client.put(Tag::default()).await.unwrap_err().code(), Code::InvalidArgument);
 }
@@ -66,12 +77,19 @@ async fn servers_refuse_an_invalid_request_of_an_extern_type() {
 #[test]
 fn violations_are_those_that_the_other_crate_finds() {
     let side = Branch { tag: Some(Tag::default()), ..Branch::default() };
-    let tree = Tree { branch: Some(Box::new(Branch { side: Some(Box::new(side)), ..Branch::default() })) };
+    let tree =
+        Tree { branch: Some(Box::new(Branch { side: Some(Box::new(side)), ..Branch::default() })) };
     let choice = Choice { a: "a".to_owned(), b: vec![1], kind: Some(choice::Kind::Count(0)) };
-    assert_eq!(Extern(&choice).validate().unwrap_err().to_string(), choice.validate().unwrap_err().to_string());
+    assert_eq!(
+        Extern(&choice).validate().unwrap_err().to_string(),
+        choice.validate().unwrap_err().to_string()
+    );
 
     let outer = Everything { kind: Some(everything::Kind::Tree(tree)), ..Everything::default() };
-    assert_eq!(outer.validate().unwrap_err().to_string(), "tree.branch.side.tag.name: value is required");
+    assert_eq!(
+        outer.validate().unwrap_err().to_string(),
+        "tree.branch.side.tag.name: value is required"
+    );
 }
 
 #[test]

@@ -19,7 +19,9 @@ impl depot::Handlers for Depot {
         let paths = update.update_mask.clone().unwrap_or_default().paths;
         // An empty mask and `*` update every field, and the rules outside `user` always apply.
         let counts = |violation: &Violation| {
-            let is_updated = paths.iter().any(|path| path == "*" || violation.is_within(&format!("user.{path}")));
+            let is_updated = paths
+                .iter()
+                .any(|path| path == "*" || violation.is_within(&format!("user.{path}")));
             is_updated || paths.is_empty() || !violation.field().starts_with("user.")
         };
         if let Err(violations) = update.validate().or_else(|all| all.filter(counts)) {
@@ -28,7 +30,11 @@ impl depot::Handlers for Depot {
         Ok(update.user.unwrap_or_default())
     }
 
-    async fn import(&self, _: Call, mut updates: Receiver<Update>) -> Result<User, Failure<depot::ImportError>> {
+    async fn import(
+        &self,
+        _: Call,
+        mut updates: Receiver<Update>,
+    ) -> Result<User, Failure<depot::ImportError>> {
         Ok(updates.message().await?.and_then(|update| update.user).unwrap_or_default())
     }
 }
@@ -44,12 +50,16 @@ async fn only_the_declared_methods_receive_invalid_requests() {
     let client = depot::Client::new(depot::service(Depot));
     assert_eq!(client.create(move_to("Rome")).await.unwrap_err().code(), Code::InvalidArgument);
     assert_eq!(client.patch(move_to("Rome")).await.unwrap().into_inner().city, "Rome");
-    assert_eq!(client.import(tokio_stream::iter([move_to("Rome")])).await.unwrap().into_inner().city, "Rome");
+    assert_eq!(
+        client.import(tokio_stream::iter([move_to("Rome")])).await.unwrap().into_inner().city,
+        "Rome"
+    );
 }
 
 #[tokio::test]
 async fn the_remaining_violations_are_sent_without_a_declared_error() {
-    let error = depot::Client::new(depot::service(Depot)).patch(move_to("Lisbon")).await.unwrap_err();
+    let error =
+        depot::Client::new(depot::service(Depot)).patch(move_to("Lisbon")).await.unwrap_err();
     assert_eq!(error.code(), Code::InvalidArgument);
     let violations = error.find_detail::<BadRequest>().unwrap().field_violations;
     assert_eq!(violations.iter().map(|one| one.field.as_str()).collect::<Vec<_>>(), ["user.city"]);
@@ -66,9 +76,14 @@ async fn an_update_of_every_field_has_to_be_valid() {
 
 #[test]
 fn a_filter_cannot_excuse_violations_that_were_only_counted() {
-    let violations = |count: usize| User { nicknames: vec![String::new(); count], ..User::default() }.validate();
+    let violations =
+        |count: usize| User { nicknames: vec![String::new(); count], ..User::default() }.validate();
     assert_eq!(violations(99).unwrap_err().filter(|_| false), Ok(()));
     assert_eq!(violations(100).unwrap_err().filter(|_| false).unwrap_err().omitted(), 1);
-    let kept = violations(2).unwrap_err().filter(|one| one.is_within("nicknames") || one.is_within("nam"));
-    assert_eq!(kept.unwrap_err().iter().map(Violation::field).collect::<Vec<_>>(), ["nicknames[0]", "nicknames[1]"]);
+    let kept =
+        violations(2).unwrap_err().filter(|one| one.is_within("nicknames") || one.is_within("nam"));
+    assert_eq!(
+        kept.unwrap_err().iter().map(Violation::field).collect::<Vec<_>>(),
+        ["nicknames[0]", "nicknames[1]"]
+    );
 }

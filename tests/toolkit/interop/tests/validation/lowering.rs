@@ -10,7 +10,12 @@ fn diagnostics(declarations: &str) -> String {
 }
 
 fn with_rules(contract: &Contract) -> Vec<&str> {
-    contract.messages.iter().map(|message| &*message.name.wire).filter(|name| contract.has_rules(name)).collect()
+    contract
+        .messages
+        .iter()
+        .map(|message| &*message.name.wire)
+        .filter(|name| contract.has_rules(name))
+        .collect()
 }
 
 #[test]
@@ -90,7 +95,10 @@ fn rules_of_extern_messages_that_cannot_be_enforced_are_reported() {
     ");
 
     let (contract, lines) = load(shop().with_extern_package("validate", "::other"));
-    assert_eq!(contract.unwrap().rules.messages.keys().collect::<Vec<_>>(), ["shop.Outer", "validate.Other"]);
+    assert_eq!(
+        contract.unwrap().rules.messages.keys().collect::<Vec<_>>(),
+        ["shop.Outer", "validate.Other"]
+    );
     assert_eq!(lines.len(), 2);
 }
 
@@ -123,7 +131,10 @@ fn options_of_earlier_versions_keep_their_meaning() {
             "Rules { optional bool skipped = 24; optional bool ignore_empty = 26;",
         )
         .replace("repeated Rule cel = 3;", "optional bool disabled = 1;")
-        .replace("IGNORE_IF_ZERO_VALUE = 1;", "IGNORE_IF_UNPOPULATED = 1; IGNORE_IF_DEFAULT_VALUE = 2;");
+        .replace(
+            "IGNORE_IF_ZERO_VALUE = 1;",
+            "IGNORE_IF_UNPOPULATED = 1; IGNORE_IF_DEFAULT_VALUE = 2;",
+        );
     let declarations = "
         message A {
           string a = 1 [(buf.validate.field) = { string: { email: true }, ignore_empty: true }];
@@ -135,8 +146,11 @@ fn options_of_earlier_versions_keep_their_meaning() {
     let (contract, lines) = load(documents(declarations, &validate));
     let contract = contract.unwrap();
     assert_eq!((with_rules(&contract), lines), (vec!["shop.A"], vec![]));
-    let skips_zero: Vec<_> =
-        contract.rules.messages["shop.A"].fields.values().map(|field| field.value.skip_zero).collect();
+    let skips_zero: Vec<_> = contract.rules.messages["shop.A"]
+        .fields
+        .values()
+        .map(|field| field.value.skip_zero)
+        .collect();
     assert_eq!(skips_zero, [true, false, true]);
 }
 
@@ -147,8 +161,12 @@ fn only_messages_that_lead_to_a_rule_are_checked() {
         message Holder { map<string, Inner> all = 1; Cycle cycle = 2; }
         message Inner { Holder back = 1; string name = 2; }";
     let declared = "[fields.\"shop.Inner.name\"]\nrequired = true\n";
-    let contract = load(documents(declarations, VALIDATE).with_declarations("shop.toml", declared)).0.unwrap();
+    let contract =
+        load(documents(declarations, VALIDATE).with_declarations("shop.toml", declared)).0.unwrap();
     assert_eq!(with_rules(&contract), ["shop.Holder", "shop.Inner"]);
     assert_eq!(contract.rules.messages["shop.Holder"].fields.keys().collect::<Vec<_>>(), [&0]);
-    assert_eq!(contract.rules.messages["shop.Inner"].fields[&1].required, Some(Requirement::UnlessPartial));
+    assert_eq!(
+        contract.rules.messages["shop.Inner"].fields[&1].required,
+        Some(Requirement::UnlessPartial)
+    );
 }

@@ -39,11 +39,12 @@ fn documents(declarations: &str, validate: &str) -> Documents {
 
 /// Returns the contract, and a line for each diagnostic.
 fn load(documents: Documents) -> (Option<Contract>, Vec<String>) {
-    let request = Request { name: "shop", version: "1.0.0", roots: &["shop.proto".to_owned()], documents };
+    let request =
+        Request { name: "shop", version: "1.0.0", roots: &["shop.proto".to_owned()], documents };
     let mut diagnostics = Diagnostics::default();
     let loaded = counterpart_proto::load(&request, &mut Sources::default(), &mut diagnostics);
-    let lines = diagnostics
-        .iter()
-        .map(|one| format!("{} {}: {} ({})", one.severity, one.code, one.message, one.labels[0].text));
+    let lines = diagnostics.iter().map(|one| {
+        format!("{} {}: {} ({})", one.severity, one.code, one.message, one.labels[0].text)
+    });
     (loaded.map(|loaded| loaded.contract), lines.collect())
 }

@@ -38,8 +38,19 @@ fn fields_of_other_types_are_validated() {
         tag: Some(Tag::default()),
         proof: Some(shipment::Proof::Signature(Bytes::from("long"))),
     };
-    let fields: Vec<String> = invalid.validate().unwrap_err().iter().map(Violation::field).collect();
-    let expected = ["content", "seals", "seals[1]", "labels[\"\"]", "key", "weight", "sizes", "tag.name", "signature"];
+    let fields: Vec<String> =
+        invalid.validate().unwrap_err().iter().map(Violation::field).collect();
+    let expected = [
+        "content",
+        "seals",
+        "seals[1]",
+        "labels[\"\"]",
+        "key",
+        "weight",
+        "sizes",
+        "tag.name",
+        "signature",
+    ];
     assert_eq!(fields, expected);
 }
 

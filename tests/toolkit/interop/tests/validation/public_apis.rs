@@ -47,7 +47,8 @@ fn every_standard_rule_of_public_apis_is_in_the_model() {
     let mut summary = String::new();
     for api in ["authzed", "buf-registry"] {
         let (loaded, gaps) = load(&protos, &protos.join(api));
-        let written = count_options(&DescriptorPool::decode(loaded.descriptors.as_slice()).unwrap());
+        let written =
+            count_options(&DescriptorPool::decode(loaded.descriptors.as_slice()).unwrap());
         assert_eq!(count_model(&loaded.contract), written, "{api}");
         summary.push_str(&format!("{api}: {written} rules\n{gaps}"));
     }
@@ -72,14 +73,17 @@ fn checks_of_public_apis_and_of_every_rule_compile_and_run() {
     let Some(protos) = component("COUNTERPART_PROTOS") else { return };
     let every = Path::new(env!("CARGO_TARGET_TMPDIR")).join("every-rule");
     let validate = load(&protos, &protos.join("imports/protovalidate")).0.descriptors;
-    write_if_changed(&every.join("every.proto"), &every_rule(&DescriptorPool::decode(validate.as_slice()).unwrap()));
+    write_if_changed(
+        &every.join("every.proto"),
+        &every_rule(&DescriptorPool::decode(validate.as_slice()).unwrap()),
+    );
     let (loaded, gaps) = load(&protos, &every);
     assert_eq!((count_model(&loaded.contract), gaps.as_str()), (165, ""));
 
     let build = |folder: &Path| {
-        IMPORTS
-            .iter()
-            .fold(Build::new(folder).include(folder), |build, name| build.include(protos.join("imports").join(name)))
+        IMPORTS.iter().fold(Build::new(folder).include(folder), |build, name| {
+            build.include(protos.join("imports").join(name))
+        })
     };
     let modules = [
         ("authzed", build(&protos.join("authzed"))),
@@ -103,14 +107,25 @@ fn checks_of_public_apis_and_of_every_rule_compile_and_run() {
 fn load(protos: &Path, folder: &Path) -> (Loaded, String) {
     let own = program::protos_in(folder);
     let roots: Vec<String> = own.iter().map(|(name, _)| name.clone()).collect();
-    let imports = IMPORTS.iter().flat_map(|name| program::protos_in(&protos.join("imports").join(name)));
-    let request =
-        Request { name: "api", version: "1.0.0", roots: &roots, documents: Documents::texts(imports.chain(own)) };
+    let imports =
+        IMPORTS.iter().flat_map(|name| program::protos_in(&protos.join("imports").join(name)));
+    let request = Request {
+        name: "api",
+        version: "1.0.0",
+        roots: &roots,
+        documents: Documents::texts(imports.chain(own)),
+    };
     let mut diagnostics = Diagnostics::default();
-    let loaded =
-        counterpart_proto::load(&request, &mut Sources::default(), &mut diagnostics).ok_or(&diagnostics).unwrap();
+    let loaded = counterpart_proto::load(&request, &mut Sources::default(), &mut diagnostics)
+        .ok_or(&diagnostics)
+        .unwrap();
     let gaps = diagnostics.iter().filter(|one| one.code.id.starts_with("CP506"));
-    (loaded, gaps.fold(String::new(), |text, one| format!("{text}  {} ({})\n", one.message, one.labels[0].text)))
+    (
+        loaded,
+        gaps.fold(String::new(), |text, one| {
+            format!("{text}  {} ({})\n", one.message, one.labels[0].text)
+        }),
+    )
 }
 
 fn count_model(contract: &Contract) -> usize {
@@ -118,9 +133,11 @@ fn count_model(contract: &Contract) -> usize {
     for message in contract.rules.messages.values() {
         count += message.required_oneofs.len() + message.exclusive.len();
         for field in message.fields.values() {
-            let rules = [&field.value, &field.keys, &field.elements].into_iter().flat_map(|value| &value.rules);
-            count +=
-                usize::from(field.required.is_some()) + rules.map(|rule| rule.arguments.len().max(1)).sum::<usize>();
+            let rules = [&field.value, &field.keys, &field.elements]
+                .into_iter()
+                .flat_map(|value| &value.rules);
+            count += usize::from(field.required.is_some())
+                + rules.map(|rule| rule.arguments.len().max(1)).sum::<usize>();
         }
     }
     count
@@ -131,19 +148,29 @@ fn count_options(pool: &DescriptorPool) -> usize {
     let mut all = Vec::new();
     for message in pool.all_messages() {
         all.push(message.options());
-        all.extend(message.oneofs().map(|oneof| oneof.options()).chain(message.fields().map(|field| field.options())));
+        all.extend(
+            message
+                .oneofs()
+                .map(|oneof| oneof.options())
+                .chain(message.fields().map(|field| field.options())),
+        );
     }
     let options = all.iter().flat_map(DynamicMessage::extensions);
-    let options =
-        options.filter(|(option, _)| option.package_name() == "buf.validate" && option.name() != "predefined");
+    let options = options.filter(|(option, _)| {
+        option.package_name() == "buf.validate" && option.name() != "predefined"
+    });
     options.map(|(_, value)| count_leaves(value.as_message().unwrap(), "")).sum()
 }
 
 fn count_leaves(rules: &DynamicMessage, parent: &str) -> usize {
     let count = |(field, value): (FieldDescriptor, &Value)| match (parent, field.name(), value) {
         // protovalidate defines `required` to hold for every item.
-        (_, "cel" | "ignore", _) | ("items", "required", _) | (_, "required", Value::Bool(false)) => 0,
-        (_, name, Value::Message(inner)) if field.kind().as_message().unwrap().name().ends_with("Rules") => {
+        (_, "cel" | "ignore", _)
+        | ("items", "required", _)
+        | (_, "required", Value::Bool(false)) => 0,
+        (_, name, Value::Message(inner))
+            if field.kind().as_message().unwrap().name().ends_with("Rules") =>
+        {
             count_leaves(inner, name)
         }
         _ => 1,
@@ -153,12 +180,14 @@ fn count_leaves(rules: &DynamicMessage, parent: &str) -> usize {
 
 /// A message with a field for each rule that `validate.proto` declares.
 fn every_rule(pool: &DescriptorPool) -> String {
-    let mut text = "syntax = \"proto3\"; package every; import \"buf/validate/validate.proto\";\n".to_owned();
+    let mut text =
+        "syntax = \"proto3\"; package every; import \"buf/validate/validate.proto\";\n".to_owned();
     for name in ["any", "duration", "field_mask", "timestamp"] {
         text.push_str(&format!("import \"google/protobuf/{name}.proto\";\n"));
     }
     text.push_str("enum E { A = 0; }\nmessage Every {\n");
-    let groups = pool.get_message_by_name("buf.validate.FieldRules").unwrap().oneofs().next().unwrap();
+    let groups =
+        pool.get_message_by_name("buf.validate.FieldRules").unwrap().oneofs().next().unwrap();
     let mut numbers = 1..;
     for group in groups.fields() {
         let rules = group.kind().as_message().unwrap().clone();
@@ -172,7 +201,12 @@ fn every_rule(pool: &DescriptorPool) -> String {
             scalar => scalar.to_owned(),
         };
         for (rule, number) in rules.fields().zip(&mut numbers) {
-            let option = format!("(buf.validate.field).{}.{} = {}", group.name(), rule.name(), sample(&rule.kind()));
+            let option = format!(
+                "(buf.validate.field).{}.{} = {}",
+                group.name(),
+                rule.name(),
+                sample(&rule.kind())
+            );
             text.push_str(&format!("  {kind} f{number} = {number} [{option}];\n"));
         }
     }

@@ -15,7 +15,8 @@ pub fn transport(base: &str) -> ReqwestTransport {
     ReqwestTransport::new(base)
 }
 
-/// Client options with the caller's `Accept` header, which decides if a response has several media types.
+/// Client options with the caller's `Accept` header, which decides if a response has several media
+/// types.
 pub fn options(call: &Call) -> ClientOptions {
     let mut options = ClientOptions::default();
     if let Some(accept) = call.headers().get(ACCEPT).filter(|accept| *accept != "*/*") {
@@ -27,7 +28,8 @@ pub fn options(call: &Call) -> ClientOptions {
 /// A caller with these credentials, which are not checked.
 pub fn caller(presented: impl IntoIterator<Item = (&'static str, Option<Token>)>) -> Caller {
     let revealed = |(scheme, token): (_, Option<Token>)| Some((scheme, token?.reveal().to_owned()));
-    Caller::new("relayed", "whoever").with(Presented(presented.into_iter().filter_map(revealed).collect()))
+    Caller::new("relayed", "whoever")
+        .with(Presented(presented.into_iter().filter_map(revealed).collect()))
 }
 
 /// The credential that the caller presented for a scheme.
@@ -36,7 +38,8 @@ pub fn credential(call: &Call, scheme: &str) -> Option<String> {
     all.iter().find(|(own, _)| *own == scheme).map(|(_, token)| token.clone())
 }
 
-/// Returns responses and documented problems as they are. Any other error becomes a failure, and its reason is logged.
+/// Returns responses and documented problems as they are. Any other error becomes a failure, and
+/// its reason is logged.
 pub fn hand_on<R, E>(outcome: Result<R, CallError<E>>) -> Result<R, Failure<E>>
 where
     E: Display + Debug + Send + Sync + 'static,
@@ -53,7 +56,11 @@ where
 
 /// The beginning of a body on one line, for the log.
 pub(crate) fn line(body: &[u8]) -> String {
-    String::from_utf8_lossy(body).chars().take(600).map(|c| if c.is_control() { ' ' } else { c }).collect()
+    String::from_utf8_lossy(body)
+        .chars()
+        .take(600)
+        .map(|c| if c.is_control() { ' ' } else { c })
+        .collect()
 }
 
 /// The body of a response that the client could not decode.

@@ -1,4 +1,5 @@
-//! Formats XML as the mock client writes it, because the client compares characters and not elements.
+//! Formats XML as the mock client writes it, because the client compares characters and not
+//! elements.
 
 use axum::body::{Body, to_bytes};
 use axum::http::Response;

@@ -26,24 +26,31 @@ struct Running {
     service: Service,
 }
 
-/// Serves the contracts of a set. The command line arguments are the set, the address to listen on, and the mock
-/// server.
+/// Serves the contracts of a set. The command line arguments are the set, the address to listen on,
+/// and the mock server.
 ///
 /// # Errors
 ///
 /// If an argument is missing or the address is in use.
 pub fn run(all: &'static [Mounted]) -> io::Result<()> {
     let mut arguments = std::env::args().skip(1);
-    let mut next = || arguments.next().ok_or_else(|| io::Error::other("the arguments are: set, address, mock server"));
+    let mut next = || {
+        arguments
+            .next()
+            .ok_or_else(|| io::Error::other("the arguments are: set, address, mock server"))
+    };
     let (set, address, mock) = (next()?, next()?, next()?);
     let own = all.iter().filter(|mounted| mounted.set == set);
-    let running = own
-        .map(|mounted| Running { mounted: *mounted, service: (mounted.service)(&format!("{mock}{}", mounted.mount)) });
+    let running = own.map(|mounted| Running {
+        mounted: *mounted,
+        service: (mounted.service)(&format!("{mock}{}", mounted.mount)),
+    });
     let running: Arc<[Running]> = running.collect();
     let runtime = tokio::runtime::Builder::new_multi_thread().enable_all().build()?;
     runtime.block_on(async {
         let listener = tokio::net::TcpListener::bind(address).await?;
-        let router = axum::Router::new().fallback(move |request| dispatch(running.clone(), request));
+        let router =
+            axum::Router::new().fallback(move |request| dispatch(running.clone(), request));
         axum::serve(listener, router).await
     })
 }
@@ -64,7 +71,8 @@ async fn dispatch(all: Arc<[Running]>, mut request: Request<Body>) -> Response<B
     crate::layout::laid_out(log(response).await).await
 }
 
-/// The contract with the longest match. Among several, the version that the target names, or else the last one.
+/// The contract with the longest match. Among several, the version that the target names, or else
+/// the last one.
 fn choose<'a>(all: &'a [Running], target: &Uri) -> Option<&'a Running> {
     let whole = |mounted: &Mounted| format!("{}{}", mounted.mount, mounted.prefix);
     let fits = |running: &&Running| target.path().starts_with(&whole(&running.mounted));

@@ -23,11 +23,13 @@ fn types(row: &Row, folder: &Path) -> String {
     let path = folder.join("openapi.json");
     put(&path, &row.with_value());
     let generate = |interface| {
-        let build = Build::new(&path).interface(interface).published(Vec::new()).layout(Layout::Modules);
+        let build =
+            Build::new(&path).interface(interface).published(Vec::new()).layout(Layout::Modules);
         build.generate(&mut |_| ()).unwrap().into_product()
     };
     let released = generate(Interface::V2);
-    let lacks_value = released.diagnostics.iter().any(|found| found.code == codes::lower::LOST_VALUE);
+    let lacks_value =
+        released.diagnostics.iter().any(|found| found.code == codes::lower::LOST_VALUE);
     let files = if lacks_value { generate(Interface::V3).files } else { released.files };
     files.into_iter().find(|file| file.path == "types.rs").unwrap().text
 }
@@ -40,7 +42,10 @@ fn write_program(rows: &[Row], folder: &Path) {
         writeln!(modules, "mod row{index};").unwrap();
         writeln!(calls, "judge::<row{index}::Holder>(&{bodies:?});").unwrap();
     }
-    put(&folder.join("src/main.rs"), &format!("#![allow(dead_code)]\n{modules}{JUDGE}fn main() {{\n{calls}}}\n"));
+    put(
+        &folder.join("src/main.rs"),
+        &format!("#![allow(dead_code)]\n{modules}{JUDGE}fn main() {{\n{calls}}}\n"),
+    );
     let runtime = root().join("codegen/runtime").display().to_string();
     let manifest = format!(
         "[workspace]\n\n[package]\nname = \"agreement\"\nedition = \"2024\"\n\n[dependencies]\n\
@@ -52,7 +57,8 @@ fn write_program(rows: &[Row], folder: &Path) {
 
 #[test]
 fn generated_code_agrees_with_conform() {
-    let (rows, folder) = (supported_rows(), Path::new(env!("CARGO_TARGET_TMPDIR")).join("agreement"));
+    let (rows, folder) =
+        (supported_rows(), Path::new(env!("CARGO_TARGET_TMPDIR")).join("agreement"));
     write_program(&rows, &folder);
     let output = nested_cargo(&folder).args(["run", "--quiet", "--offline"]).output().unwrap();
     assert!(output.status.success(), "{}", String::from_utf8_lossy(&output.stderr));

@@ -1,4 +1,5 @@
-//! Generated code, the mock, `conform` and the check of defaults give the same verdicts on one table of values.
+//! Generated code, the mock, `conform` and the check of defaults give the same verdicts on one
+//! table of values.
 
 #![expect(clippy::unwrap_used, reason = "a test fails by a panic")]
 
@@ -28,7 +29,8 @@ impl Row {
         if let Some(members) = thing.as_object_mut() {
             members.entry("$id").or_insert_with(|| json!("https://schemas.example/thing"));
         }
-        let content = json!({ "application/json": { "schema": { "$ref": "#/components/schemas/Holder" } } });
+        let content =
+            json!({ "application/json": { "schema": { "$ref": "#/components/schemas/Holder" } } });
         let operation = json!({
             "operationId": "hold",
             "requestBody": { "required": true, "content": content },
@@ -51,9 +53,13 @@ impl Row {
 
     /// A document with a property for each case, which has the value as its default.
     fn with_defaults(&self) -> String {
-        let property =
-            |(index, case): (usize, &Case)| (index.to_string(), json!({ "$ref": THING, "default": case.value }));
-        self.document(&self.cases.iter().enumerate().map(property).collect::<Map<_, _>>().into(), &[])
+        let property = |(index, case): (usize, &Case)| {
+            (index.to_string(), json!({ "$ref": THING, "default": case.value }))
+        };
+        self.document(
+            &self.cases.iter().enumerate().map(property).collect::<Map<_, _>>().into(),
+            &[],
+        )
     }
 
     fn name(&self) -> String {
@@ -80,9 +86,12 @@ fn load(text: &str) -> Option<LoadedDocument> {
     .ok()
 }
 
-/// Whether the generator enforces the whole schema. It reports remote references and a few keywords instead.
+/// Whether the generator enforces the whole schema. It reports remote references and a few keywords
+/// instead.
 fn is_supported(row: &Row) -> bool {
-    load(&row.with_value()).is_some_and(|loaded| loaded.diagnostics.iter().all(|one| one.severity == Severity::Warning))
+    load(&row.with_value()).is_some_and(|loaded| {
+        loaded.diagnostics.iter().all(|one| one.severity == Severity::Warning)
+    })
 }
 
 /// Our rows, and a seeded sample of the suite.
@@ -98,7 +107,9 @@ fn by_table(row: &Row) -> Vec<bool> {
 /// The verdicts to which all others are compared.
 fn by_conform(row: &Row) -> Vec<bool> {
     let contract = Document::parse(&row.with_value()).unwrap().contract;
-    let Content::Json(ty) = &contract.operations[0].body.as_ref().unwrap().media[0].content else { unreachable!() };
+    let Content::Json(ty) = &contract.operations[0].body.as_ref().unwrap().media[0].content else {
+        unreachable!()
+    };
     let validator = Validator::new(&contract.types, Side::Request);
     row.cases.iter().map(|case| validator.check(ty, &case.body()).is_ok()).collect()
 }
@@ -107,7 +118,8 @@ async fn by_mock(row: &Row) -> Vec<bool> {
     let (mock, mut verdicts) = (Mock::parse(&row.with_value()).unwrap(), Vec::new());
     for case in &row.cases {
         let request = Request::post("/").header("content-type", "application/json");
-        let status = mock.respond(request.body(Body::from(case.body().to_string())).unwrap()).await.status();
+        let status =
+            mock.respond(request.body(Body::from(case.body().to_string())).unwrap()).await.status();
         assert!(matches!(status.as_u16(), 204 | 400), "{}: {status}", row.name());
         verdicts.push(status == 204);
     }
@@ -122,7 +134,9 @@ fn by_defaults(row: &Row) -> Vec<bool> {
         _ => &[],
     };
     let is_kept = |name: String| {
-        members.iter().any(|member| member.name.wire == name && matches!(member.presence, Presence::Defaulted(_)))
+        members.iter().any(|member| {
+            member.name.wire == name && matches!(member.presence, Presence::Defaulted(_))
+        })
     };
     (0..row.cases.len()).map(|index| is_kept(index.to_string())).collect()
 }
@@ -133,8 +147,14 @@ fn differences(row: &Row, verdicts: &[bool], expected: &[bool]) -> String {
     let mut lines = String::new();
     for ((case, verdict), expected) in row.cases.iter().zip(verdicts).zip(expected) {
         if verdict != expected {
-            writeln!(lines, "{} {} ({})", if *verdict { "accepts" } else { "rejects" }, case.value, row.name())
-                .unwrap();
+            writeln!(
+                lines,
+                "{} {} ({})",
+                if *verdict { "accepts" } else { "rejects" },
+                case.value,
+                row.name()
+            )
+            .unwrap();
         }
     }
     lines
@@ -161,7 +181,8 @@ fn conform_agrees_with_the_suite() {
     rows.retain(is_supported);
     let found: String = rows.iter().map(differences_from_table).collect();
     assert!(found.lines().all(|line| line.starts_with("rejects")), "{found}");
-    // Expected differences: schemas with keywords for objects or arrays, but without `type`; one with its own vocabulary.
+    // Expected differences: schemas with keywords for objects or arrays, but without `type`; one
+    // with its own vocabulary.
     let cases: usize = rows.iter().map(|row| row.cases.len()).sum();
     assert_eq!((cases, found.lines().count()), (1088, 24), "{found}");
 }
@@ -177,11 +198,16 @@ async fn the_mock_agrees_with_conform() {
 
 #[test]
 fn the_check_of_defaults_agrees_with_conform() {
-    // Within a default, a schema with `properties` and without `type` allows other values than objects. Its struct does not.
+    // Within a default, a schema with `properties` and without `type` allows other values than
+    // objects. Its struct does not.
     let as_in_table = ["ref: root pointer ref", "ref: simple URN base URI with $ref via the URN"];
     let mut found = String::new();
     for row in supported_rows() {
-        let expected = if as_in_table.contains(&row.name().as_str()) { by_table(&row) } else { by_conform(&row) };
+        let expected = if as_in_table.contains(&row.name().as_str()) {
+            by_table(&row)
+        } else {
+            by_conform(&row)
+        };
         found += &differences(&row, &by_defaults(&row), &expected);
     }
     assert!(found.is_empty(), "{found}");

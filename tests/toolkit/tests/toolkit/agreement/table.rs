@@ -1,4 +1,5 @@
-//! Schemas with valid and invalid values: our own, and the required cases of the JSON Schema Test Suite for 2020-12.
+//! Schemas with valid and invalid values: our own, and the required cases of the JSON Schema Test
+//! Suite for 2020-12.
 
 use counterpart_test_support::components::component;
 use serde_json::{Value, json};
@@ -18,7 +19,10 @@ pub(super) struct Case {
 pub(super) fn own_rows() -> Vec<Row> {
     let row = |(schema, valid, invalid): OwnRow| {
         let cases = [(valid, true), (invalid, false)].into_iter().flat_map(|(values, is_valid)| {
-            items(&values).iter().map(|value| Case { value: value.clone(), is_valid }).collect::<Vec<_>>()
+            items(&values)
+                .iter()
+                .map(|value| Case { value: value.clone(), is_valid })
+                .collect::<Vec<_>>()
         });
         Row { title: None, schema, cases: cases.collect() }
     };
@@ -33,14 +37,19 @@ pub(super) fn own_rows() -> Vec<Row> {
 pub(super) fn suite_rows() -> Vec<Row> {
     let Some(folder) = component("COUNTERPART_JSON_SCHEMA_SUITE") else { return Vec::new() };
     let entries = std::fs::read_dir(folder.join("tests/draft2020-12")).unwrap();
-    let mut files: Vec<_> = entries.map(|entry| entry.unwrap().path()).filter(|path| path.is_file()).collect();
+    let mut files: Vec<_> =
+        entries.map(|entry| entry.unwrap().path()).filter(|path| path.is_file()).collect();
     files.sort();
     let case = |test: &Value| Case { value: test["data"].clone(), is_valid: test["valid"] == true };
     let mut rows = Vec::new();
     for file in files {
         let groups: Value = serde_json::from_slice(&std::fs::read(&file).unwrap()).unwrap();
         rows.extend(items(&groups).iter().map(|group| Row {
-            title: Some(format!("{}: {}", file.file_stem().unwrap().display(), group["description"].as_str().unwrap())),
+            title: Some(format!(
+                "{}: {}",
+                file.file_stem().unwrap().display(),
+                group["description"].as_str().unwrap()
+            )),
             schema: group["schema"].clone(),
             cases: items(&group["tests"]).iter().map(case).collect(),
         }));
@@ -62,10 +71,26 @@ fn single_schemas() -> Vec<OwnRow> {
             json!([5, 10.0]),
             json!([0, 1, 5.5, "5", null]),
         ),
-        (json!({ "type": "number", "multipleOf": 0.01 }), json!([1_234_567.89]), json!([0.010_000_000_000_1])),
-        (json!({ "type": "number", "multipleOf": 0.1 }), json!([100_000_000.1]), json!([100_000_000.15])),
-        (json!({ "type": ["string", "null"], "maxLength": 2 }), json!(["äö", null]), json!(["abc", 1])),
-        (json!({ "type": "string", "pattern": "^(?!no)[a-z]+$" }), json!(["yes"]), json!(["nope", "A"])),
+        (
+            json!({ "type": "number", "multipleOf": 0.01 }),
+            json!([1_234_567.89]),
+            json!([0.010_000_000_000_1]),
+        ),
+        (
+            json!({ "type": "number", "multipleOf": 0.1 }),
+            json!([100_000_000.1]),
+            json!([100_000_000.15]),
+        ),
+        (
+            json!({ "type": ["string", "null"], "maxLength": 2 }),
+            json!(["äö", null]),
+            json!(["abc", 1]),
+        ),
+        (
+            json!({ "type": "string", "pattern": "^(?!no)[a-z]+$" }),
+            json!(["yes"]),
+            json!(["nope", "A"]),
+        ),
         (
             json!({ "properties": { "a": { "type": "string" } }, "required": ["a", "b"], "additionalProperties": false }),
             json!([]),
@@ -102,9 +127,17 @@ fn combined_schemas() -> Vec<OwnRow> {
             json!([{ "k": "a", "n": "x" }, { "k": "c", "n": 1 }]),
             json!([{ "k": "b", "n": "x" }, { "k": "d" }, {}]),
         ),
-        (json!({ "oneOf": [{ "type": "number" }, { "type": "integer" }] }), json!([1.5]), json!([1, "x"])),
+        (
+            json!({ "oneOf": [{ "type": "number" }, { "type": "integer" }] }),
+            json!([1.5]),
+            json!([1, "x"]),
+        ),
         (json!({ "not": { "type": "integer" } }), json!([1.5, "x"]), json!([1, 1.0, 1e20])),
-        (json!({ "enum": ["a", 1, null, [1]] }), json!(["a", 1.0, null, [1]]), json!([true, "b", [2]])),
+        (
+            json!({ "enum": ["a", 1, null, [1]] }),
+            json!(["a", 1.0, null, [1]]),
+            json!([true, "b", [2]]),
+        ),
         (
             json!({ "type": "array", "prefixItems": [{ "type": "string" }], "items": { "type": "integer" }, "minItems": 2 }),
             json!([["a", 1], ["a", 1, 2]]),
@@ -147,7 +180,11 @@ fn keywords_next_to_unions() -> Vec<OwnRow> {
             json!([null, { "a": 1 }]),
             json!([{}]),
         ),
-        (json!({ "enum": ["a", "bb", null], "anyOf": [{ "minLength": 2 }] }), json!([null, "bb"]), json!(["a"])),
+        (
+            json!({ "enum": ["a", "bb", null], "anyOf": [{ "minLength": 2 }] }),
+            json!([null, "bb"]),
+            json!(["a"]),
+        ),
         (
             json!({ "type": ["string", "null"], "oneOf": [{ "minLength": 2 }, { "pattern": "^a" }] }),
             json!(["a", "bb"]),
@@ -163,7 +200,11 @@ fn keywords_next_to_unions() -> Vec<OwnRow> {
             json!(["a", "c"]),
             json!(["bb", "dd"]),
         ),
-        (json!({ "anyOf": [{ "enum": [1, 5], "maximum": 3 }, { "const": 7 }] }), json!([1, 7]), json!([5])),
+        (
+            json!({ "anyOf": [{ "enum": [1, 5], "maximum": 3 }, { "const": 7 }] }),
+            json!([1, 7]),
+            json!([5]),
+        ),
         (
             json!({ "oneOf": [{ "enum": ["a", "bb"], "maxLength": 1 }, { "enum": ["a", "bb", "c"] }] }),
             json!(["bb", "c"]),
@@ -182,7 +223,11 @@ fn keywords_next_to_unions() -> Vec<OwnRow> {
 fn scalars() -> Vec<OwnRow> {
     let text = |format: &str| json!({ "type": "string", "format": format });
     vec![
-        (json!({ "type": "integer", "format": "int32" }), json!([i32::MIN, 1e9]), json!([2_147_483_648_u32, 1e10])),
+        (
+            json!({ "type": "integer", "format": "int32" }),
+            json!([i32::MIN, 1e9]),
+            json!([2_147_483_648_u32, 1e10]),
+        ),
         (json!({ "type": "integer" }), json!([i64::MIN, i64::MAX, 1e18]), json!([0.5])),
         (
             json!({ "type": "integer", "exclusiveMaximum": 9_007_199_254_740_993_i64 }),
@@ -191,15 +236,35 @@ fn scalars() -> Vec<OwnRow> {
         ),
         (json!({ "type": "integer", "multipleOf": 3 }), json!([i64::MAX - 1]), json!([i64::MAX])),
         (json!({ "type": "number", "format": "float" }), json!([3e38, 0.1]), json!([4e38])),
-        (json!({ "type": "number", "format": "float", "maximum": 0.1 }), json!([0.1]), json!([0.11])),
+        (
+            json!({ "type": "number", "format": "float", "maximum": 0.1 }),
+            json!([0.1]),
+            json!([0.11]),
+        ),
         (json!({ "type": "number", "exclusiveMinimum": 0 }), json!([5e-324]), json!([0, -0.0])),
-        (json!({ "type": "number", "multipleOf": 1e-8 }), json!([12_391_239_123_i64, 3e-8]), json!([1.5e-8])),
+        (
+            json!({ "type": "number", "multipleOf": 1e-8 }),
+            json!([12_391_239_123_i64, 3e-8]),
+            json!([1.5e-8]),
+        ),
         (text("date"), json!(["2024-02-29"]), json!(["2023-02-29", "2024-2-9"])),
-        (text("date-time"), json!(["2024-02-29t12:00:00.5+01:00"]), json!(["2024-02-29T12:00:00", "2024-02-29"])),
+        (
+            text("date-time"),
+            json!(["2024-02-29t12:00:00.5+01:00"]),
+            json!(["2024-02-29T12:00:00", "2024-02-29"]),
+        ),
         (text("duration"), json!(["PT1H30M"]), json!(["1h30m"])),
-        (text("uuid"), json!(["123E4567-e89b-42d3-a456-426614174000"]), json!(["123e4567e89b42d3a456426614174000"])),
+        (
+            text("uuid"),
+            json!(["123E4567-e89b-42d3-a456-426614174000"]),
+            json!(["123e4567e89b42d3a456426614174000"]),
+        ),
         (text("ipv4"), json!(["192.0.2.1"]), json!(["192.0.2.01"])),
         (text("byte"), json!(["YQ==", ""]), json!(["a b"])),
-        (json!({ "type": "string", "pattern": r"^\d\w$" }), json!(["1_"]), json!(["١a", "1ä", "1a\n"])),
+        (
+            json!({ "type": "string", "pattern": r"^\d\w$" }),
+            json!(["1_"]),
+            json!(["١a", "1ä", "1a\n"]),
+        ),
     ]
 }

@@ -1,7 +1,8 @@
-//! Code from CustomResourceDefinitions compiles without warnings, and reading an object and writing it back loses nothing.
+//! Code from CustomResourceDefinitions compiles without warnings, and reading an object and writing
+//! it back loses nothing.
 //!
-//! Each test makes a workspace with generated crates and the program `crds/fixtures/round_trip.rs`, which tries random
-//! objects of every kind in them.
+//! Each test makes a workspace with generated crates and the program `crds/fixtures/round_trip.rs`,
+//! which tries random objects of every kind in them.
 
 #![expect(clippy::unwrap_used, reason = "a test fails by a panic")]
 
@@ -36,7 +37,10 @@ fn own_definitions_compile_and_lose_nothing() {
     project.add_checks(&known::checks());
 
     for round in 0..sample_or_all(1, 8) {
-        let input = project.input(&format!("names{round}"), &names::definitions(&mut Random::new(seed() * 8 + round)));
+        let input = project.input(
+            &format!("names{round}"),
+            &names::definitions(&mut Random::new(seed() * 8 + round)),
+        );
         project.add_crate(&format!("names{round}_v1"), &input, Interface::V1);
         project.add_crate(&format!("names{round}_v2"), &input, Interface::V2);
     }
@@ -46,7 +50,8 @@ fn own_definitions_compile_and_lose_nothing() {
 #[test]
 fn public_definitions_compile_and_lose_nothing() {
     let Some(material) = component("COUNTERPART_CRDS") else { return };
-    let mut sets: Vec<PathBuf> = std::fs::read_dir(material).unwrap().map(|entry| entry.unwrap().path()).collect();
+    let mut sets: Vec<PathBuf> =
+        std::fs::read_dir(material).unwrap().map(|entry| entry.unwrap().path()).collect();
     sets.retain(|set| set.is_dir());
     sets.sort();
     assert!(sets.len() >= 12, "{sets:?}");

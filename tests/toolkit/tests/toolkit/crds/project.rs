@@ -64,11 +64,16 @@ impl Project {
         let before = self.statements.len();
         for file in files {
             let Some((_, declaration)) = file.text.split_once("\nkind! {\n") else { continue };
-            let head = declaration.lines().find_map(|line| line.strip_prefix("    pub struct ")).unwrap();
-            let module = file.path.trim_start_matches("src/").trim_end_matches(".rs").replace('/', "::");
+            let head =
+                declaration.lines().find_map(|line| line.strip_prefix("    pub struct ")).unwrap();
+            let module =
+                file.path.trim_start_matches("src/").trim_end_matches(".rs").replace('/', "::");
             let kind = format!("{root}::{module}::{}", head.trim_end_matches(" {"));
             let objects = sample_or_all(20, 200);
-            self.statements += &format!("round_trip::check::<{kind}>({kind}::DEFINITION, {}, {objects});\n", seed());
+            self.statements += &format!(
+                "round_trip::check::<{kind}>({kind}::DEFINITION, {}, {objects});\n",
+                seed()
+            );
         }
         assert!(self.statements.len() > before, "{root} has no kind");
     }
@@ -84,7 +89,10 @@ impl Project {
         );
         manifest.extend(crates.iter().map(|name| format!("{name}.path = {name:?}\n")));
         write_if_changed(&folder.join("Cargo.toml"), &(manifest + &manifest_table()));
-        write_if_changed(&folder.join("src/round_trip.rs"), include_str!("../../../crds/fixtures/round_trip.rs"));
+        write_if_changed(
+            &folder.join("src/round_trip.rs"),
+            include_str!("../../../crds/fixtures/round_trip.rs"),
+        );
         write_if_changed(
             &folder.join("src/main.rs"),
             &format!("mod round_trip;\n{items}fn main() {{\n{statements}}}\n"),
@@ -97,7 +105,16 @@ impl Project {
 }
 
 pub(super) fn generate(input: &Path, layout: Layout, interface: Interface) -> Vec<File> {
-    let product = Build::new(input).layout(layout).interface(interface).generate(&mut |_| ()).unwrap().into_product();
-    assert!(!product.has_errors(), "{}", render::text(&product.diagnostics, &product.sources, render::Style::Plain));
+    let product = Build::new(input)
+        .layout(layout)
+        .interface(interface)
+        .generate(&mut |_| ())
+        .unwrap()
+        .into_product();
+    assert!(
+        !product.has_errors(),
+        "{}",
+        render::text(&product.diagnostics, &product.sources, render::Style::Plain)
+    );
     product.files
 }

@@ -2,7 +2,9 @@
 
 use std::path::{Path, PathBuf};
 
-use counterpart_build::{Build, Interface, KubernetesVersion, Layout, Membership, Package, Runtime, write};
+use counterpart_build::{
+    Build, Interface, KubernetesVersion, Layout, Membership, Package, Runtime, write,
+};
 use counterpart_test_support::cargo::{cargo, nested_cargo};
 use counterpart_test_support::drift::write_if_changed;
 use counterpart_test_support::random::sample_or_all;
@@ -18,7 +20,8 @@ fn project(name: &str, build: Build, dependencies: &str) -> PathBuf {
     let folder = Path::new(env!("CARGO_TARGET_TMPDIR")).join(name);
     let runtime = Runtime::Path(root().join("codegen/runtime").display().to_string());
     let package = Package { name: format!("{name}-kinds"), runtime, membership: Membership::Plain };
-    let product = build.layout(Layout::Crate(package)).generate(&mut |_| ()).unwrap().into_product();
+    let product =
+        build.layout(Layout::Crate(package)).generate(&mut |_| ()).unwrap().into_product();
     write::write(&folder.join("kinds"), &product.files).unwrap();
     let manifest = format!(
         "[package]\nname = \"{name}\"\nedition = \"2024\"\n[workspace]\n[dependencies]\n\
@@ -37,7 +40,9 @@ fn run(command: &mut std::process::Command) -> String {
 }
 
 fn features_of_k8s_openapi(project: &Path) -> String {
-    run(nested_cargo(project).args(["tree", "--invert=k8s-openapi", "--depth=0", "--format={f}"])).trim().to_owned()
+    run(nested_cargo(project).args(["tree", "--invert=k8s-openapi", "--depth=0", "--format={f}"]))
+        .trim()
+        .to_owned()
 }
 
 #[test]
@@ -49,7 +54,11 @@ fn a_crate_has_the_latest_version_even_without_default_features() {
 #[test]
 fn a_program_can_choose_its_version() {
     let chosen = "k8s-openapi = { version = \"*\", features = [\"earliest\"] }";
-    let project = project("kubernetes-chosen", things().kubernetes_version(KubernetesVersion::Program), chosen);
+    let project = project(
+        "kubernetes-chosen",
+        things().kubernetes_version(KubernetesVersion::Program),
+        chosen,
+    );
     let features = features_of_k8s_openapi(&project);
     assert!(features.contains("earliest") && features.matches("v1_").count() == 1, "{features}");
     // A second k8s-openapi takes a minute.
@@ -60,15 +69,26 @@ fn a_program_can_choose_its_version() {
 
 #[test]
 fn modules_cannot_choose() {
-    let refusal = things().kubernetes_version(KubernetesVersion::Program).generate(&mut |_| ()).err().unwrap();
+    let refusal = things()
+        .kubernetes_version(KubernetesVersion::Program)
+        .generate(&mut |_| ())
+        .err()
+        .unwrap();
     assert!(refusal.to_string().contains("depend on `counterpart-kube-any-version`"), "{refusal}");
 }
 
 /// The parts of a manifest that decide how its library is compiled.
 fn essentials(folder: &str, name: &str) -> Value {
-    let metadata = run(cargo().args(["metadata", "--no-deps", "--format-version=1"]).current_dir(root().join(folder)));
+    let metadata = run(cargo()
+        .args(["metadata", "--no-deps", "--format-version=1"])
+        .current_dir(root().join(folder)));
     let metadata: Value = metadata.parse().unwrap();
-    let package = metadata["packages"].as_array().unwrap().iter().find(|package| package["name"] == name).unwrap();
+    let package = metadata["packages"]
+        .as_array()
+        .unwrap()
+        .iter()
+        .find(|package| package["name"] == name)
+        .unwrap();
     let mut dependencies = package["dependencies"].as_array().unwrap().clone();
     dependencies.retain(|dependency| dependency["kind"].is_null());
     let keys = ["version", "edition", "rust_version", "license", "features"];
@@ -78,6 +98,7 @@ fn essentials(folder: &str, name: &str) -> Value {
 #[test]
 fn the_two_packages_of_the_runtime_differ_only_in_the_version() {
     let latest = essentials("codegen/runtime-kube", "counterpart-kube").to_string();
-    let any = essentials("codegen/runtime-kube/any-version", "counterpart-kube-any-version").to_string();
+    let any =
+        essentials("codegen/runtime-kube/any-version", "counterpart-kube-any-version").to_string();
     assert_eq!(latest.replace("[\"latest\"]", "[]"), any);
 }

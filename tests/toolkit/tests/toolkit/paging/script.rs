@@ -37,8 +37,13 @@ impl Script {
         let responses = Arc::new(Mutex::new(responses.iter().copied().collect()));
         let script = Self { origin, responses, requests: Arc::default() };
         let shared = script.clone();
-        let router = axum::Router::new().fallback(move |request: Request<Body>| shared.clone().respond(request));
-        tokio::spawn(counterpart::server::serve(listener, router).with_shutdown(std::future::pending()).into_future());
+        let router = axum::Router::new()
+            .fallback(move |request: Request<Body>| shared.clone().respond(request));
+        tokio::spawn(
+            counterpart::server::serve(listener, router)
+                .with_shutdown(std::future::pending())
+                .into_future(),
+        );
         script
     }
 
@@ -49,7 +54,9 @@ impl Script {
 
     /// The target of each request so far, followed by its body.
     pub(super) fn requests(&self) -> Vec<String> {
-        let line = |request: &Request<String>| format!("{} {}", request.uri(), request.body()).trim_end().to_owned();
+        let line = |request: &Request<String>| {
+            format!("{} {}", request.uri(), request.body()).trim_end().to_owned()
+        };
         self.requests.lock().unwrap().iter().map(line).collect()
     }
 
@@ -64,9 +71,18 @@ impl Script {
     async fn respond(self, request: Request<Body>) -> Response<Body> {
         let (head, body) = request.into_parts();
         let body = axum::body::to_bytes(body, usize::MAX).await.unwrap();
-        self.requests.lock().unwrap().push(Request::from_parts(head, String::from_utf8(body.to_vec()).unwrap()));
-        let prepared = self.responses.lock().unwrap().pop_front().unwrap_or(Prepared { status: 500, ..ok("") });
-        let mut response = Response::builder().status(prepared.status).header("content-type", "application/json");
+        self.requests
+            .lock()
+            .unwrap()
+            .push(Request::from_parts(head, String::from_utf8(body.to_vec()).unwrap()));
+        let prepared = self
+            .responses
+            .lock()
+            .unwrap()
+            .pop_front()
+            .unwrap_or(Prepared { status: 500, ..ok("") });
+        let mut response =
+            Response::builder().status(prepared.status).header("content-type", "application/json");
         if !prepared.link.is_empty() {
             response = response.header("link", prepared.link.replace("ORIGIN", &self.origin));
         }

@@ -5,8 +5,8 @@ use counterpart::server::{Call, CursorKeys, Failure};
 
 use super::cursors::client::Client;
 use super::cursors::operations::{
-    ListOptionalError, ListOptionalRequest, ListOptionalResponse, ListRequiredError, ListRequiredRequest,
-    ListRequiredResponse,
+    ListOptionalError, ListOptionalRequest, ListOptionalResponse, ListRequiredError,
+    ListRequiredRequest, ListRequiredResponse,
 };
 use super::cursors::server::{Numbers, Router};
 use super::cursors::types::{OptionalPage, RequiredPage};

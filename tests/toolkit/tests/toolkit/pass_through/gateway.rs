@@ -6,17 +6,25 @@ use std::time::Duration;
 
 use axum::body::Body;
 use axum::http::{Response, StatusCode};
-use counterpart::server::{Call, Caller, Failure, OriginalRequest, SecurityRequirement, Service, Unauthenticated};
+use counterpart::server::{
+    Call, Caller, Failure, OriginalRequest, SecurityRequirement, Service, Unauthenticated,
+};
 use hyper_util::rt::TokioIo;
 use v2::operations::{
-    self, GetHealthError, GetHealthRequest, GetHealthResponse, OriginalError, OriginalResponse, ProxyError,
-    ProxyRequest, ProxyResponse,
+    self, GetHealthError, GetHealthRequest, GetHealthResponse, OriginalError, OriginalResponse,
+    ProxyError, ProxyRequest, ProxyResponse,
 };
 use v2::server::{Authenticator, Backends, Credentials, Router};
 
 macro_rules! generated {
     ($module:ident, $path:literal) => {
-        #[allow(dead_code, unreachable_pub, unused_imports, clippy::enum_variant_names, reason = "a library in a test")]
+        #[allow(
+            dead_code,
+            unreachable_pub,
+            unused_imports,
+            clippy::enum_variant_names,
+            reason = "a library in a test"
+        )]
         pub(super) mod $module {
             include!(concat!(env!("OUT_DIR"), $path));
         }
@@ -36,14 +44,20 @@ pub(super) fn service() -> Service {
 }
 
 pub(super) fn earlier_interfaces() -> [Service; 2] {
-    [v1::server::Router { files: Gateway }.into_service(), legacy::server::Router { files: Gateway }.into_service()]
+    [
+        v1::server::Router { files: Gateway }.into_service(),
+        legacy::server::Router { files: Gateway }.into_service(),
+    ]
 }
 
-/// Returns the body of the request, and tells the rest of the path and the request line in header fields.
+/// Returns the body of the request, and tells the rest of the path and the request line in header
+/// fields.
 fn echo(rest: &str, original: OriginalRequest) -> Response<Body> {
     let line = format!("{} {}", original.method(), original.uri());
-    let status = original.headers().get("x-status").map_or("200", |status| status.to_str().unwrap());
-    let mut response = Response::builder().status(status).header("x-rest", rest).header("x-line", line);
+    let status =
+        original.headers().get("x-status").map_or("200", |status| status.to_str().unwrap());
+    let mut response =
+        Response::builder().status(status).header("x-rest", rest).header("x-line", line);
     if let Some(length) = original.headers().get("x-length") {
         response = response.header("content-length", length);
     }
@@ -53,7 +67,8 @@ fn echo(rest: &str, original: OriginalRequest) -> Response<Body> {
 /// Switches to a protocol that returns all bytes.
 fn upgrade(original: OriginalRequest) -> Response<Body> {
     tokio::spawn(async {
-        let (mut from, mut to) = tokio::io::split(TokioIo::new(hyper::upgrade::on(original).await.unwrap()));
+        let (mut from, mut to) =
+            tokio::io::split(TokioIo::new(hyper::upgrade::on(original).await.unwrap()));
         tokio::io::copy(&mut from, &mut to).await
     });
     let response = Response::builder().status(StatusCode::SWITCHING_PROTOCOLS);
@@ -139,4 +154,9 @@ macro_rules! files {
 }
 files!(v2, Failure<operations::GetAssetError>, Failure<operations::GetFileError>);
 files!(v1, Failure<v1::operations::GetAssetError>, Failure<v1::operations::GetFileError>);
-files!(legacy, legacy::operations::GetAssetError, legacy::operations::GetFileError, legacy::version::V1_0_0);
+files!(
+    legacy,
+    legacy::operations::GetAssetError,
+    legacy::operations::GetFileError,
+    legacy::version::V1_0_0
+);

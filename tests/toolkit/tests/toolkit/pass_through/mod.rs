@@ -32,7 +32,8 @@ async fn send(transport: &dyn Transport, request: request::Builder) -> Response<
 
 /// The status, the operation, and the header fields that tell where the request went.
 fn summary<B>(response: &Response<B>) -> String {
-    let operation = response.extensions().get::<&Operation>().map_or("none", |operation| operation.id);
+    let operation =
+        response.extensions().get::<&Operation>().map_or("none", |operation| operation.id);
     let fields = ["x-rest", "allow"].into_iter().filter_map(|name| response.headers().get(name));
     fields.fold(format!("{} {operation}", response.status().as_u16()), |text, value| {
         format!("{text} <{}>", value.to_str().unwrap())
@@ -64,19 +65,28 @@ async fn the_rest_of_the_path_arrives_as_it_was_sent_unless_another_operation_ta
         ("GET /backends//a", "404 none"),
     ] {
         for transport in [&service as &dyn Transport, &router] {
-            let response = send(transport, request(line).header("accept", "a/b").header("content-type", "?")).await;
+            let response =
+                send(transport, request(line).header("accept", "a/b").header("content-type", "?"))
+                    .await;
             assert_eq!(summary(&response), expected, "{line}");
             assert!(response.headers().get("x-line").is_none_or(|seen| seen == line), "{line}");
         }
         let sent = request(line).body(()).unwrap();
-        assert_eq!(service.is_pass_through(sent.method(), sent.uri()), expected.starts_with("200"), "{line}");
+        assert_eq!(
+            service.is_pass_through(sent.method(), sent.uri()),
+            expected.starts_with("200"),
+            "{line}"
+        );
     }
 }
 
 #[tokio::test]
 async fn earlier_interfaces_pass_requests_too() {
     for service in gateway::earlier_interfaces() {
-        assert_eq!(summary(&send(&service, request("GET /files/a/%2F")).await), "200 GetFile <a/%2F>");
+        assert_eq!(
+            summary(&send(&service, request("GET /files/a/%2F")).await),
+            "200 GetFile <a/%2F>"
+        );
     }
 }
 
@@ -89,7 +99,10 @@ async fn problems_are_those_of_any_operation() {
     ] {
         let body = send(&service(), request).await.into_body().bytes(1000).await.unwrap();
         let problem: serde_json::Value = serde_json::from_slice(&body).unwrap();
-        assert_eq!((problem["code"].as_str(), problem["instance"].as_str()), (Some(code), Some(instance)));
+        assert_eq!(
+            (problem["code"].as_str(), problem["instance"].as_str()),
+            (Some(code), Some(instance))
+        );
     }
 }
 
@@ -101,7 +114,9 @@ async fn bodies_keep_their_trailers_and_have_no_limit() {
     let trailers = HeaderMap::from_iter([("x-sum".parse().unwrap(), 7.into())]);
     let last = std::future::ready(Some(Ok::<_, Infallible>(trailers.clone())));
     let body = Body::new(Full::new(Bytes::from("content")).with_trailers(last));
-    let Ok(response) = service.handle(request("POST /backends/q").header("x-status", 401).body(body).unwrap()).await;
+    let Ok(response) = service
+        .handle(request("POST /backends/q").header("x-status", 401).body(body).unwrap())
+        .await;
     let mut names: Vec<_> = response.headers().keys().map(ToString::to_string).collect();
     names.sort();
     assert_eq!(summary(&response), "401 Proxy <>");
@@ -125,7 +140,10 @@ async fn the_deadline_limits_the_authenticator_but_not_the_handler() {
     options.deadline = Some(SLOW / 2);
     let service = service().with_options(options);
     assert_eq!(summary(&send(&service, request("GET /backends/slow/a")).await), "200 Proxy <a>");
-    assert_eq!(summary(&send(&service, request("GET /backends/slow/health")).await), "503 GetHealth");
+    assert_eq!(
+        summary(&send(&service, request("GET /backends/slow/health")).await),
+        "503 GetHealth"
+    );
     let slow_token = anonymous("GET /backends/q/a").header("authorization", "Bearer slow");
     assert_eq!(summary(&send(&service, slow_token).await), "503 Proxy");
 }
@@ -134,14 +152,24 @@ async fn the_deadline_limits_the_authenticator_but_not_the_handler() {
 async fn a_connection_can_be_upgraded() {
     let listener = TcpListener::bind("127.0.0.1:0").await.unwrap();
     let mut stream = TcpStream::connect(listener.local_addr().unwrap()).await.unwrap();
-    tokio::spawn(counterpart::server::serve(listener, service()).with_shutdown(std::future::pending()).into_future());
+    tokio::spawn(
+        counterpart::server::serve(listener, service())
+            .with_shutdown(std::future::pending())
+            .into_future(),
+    );
     let fields = "host: test\r\nauthorization: Bearer ada\r\nconnection: upgrade\r\nupgrade: echo";
-    stream.write_all(format!("GET /backends/socket/a HTTP/1.1\r\n{fields}\r\n\r\n").as_bytes()).await.unwrap();
+    stream
+        .write_all(format!("GET /backends/socket/a HTTP/1.1\r\n{fields}\r\n\r\n").as_bytes())
+        .await
+        .unwrap();
     let mut head = String::new();
     while !head.ends_with("\r\n\r\n") {
         head.push(stream.read_u8().await.unwrap().into());
     }
-    assert!(head.starts_with("HTTP/1.1 101 ") && head.contains("connection: upgrade\r\n"), "{head}");
+    assert!(
+        head.starts_with("HTTP/1.1 101 ") && head.contains("connection: upgrade\r\n"),
+        "{head}"
+    );
     stream.write_u32(0xC0_FFEE).await.unwrap();
     assert_eq!(stream.read_u32().await.unwrap(), 0xC0_FFEE);
 }

@@ -1,4 +1,5 @@
-//! A contract with random unions and error responses, and tests for the crate that is generated from it.
+//! A contract with random unions and error responses, and tests for the crate that is generated
+//! from it.
 //!
 //! - A valid value that is decoded and encoded keeps every declared property and its variant.
 //! - An error status is never `Ok`.
@@ -43,7 +44,10 @@ impl Seeded {
 
     pub(crate) fn files(&self, layout: Layout) -> Vec<File> {
         let product = self.generate(&self.paths, layout);
-        let mut others = product.diagnostics.iter().filter(|found| !matches!(found.code.id, "CP2021" | "CP2901"));
+        let mut others = product
+            .diagnostics
+            .iter()
+            .filter(|found| !matches!(found.code.id, "CP2021" | "CP2901"));
         assert_eq!(others.next(), None);
         product.files
     }
@@ -51,7 +55,9 @@ impl Seeded {
     /// The source of the crate's test.
     pub(crate) fn test(&self) -> String {
         let source = include_str!("../../../constructs/seeded.rs");
-        source.replace("// handlers", &self.handlers.join("\n")).replace("// checks", &self.checks.join("\n"))
+        source
+            .replace("// handlers", &self.handlers.join("\n"))
+            .replace("// checks", &self.checks.join("\n"))
     }
 
     /// Checks the responses that the crate's test has recorded in its folder.
@@ -83,8 +89,8 @@ impl Seeded {
     fn add_handler(&mut self, name: &str) {
         let stem = name.get(..1).unwrap().to_uppercase() + name.get(1..).unwrap();
         self.handlers.push(format!(
-            "async fn {name}(&self, _: Call, _: {stem}Request) -> Result<{stem}Response, Failure<{stem}Error>> {{ \
-             unreachable!() }}"
+            "async fn {name}(&self, _: Call, _: {stem}Request) -> Result<{stem}Response, \
+             Failure<{stem}Error>> {{ unreachable!() }}"
         ));
     }
 }
@@ -95,5 +101,8 @@ fn json_response(schema: &Value) -> Value {
 
 /// A name without digits, which generated names could separate: `aa`, `ab`.
 fn letters(number: usize) -> String {
-    [number / 26, number % 26].iter().map(|digit| char::from(b'a' + u8::try_from(*digit).unwrap())).collect()
+    [number / 26, number % 26]
+        .iter()
+        .map(|digit| char::from(b'a' + u8::try_from(*digit).unwrap()))
+        .collect()
 }

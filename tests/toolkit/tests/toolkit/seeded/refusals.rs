@@ -25,21 +25,20 @@ pub(super) fn add(seeded: &mut Seeded, number: usize, random: &mut Random) {
             &[("", "")]
         }
         1 => {
-            operation["parameters"] =
-                json!([{ "name": "id", "in": "query", "schema": { "type": "string", "format": "uuid" } }]);
+            operation["parameters"] = json!([{ "name": "id", "in": "query", "schema": { "type": "string", "format": "uuid" } }]);
             &[("?id=7", "")]
         }
         _ => {
-            let schema =
-                json!({ "type": "object", "required": ["size"], "properties": { "size": { "type": "integer" } } });
-            operation["requestBody"] =
-                json!({ "required": true, "content": { "application/json": { "schema": schema } } });
+            let schema = json!({ "type": "object", "required": ["size"], "properties": { "size": { "type": "integer" } } });
+            operation["requestBody"] = json!({ "required": true, "content": { "application/json": { "schema": schema } } });
             &[("", "{"), ("", "[]"), ("", "{}")]
         }
     };
     seeded.paths.insert(format!("/{name}"), json!({ "post": operation }));
     seeded.add_handler(&name);
-    let record = |(query, body): &(&str, &str)| format!("refusals += &refusal({name:?}, {query:?}, {body:?}).await;");
+    let record = |(query, body): &(&str, &str)| {
+        format!("refusals += &refusal({name:?}, {query:?}, {body:?}).await;")
+    };
     seeded.checks.extend(requests.iter().map(record));
 }
 
@@ -62,7 +61,8 @@ fn response(random: &mut Random) -> Value {
         ("ticket", json!({ "type": "integer" })),
         ("errors", json!({ "type": "array", "items": text })),
     ];
-    let mut properties = Map::from_iter([("code".to_owned(), codes[random.below(codes.len())].clone())]);
+    let mut properties =
+        Map::from_iter([("code".to_owned(), codes[random.below(codes.len())].clone())]);
     let mut required = BTreeSet::from(["code"]);
     for _ in 0..2 {
         let (name, schema) = &others[random.below(others.len())];
@@ -77,11 +77,15 @@ pub(super) fn check(seeded: &Seeded, recorded: &str) {
     let mut outcomes = BTreeSet::new();
     let without_schemas = Seeded::default();
     for line in recorded.lines() {
-        let [name, status, media_type, body] = line.split('\t').collect::<Vec<_>>().try_into().unwrap();
+        let [name, status, media_type, body] =
+            line.split('\t').collect::<Vec<_>>().try_into().unwrap();
         let path = format!("/{name}");
         let paths = Map::from_iter([(path.clone(), seeded.paths[&path].clone())]);
         let product = without_schemas.generate(&paths, Layout::Modules);
-        let warns = product.diagnostics.iter().any(|found| found.code.id == "CP2021" && found.message.contains(name));
+        let warns = product
+            .diagnostics
+            .iter()
+            .any(|found| found.code.id == "CP2021" && found.message.contains(name));
         let contract = product.contract.unwrap();
         let headers = vec![("content-type".to_owned(), media_type.to_owned())];
         let response = Response { status: status.parse().unwrap(), headers, body: body.into() };

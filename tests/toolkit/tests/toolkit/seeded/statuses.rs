@@ -6,13 +6,16 @@ use serde_json::{Value, json};
 use super::{Seeded, json_response, letters};
 
 pub(super) fn add(seeded: &mut Seeded, number: usize, random: &mut Random) {
-    let object = json_response(&json!({ "type": "object", "properties": { "name": { "type": "string" } } }));
+    let object =
+        json_response(&json!({ "type": "object", "properties": { "name": { "type": "string" } } }));
     let mut several = object.clone();
     several["content"]["text/plain"] = json!({});
     let file = json!({ "description": "A file.", "content": { "*/*": {} } });
     let bodies = [object, json!({ "description": "Nothing." }), several, file];
     let mut responses = json!({ "default": bodies[number % bodies.len()] });
-    let others = ["200", "2XX", "404", "5XX"].into_iter().filter(|_| number >= bodies.len() && random.below(3) == 0);
+    let others = ["200", "2XX", "404", "5XX"]
+        .into_iter()
+        .filter(|_| number >= bodies.len() && random.below(3) == 0);
     for status in others {
         responses[status] = Value::clone(&bodies[0]);
     }

@@ -29,7 +29,9 @@ pub(super) fn add(seeded: &mut Seeded, number: usize, random: &mut Random) {
     seeded.add_call(&method, &json!({ "200": json_response(&reference(&name)) }));
     for (value, variant) in samples {
         let text = value.to_string();
-        seeded.checks.push(format!("keeps!({name}::{variant}, {method}, {name}Request, {name}Response, {text:?});"));
+        seeded.checks.push(format!(
+            "keeps!({name}::{variant}, {method}, {name}Request, {name}Response, {text:?});"
+        ));
     }
 }
 
@@ -44,10 +46,17 @@ fn tags(number: usize) -> Vec<Value> {
 }
 
 /// Children that only their discriminator tells apart.
-fn discriminated(seeded: &mut Seeded, name: &str, style: Style, tags: &[Value], random: &mut Random) -> Vec<Sample> {
+fn discriminated(
+    seeded: &mut Seeded,
+    name: &str,
+    style: Style,
+    tags: &[Value],
+    random: &mut Random,
+) -> Vec<Sample> {
     let parent = if style == Style::Inherited { format!("{name}Parent") } else { name.to_owned() };
     let count = if tags.is_empty() { 3 } else { tags.len() };
-    let children: Vec<String> = ["One", "Two", "Three"].iter().take(count).map(|own| format!("{name}{own}")).collect();
+    let children: Vec<String> =
+        ["One", "Two", "Three"].iter().take(count).map(|own| format!("{name}{own}")).collect();
     let has_constants = !tags.is_empty() && random.below(2) == 0;
     let mut samples = Vec::new();
     for (at, child) in children.iter().enumerate() {
@@ -60,7 +69,8 @@ fn discriminated(seeded: &mut Seeded, name: &str, style: Style, tags: &[Value], 
             properties.insert("size".to_owned(), json!({ "type": "number" }));
             value["size"] = json!(300);
         }
-        let own = (!properties.is_empty()).then(|| json!({ "type": "object", "properties": properties }));
+        let own =
+            (!properties.is_empty()).then(|| json!({ "type": "object", "properties": properties }));
         let parts: Vec<Value> = [reference(&parent)].into_iter().chain(own).collect();
         seeded.schemas.insert(child.clone(), json!({ "allOf": parts }));
         samples.push((value, child.clone()));
@@ -84,7 +94,8 @@ fn parent_schema(tags: &[Value], children: &[String]) -> Value {
         _ => "string",
     };
     let text = |tag: &Value| tag.as_str().map_or_else(|| tag.to_string(), str::to_owned);
-    let mapping: Map<String, Value> = tags.iter().zip(children).map(|(tag, child)| (text(tag), json!(child))).collect();
+    let mapping: Map<String, Value> =
+        tags.iter().zip(children).map(|(tag, child)| (text(tag), json!(child))).collect();
     json!({
         "type": "object",
         "required": ["op"],
@@ -93,14 +104,14 @@ fn parent_schema(tags: &[Value], children: &[String]) -> Value {
     })
 }
 
-/// An `anyOf` of objects with a property of their own, also in an object that they share, and values for all subsets.
+/// An `anyOf` of objects with a property of their own, also in an object that they share, and
+/// values for all subsets.
 fn overlapping(seeded: &mut Seeded, name: &str, random: &mut Random) -> Vec<Sample> {
     let properties = ["mail", "phone", "fax"];
     let variant = |at: usize| format!("{name}{}", ["One", "Two", "Three"][at]);
     let mut list = Vec::new();
     for (at, own) in properties.into_iter().enumerate() {
-        let shared =
-            json!({ "type": "array", "items": { "type": "object", "properties": { own: { "type": "integer" } } } });
+        let shared = json!({ "type": "array", "items": { "type": "object", "properties": { own: { "type": "integer" } } } });
         let declared = json!({ own: { "type": "string" }, "uses": shared });
         let schema = json!({ "title": variant(at), "type": "object", "required": [own], "properties": declared });
         if random.below(2) == 0 {

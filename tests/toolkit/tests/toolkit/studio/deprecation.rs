@@ -1,4 +1,5 @@
-//! `#[deprecated]`. The lints are the assertions: this only compiles if exactly the expected items are marked.
+//! `#[deprecated]`. The lints are the assertions: this only compiles if exactly the expected items
+//! are marked.
 
 use counterpart::client::TestDouble;
 

@@ -12,8 +12,8 @@ use futures_util::{StreamExt, TryStreamExt, stream};
 
 use super::both_sides::client::Client;
 use super::both_sides::operations::{
-    self, ChatError, ChatRequest, ChatResponse, FollowEditsOkBody, FollowEditsRequest, WatchError, WatchRequest,
-    WatchResponse,
+    self, ChatError, ChatRequest, ChatResponse, FollowEditsOkBody, FollowEditsRequest, WatchError,
+    WatchRequest, WatchResponse,
 };
 use super::both_sides::server::{Router, Studio};
 use super::both_sides::types::{FollowEditsOkEventStream, Take, WatchOkEvent};
@@ -23,7 +23,12 @@ const PROGRESS: &str = "event: began\ndata: {\"number\":1}\n\nevent: log\ndata: 
 
 fn progress() -> Vec<WatchOkEvent> {
     let log = |text: &str| WatchOkEvent::Log(text.to_owned());
-    vec![WatchOkEvent::Began(Take { number: 1 }), log("[DONE]"), log("a\n\"b\""), WatchOkEvent::Message(7)]
+    vec![
+        WatchOkEvent::Began(Take { number: 1 }),
+        log("[DONE]"),
+        log("a\n\"b\""),
+        WatchOkEvent::Message(7),
+    ]
 }
 
 fn responding(media_type: &'static str, body: &'static str) -> axum::Router {
@@ -59,7 +64,8 @@ impl Studio for Handlers {
     }
 
     async fn watch(&self, _: Call, _: WatchRequest) -> Result<WatchResponse, Failure<WatchError>> {
-        let misnamed = |data: WatchOkEvent| Event { name: Some("wrong".to_owned()), ..Event::from(data) };
+        let misnamed =
+            |data: WatchOkEvent| Event { name: Some("wrong".to_owned()), ..Event::from(data) };
         Ok(WatchResponse::Ok(Events::new(stream::iter(progress()).map(misnamed))))
     }
 
@@ -73,7 +79,10 @@ async fn sent(path: &str, chat: Option<Events<Take>>) -> String {
     let service = Router { studio: Handlers(Mutex::new(chat)) }.into_service();
     let response = service.send(Request::get(path).body(Body::empty()).unwrap()).await.unwrap();
     let chunks: Vec<_> = StreamExt::collect(response.into_body()).await;
-    chunks.iter().map(|chunk| chunk.as_ref().map_or("!", |bytes| str::from_utf8(bytes).unwrap())).collect()
+    chunks
+        .iter()
+        .map(|chunk| chunk.as_ref().map_or("!", |bytes| str::from_utf8(bytes).unwrap()))
+        .collect()
 }
 
 #[tokio::test]
@@ -83,7 +92,8 @@ async fn a_server_sends_the_name_of_the_variant() {
 
 #[tokio::test]
 async fn only_a_complete_stream_ends_with_done() {
-    let (complete, cut_off) = ("data: {\"number\":1}\n\ndata: [DONE]\n\n", "data: {\"number\":1}\n\n");
+    let (complete, cut_off) =
+        ("data: {\"number\":1}\n\ndata: [DONE]\n\n", "data: {\"number\":1}\n\n");
     assert_eq!(sent("/chat", Some(chat(complete).await)).await, complete);
     assert_eq!(sent("/chat", Some(chat(cut_off).await)).await, cut_off);
     assert_eq!(sent("/chat", Some(chat(cut_off).await.with_done())).await, complete);
@@ -118,7 +128,8 @@ async fn a_tolerant_client_keeps_unknown_events() {
 
     let body = "event: ping\ndata: {\"a\n\nevent: unrecognized\ndata: b\n\n";
     let client = tolerant::client::Client::new(responding("text/event-stream", body));
-    let events = client.watch(&tolerant::operations::WatchRequest::default()).await.unwrap().into_inner();
+    let events =
+        client.watch(&tolerant::operations::WatchRequest::default()).await.unwrap().into_inner();
     let received: Vec<_> = events.map_ok(|event| event.data).try_collect().await.unwrap();
     let ping = Kind::UnrecognizedEvent { name: "ping".to_owned(), data: "{\"a".to_owned() };
     assert_eq!(received, [ping, Kind::Unrecognized("b".to_owned())]);

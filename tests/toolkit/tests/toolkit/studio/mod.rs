@@ -8,7 +8,13 @@ mod servers;
 
 macro_rules! generated {
     ($module:ident, $path:literal) => {
-        #[allow(dead_code, unreachable_pub, unused_imports, clippy::pedantic, reason = "a library in a test")]
+        #[allow(
+            dead_code,
+            unreachable_pub,
+            unused_imports,
+            clippy::pedantic,
+            reason = "a library in a test"
+        )]
         mod $module {
             include!(concat!(env!("OUT_DIR"), $path));
         }

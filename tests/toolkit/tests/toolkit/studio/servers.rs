@@ -60,13 +60,21 @@ async fn a_client_of_the_main_server_uses_the_servers_of_operations() {
 #[tokio::test]
 async fn other_clients_stay_on_their_host() {
     let (log, sandbox) = (Log::default(), "https://sandbox.studio.example/v1");
-    assert_eq!(log.destinations(log.client(sandbox)).await, [sandbox, sandbox, "https://sandbox.studio.example/v2"]);
+    assert_eq!(
+        log.destinations(log.client(sandbox)).await,
+        [sandbox, sandbox, "https://sandbox.studio.example/v2"]
+    );
     assert_eq!(log.destinations(Client::new(log.transport(MAIN))).await, [MAIN; 3]);
 }
 
 #[tokio::test]
 async fn a_server_can_be_replaced() {
     let log = Log::default();
-    let client = log.client(MAIN).with_server(SERVER_EU_FILES_STUDIO_EXAMPLE, log.transport("another region"));
-    assert_eq!(log.destinations(client).await, ["another region", MAIN, "https://api.studio.example/v2"]);
+    let client = log
+        .client(MAIN)
+        .with_server(SERVER_EU_FILES_STUDIO_EXAMPLE, log.transport("another region"));
+    assert_eq!(
+        log.destinations(client).await,
+        ["another region", MAIN, "https://api.studio.example/v2"]
+    );
 }

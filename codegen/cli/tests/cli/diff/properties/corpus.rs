@@ -41,19 +41,25 @@ fn most_narrowing_edits_of_public_documents_get_an_example() {
                 let [found, all] = counts.entry(change.rule.id).or_default();
                 (*found, *all) = (*found + usize::from(is_found), *all + 1);
                 if !is_found {
-                    println!("no example in {}: {}", path.file_name().unwrap().display(), change.sentence);
+                    println!(
+                        "no example in {}: {}",
+                        path.file_name().unwrap().display(),
+                        change.sentence
+                    );
                 }
             }
         }
     }
     let [found, all] = [0, 1].map(|at| counts.values().map(|count| count[at]).sum::<usize>());
     println!("{found} of {all} narrowing changes have an example: {counts:?}");
-    // Some changes lose no value, such as a removed property of an open object, and a sample can have many of them.
+    // Some changes lose no value, such as a removed property of an open object, and a sample can
+    // have many of them.
     assert!(all < 60 || found * 100 >= all * sample_or_all(40, 70));
 }
 
 fn read(path: &Path) -> Option<Value> {
-    let workspace = Workspace::load(path, &Disk, &mut Sources::default(), &mut Diagnostics::default())?;
+    let workspace =
+        Workspace::load(path, &Disk, &mut Sources::default(), &mut Diagnostics::default())?;
     Some(to_value(workspace.root()))
 }
 
@@ -64,7 +70,9 @@ fn to_value(node: Node<'_>) -> Value {
         Kind::Number(text) => text.parse().unwrap_or_default(),
         Kind::String(text) => text.into(),
         Kind::Array => node.items().map(to_value).collect(),
-        Kind::Object => node.members().map(|member| (member.name.to_owned(), to_value(member.value))).collect(),
+        Kind::Object => {
+            node.members().map(|member| (member.name.to_owned(), to_value(member.value))).collect()
+        }
     }
 }
 
@@ -73,16 +81,23 @@ fn request_places(document: &Value) -> Vec<String> {
     let (mut places, mut seen) = (BTreeSet::new(), BTreeSet::new());
     let mut open = vec!["/paths".to_owned()];
     while let Some(at) = open.pop() {
-        let Some(value) = document.pointer(&at).filter(|_| seen.insert(at.clone())) else { continue };
-        if at.ends_with("/schema") || at.strip_prefix("/components/schemas/").is_some_and(|name| !name.contains('/')) {
+        let Some(value) = document.pointer(&at).filter(|_| seen.insert(at.clone())) else {
+            continue;
+        };
+        if at.ends_with("/schema")
+            || at.strip_prefix("/components/schemas/").is_some_and(|name| !name.contains('/'))
+        {
             places.extend(schemas::places(value, &at));
         }
-        open.extend(value["$ref"].as_str().and_then(|target| target.strip_prefix('#')).map(str::to_owned));
-        let names = value.as_object().into_iter().flatten().map(|(name, _)| json_pointer::escape(name));
+        open.extend(
+            value["$ref"].as_str().and_then(|target| target.strip_prefix('#')).map(str::to_owned),
+        );
+        let names =
+            value.as_object().into_iter().flatten().map(|(name, _)| json_pointer::escape(name));
         let indices = (0..value.as_array().map_or(0, Vec::len)).map(|index| index.to_string());
-        let steps = names
-            .chain(indices)
-            .filter(|step| !["responses", "callbacks", "example", "examples"].contains(&step.as_str()));
+        let steps = names.chain(indices).filter(|step| {
+            !["responses", "callbacks", "example", "examples"].contains(&step.as_str())
+        });
         open.extend(steps.map(|step| format!("{at}/{step}")));
     }
     places.into_iter().collect()

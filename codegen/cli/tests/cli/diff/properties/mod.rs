@@ -24,7 +24,8 @@ const SHARED: &str = "/components/schemas/Shared";
 /// Compares two documents in this process. `None` if one has errors.
 fn compare(folder: &Path, old: &Value, new: &Value) -> Option<Diff> {
     write(folder, &[("old.json", &old.to_string()), ("new.json", &new.to_string())]);
-    let [old, new] = ["old.json", "new.json"].map(|name| Build::new(folder.join(name)).interface(Interface::V2));
+    let [old, new] =
+        ["old.json", "new.json"].map(|name| Build::new(folder.join(name)).interface(Interface::V2));
     Some(new.diff(&old).unwrap()).filter(|diff| diff.verdict.is_some())
 }
 
@@ -43,8 +44,7 @@ fn breaking(diff: &Diff) -> Vec<&Change> {
 fn random_pair(random: &mut Random) -> [Value; 2] {
     let body = json!({ "required": true, "content": { "application/json": { "schema": schemas::schema(random, 2) } } });
     let parameter = json!({ "name": "p", "in": "query", "schema": schemas::scalar(random) });
-    let operation =
-        json!({ "parameters": [parameter], "requestBody": body, "responses": { "204": { "description": "Done." } } });
+    let operation = json!({ "parameters": [parameter], "requestBody": body, "responses": { "204": { "description": "Done." } } });
     let old = json!({
         "openapi": "3.1.0",
         "info": { "title": "A", "version": "1.0.0" },
@@ -55,7 +55,8 @@ fn random_pair(random: &mut Random) -> [Value; 2] {
     for _ in 0..=random.below(2) {
         let uses_shared = new.pointer(BODY).unwrap().to_string().contains(schemas::SHARED);
         let roots = [BODY, SHARED].into_iter().take(1 + usize::from(uses_shared));
-        let places: Vec<String> = roots.flat_map(|root| schemas::places(new.pointer(root).unwrap(), root)).collect();
+        let places: Vec<String> =
+            roots.flat_map(|root| schemas::places(new.pointer(root).unwrap(), root)).collect();
         match random.pick(&places).filter(|_| random.percent(85)) {
             Some(place) => schemas::edit(new.pointer_mut(place).unwrap(), random),
             None => schemas::edit_scalar(new.pointer_mut(PARAMETER).unwrap(), random),
@@ -71,15 +72,21 @@ fn request_types(contract: &Contract) -> Option<[&Type; 2]> {
     Some([body, &operation.parameters.first()?.ty])
 }
 
-/// The number of generated values that the old version accepts, and those of them that the new one rejects.
+/// The number of generated values that the old version accepts, and those of them that the new one
+/// rejects.
 fn lost_values(diff: &Diff, old: &Value, random: &mut Random) -> Option<(usize, Vec<Value>)> {
-    let [before, after] = contracts(diff).map(|contract| Validator::new(&contract.types, Side::Request));
+    let [before, after] =
+        contracts(diff).map(|contract| Validator::new(&contract.types, Side::Request));
     let [old_types, new_types] = contracts(diff).map(request_types);
     let (mut valid, mut lost) = (0, Vec::new());
-    for ((place, old_type), new_type) in [BODY, PARAMETER].into_iter().zip(old_types?).zip(new_types?) {
+    for ((place, old_type), new_type) in
+        [BODY, PARAMETER].into_iter().zip(old_types?).zip(new_types?)
+    {
         let mut all = values::values(old.pointer(place)?, old.pointer(SHARED)?, random);
         // A query has no null.
-        all.retain(|value| !(place == PARAMETER && value.is_null()) && before.check(old_type, value).is_ok());
+        all.retain(|value| {
+            !(place == PARAMETER && value.is_null()) && before.check(old_type, value).is_ok()
+        });
         valid += all.len();
         lost.extend(all.into_iter().filter(|value| after.check(new_type, value).is_err()));
     }
@@ -88,13 +95,15 @@ fn lost_values(diff: &Diff, old: &Value, random: &mut Random) -> Option<(usize, 
 
 #[derive(Debug, Default)]
 struct Tally {
-    /// Pairs with changes that are all safe for callers, and the valid values that were tried on them.
+    /// Pairs with changes that are all safe for callers, and the valid values that were tried on
+    /// them.
     safe: usize,
     values: usize,
     /// Pairs that lose a value, and those of them for which the report has an example.
     narrower: usize,
     with_example: usize,
-    /// The rules that were the only reason for such a verdict. If one of them were declared safe, this test would fail.
+    /// The rules that were the only reason for such a verdict. If one of them were declared safe,
+    /// this test would fail.
     guarded_rules: BTreeSet<&'static str>,
 }
 
@@ -136,7 +145,10 @@ fn old_requests_stay_valid_if_callers_are_safe() {
         wrong.len(),
         wrong[..wrong.len().min(12)].join("\n")
     );
-    assert!(tally.safe > rounds / 10 && tally.guarded_rules.len() >= 12, "too few cases: {tally:#?}");
+    assert!(
+        tally.safe > rounds / 10 && tally.guarded_rules.len() >= 12,
+        "too few cases: {tally:#?}"
+    );
     assert!(tally.with_example * 100 >= tally.narrower * 85, "too few examples: {tally:#?}");
 }
 
@@ -144,7 +156,8 @@ fn old_requests_stay_valid_if_callers_are_safe() {
 fn as_response(document: &Value) -> Value {
     let content = &document["paths"]["/a"]["post"]["requestBody"]["content"];
     let mut changed = document.clone();
-    changed["paths"]["/a"]["post"] = json!({ "responses": { "200": { "description": "Done.", "content": content } } });
+    changed["paths"]["/a"]["post"] =
+        json!({ "responses": { "200": { "description": "Done.", "content": content } } });
     changed
 }
 
@@ -169,18 +182,29 @@ fn new_responses_were_valid_if_callers_are_safe() {
         safe += 1;
     }
     wrong.sort_by_key(String::len);
-    assert!(wrong.is_empty(), "{} wrong verdicts, shown from new to old:\n{}", wrong.len(), wrong.join("\n"));
+    assert!(
+        wrong.is_empty(),
+        "{} wrong verdicts, shown from new to old:\n{}",
+        wrong.len(),
+        wrong.join("\n")
+    );
     assert!(safe > rounds / 10, "too few cases: {safe}");
 }
 
 fn describe(round: usize, value: &Value, [old, new]: [&Value; 2]) -> String {
     let is_relevant = |place: &&str| match *place {
-        SHARED => [old, new].iter().any(|version| version.pointer(BODY).unwrap().to_string().contains(schemas::SHARED)),
+        SHARED => [old, new]
+            .iter()
+            .any(|version| version.pointer(BODY).unwrap().to_string().contains(schemas::SHARED)),
         BODY if old.pointer(SHARED) != new.pointer(SHARED) => true,
         _ => old.pointer(place) != new.pointer(place),
     };
     let places = [BODY, PARAMETER, SHARED].into_iter().filter(is_relevant);
     places.fold(format!("round {round}: {value} is no longer valid\n"), |text, place| {
-        text + &format!("  {place}\n    old {}\n    new {}\n", old.pointer(place).unwrap(), new.pointer(place).unwrap())
+        text + &format!(
+            "  {place}\n    old {}\n    new {}\n",
+            old.pointer(place).unwrap(),
+            new.pointer(place).unwrap()
+        )
     })
 }

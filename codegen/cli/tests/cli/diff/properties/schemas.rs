@@ -32,7 +32,8 @@ pub(super) fn schema(random: &mut Random, depth: usize) -> Value {
 
 pub(super) fn object(random: &mut Random, depth: usize) -> Value {
     let names = NAMES.iter().take(1 + random.below(3));
-    let properties: Map<_, _> = names.map(|name| ((*name).to_owned(), schema(random, depth - 1))).collect();
+    let properties: Map<_, _> =
+        names.map(|name| ((*name).to_owned(), schema(random, depth - 1))).collect();
     json!({ "type": "object", "properties": properties })
 }
 
@@ -44,11 +45,14 @@ pub(super) fn scalar(random: &mut Random) -> Value {
 
 /// The JSON pointers of a schema and of those inside it.
 pub(super) fn places(schema: &Value, at: &str) -> Vec<String> {
-    let mut found = Vec::from_iter((schema.is_object() && schema.get("$ref").is_none()).then(|| at.to_owned()));
+    let mut found =
+        Vec::from_iter((schema.is_object() && schema.get("$ref").is_none()).then(|| at.to_owned()));
     for (name, inner) in schema["properties"].as_object().into_iter().flatten() {
         found.extend(places(inner, &format!("{at}/properties/{}", json_pointer::escape(name))));
     }
-    for keyword in ["items", "additionalProperties"].into_iter().filter(|keyword| schema[keyword].is_object()) {
+    for keyword in
+        ["items", "additionalProperties"].into_iter().filter(|keyword| schema[keyword].is_object())
+    {
         found.extend(places(&schema[keyword], &format!("{at}/{keyword}")));
     }
     for keyword in ["oneOf", "anyOf", "allOf"] {
@@ -65,19 +69,28 @@ pub(super) fn edit(schema: &mut Value, random: &mut Random) {
     match (union, type_of(schema).as_str()) {
         (Some(keyword), _) => edit_union(schema, keyword, random),
         _ if random.percent(4) => {
-            *schema = json!({ random.one_of(&["oneOf", "anyOf"]): [schema.clone(), scalar(random)] });
+            *schema =
+                json!({ random.one_of(&["oneOf", "anyOf"]): [schema.clone(), scalar(random)] });
         }
         _ if random.percent(4) => {
             // A variant that shares most of its values with another one.
             let mut similar = schema.clone();
             edit(&mut similar, random);
-            *schema = json!({ random.one_of(&["oneOf", "anyOf", "anyOf"]): [schema.clone(), similar] });
+            *schema =
+                json!({ random.one_of(&["oneOf", "anyOf", "anyOf"]): [schema.clone(), similar] });
         }
-        _ if random.percent(3) => *schema = if random.percent(70) { scalar(random) } else { json!({}) },
+        _ if random.percent(3) => {
+            *schema = if random.percent(70) { scalar(random) } else { json!({}) }
+        }
         (_, ty @ ("array" | "object")) if random.percent(8) => toggle_null(schema, ty),
         (_, "array") => match random.below(3) {
             0 => set(schema, "uniqueItems", json!(true), random),
-            _ => set(schema, random.one_of(&["minItems", "maxItems"]), json!(random.below(4)), random),
+            _ => set(
+                schema,
+                random.one_of(&["minItems", "maxItems"]),
+                json!(random.below(4)),
+                random,
+            ),
         },
         (_, "object") => edit_object(schema, random),
         _ => edit_scalar(schema, random),
@@ -102,11 +115,21 @@ pub(super) fn edit_scalar(schema: &mut Value, random: &mut Random) {
             return toggle(schema, "enum", number, random);
         }
         ("integer", 2) => ("format", json!(random.one_of(&["int32", "int64"]))),
-        ("integer" | "number", 3) => return schema["type"] = json!(if ty == "integer" { "number" } else { "integer" }),
-        ("integer" | "number", 4) => ("multipleOf", random.one(&[json!(2), json!(3), json!(4), json!(0.5)]).clone()),
+        ("integer" | "number", 3) => {
+            return schema["type"] = json!(if ty == "integer" { "number" } else { "integer" });
+        }
+        ("integer" | "number", 4) => {
+            ("multipleOf", random.one(&[json!(2), json!(3), json!(4), json!(0.5)]).clone())
+        }
         ("integer" | "number", _) => {
-            let keyword = random.one_of(&["minimum", "maximum", "exclusiveMinimum", "exclusiveMaximum"]);
-            (keyword, random.one(&[json!(-1), json!(0), json!(1.5), json!(4), json!(6), json!(10)]).clone())
+            let keyword =
+                random.one_of(&["minimum", "maximum", "exclusiveMinimum", "exclusiveMaximum"]);
+            (
+                keyword,
+                random
+                    .one(&[json!(-1), json!(0), json!(1.5), json!(4), json!(6), json!(10)])
+                    .clone(),
+            )
         }
         _ => ("const", json!(random.percent(50))),
     };
@@ -114,22 +137,34 @@ pub(super) fn edit_scalar(schema: &mut Value, random: &mut Random) {
 }
 
 fn edit_object(schema: &mut Value, random: &mut Random) {
-    let declared: Vec<String> =
-        schema["properties"].as_object().into_iter().flatten().map(|(name, _)| name.clone()).collect();
+    let declared: Vec<String> = schema["properties"]
+        .as_object()
+        .into_iter()
+        .flatten()
+        .map(|(name, _)| name.clone())
+        .collect();
     let name = random.pick(&declared).map_or("a", String::as_str);
     match random.below(12) {
         0..3 => toggle(schema, "required", json!(name), random),
         3 | 4 => schema["properties"][random.one_of(&NAMES)] = scalar(random),
-        5 | 6 if !declared.is_empty() => drop(schema["properties"].as_object_mut().unwrap().remove(name)),
+        5 | 6 if !declared.is_empty() => {
+            drop(schema["properties"].as_object_mut().unwrap().remove(name))
+        }
         7 | 8 => set(schema, "additionalProperties", json!(false), random),
         9 => set(schema, "additionalProperties", scalar(random), random),
         10 => set(schema, "dependentRequired", json!({ name: [random.one_of(&NAMES)] }), random),
-        _ => set(schema, random.one_of(&["minProperties", "maxProperties"]), json!(random.below(3)), random),
+        _ => set(
+            schema,
+            random.one_of(&["minProperties", "maxProperties"]),
+            json!(random.below(3)),
+            random,
+        ),
     }
 }
 
 fn edit_union(schema: &mut Value, keyword: &str, random: &mut Random) {
-    let mut variants = schema.as_object_mut().unwrap().remove(keyword).unwrap().as_array().unwrap().clone();
+    let mut variants =
+        schema.as_object_mut().unwrap().remove(keyword).unwrap().as_array().unwrap().clone();
     let mut keyword = keyword;
     match random.below(6) {
         0 | 1 if variants.len() > 1 => drop(variants.remove(random.below(variants.len()))),
@@ -142,7 +177,12 @@ fn edit_union(schema: &mut Value, keyword: &str, random: &mut Random) {
 
 /// Sets a keyword, or removes one that is there.
 fn set(schema: &mut Value, keyword: &str, value: Value, random: &mut Random) {
-    if schema.as_object_mut().unwrap().remove(keyword).is_none_or(|old| old != value && random.percent(60)) {
+    if schema
+        .as_object_mut()
+        .unwrap()
+        .remove(keyword)
+        .is_none_or(|old| old != value && random.percent(60))
+    {
         schema[keyword] = value;
     }
 }

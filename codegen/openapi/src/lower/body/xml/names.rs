@@ -12,7 +12,8 @@ impl<'a> Walk<'_, 'a> {
     /// The `xml` object of a schema. The one closest to the schema takes precedence.
     pub(super) fn xml(&mut self, schema: Node<'a>) -> Option<Node<'a>> {
         let conjuncts = self.lowering.conjuncts(schema);
-        let all: Vec<Node<'a>> = conjuncts.into_iter().filter_map(|conjunct| conjunct.get("xml")).collect();
+        let all: Vec<Node<'a>> =
+            conjuncts.into_iter().filter_map(|conjunct| conjunct.get("xml")).collect();
         let whole = |xml: &&Node<'a>| {
             let prefixed = xml.get("prefix").is_none() || xml.get("namespace").is_some();
             prefixed && xml.members().all(|member| READ.contains(&member.name))
@@ -27,7 +28,9 @@ impl<'a> Walk<'_, 'a> {
         let text = |member: &str| xml.and_then(|xml| xml.get(member)).and_then(Node::as_str);
         let local = text("name").unwrap_or(otherwise);
         let prefix = text("prefix").unwrap_or_default();
-        if !is_name(local) || !(prefix.is_empty() || is_name(prefix)) || prefix.to_ascii_lowercase().starts_with("xml")
+        if !is_name(local)
+            || !(prefix.is_empty() || is_name(prefix))
+            || prefix.to_ascii_lowercase().starts_with("xml")
         {
             return Err(format!("`{local}` is not a valid element name"));
         }
@@ -55,11 +58,17 @@ impl<'a> Walk<'_, 'a> {
     }
 
     fn component(&mut self, schema: Node<'a>) -> Option<&'a str> {
-        let resolved = self.lowering.resolver.follow(schema, Position::Schema, &mut self.lowering.diagnostics)?;
+        let resolved = self.lowering.resolver.follow(
+            schema,
+            Position::Schema,
+            &mut self.lowering.diagnostics,
+        )?;
         let target = resolved.through.get(1).copied().unwrap_or(resolved.node);
         let list = target.parent()?;
         let components = list.parent()?;
-        (list.key() == Some("schemas") && components.key() == Some("components")).then(|| target.key()).flatten()
+        (list.key() == Some("schemas") && components.key() == Some("components"))
+            .then(|| target.key())
+            .flatten()
     }
 }
 

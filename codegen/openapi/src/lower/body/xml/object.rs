@@ -16,11 +16,18 @@ impl<'a> Walk<'_, 'a> {
         let mut made: Vec<XmlMember> = Vec::new();
         for (wire, ty) in pins.chain(members) {
             let property = properties.iter().find(|property| property.name == wire);
-            let property = property.ok_or_else(|| format!("`{wire}` is not described in `properties`"))?;
+            let property =
+                property.ok_or_else(|| format!("`{wire}` is not described in `properties`"))?;
             let member = self.member(property, &ty).map_err(|why| within(wire, &why))?;
             let attribute = |member: &XmlMember| member.place == XmlPlace::Attribute;
-            if made.iter().any(|known| known.name == member.name && attribute(known) == attribute(&member)) {
-                return Err(format!("two properties have the element name `{}`", member.name.local));
+            if made
+                .iter()
+                .any(|known| known.name == member.name && attribute(known) == attribute(&member))
+            {
+                return Err(format!(
+                    "two properties have the element name `{}`",
+                    member.name.local
+                ));
             }
             made.push(member);
         }
@@ -37,7 +44,8 @@ impl<'a> Walk<'_, 'a> {
     fn member(&mut self, property: &Property<'a>, ty: &Type) -> Result<XmlMember, Why> {
         let (wire, schema) = (property.name.to_owned(), property.schema);
         let xml = self.xml(schema);
-        let says = |flag: &str| xml.and_then(|xml| xml.get(flag)).and_then(Node::as_bool) == Some(true);
+        let says =
+            |flag: &str| xml.and_then(|xml| xml.get(flag)).and_then(Node::as_bool) == Some(true);
         let own = self.name(schema, &wire)?;
         let (inner, nullable) = self.without_null(ty);
         if says("attribute") {
@@ -66,8 +74,15 @@ impl<'a> Walk<'_, 'a> {
         // The name of a list is only used with `wrapped: true`.
         let name = self.name(items, &wire)?;
         let form = self.form(items, &array.items, &name)?;
-        let one_way = ["readOnly", "writeOnly"].iter().any(|keyword| self.lowering.keyword(schema, keyword).is_some());
-        Ok(XmlMember { wire, name, form, place: XmlPlace::Repeated { required: property.required && !one_way } })
+        let one_way = ["readOnly", "writeOnly"]
+            .iter()
+            .any(|keyword| self.lowering.keyword(schema, keyword).is_some());
+        Ok(XmlMember {
+            wire,
+            name,
+            form,
+            place: XmlPlace::Repeated { required: property.required && !one_way },
+        })
     }
 
     /// The type without aliases and `null`, and whether it allowed `null`.

@@ -4,12 +4,16 @@ use super::pairs::{Pairs, corresponding, outlined};
 use super::{Entry, keep};
 use crate::lower::names::Claim;
 use counterpart_model::{
-    Additional, Content, Contract, Enum, ErrorKind, HeaderField, Media, MemberSource, Name, Object, Operation,
-    Parameter, Place, Problem, Shape, UnionVariant,
+    Additional, Content, Contract, Enum, ErrorKind, HeaderField, Media, MemberSource, Name, Object,
+    Operation, Parameter, Place, Problem, Shape, UnionVariant,
 };
 
-/// Names that correspond if the contract spells them alike: properties, header fields, security schemes.
-pub(super) fn by_wire<'n>(names: impl Iterator<Item = &'n mut Name>, earlier: impl Iterator<Item = &'n Name>) {
+/// Names that correspond if the contract spells them alike: properties, header fields, security
+/// schemes.
+pub(super) fn by_wire<'n>(
+    names: impl Iterator<Item = &'n mut Name>,
+    earlier: impl Iterator<Item = &'n Name>,
+) {
     let earlier: Vec<&Name> = earlier.collect();
     let entry = |name: &'n mut Name| {
         let before = earlier.iter().find(|before| before.wire == name.wire);
@@ -23,18 +27,27 @@ pub(super) fn by_wire<'n>(names: impl Iterator<Item = &'n mut Name>, earlier: im
 pub(super) fn operation(operation: &mut Operation, before: &Operation) {
     parameters(&mut operation.parameters, &before.parameters);
     if let (Some(body), Some(before)) = (&mut operation.body, &before.body) {
-        body.choice = before.choice.clone().filter(|_| body.choice.is_some()).or(body.choice.take());
+        body.choice =
+            before.choice.clone().filter(|_| body.choice.is_some()).or(body.choice.take());
         media(&mut body.media, &before.media);
     }
     for response in &mut operation.responses {
-        if let Some(before) = before.responses.iter().find(|before| before.status == response.status) {
-            response.choice = before.choice.clone().filter(|_| response.choice.is_some()).or(response.choice.take());
+        if let Some(before) =
+            before.responses.iter().find(|before| before.status == response.status)
+        {
+            response.choice = before
+                .choice
+                .clone()
+                .filter(|_| response.choice.is_some())
+                .or(response.choice.take());
             headers(&mut response.headers, &before.headers);
             media(&mut response.media, &before.media);
         }
     }
     for case in &mut operation.errors {
-        let Some(before) = before.errors.iter().find(|before| before.status == case.status) else { continue };
+        let Some(before) = before.errors.iter().find(|before| before.status == case.status) else {
+            continue;
+        };
         if let (
             ErrorKind::Codeless { headers: own, media: bodies, choice },
             ErrorKind::Codeless { headers: earlier, media: earlier_bodies, choice: earlier_choice },
@@ -52,17 +65,26 @@ pub(super) fn operation(operation: &mut Operation, before: &Operation) {
 }
 
 fn parameters(parameters: &mut [Parameter], earlier: &[Parameter]) {
-    let find = |place: Place, wire: &str| earlier.iter().find(|other| other.place == place && other.name.wire == wire);
+    let find = |place: Place, wire: &str| {
+        earlier.iter().find(|other| other.place == place && other.name.wire == wire)
+    };
     let entries = parameters.iter_mut().map(|parameter| {
         let before = find(parameter.place, &parameter.name.wire);
         let claim = Claim::field(&parameter.name.wire);
-        Entry { name: &mut parameter.name.rust, earlier: before.map(|before| before.name.rust.as_str()), claim }
+        Entry {
+            name: &mut parameter.name.rust,
+            earlier: before.map(|before| before.name.rust.as_str()),
+            claim,
+        }
     });
     keep(entries.collect(), earlier.iter().map(|parameter| parameter.name.rust.as_str()));
 }
 
 fn headers(headers: &mut [HeaderField], earlier: &[HeaderField]) {
-    by_wire(headers.iter_mut().map(|header| &mut header.name), earlier.iter().map(|header| &header.name));
+    by_wire(
+        headers.iter_mut().map(|header| &mut header.name),
+        earlier.iter().map(|header| &header.name),
+    );
 }
 
 fn media(media: &mut [Media], earlier: &[Media]) {
@@ -73,10 +95,17 @@ fn media(media: &mut [Media], earlier: &[Media]) {
         if let (Content::Multipart(parts), Some(Content::Multipart(earlier))) =
             (&mut media.content, before.map(|before| &before.content))
         {
-            by_wire(parts.iter_mut().map(|part| &mut part.name), earlier.iter().map(|part| &part.name));
+            by_wire(
+                parts.iter_mut().map(|part| &mut part.name),
+                earlier.iter().map(|part| &part.name),
+            );
         }
         let claim = Claim::variant(&media.media_type);
-        entries.push(Entry { name: &mut media.rust, earlier: before.map(|before| before.rust.as_str()), claim });
+        entries.push(Entry {
+            name: &mut media.rust,
+            earlier: before.map(|before| before.rust.as_str()),
+            claim,
+        });
     }
     keep(entries, earlier.iter().map(|media| media.rust.as_str()));
 }
@@ -106,8 +135,12 @@ pub(super) fn definitions(contract: &mut Contract, earlier: &Contract, pairs: &P
         match (&mut contract.types.get_mut(*id).shape, before) {
             (Shape::Object(object), Shape::Object(before)) => self::object(object, before),
             (Shape::Enum(values), Shape::Enum(before)) => self::values(values, before),
-            (Shape::Tagged(union), _) => self::union(&mut union.variants, &corresponding, variants(before)),
-            (Shape::Untagged(union), _) => self::union(&mut union.variants, &corresponding, variants(before)),
+            (Shape::Tagged(union), _) => {
+                self::union(&mut union.variants, &corresponding, variants(before))
+            }
+            (Shape::Untagged(union), _) => {
+                self::union(&mut union.variants, &corresponding, variants(before))
+            }
             _ => {}
         }
     }
@@ -134,7 +167,11 @@ fn object(object: &mut Object, before: &Object) {
         Additional::Closed | Additional::Ignored => None,
     };
     if let Additional::Kept { field, .. } = &mut object.additional {
-        entries.push(Entry { name: field, earlier: map, claim: Claim::identifier("additional_properties") });
+        entries.push(Entry {
+            name: field,
+            earlier: map,
+            claim: Claim::identifier("additional_properties"),
+        });
     }
     keep(entries, before.members.iter().map(|member| member.name.rust.as_str()).chain(map));
 }

@@ -1,10 +1,10 @@
 //! Keeps the names of published versions.
 //!
-//! Code that was written for a published version uses its methods, types, fields and variants. [`keep_names`] gives
-//! them the same names in the next version:
+//! Code that was written for a published version uses its methods, types, fields and variants.
+//! [`keep_names`] gives them the same names in the next version:
 //!
-//! - Operations, services, properties, parameters and values correspond if the contract has the same name for them, and
-//!   types if they are used in corresponding places.
+//! - Operations, services, properties, parameters and values correspond if the contract has the
+//!   same name for them, and types if they are used in corresponding places.
 //! - Whatever corresponds keeps its name. A new name that would be equal is changed.
 //! - A component that was an inline schema before has both names.
 
@@ -14,14 +14,16 @@ mod policy;
 mod types;
 
 use super::{Claim, Scope};
-use counterpart_model::{Contract, ErrorCase, ErrorKind, Operation, OperationNames, Problem, Service};
+use counterpart_model::{
+    Contract, ErrorCase, ErrorKind, Operation, OperationNames, Problem, Service,
+};
 use pairs::Pairs;
 use std::collections::BTreeSet;
 
 /// Gives a contract the names of an earlier version.
 ///
-/// To keep the names of several versions, lower them from the oldest to the newest, and keep in each one the names of
-/// the version before it.
+/// To keep the names of several versions, lower them from the oldest to the newest, and keep in
+/// each one the names of the version before it.
 pub fn keep_names(contract: &mut Contract, earlier: &Contract) {
     let pairs = Pairs::new(contract, earlier);
     services(&mut contract.services, &earlier.services);
@@ -31,7 +33,8 @@ pub fn keep_names(contract: &mut Contract, earlier: &Contract) {
     schemes(contract, earlier);
     problems(contract, earlier);
     for operation in contract.operations.iter_mut().chain(&mut contract.webhooks.operations) {
-        let before = earlier.all_operations().find(|before| before.names.wire == operation.names.wire);
+        let before =
+            earlier.all_operations().find(|before| before.names.wire == operation.names.wire);
         if let Some(before) = before {
             fields::operation(operation, before);
             errors(operation, &contract.problems, before, &earlier.problems);
@@ -51,7 +54,8 @@ struct Entry<'n> {
     claim: Claim,
 }
 
-/// Names the items of one scope. Items without a corresponding one get names that the earlier version does not use.
+/// Names the items of one scope. Items without a corresponding one get names that the earlier
+/// version does not use.
 fn keep<'n>(entries: Vec<Entry<'n>>, earlier: impl IntoIterator<Item = &'n str>) {
     let mut scope = Scope::new();
     let mut free: BTreeSet<&str> = earlier.into_iter().collect();
@@ -64,7 +68,10 @@ fn keep<'n>(entries: Vec<Entry<'n>>, earlier: impl IntoIterator<Item = &'n str>)
         }
     }
     let claims: Vec<Claim> = others.iter().map(|(claim, _)| claim.clone()).collect();
-    others.into_iter().zip(scope.assign(&claims)).for_each(|((_, name), assigned)| *name = assigned);
+    others
+        .into_iter()
+        .zip(scope.assign(&claims))
+        .for_each(|((_, name), assigned)| *name = assigned);
 }
 
 fn services(services: &mut [Service], earlier: &[Service]) {
@@ -88,9 +95,12 @@ fn services(services: &mut [Service], earlier: &[Service]) {
 }
 
 fn operations(operations: &mut [Operation], earlier: &[Operation]) {
-    let before = |wire: &str| earlier.iter().map(|before| &before.names).find(|names| names.wire == wire);
+    let before =
+        |wire: &str| earlier.iter().map(|before| &before.names).find(|names| names.wire == wire);
     let (mut stems, mut methods) = (Vec::new(), Vec::new());
-    for OperationNames { wire, stem, method, .. } in operations.iter_mut().map(|found| &mut found.names) {
+    for OperationNames { wire, stem, method, .. } in
+        operations.iter_mut().map(|found| &mut found.names)
+    {
         let before = before(wire);
         let earlier = before.map(|before| before.stem.as_str());
         stems.push(Entry { name: stem, earlier, claim: Claim::variant(wire) });
@@ -121,21 +131,34 @@ fn problems(contract: &mut Contract, earlier: &Contract) {
             fields::problem(problem, before);
         }
         let claim = Claim::variant(&problem.code);
-        entries.push(Entry { name: &mut problem.rust, earlier: before.map(|before| before.rust.as_str()), claim });
+        entries.push(Entry {
+            name: &mut problem.rust,
+            earlier: before.map(|before| before.rust.as_str()),
+            claim,
+        });
     }
     keep(entries, earlier.problems.iter().map(|problem| problem.rust.as_str()));
 }
 
-/// The problem with the same code and status. If there are several, one with the same properties is preferred.
+/// The problem with the same code and status. If there are several, one with the same properties is
+/// preferred.
 fn corresponding<'p>(problem: &Problem, earlier: &[&'p Problem]) -> Option<&'p Problem> {
-    let wires =
-        |problem: &Problem| -> BTreeSet<String> { problem.members.iter().map(|member| member.wire.clone()).collect() };
-    let same = earlier.iter().filter(|other| other.code == problem.code && other.status == problem.status);
+    let wires = |problem: &Problem| -> BTreeSet<String> {
+        problem.members.iter().map(|member| member.wire.clone()).collect()
+    };
+    let same =
+        earlier.iter().filter(|other| other.code == problem.code && other.status == problem.status);
     same.copied().max_by_key(|other| wires(other) == wires(problem))
 }
 
-/// Names the error variants of an operation: after the problem, or after the status if there is no code.
-fn errors(operation: &mut Operation, problems: &[Problem], before: &Operation, earlier: &[Problem]) {
+/// Names the error variants of an operation: after the problem, or after the status if there is no
+/// code.
+fn errors(
+    operation: &mut Operation,
+    problems: &[Problem],
+    before: &Operation,
+    earlier: &[Problem],
+) {
     let key = |case: &ErrorCase, problems: &[Problem]| match case.kind {
         ErrorKind::Coded(id) => problems.get(id.0 as usize).map(|problem| problem.rust.clone()),
         ErrorKind::Codeless { .. } | ErrorKind::Bare { .. } => None,

@@ -1,8 +1,8 @@
 //! Finds the types of two versions that correspond.
 
 use counterpart_model::{
-    Additional, Content, Contract, Definition, ErrorKind, HeaderField, Media, MemberSource, Operation, Problem, Shape,
-    Type, TypeId, UnionVariant,
+    Additional, Content, Contract, Definition, ErrorKind, HeaderField, Media, MemberSource,
+    Operation, Problem, Shape, Type, TypeId, UnionVariant,
 };
 use std::collections::{BTreeMap, BTreeSet};
 
@@ -17,16 +17,24 @@ pub(super) struct Pairs {
 
 impl Pairs {
     pub(super) fn new(contract: &Contract, earlier: &Contract) -> Self {
-        let mut walk = Walk { contract, earlier, pairs: Self::default(), paired: BTreeSet::new(), found: Vec::new() };
+        let mut walk = Walk {
+            contract,
+            earlier,
+            pairs: Self::default(),
+            paired: BTreeSet::new(),
+            found: Vec::new(),
+        };
         walk.components();
         let mut operations: Vec<&Operation> = contract.all_operations().collect();
         operations.sort_by_key(|operation| &operation.names.wire);
         for operation in operations {
-            let before = earlier.all_operations().find(|before| before.names.wire == operation.names.wire);
+            let before =
+                earlier.all_operations().find(|before| before.names.wire == operation.names.wire);
             before.into_iter().for_each(|before| walk.operation(operation, before));
         }
         for problem in &contract.problems {
-            let same = |other: &&Problem| other.code == problem.code && other.status == problem.status;
+            let same =
+                |other: &&Problem| other.code == problem.code && other.status == problem.status;
             earlier.problems.iter().filter(same).for_each(|before| walk.problem(problem, before));
         }
         walk.definitions();
@@ -35,7 +43,8 @@ impl Pairs {
     }
 }
 
-/// Returns whether a definition is a schema with a name of its own, such as those under `components`.
+/// Returns whether a definition is a schema with a name of its own, such as those under
+/// `components`.
 pub(super) fn is_named(definition: &Definition) -> bool {
     definition.origin.pointer.rsplit('/').nth(1) == Some("schemas")
 }
@@ -46,7 +55,8 @@ struct Walk<'c> {
     pairs: Pairs,
     /// Newer definitions that are already in `shapes`.
     paired: BTreeSet<TypeId>,
-    /// Pairs whose definitions are still to be compared. A chain of them can be too long for recursion.
+    /// Pairs whose definitions are still to be compared. A chain of them can be too long for
+    /// recursion.
     found: Vec<(TypeId, TypeId)>,
 }
 
@@ -57,13 +67,15 @@ impl Walk<'_> {
         let named = earlier.types.iter().filter(|(_, definition)| is_named(definition));
         let named: BTreeMap<&str, TypeId> =
             named.map(|(id, definition)| (definition.origin.pointer.as_str(), id)).collect();
-        for (id, definition) in contract.types.iter().filter(|(_, definition)| is_named(definition)) {
+        for (id, definition) in contract.types.iter().filter(|(_, definition)| is_named(definition))
+        {
             let before = named.get(definition.origin.pointer.as_str());
             self.found.extend(before.map(|before| (id, *before)));
         }
     }
 
-    /// Aliases of the earlier version that are not used anywhere are further names of their targets.
+    /// Aliases of the earlier version that are not used anywhere are further names of their
+    /// targets.
     fn further_names(&mut self) {
         let paired: BTreeSet<TypeId> = self.pairs.names.iter().map(|(_, before)| *before).collect();
         let mut aliases: BTreeMap<TypeId, Vec<TypeId>> = BTreeMap::new();
@@ -83,13 +95,20 @@ impl Walk<'_> {
             let same = |other: &&counterpart_model::Parameter| {
                 other.place == parameter.place && other.name.wire == parameter.name.wire
             };
-            before.parameters.iter().find(same).into_iter().for_each(|before| self.ty(&parameter.ty, &before.ty));
+            before
+                .parameters
+                .iter()
+                .find(same)
+                .into_iter()
+                .for_each(|before| self.ty(&parameter.ty, &before.ty));
         }
         if let (Some(body), Some(before)) = (&operation.body, &before.body) {
             self.media(&body.media, &before.media);
         }
         for response in &operation.responses {
-            if let Some(before) = before.responses.iter().find(|before| before.status == response.status) {
+            if let Some(before) =
+                before.responses.iter().find(|before| before.status == response.status)
+            {
                 self.headers(&response.headers, &before.headers);
                 self.media(&response.media, &before.media);
             }
@@ -97,7 +116,10 @@ impl Walk<'_> {
         for case in &operation.errors {
             let ErrorKind::Codeless { headers, media, .. } = &case.kind else { continue };
             for before in before.errors.iter().filter(|before| before.status == case.status) {
-                if let ErrorKind::Codeless { headers: earlier_headers, media: earlier_media, .. } = &before.kind {
+                if let ErrorKind::Codeless {
+                    headers: earlier_headers, media: earlier_media, ..
+                } = &before.kind
+                {
                     self.headers(headers, earlier_headers);
                     self.media(media, earlier_media);
                 }
@@ -150,7 +172,9 @@ impl Walk<'_> {
     fn content(&mut self, content: &Content, before: &Content) {
         if let (Content::Multipart(parts), Content::Multipart(earlier)) = (content, before) {
             for part in parts {
-                if let Some(before) = earlier.iter().find(|before| before.name.wire == part.name.wire) {
+                if let Some(before) =
+                    earlier.iter().find(|before| before.name.wire == part.name.wire)
+                {
                     self.headers(&part.headers, &before.headers);
                     self.content(&part.content, &before.content);
                 }
@@ -170,16 +194,23 @@ impl Walk<'_> {
             }
             (Type::Array(array), Type::Array(before)) => self.ty(&array.items, &before.items),
             (Type::Map(map), Type::Map(before)) => self.ty(&map.values, &before.values),
-            (Type::Cursor(cursor), Type::Cursor(before)) => self.ty(&cursor.position, &before.position),
+            (Type::Cursor(cursor), Type::Cursor(before)) => {
+                self.ty(&cursor.position, &before.position)
+            }
             (Type::Tuple(tuple), Type::Tuple(before)) => {
-                tuple.prefix.iter().zip(&before.prefix).for_each(|(ty, before)| self.ty(ty, before));
+                tuple
+                    .prefix
+                    .iter()
+                    .zip(&before.prefix)
+                    .for_each(|(ty, before)| self.ty(ty, before));
                 tuple.rest.iter().zip(&before.rest).for_each(|(ty, before)| self.ty(ty, before));
             }
             _ => {}
         }
     }
 
-    /// Compares the pairs that were found, depth first. The order matters, since the first pair of a definition counts.
+    /// Compares the pairs that were found, depth first. The order matters, since the first pair of
+    /// a definition counts.
     fn definitions(&mut self) {
         let mut waiting: Vec<(TypeId, TypeId)> = self.found.drain(..).rev().collect();
         while let Some((id, before)) = waiting.pop() {
@@ -203,7 +234,8 @@ impl Walk<'_> {
         match (shape, before) {
             (Shape::Object(object), Shape::Object(before)) => {
                 for member in &object.members {
-                    let before = before.members.iter().find(|before| before.name.wire == member.name.wire);
+                    let before =
+                        before.members.iter().find(|before| before.name.wire == member.name.wire);
                     before.into_iter().for_each(|before| self.ty(&member.ty, &before.ty));
                 }
                 if let (Additional::Kept { values, .. }, Additional::Kept { values: before, .. }) =
@@ -212,9 +244,16 @@ impl Walk<'_> {
                     self.ty(values, before);
                 }
             }
-            (Shape::Tagged(union), Shape::Tagged(before)) => self.variants(&union.variants, &before.variants),
-            (Shape::Untagged(union), Shape::Untagged(before)) => self.variants(&union.variants, &before.variants),
-            (Shape::Newtype(ty) | Shape::Alias(ty), Shape::Newtype(before) | Shape::Alias(before)) => {
+            (Shape::Tagged(union), Shape::Tagged(before)) => {
+                self.variants(&union.variants, &before.variants)
+            }
+            (Shape::Untagged(union), Shape::Untagged(before)) => {
+                self.variants(&union.variants, &before.variants)
+            }
+            (
+                Shape::Newtype(ty) | Shape::Alias(ty),
+                Shape::Newtype(before) | Shape::Alias(before),
+            ) => {
                 self.ty(ty, before);
             }
             _ => {}
@@ -222,7 +261,8 @@ impl Walk<'_> {
     }
 
     fn variants(&mut self, variants: &[UnionVariant], earlier: &[UnionVariant]) {
-        let before = corresponding(&outlined(self.contract, variants), &outlined(self.earlier, earlier));
+        let before =
+            corresponding(&outlined(self.contract, variants), &outlined(self.earlier, earlier));
         for (variant, before) in variants.iter().zip(before) {
             let before = before.and_then(|before| earlier.get(before));
             before.into_iter().for_each(|before| self.ty(&variant.ty, &before.ty));
@@ -255,8 +295,8 @@ pub(super) fn outlined(contract: &Contract, variants: &[UnionVariant]) -> Vec<Ou
     variants.iter().map(outlined).collect()
 }
 
-/// For each variant the position of the corresponding earlier one: the one with the same component, else with the same
-/// tags, else with the same outline, else with the same name.
+/// For each variant the position of the corresponding earlier one: the one with the same component,
+/// else with the same tags, else with the same outline, else with the same name.
 pub(super) fn corresponding(variants: &[Outlined], earlier: &[Outlined]) -> Vec<Option<usize>> {
     let mut found = vec![None; variants.len()];
     let mut free: BTreeSet<usize> = (0..earlier.len()).collect();
@@ -267,8 +307,12 @@ pub(super) fn corresponding(variants: &[Outlined], earlier: &[Outlined]) -> Vec<
         |one, other| one.name == other.name,
     ];
     for is_same in rules {
-        for (variant, found) in variants.iter().zip(&mut found).filter(|(_, found)| found.is_none()) {
-            *found = free.iter().copied().find(|at| earlier.get(*at).is_some_and(|before| is_same(variant, before)));
+        for (variant, found) in variants.iter().zip(&mut found).filter(|(_, found)| found.is_none())
+        {
+            *found = free
+                .iter()
+                .copied()
+                .find(|at| earlier.get(*at).is_some_and(|before| is_same(variant, before)));
             if let Some(at) = found {
                 free.remove(at);
             }
@@ -294,25 +338,30 @@ fn value(content: &Content) -> Option<&Type> {
 fn outline(contract: &Contract, ty: &Type, depth: usize) -> String {
     let Some(depth) = depth.checked_sub(1) else { return String::new() };
     match ty {
-        Type::Named(id) | Type::Boxed(id) => match &contract.types.get(contract.types.original(*id)).shape {
-            Shape::Object(object) => {
-                let members = object.members.iter().map(|member| member.name.wire.as_str());
-                let mut names: Vec<&str> = members.chain(object.pins.iter().map(|pin| pin.wire.as_str())).collect();
-                names.sort_unstable();
-                format!("object {}", names.join(" "))
+        Type::Named(id) | Type::Boxed(id) => {
+            match &contract.types.get(contract.types.original(*id)).shape {
+                Shape::Object(object) => {
+                    let members = object.members.iter().map(|member| member.name.wire.as_str());
+                    let mut names: Vec<&str> =
+                        members.chain(object.pins.iter().map(|pin| pin.wire.as_str())).collect();
+                    names.sort_unstable();
+                    format!("object {}", names.join(" "))
+                }
+                Shape::Enum(values) => {
+                    let mut values: Vec<String> =
+                        values.variants.iter().map(|variant| variant.value.to_json()).collect();
+                    values.sort_unstable();
+                    format!("enum {}", values.join(" "))
+                }
+                Shape::Tagged(union) => format!("union by {}", union.tag),
+                Shape::Untagged(union) => {
+                    let variants =
+                        union.variants.iter().map(|variant| outline(contract, &variant.ty, depth));
+                    format!("union {}", variants.collect::<Vec<_>>().join(" | "))
+                }
+                Shape::Newtype(inner) | Shape::Alias(inner) => outline(contract, inner, depth),
             }
-            Shape::Enum(values) => {
-                let mut values: Vec<String> = values.variants.iter().map(|variant| variant.value.to_json()).collect();
-                values.sort_unstable();
-                format!("enum {}", values.join(" "))
-            }
-            Shape::Tagged(union) => format!("union by {}", union.tag),
-            Shape::Untagged(union) => {
-                let variants = union.variants.iter().map(|variant| outline(contract, &variant.ty, depth));
-                format!("union {}", variants.collect::<Vec<_>>().join(" | "))
-            }
-            Shape::Newtype(inner) | Shape::Alias(inner) => outline(contract, inner, depth),
-        },
+        }
         Type::Nullable(inner) => outline(contract, inner, depth),
         Type::Array(array) => format!("array of {}", outline(contract, &array.items, depth)),
         Type::Map(map) => format!("map of {}", outline(contract, &map.values, depth)),

@@ -1,9 +1,12 @@
 //! Updates policies when fields are renamed, since they contain names of fields.
 
-use counterpart_model::{Aggregate, Content, Contract, Name, Object, Operation, Policy, Shape, Type, TypeId};
+use counterpart_model::{
+    Aggregate, Content, Contract, Name, Object, Operation, Policy, Shape, Type, TypeId,
+};
 
 pub(super) fn refresh(contract: &mut Contract) {
-    let policies: Vec<Policy> = contract.operations.iter().map(|operation| refreshed(contract, operation)).collect();
+    let policies: Vec<Policy> =
+        contract.operations.iter().map(|operation| refreshed(contract, operation)).collect();
     for (operation, policy) in contract.operations.iter_mut().zip(policies) {
         operation.policy = policy;
     }
@@ -19,7 +22,8 @@ fn refreshed(contract: &Contract, operation: &Operation) -> Policy {
     }
     if let Some(rows) = &mut policy.rows {
         let items = answers(contract, operation).find_map(|object| {
-            let member = object.members.iter().find(|member| member.name.wire == rows.items.wire)?;
+            let member =
+                object.members.iter().find(|member| member.name.wire == rows.items.wire)?;
             self::object(contract, items(contract, &member.ty)?)
         });
         answer(&mut rows.items);
@@ -47,12 +51,16 @@ fn parameter(name: &mut Name, operation: &Operation) {
 
 /// Copies the name of the field from the first object that has the property.
 fn follow<'c>(name: &mut Name, mut objects: impl Iterator<Item = &'c Object>) {
-    let found = objects.find_map(|object| object.members.iter().find(|member| member.name.wire == name.wire));
+    let found = objects
+        .find_map(|object| object.members.iter().find(|member| member.name.wire == name.wire));
     found.into_iter().for_each(|member| member.name.rust.clone_into(&mut name.rust));
 }
 
 /// The objects in the JSON responses of an operation.
-fn answers<'c>(contract: &'c Contract, operation: &'c Operation) -> impl Iterator<Item = &'c Object> {
+fn answers<'c>(
+    contract: &'c Contract,
+    operation: &'c Operation,
+) -> impl Iterator<Item = &'c Object> {
     let media = operation.responses.iter().flat_map(|response| &response.media);
     media.filter_map(|media| match &media.content {
         Content::Json(ty) => object(contract, ty),

@@ -7,8 +7,8 @@ use std::collections::{BTreeMap, BTreeSet};
 
 /// Keeps the names of all earlier types that have a corresponding type.
 ///
-/// If none of the corresponding types has the earlier name already, one of them is renamed. A component keeps the name
-/// that it has in the document, and gets the earlier name as an alias.
+/// If none of the corresponding types has the earlier name already, one of them is renamed. A
+/// component keeps the name that it has in the document, and gets the earlier name as an alias.
 pub(super) fn keep(contract: &mut Contract, earlier: &Contract, pairs: &Pairs) {
     let mut owners: BTreeMap<&str, BTreeSet<TypeId>> = BTreeMap::new();
     for (id, before) in &pairs.names {
@@ -19,7 +19,8 @@ pub(super) fn keep(contract: &mut Contract, earlier: &Contract, pairs: &Pairs) {
     let mut settled: BTreeMap<TypeId, &str> = BTreeMap::new();
     let mut missing = Vec::new();
     for (name, owners) in &owners {
-        let targets: BTreeSet<TypeId> = owners.iter().map(|owner| contract.types.original(*owner)).collect();
+        let targets: BTreeSet<TypeId> =
+            owners.iter().map(|owner| contract.types.original(*owner)).collect();
         match by_name.get(name).filter(|id| targets.contains(&contract.types.original(**id))) {
             Some(id) => drop(settled.insert(*id, name)),
             None => missing.push((*name, owners)),
@@ -40,7 +41,8 @@ pub(super) fn keep(contract: &mut Contract, earlier: &Contract, pairs: &Pairs) {
         }
     }
     let for_requests = earlier.types.request_types();
-    let others = aliases.iter().map(|(_, name)| *name).chain(for_requests.values().map(String::as_str));
+    let others =
+        aliases.iter().map(|(_, name)| *name).chain(for_requests.values().map(String::as_str));
     displace(contract, &settled, others);
     contract.types.keep_request_names(&earlier.types);
     for (id, name) in settled {
@@ -49,13 +51,22 @@ pub(super) fn keep(contract: &mut Contract, earlier: &Contract, pairs: &Pairs) {
     for (id, name) in aliases {
         let target = contract.types.get(id);
         let name = Name::new(target.name.wire.clone(), name);
-        let alias = Definition { name, shape: Shape::Alias(Type::Named(id)), assertions: Vec::new(), ..target.clone() };
+        let alias = Definition {
+            name,
+            shape: Shape::Alias(Type::Named(id)),
+            assertions: Vec::new(),
+            ..target.clone()
+        };
         contract.types.add(alias);
     }
 }
 
 /// Renames new types whose name belongs to a type of the earlier version.
-fn displace<'n>(contract: &mut Contract, settled: &BTreeMap<TypeId, &'n str>, others: impl Iterator<Item = &'n str>) {
+fn displace<'n>(
+    contract: &mut Contract,
+    settled: &BTreeMap<TypeId, &'n str>,
+    others: impl Iterator<Item = &'n str>,
+) {
     let kept: BTreeSet<&str> = settled.values().copied().chain(others).collect();
     let mut scope = Scope::new();
     kept.iter().for_each(|name| scope.take(*name));
@@ -64,7 +75,11 @@ fn displace<'n>(contract: &mut Contract, settled: &BTreeMap<TypeId, &'n str>, ot
         let name = &definition.name.rust;
         if kept.contains(name.as_str()) {
             displaced.push(id);
-            claims.push(Claim::identifier(name).or(format!("{name}Schema")).ordered_by(&definition.origin.pointer));
+            claims.push(
+                Claim::identifier(name)
+                    .or(format!("{name}Schema"))
+                    .ordered_by(&definition.origin.pointer),
+            );
         } else {
             scope.take(name.as_str());
         }

@@ -9,8 +9,9 @@ const LARGEST: usize = 1_000;
 
 /// Breaks all cycles of types that contain each other by value.
 ///
-/// In each cycle, one type is chosen, preferably a union, and boxed wherever the cycle contains it. This is repeated
-/// for the remaining cycles. A type is therefore boxed in all places or in none, and few types are boxed.
+/// In each cycle, one type is chosen, preferably a union, and boxed wherever the cycle contains it.
+/// This is repeated for the remaining cycles. A type is therefore boxed in all places or in none,
+/// and few types are boxed.
 pub(super) fn insert_boxes(types: &mut Types) {
     let edges = edges(types);
     let all: Vec<usize> = (0..edges.len()).collect();
@@ -33,10 +34,11 @@ pub(super) fn insert_boxes(types: &mut Types) {
     }
 }
 
-/// A type that contains more values than this, without boxes and heap memory, is boxed wherever another type contains it.
+/// A type that contains more values than this, without boxes and heap memory, is boxed wherever
+/// another type contains it.
 ///
-/// A value is a string or a number, 8 to 24 bytes. Without this limit, types of large APIs grow to hundreds of kilobytes,
-/// and decoding a few that are nested exceeds the stack of a thread.
+/// A value is a string or a number, 8 to 24 bytes. Without this limit, types of large APIs grow to
+/// hundreds of kilobytes, and decoding a few that are nested exceeds the stack of a thread.
 const MOST_VALUES: usize = 32;
 
 /// Boxes large types. There must be no cycles left.
@@ -60,12 +62,15 @@ fn is_large(values: &[usize], id: TypeId) -> bool {
     values.get(id.0 as usize).is_some_and(|count| *count > MOST_VALUES)
 }
 
-/// The values that a type contains, given those of the types inside it. A union is as large as its largest variant.
+/// The values that a type contains, given those of the types inside it. A union is as large as its
+/// largest variant.
 fn count_values(types: &Types, id: TypeId, values: &[usize]) -> usize {
     let shape = &types.get(id).shape;
     let counts = children(shape).map(|ty| {
         let mut inner = None;
-        type_by_value(ty, &mut |id| *inner.get_or_insert(0) += values_inside(types.original(id), values));
+        type_by_value(ty, &mut |id| {
+            *inner.get_or_insert(0) += values_inside(types.original(id), values)
+        });
         inner.unwrap_or(1)
     });
     match shape {
@@ -102,7 +107,9 @@ fn edges(types: &Types) -> Vec<Vec<usize>> {
 }
 
 fn head(types: &Types, circle: &[usize]) -> Option<usize> {
-    let is_union = |node: &&usize| matches!(types.get(id(**node)).shape, Shape::Tagged(_) | Shape::Untagged(_));
+    let is_union = |node: &&usize| {
+        matches!(types.get(id(**node)).shape, Shape::Tagged(_) | Shape::Untagged(_))
+    };
     circle.iter().find(is_union).or_else(|| circle.first()).copied()
 }
 

@@ -9,8 +9,8 @@ use std::collections::HashMap;
 
 /// Maximum depth of an alias, counting the arrays, maps, options and further aliases in it.
 ///
-/// Later stages follow aliases recursively. The limit allows 128 arrays with a name each, which is as deep as JSON is
-/// decoded, and as deep as rustc resolves traits by default.
+/// Later stages follow aliases recursively. The limit allows 128 arrays with a name each, which is
+/// as deep as JSON is decoded, and as deep as rustc resolves traits by default.
 const DEEPEST_ALIAS: usize = 256;
 
 /// Replaces one alias of each cycle with any JSON value, and reports it.
@@ -28,7 +28,8 @@ pub(super) fn break_circles(schemas: &mut Schemas<'_>) {
         let Some(first) = circle.first() else { continue };
         let definition = schemas.types.get_mut(type_id(*first));
         definition.shape = Shape::Alias(Type::Json);
-        let message = format!("`{}` refers only to itself and accepts any JSON value", definition.name.wire);
+        let message =
+            format!("`{}` refers only to itself and accepts any JSON value", definition.name.wire);
         let span = definition.origin.span;
         schemas.reader.report.diagnostics().push(
             Diagnostic::warning(codes::CIRCLE, message)
@@ -38,7 +39,8 @@ pub(super) fn break_circles(schemas: &mut Schemas<'_>) {
     }
 }
 
-/// Gives aliases that contain themselves a type of their own, since Rust has no recursive type aliases.
+/// Gives aliases that contain themselves a type of their own, since Rust has no recursive type
+/// aliases.
 pub(super) fn break_recursive_aliases(types: &mut Types) {
     let edges = references_of_aliases(types);
     let all: Vec<usize> = (0..edges.len()).collect();
@@ -47,7 +49,8 @@ pub(super) fn break_recursive_aliases(types: &mut Types) {
     }
 }
 
-/// Gives aliases that are too deep a type of their own, which accepts the same values. No alias may contain itself.
+/// Gives aliases that are too deep a type of their own, which accepts the same values. No alias may
+/// contain itself.
 pub(super) fn break_long_chains(types: &mut Types) {
     let mut depths = HashMap::new();
     for id in contained_first(&references_of_aliases(types)).into_iter().map(type_id) {

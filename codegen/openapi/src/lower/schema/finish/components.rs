@@ -2,8 +2,8 @@
 
 use std::collections::HashSet;
 
-/// Returns strongly connected components with more than one node, and single nodes with an edge to themselves. Nodes
-/// are in ascending order.
+/// Returns strongly connected components with more than one node, and single nodes with an edge to
+/// themselves. Nodes are in ascending order.
 pub(super) fn circles(nodes: &[usize], edges: &[Vec<usize>]) -> Vec<Vec<usize>> {
     let mut search = Search {
         edges,

@@ -1,4 +1,5 @@
-//! Determines which types are used in requests and responses, and applies `readOnly` and `writeOnly`.
+//! Determines which types are used in requests and responses, and applies `readOnly` and
+//! `writeOnly`.
 
 use super::walk::{children, named, references};
 use counterpart_model::{Direction, OneWay, Presence, Shape, Type, TypeId, Types};
@@ -14,8 +15,10 @@ pub(super) fn spread(types: &mut Types, roots: &[(Type, Direction)]) {
     while let Some((id, direction)) = waiting.pop() {
         let definition = types.get_mut(id);
         let known = definition.direction;
-        let both =
-            Direction { request: known.request || direction.request, response: known.response || direction.response };
+        let both = Direction {
+            request: known.request || direction.request,
+            response: known.response || direction.response,
+        };
         if both == known {
             continue;
         }
@@ -26,8 +29,8 @@ pub(super) fn spread(types: &mut Types, roots: &[(Type, Direction)]) {
     }
 }
 
-/// Makes required properties optional if `readOnly` or `writeOnly` excludes them from a direction in which their type
-/// is used. [`OneWay`] still tells that they are required in the other one.
+/// Makes required properties optional if `readOnly` or `writeOnly` excludes them from a direction
+/// in which their type is used. [`OneWay`] still tells that they are required in the other one.
 pub(super) fn weaken(types: &mut Types) {
     let ids: Vec<TypeId> = types.iter().map(|(id, _)| id).collect();
     for id in ids {

@@ -11,12 +11,18 @@ pub(super) fn report(schemas: &mut Schemas<'_>) {
         if is_finite(&finite, id) {
             continue;
         }
-        let message = format!("`{}` is infinitely recursive, so no value is valid", definition.name.wire);
-        let mut diagnostic = Diagnostic::warning(codes::INFINITE, message).at(definition.origin.span, "this schema");
+        let message =
+            format!("`{}` is infinitely recursive, so no value is valid", definition.name.wire);
+        let mut diagnostic =
+            Diagnostic::warning(codes::INFINITE, message).at(definition.origin.span, "this schema");
         if let Some(member) = endless_member(definition, &finite) {
             diagnostic = diagnostic.at(member, "this required property never ends");
         }
-        schemas.reader.report.diagnostics().push(diagnostic.help("make the property optional, or allow `null`"));
+        schemas
+            .reader
+            .report
+            .diagnostics()
+            .push(diagnostic.help("make the property optional, or allow `null`"));
     }
 }
 
@@ -68,12 +74,17 @@ fn ends(ty: &Type, finite: &[bool]) -> bool {
         Type::Named(id) | Type::Boxed(id) => is_finite(finite, *id),
         Type::Array(array) => array.min_items.is_none() || ends(&array.items, finite),
         Type::Map(map) => map.min_members.is_none() || ends(&map.values, finite),
-        Type::Tuple(tuple) => tuple.prefix.iter().take(tuple.required).all(|item| ends(item, finite)),
+        Type::Tuple(tuple) => {
+            tuple.prefix.iter().take(tuple.required).all(|item| ends(item, finite))
+        }
         _ => true,
     }
 }
 
-fn endless_member(definition: &Definition, finite: &[bool]) -> Option<counterpart_diagnostic::Span> {
+fn endless_member(
+    definition: &Definition,
+    finite: &[bool],
+) -> Option<counterpart_diagnostic::Span> {
     let Shape::Object(object) = &definition.shape else { return None };
     let mut required = object.members.iter().filter(|member| member.presence == Presence::Required);
     required.find(|member| !ends(&member.ty, finite)).map(|member| member.origin.span)

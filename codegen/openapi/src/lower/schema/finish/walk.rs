@@ -56,8 +56,12 @@ pub(super) fn named(assertion: &Assertion, found: &mut Vec<TypeId>) {
         | Assertion::Not(list)
         | Assertion::UnevaluatedMembers(list)
         | Assertion::UnevaluatedItems(list) => lists.push(list),
-        Assertion::AnyOf(all) | Assertion::OneOf(all) => lists.extend(all.iter().map(Vec::as_slice)),
-        Assertion::If { condition, then, otherwise } => lists.extend([condition.as_slice(), then, otherwise]),
+        Assertion::AnyOf(all) | Assertion::OneOf(all) => {
+            lists.extend(all.iter().map(Vec::as_slice))
+        }
+        Assertion::If { condition, then, otherwise } => {
+            lists.extend([condition.as_slice(), then, otherwise])
+        }
         _ => {}
     }
     lists.into_iter().flatten().for_each(|inner| named(inner, found));
@@ -66,9 +70,15 @@ pub(super) fn named(assertion: &Assertion, found: &mut Vec<TypeId>) {
 /// Visits all definitions that a shape contains by value, which excludes arrays, maps and boxes.
 pub(super) fn by_value(shape: &Shape, visit: &mut impl FnMut(TypeId)) {
     match shape {
-        Shape::Object(object) => object.members.iter().for_each(|member| type_by_value(&member.ty, visit)),
-        Shape::Tagged(union) => union.variants.iter().for_each(|variant| type_by_value(&variant.ty, visit)),
-        Shape::Untagged(union) => union.variants.iter().for_each(|variant| type_by_value(&variant.ty, visit)),
+        Shape::Object(object) => {
+            object.members.iter().for_each(|member| type_by_value(&member.ty, visit))
+        }
+        Shape::Tagged(union) => {
+            union.variants.iter().for_each(|variant| type_by_value(&variant.ty, visit))
+        }
+        Shape::Untagged(union) => {
+            union.variants.iter().for_each(|variant| type_by_value(&variant.ty, visit))
+        }
         Shape::Newtype(ty) | Shape::Alias(ty) => type_by_value(ty, visit),
         Shape::Enum(_) => {}
     }
@@ -85,9 +95,15 @@ pub(super) fn type_by_value(ty: &Type, visit: &mut impl FnMut(TypeId)) {
 
 pub(super) fn insert_boxes(shape: &mut Shape, is_boxed: &impl Fn(TypeId) -> bool) {
     match shape {
-        Shape::Object(object) => object.members.iter_mut().for_each(|member| insert(&mut member.ty, is_boxed)),
-        Shape::Tagged(union) => union.variants.iter_mut().for_each(|variant| insert(&mut variant.ty, is_boxed)),
-        Shape::Untagged(union) => union.variants.iter_mut().for_each(|variant| insert(&mut variant.ty, is_boxed)),
+        Shape::Object(object) => {
+            object.members.iter_mut().for_each(|member| insert(&mut member.ty, is_boxed))
+        }
+        Shape::Tagged(union) => {
+            union.variants.iter_mut().for_each(|variant| insert(&mut variant.ty, is_boxed))
+        }
+        Shape::Untagged(union) => {
+            union.variants.iter_mut().for_each(|variant| insert(&mut variant.ty, is_boxed))
+        }
         Shape::Newtype(ty) => insert(ty, is_boxed),
         Shape::Alias(_) | Shape::Enum(_) => {}
     }

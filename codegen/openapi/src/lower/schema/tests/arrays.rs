@@ -4,7 +4,10 @@ use super::{check, lower};
 
 #[test]
 fn arrays() {
-    check!("arrays", lower("
+    check!(
+        "arrays",
+        lower(
+            "
         Plain: { type: array, items: { type: string } }
         Any: { type: array }
         Limited: { type: array, items: { type: integer }, minItems: 1, maxItems: 9, uniqueItems: true }
@@ -14,7 +17,9 @@ fn arrays() {
         Nullable: { type: array, items: { type: [string, 'null'] } }
         Range: { type: array, minItems: 3, maxItems: 2 }
         Limits: { type: array, items: { type: string, maxLength: 3 } }
-    "));
+    "
+        )
+    );
 }
 
 #[test]

@@ -16,7 +16,10 @@ const DOCUMENTS: &[(&str, &str)] = &[
     ("CP1110", "A: { type: string, pattern: '([a-' }"),
     ("CP1111", "A: { type: string, pattern: '^[a-z]+(?<!admin)$' }"),
     ("CP1112", "A: { type: string, pattern: '((a{1000}){1000}){1000}' }"),
-    ("CP1113", "{ A: { properties: { $ref: '#/components/schemas/B' } }, B: { a: { type: string } } }"),
+    (
+        "CP1113",
+        "{ A: { properties: { $ref: '#/components/schemas/B' } }, B: { a: { type: string } } }",
+    ),
     ("CP1114", "$ref: index.yaml"),
     ("CP1120", "A: { type: integer, minimum: 10, maximum: 1 }"),
     ("CP1121", "A: { type: integer, format: int32, maximum: 4294967295 }"),
@@ -63,6 +66,7 @@ fn every_code_fires() {
 #[test]
 fn every_code_has_a_document() {
     let fired: Vec<&str> = DOCUMENTS.iter().map(|(code, _)| *code).chain(["CP1152"]).collect();
-    let missing: Vec<&str> = codes::ALL.iter().map(|code| code.id).filter(|id| !fired.contains(id)).collect();
+    let missing: Vec<&str> =
+        codes::ALL.iter().map(|code| code.id).filter(|id| !fired.contains(id)).collect();
     assert!(missing.is_empty(), "{missing:?}");
 }

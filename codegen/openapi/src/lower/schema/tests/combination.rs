@@ -55,14 +55,19 @@ fn references_keep_their_names() {
 
 #[test]
 fn closed_parts() {
-    check!("all_of_closed", lower("
+    check!(
+        "all_of_closed",
+        lower(
+            "
         Cat: { properties: { opt: { type: string }, z: { type: integer } }, additionalProperties: false }
         Narrowed: { allOf: [{ $ref: '#/components/schemas/Cat' }, { required: [opt] }] }
         Extended: { allOf: [{ $ref: '#/components/schemas/Cat' }, { properties: { more: { type: string } } }] }
         Dead: { allOf: [{ $ref: '#/components/schemas/Cat' }, { properties: { more: { type: string } }, required: [more] }] }
         Whole: { allOf: [{ properties: { a: {} } }, { properties: { b: {} } }], unevaluatedProperties: false }
         Typed: { allOf: [{ properties: { a: {} }, additionalProperties: { type: integer } }, { properties: { b: { maximum: 5 } } }] }
-    "));
+    "
+        )
+    );
 }
 
 #[test]

@@ -4,7 +4,10 @@ use super::{check, lower};
 
 #[test]
 fn conditions() {
-    check!("conditions", lower("
+    check!(
+        "conditions",
+        lower(
+            "
         Named: { type: string, minLength: 1 }
         Id: { type: string, format: uuid, not: { const: 00000000-0000-0000-0000-000000000000 } }
         NotRef: { type: string, not: { $ref: '#/components/schemas/Named' } }
@@ -31,7 +34,9 @@ fn conditions() {
           then: { properties: { b: { type: string } } }
           unevaluatedProperties: false
         UnevaluatedItems: { type: array, contains: { type: string }, unevaluatedItems: { type: integer } }
-    "));
+    "
+        )
+    );
 }
 
 #[test]

@@ -20,7 +20,9 @@ fn every_document_of_a_folder_lowers() {
 fn lower(file: &Path) {
     let (mut sources, mut diagnostics) = (Sources::default(), Diagnostics::default());
     let files = counterpart_document::load::Disk;
-    let Some(workspace) = Workspace::load(file, &files, &mut sources, &mut diagnostics) else { return };
+    let Some(workspace) = Workspace::load(file, &files, &mut sources, &mut diagnostics) else {
+        return;
+    };
     let Some(version) = Version::of(workspace.root(), &mut Diagnostics::default()) else { return };
     let begin = Instant::now();
     let resolver = Resolver::new(&workspace, version);
@@ -37,10 +39,12 @@ fn lower(file: &Path) {
             _ => 0,
         })
         .sum();
-    let unsupported = found.iter().filter(|diagnostic| diagnostic.severity == Severity::Unsupported).count();
+    let unsupported =
+        found.iter().filter(|diagnostic| diagnostic.severity == Severity::Unsupported).count();
     let name = file.file_name().and_then(|name| name.to_str()).unwrap_or_default();
     println!(
-        "{name}: {} definitions, {members} members, {unsupported} unsupported, {} other diagnostics, {elapsed:.2?}",
+        "{name}: {} definitions, {members} members, {unsupported} unsupported, {} other \
+         diagnostics, {elapsed:.2?}",
         types.len(),
         found.iter().count() - unsupported,
     );
@@ -81,15 +85,22 @@ fn places<'a>(
         return;
     }
     if node.get("paths").is_none()
-        && let Some(resolved) =
-            resolver.follow(node, counterpart_document::resolve::Position::Object, &mut Diagnostics::default())
+        && let Some(resolved) = resolver.follow(
+            node,
+            counterpart_document::resolve::Position::Object,
+            &mut Diagnostics::default(),
+        )
         && resolved.is_reference()
     {
         places(resolver, resolved.node, schemas, name, seen, depth + 1);
     }
     let name = node.get("operationId").and_then(Node::as_str).unwrap_or(name);
     for member in node.members() {
-        let hint = if node.key() == Some("responses") { format!("{name}{}", member.name) } else { name.to_owned() };
+        let hint = if node.key() == Some("responses") {
+            format!("{name}{}", member.name)
+        } else {
+            name.to_owned()
+        };
         match member.name {
             "schema" => {
                 let request = node.pointer().contains("/requestBody");

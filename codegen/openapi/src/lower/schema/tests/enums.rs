@@ -28,9 +28,14 @@ fn values() {
 
 #[test]
 fn unusual_values() {
-    check!("unusual_values", lower_30("
+    check!(
+        "unusual_values",
+        lower_30(
+            "
         Thing: { type: string, enum: [a, A, '+1', '-1', '', ' ', type, self, Self, '1.0', '10', 'a b', a-b, a_b, größe, 数量, '>=', '<', '*', '👍', 2fa] }
-    "));
+    "
+        )
+    );
 }
 
 #[test]
@@ -94,7 +99,12 @@ fn pins() {
 #[test]
 fn names_stay_when_values_are_added() {
     for values in ["visa", "visa, maestro"] {
-        let lowered = lower(&format!("Card: {{ properties: {{ kind: {{ type: string, enum: [{values}] }} }} }}"));
-        assert!(lowered.contains("kind?: CardKind") && lowered.contains("Visa = \"visa\""), "{lowered}");
+        let lowered = lower(&format!(
+            "Card: {{ properties: {{ kind: {{ type: string, enum: [{values}] }} }} }}"
+        ));
+        assert!(
+            lowered.contains("kind?: CardKind") && lowered.contains("Visa = \"visa\""),
+            "{lowered}"
+        );
     }
 }

@@ -22,7 +22,8 @@ fn null_passes_a_union_that_only_restricts_strings() {
     let schemas = "A: { properties: { b: { type: [string, 'null'], anyOf: [{ minLength: 3 }, { maxLength: 0 }] } } }";
     let (released, v3) = (released(schemas), v3(schemas));
     assert!(
-        released.contains("  b?: AB\n") && released.contains("warning CP1165 line 1: `null` is valid"),
+        released.contains("  b?: AB\n")
+            && released.contains("warning CP1165 line 1: `null` is valid"),
         "{released}"
     );
     assert!(v3.contains("  b?: AB or null\n") && !v3.contains("CP1165"), "{v3}");
@@ -43,8 +44,9 @@ fn no_loss_is_reported_if_null_is_invalid_or_has_a_place() {
 
 #[test]
 fn limits_next_to_a_union_of_numbers_apply() {
-    let lowered =
-        released("A: { type: number, format: float, multipleOf: 2, maximum: 6, anyOf: [{}, { minimum: 3 }] }");
+    let lowered = released(
+        "A: { type: number, format: float, multipleOf: 2, maximum: 6, anyOf: [{}, { minimum: 3 }] }",
+    );
     assert!(lowered.starts_with("A: newtype f64 <= 6 of 2\n"), "{lowered}");
 }
 
@@ -53,11 +55,15 @@ fn released_enums_keep_their_variants() {
     let schemas = "A: { oneOf: [{ enum: [a, bb, cc], maxLength: 1 }, { enum: [cc, d] }] }";
     let (released, v3) = (released(schemas), v3(schemas));
     assert!(
-        released.starts_with("A: enum\n  A = \"a\"\n  Bb = \"bb\"\n  D = \"d\"\n  ! not (in \"bb\")\n"),
+        released
+            .starts_with("A: enum\n  A = \"a\"\n  Bb = \"bb\"\n  D = \"d\"\n  ! not (in \"bb\")\n"),
         "{released}"
     );
     assert!(released.contains("CP1165 line 1: `\"cc\"` is valid"), "{released}");
-    assert!(v3.starts_with("A: enum\n  A = \"a\"\n  Cc = \"cc\"\n  D = \"d\"\nwarning CP1132"), "{v3}");
+    assert!(
+        v3.starts_with("A: enum\n  A = \"a\"\n  Cc = \"cc\"\n  D = \"d\"\nwarning CP1132"),
+        "{v3}"
+    );
 }
 
 #[test]
@@ -74,7 +80,12 @@ fn an_enum_that_repeats_the_values_of_its_reference_is_that_type() {
     ";
     let (released, v3) = (released(schemas), v3(schemas));
     assert!(released.contains("  same?: TaskSame\n"), "{released}");
-    assert!(v3.contains("  same?: State\n  open?: State or null\n  fewer?: TaskFewer\n  sure?: TaskSure\n"), "{v3}");
+    assert!(
+        v3.contains(
+            "  same?: State\n  open?: State or null\n  fewer?: TaskFewer\n  sure?: TaskSure\n"
+        ),
+        "{v3}"
+    );
 }
 
 #[test]
@@ -94,7 +105,11 @@ fn the_values_of_items_next_to_an_array_are_ignored() {
 fn only_v3_enforces_many_repetitions_of_a_unicode_class() {
     let schemas = r"A: { type: string, pattern: '^[\p{L}\p{N} _.-]{1,255}$' }";
     let (earlier, v3) = (released(schemas), v3(schemas));
-    let diagnostic = earlier.strip_prefix(&released("A: { type: string }")).expect("the type has no pattern");
-    assert!(diagnostic.contains("CP1112") && diagnostic.contains("too large for this interface"), "{earlier}");
+    let diagnostic =
+        earlier.strip_prefix(&released("A: { type: string }")).expect("the type has no pattern");
+    assert!(
+        diagnostic.contains("CP1112") && diagnostic.contains("too large for this interface"),
+        "{earlier}"
+    );
     assert!(v3.contains("{1,255}") && !v3.contains("CP1112"), "{v3}");
 }

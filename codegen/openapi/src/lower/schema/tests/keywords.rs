@@ -40,8 +40,9 @@ fn the_manual_lists_all_keywords() {
 type Sample = (&'static str, &'static str);
 
 fn sample(keyword: Keyword) -> Sample {
-    let found =
-        of_identity_and_values(keyword).or_else(|| of_limits(keyword)).or_else(|| of_combination_and_notes(keyword));
+    let found = of_identity_and_values(keyword)
+        .or_else(|| of_limits(keyword))
+        .or_else(|| of_combination_and_notes(keyword));
     found.expect("every keyword has a sample")
 }
 
@@ -50,7 +51,9 @@ fn of_identity_and_values(keyword: Keyword) -> Option<Sample> {
     let text = "A: { type: string ‹› }";
     Some(match keyword {
         Keyword::Ref => ("{ A: { ‹› }, B: { type: string } }", "$ref: '#/components/schemas/B'"),
-        Keyword::DynamicRef => ("{ A: { ‹› }, B: { $dynamicAnchor: b, type: string } }", "$dynamicRef: '#b'"),
+        Keyword::DynamicRef => {
+            ("{ A: { ‹› }, B: { $dynamicAnchor: b, type: string } }", "$dynamicRef: '#b'")
+        }
         Keyword::RecursiveRef => (any, "$recursiveRef: '#'"),
         Keyword::Defs => (text, "$defs: { B: { type: integer } }"),
         Keyword::Definitions => (text, "definitions: { B: { type: integer } }"),
@@ -62,7 +65,9 @@ fn of_identity_and_values(keyword: Keyword) -> Option<Sample> {
         Keyword::Comment => (text, "$comment: C"),
         Keyword::Vocabulary => (text, "$vocabulary: {}"),
         Keyword::Type => (any, "type: string"),
-        Keyword::Nullable => ("A: { type: object, properties: { a: { type: string ‹› } } }", "nullable: true"),
+        Keyword::Nullable => {
+            ("A: { type: object, properties: { a: { type: string ‹› } } }", "nullable: true")
+        }
         Keyword::Enum => (any, "enum: [a, b]"),
         Keyword::Const => (any, "const: a"),
         _ => return None,
@@ -94,8 +99,12 @@ fn of_limits(keyword: Keyword) -> Option<Sample> {
         Keyword::MaxItems => (array, "maxItems: 1"),
         Keyword::UniqueItems => (array, "uniqueItems: true"),
         Keyword::Contains => (array, "contains: { type: string }"),
-        Keyword::MinContains => ("A: { type: array, contains: { type: string } ‹› }", "minContains: 2"),
-        Keyword::MaxContains => ("A: { type: array, contains: { type: string } ‹› }", "maxContains: 2"),
+        Keyword::MinContains => {
+            ("A: { type: array, contains: { type: string } ‹› }", "minContains: 2")
+        }
+        Keyword::MaxContains => {
+            ("A: { type: array, contains: { type: string } ‹› }", "maxContains: 2")
+        }
         Keyword::UnevaluatedItems => (array, "unevaluatedItems: false"),
         Keyword::Properties => (any, "properties: { b: { type: string } }"),
         Keyword::Required => (object, "required: [a]"),
@@ -130,16 +139,20 @@ fn of_combination_and_notes(keyword: Keyword) -> Option<Sample> {
         ),
         Keyword::Title => (text, "title: T"),
         Keyword::Description => (text, "description: D"),
-        Keyword::Default => ("A: { type: object, properties: { a: { type: string ‹› } } }", "default: a"),
+        Keyword::Default => {
+            ("A: { type: object, properties: { a: { type: string ‹› } } }", "default: a")
+        }
         Keyword::Example => (text, "example: a"),
         Keyword::Examples => (text, "examples: [a]"),
         Keyword::Deprecated => (text, "deprecated: true"),
-        Keyword::ReadOnly => {
-            ("Request: { type: object, required: [a], properties: { a: { type: string ‹› } } }", "readOnly: true")
-        }
-        Keyword::WriteOnly => {
-            ("Response: { type: object, required: [a], properties: { a: { type: string ‹› } } }", "writeOnly: true")
-        }
+        Keyword::ReadOnly => (
+            "Request: { type: object, required: [a], properties: { a: { type: string ‹› } } }",
+            "readOnly: true",
+        ),
+        Keyword::WriteOnly => (
+            "Response: { type: object, required: [a], properties: { a: { type: string ‹› } } }",
+            "writeOnly: true",
+        ),
         Keyword::ExternalDocs => (text, "externalDocs: { url: 'https://a.example' }"),
         Keyword::Xml => (object, "xml: { name: a }"),
         _ => return None,
@@ -154,7 +167,9 @@ fn keywords_are_treated_as_in_the_table() {
         let lines = lowered.split_once("---\n").map(|(_, after)| after).unwrap_or_default().lines();
         let lines = lines.map(|line| line.split(" // ").next().unwrap_or_default().to_owned());
         let said = |line: &String| {
-            ["error ", "skipped ", "warning ", "unsupported "].iter().any(|word| line.starts_with(word))
+            ["error ", "skipped ", "warning ", "unsupported "]
+                .iter()
+                .any(|word| line.starts_with(word))
         };
         lines.partition::<Vec<String>, _>(|line| !said(line))
     };
@@ -163,8 +178,10 @@ fn keywords_are_treated_as_in_the_table() {
         let (schemas, added) = sample(*keyword);
         let separator = if schemas.contains("{ ‹›") { "" } else { ", " };
         let (plain, quiet) = outcome(&schemas.replace("‹›", ""));
-        let (types, said) = outcome(&schemas.replace("‹›", &format!("{separator}{added}")).replace(" , ", ", "));
-        let unsupported = said.iter().any(|line| line.starts_with("unsupported ") && !quiet.contains(line));
+        let (types, said) =
+            outcome(&schemas.replace("‹›", &format!("{separator}{added}")).replace(" , ", ", "));
+        let unsupported =
+            said.iter().any(|line| line.starts_with("unsupported ") && !quiet.contains(line));
         let holds = match keyword.treatment() {
             Treatment::Modelled | Treatment::Asserted => types != plain,
             Treatment::Annotation => types == plain && said == quiet,
@@ -204,7 +221,9 @@ fn unsupported_and_unknown_keywords_are_reported() {
 
 #[test]
 fn every_unsupported_keyword_is_reported() {
-    for keyword in Keyword::ALL.iter().filter(|keyword| keyword.treatment() == Treatment::Unsupported) {
+    for keyword in
+        Keyword::ALL.iter().filter(|keyword| keyword.treatment() == Treatment::Unsupported)
+    {
         let lowered = lower(&format!("Thing: {{ type: object, {}: {{}} }}", keyword.name()));
         assert!(lowered.contains("unsupported CP11"), "{}: {lowered}", keyword.name());
     }

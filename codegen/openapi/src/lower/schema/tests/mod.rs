@@ -26,8 +26,8 @@ use std::collections::BTreeMap;
 use std::fmt::Write;
 use std::path::{Path, PathBuf};
 
-/// Lowers the schemas of an OpenAPI 3.1 document. Requests use the components `Request…`, responses the components
-/// `Response…`.
+/// Lowers the schemas of an OpenAPI 3.1 document. Requests use the components `Request…`, responses
+/// the components `Response…`.
 fn lower(schemas: &str) -> String {
     lower_as(Version::V3_1, schemas, &Options::default())
 }
@@ -39,7 +39,12 @@ fn lower_30(schemas: &str) -> String {
 
 fn lower_as(version: Version, schemas: &str, options: &Options) -> String {
     let mut text = format!("openapi: {}\ncomponents:\n  schemas:\n", version.written());
-    let margin = schemas.lines().filter(|line| !line.trim().is_empty()).map(indent).min().unwrap_or_default();
+    let margin = schemas
+        .lines()
+        .filter(|line| !line.trim().is_empty())
+        .map(indent)
+        .min()
+        .unwrap_or_default();
     for line in schemas.lines().filter(|line| !line.trim().is_empty()) {
         let _ = writeln!(text, "    {}", line.get(margin..).unwrap_or_default());
     }
@@ -54,15 +59,25 @@ fn indent(line: &str) -> usize {
 
 fn lower_files(version: Version, files: &BTreeMap<PathBuf, Vec<u8>>, options: &Options) -> String {
     let (mut sources, mut diagnostics) = (Sources::default(), Diagnostics::default());
-    let workspace = Workspace::load(Path::new("openapi.yaml"), files, &mut sources, &mut diagnostics);
+    let workspace =
+        Workspace::load(Path::new("openapi.yaml"), files, &mut sources, &mut diagnostics);
     let mut out = String::new();
     if let Some(workspace) = &workspace {
         let resolver = Resolver::new(workspace, version);
-        let mut schemas = Schemas::with_most(SchemaReader::new(&resolver, workspace.root(), version, options), 5_000);
-        for component in workspace.root().at("/components/schemas").into_iter().flat_map(Node::members) {
+        let mut schemas = Schemas::with_most(
+            SchemaReader::new(&resolver, workspace.root(), version, options),
+            5_000,
+        );
+        for component in
+            workspace.root().at("/components/schemas").into_iter().flat_map(Node::members)
+        {
             let request = component.name.starts_with("Request");
             let response = component.name.starts_with("Response");
-            schemas.lower(component.value, &Hint::new(component.name, "Schema"), Direction { request, response });
+            schemas.lower(
+                component.value,
+                &Hint::new(component.name, "Schema"),
+                Direction { request, response },
+            );
         }
         let types = schemas.finish(&mut diagnostics).types;
         out = print::types(&types);
@@ -71,9 +86,17 @@ fn lower_files(version: Version, files: &BTreeMap<PathBuf, Vec<u8>>, options: &O
         let lines: Vec<String> = diagnostic
             .labels
             .iter()
-            .map(|label| sources.get(label.span.source).position(label.span.start).line.saturating_sub(3).to_string())
+            .map(|label| {
+                sources
+                    .get(label.span.source)
+                    .position(label.span.start)
+                    .line
+                    .saturating_sub(3)
+                    .to_string()
+            })
             .collect();
-        let notes = diagnostic.notes.iter().map(|note| format!(" ({note})")).collect::<Vec<_>>().concat();
+        let notes =
+            diagnostic.notes.iter().map(|note| format!(" ({note})")).collect::<Vec<_>>().concat();
         let _ = writeln!(
             out,
             "{} {} line {}: {}{notes}",

@@ -69,7 +69,10 @@ fn reference_in_the_place_of_properties() {
 
 #[test]
 fn maps() {
-    check!("maps", lower("
+    check!(
+        "maps",
+        lower(
+            "
         Free: { type: object }
         FreeTrue: { type: object, additionalProperties: true }
         EmptyProperties: { type: object, properties: {} }
@@ -81,7 +84,9 @@ fn maps() {
         ByPattern: { type: object, patternProperties: { '^x-': { type: string } }, additionalProperties: false }
         UnevaluatedMap: { type: object, unevaluatedProperties: { type: integer } }
         Range: { type: object, minProperties: 3, maxProperties: 2 }
-    "));
+    "
+        )
+    );
 }
 
 #[test]
@@ -125,7 +130,10 @@ fn impossible_properties() {
 
 #[test]
 fn read_only_and_write_only() {
-    check!("one_way", lower("
+    check!(
+        "one_way",
+        lower(
+            "
         Both:
           required: [id, pw, n, kind]
           properties:
@@ -138,7 +146,9 @@ fn read_only_and_write_only() {
         RequestOnly: { required: [id, pw], properties: { id: { type: string, readOnly: true }, pw: { type: string, writeOnly: true } } }
         ResponseOnly: { required: [id, pw], properties: { id: { type: string, readOnly: true }, pw: { type: string, writeOnly: true } } }
         Unused: { required: [id], properties: { id: { type: string, readOnly: true } } }
-    "));
+    "
+        )
+    );
 }
 
 #[test]
@@ -221,7 +231,10 @@ fn sharing() {
 fn similar_names_in_any_order() {
     for properties in ["_id: {}, id: {}", "id: {}, _id: {}"] {
         let lowered = lower(&format!("A: {{ properties: {{ {properties} }} }}"));
-        assert!(lowered.contains("\n  id?: json") && lowered.contains("underscore_id"), "{lowered}");
+        assert!(
+            lowered.contains("\n  id?: json") && lowered.contains("underscore_id"),
+            "{lowered}"
+        );
     }
 }
 
@@ -229,13 +242,19 @@ fn similar_names_in_any_order() {
 #[test]
 fn large_types_are_boxed() {
     let lowered = |count: usize| {
-        let properties: String =
-            (0..count).map(|number| format!("p{number}: {{ type: integer }}, ")).collect::<Vec<_>>().concat();
+        let properties: String = (0..count)
+            .map(|number| format!("p{number}: {{ type: integer }}, "))
+            .collect::<Vec<_>>()
+            .concat();
         lower(&format!(
             "A: {{ properties: {{ {properties} }} }}
 B: {{ properties: {{ a: {{ $ref: '#/components/schemas/A' }}, all: {{ type: array, items: {{ $ref: '#/components/schemas/A' }} }} }} }}"
         ))
     };
     assert!(lowered(32).contains("a?: A\n"), "{}", lowered(32));
-    assert!(lowered(33).contains("a?: box A\n") && lowered(33).contains("all?: [A]"), "{}", lowered(33));
+    assert!(
+        lowered(33).contains("a?: box A\n") && lowered(33).contains("all?: [A]"),
+        "{}",
+        lowered(33)
+    );
 }

@@ -4,7 +4,10 @@ use super::{check, lower};
 
 #[test]
 fn boxes() {
-    check!("boxes", lower("
+    check!(
+        "boxes",
+        lower(
+            "
         Thing:
           required: [v]
           properties:
@@ -24,7 +27,9 @@ fn boxes() {
         Alias: { $ref: '#/components/schemas/Expression' }
         Inline: { properties: { a: { type: object, properties: { b: { $ref: '#/components/schemas/Inline' } } } } }
         Tuple: { type: array, prefixItems: [{ type: string }, { $ref: '#/components/schemas/Tuple' }] }
-    "));
+    "
+        )
+    );
 }
 
 #[test]

@@ -33,7 +33,10 @@ fn other_files() {
             "openapi.yaml",
             "openapi: 3.0.3\ncomponents:\n  schemas:\n    Thing:\n      properties:\n        a: { $ref: 'ext.json#/Ext' }\n        b: { $ref: 'models/pet-owner.yaml' }\n        c: { $ref: 'common.yaml#/components/schemas/Thing' }\n",
         ),
-        ("ext.json", r#"{ "Ext": { "type": "object", "properties": { "z": { "type": "string" } } } }"#),
+        (
+            "ext.json",
+            r#"{ "Ext": { "type": "object", "properties": { "z": { "type": "string" } } } }"#,
+        ),
         ("models/pet-owner.yaml", "type: object\nproperties: { name: { type: string } }\n"),
         ("common.yaml", "components: { schemas: { Thing: { type: string, maxLength: 5 } } }\n"),
     ];

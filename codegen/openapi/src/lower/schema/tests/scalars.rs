@@ -250,6 +250,8 @@ fn several_types() {
 fn formats_of_other_types() {
     check!(
         "formats_of_other_types",
-        lower("Thing: { properties: { a: { type: object, format: binary }, b: { type: boolean, format: int32 } } }")
+        lower(
+            "Thing: { properties: { a: { type: object, format: binary }, b: { type: boolean, format: int32 } } }"
+        )
     );
 }

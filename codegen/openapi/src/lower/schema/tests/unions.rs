@@ -78,7 +78,10 @@ fn discriminated_by_values() {
 
 #[test]
 fn untagged() {
-    check!("untagged", lower(&format!("{PETS}
+    check!(
+        "untagged",
+        lower(&format!(
+            "{PETS}
         Four: {{ oneOf: [{{ $ref: '#/components/schemas/Cat' }}, {{ $ref: '#/components/schemas/Dog' }}, {{ type: string }}, {{ type: integer }}] }}
         Kinds: {{ oneOf: [{{ type: string }}, {{ type: integer }}, {{ type: array, items: {{ type: string }} }}] }}
         Numbers: {{ oneOf: [{{ type: number }}, {{ type: integer }}] }}
@@ -90,7 +93,9 @@ fn untagged() {
         Titles: {{ oneOf: [{{ title: Short name, properties: {{ a: {{}} }} }}, {{ title: 'A title that is a whole sentence about it.', properties: {{ b: {{}} }} }}] }}
         Single: {{ anyOf: [{{ type: string, minLength: 1 }}] }}
         None: {{ oneOf: [] }}
-    ")));
+    "
+        ))
+    );
 }
 
 #[test]
@@ -156,7 +161,10 @@ fn unions_of_limits() {
 
 #[test]
 fn unions_next_to_properties() {
-    check!("unions_next_to_properties", lower(&format!("{PETS}
+    check!(
+        "unions_next_to_properties",
+        lower(&format!(
+            "{PETS}
         Typed: {{ type: object, oneOf: [{{ $ref: '#/components/schemas/Cat' }}, {{ $ref: '#/components/schemas/Dog' }}] }}
         Common:
           type: object
@@ -173,12 +181,17 @@ fn unions_next_to_properties() {
           properties: {{ id: {{ type: string }} }}
           anyOf: [{{ properties: {{ a: {{ type: string }} }} }}, {{ properties: {{ b: {{ type: string }} }} }}]
           unevaluatedProperties: false
-    ")));
+    "
+        ))
+    );
 }
 
 #[test]
 fn inheritance() {
-    check!("inheritance", lower("
+    check!(
+        "inheritance",
+        lower(
+            "
         Bird:
           required: [kind, wingspan]
           properties: { kind: { type: string }, wingspan: { type: integer } }
@@ -197,7 +210,9 @@ fn inheritance() {
           properties: { type: { enum: [made, gone] } }
           discriminator: { propertyName: type, mapping: { made: Made, gone: Event } }
         Made: { allOf: [{ $ref: '#/components/schemas/Event' }, { properties: { by: { type: string } } }] }
-    "));
+    "
+        )
+    );
 }
 
 #[test]
@@ -228,14 +243,18 @@ fn with_references(schemas: &str) -> String {
     let mut parts = schemas.split('@');
     let first = parts.next().unwrap_or_default().to_owned();
     parts.fold(first, |text, part| {
-        let (name, rest) = part.split_at(part.find(|c: char| !c.is_alphanumeric()).unwrap_or(part.len()));
+        let (name, rest) =
+            part.split_at(part.find(|c: char| !c.is_alphanumeric()).unwrap_or(part.len()));
         format!("{text}{{ $ref: '#/components/schemas/{name}' }}{rest}")
     })
 }
 
 #[test]
 fn parents_that_list_their_children() {
-    check!("parents_that_list_their_children", lower(&with_references("
+    check!(
+        "parents_that_list_their_children",
+        lower(&with_references(
+            "
         Switch: { required: [op], properties: { op: { type: string } }, discriminator: { propertyName: op }, oneOf: [@On, @Off] }
         On: { allOf: [@Switch] }
         Off: { allOf: [@Switch] }
@@ -247,12 +266,17 @@ fn parents_that_list_their_children() {
         Pong: { required: [b], properties: { b: { type: string } }, oneOf: [@Ping, { required: [c] }] }
         Node: { properties: { left: @Node, right: @Node } }
         Leaf: { allOf: [@Node, { properties: { left: @Leaf, right: @Leaf, size: { type: integer } } }] }
-    ")));
+    "
+        ))
+    );
 }
 
 #[test]
 fn selectors() {
-    check!("selectors", lower(&with_references("
+    check!(
+        "selectors",
+        lower(&with_references(
+            "
         Rule: { required: [op], properties: { op: { type: string } }, discriminator: { propertyName: op, mapping: { all: All, any: Any, most: Most } } }
         All: { allOf: [@Rule] }
         Any: { allOf: [@Rule] }
@@ -267,5 +291,7 @@ fn selectors() {
         Count: { required: [v], properties: { v: { type: integer } } }
         Size: { required: [v, unit], properties: { v: { type: integer }, unit: { type: string } } }
         Unmapped: { oneOf: [@Count, @Size], discriminator: { propertyName: v } }
-    ")));
+    "
+        ))
+    );
 }

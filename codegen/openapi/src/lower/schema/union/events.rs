@@ -14,14 +14,15 @@ impl<'a> Schemas<'a> {
         hint: &Hint,
         direction: Direction,
     ) -> Type {
-        let shape = Shape::Untagged(UntaggedUnion { rule: UnionRule::AnyOf, variants, selector: None });
+        let shape =
+            Shape::Untagged(UntaggedUnion { rule: UnionRule::AnyOf, variants, selector: None });
         let ty = self.share(shape, Vec::new(), &Facts::anything(Some(schema)), hint);
         self.roots.push((ty.clone(), direction));
         ty
     }
 
-    /// Returns the type that the union in `schema` has without the variant `excluded`. The variant stays if other keywords
-    /// next to the union depend on all variants.
+    /// Returns the type that the union in `schema` has without the variant `excluded`. The variant
+    /// stays if other keywords next to the union depend on all variants.
     pub(crate) fn lower_without_variant(
         &mut self,
         schema: Node<'a>,
@@ -30,8 +31,11 @@ impl<'a> Schemas<'a> {
         direction: Direction,
     ) -> Type {
         let mut rest = Facts::clone(&self.reader.facts(schema));
-        let is_simple = rest.unions.len() == 1 && rest.asserted.is_empty() && rest.unevaluated.is_empty();
-        let Some(union) = rest.unions.pop().filter(|_| is_simple) else { return self.lower(schema, hint, direction) };
+        let is_simple =
+            rest.unions.len() == 1 && rest.asserted.is_empty() && rest.unevaluated.is_empty();
+        let Some(union) = rest.unions.pop().filter(|_| is_simple) else {
+            return self.lower(schema, hint, direction);
+        };
         rest.nullable = false;
         rest.decided.push(union.variants);
         self.budget.begin_schema();

@@ -10,11 +10,14 @@ use super::super::type_set::TypeSet;
 use super::super::{SchemaReader, Schemas};
 use super::variants::VariantFacts;
 use counterpart_document::load::Node;
-use counterpart_model::{Assertion, Format, Integer, IntegerRepr, Literal, Number, Shape, Text, Type, UnionRule};
+use counterpart_model::{
+    Assertion, Format, Integer, IntegerRepr, Literal, Number, Shape, Text, Type, UnionRule,
+};
 use std::collections::{HashMap, HashSet};
 
 impl<'a> Schemas<'a> {
-    /// Lowers a union of strings or numbers to one scalar type. The differences become an assertion.
+    /// Lowers a union of strings or numbers to one scalar type. The differences become an
+    /// assertion.
     pub(super) fn joined_scalars(
         &mut self,
         rest: &Facts<'a>,
@@ -43,7 +46,9 @@ impl<'a> Schemas<'a> {
                 base.notes.secret |= secret;
                 self.reader.text(&base)
             }
-            TypeSet::INTEGER if rest.number.is_restricted() || !rest.formats.is_empty() => self.reader.integer(&base),
+            TypeSet::INTEGER if rest.number.is_restricted() || !rest.formats.is_empty() => {
+                self.reader.integer(&base)
+            }
             TypeSet::INTEGER => LoweredSchema::ty(Type::Integer(widest())),
             TypeSet::NUMBER => self.reader.double(&base),
             _ => return None,
@@ -83,11 +88,19 @@ fn checked(facts: &Facts<'_>) -> impl Iterator<Item = Format> {
 
 fn widest() -> Integer {
     let (minimum, maximum) = range(IntegerRepr::I64);
-    Integer { repr: IntegerRepr::I64, minimum, maximum, multiple_of: None, quoted: false, own: None }
+    Integer {
+        repr: IntegerRepr::I64,
+        minimum,
+        maximum,
+        multiple_of: None,
+        quoted: false,
+        own: None,
+    }
 }
 
 impl<'a> SchemaReader<'a> {
-    /// The number for a union of numbers, with the limits next to the union. It is an `f64` with every format.
+    /// The number for a union of numbers, with the limits next to the union. It is an `f64` with
+    /// every format.
     fn double(&mut self, facts: &Facts<'a>) -> LoweredSchema {
         let lowered = self.number(facts);
         let number = match lowered.shape {
@@ -98,12 +111,18 @@ impl<'a> SchemaReader<'a> {
         LoweredSchema { assertions: lowered.assertions, ..LoweredSchema::ty(Type::Number(number)) }
     }
 
-    /// Lowers `oneOf: [{ const: a, description: … }, { const: b, … }]` to an enum with documented variants.
-    pub(super) fn joined_values(&mut self, union: &Union<'a>, variants: &[VariantFacts<'a>]) -> Option<LoweredSchema> {
+    /// Lowers `oneOf: [{ const: a, description: … }, { const: b, … }]` to an enum with documented
+    /// variants.
+    pub(super) fn joined_values(
+        &mut self,
+        union: &Union<'a>,
+        variants: &[VariantFacts<'a>],
+    ) -> Option<LoweredSchema> {
         if variants.iter().any(|variant| variant.pointed.is_some() && variant.alone) {
             return None;
         }
-        let lists: Vec<Vec<Value<'a>>> = variants.iter().map(listed_values).collect::<Option<_>>()?;
+        let lists: Vec<Vec<Value<'a>>> =
+            variants.iter().map(listed_values).collect::<Option<_>>()?;
         let mut fitting = Vec::new();
         for (variant, values) in variants.iter().zip(&lists) {
             let limits = Facts { values: None, ..Facts::clone(&variant.facts) };
@@ -122,13 +141,15 @@ impl<'a> SchemaReader<'a> {
         Some(self.released_enum(&matching(union.rule, lists.concat()), &valid))
     }
 
-    /// The enums of released interfaces have the listed values, whether or not other keywords exclude them. Programs can
-    /// name and match all of these variants, so none is removed or added.
+    /// The enums of released interfaces have the listed values, whether or not other keywords
+    /// exclude them. Programs can name and match all of these variants, so none is removed or
+    /// added.
     fn released_enum(&mut self, listed: &[Value<'a>], valid: &[Value<'a>]) -> LoweredSchema {
         for lost in missing_from(listed, valid) {
             self.report_lost_value(lost.node, &lost.literal);
         }
-        let excluded: Vec<Literal> = missing_from(valid, listed).iter().map(|value| value.literal.clone()).collect();
+        let excluded: Vec<Literal> =
+            missing_from(valid, listed).iter().map(|value| value.literal.clone()).collect();
         let mut lowered = enum_or_never(listed);
         if !excluded.is_empty() {
             lowered.assertions.push(Assertion::Not(vec![Assertion::Enum(excluded)]));
@@ -137,10 +158,12 @@ impl<'a> SchemaReader<'a> {
     }
 }
 
-/// The values of a variant besides `null`, with its documentation. `None` unless it is a list of scalars.
+/// The values of a variant besides `null`, with its documentation. `None` unless it is a list of
+/// scalars.
 fn listed_values<'a>(variant: &VariantFacts<'a>) -> Option<Vec<Value<'a>>> {
     let all = variant.facts.values.as_ref()?;
-    let of_only_value = |name: &str| variant.node.get(name).and_then(Node::as_str).filter(|_| all.len() == 1);
+    let of_only_value =
+        |name: &str| variant.node.get(name).and_then(Node::as_str).filter(|_| all.len() == 1);
     let mut values = Vec::new();
     for value in all.iter().filter(|value| variant.facts.types.meets(TypeSet::of(&value.literal))) {
         match value.literal {
@@ -161,7 +184,9 @@ fn matching(rule: UnionRule, mut values: Vec<Value<'_>>) -> Vec<Value<'_>> {
     let mut counts: HashMap<String, usize> = HashMap::new();
     values.iter().for_each(|value| *counts.entry(key(&value.literal)).or_default() += 1);
     values.retain(|value| {
-        counts.remove(&key(&value.literal)).is_some_and(|count| count == 1 || rule == UnionRule::AnyOf)
+        counts
+            .remove(&key(&value.literal))
+            .is_some_and(|count| count == 1 || rule == UnionRule::AnyOf)
     });
     values
 }
@@ -173,5 +198,9 @@ fn missing_from<'v, 'a>(known: &[Value<'a>], values: &'v [Value<'a>]) -> Vec<&'v
 }
 
 fn enum_or_never(values: &[Value<'_>]) -> LoweredSchema {
-    if values.is_empty() { LoweredSchema::never() } else { LoweredSchema::shape(Shape::Enum(enum_of(values))) }
+    if values.is_empty() {
+        LoweredSchema::never()
+    } else {
+        LoweredSchema::shape(Shape::Enum(enum_of(values)))
+    }
 }

@@ -29,25 +29,36 @@ impl<'a> Schemas<'a> {
         // Each variant repeats the keywords next to the union.
         let beside = rest.object.required.len() + rest.object.parts.len() + rest.sources.len();
         // Each variant of one union repeats all variants of the others.
-        let combined = unions.iter().fold(1_usize, |all, union| all.saturating_mul(union.variants.len().max(1)));
+        let combined = unions
+            .iter()
+            .fold(1_usize, |all, union| all.saturating_mul(union.variants.len().max(1)));
         let too_many = (unions.len() > 1 && combined > 1_024)
             || unions.iter().any(|union| union.variants.len().saturating_mul(beside) > 1_000_000);
         if too_many {
             let lowered = self.constrained(&rest, &unions, hint);
             if let (Ok(Type::Json), Some(place)) = (&lowered.shape, facts.place()) {
-                self.reader.report_untyped(place, "the unions of this schema have too many combinations for an enum");
+                self.reader.report_untyped(
+                    place,
+                    "the unions of this schema have too many combinations for an enum",
+                );
             }
             return lowered;
         }
-        let structural = unions.iter().position(|union| !(is_constraint(union) && rest.is_object()));
+        let structural =
+            unions.iter().position(|union| !(is_constraint(union) && rest.is_object()));
         let Some(at) = structural else {
             return self.constrained(&rest, &unions, hint);
         };
         let Some(union) = unions.get(at).copied() else { return LoweredSchema::never() };
-        rest.unions = unions.iter().enumerate().filter(|(other, _)| *other != at).map(|(_, union)| *union).collect();
+        rest.unions = unions
+            .iter()
+            .enumerate()
+            .filter(|(other, _)| *other != at)
+            .map(|(_, union)| *union)
+            .collect();
         rest.decided.push(union.variants);
-        // Exactly one schema of `oneOf` applies, so `unevaluated…` keywords can be resolved in each variant. Several
-        // schemas of `anyOf` may apply.
+        // Exactly one schema of `oneOf` applies, so `unevaluated…` keywords can be resolved in each
+        // variant. Several schemas of `anyOf` may apply.
         let pending = match union.rule {
             UnionRule::OneOf => Vec::new(),
             UnionRule::AnyOf => std::mem::take(&mut rest.unevaluated),
@@ -56,8 +67,8 @@ impl<'a> Schemas<'a> {
         let variants = self.reader.variants(&rest, &union);
         let mut lowered = self.union_of(&rest, &union, variants, hint);
         if matches!(lowered.shape, Err(Shape::Untagged(_))) {
-            // A resolved `unevaluated…` keyword can reject the values of other variants, so that several matches look
-            // like one.
+            // A resolved `unevaluated…` keyword can reject the values of other variants, so that
+            // several matches look like one.
             for unevaluated in closing {
                 lowered.assertions.extend(self.assert_whole(unevaluated.owner));
             }
@@ -69,7 +80,12 @@ impl<'a> Schemas<'a> {
     }
 
     /// Lowers a union whose schemas only add restrictions. They become assertions.
-    fn constrained(&mut self, rest: &Facts<'a>, unions: &[Union<'a>], hint: &Hint) -> LoweredSchema {
+    fn constrained(
+        &mut self,
+        rest: &Facts<'a>,
+        unions: &[Union<'a>],
+        hint: &Hint,
+    ) -> LoweredSchema {
         let mut rest = rest.clone();
         let pending = std::mem::take(&mut rest.unevaluated);
         let types = rest.effective();
@@ -117,8 +133,12 @@ impl<'a> Schemas<'a> {
         if let Some(selection) = self.reader.selection(union, &variants) {
             selector::narrow_bases(&mut variants);
             let mut lowered = self.lower_variants(&variants, hint);
-            lowered.iter_mut().zip(selection.values).for_each(|(variant, values)| variant.tags = values);
-            let union = UntaggedUnion { rule, variants: lowered, selector: Some(selection.selector) };
+            lowered
+                .iter_mut()
+                .zip(selection.values)
+                .for_each(|(variant, values)| variant.tags = values);
+            let union =
+                UntaggedUnion { rule, variants: lowered, selector: Some(selection.selector) };
             return LoweredSchema::shape(Shape::Untagged(union));
         }
         let lowered = self.lower_variants(&variants, hint);
@@ -128,7 +148,11 @@ impl<'a> Schemas<'a> {
         }
         match distinct.as_slice() {
             [only] => LoweredSchema::ty(only.ty.clone()),
-            _ => LoweredSchema::shape(Shape::Untagged(UntaggedUnion { rule, variants: distinct, selector: None })),
+            _ => LoweredSchema::shape(Shape::Untagged(UntaggedUnion {
+                rule,
+                variants: distinct,
+                selector: None,
+            })),
         }
     }
 
@@ -139,7 +163,12 @@ impl<'a> Schemas<'a> {
         }
     }
 
-    fn tagged(&mut self, union: &Union<'a>, variants: &[VariantFacts<'a>], hint: &Hint) -> Option<TaggedUnion> {
+    fn tagged(
+        &mut self,
+        union: &Union<'a>,
+        variants: &[VariantFacts<'a>],
+        hint: &Hint,
+    ) -> Option<TaggedUnion> {
         if self.reader.selects_by_other_than_strings(union, variants) {
             return None;
         }
@@ -171,16 +200,20 @@ impl<'a> Schemas<'a> {
     }
 }
 
-/// Returns `true` if the schemas of a union only restrict values, without defining properties or types.
+/// Returns `true` if the schemas of a union only restrict values, without defining properties or
+/// types.
 pub(super) fn is_constraint(union: &Union<'_>) -> bool {
-    union.discriminator.is_none() && union.variants.items().all(|variant| is_constraint_variant(variant, 8))
+    union.discriminator.is_none()
+        && union.variants.items().all(|variant| is_constraint_variant(variant, 8))
 }
 
 impl<'a> SchemaReader<'a> {
     /// Returns `true` if two variants refer to the same schema, and would have the same type.
     fn have_one_target(&mut self, variants: &[VariantFacts<'a>]) -> bool {
         let mut targets = HashSet::new();
-        for pointed in variants.iter().filter(|variant| variant.alone).filter_map(|variant| variant.pointed) {
+        for pointed in
+            variants.iter().filter(|variant| variant.alone).filter_map(|variant| variant.pointed)
+        {
             let mut target = pointed.target;
             for _ in 0..16 {
                 match self.pointed(target) {
@@ -206,10 +239,12 @@ fn is_constraint_variant(variant: Node<'_>, depth: usize) -> bool {
     let Some(depth) = depth.checked_sub(1) else { return false };
     variant.is_object()
         && variant.members().all(|member| match member.name {
-            "required" | "minProperties" | "maxProperties" | "dependentRequired" | "title" | "description"
-            | "$comment" | "not" => true,
+            "required" | "minProperties" | "maxProperties" | "dependentRequired" | "title"
+            | "description" | "$comment" | "not" => true,
             "type" => member.value.as_str() == Some("object"),
-            "allOf" | "anyOf" | "oneOf" => member.value.items().all(|variant| is_constraint_variant(variant, depth)),
+            "allOf" | "anyOf" | "oneOf" => {
+                member.value.items().all(|variant| is_constraint_variant(variant, depth))
+            }
             name => name.starts_with("x-") && name != "x-counterpart",
         })
 }

@@ -19,9 +19,12 @@ pub(super) fn are_disjoint(variants: &[VariantFacts<'_>]) -> bool {
     true
 }
 
-/// Sorts the variants so that the first match preserves as much of a value as possible. Otherwise, the order of the
-/// document is kept.
-pub(super) fn least_lossy_first<'a>(reader: &mut SchemaReader<'a>, variants: &mut [VariantFacts<'a>]) {
+/// Sorts the variants so that the first match preserves as much of a value as possible. Otherwise,
+/// the order of the document is kept.
+pub(super) fn least_lossy_first<'a>(
+    reader: &mut SchemaReader<'a>,
+    variants: &mut [VariantFacts<'a>],
+) {
     let mut keyed: Vec<(Rank, VariantFacts<'a>)> =
         variants.iter().map(|variant| (rank(reader, &variant.facts), variant.clone())).collect();
     keyed.sort_by_key(|(rank, _)| *rank);
@@ -30,7 +33,8 @@ pub(super) fn least_lossy_first<'a>(reader: &mut SchemaReader<'a>, variants: &mu
     }
 }
 
-/// Smaller ranks are tried first: narrow types, then many required properties, then many properties.
+/// Smaller ranks are tried first: narrow types, then many required properties, then many
+/// properties.
 type Rank = (u8, std::cmp::Reverse<usize>, std::cmp::Reverse<usize>);
 
 fn rank<'a>(reader: &mut SchemaReader<'a>, facts: &Facts<'a>) -> Rank {

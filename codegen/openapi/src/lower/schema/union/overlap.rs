@@ -19,14 +19,21 @@ impl<'a> SchemaReader<'a> {
         }
         let variants = variants.get(..MAX_COMPARED).unwrap_or(variants);
         let Some((one, other, value)) = self.find_overlap(variants) else { return };
-        let message = format!("two schemas of `oneOf` accept the same values, such as {}", quoted(&value));
+        let message =
+            format!("two schemas of `oneOf` accept the same values, such as {}", quoted(&value));
         self.report.push_once(
             union.variants,
             Diagnostic::warning(codes::OVERLAP, message)
                 .at(one.node.place(), "this schema")
                 .at(other.node.place(), "and this one")
-                .note("in requests, such values are rejected; in responses, the schema that declares most of a value is used")
-                .help("add a `discriminator` or a required property that tells them apart, or use `anyOf`"),
+                .note(
+                    "in requests, such values are rejected; in responses, the schema that \
+                     declares most of a value is used",
+                )
+                .help(
+                    "add a `discriminator` or a required property that tells them apart, or use \
+                     `anyOf`",
+                ),
         );
     }
 
@@ -36,12 +43,15 @@ impl<'a> SchemaReader<'a> {
     ) -> Option<(&'v VariantFacts<'a>, &'v VariantFacts<'a>, Literal)> {
         for (at, variant) in variants.iter().enumerate() {
             for value in self.samples(&variant.facts) {
-                let other = variants
-                    .iter()
-                    .enumerate()
-                    .find(|(index, other)| *index != at && self.surely_accepts(&other.facts, &value));
+                let other = variants.iter().enumerate().find(|(index, other)| {
+                    *index != at && self.surely_accepts(&other.facts, &value)
+                });
                 if let Some((index, other)) = other {
-                    return Some(if index < at { (other, variant, value) } else { (variant, other, value) });
+                    return Some(if index < at {
+                        (other, variant, value)
+                    } else {
+                        (variant, other, value)
+                    });
                 }
             }
         }

@@ -1,14 +1,17 @@
 //! Inheritance: schemas that extend a base schema with `allOf`.
 //!
-//! If a base schema has a discriminator, its type is an enum of all schemas that extend it. Inside `allOf`, it is the
-//! object that it describes. The same holds for a base schema that lists the others in `oneOf` or `anyOf`.
+//! If a base schema has a discriminator, its type is an enum of all schemas that extend it. Inside
+//! `allOf`, it is the object that it describes. The same holds for a base schema that lists the
+//! others in `oneOf` or `anyOf`.
 
 use super::super::facts::{Facts, Union};
 use super::super::{Hint, SchemaReader, Schemas, docs};
 use crate::lower::names::{Claim, Scope};
 use counterpart_document::load::{Identity, Node};
 use counterpart_document::resolve::Position;
-use counterpart_model::{Selector, Shape, TaggedUnion, Type, UnionRule, UnionVariant, UntaggedUnion};
+use counterpart_model::{
+    Selector, Shape, TaggedUnion, Type, UnionRule, UnionVariant, UntaggedUnion,
+};
 use std::collections::{HashMap, HashSet};
 use std::rc::Rc;
 
@@ -42,9 +45,15 @@ impl<'a> Schemas<'a> {
         for (subtype, mapped) in subtypes {
             let facts_of_subtype = self.reader.facts(subtype);
             is_text &= !self.reader.has_other_than_strings(&facts_of_subtype, tag);
-            let pinned =
-                self.reader.selector_values(&facts_of_subtype, tag).filter(|pinned| Some(pinned) != known.as_ref());
-            let ty = if subtype == node { self.base_itself(facts, hint) } else { self.reference(subtype) };
+            let pinned = self
+                .reader
+                .selector_values(&facts_of_subtype, tag)
+                .filter(|pinned| Some(pinned) != known.as_ref());
+            let ty = if subtype == node {
+                self.base_itself(facts, hint)
+            } else {
+                self.reference(subtype)
+            };
             let rust = match &ty {
                 Type::Named(id) if subtype != node => self.types.get(*id).name.rust.clone(),
                 _ => hint.as_str().to_owned(),
@@ -59,11 +68,18 @@ impl<'a> Schemas<'a> {
             });
         }
         let mut seen = HashSet::new();
-        if !variants.iter().flat_map(|variant| &variant.tags).all(|value| seen.insert(value.as_str())) {
-            self.reader.report_no_tag(discriminator, "two schemas have the same value for the property");
+        if !variants
+            .iter()
+            .flat_map(|variant| &variant.tags)
+            .all(|value| seen.insert(value.as_str()))
+        {
+            self.reader
+                .report_no_tag(discriminator, "two schemas have the same value for the property");
             return None;
         }
-        let claim = |variant: &UnionVariant| Claim::identifier(&variant.rust).ordered_by(&variant.tags.join(" "));
+        let claim = |variant: &UnionVariant| {
+            Claim::identifier(&variant.rust).ordered_by(&variant.tags.join(" "))
+        };
         let names = Scope::new().assign(&variants.iter().map(claim).collect::<Vec<_>>());
         variants.iter_mut().zip(names).for_each(|(variant, name)| variant.rust = name);
         if is_text {
@@ -71,8 +87,13 @@ impl<'a> Schemas<'a> {
         }
         // A subtype that only has its name as a value is found by its content.
         let is_named = |variant: &UnionVariant| variant.tags.iter().any(|tag| !is_json_scalar(tag));
-        let selector = Selector { property: tag.to_owned(), is_closed: !variants.iter().any(is_named) };
-        Some(Shape::Untagged(UntaggedUnion { rule: UnionRule::AnyOf, variants, selector: Some(selector) }))
+        let selector =
+            Selector { property: tag.to_owned(), is_closed: !variants.iter().any(is_named) };
+        Some(Shape::Untagged(UntaggedUnion {
+            rule: UnionRule::AnyOf,
+            variants,
+            selector: Some(selector),
+        }))
     }
 
     /// The object of the base schema itself, which `mapping` can name as well.
@@ -102,10 +123,20 @@ impl<'a> SchemaReader<'a> {
         subtypes
     }
 
-    /// The content of a schema in the `allOf` of `child`, without the unions that list `child`: it satisfies them itself.
-    pub(in crate::lower::schema) fn as_parent_of(&mut self, child: Node<'a>, parent: Rc<Facts<'a>>) -> Rc<Facts<'a>> {
-        let unions: Vec<Union<'a>> = parent.unions.iter().filter(|union| !self.lists(union, child)).copied().collect();
-        if unions.len() == parent.unions.len() { parent } else { Rc::new(Facts { unions, ..Facts::clone(&parent) }) }
+    /// The content of a schema in the `allOf` of `child`, without the unions that list `child`: it
+    /// satisfies them itself.
+    pub(in crate::lower::schema) fn as_parent_of(
+        &mut self,
+        child: Node<'a>,
+        parent: Rc<Facts<'a>>,
+    ) -> Rc<Facts<'a>> {
+        let unions: Vec<Union<'a>> =
+            parent.unions.iter().filter(|union| !self.lists(union, child)).copied().collect();
+        if unions.len() == parent.unions.len() {
+            parent
+        } else {
+            Rc::new(Facts { unions, ..Facts::clone(&parent) })
+        }
     }
 
     /// Returns `true` if a schema is a variant of a union, or a variant refers to it.
@@ -113,17 +144,21 @@ impl<'a> SchemaReader<'a> {
         let listed = self.listed.entry(union.variants.identity()).or_insert_with(|| {
             let diagnostics = self.report.diagnostics();
             let variants = union.variants.items();
-            let resolved = variants.filter_map(|variant| self.resolver.follow(variant, Position::Schema, diagnostics));
+            let resolved = variants
+                .filter_map(|variant| self.resolver.follow(variant, Position::Schema, diagnostics));
             let mut listed = HashSet::new();
             for resolved in resolved {
-                listed.extend(resolved.through.iter().chain([&resolved.node]).map(|node| node.identity()));
+                listed.extend(
+                    resolved.through.iter().chain([&resolved.node]).map(|node| node.identity()),
+                );
             }
             listed
         });
         listed.contains(&schema.identity())
     }
 
-    /// Returns `true` if `node` extends `base`, and `base` has a discriminator or lists `node` in a union.
+    /// Returns `true` if `node` extends `base`, and `base` has a discriminator or lists `node` in a
+    /// union.
     pub(in crate::lower::schema) fn is_subtype(&mut self, node: Node<'a>, base: Node<'a>) -> bool {
         if node.get("allOf").is_none() {
             return false;
@@ -138,10 +173,15 @@ impl<'a> SchemaReader<'a> {
         base.get("discriminator").is_some()
             && base.get("oneOf").is_none()
             && base.get("anyOf").is_none()
-            && self.subtypes().of.get(&base.identity()).is_some_and(|subtypes| subtypes.contains(&node))
+            && self
+                .subtypes()
+                .of
+                .get(&base.identity())
+                .is_some_and(|subtypes| subtypes.contains(&node))
     }
 
-    /// Returns `true` if the `mapping` of a discriminator names a schema, or one that only refers to it.
+    /// Returns `true` if the `mapping` of a discriminator names a schema, or one that only refers
+    /// to it.
     fn maps(&mut self, discriminator: Node<'a>, schema: Node<'a>) -> bool {
         if !self.listed.contains_key(&discriminator.identity()) {
             let mut mapped = HashSet::new();
@@ -153,15 +193,22 @@ impl<'a> SchemaReader<'a> {
             }
             self.listed.insert(discriminator.identity(), mapped);
         }
-        self.listed.get(&discriminator.identity()).is_some_and(|mapped| mapped.contains(&schema.identity()))
+        self.listed
+            .get(&discriminator.identity())
+            .is_some_and(|mapped| mapped.contains(&schema.identity()))
     }
 
-    /// The schemas that extend a base, with their discriminator values. Those in `mapping` come first. Others use their
-    /// name as value.
-    fn subtypes_with_tags(&mut self, node: Node<'a>, discriminator: Node<'a>) -> Vec<(Node<'a>, Vec<String>)> {
+    /// The schemas that extend a base, with their discriminator values. Those in `mapping` come
+    /// first. Others use their name as value.
+    fn subtypes_with_tags(
+        &mut self,
+        node: Node<'a>,
+        discriminator: Node<'a>,
+    ) -> Vec<(Node<'a>, Vec<String>)> {
         let mut subtypes: Vec<(Node<'a>, Vec<String>)> = Vec::new();
         for (value, _, target) in self.mapping(discriminator) {
-            // A component that is only a reference to the base would be a variant that contains the whole enum.
+            // A component that is only a reference to the base would be a variant that contains the
+            // whole enum.
             let target = if self.facts(target).base == Some(node) { node } else { target };
             match subtypes.iter_mut().find(|(subtype, _)| *subtype == target) {
                 Some((_, values)) => values.push(value.to_owned()),
@@ -183,7 +230,10 @@ impl<'a> SchemaReader<'a> {
         let mut generation = vec![base];
         for _ in 0..GENERATIONS {
             let mut next = Vec::new();
-            for subtype in generation.iter().flat_map(|base| subtypes.of.get(&base.identity()).into_iter().flatten()) {
+            for subtype in generation
+                .iter()
+                .flat_map(|base| subtypes.of.get(&base.identity()).into_iter().flatten())
+            {
                 if *subtype != base && !all.contains(subtype) {
                     all.push(*subtype);
                     if subtype.get("discriminator").is_none() {

@@ -9,7 +9,8 @@ use counterpart_document::load::Node;
 use counterpart_model::Literal;
 use std::collections::{HashMap, HashSet};
 
-/// A discriminator. `variants` contains the values of each variant, and whether its schema has the property.
+/// A discriminator. `variants` contains the values of each variant, and whether its schema has the
+/// property.
 pub(super) struct Tags {
     pub(super) name: String,
     pub(super) variants: Vec<(Vec<String>, bool)>,
@@ -22,7 +23,10 @@ impl<'a> SchemaReader<'a> {
         discriminator: Node<'a>,
         variants: &[VariantFacts<'a>],
     ) -> Option<Tags> {
-        let name = discriminator.get("propertyName").and_then(Node::as_str).or_else(|| discriminator.as_str());
+        let name = discriminator
+            .get("propertyName")
+            .and_then(Node::as_str)
+            .or_else(|| discriminator.as_str());
         let Some(name) = name else {
             self.report_no_tag(discriminator, "`propertyName` is missing");
             return None;
@@ -31,8 +35,12 @@ impl<'a> SchemaReader<'a> {
         let pins = self.pins_of_variants(variants, name);
         let mut tags = Vec::with_capacity(variants.len());
         for (variant, pinned) in variants.iter().zip(pins) {
-            let Some(values) = self.tags_of_variant(variant, pinned, &mapping, discriminator) else {
-                self.report_no_tag(discriminator, "an inline schema has no constant value for the property");
+            let Some(values) = self.tags_of_variant(variant, pinned, &mapping, discriminator)
+            else {
+                self.report_no_tag(
+                    discriminator,
+                    "an inline schema has no constant value for the property",
+                );
                 return None;
             };
             let carries = self.carries(&variant.facts, name);
@@ -55,26 +63,37 @@ impl<'a> SchemaReader<'a> {
     }
 
     /// The entries of `mapping`: the value, its node and the schema.
-    pub(super) fn mapping(&mut self, discriminator: Node<'a>) -> Vec<(&'a str, Node<'a>, Node<'a>)> {
+    pub(super) fn mapping(
+        &mut self,
+        discriminator: Node<'a>,
+    ) -> Vec<(&'a str, Node<'a>, Node<'a>)> {
         let mut mapping = Vec::new();
         for member in discriminator.get("mapping").into_iter().flat_map(Node::members) {
-            if let Some(target) = self.resolver.resolve_mapping(member.value, self.report.diagnostics()) {
+            if let Some(target) =
+                self.resolver.resolve_mapping(member.value, self.report.diagnostics())
+            {
                 mapping.push((member.name, member.value, target));
             }
         }
         mapping
     }
 
-    /// The constant values of the property in each variant. `None` if another variant has the same value.
-    fn pins_of_variants(&mut self, variants: &[VariantFacts<'a>], name: &str) -> Vec<Option<Vec<String>>> {
+    /// The constant values of the property in each variant. `None` if another variant has the same
+    /// value.
+    fn pins_of_variants(
+        &mut self,
+        variants: &[VariantFacts<'a>],
+        name: &str,
+    ) -> Vec<Option<Vec<String>>> {
         let pins: Vec<Option<Vec<String>>> =
             variants.iter().map(|variant| self.tag_values(&variant.facts, name)).collect();
         let mut counts: HashMap<String, usize> = HashMap::new();
         for value in pins.iter().flatten().flatten() {
             *counts.entry(value.clone()).or_default() += 1;
         }
-        let alone =
-            |values: &Vec<String>| !values.is_empty() && values.iter().all(|value| counts.get(value) == Some(&1));
+        let alone = |values: &Vec<String>| {
+            !values.is_empty() && values.iter().all(|value| counts.get(value) == Some(&1))
+        };
         pins.into_iter().map(|pinned| pinned.filter(|values| alone(values))).collect()
     }
 
@@ -132,7 +151,11 @@ impl<'a> SchemaReader<'a> {
         strings.map(|value| value.literal.as_str().map(str::to_owned)).collect()
     }
 
-    pub(super) fn member_facts(&mut self, facts: &Facts<'a>, name: &str) -> Option<std::rc::Rc<Facts<'a>>> {
+    pub(super) fn member_facts(
+        &mut self,
+        facts: &Facts<'a>,
+        name: &str,
+    ) -> Option<std::rc::Rc<Facts<'a>>> {
         let node = facts.object.own().find_map(|cover| cover.get(name))?;
         let found = self.found(facts, node.key()?, node, false);
         Some(self.facts_of_all(&found.all))
@@ -185,15 +208,19 @@ impl<'a> SchemaReader<'a> {
         let required = object.required.iter().filter_map(|node| node.as_str());
         let members = object.own().flat_map(Cover::named).map(|member| member.name);
         let names: Vec<&'a str> = required.chain(members).take(64).collect();
-        names.into_iter().find_map(|name| match self.own_tag_values(&variant.facts, name)?.as_slice() {
-            [only] => Some(only.clone()),
-            _ => None,
+        names.into_iter().find_map(|name| {
+            match self.own_tag_values(&variant.facts, name)?.as_slice() {
+                [only] => Some(only.clone()),
+                _ => None,
+            }
         })
     }
 
     pub(super) fn is_union_of_objects(&mut self, facts: &Facts<'a>) -> bool {
         let Some(union) = facts.unions.first() else { return false };
-        union.variants.items().all(|variant| self.facts(variant).effective().without(TypeSet::NULL) == TypeSet::OBJECT)
+        union.variants.items().all(|variant| {
+            self.facts(variant).effective().without(TypeSet::NULL) == TypeSet::OBJECT
+        })
     }
 
     pub(super) fn report_no_tag(&mut self, discriminator: Node<'a>, why: &str) {
@@ -204,13 +231,24 @@ impl<'a> SchemaReader<'a> {
             discriminator,
             Diagnostic::warning(codes::DISCRIMINATOR, message)
                 .at(discriminator.place(), "the schemas are tried one after the other")
-                .help("move each schema to `components`, or give the property a different `const` in each"),
+                .help(
+                    "move each schema to `components`, or give the property a different `const` \
+                     in each",
+                ),
         );
     }
 
-    fn report_contradiction(&mut self, discriminator: Node<'a>, mapped: &[String], pinned: &[String]) {
-        let list = |values: &[String]| values.iter().map(|value| format!("`{value}`")).collect::<Vec<_>>().join(", ");
-        let message = format!("`mapping` names {}, but the schema requires {}", list(mapped), list(pinned));
+    fn report_contradiction(
+        &mut self,
+        discriminator: Node<'a>,
+        mapped: &[String],
+        pinned: &[String],
+    ) {
+        let list = |values: &[String]| {
+            values.iter().map(|value| format!("`{value}`")).collect::<Vec<_>>().join(", ")
+        };
+        let message =
+            format!("`mapping` names {}, but the schema requires {}", list(mapped), list(pinned));
         self.report.push_once(
             discriminator,
             Diagnostic::warning(codes::MAPPING, message)
@@ -220,12 +258,20 @@ impl<'a> SchemaReader<'a> {
     }
 
     /// Reports schemas in `mapping` that are not part of the union.
-    fn report_unknown_mapping(&mut self, mapping: &[(&'a str, Node<'a>, Node<'a>)], variants: &[VariantFacts<'a>]) {
+    fn report_unknown_mapping(
+        &mut self,
+        mapping: &[(&'a str, Node<'a>, Node<'a>)],
+        variants: &[VariantFacts<'a>],
+    ) {
         for (value, node, target) in mapping {
-            if variants.iter().any(|variant| variant.pointed.is_some_and(|pointed| pointed.target == *target)) {
+            if variants
+                .iter()
+                .any(|variant| variant.pointed.is_some_and(|pointed| pointed.target == *target))
+            {
                 continue;
             }
-            let message = format!("`mapping` of `{value}` names a schema that is not part of the union");
+            let message =
+                format!("`mapping` of `{value}` names a schema that is not part of the union");
             self.report.push_once(
                 *node,
                 Diagnostic::warning(codes::MAPPING, message)
@@ -238,5 +284,9 @@ impl<'a> SchemaReader<'a> {
 
 /// Returns `true` if further properties are forbidden.
 fn is_closed(facts: &Facts<'_>) -> bool {
-    facts.object.parts.iter().any(|part| part.additional.is_some_and(|node| node.as_bool() == Some(false)))
+    facts
+        .object
+        .parts
+        .iter()
+        .any(|part| part.additional.is_some_and(|node| node.as_bool() == Some(false)))
 }

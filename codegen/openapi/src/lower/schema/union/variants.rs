@@ -13,7 +13,8 @@ use counterpart_model::{Literal, Type, UnionRule, UnionVariant};
 use std::collections::HashMap;
 use std::rc::Rc;
 
-/// In larger unions, variants with the same name get numbers: to compare all of them would take long.
+/// In larger unions, variants with the same name get numbers: to compare all of them would take
+/// long.
 const MAX_COMPARED: usize = 100;
 
 #[derive(Debug, Clone)]
@@ -36,7 +37,11 @@ impl<'a> Schemas<'a> {
     }
 
     /// Lowers all variants. `null` is removed, since the union as a whole allows it.
-    pub(super) fn lower_variants(&mut self, variants: &[VariantFacts<'a>], hint: &Hint) -> Vec<UnionVariant> {
+    pub(super) fn lower_variants(
+        &mut self,
+        variants: &[VariantFacts<'a>],
+        hint: &Hint,
+    ) -> Vec<UnionVariant> {
         let mut lowered = Vec::with_capacity(variants.len());
         for (variant, rust) in variants.iter().zip(self.variant_names(variants)) {
             let ty = match self.variant_type(variant, &hint.then(&rust)) {
@@ -55,9 +60,11 @@ impl<'a> Schemas<'a> {
         lowered
     }
 
-    /// The names of all variants. Variants that would have one name are told apart by a property or by their items.
+    /// The names of all variants. Variants that would have one name are told apart by a property or
+    /// by their items.
     fn variant_names(&mut self, variants: &[VariantFacts<'a>]) -> Vec<String> {
-        let names: Vec<String> = variants.iter().map(|variant| self.variant_name(variant)).collect();
+        let names: Vec<String> =
+            variants.iter().map(|variant| self.variant_name(variant)).collect();
         let mut count: HashMap<&str, usize> = HashMap::new();
         names.iter().for_each(|name| *count.entry(name).or_default() += 1);
         let mut claims = Vec::with_capacity(variants.len());
@@ -65,20 +72,30 @@ impl<'a> Schemas<'a> {
             let claim = Claim::identifier(name);
             let is_contested = count.get(name.as_str()).is_some_and(|count| *count > 1);
             let is_small = variants.len() <= MAX_COMPARED;
-            let detail = (is_contested && is_small).then(|| self.reader.distinction(variant, variants)).flatten();
-            let claim = detail.into_iter().fold(claim, |claim, detail| claim.or(format!("{name}{detail}")));
-            claims.push(if is_contested { claim.ordered_by(&content(variant.node)) } else { claim });
+            let detail = (is_contested && is_small)
+                .then(|| self.reader.distinction(variant, variants))
+                .flatten();
+            let claim =
+                detail.into_iter().fold(claim, |claim, detail| claim.or(format!("{name}{detail}")));
+            claims.push(if is_contested {
+                claim.ordered_by(&content(variant.node))
+            } else {
+                claim
+            });
         }
         Scope::new().assign(&claims)
     }
 
-    /// The name of a variant: the name of its schema, a short title, a constant value, the format or the type.
+    /// The name of a variant: the name of its schema, a short title, a constant value, the format
+    /// or the type.
     fn variant_name(&mut self, variant: &VariantFacts<'a>) -> String {
         if let Some(pointed) = variant.pointed {
             let id = self.slot(pointed.target);
             return self.types.get(id).name.rust.clone();
         }
-        if let Some(title) = variant.node.get("title").and_then(Node::as_str).filter(|title| is_short(title)) {
+        if let Some(title) =
+            variant.node.get("title").and_then(Node::as_str).filter(|title| is_short(title))
+        {
             return pascal(title);
         }
         if let Some(value) = self.reader.only_tag(variant) {
@@ -91,7 +108,9 @@ impl<'a> Schemas<'a> {
         let known = facts.formats.iter().find_map(|node| format::of_strings(node.as_str()?));
         let kind = facts.effective().without(TypeSet::NULL);
         match known {
-            Some(format::Known::Checked(format)) if kind == TypeSet::STRING => format.rust_name().to_owned(),
+            Some(format::Known::Checked(format)) if kind == TypeSet::STRING => {
+                format.rust_name().to_owned()
+            }
             _ if facts.values.is_some() => "Known".to_owned(),
             _ => kind.variant().to_owned(),
         }
@@ -107,7 +126,8 @@ impl<'a> Schemas<'a> {
         let mut repeated = false;
         for variant in variants {
             let ty = self.comparable(&variant.ty);
-            // Two variants of `oneOf` that accept any value would reject every value, which is never intended.
+            // Two variants of `oneOf` that accept any value would reject every value, which is
+            // never intended.
             let known = distinct.iter_mut().find(|(known, _)| ty != Type::Json && *known == ty);
             let Some((_, known)) = known else {
                 distinct.push((ty, variant));
@@ -126,15 +146,20 @@ impl<'a> Schemas<'a> {
 }
 
 impl<'a> SchemaReader<'a> {
-    pub(super) fn variants(&mut self, rest: &Facts<'a>, union: &Union<'a>) -> Vec<VariantFacts<'a>> {
+    pub(super) fn variants(
+        &mut self,
+        rest: &Facts<'a>,
+        union: &Union<'a>,
+    ) -> Vec<VariantFacts<'a>> {
         union.variants.items().map(|node| self.variant(rest, node)).collect()
     }
 
     fn variant(&mut self, rest: &Facts<'a>, node: Node<'a>) -> VariantFacts<'a> {
         let facts = self.facts(node);
         let pointed = self.pointed(node);
-        let implied =
-            rest.is_plain() && rest.base.is_none() && facts.effective().without(TypeSet::NULL).within(rest.types);
+        let implied = rest.is_plain()
+            && rest.base.is_none()
+            && facts.effective().without(TypeSet::NULL).within(rest.types);
         let by_union = rest.is_plain() && !facts.typed && !facts.unions.is_empty();
         // A schema that extends the one with the union has its keywords already.
         let extends = rest.unions.is_empty()
@@ -160,26 +185,36 @@ impl<'a> SchemaReader<'a> {
     }
 
     /// What only this variant has: `WithEmail` for a property, `OfString` for items.
-    fn distinction(&mut self, variant: &VariantFacts<'a>, all: &[VariantFacts<'a>]) -> Option<String> {
+    fn distinction(
+        &mut self,
+        variant: &VariantFacts<'a>,
+        all: &[VariantFacts<'a>],
+    ) -> Option<String> {
         let items = variant.facts.array.parts.iter().find_map(|part| part.rest);
         if let Some(items) = items.filter(|items| items.is_object()) {
             let kind = self.facts(items).effective().without(TypeSet::NULL);
             return (kind.kinds().count() == 1).then(|| format!("Of{}", kind.variant()));
         }
         let others = |name: &str| {
-            let has = |other: &&VariantFacts<'a>| other.facts.object.own().any(|cover| cover.get(name).is_some());
+            let has = |other: &&VariantFacts<'a>| {
+                other.facts.object.own().any(|cover| cover.get(name).is_some())
+            };
             all.iter().filter(has).count() > 1
         };
-        let properties = variant.facts.object.own().flat_map(Cover::named).map(|member| member.name);
+        let properties =
+            variant.facts.object.own().flat_map(Cover::named).map(|member| member.name);
         properties.filter(|name| !others(name)).min().map(|name| format!("With{}", pascal(name)))
     }
 
     fn report_equal_variants(&mut self, union: &Union<'a>) {
         self.report.push_once(
             union.variants,
-            Diagnostic::warning(codes::IDENTICAL_VARIANTS, "two schemas of `oneOf` accept the same values")
-                .at(union.variants.place(), "treated as one schema")
-                .help("remove one of them, or use `anyOf`"),
+            Diagnostic::warning(
+                codes::IDENTICAL_VARIANTS,
+                "two schemas of `oneOf` accept the same values",
+            )
+            .at(union.variants.place(), "treated as one schema")
+            .help("remove one of them, or use `anyOf`"),
         );
     }
 }

@@ -1,7 +1,7 @@
 //! Decides who may use the pages, backends and tools of a provider.
 //!
-//! It takes two things: the caller has the right to use the provider in a workspace, and that workspace has enabled the
-//! provider's API, if there is one.
+//! It takes two things: the caller has the right to use the provider in a workspace, and that
+//! workspace has enabled the provider's API, if there is one.
 
 pub(super) mod page_token;
 mod public_paths;
@@ -39,7 +39,8 @@ impl Handlers {
         call: &Call,
         name: &TenantName,
     ) -> Result<UsableProviders, Failure<E>> {
-        let verdict = self.tenants.authorize(call.caller(), name, Right::Enter).await.map_err(failure)?;
+        let verdict =
+            self.tenants.authorize(call.caller(), name, Right::Enter).await.map_err(failure)?;
         let tenant = admit(verdict, Right::Enter)?;
         let bindings = self.bindings(&tenant).await?;
         let providers = self.usable_with(call, &tenant, &bindings).await?;
@@ -55,11 +56,14 @@ impl Handlers {
     ) -> Result<Vec<Listing>, Failure<E>> {
         let mut available = self.catalogue.list().map_err(loading)?;
         available.retain(|provider| bindings.admit(provider));
-        if available.is_empty() || self.tenants.allows(call.caller(), tenant, Right::UseAll).await.map_err(failure)? {
+        if available.is_empty()
+            || self.tenants.allows(call.caller(), tenant, Right::UseAll).await.map_err(failure)?
+        {
             return Ok(available);
         }
         let rights = available.iter().map(|provider| Right::Use { provider: &provider.name });
-        let answers: Vec<_> = rights.map(|right| self.tenants.allows(call.caller(), tenant, right)).collect();
+        let answers: Vec<_> =
+            rights.map(|right| self.tenants.allows(call.caller(), tenant, right)).collect();
         keep_allowed(&available, answers).await.map_err(failure)
     }
 
@@ -71,15 +75,22 @@ impl Handlers {
         let headers = (request.x_kedge_org.as_deref(), request.x_kedge_workspace.as_deref());
         let right = Right::Use { provider: request.name.as_str() };
         let tenant = self.tenant(call, headers, (&request.org, &request.ws), right).await?;
-        let provider = self.catalogue.find(request.name.as_str()).map_err(loading)?.ok_or_else(provider_not_found)?;
+        let provider = self
+            .catalogue
+            .find(request.name.as_str())
+            .map_err(loading)?
+            .ok_or_else(provider_not_found)?;
         self.require_enabled(&tenant, &provider).await?;
-        let claims = Claims::new(call.caller().subject(), &provider.name, Some(tenant), PAGE_TOKEN_LIFETIME);
+        let claims =
+            Claims::new(call.caller().subject(), &provider.name, Some(tenant), PAGE_TOKEN_LIFETIME);
         let key = self.keys.for_pages().await.map_err(failure)?;
-        let token = page_token::issue(&key, &claims, call.caller()).ok_or("the system has no random numbers")?;
+        let token = page_token::issue(&key, &claims, call.caller())
+            .ok_or("the system has no random numbers")?;
         Ok(PageToken { token, expires_in: PAGE_TOKEN_LIFETIME.as_secs() })
     }
 
-    /// The caller with the workspace that the request or its page token names; `None` for a request without a token.
+    /// The caller with the workspace that the request or its page token names; `None` for a request
+    /// without a token.
     pub(super) async fn backend_identity(
         &self,
         call: &Call,
@@ -88,18 +99,22 @@ impl Handlers {
         if let Some(KeyUnavailable(reason)) = call.caller().get() {
             return Err(failure(kube::Error::Service(reason.as_str().into())));
         }
-        let header = |name: &str| call.headers().get(name).map(|value| value.to_str().unwrap_or_default());
+        let header =
+            |name: &str| call.headers().get(name).map(|value| value.to_str().unwrap_or_default());
         let names = match call.caller().get::<Claims>() {
             Some(page) if page.provider != provider.name => {
                 return Err(Unauthenticated::new("the page token is for another provider").into());
             }
-            Some(page) => page.tenant.as_ref().map(|tenant| (&*tenant.org, &*tenant.workspace)).unzip(),
+            Some(page) => {
+                page.tenant.as_ref().map(|tenant| (&*tenant.org, &*tenant.workspace)).unzip()
+            }
             None => (header("x-kedge-org"), header("x-kedge-workspace")),
         };
         let tenant = match names {
             (None, None) if call.caller().is_anonymous() => return Ok(None),
             (None, None) if provider.entry.spec.api_export.is_some() => {
-                let detail = "name a workspace that has enabled the provider, in `X-Kedge-Org` and `X-Kedge-Workspace`";
+                let detail = "name a workspace that has enabled the provider, in `X-Kedge-Org` \
+                              and `X-Kedge-Workspace`";
                 return Err(ProviderNotEnabled::new(detail).into());
             }
             (None, None) => None,
@@ -112,8 +127,8 @@ impl Handlers {
         Ok(Some(Identity { user: call.caller().subject().to_owned(), tenant }))
     }
 
-    /// Refuses a request without a token, unless its path is public. `path` is the part after the name of the provider,
-    /// as it was sent.
+    /// Refuses a request without a token, unless its path is public. `path` is the part after the
+    /// name of the provider, as it was sent.
     pub(super) fn require_public_or_token(
         &self,
         call: &Call,
@@ -137,7 +152,11 @@ impl Handlers {
         name: &TenantName,
         provider: &Listing,
     ) -> Result<Tenant, Failure<ProxyProviderBackendError>> {
-        let verdict = self.tenants.authorize_use(call.caller(), name, &provider.name).await.map_err(failure)?;
+        let verdict = self
+            .tenants
+            .authorize_use(call.caller(), name, &provider.name)
+            .await
+            .map_err(failure)?;
         let tenant = admit(verdict, Right::Use { provider: &provider.name })?;
         self.require_enabled(&tenant, provider).await?;
         Ok(tenant)
@@ -151,6 +170,8 @@ impl Handlers {
         if self.recent_bindings.admit(tenant, provider).await.map_err(failure)? {
             return Ok(());
         }
-        Err(Failure::Problem(ProviderNotEnabled::new("the workspace has not enabled this provider").into()))
+        Err(Failure::Problem(
+            ProviderNotEnabled::new("the workspace has not enabled this provider").into(),
+        ))
     }
 }

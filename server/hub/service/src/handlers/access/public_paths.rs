@@ -1,10 +1,12 @@
 //! The paths of a backend that can be called without a token.
 
-/// Parts of a path that some servers resolve before they choose a route, in lower case. `%25` can hide any of the others,
-/// and parsers of URLs drop control characters, which begin with `%0` or `%1`.
+/// Parts of a path that some servers resolve before they choose a route, in lower case. `%25` can
+/// hide any of the others, and parsers of URLs drop control characters, which begin with `%0` or
+/// `%1`.
 const AMBIGUOUS: [&str; 10] = ["..", "\\", ";", "%2e", "%2f", "%5c", "%3b", "%25", "%0", "%1"];
 
-/// Whether a path, as it was sent, begins with one of the prefixes in a list such as `/hooks, /ws/connect`.
+/// Whether a path, as it was sent, begins with one of the prefixes in a list such as
+/// `/hooks, /ws/connect`.
 pub(super) fn is_public(prefixes: &str, path: &str) -> bool {
     let lower_case = path.to_ascii_lowercase();
     if AMBIGUOUS.iter().any(|part| lower_case.contains(part)) {
@@ -14,7 +16,10 @@ pub(super) fn is_public(prefixes: &str, path: &str) -> bool {
     let mut prefixes = prefixes.split(',').map(str::trim).filter(|prefix| !prefix.is_empty());
     prefixes.any(|prefix| {
         let prefix = prefix.trim_matches('/');
-        prefix.is_empty() || path.strip_prefix(prefix).is_some_and(|rest| rest.is_empty() || rest.starts_with('/'))
+        prefix.is_empty()
+            || path
+                .strip_prefix(prefix)
+                .is_some_and(|rest| rest.is_empty() || rest.starts_with('/'))
     })
 }
 
@@ -25,7 +30,9 @@ mod tests {
     #[test]
     fn prefixes_match_whole_segments() {
         let prefixes = "/hooks, ws/connect/,";
-        for path in ["/hooks", "hooks", "/hooks/", "/hooks/a%20b/c.json", "/ws/connect", "/ws/connect/1"] {
+        for path in
+            ["/hooks", "hooks", "/hooks/", "/hooks/a%20b/c.json", "/ws/connect", "/ws/connect/1"]
+        {
             assert!(is_public(prefixes, path), "{path}");
         }
         for path in ["", "/", "/hooksx", "/Hooks", "/ws", "/x/hooks", "//hooks", "/%68ooks"] {
@@ -37,8 +44,18 @@ mod tests {
 
     #[test]
     fn paths_that_could_leave_the_prefix_are_not_public() {
-        for rest in ["../a", "%2e%2E/a", ".%2e/a", "a%2Fb", "a\\b", "a%5Cb", "a;b", "a%3Bb", "%252e%252e/a", ".%09./a"]
-        {
+        for rest in [
+            "../a",
+            "%2e%2E/a",
+            ".%2e/a",
+            "a%2Fb",
+            "a\\b",
+            "a%5Cb",
+            "a;b",
+            "a%3Bb",
+            "%252e%252e/a",
+            ".%09./a",
+        ] {
             assert!(!is_public("/hooks", &format!("/hooks/{rest}")), "{rest}");
         }
     }

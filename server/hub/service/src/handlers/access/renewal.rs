@@ -28,7 +28,8 @@ impl OpenRequest {
             request_id = self.call.request_id(),
             user = self.call.caller().subject(),
             provider = self.provider.name,
-            workspace = self.tenant.as_ref().map(|tenant| format!("{}:{}", tenant.org, tenant.workspace)),
+            workspace =
+                self.tenant.as_ref().map(|tenant| format!("{}:{}", tenant.org, tenant.workspace)),
             "an open request is ended"
         );
     }
@@ -43,9 +44,10 @@ impl Handlers {
             async move {
                 match Box::pin(handlers.confirm(&request)).await {
                     Ok(()) => Access::Confirmed,
-                    Err(Failure::Problem(Problem::ControlPlaneUnavailable(_)) | Failure::Internal(_)) => {
-                        Access::Unknown
-                    }
+                    Err(
+                        Failure::Problem(Problem::ControlPlaneUnavailable(_))
+                        | Failure::Internal(_),
+                    ) => Access::Unknown,
                     Err(_) => Access::Denied,
                 }
             }
@@ -53,19 +55,25 @@ impl Handlers {
         Permit::UNLIMITED.and_renewed(self.renewal, check, move |reason| logged.log_lapse(reason))
     }
 
-    /// A provider that is not ready keeps its open requests. One that was created again under its name does not, and
-    /// neither does such a workspace.
+    /// A provider that is not ready keeps its open requests. One that was created again under its
+    /// name does not, and neither does such a workspace.
     async fn confirm(&self, request: &OpenRequest) -> Result<(), Failure<Problem>> {
         let OpenRequest { call, provider, tenant, path } = request;
         if !call.caller().is_anonymous() && !self.has_valid_token(call).await.map_err(failure)? {
             return Err(Unauthenticated::new("the token is no longer valid").into());
         }
         let present = self.catalogue.find(&provider.name).map_err(loading)?;
-        let present = present.filter(|present| present.cluster == provider.cluster).ok_or_else(provider_not_found)?;
+        let present = present
+            .filter(|present| present.cluster == provider.cluster)
+            .ok_or_else(provider_not_found)?;
         self.require_public_or_token(call, &present, path)?;
         let Some(tenant) = tenant else { return Ok(()) };
         let name = TenantName { org: tenant.org.clone(), workspace: tenant.workspace.clone() };
-        if self.tenant_using(call, &name, &present).await? == *tenant { Ok(()) } else { Err(not_a_member().into()) }
+        if self.tenant_using(call, &name, &present).await? == *tenant {
+            Ok(())
+        } else {
+            Err(not_a_member().into())
+        }
     }
 
     async fn has_valid_token(&self, call: &Call) -> Result<bool, kube::Error> {

@@ -3,19 +3,21 @@
 use super::POLL_INTERVAL;
 use crate::catalogue::Listing;
 use crate::enablement::{
-    Binding, BindingExt, Bindings, Claims, Content, Enabled, Unacceptable, bindings_of, declared_claims, find_content,
-    new_binding,
+    Binding, BindingExt, Bindings, Claims, Content, Enabled, Unacceptable, bindings_of,
+    declared_claims, find_content, new_binding,
 };
 use crate::handlers::{Handlers, failure};
 use crate::tenants::Right;
 use counterpart::server::{Call, Failure};
-use counterpart_hub_protocol::kinds::{APIBindingSpec, APIExport, BindingClaim, BindingReference, ExportReference};
+use counterpart_hub_protocol::kinds::{
+    APIBindingSpec, APIExport, BindingClaim, BindingReference, ExportReference,
+};
 use counterpart_hub_protocol::token::Tenant;
 use counterpart_hub_protocol::{if_found, is_unavailable};
 use hub_v2::operations::EnableProviderError;
 use hub_v2::problem::{
-    BindingNameTaken, ClaimNotDeclared, DependenciesMissing, DisableInProgress, Internal, NamingConflict,
-    ProviderBeingDeleted, ProviderHasNoExport, ProviderNotProvisioned,
+    BindingNameTaken, ClaimNotDeclared, DependenciesMissing, DisableInProgress, Internal,
+    NamingConflict, ProviderBeingDeleted, ProviderHasNoExport, ProviderNotProvisioned,
 };
 use hub_v2::types::{AcceptedClaim, EnabledProvider};
 use kube::ResourceExt;
@@ -39,7 +41,8 @@ pub(super) struct Enabling<'a> {
 
 impl Enabling<'_> {
     pub(super) async fn run(&self) -> Result<EnabledProvider, EnableFailure> {
-        // If another request creates, changes or deletes the binding at the same time, the next round sees the result.
+        // If another request creates, changes or deletes the binding at the same time, the next
+        // round sees the result.
         loop {
             if let Some(enabled) = self.attempt().await? {
                 return Ok(enabled);
@@ -55,7 +58,10 @@ impl Enabling<'_> {
         if present.is_none() {
             self.hub.require(self.call, &self.tenant, Right::Enable).await?;
             if self.provider.is_being_deleted() {
-                return Err(ProviderBeingDeleted::new("the administrator is removing the provider").into());
+                return Err(ProviderBeingDeleted::new(
+                    "the administrator is removing the provider",
+                )
+                .into());
             }
         }
         let export = self.read_export().await?;
@@ -79,37 +85,57 @@ impl Enabling<'_> {
 
     async fn read_export(&self) -> Result<APIExport, EnableFailure> {
         let export = self.provider.entry.spec.api_export.as_ref();
-        let export = export.ok_or_else(|| ProviderHasNoExport::new("the provider has no API to enable"))?;
-        let found = self.hub.plane.objects::<APIExport>(&self.provider.cluster).get(&export.name).await;
+        let export =
+            export.ok_or_else(|| ProviderHasNoExport::new("the provider has no API to enable"))?;
+        let found =
+            self.hub.plane.objects::<APIExport>(&self.provider.cluster).get(&export.name).await;
         Ok(if_found(found).map_err(failure::<EnableProviderError>)?.ok_or_else(not_provisioned)?)
     }
 
     /// The claims that the binding has to have.
-    fn decide(&self, export: &APIExport, present: Option<&Binding>) -> Result<Vec<BindingClaim>, EnableFailure> {
-        let decided = present.map(|binding| binding.spec.permission_claims.as_slice()).unwrap_or_default();
+    fn decide(
+        &self,
+        export: &APIExport,
+        present: Option<&Binding>,
+    ) -> Result<Vec<BindingClaim>, EnableFailure> {
+        let decided =
+            present.map(|binding| binding.spec.permission_claims.as_slice()).unwrap_or_default();
         let Some(accepted) = &self.accepted else { return Ok(decided.to_vec()) };
         let exported = Some(export.spec.permission_claims.as_slice());
-        match (Claims { declared: declared_claims(&self.provider), exported, decided }).decide(accepted) {
+        match (Claims { declared: declared_claims(&self.provider), exported, decided })
+            .decide(accepted)
+        {
             Ok(claims) => Ok(claims),
-            Err(Unacceptable::NotDeclared(kind)) => {
-                Err(ClaimNotDeclared::new(format!("the provider does not ask for access to `{kind}`")).into())
-            }
+            Err(Unacceptable::NotDeclared(kind)) => Err(ClaimNotDeclared::new(format!(
+                "the provider does not ask for access to `{kind}`"
+            ))
+            .into()),
             Err(Unacceptable::NotExported(kind)) => {
-                let detail = format!("the API of the provider has no claim on `{kind}` yet; wait, or do not accept it");
+                let detail = format!(
+                    "the API of the provider has no claim on `{kind}` yet; wait, or do not accept \
+                     it"
+                );
                 Err(ProviderNotProvisioned::new(detail).into())
             }
         }
     }
 
     /// Checks the other bindings of the workspace.
-    fn check_neighbours(&self, bindings: &Bindings, present: Option<&Binding>) -> Result<(), EnableFailure> {
+    fn check_neighbours(
+        &self,
+        bindings: &Bindings,
+        present: Option<&Binding>,
+    ) -> Result<(), EnableFailure> {
         let missing = bindings.missing_dependencies(&self.provider);
         if !missing.is_empty() {
             let detail = "enable the providers that this one requires first".to_owned();
             return Err(DependenciesMissing { detail, missing }.into());
         }
         if present.is_none() && bindings.has_name(&self.provider.name) {
-            return Err(BindingNameTaken::new("an API binding with the provider's name refers to another API").into());
+            return Err(BindingNameTaken::new(
+                "an API binding with the provider's name refers to another API",
+            )
+            .into());
         }
         Ok(())
     }
@@ -125,8 +151,11 @@ impl Enabling<'_> {
         let api = bindings_of(&self.hub.plane, &self.tenant.cluster);
         match api.create(&PostParams::default(), &new_binding(&self.provider.name, spec)).await {
             Err(kube::Error::Api(status)) if status.code == 409 => Ok(None),
-            // This is how kcp tells an administrator that the export has not reached the tenant's shard yet.
-            Err(kube::Error::Api(status)) if status.code == 403 && status.message.contains("no permission to bind") => {
+            // This is how kcp tells an administrator that the export has not reached the tenant's
+            // shard yet.
+            Err(kube::Error::Api(status))
+                if status.code == 403 && status.message.contains("no permission to bind") =>
+            {
                 Err(not_provisioned().into())
             }
             Err(error) if self.may_repeat_after(&error) => Ok(None),
@@ -135,20 +164,35 @@ impl Enabling<'_> {
     }
 
     /// Returns `None` if another request was faster.
-    async fn change(&self, binding: &Binding, claims: Vec<BindingClaim>) -> Result<Option<Binding>, EnableFailure> {
+    async fn change(
+        &self,
+        binding: &Binding,
+        claims: Vec<BindingClaim>,
+    ) -> Result<Option<Binding>, EnableFailure> {
         let (name, is_unchanged) = (binding.name_any(), binding.spec.permission_claims == claims);
         // Whoever may create the binding has to be able to repeat the request, in order to wait.
         let may_repeat = is_unchanged
-            && self.hub.tenants.allows(self.call.caller(), &self.tenant, Right::Enable).await.map_err(failure)?;
+            && self
+                .hub
+                .tenants
+                .allows(self.call.caller(), &self.tenant, Right::Enable)
+                .await
+                .map_err(failure)?;
         if !may_repeat {
-            self.hub.require(self.call, &self.tenant, Right::ChangeClaims { binding: &name }).await?;
+            self.hub
+                .require(self.call, &self.tenant, Right::ChangeClaims { binding: &name })
+                .await?;
         }
         if is_unchanged || binding.metadata.deletion_timestamp.is_some() {
             return Ok(Some(binding.clone()));
         }
         let metadata = json!({ "resourceVersion": binding.resource_version() });
-        let patch = Patch::Merge(json!({ "metadata": metadata, "spec": { "permissionClaims": claims } }));
-        match bindings_of(&self.hub.plane, &self.tenant.cluster).patch(&name, &PatchParams::default(), &patch).await {
+        let patch =
+            Patch::Merge(json!({ "metadata": metadata, "spec": { "permissionClaims": claims } }));
+        match bindings_of(&self.hub.plane, &self.tenant.cluster)
+            .patch(&name, &PatchParams::default(), &patch)
+            .await
+        {
             Err(kube::Error::Api(status)) if matches!(status.code, 404 | 409) => Ok(None),
             Err(error) if self.may_repeat_after(&error) => Ok(None),
             changed => changed.map(Some).map_err(failure),
@@ -162,7 +206,10 @@ impl Enabling<'_> {
     }
 
     /// Returns `None` if another request has deleted the binding.
-    async fn wait_until_bound(&self, mut binding: Binding) -> Result<Option<Binding>, EnableFailure> {
+    async fn wait_until_bound(
+        &self,
+        mut binding: Binding,
+    ) -> Result<Option<Binding>, EnableFailure> {
         loop {
             let is_late = Instant::now() >= self.end;
             if let Some(message) = binding.naming_conflict() {
@@ -170,26 +217,32 @@ impl Enabling<'_> {
                     Withdrawal::Done => return Err(NamingConflict::new(message).into()),
                     Withdrawal::NotYet if !is_late => {}
                     Withdrawal::NotYet | Withdrawal::Refused => {
-                        let detail =
-                            format!("{message}; the API binding may have objects, so it remains until Disable");
+                        let detail = format!(
+                            "{message}; the API binding may have objects, so it remains until \
+                             Disable"
+                        );
                         return Err(NamingConflict::new(detail).into());
                     }
                 }
             } else if binding.metadata.deletion_timestamp.is_some() {
-                return Err(DisableInProgress::new("objects of the provider are still being deleted").into());
+                return Err(DisableInProgress::new(
+                    "objects of the provider are still being deleted",
+                )
+                .into());
             } else if binding.was_bound() || is_late {
                 return Ok(Some(binding));
             }
             sleep(POLL_INTERVAL).await;
-            let Some(found) = self.hub.read_again(&self.tenant, &binding).await.map_err(failure)? else {
+            let Some(found) = self.hub.read_again(&self.tenant, &binding).await.map_err(failure)?
+            else {
                 return Ok(None);
             };
             binding = found;
         }
     }
 
-    /// Deletes a binding that has never worked. kcp serves those of its kinds that have no conflict, and would delete
-    /// their objects with it.
+    /// Deletes a binding that has never worked. kcp serves those of its kinds that have no
+    /// conflict, and would delete their objects with it.
     async fn withdraw(&self, binding: &Binding) -> Result<Withdrawal, kube::Error> {
         if binding.metadata.deletion_timestamp.is_none() {
             match find_content(&self.hub.plane, &self.tenant.cluster, binding).await? {
@@ -198,7 +251,8 @@ impl Enabling<'_> {
                 Content::Unknown => return Ok(Withdrawal::NotYet),
             }
             // The conflict may have ended since the binding was read.
-            let unchanged = Preconditions { uid: binding.uid(), resource_version: binding.resource_version() };
+            let unchanged =
+                Preconditions { uid: binding.uid(), resource_version: binding.resource_version() };
             if !self.hub.delete_binding(&self.tenant, &binding.name_any(), unchanged).await? {
                 return Ok(Withdrawal::NotYet);
             }

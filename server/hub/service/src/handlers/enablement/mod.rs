@@ -9,8 +9,9 @@ use crate::tenants::Right;
 use counterpart::server::{Call, Failure};
 use counterpart_hub_protocol::token::Tenant;
 use hub_v2::operations::{
-    DisableProviderError, DisableProviderRequest, DisableProviderResponse, EnableProviderError, EnableProviderRequest,
-    EnableProviderResponse, ListEnabledProvidersError, ListEnabledProvidersRequest, ListEnabledProvidersResponse,
+    DisableProviderError, DisableProviderRequest, DisableProviderResponse, EnableProviderError,
+    EnableProviderRequest, EnableProviderResponse, ListEnabledProvidersError,
+    ListEnabledProvidersRequest, ListEnabledProvidersResponse,
 };
 use hub_v2::problem::{Internal, NotAProviderBinding, RequiredByOthers};
 use hub_v2::server::Enablement;
@@ -38,9 +39,20 @@ impl Enablement for Handlers {
         let usable = self.usable_with(&call, &tenant, &bindings).await?;
         Ok(ListEnabledProvidersResponse::Ok(EnabledProviderList {
             items: bindings.enabled.iter().filter_map(Enabled::to_response).collect(),
-            may_enable: self.tenants.allows(call.caller(), &tenant, Right::Enable).await.map_err(failure)?,
-            may_disable: self.tenants.allows(call.caller(), &tenant, Right::DisableAll).await.map_err(failure)?,
-            usable: usable.into_iter().filter_map(|provider| ProviderName::new(provider.name).ok()).collect(),
+            may_enable: self
+                .tenants
+                .allows(call.caller(), &tenant, Right::Enable)
+                .await
+                .map_err(failure)?,
+            may_disable: self
+                .tenants
+                .allows(call.caller(), &tenant, Right::DisableAll)
+                .await
+                .map_err(failure)?,
+            usable: usable
+                .into_iter()
+                .filter_map(|provider| ProviderName::new(provider.name).ok())
+                .collect(),
         }))
     }
 
@@ -51,9 +63,20 @@ impl Enablement for Handlers {
     ) -> Result<EnableProviderResponse, Failure<EnableProviderError>> {
         let headers = (request.x_kedge_org.as_deref(), request.x_kedge_workspace.as_deref());
         let tenant = self.tenant(&call, headers, (&request.org, &request.ws), Right::Enter).await?;
-        let provider = self.catalogue.find(request.name.as_str()).map_err(loading)?.ok_or_else(provider_not_found)?;
+        let provider = self
+            .catalogue
+            .find(request.name.as_str())
+            .map_err(loading)?
+            .ok_or_else(provider_not_found)?;
         let accepted = request.body.map(|body| body.accepted_claims.unwrap_or_default());
-        let enabling = Enabling { hub: self, call: &call, tenant, provider, accepted, end: Instant::now() + PATIENCE };
+        let enabling = Enabling {
+            hub: self,
+            call: &call,
+            tenant,
+            provider,
+            accepted,
+            end: Instant::now() + PATIENCE,
+        };
         let body = Box::pin(enabling.run()).await?;
         Ok(match body.state {
             State::Enabling => EnableProviderResponse::Accepted { retry_after: RETRY_AFTER, body },
@@ -75,7 +98,8 @@ impl Enablement for Handlers {
         // Another replica may have begun the work, or completed it.
         self.recent_bindings.forget(&tenant);
         let Some(own) = own else {
-            let detail = "the API binding with this name does not belong to a provider, so it was not deleted";
+            let detail = "the API binding with this name does not belong to a provider, so it was \
+                          not deleted";
             return if bindings.has_name(&request.name) {
                 Err(NotAProviderBinding::new(detail).into())
             } else {
@@ -92,17 +116,27 @@ impl Enablement for Handlers {
             let same = Preconditions { uid: own.binding.uid(), resource_version: None };
             self.delete_binding(&tenant, &name, same).await.map_err(failure)?;
         }
-        let remaining = self.wait_until_gone(&tenant, &own.binding, Instant::now() + PATIENCE).await;
-        let Some(binding) = remaining.map_err(failure)? else { return Ok(DisableProviderResponse::NoContent) };
+        let remaining =
+            self.wait_until_gone(&tenant, &own.binding, Instant::now() + PATIENCE).await;
+        let Some(binding) = remaining.map_err(failure)? else {
+            return Ok(DisableProviderResponse::NoContent);
+        };
         let remaining = Enabled { binding, ..own.clone() };
-        let body = remaining.to_response().ok_or_else(|| Internal::new("the provider has an invalid name"))?;
+        let body = remaining
+            .to_response()
+            .ok_or_else(|| Internal::new("the provider has an invalid name"))?;
         Ok(DisableProviderResponse::Accepted { retry_after: RETRY_AFTER, body })
     }
 }
 
 impl Handlers {
     /// Returns false if there is no binding that meets the preconditions.
-    async fn delete_binding(&self, tenant: &Tenant, name: &str, same: Preconditions) -> Result<bool, kube::Error> {
+    async fn delete_binding(
+        &self,
+        tenant: &Tenant,
+        name: &str,
+        same: Preconditions,
+    ) -> Result<bool, kube::Error> {
         let api = bindings_of(&self.plane, &tenant.cluster);
         let deleted = api.delete(name, &DeleteParams::default().preconditions(same)).await;
         // A request that has failed may have had its effect too.
@@ -129,8 +163,13 @@ impl Handlers {
         }
     }
 
-    /// Returns `None` if the binding is gone, even if another request has created one with the same name since.
-    async fn read_again(&self, tenant: &Tenant, binding: &Binding) -> Result<Option<Binding>, kube::Error> {
+    /// Returns `None` if the binding is gone, even if another request has created one with the same
+    /// name since.
+    async fn read_again(
+        &self,
+        tenant: &Tenant,
+        binding: &Binding,
+    ) -> Result<Option<Binding>, kube::Error> {
         let found = bindings_of(&self.plane, &tenant.cluster).get_opt(&binding.name_any()).await?;
         Ok(found.filter(|found| found.metadata.uid == binding.metadata.uid))
     }

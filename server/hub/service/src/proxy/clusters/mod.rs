@@ -1,10 +1,13 @@
-//! Passes requests on to the control plane, so that `kubectl` and providers only need the address of the hub.
+//! Passes requests on to the control plane, so that `kubectl` and providers only need the address
+//! of the hub.
 //!
-//! The control plane authenticates and authorizes each of them by the token of the caller. The hub adds nothing of its
-//! own: these connections have no client certificate, and are not those on which the hub itself works.
+//! The control plane authenticates and authorizes each of them by the token of the caller. The hub
+//! adds nothing of its own: these connections have no client certificate, and are not those on
+//! which the hub itself works.
 //!
-//! kcp authorizes a watch only when it begins, and its client chooses how long it lasts. The hub therefore repeats each
-//! `GET` that stays open, and cuts it when kcp refuses the repetition. A time limit would also end `kubectl get --watch`.
+//! kcp authorizes a watch only when it begins, and its client chooses how long it lasts. The hub
+//! therefore repeats each `GET` that stays open, and cuts it when kcp refuses the repetition. A
+//! time limit would also end `kubectl get --watch`.
 
 mod request;
 mod shards;
@@ -43,11 +46,13 @@ pub(crate) struct PassThrough {
     timeout: Duration,
     /// All requests whose response has not ended.
     open: Shares,
-    /// The same by token. A share for each workspace could be used up by strangers, since no token is verified here.
+    /// The same by token. A share for each workspace could be used up by strangers, since no token
+    /// is verified here.
     open_by_token: Shares,
     /// Keeps the tokens themselves out of the shares.
     hasher: RandomState,
-    /// Ends when the shutdown begins. A watch would hold that up, and its client resumes it at another replica.
+    /// Ends when the shutdown begins. A watch would hold that up, and its client resumes it at
+    /// another replica.
     watch_permit: Permit,
     renewal: Renewal,
 }
@@ -68,7 +73,12 @@ struct Refusal {
 }
 
 impl PassThrough {
-    pub(crate) fn new(plane: ControlPlane, watch_permit: Permit, settings: &Settings, options: &Options) -> Self {
+    pub(crate) fn new(
+        plane: ControlPlane,
+        watch_permit: Permit,
+        settings: &Settings,
+        options: &Options,
+    ) -> Self {
         Self {
             shards: ShardList::new(plane.clone()),
             plane,
@@ -97,12 +107,18 @@ impl PassThrough {
         let route = Route::parse(request.uri())?;
         let authorization = credentials(request.headers())?;
         let own_place = self.open_by_token.take(&self.hasher.hash_one(&authorization).to_string());
-        let too_many = Refusal::new(StatusCode::TOO_MANY_REQUESTS, "too many requests with this token are open");
-        let places = vec![own_place.ok_or(too_many)?, self.open.take("").ok_or(ForwardError::Overloaded)?];
+        let too_many = Refusal::new(
+            StatusCode::TOO_MANY_REQUESTS,
+            "too many requests with this token are open",
+        );
+        let places =
+            vec![own_place.ok_or(too_many)?, self.open.take("").ok_or(ForwardError::Overloaded)?];
         let config = self.receiver(&route).await?;
-        let target = format!("{}{}", config.cluster_url.to_string().trim_end_matches('/'), route.target);
-        let target: Uri =
-            target.parse().map_err(|_| Refusal::new(StatusCode::URI_TOO_LONG, "the address is too long"))?;
+        let target =
+            format!("{}{}", config.cluster_url.to_string().trim_end_matches('/'), route.target);
+        let target: Uri = target
+            .parse()
+            .map_err(|_| Refusal::new(StatusCode::URI_TOO_LONG, "the address is too long"))?;
         let prepare = |headers: &mut HeaderMap| {
             keep_known_fields(headers);
             headers.insert(AUTHORIZATION, authorization.clone());
@@ -112,8 +128,11 @@ impl PassThrough {
         let mut permit = if is_resumable { self.watch_permit.clone() } else { Permit::UNLIMITED };
         // `is_watch` does not know every spelling, such as `/watch/` in the path.
         if request.method() == Method::GET {
-            let (transport, target, authorization) = (transport.clone(), target.clone(), authorization.clone());
-            let check = move || Box::pin(check_access(transport.clone(), target.clone(), authorization.clone()));
+            let (transport, target, authorization) =
+                (transport.clone(), target.clone(), authorization.clone());
+            let check = move || {
+                Box::pin(check_access(transport.clone(), target.clone(), authorization.clone()))
+            };
             permit = permit.and_renewed(self.renewal, check, lapse_logger(&request));
         }
         Ok(transport.pass(request, Passage { target, places, permit }, prepare).await?)
@@ -121,9 +140,13 @@ impl PassThrough {
 
     /// The address of the server that gets a request, and how to verify it.
     async fn receiver(&self, route: &Route) -> Result<Config, Refusal> {
-        // Such a hub works through a proxy that adds an administrator's credentials, and would do so for any caller.
+        // Such a hub works through a proxy that adds an administrator's credentials, and would do
+        // so for any caller.
         let message = "the hub passes nothing on, because its own kubeconfig has no credentials";
-        let mut config = self.plane.config_without_credentials().ok_or(Refusal::new(StatusCode::FORBIDDEN, message))?;
+        let mut config = self
+            .plane
+            .config_without_credentials()
+            .ok_or(Refusal::new(StatusCode::FORBIDDEN, message))?;
         let Some(authority) = &route.shard else { return Ok(config) };
         let shard = self.shards.find(authority).await.map_err(|error| unavailable(&error))?;
         // After a 404, a controller would take the objects of this shard for deleted.
@@ -131,7 +154,10 @@ impl PassThrough {
         let shard = shard.ok_or(unknown)?;
         if let Some(url) = shard.direct_url {
             if !is_tls(&url) && is_tls(&config.cluster_url) {
-                return Err(Refusal::new(StatusCode::BAD_GATEWAY, "the shard does not use TLS, so it gets no token"));
+                return Err(Refusal::new(
+                    StatusCode::BAD_GATEWAY,
+                    "the shard does not use TLS, so it gets no token",
+                ));
             }
             (config.cluster_url, config.tls_server_name) = (url, None);
         }
@@ -147,7 +173,10 @@ impl PassThrough {
         if let Some(transport) = self.transports.get(&trust) {
             return Ok(transport);
         }
-        let transport = Transport::new(config.rustls_https_connector_with_connector(tcp_connector())?, self.timeout);
+        let transport = Transport::new(
+            config.rustls_https_connector_with_connector(tcp_connector())?,
+            self.timeout,
+        );
         self.transports.insert(trust, transport.clone());
         Ok(transport)
     }
@@ -178,8 +207,10 @@ impl Refusal {
             "reason": reason,
             "message": self.message,
         });
-        let mut response = (self.status, [(CONTENT_TYPE, "application/json")], object.to_string()).into_response();
-        // Clients repeat any method after this field, so only a request that was never sent gets it.
+        let mut response =
+            (self.status, [(CONTENT_TYPE, "application/json")], object.to_string()).into_response();
+        // Clients repeat any method after this field, so only a request that was never sent gets
+        // it.
         if self.status == StatusCode::TOO_MANY_REQUESTS {
             response.headers_mut().insert(RETRY_AFTER, HeaderValue::from_static("1"));
         }
@@ -190,15 +221,17 @@ impl Refusal {
 impl From<ForwardError> for Refusal {
     fn from(error: ForwardError) -> Self {
         match error {
-            ForwardError::Unreachable => {
-                Self::new(StatusCode::SERVICE_UNAVAILABLE, "the connection to the control plane failed")
-            }
+            ForwardError::Unreachable => Self::new(
+                StatusCode::SERVICE_UNAVAILABLE,
+                "the connection to the control plane failed",
+            ),
             ForwardError::TimedOut => {
                 Self::new(StatusCode::GATEWAY_TIMEOUT, "the control plane did not respond in time")
             }
-            ForwardError::Overloaded => {
-                Self::new(StatusCode::TOO_MANY_REQUESTS, "too many requests to the control plane are open")
-            }
+            ForwardError::Overloaded => Self::new(
+                StatusCode::TOO_MANY_REQUESTS,
+                "too many requests to the control plane are open",
+            ),
         }
     }
 }
@@ -217,7 +250,8 @@ async fn check_access(transport: Transport, target: Uri, authorization: HeaderVa
 
 /// The line names no user, because only the control plane verifies the token.
 fn lapse_logger(request: &Request<Body>) -> impl FnOnce(Lapse) + use<> {
-    let request_id = request.headers().get(REQUEST_ID).and_then(|id| id.to_str().ok()).map(str::to_owned);
+    let request_id =
+        request.headers().get(REQUEST_ID).and_then(|id| id.to_str().ok()).map(str::to_owned);
     let path = request.uri().path().to_owned();
     move |reason| tracing::info!(?reason, request_id, path, "an open request is ended")
 }

@@ -16,7 +16,8 @@ pub(super) const EXPORTS: &str = "/services/apiexport/";
 const CLUSTERS: &str = "/clusters/";
 const SHARDS: &str = "/shards/";
 
-/// All others are dropped, because the fields in which a front proxy names a user can be configured to have any name.
+/// All others are dropped, because the fields in which a front proxy names a user can be configured
+/// to have any name.
 const KNOWN_FIELDS: [&str; 14] = [
     "accept",
     "accept-encoding",
@@ -51,26 +52,33 @@ impl Route {
     pub(super) fn parse(uri: &Uri) -> Result<Self, Refusal> {
         let path = uri.path();
         if !path.strip_suffix('/').unwrap_or(path).split('/').skip(1).all(is_plain_segment) {
-            let message =
-                "a segment of the path is empty, `.` or `..`, or contains `/`, `\\`, `%` or a control character";
+            let message = "a segment of the path is empty, `.` or `..`, or contains `/`, `\\`, \
+                           `%` or a control character";
             return Err(Refusal::new(StatusCode::BAD_REQUEST, message));
         }
         let (shard, rest) = match path.strip_prefix(SHARDS) {
             Some(below) => {
                 let (shard, rest) = below.split_at(below.find('/').unwrap_or(below.len()));
                 if !rest.starts_with(EXPORTS) {
-                    return Err(Refusal::new(StatusCode::NOT_FOUND, "a shard only serves `/services/apiexport/`"));
+                    return Err(Refusal::new(
+                        StatusCode::NOT_FOUND,
+                        "a shard only serves `/services/apiexport/`",
+                    ));
                 }
                 (Some(percent_decode_str(shard).decode_utf8_lossy().into_owned()), rest)
             }
             None => (None, path),
         };
-        Ok(Self { shard, target: uri.query().map_or_else(|| rest.to_owned(), |query| format!("{rest}?{query}")) })
+        Ok(Self {
+            shard,
+            target: uri.query().map_or_else(|| rest.to_owned(), |query| format!("{rest}?{query}")),
+        })
     }
 }
 
 pub(super) fn is_watch(uri: &Uri) -> bool {
-    let value = uri.query().unwrap_or_default().split('&').find_map(|pair| pair.strip_prefix("watch="));
+    let value =
+        uri.query().unwrap_or_default().split('&').find_map(|pair| pair.strip_prefix("watch="));
     value.is_some_and(|value| value != "0" && !value.eq_ignore_ascii_case("false"))
 }
 
@@ -80,7 +88,8 @@ pub(super) fn credentials(headers: &HeaderMap) -> Result<HeaderValue, Refusal> {
     if headers.keys().any(|name| name.as_str().starts_with("impersonate-")) {
         return Err(Refusal::new(StatusCode::FORBIDDEN, "the hub does not pass on impersonation"));
     }
-    let value = token(headers).and_then(|token| HeaderValue::try_from(format!("Bearer {token}")).ok());
+    let value =
+        token(headers).and_then(|token| HeaderValue::try_from(format!("Bearer {token}")).ok());
     let message = "the request has no bearer token; kubectl only sends one to an `https://` address, or as the \
                    password in an `http://` address, for local development";
     let mut value = value.ok_or(Refusal::new(StatusCode::UNAUTHORIZED, message))?;
@@ -94,24 +103,32 @@ pub(super) fn keep_known_fields(headers: &mut HeaderMap) {
     *headers = known;
 }
 
-/// Without TLS, `kubectl` only sends the password in the address of its server, so that counts as a token too.
+/// Without TLS, `kubectl` only sends the password in the address of its server, so that counts as a
+/// token too.
 fn token(headers: &HeaderMap) -> Option<String> {
     let (scheme, value) = headers.get(AUTHORIZATION)?.to_str().ok()?.split_once(' ')?;
     let token = match scheme.to_ascii_lowercase().as_str() {
         "bearer" => value.trim().to_owned(),
-        "basic" => String::from_utf8(STANDARD.decode(value.trim()).ok()?).ok()?.split_once(':')?.1.to_owned(),
+        "basic" => String::from_utf8(STANDARD.decode(value.trim()).ok()?)
+            .ok()?
+            .split_once(':')?
+            .1
+            .to_owned(),
         _ => return None,
     };
     // kcp ignores what follows a space, so one token could pass for many.
     Some(token).filter(|token| !token.is_empty() && !token.contains(char::is_whitespace))
 }
 
-/// Whether no server on the way can resolve a segment to another path. Kubernetes allows neither `/` nor `%` in names.
+/// Whether no server on the way can resolve a segment to another path. Kubernetes allows neither
+/// `/` nor `%` in names.
 fn is_plain_segment(segment: &str) -> bool {
     let segment = percent_decode_str(segment).decode_utf8_lossy();
     let without_parameters = segment.split(';').next().unwrap_or_default();
     !matches!(without_parameters, "" | "." | "..")
-        && !segment.contains(|character: char| matches!(character, '/' | '\\' | '%') || character.is_control())
+        && !segment.contains(|character: char| {
+            matches!(character, '/' | '\\' | '%') || character.is_control()
+        })
 }
 
 #[cfg(test)]
@@ -128,8 +145,12 @@ mod tests {
             shard: Some("[::1]:6443".to_owned()),
             target: "/services/apiexport/c/e/clusters/*/api/?a=../%2F".to_owned(),
         };
-        assert_eq!(route("/shards/%5B::1%5D:6443/services/apiexport/c/e/clusters/*/api/?a=../%2F"), Ok(expected));
-        for address in ["/shards/one", "/shards/one/clusters/root", "/shards/one/services/other/x"] {
+        assert_eq!(
+            route("/shards/%5B::1%5D:6443/services/apiexport/c/e/clusters/*/api/?a=../%2F"),
+            Ok(expected)
+        );
+        for address in ["/shards/one", "/shards/one/clusters/root", "/shards/one/services/other/x"]
+        {
             assert_eq!(route(address), Err(404), "{address}");
         }
     }

@@ -3,8 +3,8 @@
 use super::{Kind, Parser, SchemaError};
 use crate::schema::syntax::Expression;
 
-/// Maximum nesting of parentheses. A check recurses this deep in each of its fifty steps, and must not overflow the
-/// stack.
+/// Maximum nesting of parentheses. A check recurses this deep in each of its fifty steps, and must
+/// not overflow the stack.
 const MAX_OPEN: usize = 8;
 
 /// Builds an expression from its operands.
@@ -34,8 +34,9 @@ impl Parser<'_> {
         })
     }
 
-    /// Parses operands that are separated by one operator. Like SpiceDB, it flattens nested expressions with the same
-    /// operator. For `-`, where the order matters, only the first operand is flattened.
+    /// Parses operands that are separated by one operator. Like SpiceDB, it flattens nested
+    /// expressions with the same operator. For `-`, where the order matters, only the first operand
+    /// is flattened.
     fn operands(
         &mut self,
         sign: &'static str,
@@ -72,14 +73,18 @@ impl Parser<'_> {
         }
         let target = self.relation()?;
         if self.kind() == Kind::Sign("->") {
-            return Err(self.unsupported("arrows cannot be chained; define a permission on the type in between"));
+            return Err(self.unsupported(
+                "arrows cannot be chained; define a permission on the type in between",
+            ));
         }
         Ok(Expression::Arrow(name, target))
     }
 
     fn parenthesis(&mut self) -> Result<Expression, SchemaError> {
         if self.open == MAX_OPEN {
-            return Err(self.unsupported("parentheses are nested too deeply; the maximum is 8 levels"));
+            return Err(
+                self.unsupported("parentheses are nested too deeply; the maximum is 8 levels")
+            );
         }
         self.next += 1;
         self.open += 1;

@@ -1,4 +1,5 @@
-//! Files, variables and flags of a small program. Cargo sets the variable, to the folder of this package.
+//! Files, variables and flags of a small program. Cargo sets the variable, to the folder of this
+//! package.
 
 use super::*;
 
@@ -55,7 +56,9 @@ fn run(line: &str, text: &str) -> Result<Flags, String> {
 #[test]
 fn keys_are_named_after_flags_or_variables() {
     for line in ["serve --config FILE", "--config FILE serve", "--config=FILE serve"] {
-        for text in ["upstream = 'a'", "upstream_url = 'a'", "\u{feff}upstream = 'a'\r\ncount = 1\r\n"] {
+        for text in
+            ["upstream = 'a'", "upstream_url = 'a'", "\u{feff}upstream = 'a'\r\ncount = 1\r\n"]
+        {
             assert_eq!(run(line, text).unwrap().upstream, "a", "{line}: {text}");
         }
     }
@@ -63,20 +66,31 @@ fn keys_are_named_after_flags_or_variables() {
 
 #[test]
 fn flags_override_variables_and_variables_override_the_file() {
-    let text = "upstream = 2026-01-02\nname = 'file'\nlimit = 7\ndry_run = true\nheader = ['a', 'b']";
+    let text =
+        "upstream = 2026-01-02\nname = 'file'\nlimit = 7\ndry_run = true\nheader = ['a', 'b']";
     let flags = run("serve --config FILE", text).unwrap();
-    assert_eq!((&*flags.upstream, flags.limit, flags.dry_run, flags.mode), ("2026-01-02", 7, true, None));
-    assert_eq!((&*flags.name.unwrap(), &*flags.header.join(" ")), (env!("CARGO_MANIFEST_DIR"), "a b"));
+    assert_eq!(
+        (&*flags.upstream, flags.limit, flags.dry_run, flags.mode),
+        ("2026-01-02", 7, true, None)
+    );
+    assert_eq!(
+        (&*flags.name.unwrap(), &*flags.header.join(" ")),
+        (env!("CARGO_MANIFEST_DIR"), "a b")
+    );
     let flags = run("serve --config FILE --name flag --header c", text).unwrap();
     assert_eq!((&*flags.name.unwrap(), &*flags.header.join(" ")), ("flag", "c"));
 }
 
 #[test]
 fn the_help_shows_no_values() {
-    for line in ["--config FILE serve --help", "--config FILE serve -h", "--config FILE help serve"] {
+    for line in ["--config FILE serve --help", "--config FILE serve -h", "--config FILE help serve"]
+    {
         for text in ["upstream = 'hunter2'\nlimit = 7", "hunter2"] {
             let help = run(line, text).unwrap_err();
-            assert!(help.contains("[default: 3]") && help.contains("[env: CARGO_MANIFEST_DIR]"), "{help}");
+            assert!(
+                help.contains("[default: 3]") && help.contains("[env: CARGO_MANIFEST_DIR]"),
+                "{help}"
+            );
             assert!(!help.contains("hunter2"), "{help}");
         }
     }
@@ -113,12 +127,16 @@ fn errors_show_only_values_of_the_command_line() {
 #[test]
 fn a_relative_path_is_also_looked_up_next_to_the_file() {
     let neighbour = tempfile::NamedTempFile::new().unwrap();
-    let (name, path) = (neighbour.path().file_name().unwrap().display(), neighbour.path().display());
+    let (name, path) =
+        (neighbour.path().file_name().unwrap().display(), neighbour.path().display());
     let read = |text: String| run("serve --config FILE", &text).unwrap();
 
     let flags = read(format!("upstream = 'sqlite://{name}'\nkeys = '{name}'\nheader = ['{name}']"));
     assert_eq!((flags.upstream, flags.keys), (format!("sqlite://{path}"), Some(path.to_string())));
     assert_eq!(flags.header, [name.to_string()]);
     // The working directory has this one.
-    assert_eq!(read("upstream = 'a'\nkeys = 'Cargo.toml'".to_owned()).keys.as_deref(), Some("Cargo.toml"));
+    assert_eq!(
+        read("upstream = 'a'\nkeys = 'Cargo.toml'".to_owned()).keys.as_deref(),
+        Some("Cargo.toml")
+    );
 }

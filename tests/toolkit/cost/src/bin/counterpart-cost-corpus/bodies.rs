@@ -1,4 +1,5 @@
-//! Decodes bodies of public documents, with their properties in the declared order and in a random one.
+//! Decodes bodies of public documents, with their properties in the declared order and in a random
+//! one.
 
 use counterpart::{Decode, Encode, Json, Kind};
 use counterpart_cost::table::Side;
@@ -37,7 +38,10 @@ enum Order {
 }
 
 #[allow(dead_code, reason = "there are no subjects without the corpus")]
-fn both_orders<Ours: Decode + Encode, Theirs: DeserializeOwned>(subject: &str, body: &'static str) -> [Work; 2] {
+fn both_orders<Ours: Decode + Encode, Theirs: DeserializeOwned>(
+    subject: &str,
+    body: &'static str,
+) -> [Work; 2] {
     [Order::Declared, Order::Shuffled].map(|order| Work {
         name: format!("body-{subject}-{order:?}").to_lowercase(),
         aim: None,
@@ -46,7 +50,11 @@ fn both_orders<Ours: Decode + Encode, Theirs: DeserializeOwned>(subject: &str, b
     })
 }
 
-fn decode<Ours: Decode + Encode, Theirs: DeserializeOwned>(body: &str, order: Order, side: Side) -> Outcome {
+fn decode<Ours: Decode + Encode, Theirs: DeserializeOwned>(
+    body: &str,
+    order: Order,
+    side: Side,
+) -> Outcome {
     let values: Vec<Ours> = counterpart::decode(body.as_bytes())?;
     // Generated types write their properties in the declared order.
     let declared = Json::of(&values);
@@ -69,11 +77,14 @@ fn decode<Ours: Decode + Encode, Theirs: DeserializeOwned>(body: &str, order: Or
 fn shuffled(value: &Json, random: &mut fastrand::Rng) -> String {
     match value.kind() {
         Kind::Array => {
-            let items: Vec<String> = value.items().iter().map(|item| shuffled(item, random)).collect();
+            let items: Vec<String> =
+                value.items().iter().map(|item| shuffled(item, random)).collect();
             format!("[{}]", items.join(","))
         }
         Kind::Object => {
-            let property = |(name, value): &(String, Json)| format!("{}:{}", Json::of(name), shuffled(value, random));
+            let property = |(name, value): &(String, Json)| {
+                format!("{}:{}", Json::of(name), shuffled(value, random))
+            };
             let mut properties: Vec<String> = value.members().iter().map(property).collect();
             random.shuffle(&mut properties);
             format!("{{{}}}", properties.join(","))

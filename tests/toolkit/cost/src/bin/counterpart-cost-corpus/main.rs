@@ -1,4 +1,5 @@
-//! Counts the instructions for decoding bodies of public documents, and for routing among GitHub's operations.
+//! Counts the instructions for decoding bodies of public documents, and for routing among GitHub's
+//! operations.
 
 mod bodies;
 mod routing;
@@ -8,7 +9,8 @@ use counterpart_cost::Outcome;
 use counterpart_cost::callgrind::Run;
 use counterpart_cost::table::{Case, Selection, Side, argument};
 
-/// Counts the instructions for decoding bodies of public documents, and for routing among GitHub's operations.
+/// Counts the instructions for decoding bodies of public documents, and for routing among GitHub's
+/// operations.
 #[derive(Debug, Parser)]
 struct Arguments {
     #[command(flatten)]
@@ -49,8 +51,11 @@ fn main() -> Outcome {
         return (work.ok_or("there is no such case")?.run)(side);
     }
     let cases = |all: Vec<Work>| all.into_iter().map(Work::into_case).collect();
-    let title = "Decoding 20 random values, compared with the serde types of progenitor, which validate less";
+    let title = "Decoding 20 random values, compared with the serde types of progenitor, which \
+                 validate less";
     selection.count(title, cases(bodies::all()))?;
-    selection
-        .count("One request among all operations of GitHub, compared with the same among two", cases(routing::all()))
+    selection.count(
+        "One request among all operations of GitHub, compared with the same among two",
+        cases(routing::all()),
+    )
 }

@@ -1,14 +1,17 @@
-//! Sends the same requests to a service with all operations of GitHub, and to services with two of them.
+//! Sends the same requests to a service with all operations of GitHub, and to services with two of
+//! them.
 //!
-//! The services have GitHub's methods, paths, tags and ids. All operations share one request type and one response type,
-//! since compiling GitHub's types with optimisations would take very long.
+//! The services have GitHub's methods, paths, tags and ids. All operations share one request type
+//! and one response type, since compiling GitHub's types with optimisations would take very long.
 
 use std::hint::black_box;
 
 use axum::body::Body;
 use axum::http::{Method, Request, StatusCode, Uri};
 use counterpart::message::RequestSpec;
-use counterpart::server::{Call, Exchange, Failure, Handler, HandlerFuture, Operation, Service, Surface};
+use counterpart::server::{
+    Call, Exchange, Failure, Handler, HandlerFuture, Operation, Service, Surface,
+};
 use counterpart_cost::listing::operations::ListOrdersRequest;
 use counterpart_cost::orders::operations::{BulkOrdersError, BulkOrdersResponse};
 use counterpart_cost::orders::types::BulkResult;
@@ -76,7 +79,8 @@ fn find_handlers(side: Side) -> Outcome {
 
 fn send_requests(side: Side) -> Outcome {
     let probes = probes(side)?;
-    let mut routers: Vec<axum::Router> = probes.iter().map(|probe| probe.service.clone().into()).collect();
+    let mut routers: Vec<axum::Router> =
+        probes.iter().map(|probe| probe.service.clone().into()).collect();
     let runtime = tokio::runtime::Builder::new_current_thread().enable_time().build()?;
     let mut all_succeed = true;
     callgrind::repeat(REPETITIONS, || {
@@ -95,11 +99,14 @@ fn probes(side: Side) -> Outcome<Vec<Probe>> {
     let whole = (side == Side::Ours).then(|| tables::ALL.service());
     let mut probes = Vec::new();
     for pair in tables::PAIRS {
-        let (table, service) = whole.clone().map_or_else(|| (*pair, pair.service()), |whole| (tables::ALL, whole));
+        let (table, service) =
+            whole.clone().map_or_else(|| (*pair, pair.service()), |whole| (tables::ALL, whole));
         for route in pair.routes {
             // Each parameter gets its name as the value.
-            let (method, uri) = (route.method.parse()?, route.path.replace(['{', '}'], "").parse()?);
-            if service.operation_for(&method, &uri).map(|operation| operation.id) != Some(route.id) {
+            let (method, uri) =
+                (route.method.parse()?, route.path.replace(['{', '}'], "").parse()?);
+            if service.operation_for(&method, &uri).map(|operation| operation.id) != Some(route.id)
+            {
                 return Err(format!("{method} {uri} does not reach {}", route.id).into());
             }
             probes.push(Probe { method, uri, table, service: service.clone() });
@@ -124,7 +131,10 @@ impl Table {
             ..Operation::of::<ListOrdersRequest, BulkOrdersResponse>()
         };
         let operations = self.routes.iter().map(operation).collect::<Vec<_>>().leak();
-        Service::new(Box::leak(Box::new(Surface { operations, ..*generated::service().surface() })), self)
+        Service::new(
+            Box::leak(Box::new(Surface { operations, ..*generated::service().surface() })),
+            self,
+        )
     }
 }
 

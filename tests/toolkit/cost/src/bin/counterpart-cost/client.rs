@@ -1,6 +1,7 @@
 //! Measures the generated client, and reqwest with serde.
 //!
-//! Both use a reqwest client with the same settings. Only the generated client has a deadline and validates responses.
+//! Both use a reqwest client with the same settings. Only the generated client has a deadline and
+//! validates responses.
 
 use std::hint::black_box;
 use std::net::SocketAddr;
@@ -14,7 +15,9 @@ use counterpart_cost::by_hand::types::{Bulk, BulkResult, Order, OrderPut, State}
 use counterpart_cost::callgrind::{Profile, Run, checkpoint, warm_up};
 use counterpart_cost::listening::Server;
 use counterpart_cost::listing::operations::{ListOrdersRequest, ListOrdersResponse};
-use counterpart_cost::orders::operations::{BulkOrdersRequest, BulkOrdersResponse, PutOrderRequest, PutOrderResponse};
+use counterpart_cost::orders::operations::{
+    BulkOrdersRequest, BulkOrdersResponse, PutOrderRequest, PutOrderResponse,
+};
 use counterpart_cost::orders::types::PutOrderState;
 use counterpart_cost::requests::{ORDER, REQUEST_ID, Request, TENANT};
 use counterpart_cost::table::{Side, argument};
@@ -52,7 +55,8 @@ impl Call {
 
 pub(crate) fn profile(side: Side, call: Call) -> Outcome<Profile> {
     let server = start_server(call, None)?;
-    Run::start(&["call", &argument(&side), &argument(&call), &server.address.to_string()])?.finish(call.repetitions())
+    Run::start(&["call", &argument(&side), &argument(&call), &server.address.to_string()])?
+        .finish(call.repetitions())
 }
 
 /// The child process.
@@ -93,7 +97,8 @@ fn start_server(call: Call, log: Option<mpsc::Sender<Received>>) -> Outcome<Serv
     let response = Bytes::from(call.response());
     let handler = move |method: Method, target: Uri, mut headers: HeaderMap, body: Bytes| async move {
         if let Some(log) = log {
-            let (request_id, content_type) = (headers.remove("x-request-id"), headers.remove(CONTENT_TYPE));
+            let (request_id, content_type) =
+                (headers.remove("x-request-id"), headers.remove(CONTENT_TYPE));
             let body = serde_json::from_slice(&body).ok();
             let _ = log.send(Received { method, target, request_id, content_type, body });
         }
@@ -108,7 +113,11 @@ fn perform(side: Side, call: Call, address: SocketAddr, rounds: &[u32]) -> Outco
     let base = format!("http://{address}");
     let runtime = tokio::runtime::Builder::new_current_thread().enable_all().build()?;
     match side {
-        Side::Ours => runtime.block_on(generated(call, ReqwestTransport::with_builder(builder, base)?, rounds)),
+        Side::Ours => runtime.block_on(generated(
+            call,
+            ReqwestTransport::with_builder(builder, base)?,
+            rounds,
+        )),
         Side::Baseline => {
             // Like our transport, this turns off reqwest's redirects and retries.
             let once = reqwest::retry::never().max_retries_per_request(0);
@@ -148,7 +157,8 @@ async fn generated(call: Call, transport: ReqwestTransport, rounds: &[u32]) -> O
         }
         Call::LargeRequest => {
             let client = orders::client::Client::new(transport);
-            let request = BulkOrdersRequest { body: counterpart::decode(Request::large().body.as_bytes())? };
+            let request =
+                BulkOrdersRequest { body: counterpart::decode(Request::large().body.as_bytes())? };
             let BulkOrdersResponse::Ok(result) =
                 run_rounds(rounds, async || Ok(client.bulk_orders(&request).await?)).await?;
             Ok(counterpart::encode(&result))
@@ -156,28 +166,37 @@ async fn generated(call: Call, transport: ReqwestTransport, rounds: &[u32]) -> O
         Call::LargeResponse => {
             let client = listing::client::Client::new(transport);
             let ListOrdersResponse::Ok(bulk) =
-                run_rounds(rounds, async || Ok(client.list_orders(&ListOrdersRequest {}).await?)).await?;
+                run_rounds(rounds, async || Ok(client.list_orders(&ListOrdersRequest {}).await?))
+                    .await?;
             Ok(counterpart::encode(&bulk))
         }
     }
 }
 
-async fn by_hand(call: Call, http: &reqwest::Client, base: &str, rounds: &[u32]) -> Outcome<Vec<u8>> {
+async fn by_hand(
+    call: Call,
+    http: &reqwest::Client,
+    base: &str,
+    rounds: &[u32],
+) -> Outcome<Vec<u8>> {
     let json = match call {
         Call::Small => {
             let (tenant, order): (Uuid, OrderPut) = (TENANT.parse()?, serde_json::from_str(ORDER)?);
             let put = async || -> Outcome<Order<String>> {
                 let (number, dry_run, limit, state) = black_box((7, true, 5, State::Open));
                 let state = state.as_str();
-                let url =
-                    format!("{base}/tenants/{tenant}/orders/{number}?dryRun={dry_run}&limit={limit}&state={state}");
+                let url = format!(
+                    "{base}/tenants/{tenant}/orders/{number}?dryRun={dry_run}&limit={limit}&state={state}"
+                );
                 send(with_json(http.put(url).header("x-request-id", REQUEST_ID), &order)?).await
             };
             serde_json::to_vec(&run_rounds(rounds, put).await?)
         }
         Call::LargeRequest => {
             let bulk: Bulk = serde_json::from_str(&Request::large().body)?;
-            let post = async || send::<BulkResult>(with_json(http.post(format!("{base}/bulk")), &bulk)?).await;
+            let post = async || {
+                send::<BulkResult>(with_json(http.post(format!("{base}/bulk")), &bulk)?).await
+            };
             serde_json::to_vec(&run_rounds(rounds, post).await?)
         }
         Call::LargeResponse => {
@@ -189,8 +208,13 @@ async fn by_hand(call: Call, http: &reqwest::Client, base: &str, rounds: &[u32])
 }
 
 /// The same as `RequestBuilder::json`, which needs a further feature of reqwest.
-fn with_json(request: reqwest::RequestBuilder, body: &impl serde::Serialize) -> Outcome<reqwest::RequestBuilder> {
-    Ok(request.header(CONTENT_TYPE, HeaderValue::from_static("application/json")).body(serde_json::to_vec(body)?))
+fn with_json(
+    request: reqwest::RequestBuilder,
+    body: &impl serde::Serialize,
+) -> Outcome<reqwest::RequestBuilder> {
+    Ok(request
+        .header(CONTENT_TYPE, HeaderValue::from_static("application/json"))
+        .body(serde_json::to_vec(body)?))
 }
 
 async fn send<T: DeserializeOwned>(request: reqwest::RequestBuilder) -> Outcome<T> {

@@ -8,13 +8,17 @@ use crate::Arguments;
 use crate::connection::Connection;
 use crate::server::{Load, Program, Remote};
 
-/// The name of each case, and the highest acceptable ratio of our instructions to those of the baseline.
-const CASES: [(&str, Load, f64); 2] = [("server-small", Load::Small, 0.8), ("server-large", Load::Large, 0.5)];
+/// The name of each case, and the highest acceptable ratio of our instructions to those of the
+/// baseline.
+const CASES: [(&str, Load, f64); 2] =
+    [("server-small", Load::Small, 0.8), ("server-large", Load::Large, 0.5)];
 
 pub(crate) fn compare(arguments: &Arguments) -> Outcome {
     let selection = &arguments.selection;
     let cases: Vec<_> = CASES.into_iter().filter(|(name, ..)| selection.contains(name)).collect();
-    if cases.is_empty() || !begin_table("One request; the servers with axum validate the same rules by hand") {
+    if cases.is_empty()
+        || !begin_table("One request; the servers with axum validate the same rules by hand")
+    {
         return Ok(());
     }
     println!("{:<32}{:>14}{:>7}{:>13}{:>6}", "", "instructions", "ratio", "allocations", "aim");
@@ -23,14 +27,26 @@ pub(crate) fn compare(arguments: &Arguments) -> Outcome {
         let mut rows = Vec::new();
         for program in &programs {
             let counts = count(selection, case, program, load);
-            rows.push((program.name, counts.map_err(|error| format!("{case}, {}: {error}", program.name))?));
+            rows.push((
+                program.name,
+                counts.map_err(|error| format!("{case}, {}: {error}", program.name))?,
+            ));
         }
-        let (_, baseline) = *rows.iter().find(|(name, _)| *name == Program::BASELINE).ok_or("there is no baseline")?;
+        let (_, baseline) = *rows
+            .iter()
+            .find(|(name, _)| *name == Program::BASELINE)
+            .ok_or("there is no baseline")?;
         for (name, Counts { instructions, allocations }) in rows {
             let ratio = instructions / baseline.instructions;
             let verdict = if ratio <= aim { "met" } else { "not met" };
-            let verdict = if name == Program::OURS { format!("{aim:>6.2}  {verdict}") } else { String::new() };
-            println!("{case:<14}{name:<18}{instructions:>14.0}{ratio:>7.3}{allocations:>13.1}{verdict}");
+            let verdict = if name == Program::OURS {
+                format!("{aim:>6.2}  {verdict}")
+            } else {
+                String::new()
+            };
+            println!(
+                "{case:<14}{name:<18}{instructions:>14.0}{ratio:>7.3}{allocations:>13.1}{verdict}"
+            );
         }
     }
     Ok(())

@@ -1,7 +1,7 @@
 //! Measures generated servers and clients next to handwritten ones.
 //!
-//! Each side runs in a child process, and talks to this process over a socket: under callgrind for its instructions and
-//! allocations, and on its own for CPU time and latency.
+//! Each side runs in a child process, and talks to this process over a socket: under callgrind for
+//! its instructions and allocations, and on its own for CPU time and latency.
 
 mod client;
 mod connection;
@@ -73,10 +73,13 @@ fn compare(arguments: &Arguments) -> Outcome {
         client_case("client-large-request", 0.6, Call::LargeRequest),
         client_case("client-large-response", 0.6, Call::LargeResponse),
     ];
-    arguments.selection.count("One call, compared with reqwest and serde without validation or timeout", clients)
+    arguments
+        .selection
+        .count("One call, compared with reqwest and serde without validation or timeout", clients)
 }
 
 fn client_case(name: &str, aim: f64, call: Call) -> Case {
-    let profile = move |side| client::check_agreement(call).and_then(|()| client::profile(side, call));
+    let profile =
+        move |side| client::check_agreement(call).and_then(|()| client::profile(side, call));
     Case { name: name.to_owned(), aim: Some(aim), profile: Box::new(profile) }
 }

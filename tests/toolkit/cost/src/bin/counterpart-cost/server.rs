@@ -44,7 +44,8 @@ pub(crate) enum Stack {
     Ours,
     /// The same with the baseline's limit of 100 header fields.
     OursWithFewerFields,
-    /// Ours in a router with a further route, and with metrics: a service of `counterpart new`, without its log.
+    /// Ours in a router with a further route, and with metrics: a service of `counterpart new`,
+    /// without its log.
     OursInRouter,
     /// axum, serde_json and validation by hand.
     Baseline,
@@ -71,13 +72,19 @@ impl Stack {
 fn start_ours(limits: ConnectionLimits) -> Outcome<Server> {
     // Without a future for the shutdown, the server would keep Ctrl-C from ending this program.
     Server::start_with(|listener| {
-        serve(listener, generated::service()).with_limits(limits).with_shutdown(pending()).into_future()
+        serve(listener, generated::service())
+            .with_limits(limits)
+            .with_shutdown(pending())
+            .into_future()
     })
 }
 
 fn start_ours_in_router() -> Outcome<Server> {
-    let router = axum::Router::from(generated::service()).route("/healthz", axum::routing::get(|| async { "ok" }));
-    Server::start_with(|listener| serve(listener, router).with_metrics().with_shutdown(pending()).into_future())
+    let router = axum::Router::from(generated::service())
+        .route("/healthz", axum::routing::get(|| async { "ok" }));
+    Server::start_with(|listener| {
+        serve(listener, router).with_metrics().with_shutdown(pending()).into_future()
+    })
 }
 
 /// The command that starts a server in a process of its own.
@@ -144,21 +151,31 @@ impl Remote {
     }
 }
 
-/// Fails unless both servers give equal responses to the valid requests, and reject all invalid ones.
+/// Fails unless both servers give equal responses to the valid requests, and reject all invalid
+/// ones.
 pub(crate) fn check_agreement() -> Outcome {
     let (ours, theirs) = (Stack::Ours.start()?, Stack::Baseline.start()?);
     // A server may close the connection after it rejects a request.
-    let send = |server: &Server, request: &Request| Connection::open(server.address)?.send(&request.to_bytes());
+    let send = |server: &Server, request: &Request| {
+        Connection::open(server.address)?.send(&request.to_bytes())
+    };
     for request in [Request::small(), Request::large()] {
         let (ours, theirs) = (send(&ours, &request)?, send(&theirs, &request)?);
         if ours.status != 200 || ours != theirs {
-            return Err(format!("{}: the servers respond with {ours:?} and {theirs:?}", request.target).into());
+            return Err(format!(
+                "{}: the servers respond with {ours:?} and {theirs:?}",
+                request.target
+            )
+            .into());
         }
     }
     for request in Request::invalid() {
         let statuses = [send(&ours, &request)?.status, send(&theirs, &request)?.status];
         if !statuses.iter().all(|status| matches!(status, 400 | 422)) {
-            return Err(format!("the servers respond with {statuses:?} to the invalid {request:?}").into());
+            return Err(format!(
+                "the servers respond with {statuses:?} to the invalid {request:?}"
+            )
+            .into());
         }
     }
     Ok(())

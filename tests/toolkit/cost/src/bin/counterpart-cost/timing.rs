@@ -1,7 +1,8 @@
 //! Measures the CPU time and the latency of servers, without callgrind.
 //!
-//! The servers take turns, so that other load on the machine affects all of them. They are also restarted, because two
-//! processes of the same program can differ by several percent for as long as they run.
+//! The servers take turns, so that other load on the machine affects all of them. They are also
+//! restarted, because two processes of the same program can differ by several percent for as long
+//! as they run.
 
 use std::collections::VecDeque;
 use std::process::{Child, Command, Stdio};
@@ -20,8 +21,8 @@ const ROUNDS: usize = 7;
 struct Case {
     name: &'static str,
     load: Load,
-    /// With one connection, the server sleeps before each request. Ten is the default of wrk; their responses
-    /// are read in turn, so the latencies include some waiting in the client.
+    /// With one connection, the server sleeps before each request. Ten is the default of wrk; their
+    /// responses are read in turn, so the latencies include some waiting in the client.
     connections: u32,
 }
 
@@ -33,14 +34,18 @@ const CASES: [Case; 4] = [
 ];
 
 pub(crate) fn compare(arguments: &Arguments) -> Outcome {
-    let cases: Vec<Case> = CASES.into_iter().filter(|case| arguments.selection.contains(case.name)).collect();
+    let cases: Vec<Case> =
+        CASES.into_iter().filter(|case| arguments.selection.contains(case.name)).collect();
     if cases.is_empty() {
         return Ok(());
     }
     println!(
         "\n1 or 10 connections over loopback, in microseconds; CPU time includes the kernel, and is the median of the rounds"
     );
-    println!("{:<14}{:<18}{:>10}{:>16}{:>10}{:>10}", "", "", "CPU time", "ours / this", "median", "99 %");
+    println!(
+        "{:<14}{:<18}{:>10}{:>16}{:>10}{:>10}",
+        "", "", "CPU time", "ours / this", "median", "99 %"
+    );
     // Ours is the first.
     let mut programs = Program::in_rust(arguments)?;
     programs.extend(arguments.ogen.clone().map(|path| Program::external("ogen", path)));
@@ -60,7 +65,8 @@ pub(crate) fn compare(arguments: &Arguments) -> Outcome {
 
 /// Starts all programs, warms them up, and adds their rounds to `results`.
 fn take_turns(programs: &[Program], case: Case, results: &mut [Samples]) -> Outcome {
-    let mut servers = programs.iter().map(|program| Timed::start(program, case)).collect::<Outcome<Vec<_>>>()?;
+    let mut servers =
+        programs.iter().map(|program| Timed::start(program, case)).collect::<Outcome<Vec<_>>>()?;
     for server in &mut servers {
         server.round(case.load, &mut Samples::default())?;
     }
@@ -94,9 +100,12 @@ impl Timed {
         // The server in Go gets one thread, as the others have.
         command.args(&program.arguments).env("GOMAXPROCS", "1");
         let mut process = command.stdin(Stdio::piped()).stdout(Stdio::piped()).spawn()?;
-        let (input, output) = process.stdin.take().zip(process.stdout.take()).ok_or("the server has no pipes")?;
+        let (input, output) =
+            process.stdin.take().zip(process.stdout.take()).ok_or("the server has no pipes")?;
         let remote = Remote::new(input, output)?;
-        let connections = (0..case.connections).map(|_| Connection::open(remote.address)).collect::<Outcome<_>>()?;
+        let connections = (0..case.connections)
+            .map(|_| Connection::open(remote.address))
+            .collect::<Outcome<_>>()?;
         Ok(Self { process, remote, connections })
     }
 
@@ -107,13 +116,15 @@ impl Timed {
         let after = self.remote.checkpoint()?;
         let average = |after: f64, before: f64| (after - before) / f64::from(times);
         samples.cpu_times.push(average(after.microseconds, before.microseconds));
-        samples.allocations = after.allocations.zip(before.allocations).map(|(after, before)| average(after, before));
+        samples.allocations =
+            after.allocations.zip(before.allocations).map(|(after, before)| average(after, before));
         Ok(())
     }
 
     /// Each connection gets its next request as soon as its response is read.
     fn send(&mut self, request: &[u8], mut remaining: u32, latencies: &mut Vec<f64>) -> Outcome {
-        let mut turns: VecDeque<_> = self.connections.iter_mut().map(|connection| (connection, None)).collect();
+        let mut turns: VecDeque<_> =
+            self.connections.iter_mut().map(|connection| (connection, None)).collect();
         while let Some((connection, sent)) = turns.pop_front() {
             if let Some(sent) = sent {
                 connection.read_success()?;
@@ -134,11 +145,16 @@ impl Samples {
     fn print(&self, case: &str, name: &str, ours: &Self) {
         let cpu_time = percentile(&self.cpu_times, 50);
         let (median, slow) = (percentile(&self.latencies, 50), percentile(&self.latencies, 99));
-        let allocations = self.allocations.map(|count| format!("  {count:.0} allocations")).unwrap_or_default();
-        // Each round is compared with ours of the same turn, when the machine had nearly the same load.
-        let ratios: Vec<f64> = ours.cpu_times.iter().zip(&self.cpu_times).map(|(ours, own)| ours / own).collect();
+        let allocations =
+            self.allocations.map(|count| format!("  {count:.0} allocations")).unwrap_or_default();
+        // Each round is compared with ours of the same turn, when the machine had nearly the same
+        // load.
+        let ratios: Vec<f64> =
+            ours.cpu_times.iter().zip(&self.cpu_times).map(|(ours, own)| ours / own).collect();
         let ratio = percentile(&ratios, 50);
-        println!("{case:<14}{name:<18}{cpu_time:>10.1}{ratio:>16.3}{median:>10.0}{slow:>10.0}{allocations}");
+        println!(
+            "{case:<14}{name:<18}{cpu_time:>10.1}{ratio:>16.3}{median:>10.0}{slow:>10.0}{allocations}"
+        );
     }
 }
 

@@ -63,7 +63,8 @@ async fn authenticate(call: Call) -> Result<String, Failure<StatusError>> {
 
 #[tokio::test]
 async fn one_port_serves_both_with_the_same_authenticator() {
-    let url = format!("http://{}", serve_service(library::service(Library).authenticate(authenticate)));
+    let url =
+        format!("http://{}", serve_service(library::service(Library).authenticate(authenticate)));
     let get = || http_client().get(format!("{url}/v1/books/mine"));
     let refused = get().send().await.unwrap();
     assert_eq!(refused.status(), 401);
@@ -71,8 +72,18 @@ async fn one_port_serves_both_with_the_same_authenticator() {
     let body = get().header("authorization", "Ann").send().await.unwrap().text().await.unwrap();
     assert!(body.contains(r#""title":"Ann""#), "{body}");
 
-    let client = Client::new(grpc::connect(url.as_str()).await.unwrap()).with_metadata("authorization", "Bo").unwrap();
-    assert_eq!(client.get_book(BookName { name: "books/mine".to_owned() }).await.unwrap().into_inner().title, "Bo");
+    let client = Client::new(grpc::connect(url.as_str()).await.unwrap())
+        .with_metadata("authorization", "Bo")
+        .unwrap();
+    assert_eq!(
+        client
+            .get_book(BookName { name: "books/mine".to_owned() })
+            .await
+            .unwrap()
+            .into_inner()
+            .title,
+        "Bo"
+    );
 }
 
 #[tokio::test(start_paused = true)]
@@ -83,9 +94,14 @@ async fn no_body_of_an_unknown_caller_is_read() {
             Segment::Literal(text) => format!("/{text}"),
             _ => "/1".to_owned(),
         });
-        let path: String = segments.chain(template.verb.iter().map(|verb| format!(":{verb}"))).collect();
+        let path: String =
+            segments.chain(template.verb.iter().map(|verb| format!(":{verb}"))).collect();
         let server = library::service(Library).authenticate(authenticate);
-        assert_eq!(call(server, request(binding.http_method, &path, stalled(0))).await.status(), 401, "{path}");
+        assert_eq!(
+            call(server, request(binding.http_method, &path, stalled(0))).await.status(),
+            401,
+            "{path}"
+        );
     }
 }
 
@@ -94,14 +110,23 @@ async fn the_limit_of_messages_holds_for_a_body_before_it_is_complete() {
     let server = || library::service(Library).max_decoding_message_size(100);
     let refusal = (400, "the request is larger than 100 bytes".to_owned());
     for path in [CREATE, IMPORT] {
-        assert_eq!(outcome(server(), request("POST", path, text(&format!("{:100}", "{}")))).await.0, 200);
-        assert_eq!(outcome(server(), request("POST", path, text(&format!("{:101}", "{}")))).await, refusal);
+        assert_eq!(
+            outcome(server(), request("POST", path, text(&format!("{:100}", "{}")))).await.0,
+            200
+        );
+        assert_eq!(
+            outcome(server(), request("POST", path, text(&format!("{:101}", "{}")))).await,
+            refusal
+        );
         assert_eq!(outcome(server(), request("POST", path, stalled(101))).await, refusal);
     }
     // Each is less than 100 bytes of JSON, and more as messages.
     assert_eq!(outcome(server(), request("POST", IMPORT, text(&"{}".repeat(40)))).await, refusal);
     let notes = json!({ "notes": { "n".repeat(40): { "a": 1, "b": 1, "c": 1 } } }).to_string();
-    assert_eq!(outcome(server(), request("PATCH", "/v1/shelves/1/books/2", text(&notes))).await, refusal);
+    assert_eq!(
+        outcome(server(), request("PATCH", "/v1/shelves/1/books/2", text(&notes))).await,
+        refusal
+    );
 }
 
 #[tokio::test]
@@ -110,10 +135,14 @@ async fn ignored_parameters_count_for_each_message_of_a_stream() {
         FILE_DESCRIPTOR_SET;
         "POST" "/authors" => "/library.v1.Library/ImportBooks" body "author",
     };
-    let mut server = RestLayer::new(bindings).layer(library::service(Library).max_decoding_message_size(100));
+    let mut server =
+        RestLayer::new(bindings).layer(library::service(Library).max_decoding_message_size(100));
     let path = format!("/authors?{}", "a&".repeat(30));
     for (messages, status) in [("{}{}", 200), ("{}{}{}", 400)] {
-        assert_eq!(server.call(request("POST", &path, text(messages))).await.unwrap().status(), status);
+        assert_eq!(
+            server.call(request("POST", &path, text(messages))).await.unwrap().status(),
+            status
+        );
     }
 }
 
@@ -121,8 +150,12 @@ async fn ignored_parameters_count_for_each_message_of_a_stream() {
 async fn a_slow_body_ends_at_the_deadline_or_at_its_own_limit() {
     let mut slow = request("POST", CREATE, stalled(1));
     slow.headers_mut().insert("grpc-timeout", "1S".parse().unwrap());
-    assert_eq!(outcome(library::service(Library), slow).await, (504, "the deadline has passed".to_owned()));
-    let without_deadline = outcome(library::service(Library), request("POST", CREATE, stalled(1))).await;
+    assert_eq!(
+        outcome(library::service(Library), slow).await,
+        (504, "the deadline has passed".to_owned())
+    );
+    let without_deadline =
+        outcome(library::service(Library), request("POST", CREATE, stalled(1))).await;
     assert_eq!(without_deadline, (504, "the request body did not arrive in time".to_owned()));
 }
 
@@ -145,7 +178,9 @@ async fn the_timeout_of_the_server_is_an_error() {
 async fn the_timeout_of_the_server_holds_for_grpc_too() {
     let mut slow = request("POST", "/library.v1.Library/GetBook", stalled(0));
     slow.headers_mut().insert("content-type", "application/grpc".parse().unwrap());
-    let mut server = RestLayer::new(REST_BINDINGS).timeout(Duration::from_secs(1)).layer(library::service(Library));
+    let mut server = RestLayer::new(REST_BINDINGS)
+        .timeout(Duration::from_secs(1))
+        .layer(library::service(Library));
     assert_eq!(server.call(slow).await.unwrap().headers()["grpc-status"], "4");
 }
 
@@ -167,13 +202,19 @@ async fn deep_nesting_is_an_error_of_the_caller() {
     // Each object of a `Struct` is three messages, and `Book` is the first.
     for (depth, status) in [(33, 200), (34, 400), (126, 400), (10_000, 400)] {
         let body = format!("{{\"notes\":{}1{}}}", "{\"a\":".repeat(depth), "}".repeat(depth));
-        assert_eq!(outcome(library::service(Library), request("POST", CREATE, text(&body))).await.0, status, "{depth}");
+        assert_eq!(
+            outcome(library::service(Library), request("POST", CREATE, text(&body))).await.0,
+            status,
+            "{depth}"
+        );
     }
 }
 
 #[tokio::test]
 async fn a_misspelled_value_does_not_erase_a_field() {
-    let patch = |body| outcome(library::service(Library), request("PATCH", "/v1/shelves/1/books/2", text(body)));
+    let patch = |body| {
+        outcome(library::service(Library), request("PATCH", "/v1/shelves/1/books/2", text(body)))
+    };
     assert_eq!(patch(r#"{"genre":"GENRE_NOVEL"}"#).await.0, 200);
     let refusal = (400, "invalid request body: genre: expected a value of the enum".to_owned());
     assert_eq!(patch(r#"{"genre":"NOVEL"}"#).await, refusal);
@@ -191,7 +232,11 @@ async fn metadata_of_a_handler_gets_a_prefix() {
 
 #[tokio::test]
 async fn a_download_that_fails_is_cut_off() {
-    let response = call(library::service(Library), request("GET", "/v1/files/a/damaged:download", Body::empty())).await;
+    let response = call(
+        library::service(Library),
+        request("GET", "/v1/files/a/damaged:download", Body::empty()),
+    )
+    .await;
     assert_eq!(response.status(), 200);
     assert_eq!(response.into_body().collect().await.unwrap_err().message(), "the file is damaged");
 }

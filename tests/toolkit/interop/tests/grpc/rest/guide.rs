@@ -1,4 +1,5 @@
-//! The page of the guide: its server compiles without warnings, and gives the response that the page shows.
+//! The page of the guide: its server compiles without warnings, and gives the response that the
+//! page shows.
 
 use std::process::Command;
 
@@ -41,12 +42,20 @@ fn the_code_of_the_page_works() {
     }
     let protos = root().join("tests/toolkit/protos");
     for name in ["google/api/annotations.proto", "google/api/http.proto"] {
-        write_if_changed(&project.join("imports").join(name), &std::fs::read_to_string(protos.join(name)).unwrap());
+        write_if_changed(
+            &project.join("imports").join(name),
+            &std::fs::read_to_string(protos.join(name)).unwrap(),
+        );
     }
 
-    let arguments = page.lines().find_map(|line| line.strip_prefix("counterpart generate ")).unwrap();
+    let arguments =
+        page.lines().find_map(|line| line.strip_prefix("counterpart generate ")).unwrap();
     let mut generate = Command::new(program("counterpart"));
-    generate.arg("generate").args(arguments.split(' ')).args(["--name", "rest-guide-api", "--runtime"]);
+    generate.arg("generate").args(arguments.split(' ')).args([
+        "--name",
+        "rest-guide-api",
+        "--runtime",
+    ]);
     let output = generate.arg(codegen.join("runtime")).current_dir(&project).output().unwrap();
     assert!(output.status.success(), "{}", String::from_utf8_lossy(&output.stderr));
 
@@ -56,8 +65,12 @@ fn the_code_of_the_page_works() {
     write_if_changed(&project.join("Cargo.toml"), &format!("{manifest}{}", manifest_table()));
     write_if_changed(&project.join("src/main.rs"), CALLER);
     std::fs::copy(root().join("Cargo.lock"), project.join("Cargo.lock")).unwrap();
-    let path = page.lines().find_map(|line| line.strip_prefix("curl 'http://localhost:8080")).unwrap();
-    let output = reusing_cargo(&project).args(["run", "--quiet", "--", path.trim_end_matches('\'')]).output().unwrap();
+    let path =
+        page.lines().find_map(|line| line.strip_prefix("curl 'http://localhost:8080")).unwrap();
+    let output = reusing_cargo(&project)
+        .args(["run", "--quiet", "--", path.trim_end_matches('\'')])
+        .output()
+        .unwrap();
     let text = String::from_utf8([output.stderr, output.stdout].concat()).unwrap();
     assert!(text.starts_with("HTTP/1.1 200") && text.ends_with(&expected.unwrap()), "{text}");
 }

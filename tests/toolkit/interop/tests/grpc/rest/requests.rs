@@ -43,7 +43,8 @@ async fn send(client: &reqwest::Client, address: &str, row: &Row) -> Response {
         request = request.body(row.body);
     }
     let response = request.send().await.unwrap();
-    let (status, media_type) = (response.status().as_u16(), response.headers().get("content-type").cloned());
+    let (status, media_type) =
+        (response.status().as_u16(), response.headers().get("content-type").cloned());
     Response { status, media_type, body: response.text().await.unwrap() }
 }
 
@@ -64,7 +65,12 @@ async fn each_request_has_its_response() {
     let (client, address) = (http_client(), serve().to_string());
     for row in rows() {
         let Response { status, body, .. } = send(&client, &address, &row).await;
-        assert!(status == row.status && body.contains(row.excerpt), "{} {}: {status} {body}", row.request, row.body);
+        assert!(
+            status == row.status && body.contains(row.excerpt),
+            "{} {}: {status} {body}",
+            row.request,
+            row.body
+        );
     }
 }
 
@@ -75,12 +81,15 @@ async fn grpc_gateway_differs_only_where_the_table_gives_a_reason() {
     let mut gateway = Program::start(Command::new(program).arg(&address).stdout(Stdio::piped()));
     let gateway_address = gateway.read_address().unwrap();
     for row in rows() {
-        let (ours, theirs) = (send(&client, &address, &row).await, send(&client, &gateway_address, &row).await);
+        let (ours, theirs) =
+            (send(&client, &address, &row).await, send(&client, &gateway_address, &row).await);
         let request = format!("{} {}", row.request, row.body);
         if matches!(row.verdict, "same" | "wording") {
             assert_eq!(comparable(&ours, &row), comparable(&theirs, &row), "{request}");
-            let is_stream = ours.media_type.as_ref().is_some_and(|name| name == "application/x-ndjson");
-            let expected = if is_stream { Some("application/json".parse().unwrap()) } else { ours.media_type };
+            let is_stream =
+                ours.media_type.as_ref().is_some_and(|name| name == "application/x-ndjson");
+            let expected =
+                if is_stream { Some("application/json".parse().unwrap()) } else { ours.media_type };
             assert!(ours.body.is_empty() || expected == theirs.media_type, "{request}");
         } else {
             assert_ne!(comparable(&ours, &row), comparable(&theirs, &row), "{request}");

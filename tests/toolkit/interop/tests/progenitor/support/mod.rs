@@ -47,7 +47,8 @@ impl Transport for Keeper {
     }
 }
 
-/// The parts of a request that both clients must agree on: the decoded target and the value of the body.
+/// The parts of a request that both clients must agree on: the decoded target and the value of the
+/// body.
 #[derive(Debug, PartialEq)]
 struct Meaning {
     method: String,
@@ -81,7 +82,9 @@ fn decoded(path: &str) -> String {
     let mut bytes = Vec::new();
     let mut rest = path.as_bytes();
     while let [first, others @ ..] = rest {
-        let code = others.get(..2).and_then(|code| u8::from_str_radix(std::str::from_utf8(code).ok()?, 16).ok());
+        let code = others
+            .get(..2)
+            .and_then(|code| u8::from_str_radix(std::str::from_utf8(code).ok()?, 16).ok());
         if let (b'%', Some(byte)) = (first, code) {
             bytes.push(byte);
             rest = others.get(2..).unwrap_or_default();
@@ -106,21 +109,27 @@ impl Comparison {
 
     /// Compares the requests that both clients have just sent for this operation.
     pub(crate) fn asked(&mut self, operation: &'static str) {
-        let [theirs] =
-            counterpart_interop_tests::progenitor::wire::sent().try_into().expect("one call sends one request");
+        let [theirs] = counterpart_interop_tests::progenitor::wire::sent()
+            .try_into()
+            .expect("one call sends one request");
         let ours = self.ours.only();
         assert_eq!(meaning(&ours), meaning(&theirs), "{operation}");
-        // progenitor asks for JSON where problems alone have bodies, too; nothing that succeeds hangs on it.
+        // progenitor asks for JSON where problems alone have bodies, too; nothing that succeeds
+        // hangs on it.
         assert!(!takes_json(&ours) || takes_json(&theirs), "{operation}");
         self.compared.insert(operation);
     }
 
     /// Checks that every operation that progenitor supports was compared.
     pub(crate) fn is_complete_for(&self, name: &str) {
-        let path = Path::new(env!("CARGO_MANIFEST_DIR")).join("../../../contracts").join(name).join("openapi.yaml");
+        let path = Path::new(env!("CARGO_MANIFEST_DIR"))
+            .join("../../../contracts")
+            .join(name)
+            .join("openapi.yaml");
         let (contract, _, _) = documents::load(name, &path).expect("it is a contract");
         let document = document(&contract).document;
-        let taken = document.operations().filter_map(|(_, _, operation)| operation.operation_id.as_deref());
+        let taken =
+            document.operations().filter_map(|(_, _, operation)| operation.operation_id.as_deref());
         assert_eq!(self.compared, taken.collect());
     }
 }
